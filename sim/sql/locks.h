@@ -1,0 +1,80 @@
+/*
+ * Locks of a database, on tables and on rows: who has them, who waits, and how a wait ends.
+ *
+ * A session is a small number from 1 (its row), a table any number.  A statement asks for its table
+ * and then, if it changes one, for its row; plain reads ask for no row.  Nothing here calls back
+ * from within a call: the end of a wait is an event.
+ */
+#ifndef SIM_SQL_LOCKS_H
+#define SIM_SQL_LOCKS_H
+
+#include "sim/engine/rows.h"
+#include "sim/engine/world.h"
+
+#define LOCKS_EVENT 200 /* the database hands an event with this number to locks_event */
+
+enum lock_mode {
+    LOCK_READ = 1,  /* a table, for SELECT: AccessShareLock, SHARED_READ */
+    LOCK_WRITE,     /* a table, for INSERT and UPDATE: RowExclusiveLock, SHARED_WRITE */
+    LOCK_EXCLUSIVE, /* a table for oneself: ALTER, LOCK, DROP */
+    LOCK_ROW
+};
+
+enum lock_end {
+    LOCK_GRANTED = 1,
+    LOCK_TIMED_OUT, /* 55P03, 1205: the statement fails.  PostgreSQL undoes the transaction, InnoDB
+                     * only with innodb_rollback_on_timeout */
+    LOCK_DEADLOCK   /* 40P01, 1213: the whole transaction is undone */
+};
+
+/* Part of the database's state; zero is empty. */
+struct locks {
+    struct vector lockers; /* by session */
+    struct rows things, claims;
+    ref buckets; /* u32 things, by table and key */
+    uint32_t bucket_count, thing_count;
+    uint32_t search;              /* counts the searches for a circle */
+    uint64_t waiting;             /* sessions, now */
+    uint64_t deadlocks, timeouts; /* so far */
+    uint64_t row_waiting, row_waits, row_wait_ns;
+};
+
+/* True: the session has the lock (also when it had it before).  False: it waits, and locks_event
+ * tells how that ended.  A session waits for one lock at a time. */
+bool lock_table(struct world *world, uint32_t id, uint32_t session, uint32_t table,
+                enum lock_mode mode);
+bool lock_row(struct world *world, uint32_t id, uint32_t session, uint32_t table, uint64_t key);
+
+/* Its own lock_timeout or lock_wait_timeout, until locks_release; 0: the database's. */
+void locks_set_timeout(struct world *world, uint32_t id, uint32_t session, uint64_t timeout_ns);
+
+/* An event LOCKS_EVENT.  0: nothing ended.  Else the wait of *session is over, and it is counted.
+ * After a failure it keeps what it has until locks_release. */
+enum lock_end locks_event(struct world *world, uint32_t id, const struct event *event,
+                          uint32_t *session);
+
+/* Its statement is cancelled: it waits no more, if it did, and keeps what it has. */
+void locks_give_up(struct world *world, uint32_t id, uint32_t session);
+
+/* Its transaction or the session has ended: it waits no more and has nothing.  For a commit that is
+ * when the OK may go out (after the fsyncs and the standbys); InnoDB without a binary log does it
+ * before its fsync. */
+void locks_release(struct world *world, uint32_t id, uint32_t session);
+
+/* The process is gone: all but the counters is given back. */
+void locks_clear(struct world *world, uint32_t id);
+
+/* A lock that a session has or waits for. */
+struct lock_claim {
+    uint32_t session, table;
+    uint64_t key; /* of a row */
+    enum lock_mode mode;
+    bool granted;
+    uint64_t since_ns;
+};
+
+/* What the session waits for; false: nothing. */
+bool locks_wait_of(const struct world *world, uint32_t id, uint32_t session,
+                   struct lock_claim *claim);
+
+#endif
