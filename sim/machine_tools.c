@@ -365,6 +365,76 @@ static void ip_link(const struct world *world, uint32_t machine, struct text *te
     traffic_rows(text, &card[CARD_IN], &card[CARD_OUT]);
 }
 
+/* --- ls --------------------------------------------------------------------------------------- */
+
+static bool file_before(const struct world *world, uint32_t a, uint32_t b)
+{
+    int order = strcmp(file_at(world, a)->name, file_at(world, b)->name);
+    return order != 0 ? order < 0 : a < b;
+}
+
+/* The file behind `last` by name; 0 ends. */
+static uint32_t next_file(const struct world *world, uint32_t machine, uint32_t last)
+{
+    uint32_t best = 0;
+    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
+        if ((last == 0 || file_before(world, last, file)) &&
+            (best == 0 || file_before(world, file, best)))
+            best = file;
+    return best;
+}
+
+/* The world begins at midnight of January 1. */
+static void date_add(struct text *text, uint64_t time_ns)
+{
+    static const uint8_t days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+    uint64_t minute = time_ns / (60 * SECOND_NS), day = minute / 1440 % 365;
+    size_t month = 0;
+    while (day >= days[month])
+        day -= days[month++];
+    text_add_bytes(text, &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * month], 3);
+    right_u64(text, 3, day + 1);
+    text_add_char(text, ' ');
+    text_add_padded(text, minute / 60 % 24, 2);
+    text_add_char(text, ':');
+    text_add_padded(text, minute % 60, 2);
+}
+
+static void size_add(struct text *text, unsigned width, uint64_t bytes, bool human)
+{
+    if (human)
+        right_human(text, width, bytes, true, "");
+    else
+        right_u64(text, width, bytes);
+}
+
+/* All files of the machine as one directory; blocks are 4 KiB. */
+static void ls(const struct world *world, uint32_t machine, bool human, struct text *text)
+{
+    uint64_t total = 0;
+    size_t width = 1;
+    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;) {
+        char words[24];
+        struct text size = TEXT(words);
+        text_clear(&size);
+        size_add(&size, 0, file_at(world, file)->length, human);
+        width = size.used > width ? size.used : width;
+        total += (file_at(world, file)->length + 4095) / 4096 * 4096;
+    }
+    text_add(text, "total ");
+    size_add(text, 0, human ? total : total / 1024, human);
+    text_add_char(text, '\n');
+    for (uint32_t file = 0; !text->cut && (file = next_file(world, machine, file)) != 0;) {
+        text_add(text, "-rw-r--r-- 1 root root ");
+        size_add(text, (unsigned)width, file_at(world, file)->length, human);
+        text_add_char(text, ' ');
+        date_add(text, file_at(world, file)->modified_ns);
+        text_add_char(text, ' ');
+        text_add(text, file_at(world, file)->name);
+        text_add_char(text, '\n');
+    }
+}
+
 /* --- words ---------------------------------------------------------------------------------- */
 
 static bool said(const struct command *words, const char *line)
@@ -390,6 +460,8 @@ bool machine_tools_tell(const struct world *world, uint32_t machine, const struc
         free_rows(&ram, words->count == 2 ? command_word(words, 1) : "", answer);
     else if (said(words, "df -h"))
         df(world, machine, answer);
+    else if (said(words, "ls -l") || said(words, "ls -lh"))
+        ls(world, machine, said(words, "ls -lh"), answer);
     else if (said(words, "dmesg"))
         dmesg(world, machine, answer);
     else if (said(words, "ip -s link"))

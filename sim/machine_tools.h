@@ -1,6 +1,6 @@
 /*
- * `tell MACHINE WORDS`: top, free, df, dmesg and ip, in the layout of procps 4.0, coreutils 9.1,
- * util-linux 2.38 and iproute2 6.1.
+ * `tell MACHINE WORDS`: top, free, df, ls, dmesg and ip, in the layout of procps 4.0,
+ * coreutils 9.1, util-linux 2.38 and iproute2 6.1.
  */
 #ifndef SIM_MACHINE_TOOLS_H
 #define SIM_MACHINE_TOOLS_H

@@ -61,6 +61,7 @@ uint32_t file_create(struct world *world, uint32_t component, const char *name)
 
     if (id != 0) {
         file_truncate(world, id, 0);
+        file_at(world, id)->modified_ns = world->now_ns;
         return id;
     }
     id = slab_take(&world->region, SLAB_FILE);
@@ -70,6 +71,7 @@ uint32_t file_create(struct world *world, uint32_t component, const char *name)
     name_set(file, name);
     file->machine = machine;
     file->owner = component;
+    file->modified_ns = world->now_ns;
     file->dirty_since_ns = file->renewed_ns = TIME_NEVER;
     file->previous = state->last_file;
     if (state->last_file != 0)
@@ -218,6 +220,7 @@ enum file_error file_append(struct world *world, uint32_t id, uint64_t bytes, ui
     *written = room_for(world, machine, bytes);
     if (*written > 0) {
         file->length += *written;
+        file->modified_ns = world->now_ns;
         state->disk_used += *written;
         state->page_cache_dirty += *written;
         commit_change(world, id);
@@ -311,6 +314,7 @@ void file_truncate(struct world *world, uint32_t id, uint64_t length)
     state->page_cache_dirty -= file_dirty(file);
     state->disk_used -= file->length - length;
     file->length = length;
+    file->modified_ns = world->now_ns;
     if (file->written > length)
         file->written = length;
     if (file->durable > length)

@@ -461,7 +461,7 @@ static const struct over_time over_time[] = {
     {NULL, {NULL, NULL}}};
 
 const struct kind machine_kind = {
-    .tells = "top|free -h|df -h|dmesg|ip -s link|ss -s|ss -tan|nstat",
+    .tells = "top|free -h|df -h|ls -l|dmesg|ip -s link|ss -s|ss -tan|nstat",
     .name = "machine",
     .role = ROLE_GROUND,
     .taken_by = "power-cut",

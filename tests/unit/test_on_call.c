@@ -172,6 +172,23 @@ static void a_kernel_tells_whom_it_killed(void **unused)
     plain_close(world);
 }
 
+static void ls_shows_size_and_age_of_each_file(void **unused)
+{
+    (void)unused;
+    struct world *world = plain_open();
+    plain_say(world, "machine redis-1");
+    has(world, "tell redis-1 ls -l", "total 0");
+    plain_say(world, "add store cache on redis-1 save= appendonly=no");
+    plain_run_ms(world, 125000);
+    plain_say(world, "tell cache DEBUG POPULATE 1000 k 100");
+    plain_say(world, "tell cache BGSAVE");
+    plain_run_ms(world, 60000);
+    has(world, "tell redis-1 ls -l", "\n-rw-r--r-- 1 root root ");
+    has(world, "tell redis-1 ls -l", " Jan  1 00:02 dump.rdb");
+    has(world, "tell redis-1 ls -lh", "K Jan  1 00:02 dump.rdb");
+    plain_close(world);
+}
+
 static void a_balancer_holds_back_what_a_server_may_not_have(void **unused)
 {
     (void)unused;
@@ -210,6 +227,7 @@ int main(void)
         cmocka_unit_test(users_see_the_servers_errors_and_the_balancers),
         cmocka_unit_test(apps_log_the_real_error_once),
         cmocka_unit_test(a_kernel_tells_whom_it_killed),
+        cmocka_unit_test(ls_shows_size_and_age_of_each_file),
         cmocka_unit_test(a_balancer_holds_back_what_a_server_may_not_have),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
