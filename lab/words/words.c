@@ -49,6 +49,7 @@ static const struct {
     {"truncate-file", {"cut a file short", "파일 자르기"}},
     {"zero-file", {"zero a part of a file", "파일에 0 쓰기"}},
     {"flip-file", {"flip a byte of a file", "파일 한 바이트 바꾸기"}},
+    {"forget", {"forget open connections", "열린 연결 잊기"}},
     {"drop-next", {"drop a packet", "패킷 버리기"}},
 };
 

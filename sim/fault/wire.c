@@ -1,5 +1,5 @@
 /*
- * Faults of the network: cut, heal, isolate, drop-next.
+ * Faults of the network: cut, heal, isolate, forget, drop-next.
  */
 #include "sim/fault/fault.h"
 
@@ -7,6 +7,7 @@
 
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
+#include "sim/net/tcp/tcp.h"
 
 #define PACKETS_MOST 1000000u
 #define SKIP         "skip="
@@ -92,6 +93,20 @@ bool fault_isolate(struct world *world, const struct command *command, struct te
 {
     (void)answer;
     return machine_cut(world, command, true, error);
+}
+
+bool fault_forget(struct world *world, const struct command *command, struct text *answer,
+                  struct error *error)
+{
+    uint32_t a, b;
+    bool both;
+    unsigned taken;
+    (void)answer;
+    if (!two_machines(world, command, &a, &b, &both, &taken, error) ||
+        !need_count(command, 2, both ? taken + 1 : 3, fault_usage(command), error))
+        return false;
+    trace(world, a, TRACE_FORGOTTEN, b, tcp_path_forgets(world, a, b));
+    return true;
 }
 
 /* The kind of packet that a word names; 0 when it is none. */

@@ -147,7 +147,8 @@ static enum wire_fate lost_on_the_way(struct way *way, uint32_t kinds)
     bool dropped = drop_next_hits(way, kinds);
     bool unlucky =
         way->values[LINK_LOSS] != 0 && stream_chance(&way->loss, way->values[LINK_LOSS], LOSS_ONE);
-    return way->cut != 0 ? WIRE_CUT : dropped ? WIRE_DROPPED : unlucky ? WIRE_LOST : WIRE_LEFT;
+    bool cut = way->cut != 0 || (kinds & WAY_FORGOTTEN) != 0;
+    return cut ? WIRE_CUT : dropped ? WIRE_DROPPED : unlucky ? WIRE_LOST : WIRE_LEFT;
 }
 
 /* When the wire and the way beyond it are done with a packet; never before the packet before it.
