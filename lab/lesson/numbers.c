@@ -2,6 +2,7 @@
 #include "lab/lesson/check.h"
 
 #include <string.h>
+#include <strings.h>
 
 static bool digit(char c)
 {
@@ -29,6 +30,14 @@ static size_t digits_at(const char *at)
     while (digit(at[n]) || ((at[n] == ',' || at[n] == '.') && digit(at[n + 1])))
         n++;
     return n;
+}
+
+/* "lesson 16", "16강": the number is its name. */
+static bool names_lesson(const char *begin, const char *at)
+{
+    const size_t bytes = strlen("lesson ");
+    return ((size_t)(at - begin) >= bytes && strncasecmp(at - bytes, "lesson ", bytes) == 0) ||
+           strncmp(at + digits_at(at), "강", strlen("강")) == 0;
 }
 
 /* The bytes of 백, 천, 만, 억 or of a k that ends a word; 0 none. */
@@ -105,7 +114,7 @@ bool number_next(const char *begin, const char **at, struct number *number)
             ++*at;
             continue;
         }
-        bool named = in_name(begin, *at);
+        bool named = in_name(begin, *at) || names_lesson(begin, *at);
         *at += named ? digits_at(*at) : number_take(*at, number);
         if (!named)
             return true;
