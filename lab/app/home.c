@@ -26,6 +26,7 @@ void home_read(struct model *model)
     struct home *home = &model->home;
     uint32_t count = 0;
     struct content *places = places_list(SHELF_LESSONS, &count);
+    places_order(SHELF_LESSONS, places, count);
     home->lessons = calloc(HOME_LESSONS, sizeof *home->lessons);
     for (uint32_t i = 0; home->lessons && i < count; i++) {
         struct text why = TEXT(home->trouble);

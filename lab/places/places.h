@@ -31,6 +31,9 @@ struct content {
 
 /* All of a shelf: the program's own by number and name, then the user's.  The caller frees. */
 struct content *places_list(enum shelf shelf, uint32_t *count);
+/* Puts such a list in the order of the file `order` in the program's own folder: an id a line.
+ * Those that it does not name follow as they were. */
+void places_order(enum shelf shelf, struct content *places, uint32_t count);
 /* Those of one folder. */
 struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count);
 void places_free(struct content *places, uint32_t count);

@@ -100,7 +100,8 @@ int main(int count_of_words, char **words)
     folder = words[1];
     for (int i = 2; i < count_of_words; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
-        film_lesson(lab, (uint32_t)strtoul(words[i], NULL, 10) - 1, STEP_VARY, look);
+        film_lesson(lab, lesson_numbered(lab, (uint32_t)strtoul(words[i], NULL, 10)), STEP_VARY,
+                    look);
         close_lab(lab);
     }
     return 0;

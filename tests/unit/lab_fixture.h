@@ -13,6 +13,7 @@
 
 #include "lab/app/actions.h"
 #include "lab/app/drive.h"
+#include "lab/app/home.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/app/keys.h"
 #include "lab/app/prompt.h"
@@ -118,6 +119,14 @@ static inline void assert_hides(struct lab *lab, const char *words)
 {
     if (shows(lab, words))
         fail_msg("on the screen: %s", words);
+}
+
+/* The place at home of the lesson with this number. */
+static inline uint32_t lesson_numbered(const struct lab *lab, uint32_t number)
+{
+    uint32_t at;
+    assert_true(home_numbered(&lab->model, number, &at));
+    return at;
 }
 
 static inline void open_sandbox(struct lab *lab)

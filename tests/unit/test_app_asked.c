@@ -43,7 +43,7 @@ static struct lab *open_at(enum language language, uint32_t lesson)
 {
     struct lab *lab = open_lab(language);
     lab->model.screen = PLACE_HOME;
-    flow_open(&lab->model, lesson);
+    flow_open(&lab->model, lesson_numbered(lab, lesson + 1));
     assert_int_equal(lab->model.screen, PLACE_BRIEF);
     return lab;
 }

@@ -8,7 +8,7 @@ static struct lab *open_at(uint32_t lesson, int rows, int columns)
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, rows, columns));
     update_size(&lab->model, rows, columns);
-    flow_open(&lab->model, lesson);
+    flow_open(&lab->model, lesson_numbered(lab, lesson + 1));
     return lab;
 }
 

@@ -11,7 +11,7 @@ static struct lab *open_at(enum language language, uint32_t lesson)
     canvas_release(&lab->canvas);
     assert_true(canvas_init(&lab->canvas, 40, 120));
     lab->model.screen = PLACE_HOME;
-    flow_open(&lab->model, lesson);
+    flow_open(&lab->model, lesson_numbered(lab, lesson + 1));
     press(lab, KEY_CODE_ENTER);
     return lab;
 }

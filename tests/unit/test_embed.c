@@ -37,7 +37,7 @@ static void test_each_lesson_plays_in_a_small_frame(void **state)
         assert_true(now_ns(lab) > 0);
         assert_shows(lab, "LOST");
         assert_hides(lab, "Enter");
-        assert_false(lab->model.home.begun[number - 1]);
+        assert_false(lab->model.home.begun[lesson_numbered(lab, number)]);
         close_lab(lab);
     }
 }

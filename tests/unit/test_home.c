@@ -57,6 +57,23 @@ static void left_alone_no_plug_is_pulled_and_the_run_begins_anew(void **state)
     close_lab(lab);
 }
 
+static void lessons_follow_each_other_as_the_file_order_says(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct model *model = &lab->model;
+    assert_int_equal(lesson_numbered(lab, 1), 0);
+    assert_int_equal(lesson_numbered(lab, 11), lesson_numbered(lab, 9) + 1);
+    assert_int_equal(lesson_numbered(lab, 10), model->home.lesson_count - 1);
+    for (uint32_t i = 1; i < model->home.lesson_count; i++)
+        assert_shows(lab, model->home.lessons[i]->text[LANGUAGE_EN].title);
+    flow_open(model, lesson_numbered(lab, 14));
+    flow_step(model, STEP_WORK);
+    flow_next(model);
+    assert_int_equal(model->home.cursor, lesson_numbered(lab, 5));
+    close_lab(lab);
+}
+
 static void nothing_runs_behind_another_screen(void **state)
 {
     (void)state;
@@ -209,6 +226,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_orders_are_those_of_the_first_lesson),
         cmocka_unit_test(left_alone_no_plug_is_pulled_and_the_run_begins_anew),
+        cmocka_unit_test(lessons_follow_each_other_as_the_file_order_says),
         cmocka_unit_test(nothing_runs_behind_another_screen),
         cmocka_unit_test(one_key_pulls_the_plug),
         cmocka_unit_test(a_number_and_enter_open_a_lesson_at_its_beginning),

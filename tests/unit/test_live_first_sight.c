@@ -8,7 +8,7 @@
 static struct lab *asked(uint32_t lesson, uint32_t act)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    flow_open(&lab->model, lesson - 1);
+    flow_open(&lab->model, lesson_numbered(lab, lesson));
     while (flow_of(&lab->model)->act != act || lab->model.asking != FIELD_GUESS) {
         if (lab->model.asking == FIELD_GUESS)
             type(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "a" : "1");

@@ -13,7 +13,7 @@ static struct lab *open_at(enum language language, uint32_t lesson)
 {
     struct lab *lab = open_lab(language);
     assert_true(canvas_resize(&lab->canvas, 40, 120));
-    flow_open(&lab->model, lesson);
+    flow_open(&lab->model, lesson_numbered(lab, lesson + 1));
     press(lab, KEY_CODE_ENTER);
     return lab;
 }
