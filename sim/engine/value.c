@@ -60,6 +60,23 @@ static const struct suffix jvm_sizes[] = {{"", 1},
                                           {"MiB", 1ull << 20},
                                           {"GiB", 1ull << 30},
                                           {NULL, 0}};
+/* postgresql.conf and my.cnf: all are 1024-based, and a plain number has its setting's unit. */
+#define BINARY_SIZES                                                                               \
+    {"B", 1}, {"kB", 1ull << 10}, {"MB", 1ull << 20}, {"GB", 1ull << 30}, {"TB", 1ull << 40},      \
+        {"K", 1ull << 10}, {"M", 1ull << 20}, {"G", 1ull << 30}, {"KiB", 1ull << 10},              \
+        {"MiB", 1ull << 20},                                                                       \
+    {                                                                                              \
+        "GiB", 1ull << 30                                                                          \
+    }
+static const struct suffix binary_sizes[] = {BINARY_SIZES, {"", 1}, {NULL, 0}};
+static const struct suffix megabytes[] = {BINARY_SIZES, {"", 1ull << 20}, {NULL, 0}};
+static const struct suffix whole_seconds[] = {
+    {"", SECOND_NS},          {"ms", MS_NS},         {"s", SECOND_NS},
+    {"min", 60 * SECOND_NS},  {"m", 60 * SECOND_NS}, {"h", 3600 * SECOND_NS},
+    {"d", 86400 * SECOND_NS}, {"us", US_NS},         {NULL, 0}};
+static const struct suffix speeds[] = {
+    {"B/s", 1},      {"KB/s", 1000}, {"MB/s", 1000000}, {"GB/s", 1000000000}, {"MiB/s", 1ull << 20},
+    {"MB", 1000000}, {NULL, 0}};
 static const struct suffix rates[] = {{"/s", RATE_ONE}, {"/min", 0}, {"/h", 0}, {NULL, 0}};
 static const struct suffix bandwidths[] = {
     {"bit", 1}, {"Kbit", 1000}, {"Mbit", 1000000}, {"Gbit", 1000000000}, {NULL, 0}};
@@ -91,6 +108,10 @@ static const struct unit_row units[UNIT_COUNTED] = {
     [UNIT_PER_SECOND] = {"per_second", plain, "number a second", "1000"},
     [UNIT_FACTOR] = {"factor", factors, "number", "2.5"},
     [UNIT_MS] = {"count", milliseconds, "number of milliseconds", "5000 or 5s"},
+    [UNIT_SECONDS] = {"ns", whole_seconds, "duration", "30s, 5min"},
+    [UNIT_BYTES] = {"bytes", binary_sizes, "size", "100MB"},
+    [UNIT_MEGABYTES] = {"bytes", megabytes, "size", "1GB"},
+    [UNIT_SPEED] = {"bytes_per_second", speeds, "size", "30MB/s"},
 };
 
 const char *unit_name(enum unit unit)
@@ -376,7 +397,13 @@ void value_add_exact(struct text *text, uint64_t number, enum unit unit, const c
         return;
     switch (unit) {
     case UNIT_DURATION:
+    case UNIT_SECONDS:
         duration_exact(text, number);
+        break;
+    case UNIT_BYTES:
+    case UNIT_MEGABYTES:
+    case UNIT_SPEED:
+        exact_add(text, number, units[unit].suffixes);
         break;
     case UNIT_SIZE:
     case UNIT_JVM:

@@ -17,6 +17,10 @@
  * | FACTOR    | thousandths            | 2.5                                            |
  * | PER_SECOND| events in the last s   | (a metric: throughput)                         |
  * | MS        | milliseconds           | as redis.conf means it: 5000; 5s               |
+ * | SECONDS   | nanoseconds            | as my.cnf means it: 50; 50s                    |
+ * | BYTES     | bytes                  | as my.cnf means it: 100M, 100MB are 1024-based |
+ * | MEGABYTES | bytes                  | as postgresql.conf: the same, and 64 is 64MB   |
+ * | SPEED     | bytes per second       | 30MB/s                                         |
  */
 #ifndef SIM_ENGINE_VALUE_H
 #define SIM_ENGINE_VALUE_H
@@ -39,6 +43,10 @@ enum unit {
     UNIT_PER_SECOND,
     UNIT_FACTOR,
     UNIT_MS,
+    UNIT_SECONDS,
+    UNIT_BYTES,
+    UNIT_MEGABYTES,
+    UNIT_SPEED,
     UNIT_COUNTED /* how many units there are */
 };
 

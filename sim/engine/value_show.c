@@ -42,6 +42,7 @@ void value_add_screen(struct text *text, const struct value *value)
     uint64_t number = sign_take(text, value->number);
     switch ((enum unit)value->unit) {
     case UNIT_DURATION:
+    case UNIT_SECONDS:
         if (number == 0) /* not measured in nanoseconds */
             text_add(text, "0 s");
         else
@@ -53,7 +54,10 @@ void value_add_screen(struct text *text, const struct value *value)
         scaled_screen(text, number, sizes);
         break;
     case UNIT_RATE:
-        value_add_exact(text, number, UNIT_RATE, NULL);
+    case UNIT_BYTES:
+    case UNIT_MEGABYTES:
+    case UNIT_SPEED:
+        value_add_exact(text, number, (enum unit)value->unit, NULL);
         break;
     case UNIT_BANDWIDTH:
         value_add_exact(text, number, UNIT_BANDWIDTH, NULL);
@@ -157,6 +161,7 @@ void value_add_whole(struct text *text, const struct value *value)
 {
     switch ((enum unit)value->unit) {
     case UNIT_DURATION:
+    case UNIT_SECONDS:
         duration_whole(text, sign_take(text, value->number));
         break;
     case UNIT_SIZE:

@@ -360,6 +360,14 @@ static void list_drop(struct world *world, struct cpu *cpu, uint16_t list, uint3
     }
 }
 
+void cpu_cancel(struct world *world, uint32_t work)
+{
+    const uint32_t machine = component_at(world, work_at(world, work)->component)->machine;
+
+    work_drop(world, &machine_at(world, machine)->cpu, work);
+    cpu_fill(world, machine);
+}
+
 void cpu_cancel_all(struct world *world, uint32_t component)
 {
     const uint32_t machine = component_at(world, component)->machine;

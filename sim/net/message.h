@@ -90,6 +90,28 @@ struct message {
             uint32_t first, count;
         } kafka;
 
+        /* sim/net/sql.h */
+        struct {
+            uint64_t key; /* of a row */
+            union {
+                uint64_t time_ns; /* of a statement, besides its CPU */
+                uint64_t place;   /* of an answer */
+            };
+            uint32_t write; /* 0: none */
+            uint32_t tag;   /* the asker's own, comes back */
+            uint32_t value_bytes;
+            uint16_t table;
+            uint16_t error; /* enum sql_error */
+        } sql;
+
+        /* Between a database and its copies: places in its log. */
+        struct {
+            uint32_t first, last;
+            uint32_t written, synced, applied;
+            uint32_t state;
+            uint64_t time_ns;
+        } wal;
+
         /* PROTOCOL_HTTP */
         struct {
             uint64_t number; /* of the client's request, comes back */

@@ -1,0 +1,230 @@
+/* What SQL's messages are called and weigh, the errors word for word, and the names of tables. */
+#include <string.h>
+
+#include "sim/net/sql.h"
+#include "sim/net/tcp/tcp.h"
+
+/* --- errors ----------------------------------------------------------------------------------- */
+
+struct error_words {
+    const char *code, *words; /* {0}: the table */
+};
+
+#define STARTS(words)                                                                              \
+    {                                                                                              \
+        {                                                                                          \
+            "57P03", "FATAL:  the database system is " words                                       \
+        }                                                                                          \
+    }
+#define CLOSED                                                                                     \
+    {                                                                                              \
+        "08006", "server closed the connection unexpectedly"                                       \
+    }
+
+/* A dialect without words of its own has those of the one before it. */
+static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
+    [SQL_FINE] = {{"00000", ""}},
+    [SQL_RESERVED_SLOTS] = {{"53300", "FATAL:  remaining connection slots are reserved for "
+                                      "non-replication superuser connections"},
+                            {"1040", "Too many connections"}},
+    [SQL_TOO_MANY] = {{"53300", "FATAL:  sorry, too many clients already"},
+                      {"1040", "Too many connections"}},
+    [SQL_STARTING_UP] = STARTS("starting up"),
+    [SQL_NOT_YET] = STARTS("not yet accepting connections"),
+    [SQL_IN_RECOVERY] = STARTS("in recovery mode"),
+    [SQL_SHUTTING_DOWN] = STARTS("shutting down"),
+    [SQL_TERMINATED] = {{"57P01", "FATAL:  terminating connection due to administrator command"},
+                        {"1053", "Server shutdown in progress"}},
+    [SQL_IDLE_IN_TRANSACTION] = {{"25P03", "FATAL:  terminating connection due to "
+                                           "idle-in-transaction timeout"}},
+    [SQL_IDLE_SESSION] = {{"57P05", "FATAL:  terminating connection due to idle-session timeout"}},
+    [SQL_STATEMENT_TIMEOUT] = {{"57014", "ERROR:  canceling statement due to statement timeout"},
+                               {"3024", "Query execution was interrupted, maximum statement "
+                                        "execution time exceeded"},
+                               {"1969", "Query execution was interrupted (max_statement_time "
+                                        "exceeded)"}},
+    [SQL_CANCELED] = {{"57014", "ERROR:  canceling statement due to user request"},
+                      {"1317", "Query execution was interrupted"}},
+    [SQL_LOCK_TIMEOUT] = {{"55P03", "ERROR:  canceling statement due to lock timeout"},
+                          {"1205", "Lock wait timeout exceeded; try restarting transaction"}},
+    [SQL_DEADLOCK] = {{"40P01", "ERROR:  deadlock detected"},
+                      {"1213",
+                       "Deadlock found when trying to get lock; try restarting transaction"}},
+    [SQL_ABORTED] = {{"25P02", "ERROR:  current transaction is aborted, commands ignored until end "
+                               "of transaction block"}},
+    [SQL_READ_ONLY] = {{"25006", "ERROR:  cannot execute INSERT in a read-only transaction"},
+                       {"1290", "The MySQL server is running with the --read-only option so it "
+                                "cannot execute this statement"},
+                       {"1290", "The MariaDB server is running with the --read-only option so it "
+                                "cannot execute this statement"}},
+    [SQL_READ_ONLY_UPDATE] = {{"25006",
+                               "ERROR:  cannot execute UPDATE in a read-only transaction"}},
+    [SQL_NO_TABLE] = {{"42P01", "ERROR:  relation \"{0}\" does not exist"},
+                      {"1146", "Table 'app.{0}' doesn't exist"}},
+    [SQL_NO_STATEMENT] = {{"26000", "ERROR:  prepared statement \"s1\" does not exist"},
+                          {"1243", "Unknown prepared statement handler (s1) given to EXECUTE"}},
+    [SQL_DISK_FULL] = {{"53100",
+                        "ERROR:  could not extend file \"base/16385/16391\": No space left "
+                        "on device"},
+                       {"1114", "The table '{0}' is full"}},
+    [SQL_DISK_FAILED] = {{"58030", "ERROR:  could not extend file \"base/16385/16391\": "
+                                   "Input/output error"},
+                         {"1030", "Got error 5 - 'Input/output error' from storage engine"}},
+    [SQL_RECOVERY_CONFLICT] = {{"40001",
+                                "ERROR:  canceling statement due to conflict with recovery"}},
+    [SQL_CONNECTION_LOST] = {CLOSED,
+                             {"2013", "Lost connection to MySQL server during query"},
+                             {"2013", "Lost connection to server during query"}},
+    [SQL_GONE_AWAY] = {CLOSED,
+                       {"2013", "Lost connection to MySQL server during query"},
+                       {"2006", "MySQL server has gone away"}},
+    [SQL_NO_MORE_CLIENTS] = {{"08P01", "FATAL:  no more connections allowed (max_client_conn)"}},
+    [SQL_QUERY_WAIT_TIMEOUT] = {{"08P01", "FATAL:  query_wait_timeout"}},
+    [SQL_LOGIN_FAILING] = {{"08P01", "FATAL:  server login has been failing, try again later "
+                                     "(server_login_retry)"}},
+};
+
+static const struct error_words *words_of(enum sql_dialect dialect, enum sql_error error)
+{
+    const struct error_words *words = &errors[error][dialect];
+    while (words->code == NULL)
+        words--;
+    return words;
+}
+
+const char *sql_error_code(enum sql_dialect dialect, enum sql_error error)
+{
+    return words_of(dialect, error)->code;
+}
+
+void sql_error_add(struct text *text, const struct world *world, enum sql_dialect dialect,
+                   enum sql_error error, uint32_t table)
+{
+    const char *const arguments[4] = {sql_table_name(world, table)};
+    text_add_template(text, words_of(dialect, error)->words, arguments);
+}
+
+/* --- tables ----------------------------------------------------------------------------------- */
+
+#define TABLE_NAME_BYTES 64u /* NAMEDATALEN */
+
+const char *sql_table_name(const struct world *world, uint32_t table)
+{
+    return table == 0 || table > world->tables.count
+               ? "data"
+               : vector_at(&world->region, &world->tables, table - 1);
+}
+
+uint16_t sql_table_find(const struct world *world, const char *name)
+{
+    for (uint32_t table = 0; table <= world->tables.count; table++)
+        if (name[0] == 0 || strncmp(name, sql_table_name(world, table), TABLE_NAME_BYTES - 1) == 0)
+            return (uint16_t)table;
+    return SQL_NO_NUMBER;
+}
+
+uint16_t sql_table(struct world *world, const char *name)
+{
+    uint16_t table = sql_table_find(world, name);
+    if (table != SQL_NO_NUMBER || world->tables.count + 1 == SQL_TABLES_MOST)
+        return table;
+    struct text text = {.at = vector_push(&world->region, &world->tables, TABLE_NAME_BYTES),
+                        .bytes = TABLE_NAME_BYTES};
+    if (text.at == NULL)
+        return SQL_NO_NUMBER;
+    text_add(&text, name);
+    return (uint16_t)world->tables.count;
+}
+
+/* --- messages --------------------------------------------------------------------------------- */
+
+#define ROW(type) [(type)&0xff]
+
+static const uint8_t sizes[SQL_TYPES_END & 0xff] = {
+    ROW(SQL_HELLO) = 84,   ROW(SQL_CHALLENGE) = 78, ROW(SQL_PROOF) = 104,   ROW(SQL_READY) = 64,
+    ROW(SQL_BEGIN) = 11,   ROW(SQL_COMMIT) = 12,    ROW(SQL_ROLLBACK) = 14, ROW(SQL_SELECT) = 48,
+    ROW(SQL_INSERT) = 44,  ROW(SQL_UPDATE) = 52,    ROW(SQL_PING) = 6,      ROW(SQL_SET) = 36,
+    ROW(SQL_PREPARE) = 60, ROW(SQL_RESET) = 17,     ROW(SQL_CANCEL) = 16,   ROW(SQL_QUIT) = 5,
+    ROW(SQL_ALTER) = 48,   ROW(SQL_LOCK) = 24,      ROW(SQL_DROP) = 24,     ROW(SQL_OK) = 22,
+    ROW(SQL_ERROR) = 110};
+
+struct message sql_message(enum sql_dialect dialect, enum sql_type type)
+{
+    return (struct message){.bytes = sizes[type & 0xff],
+                            .type = (uint16_t)type,
+                            .flags = (uint16_t)((unsigned)dialect << SQL_DIALECT_SHIFT)};
+}
+
+struct message sql_error_message(enum sql_dialect dialect, enum sql_error error, bool fatal)
+{
+    struct message message = sql_message(dialect, SQL_ERROR);
+    message.sql.error = (uint16_t)error;
+    message.flags |= fatal ? SQL_FATAL | SQL_UNDONE : 0;
+    return message;
+}
+
+/* MySQL speaks first. */
+void sql_login_begin(struct world *world, uint32_t socket, uint32_t id)
+{
+    const struct message hello = sql_message(SQL_POSTGRES, SQL_HELLO);
+    if (sql_dialect_of(world, tcp_peer(world, socket, id)) == SQL_POSTGRES)
+        tcp_send(world, socket, id, &hello);
+}
+
+enum sql_login sql_login_step(struct world *world, uint32_t socket, uint32_t id,
+                              const struct message *answer)
+{
+    if (answer->type != SQL_CHALLENGE)
+        return answer->type == SQL_READY ? SQL_LOGIN_DONE : SQL_LOGIN_REFUSED;
+    const struct message proof = sql_message(sql_dialect_in(answer), SQL_PROOF);
+    tcp_send(world, socket, id, &proof);
+    return SQL_LOGIN_GOES_ON;
+}
+
+static void row_words(struct text *text, const struct message *message)
+{
+    text_add(text, " id=");
+    text_add_u64(text, message->sql.key);
+}
+
+static void error_words(struct text *text, const struct message *message)
+{
+    text_add_char(text, ' ');
+    text_add(text, sql_error_code(sql_dialect_in(message), (enum sql_error)message->sql.error));
+}
+
+#define ASKS(name, more)                                                                           \
+    {                                                                                              \
+        name, MESSAGE_ASKS, more, NULL, NULL                                                       \
+    }
+#define ANSWERS(name, more)                                                                        \
+    {                                                                                              \
+        name, MESSAGE_ANSWERS, more, NULL, NULL                                                    \
+    }
+
+static const struct message_row sql_rows[] = {
+    ROW(SQL_HELLO) = ASKS("Startup", NULL),
+    ROW(SQL_CHALLENGE) = ANSWERS("Authentication", NULL),
+    ROW(SQL_PROOF) = ASKS("Password", NULL),
+    ROW(SQL_READY) = ANSWERS("Ready", NULL),
+    ROW(SQL_BEGIN) = ASKS("BEGIN", NULL),
+    ROW(SQL_COMMIT) = ASKS("COMMIT", NULL),
+    ROW(SQL_ROLLBACK) = ASKS("ROLLBACK", NULL),
+    ROW(SQL_SELECT) = ASKS("SELECT", row_words),
+    ROW(SQL_INSERT) = ASKS("INSERT", NULL),
+    ROW(SQL_UPDATE) = ASKS("UPDATE", row_words),
+    ROW(SQL_PING) = ASKS("Ping", NULL),
+    ROW(SQL_SET) = ASKS("SET", NULL),
+    ROW(SQL_PREPARE) = ASKS("PREPARE", NULL),
+    ROW(SQL_RESET) = ASKS("DISCARD ALL", NULL),
+    ROW(SQL_CANCEL) = ASKS("Cancel", NULL),
+    ROW(SQL_QUIT) = ASKS("Quit", NULL),
+    ROW(SQL_ALTER) = ASKS("ALTER TABLE", NULL),
+    ROW(SQL_LOCK) = ASKS("LOCK TABLE", NULL),
+    ROW(SQL_DROP) = ASKS("DROP TABLE", NULL),
+    ROW(SQL_OK) = ANSWERS("OK", NULL),
+    ROW(SQL_ERROR) = ANSWERS("ERROR", error_words),
+};
+
+const struct protocol sql_protocol = {PROTOCOL_OF(KIND_POSTGRES), false,
+                                      sizeof sql_rows / sizeof sql_rows[0], sql_rows};

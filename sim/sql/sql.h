@@ -1,0 +1,295 @@
+/*
+ * A SQL database as a process: its state, and what its files call of each other.
+ *
+ * What is committed is a record of its log.  A place counts records from 1, an LSN counts their
+ * bytes; a copy of a record has the same place and LSN in every database that has it.
+ */
+#ifndef SIM_SQL_SQL_H
+#define SIM_SQL_SQL_H
+
+#include "sim/engine/row_list.h"
+#include "sim/ledger/ledger.h"
+#include "sim/net/sql.h"
+#include "sim/sql/locks.h"
+#include "sim/sql/replication.h"
+
+/* --- settings (sql_rows.c) -------------------------------------------------------------------- */
+
+/* The parameters of all dialects in one form; what a dialect lacks is 0 or "". */
+struct sql_settings {
+    uint64_t max_connections, reserved_connections;
+    uint64_t statement_ns, connection_bytes, recovery_speed, startup_ns;
+    uint64_t level; /* enum sql_level */
+    uint64_t fsync; /* MySQL: 1 */
+    uint64_t writer_delay_ns;
+    uint64_t deadlock_timeout_ns;
+    uint64_t lock_timeout_ns;     /* of a table: lock_timeout, lock_wait_timeout; 0: never */
+    uint64_t row_lock_timeout_ns; /* lock_timeout, innodb_lock_wait_timeout */
+    uint64_t statement_timeout_ns, idle_in_transaction_ns, idle_ns;
+    uint64_t log_bytes; /* max_wal_size, innodb_redo_log_capacity */
+    uint64_t checkpoint_ns;
+    uint64_t standby_delay_ns; /* UINT64_MAX: for ever */
+    uint64_t standby_feedback;
+    uint64_t slot_keep_bytes; /* UINT64_MAX: all */
+    uint64_t archive_mode, archive_timeout_ns;
+    uint64_t flush_at_commit, writer_threads, log_bin, sync_binlog;
+    uint64_t deadlock_detect, rollback_on_timeout;
+    uint64_t semi_sync, semi_sync_timeout_ns;
+    uint64_t after_commit; /* 1: others see a commit while it waits for its replica */
+};
+
+/* Parameters that are texts. */
+enum sql_text { SQL_REPLICAOF, SQL_ARCHIVE_TO, SQL_STANDBY_NAMES };
+unsigned sql_text_row(enum sql_text which); /* its row; the last one only PostgreSQL has */
+const char *sql_text(const struct world *world, uint32_t id, enum sql_text which);
+void sql_settings_read(struct world *world, uint32_t id);
+
+/* --- the log (sql_log.c, sql_files.c) --------------------------------------------------------- */
+
+enum sql_change { CHANGE_NOTHING, CHANGE_INSERT, CHANGE_UPDATE, CHANGE_ALTER, CHANGE_DROP };
+
+#define RECORD_COMMITS   1u /* the last one of its transaction */
+#define RECORD_SHOWN     2u /* readers of this database see it */
+#define RECORD_NO_BINLOG 4u /* the tables have it, the binary log lost it */
+
+/* A plain value: standbys, dumps and archives keep copies of it. */
+struct sql_record {
+    uint64_t key;
+    uint64_t time_ns; /* of its commit */
+    uint64_t end;     /* the LSN behind it */
+    uint32_t bytes;
+    uint32_t write;  /* of the ledger; 0: none */
+    uint32_t origin; /* the ledger's member that committed it: with time_ns it tells logs apart */
+    uint32_t before; /* this database's own: the place of the row's version before it */
+    uint16_t table;
+    uint8_t change; /* enum sql_change */
+    uint8_t flags;
+    uint32_t unused;
+};
+
+/* The files of a log, and how far they are.  Places never lie within a transaction. */
+struct sql_files {
+    struct vector segments; /* struct sql_segment, the oldest first */
+    uint64_t written_lsn, synced_lsn;
+    uint32_t written; /* up to this place the kernel has it */
+    uint32_t synced;  /* the process knows that it is on the disk; with fsync=off it thinks so */
+    uint32_t wanted;  /* somebody waits for it to be synced */
+    uint32_t syncing; /* 1: an fsync runs */
+    uint32_t number;  /* in the name of the last segment */
+    uint32_t unused;
+};
+struct sql_segment {
+    uint64_t begin; /* LSN */
+    uint32_t file, unused;
+};
+
+struct sql_log {
+    struct vector records;
+    uint64_t end;           /* LSN */
+    struct sql_files wal;   /* WAL, redo log */
+    struct sql_files bin;   /* the binary log */
+    uint32_t decided;       /* MySQL: up to here the binary log has it as sync_binlog wants it */
+    uint32_t replayed;      /* of a standby: shown up to here */
+    uint32_t marked[3];     /* `decided` as the redo log has it: written, being synced, synced */
+    uint32_t group;         /* the last place of the group that is on its way to the binary log */
+    uint32_t unsynced;      /* groups since its last fsync */
+    uint32_t stalled;       /* 1: it waits for room on the disk */
+    uint64_t checkpoint;    /* LSN: a recovery begins here */
+    uint64_t checkpointing; /* LSN of the one that is under way */
+    uint64_t checkpoint_began_ns;
+    uint32_t checkpoint_stage;
+    uint32_t clean; /* 1: it ended in good order */
+    event_id writer, checkpointer;
+};
+
+/* --- tables (sql_tables.c) -------------------------------------------------------------------- */
+
+struct sql_table {
+    uint64_t rows;    /* that were inserted or changed; any row may be asked for */
+    uint32_t dropped; /* the place of its DROP TABLE; 0: it is there */
+    uint32_t unused;
+};
+
+struct sql_tables {
+    struct vector tables; /* struct sql_table, by number */
+    ref versions;         /* u32 places of updates, hashed by table and key */
+    uint32_t slots, used;
+    uint32_t unused;
+    uint64_t bytes; /* of all rows */
+};
+
+/* --- sessions (sql_sessions.c, sql_statement.c) ----------------------------------------------- */
+
+enum sql_state {
+    SESSION_FREE,
+    SESSION_LOGS_IN,
+    SESSION_IDLE,
+    SESSION_WAITS_TABLE,
+    SESSION_WAITS_ROW,
+    SESSION_RUNS,   /* on a core, or waits for one */
+    SESSION_SLEEPS, /* query_time */
+    SESSION_COMMITS,
+    SESSION_WAITS_COPY /* committed here; waits for a standby */
+};
+
+struct sql_session {
+    uint32_t links[2]; /* among the commits that wait; the first also among the free rows */
+    uint32_t socket;   /* 0: a person's, or the other side has gone */
+    uint32_t peer;     /* component; 0: a person */
+    uint32_t pid;      /* or MySQL's Id; never the same twice */
+    uint8_t state;     /* enum sql_state */
+    uint8_t in_transaction, aborted;
+    uint8_t level, transaction_level; /* enum sql_level */
+    uint8_t prepared;
+    uint8_t counted;          /* 1: it has one of max_connections */
+    uint8_t login_step;       /* challenges so far */
+    uint8_t closing;          /* 1: nothing comes any more */
+    uint8_t released;         /* 1: its commit is shown, its locks are given back */
+    uint16_t fatal;           /* enum sql_error that ends it as soon as its commit is on the disk */
+    uint32_t work;            /* of the CPU */
+    uint32_t first, place;    /* of its commit */
+    uint32_t person;          /* the opener's own number */
+    struct vector changes;    /* struct sql_record: what its transaction has changed */
+    struct message statement; /* that runs, or ran last; type 0: none yet */
+    uint64_t opened_ns, transaction_ns, statement_ns, state_ns; /* since when */
+    uint64_t deadline_ns, timer_ns;
+    event_id timer, sleep;
+};
+
+/* --- the process (sql.c, sql_life.c) ---------------------------------------------------------- */
+
+enum sql_phase {
+    SQL_DOWN,
+    SQL_BOOTS,
+    SQL_RECOVERS,
+    SQL_UP,
+    SQL_SHUT,   /* runs, and takes nobody: sql_shut */
+    SQL_DRAINS, /* stop smart */
+    SQL_ENDS    /* writes its last checkpoint */
+};
+enum sql_stop { STOP_FAST, STOP_SMART, STOP_IMMEDIATE };
+
+enum sql_event {
+    SQL_EVENT_BOOTED,
+    SQL_EVENT_READ,
+    SQL_EVENT_REPLAYED,
+    SQL_EVENT_WORKED,
+    SQL_EVENT_SLEPT,
+    SQL_EVENT_TIMER,
+    SQL_EVENT_NEXT,
+    SQL_EVENT_SYNCED,
+    SQL_EVENT_WRITER,
+    SQL_EVENT_ROOM,
+    SQL_EVENT_CHECKPOINT,
+    SQL_EVENT_CHECKPOINTED,
+    SQL_EVENT_FAILS
+    /* COPY_EVENTS up to LOCKS_EVENT are the copies'; those behind it the persons'. */
+};
+
+#define SQL_TENTHS 11u
+
+struct sql {
+    struct sql_settings set;
+    struct sql_log log;
+    struct sql_tables tables;
+    struct rows sessions;
+    struct locks locks;
+    struct replication replication;
+    struct vector persons;               /* person.c */
+    struct row_list committing;          /* wait for the own disk, in the order of the log */
+    struct row_list waiting[SQL_LEVELS]; /* wait for a standby */
+    struct vector missed;                /* struct late_event */
+    uint32_t dialect;                    /* enum sql_dialect */
+    uint32_t phase;                      /* enum sql_phase */
+    uint32_t stop;                       /* enum sql_stop: what the next SIGTERM means */
+    uint32_t era;                        /* counts starts and crashes: older events are void */
+    uint32_t member;                     /* of the ledger */
+    uint32_t pids;
+    uint32_t restarts; /* 1: it recovers because one of its processes died */
+    uint32_t failing;  /* 1: it is about to end itself */
+    uint32_t data_file, spare_file;
+    uint64_t started_ns, recovery_began_ns, recovery_lsn;
+    uint64_t memory, logging_in;
+    uint64_t tenth, answered[SQL_TENTHS]; /* statements in the last tenths of a second */
+    /* Metrics. */
+    uint64_t connections, active, idle_in_transaction, rejected, most_connections;
+    uint64_t statements, commits, rollbacks, fsyncs, alters, checkpoints, recovery_ns;
+};
+
+static inline struct sql *sql_of(const struct world *world, uint32_t id)
+{
+    return component_state(world, id);
+}
+/* Rows 1..sessions.used; free ones have SESSION_FREE.  Valid until a session is opened. */
+static inline struct sql_session *sql_session(const struct world *world, const struct sql *db,
+                                              uint32_t session)
+{
+    return rows_at(&world->region, &db->sessions, sizeof(struct sql_session), session);
+}
+/* Places 1..log.records.count.  Valid until a record is added. */
+static inline struct sql_record *sql_record(const struct world *world, const struct sql *db,
+                                            uint32_t place)
+{
+    return vector_at_sized(&world->region, &db->log.records, place - 1, sizeof(struct sql_record));
+}
+static inline uint64_t sql_lsn(const struct world *world, const struct sql *db, uint32_t place)
+{
+    return place == 0 ? 0 : sql_record(world, db, place)->end;
+}
+/* It answers the sessions that it has. */
+static inline bool sql_serves(const struct sql *db)
+{
+    return db->phase == SQL_UP || db->phase == SQL_DRAINS;
+}
+
+/* --- for people ------------------------------------------------------------------------------- */
+
+/* An administrator's session without a socket; 0: *why not. */
+uint32_t sql_session_open(struct world *world, uint32_t id, uint32_t person, enum sql_error *why);
+/* A question to an idle one.  The answer comes to person_answered, maybe from within; so does an
+ * error with SQL_FATAL, after which the session is gone.  A crash says nothing: persons_gone. */
+void sql_session_ask(struct world *world, uint32_t id, uint32_t session,
+                     const struct message *question);
+/* pg_cancel_backend, KILL QUERY: the statement fails; false: none runs, or it is past that. */
+bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum sql_error why);
+/* pg_terminate_backend, KILL.  SQL_FINE: without a word. */
+void sql_session_end(struct world *world, uint32_t id, uint32_t session, enum sql_error why);
+
+struct sql_table sql_table_of(const struct world *world, uint32_t id, uint32_t table);
+void sql_kill_backend(struct world *world, uint32_t id);
+/* A line of its log, behind the dialect's word for a note. */
+void sql_note(struct world *world, uint32_t id, const char *words);
+/* After a command that changed it from outside: memory follows, and the kernel may kill it. */
+void sql_settle(struct world *world, uint32_t id);
+
+/* --- for copies ------------------------------------------------------------------------------- */
+
+/* Up to this place standbys may get the log: synced WAL, or what the binary log has. */
+uint32_t sql_log_shippable(const struct world *world, uint32_t id);
+/* The first place whose record the files of the log still have. */
+uint32_t sql_log_oldest(const struct world *world, uint32_t id);
+/* The last place that ends at or before an LSN. */
+uint32_t sql_log_place(const struct world *world, const struct sql *db, uint64_t lsn);
+/* Adds a copy of another database's record (or a CHANGE_NOTHING), not shown yet; ledger_join first.
+ */
+void sql_log_add(struct world *world, uint32_t id, const struct sql_record *record);
+/* Writes all that was added, and syncs it: log.wal.written, log.wal.synced, replication_logged. */
+void sql_log_flush(struct world *world, uint32_t id);
+/* Readers see all up to here. */
+void sql_log_replay(struct world *world, uint32_t id, uint32_t place);
+/* Only so many records stay; no session may be open. */
+void sql_log_cut(struct world *world, uint32_t id, uint32_t count, enum ledger_cause cause);
+/* All that was added is in the tables' files on the disk, and the log begins anew behind it: the
+ * end of a base backup or a restore. */
+void sql_log_settle(struct world *world, uint32_t id);
+/* Asks replication_confirms again for the commits that wait. */
+void sql_commits_confirm(struct world *world, uint32_t id);
+/* Ends all sessions and refuses new ones, until sql_open.  Neither tells the copies. */
+void sql_shut(struct world *world, uint32_t id);
+void sql_open(struct world *world, uint32_t id);
+
+/* --- for faults ------------------------------------------------------------------------------- */
+
+void sql_disk_gone(struct world *world, uint32_t machine);
+
+#endif
