@@ -34,6 +34,7 @@ struct locks {
     ref buckets; /* u32 things, by table and key */
     uint32_t bucket_count, thing_count;
     uint32_t search;              /* counts the searches for a circle */
+    uint64_t turns;               /* counts the waits */
     uint64_t waiting;             /* sessions, now */
     uint64_t deadlocks, timeouts; /* so far */
     uint64_t row_waiting, row_waits, row_wait_ns;

@@ -1,0 +1,97 @@
+/* Inside the locks: for each locked table or row, the list of who has it and the line before it. */
+#ifndef SIM_SQL_LOCK_QUEUE_H
+#define SIM_SQL_LOCK_QUEUE_H
+
+#include "sim/sql/sql.h"
+
+#define WHOLE_TABLE UINT64_MAX /* in the place of a key */
+
+struct claim_list {
+    uint32_t first, last, count;
+};
+
+/* A table or a row.  It is there while somebody has it. */
+struct lock_thing {
+    uint32_t next; /* in its bucket */
+    uint32_t table;
+    uint64_t key;
+    struct claim_list holders, waiters;
+    uint32_t search; /* the last one that came by */
+    uint32_t unused;
+};
+
+struct claim {
+    uint32_t before, next; /* among the holders or the waiters */
+    uint32_t next_held;    /* of its session */
+    uint32_t thing, session;
+    uint32_t mode; /* enum lock_mode */
+    uint64_t since_ns;
+};
+
+/* A session, as the locks know it. */
+struct locker {
+    uint32_t tables, rows; /* lists of the claims that it has */
+    uint32_t row_count;
+    uint32_t wanted;       /* the claim that waits */
+    uint32_t search, from; /* the last search that found it, and through whom */
+    uint32_t next_found;
+    uint32_t unused;
+    uint64_t turn; /* tells the events of this wait from those of earlier ones */
+    uint64_t timeout_ns;
+    event_id end, look;
+};
+
+/* The locks of one database, for the length of a call. */
+struct lock_set {
+    struct world *world;
+    struct region *region;
+    struct locks *locks;
+    uint32_t id;
+};
+
+static inline struct lock_set lock_set_of(const struct world *world, uint32_t id)
+{
+    struct world *owner = (struct world *)(uintptr_t)world; /* readers use it, too */
+    return (struct lock_set){owner, &owner->region, &sql_of(world, id)->locks, id};
+}
+
+static inline struct lock_thing *thing_at(const struct lock_set *set, uint32_t thing)
+{
+    return rows_at(set->region, &set->locks->things, sizeof(struct lock_thing), thing);
+}
+static inline struct claim *claim_at(const struct lock_set *set, uint32_t claim)
+{
+    return rows_at(set->region, &set->locks->claims, sizeof(struct claim), claim);
+}
+/* NULL: it never asked for a lock. */
+static inline struct locker *locker_at(const struct lock_set *set, uint32_t session)
+{
+    const struct vector *lockers = &set->locks->lockers;
+    return session < lockers->count
+               ? vector_at_sized(set->region, lockers, session, sizeof(struct locker))
+               : NULL;
+}
+static inline bool claim_is_shared(const struct claim *claim)
+{
+    return claim->mode == LOCK_READ || claim->mode == LOCK_WRITE;
+}
+
+/* NULL, 0: the world is full. */
+struct locker *locker_need(const struct lock_set *set, uint32_t session);
+uint32_t thing_need(const struct lock_set *set, uint32_t table, uint64_t key);
+void thing_drop(const struct lock_set *set, uint32_t thing);
+void things_clear(const struct lock_set *set);
+
+/* Could it have its lock beside those who have it, were nobody in line? */
+bool claim_fits(const struct lock_set *set, uint32_t claim);
+/* `before`: a claim of the list; 0: at its end. */
+void claim_insert(const struct lock_set *set, struct claim_list *list, uint32_t claim,
+                  uint32_t before);
+void claim_remove(const struct lock_set *set, struct claim_list *list, uint32_t claim);
+
+/* The sessions in the way of a waiting one, as pg_blocking_pids counts them: who has the lock and
+ * who stands before it, if they cannot have it together.  At most `room`; returns how many. */
+uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *sessions,
+                       uint32_t room);
+
+#endif

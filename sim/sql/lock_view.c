@@ -1,0 +1,71 @@
+/* The line in front of a table or a row, for the screens. */
+#include "sim/sql/lock_view.h"
+
+#include "sim/sql/lock_queue.h"
+#include "sim/sql/sql.h"
+
+static enum lock_doing doing_of(const struct sql_session *session, const struct claim *claim)
+{
+    if (claim->mode == LOCK_EXCLUSIVE)
+        return session->statement.type == SQL_ALTER  ? LOCK_DOING_ALTER
+               : session->statement.type == SQL_DROP ? LOCK_DOING_DROP
+                                                     : LOCK_DOING_LOCK;
+    if (session->peer == 0)
+        return LOCK_DOING_LONG_TRANSACTION;
+    return claim->mode == LOCK_READ ? LOCK_DOING_SELECT : LOCK_DOING_WRITE;
+}
+
+static void parties_read(const struct lock_set *set, uint32_t claim, struct lock_party *parties,
+                         uint32_t room)
+{
+    const struct sql *db = sql_of(set->world, set->id);
+    for (uint32_t i = 0; claim != 0 && i < room; i++, claim = claim_at(set, claim)->next) {
+        const struct claim *entry = claim_at(set, claim);
+        const struct sql_session *session = sql_session(set->world, db, entry->session);
+        uint32_t blocker = 0;
+        if (locker_at(set, entry->session)->wanted == claim)
+            lock_blockers(set, entry->session, &blocker, 1);
+        parties[i] = (struct lock_party){
+            .pid = session->pid,
+            .waits_for = blocker != 0 ? sql_session(set->world, db, blocker)->pid : 0,
+            .doing = doing_of(session, entry),
+            .exclusive = !claim_is_shared(entry),
+            .since_ns = entry->since_ns,
+            .work_ns = session->statement.type == SQL_ALTER ? session->statement.sql.time_ns : 0};
+    }
+}
+
+static bool is_before(const struct lock_set *set, const struct lock_thing *a,
+                      const struct lock_thing *b)
+{
+    if (a->waiters.count != b->waiters.count)
+        return a->waiters.count > b->waiters.count;
+    if ((a->key == WHOLE_TABLE) != (b->key == WHOLE_TABLE))
+        return a->key == WHOLE_TABLE;
+    return claim_at(set, a->holders.first)->since_ns < claim_at(set, b->holders.first)->since_ns;
+}
+
+bool lock_view_line(const struct world *world, uint32_t id, struct lock_line *line)
+{
+    const struct lock_thing *best = NULL;
+    memset(line, 0, sizeof *line);
+    if (!sql_is_database(component_at(world, id)->kind))
+        return false;
+    const struct lock_set set = lock_set_of(world, id);
+    for (uint32_t row = 1; row <= set.locks->things.used; row++) {
+        const struct lock_thing *thing = thing_at(&set, row);
+        if (thing->holders.first != 0 && (best == NULL || is_before(&set, thing, best)))
+            best = thing;
+    }
+    if (best == NULL)
+        return false;
+    struct text name = TEXT(line->table);
+    text_add(&name, sql_table_name(world, best->table));
+    line->is_row = best->key != WHOLE_TABLE;
+    line->key = line->is_row ? best->key : 0;
+    line->holders = best->holders.count;
+    line->waiters = best->waiters.count;
+    parties_read(&set, best->holders.first, line->holder, LOCK_VIEW_HOLDERS);
+    parties_read(&set, best->waiters.first, line->waiter, LOCK_VIEW_WAITERS);
+    return true;
+}
