@@ -235,7 +235,7 @@ bool model_open_file(struct model *model, const char *path)
     struct error error;
     struct text words = TEXT(model->message);
     bool input = strcmp(path, "-") == 0; /* the keys come from there */
-    char *text = input ? NULL : text_file_read(path, TEXT_FILE_MOST, &bytes, &error);
+    char *text = input ? NULL : text_file_read(path, &bytes, &error);
     if (input)
         model_tell(model, "%s: %s", path, model_say(model, WORD_NO_FILE));
     if (!text && !input) {

@@ -116,7 +116,7 @@ void batch_guard(void)
 char *batch_read_file(const char *path, size_t *bytes, enum language language)
 {
     struct error error;
-    char *script = text_file_read(path, TEXT_FILE_MOST, bytes, &error);
+    char *script = text_file_read(path, bytes, &error);
     if (!script)
         batch_error(path, NULL, &error, language);
     return script;

@@ -41,7 +41,7 @@ static bool holds(const char *path, const char *name, const char *recipe)
     size_t bytes;
     struct error error;
     head_add(&TEXT(head), name);
-    char *text = text_file_read(path, TEXT_FILE_MOST, &bytes, &error);
+    char *text = text_file_read(path, &bytes, &error);
     bool same =
         text && strncmp(text, head, strlen(head)) == 0 && strcmp(text + strlen(head), recipe) == 0;
     free(text);

@@ -41,7 +41,7 @@ static char *fail(char *text, int reason)
     return NULL;
 }
 
-static char *read_all(int file, size_t most, size_t *bytes)
+static char *read_all(int file, size_t (*most)(const char *beginning), size_t *bytes)
 {
     size_t room = 2 * PIECE_BYTES;
     char *text = malloc(room);
@@ -55,8 +55,10 @@ static char *read_all(int file, size_t most, size_t *bytes)
         size_t seen = *bytes < 2 ? 0 : *bytes - 2;
         *bytes += (size_t)got;
         text[*bytes] = 0;
-        if (*bytes > most)
+        if (*bytes > most(text)) {
+            *bytes = most(text);
             return fail(text, EFBIG);
+        }
         if (got == 0 || memmem(text + seen, *bytes - seen, "\0\0", 3))
             return text;
         if (*bytes + PIECE_BYTES < room)
@@ -69,7 +71,7 @@ static char *read_all(int file, size_t most, size_t *bytes)
     return NULL;
 }
 
-char *input_file_read(const char *path, size_t most, size_t *bytes)
+char *input_file_read(const char *path, size_t (*most)(const char *beginning), size_t *bytes)
 {
     if (strcmp(path, "-") == 0)
         return read_all(STDIN_FILENO, most, bytes);

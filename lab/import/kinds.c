@@ -9,7 +9,6 @@
 #include "lab/import/kinds.h"
 #include "lab/language/text_file.h"
 
-#define FILE_MOST (32u << 20)
 #define LINE_MOST (1 << 20)
 
 static const struct import_kind kinds[] = {
@@ -85,7 +84,7 @@ bool import_is_file(const char *path)
 
 char *import_read(const char *path, size_t *bytes, struct error *error)
 {
-    return text_file_read(path, FILE_MOST, bytes, error);
+    return text_file_read(path, bytes, error);
 }
 
 static bool text_wrong(struct import *import, enum error_id id, uint32_t line, uint32_t column,
@@ -108,7 +107,7 @@ bool import_text_good(struct import *import, char *text, size_t bytes)
             line++;
         }
         if (*at == 0)
-            return text_wrong(import, ERROR_BAD_UTF8, line, (uint32_t)(at - begin) + 1, NULL);
+            return text_wrong(import, ERROR_ZERO_BYTE, line, (uint32_t)(at - begin) + 1, NULL);
         if (at - begin == LINE_MOST)
             return text_wrong(import, ERROR_LINE_HUGE, line, 1, "1 MiB");
         if (foreign && (unsigned char)*at >= 0x80)

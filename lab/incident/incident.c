@@ -112,12 +112,14 @@ void incident_files_release(struct incident_files *files)
     memset(files, 0, sizeof *files);
 }
 
-static bool file_fail(const char *path, enum error_id id, enum language language, struct text *why)
+/* A file that is too large is told as that, whatever else follows from it. */
+static bool file_fail(const char *path, enum error_id id, struct error *error,
+                      enum language language, struct text *why)
 {
     struct command nothing = {.line = 1};
-    struct error error;
-    error_set(&error, id, 0, path, NULL, NULL, NULL);
-    return incident_fail(why, path, &nothing, &error, language);
+    if (error->id != ERROR_FILE_HUGE)
+        error_set(error, id, 0, path, NULL, NULL, NULL);
+    return incident_fail(why, path, &nothing, error, language);
 }
 
 static bool folder_read(const char *folder, struct incident_files *files, enum language language,
@@ -128,9 +130,10 @@ static bool folder_read(const char *folder, struct incident_files *files, enum l
     for (unsigned i = 0; i < 3; i++) {
         char path[PATH_BYTES + 16];
         snprintf(path, sizeof path, "%s/%s", folder, file_names[i]);
-        *to[i] = reading_file(path, NULL);
+        struct error error;
+        *to[i] = reading_file(path, NULL, &error);
         if (!*to[i])
-            return file_fail(path, ERROR_INCIDENT_FILE, language, why);
+            return file_fail(path, ERROR_INCIDENT_FILE, &error, language, why);
     }
     return true;
 }
@@ -140,9 +143,12 @@ bool incident_files_read(const char *path, struct incident_files *files, enum la
 {
     size_t bytes;
     memset(files, 0, sizeof *files);
-    char *sealed = reading_file(path, &bytes); /* a folder is no file */
+    struct error error = {0};
+    char *sealed = reading_file(path, &bytes, &error); /* a folder is no file */
+    if (error.id == ERROR_FILE_HUGE)
+        return file_fail(path, ERROR_FILE_HUGE, &error, language, why);
     enum error_id wrong = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;
-    bool read = sealed ? wrong == ERROR_NONE || file_fail(path, wrong, language, why)
+    bool read = sealed ? wrong == ERROR_NONE || file_fail(path, wrong, &error, language, why)
                        : folder_read(path, files, language, why);
     free(sealed);
     if (!read)
@@ -215,7 +221,8 @@ bool incident_is_folder(const char *path)
     bool found = false;
     for (unsigned i = 0; i < LANGUAGES && !found; i++) {
         snprintf(name, sizeof name, "%s/%s", path, text_names[i]);
-        char *words = reading_file(name, NULL);
+        struct error error;
+        char *words = reading_file(name, NULL, &error);
         found = words && strstr(words, "\n## page") != NULL;
         free(words);
     }

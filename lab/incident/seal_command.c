@@ -63,9 +63,11 @@ static bool world_alone(const char *path, struct incident_files *files, enum lan
     struct command command;
     struct error error;
     bool rings = false;
-    files->world = reading_file(path, NULL);
-    if (!files->world)
-        return fail(path, ERROR_NO_FILE, strerror(errno), language) == STATUS_HELD;
+    files->world = reading_file(path, NULL, &error);
+    if (!files->world) {
+        batch_error(path, NULL, &error, language);
+        return false;
+    }
     for (const char *at = files->world; *at; at += strcspn(at, "\n"), at += *at == '\n') {
         char line[COMMAND_BYTES];
         snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at);
@@ -172,9 +174,12 @@ int open_command(int argc, char **argv, enum language language)
     size_t bytes = 0;
     if (argc < 2 || argc > 3)
         return batch_usage(argc > 3 ? argv[3] : "", "open", language);
-    char *sealed = reading_file(argv[1], &bytes);
-    if (!sealed)
-        return fail(argv[1], ERROR_NO_FILE, strerror(errno ? errno : EISDIR), language);
+    struct error error;
+    char *sealed = reading_file(argv[1], &bytes, &error);
+    if (!sealed) {
+        batch_error(argv[1], NULL, &error, language);
+        return STATUS_WRONG;
+    }
     enum error_id wrong = seal_read(sealed, bytes, &files);
     free(sealed);
     if (wrong != ERROR_NONE)

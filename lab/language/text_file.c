@@ -63,12 +63,19 @@ static void lines_end(char *text, size_t bytes)
         *at = '\n';
 }
 
-char *text_file_read(const char *path, size_t most, size_t *bytes, struct error *error)
+/* A shared run holds all that an app wrote. */
+static size_t most_of(const char *beginning)
+{
+    static const char shared[] = "made-with ";
+    return (size_t)(strncmp(beginning, shared, sizeof shared - 1) == 0 ? 512 : 32) << 20;
+}
+
+char *text_file_read(const char *path, size_t *bytes, struct error *error)
 {
     char limit[32];
-    char *text = input_file_read(path, most, bytes);
+    char *text = input_file_read(path, most_of, bytes);
     if (!text && errno == EFBIG) {
-        snprintf(limit, sizeof limit, "%zu MiB", most >> 20);
+        snprintf(limit, sizeof limit, "%zu MiB", *bytes >> 20);
         error_set(error, ERROR_FILE_HUGE, 0, limit, NULL, NULL, NULL);
         return NULL;
     }

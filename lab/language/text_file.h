@@ -7,11 +7,9 @@
 
 #include "sim/sim.h"
 
-#define TEXT_FILE_MOST (512u << 20) /* a shared run of an app that wrote a lot */
-
 /* All of a file as UTF-8, `-` is standard input; a NUL that is not counted ends it, and the caller
  * frees it.  What is neither UTF-8 nor UTF-16 stays as it is.  NULL with the error when it cannot
- * be read or has more than `most` bytes. */
-char *text_file_read(const char *path, size_t most, size_t *bytes, struct error *error);
+ * be read or has more than 32 MiB; a shared run, which the lab wrote itself, may have 512. */
+char *text_file_read(const char *path, size_t *bytes, struct error *error);
 
 #endif

@@ -64,10 +64,10 @@ void check_front(struct check *check);
 /* The same keys, steps, questions and goals in both languages, all of them there
  * (check_parity.c). */
 void check_parity(struct check *check);
-/* Words: no literal **, NFC, no number from nowhere, no place or link that leads nowhere
+/* Words: no literal **, no number from nowhere, no place or link that leads nowhere
  * (check_text.c). */
 void check_words(struct check *check);
-/* Of one file: NFC, and links that lead somewhere. */
+/* Of one file: links that lead somewhere. */
 void check_file(struct check *check, const struct lesson_text *text);
 /* Names of answers, hides, faults, prices, goals, commands exist (check_names.c). */
 void check_names(struct check *check);

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <uninorm.h>
 
 /* What is asked of a sentence. */
 enum {
@@ -131,37 +130,6 @@ static bool is_sentence(enum block_kind kind)
 
 /* --- the file as it is written ---------------------------------------------------------------- */
 
-/* The first byte at which a line is not NFC; its length when it is. */
-static size_t nfc_of(const char *line, size_t bytes)
-{
-    size_t length = 0, same = 0;
-    uint8_t *normal = u8_normalize(UNINORM_NFC, (const uint8_t *)line, bytes, NULL, &length);
-    while (normal && same < bytes && same < length && (uint8_t)line[same] == normal[same])
-        same++;
-    if (normal && length == bytes && same == bytes) {
-        free(normal);
-        return bytes;
-    }
-    free(normal);
-    while (same && ((unsigned char)line[same] & 0xC0) == 0x80)
-        same--;
-    return same < bytes ? same : 0;
-}
-
-static void nfc_check(struct check *check, const struct lesson_text *text)
-{
-    uint32_t number = 1;
-    for (const char *line = text->source; *line; number++) {
-        size_t bytes = strcspn(line, "\n"), good = nfc_of(line, bytes);
-        struct spot spot = spot_text(text, number, NULL);
-        for (size_t i = 0; i <= good; i++)
-            spot.column += ((unsigned char)line[i] & 0xC0) != 0x80;
-        if (good < bytes)
-            check_fail(check, spot, ERROR_LESSON_NFC, NULL, NULL, NULL);
-        line += bytes + (line[bytes] == '\n');
-    }
-}
-
 /* A path leads from the lesson's folder; what is on the net is not asked. */
 static void link_check(struct check *check, const struct lesson_text *text,
                        const struct lesson_link *link)
@@ -185,7 +153,6 @@ static void link_check(struct check *check, const struct lesson_text *text,
 
 void check_file(struct check *check, const struct lesson_text *text)
 {
-    nfc_check(check, text);
     for (uint32_t i = 0; i < text->link_count; i++)
         link_check(check, text, &text->links[i]);
 }

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <uninorm.h>
+#include <unistr.h>
 
 #include "lab/language/text_file.h"
 #include "lab/lesson/reading.h"
@@ -96,17 +98,45 @@ bool reading_part(struct reading *reading, enum lesson_step step, const char *na
     return true;
 }
 
-char *reading_file(const char *path, size_t *bytes)
+/* Some programs on a Mac save each letter of a Korean syllable by itself (NFD). */
+static char *composed(char *source, size_t *bytes)
+{
+    size_t length = 0;
+    if (u8_check((uint8_t *)source, *bytes))
+        return source;
+    uint8_t *normal = u8_normalize(UNINORM_NFC, (uint8_t *)source, *bytes + 1, NULL, &length);
+    if (!normal)
+        return source;
+    free(source);
+    *bytes = length - 1;
+    return (char *)normal;
+}
+
+char *reading_file(const char *path, size_t *bytes, struct error *error)
 {
     struct stat about;
-    struct error error;
     size_t read = 0;
-    errno = 0; /* a folder is no file, and that is no failure of the system */
-    if (stat(path, &about) != 0 || !S_ISREG(about.st_mode))
+    errno = EISDIR;
+    if (stat(path, &about) != 0 || !S_ISREG(about.st_mode)) {
+        error_set(error, ERROR_NO_FILE, 0, path, strerror(errno), NULL, NULL);
         return NULL;
-    char *source = text_file_read(path, TEXT_FILE_MOST, &read, &error);
+    }
+    char *source = text_file_read(path, &read, error);
+    source = source ? composed(source, &read) : NULL;
     if (bytes)
         *bytes = read;
+    return source;
+}
+
+/* One of a lesson's three files. */
+static char *file_read(struct reading *reading)
+{
+    struct error error;
+    char *source = reading_file(reading->path, NULL, &error);
+    if (!source && error.id == ERROR_FILE_HUGE)
+        reading_fail(reading, 1, 1, error.id, error.arguments[0], NULL);
+    else if (!source)
+        reading_fail(reading, 1, 1, ERROR_LESSON_FILE, reading->path, NULL);
     return source;
 }
 
@@ -130,19 +160,17 @@ static bool text_read(struct lesson *lesson, const char *folder, enum language w
     struct lesson_text *to = &lesson->text[which];
     snprintf(path, sizeof path, "%s/%s.md", folder, which == LANGUAGE_KO ? "ko" : "en");
     to->path = strdup(path);
-    char *source = to->source = to->path ? reading_file(path, NULL) : NULL;
     for (unsigned step = 0; step < STEP_COUNT; step++)
         to->part_count[step] = 1;
-    if (source)
-        plain_lines(source);
-    struct reading reading = {.path = path,
-                              .source = source,
-                              .language = language,
-                              .lesson = lesson,
-                              .to = to,
-                              .why = why};
+    struct reading reading = {
+        .path = path, .language = language, .lesson = lesson, .to = to, .why = why};
+    if (!to->path)
+        return reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
+    char *source = to->source = file_read(&reading);
     if (!source)
-        return reading_fail(&reading, 1, 1, ERROR_LESSON_FILE, path, NULL);
+        return false;
+    plain_lines(source);
+    reading.source = source;
     const char *body = reading_front(&reading);
     if (!body || lesson->whole)
         return body && reading_markdown(&reading, body);
@@ -195,10 +223,10 @@ static struct lesson *open_some(const char *folder, enum language language, bool
     lesson->whole = whole;
     snprintf(path, sizeof path, "%.*s/world.lab", (int)end, folder);
     lesson->world_path = strdup(path);
-    lesson->world = whole ? reading_file(path, NULL) : NULL;
     struct reading reading = {.path = path, .language = language, .why = why};
-    if (!lesson->world_path || (whole && !lesson->world))
-        reading_fail(&reading, 1, 1, ERROR_LESSON_FILE, path, NULL);
+    lesson->world = whole ? file_read(&reading) : NULL;
+    if (!lesson->world_path)
+        reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
     path[end] = 0;
     if (reading.failed || !text_read(lesson, path, LANGUAGE_EN, language, why) ||
         !text_read(lesson, path, LANGUAGE_KO, language, why)) {

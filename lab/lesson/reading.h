@@ -40,8 +40,9 @@ bool reading_part(struct reading *reading, enum lesson_step step, const char *na
 struct block *reading_block(struct reading *reading, enum lesson_step step, enum block_kind kind,
                             const char *words, uint32_t line);
 
-/* A file as NUL-ended text; NULL when it cannot be read. */
-char *reading_file(const char *path, size_t *bytes);
+/* A file as NUL-ended text, its letters composed (NFC); NULL with the error when it cannot be read.
+ */
+char *reading_file(const char *path, size_t *bytes, struct error *error);
 
 /* The step a heading names, STEP_COUNT none. */
 enum lesson_step reading_step(const struct reading *reading, const char *name);

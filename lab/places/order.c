@@ -6,7 +6,11 @@
 #include "lab/files/input_file.h"
 #include "lab/places/places.h"
 
-#define ORDER_BYTES_MOST 65536
+static size_t order_bytes_most(const char *beginning)
+{
+    (void)beginning;
+    return 65536;
+}
 
 /* Of the program's own from `first` on, the one that is called so; `count`: none is. */
 static uint32_t called(const struct content *places, uint32_t first, uint32_t count,
@@ -31,7 +35,7 @@ void places_order(enum shelf shelf, struct content *places, uint32_t count)
     if (!places_home(shelf, folder))
         return;
     snprintf(path, sizeof path, "%s/order", folder);
-    char *order = input_file_read(path, ORDER_BYTES_MOST, &bytes);
+    char *order = input_file_read(path, order_bytes_most, &bytes);
     if (!order)
         return;
     for (char *line = strtok_r(order, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {

@@ -34,7 +34,7 @@ static bool line_read(struct session *session, const char *at, size_t bytes, uin
     bool whole = strlen(line) == bytes; /* a NUL byte is no text */
     bool split = language_split(&command, line, number, error);
     if (split && !whole) {
-        error_set(error, ERROR_BAD_UTF8, 0, NULL, NULL, NULL, NULL);
+        error_set(error, ERROR_ZERO_BYTE, 0, NULL, NULL, NULL, NULL);
         error->line = number;
         error->column = 1;
         for (const char *c = line; *c; c++)

@@ -35,7 +35,7 @@ static bool file_has(const char *name, const char *words)
 {
     size_t bytes;
     struct error error;
-    char *text = text_file_read(path_of(name), TEXT_FILE_MOST, &bytes, &error);
+    char *text = text_file_read(path_of(name), &bytes, &error);
     bool has = text && strstr(text, words);
     free(text);
     return has;

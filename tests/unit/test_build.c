@@ -376,7 +376,7 @@ static void so_it_is_in_each_world_of_the_sandbox(void **state)
     for (uint32_t i = 0; i < count; i++) {
         size_t bytes;
         struct error error;
-        char *script = text_file_read(worlds[i].path, TEXT_FILE_MOST, &bytes, &error);
+        char *script = text_file_read(worlds[i].path, &bytes, &error);
         for (uint64_t seed = 0; seed < 2 && !worlds[i].own; seed++)
             play(script, 100 + 2 * i + seed, 6);
         free(script);

@@ -126,14 +126,16 @@ static void text_is_read_in_the_encodings_of_windows(void **unused)
     assert_line("add store cache on redis-1 save=\"5 5\" appendonly=yes");
     assert_int_equal(sh("$O import - < /dev/null"), 2);
     assert_int_equal(sh("printf 'port 1\\nappendonly\\0yes\\n' | $O import -"), 2);
-    assert_line("-:2:11: this text is not UTF-8; save the file as UTF-8");
+    assert_line(
+        "-:2:11: here stands a zero byte, which no text has; remove it, or name a text file");
 }
 
 static void what_never_ends_is_refused(void **unused)
 {
     (void)unused;
     assert_int_equal(sh("$O import /dev/zero"), 2);
-    assert_line("/dev/zero:1:1: this text is not UTF-8; save the file as UTF-8");
+    assert_line("/dev/zero:1:1: here stands a zero byte, which no text has; remove it, or name a "
+                "text file");
     assert_int_equal(sh("head -c 1100000 /dev/zero | tr '\\0' a | $O import -"), 2);
     assert_line("-:1:1: the line has more than 1 MiB; name a text file with shorter lines");
 }

@@ -273,8 +273,8 @@ static void test_words_as_they_are_shown(void **state)
         {KO, "부숴 보세요", "**부숴(break)**를", "ko.md:22:1: `**` is left in the text"},
         {KO, "부숴 보세요", "**부숴**(break)를", NULL},
         {EN, "hint \"Redis can write two", "hint \"There are **two**", "en.md:83:17: `**` is left"},
-        {KO, "그 주문은", "그 주문은", "ko.md:16:20: this text is not NFC"},
-        {KO, "title: 새", "title: 새", "ko.md:3:8: this text is not NFC"},
+        {KO, "그 주문은", "그 주문은", NULL},
+        {KO, "title: 새", "title: 새", NULL},
     };
     (void)state;
     rows_check(ROWS(rows), 0);

@@ -42,7 +42,7 @@ static void begin(struct model *model)
     const struct session_options options = {.leaves_out = is_left_out, .leaves_out_user = orders};
     const char *path = model->home.lessons[home_plug(model)]->world_path;
     orders->since_ns = FIRST_NS;
-    orders->script = text_file_read(path, TEXT_FILE_MOST, &bytes, &error);
+    orders->script = text_file_read(path, &bytes, &error);
     orders->session = orders->script ? session_open(orders->script, bytes, &options, &error) : NULL;
     if (orders->session && session_build(orders->session) == SESSION_FAILED) {
         session_close(orders->session);

@@ -1,0 +1,58 @@
+/* One limit of size for all that people bring: what is past it is refused before it is read. */
+#include "tests/unit/import_fixture.h"
+
+#define TOO_LARGE "the file has more than 32 MiB; name a smaller one"
+#define COMMENTS  "yes '# a line that says nothing at all' | head -c "
+
+static void a_world_and_a_progress_text(void **unused)
+{
+    (void)unused;
+    assert_int_equal(sh(COMMENTS "33554432 | $O run -"), 0);
+    assert_int_equal(sh(COMMENTS "33554433 >big.lab; $O run big.lab"), 2);
+    assert_non_null(strstr(output, TOO_LARGE));
+    assert_int_equal(sh("XDG_DATA_HOME=$PWD $O progress import big.lab"), 2);
+    assert_non_null(strstr(output, TOO_LARGE));
+    assert_int_equal(sh("$O open big.lab"), 2);
+    assert_non_null(strstr(output, TOO_LARGE));
+}
+
+static void a_shared_run_may_be_larger(void **unused)
+{
+    (void)unused;
+    assert_int_equal(sh("{ echo made-with 0.4.0; " COMMENTS "34000000; } | $O run -"), 0);
+}
+
+static void a_lesson_and_an_incident(void **unused)
+{
+    (void)unused;
+    assert_int_not_equal(sh("$O new lesson big; " COMMENTS
+                            "34000000 >>$(ls lessons/*/en.md); $O check lessons/*big"),
+                         0);
+    assert_non_null(strstr(output, "en.md:1:1: " TOO_LARGE));
+    assert_int_not_equal(sh("$O new incident big; " COMMENTS
+                            "34000000 >>$(ls on-call/*/world.lab); $O check on-call/*big"),
+                         0);
+    assert_non_null(strstr(output, TOO_LARGE));
+}
+
+static int folder_make(void **unused)
+{
+    (void)unused;
+    return mkdtemp(folder) ? 0 : -1;
+}
+
+static int folder_remove(void **unused)
+{
+    (void)unused;
+    return sh("rm -rf big.lab lessons on-call outage && rmdir \"$PWD\"");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_world_and_a_progress_text),
+        cmocka_unit_test(a_shared_run_may_be_larger),
+        cmocka_unit_test(a_lesson_and_an_incident),
+    };
+    return cmocka_run_group_tests(tests, folder_make, folder_remove);
+}
