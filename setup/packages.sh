@@ -73,10 +73,13 @@ install_packages() {
         fi
         root="sudo"
     fi
+    local log="$here/build/install.log"
+    mkdir -p "$here/build"
     # shellcheck disable=SC2086
     if ! { $root apt-get update -qq &&
-        $root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing; } >&2; then
-        echo "apt-get could not install: $missing" >&2
+        $root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing; } >"$log" 2>&1; then
+        tail -n 15 "$log" >&2
+        echo "apt-get could not install: $missing (the whole log is $log)" >&2
         echo "Is there a network? Try: apt-get update && apt-get install $missing" >&2
         exit 2
     fi
