@@ -20,6 +20,7 @@
  */
 
 const HOME = '/home/lab';
+const PROGRAM = 'outage.wasm.xz';
 const DEFECT_STATUS = 3;
 
 /** What Emscripten made of the C sources; null while it loads. @type {any} */
@@ -159,21 +160,21 @@ function type(text) {
 
 // --- the start ---
 
-/** Compiles while it downloads, whatever type the host gives the file. @param {Promise<{wasmBytes: number}>} glue */
+/** Unpacks and compiles while it downloads. @param {Promise<{packedBytes: number}>} glue */
 async function compile(glue) {
-  const response = await fetch(new URL('outage.wasm', location.href));
-  if (!response.ok || !response.body) throw new Error(`outage.wasm: ${response.status} ${response.statusText}`);
-  const of = (await glue).wasmBytes; // Content-Length is that of the compressed file
+  const [response, { XzReadableStream }, { packedBytes }] = await Promise.all([
+    fetch(new URL(PROGRAM, location.href)), import(new URL('xz.js', location.href).href), glue]);
+  if (!response.ok || !response.body) throw new Error(`${PROGRAM}: ${response.status} ${response.statusText}`);
   let done = 0;
   const counted = new TransformStream({
     transform(piece, stream) {
       done += piece.length;
-      postMessage({ type: 'loading', done, of });
+      postMessage({ type: 'loading', done, of: packedBytes }); // not every host gives a Content-Length
       stream.enqueue(piece);
     },
   });
   const headers = { 'Content-Type': 'application/wasm' };
-  return WebAssembly.compileStreaming(new Response(response.body.pipeThrough(counted), { headers }));
+  return WebAssembly.compileStreaming(new Response(new XzReadableStream(response.body.pipeThrough(counted)), { headers }));
 }
 
 /** @param {Record<string, string>} env */

@@ -19,7 +19,7 @@ page_steps() {
     page_modules &&
         make -s -j "${OUTAGE_JOBS:-$(nproc)}" -f setup/page/Makefile ${OUTAGE_PAGE_CACHE:+CACHE="$OUTAGE_PAGE_CACHE"} &&
         rm -rf $next && page/gather $next && page/font $next &&
-        cp $work/outage.js $work/outage.wasm page/worker.js $next/ &&
+        cp $work/outage.js $work/outage.wasm.xz page/worker.js $next/ &&
         rm -rf build/page build/page.zip && mv $next build/page &&
         (cd build/page && zip -q -9 -r -X ../page.zip .)
 }
@@ -28,7 +28,7 @@ page_steps() {
 build_page() {
     local log="$here/build/page.log"
     mkdir -p "$here/build"
-    [ -e "$here/build/page/outage.wasm" ] || echo "Building the page, the first time takes a few minutes ..." >&2
+    [ -e "$here/build/page/outage.wasm.xz" ] || echo "Building the page, the first time takes a few minutes ..." >&2
     if ! (cd "$here" && page_steps) >"$log" 2>&1; then
         tail -n 40 "$log" >&2
         echo "The build failed; the whole log is $log" >&2
@@ -43,7 +43,7 @@ page_size() {
         bytes=$(gzip -9 <"$file" | wc -c)
         all=$((all + bytes))
         printf '%8d %s\n' "$bytes" "${file#"$here"/build/page/}"
-    done < <(find "$here/build/page" -type f \( -name '*.wasm' -o -name '*.*js' -o -name '*.css' -o -name index.html \) | sort)
+    done < <(find "$here/build/page" -type f \( -name '*.wasm.xz' -o -name '*.*js' -o -name '*.css' -o -name index.html \) | sort)
     echo "   $all bytes with gzip, of at most $PAGE_BYTES_MOST"
     [ "$all" -le "$PAGE_BYTES_MOST" ]
 }

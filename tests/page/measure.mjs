@@ -55,7 +55,7 @@ async function lesson(browser, renderer) {
 }
 
 const all = ['', 'main'].flatMap(below => readdirSync(join(folder, below)).map(name => join(below, name)))
-  .filter(name => /\.(html|css|js|wasm|data|svg|woff2)$/.test(name));
+  .filter(name => /\.(html|css|js|xz|data|svg|woff2)$/.test(name));
 console.log(`before the first picture: ${kilobytes(all.filter(name => !/webgl|woff2/.test(name)))}; in all: ${kilobytes(all)}`);
 const browser = await launch();
 for (let visit = 0; visit < VISITS; visit++) console.log(`first picture: ${await firstPicture(browser)}`);
