@@ -106,6 +106,12 @@ set_tests_properties(many_random_worlds many_messages messages_of_seed_1130 mess
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/term/CMakeLists.txt)
   add_subdirectory(term)
 endif()
+
+# The programs of the tests that ./check runs in release.
+add_custom_target(release_tests)
+add_dependencies(release_tests ${LONG_TESTS} ${LONG_SCREEN_TESTS} test_random_worlds test_messages_random test_log_random
+                 test_bus_random test_at_risk test_app_hidden)
+
 # Films of the lessons, to look at: tests/shots/films builds and runs it.
 add_executable(film EXCLUDE_FROM_ALL shots/film.c)
 target_link_libraries(film PRIVATE lab PkgConfig::CMOCKA)
@@ -263,7 +269,7 @@ foreach(world ${TRUTHS})
   set_tests_properties(truth_${system}.${name} PROPERTIES LABELS "truth;large" TIMEOUT ${PATIENCE}
                        ENVIRONMENT "${TEST_ENVIRONMENT}")
 endforeach()
-foreach(system redis net ws slowdisk queue alarm)
+foreach(system redis net ws slowdisk queue alarm db)
   add_test(NAME truth_table_${system} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/truth/replay --table
            ${CMAKE_CURRENT_SOURCE_DIR}/truth/${system})
   set_tests_properties(truth_table_${system} PROPERTIES LABELS "truth;large" TIMEOUT ${PATIENCE})

@@ -20,4 +20,6 @@ foreach(source ${SCREEN_TESTS})
 endforeach()
 set_tests_properties(test_lab PROPERTIES COST 10) # the longest: it begins first
 # Many screens, or two worlds, take the sanitizers long.
-set_tests_properties(test_twins test_queue_golden test_server_screen test_copies PROPERTIES LABELS "screen;large")
+set(LONG_SCREEN_TESTS test_twins test_queue_golden test_server_screen test_copies)
+set(LONG_SCREEN_TESTS ${LONG_SCREEN_TESTS} PARENT_SCOPE)
+set_tests_properties(${LONG_SCREEN_TESTS} PROPERTIES LABELS "screen;large")
