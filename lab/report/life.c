@@ -114,6 +114,9 @@ static const char *const causes[LOST_CAUSES][2] = {
                      "for it was away",
                      "사라짐: RabbitMQ는 죽은 메시지를 confirm 없이 한 번만 전달합니다. 그때 받을 "
                      "큐가 응답하지 않았습니다"},
+    [LOST_DROPPED] = {"gone: its table was dropped", "사라짐: DROP TABLE로 테이블이 지워졌습니다"},
+    [LOST_RESTORE] = {"gone: the backup that was restored did not have it",
+                      "사라짐: 복원한 백업에 없었습니다"},
     [LOST_WORKER] = {"gone with its worker: it was acked before it was done",
                      "워커와 함께 사라짐: 끝내기 전에 이미 ack했습니다"},
 };

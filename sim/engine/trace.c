@@ -104,6 +104,8 @@ static const char *const causes[TRACE_CAUSES] = {
     "no queue took it",
     "in the log, not read",
     "the queue for dead letters was away",
+    "its table was dropped",
+    "a restore went back",
 };
 
 /* "latency 80ms" of a record whose a is a parameter's row; a text is read where it stands now. */

@@ -47,6 +47,8 @@ enum ledger_cause {
     LOST_UNROUTED, /* no queue took it */
     LOST_UNREAD,   /* a file has it that the start did not read */
     LOST_LETTER,   /* a dead letter is sent on once: the queue for it was away */
+    LOST_DROPPED,  /* DROP TABLE */
+    LOST_RESTORE,  /* a database went back to a backup that does not have it */
     LOST_CAUSES
 };
 
@@ -107,6 +109,8 @@ void ledger_open(struct world *world, uint32_t id); /* becomes a member, alone i
 uint32_t ledger_member(const struct world *world, uint32_t id); /* from 1, never reused; 0 none */
 uint32_t ledger_members(const struct world *world);             /* how many there are */
 void ledger_join(struct world *world, uint32_t id, uint32_t other); /* it copies `other` */
+/* The same by their numbers: a backup outlives the member that it was made of. */
+void ledger_join_members(struct world *world, uint32_t member, uint32_t other);
 /* Members that ever copied each other, directly or through others, are kin: the next one in their
  * ring; itself when it is alone. */
 uint32_t ledger_next_kin(const struct world *world, uint32_t member);

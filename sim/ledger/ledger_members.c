@@ -38,15 +38,19 @@ uint32_t ledger_members(const struct world *world)
 
 void ledger_join(struct world *world, uint32_t id, uint32_t other)
 {
-    uint32_t a = ledger_member(world, id), b = ledger_member(world, other);
-    if (a == 0 || b == 0)
+    ledger_join_members(world, ledger_member(world, id), ledger_member(world, other));
+}
+
+void ledger_join_members(struct world *world, uint32_t member, uint32_t other)
+{
+    if (member == 0 || other == 0)
         return;
-    struct ledger_member *one = member_at(world, a), *two = member_at(world, b);
+    struct ledger_member *one = member_at(world, member), *two = member_at(world, other);
     one->group = two->group;
     if (one->kin == two->kin)
         return;
     uint32_t kin = two->kin;
-    for (uint32_t i = a; member_at(world, i)->kin != kin; i = member_at(world, i)->next)
+    for (uint32_t i = member; member_at(world, i)->kin != kin; i = member_at(world, i)->next)
         member_at(world, i)->kin = kin;
     uint32_t next = one->next; /* two rings become one */
     one->next = two->next;

@@ -26,6 +26,8 @@ static const char *const cause_words[LOST_CAUSES][2] = {
                      "로그에 있지만 appendonly no로 시작해 읽지 않음"},
     [LOST_LETTER] = {"a dead letter, sent on once: the queue for it was away",
                      "죽은 메시지는 한 번만 전달함: 받을 큐가 응답하지 않았음"},
+    [LOST_DROPPED] = {"its table was dropped", "DROP TABLE로 테이블과 함께 지워짐"},
+    [LOST_RESTORE] = {"the backup that was restored did not have it", "복원한 백업에 없던 쓰기"},
     [LOST_WORKER] = {"acked before it was done, by a worker that died",
                      "끝내기 전에 ack한 워커가 죽음"}};
 
