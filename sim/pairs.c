@@ -73,6 +73,25 @@ bool pair_missing(const struct kind *kind, const struct command *command, unsign
                      word, meant, NULL, NULL);
 }
 
+static bool value_read(struct world *world, const struct kind *kind, unsigned row,
+                       const char *words, struct pairs *pairs, struct error *error)
+{
+    static const char counted[] = "on-failure:"; /* Docker's way to give two of our values */
+    if (row == restart_first_row(kind) && strncmp(words, counted, sizeof counted - 1) == 0) {
+        unsigned most = row + RESTART_MOST;
+        pairs->given[most] =
+            parameter_parse(world, &kind->parameters[most], words + sizeof counted - 1,
+                            &pairs->values[most], error);
+        if (!pairs->given[most])
+            return false;
+        words = "on-failure";
+    }
+    if (kind->takes_list && kind->takes_list(row))
+        return parameter_parse_list(world, &kind->parameters[row], words, &pairs->values[row],
+                                    error);
+    return parameter_parse(world, &kind->parameters[row], words, &pairs->values[row], error);
+}
+
 bool pair_read(struct world *world, const struct kind *kind, const struct command *command,
                unsigned word, const char *words, struct pairs *pairs, struct error *error)
 {
@@ -104,7 +123,7 @@ bool pair_read(struct world *world, const struct kind *kind, const struct comman
     if (pairs->given[row] && kind->parameters[row].unit == UNIT_TEXT)
         string_give(world, (ref)pairs->values[row]);
     pairs->given[row] = false;
-    if (!parameter_parse(world, &kind->parameters[row], written, &pairs->values[row], error)) {
+    if (!value_read(world, kind, (unsigned)row, written, pairs, error)) {
         error->word = (uint16_t)word;
         error->byte = (uint16_t)(skipped + bytes + 1);
         return false;
@@ -164,7 +183,7 @@ void place_of(const struct kind *kind, const struct command *command, unsigned f
 bool pairs_check(struct world *world, uint32_t id, const struct kind *kind, ref base,
                  const struct pairs *pairs, unsigned *parameter, struct error *error)
 {
-    uint64_t values[64];
+    uint64_t values[PARAMETERS_MOST];
     if (!kind->check)
         return true;
     memcpy(values, arena_at(&world->region, base), kind->parameter_count * sizeof values[0]);
@@ -234,11 +253,11 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
             value_put(world, kind, component_at(world, id)->running, i, again);
         }
         value_put(world, kind, component_at(world, id)->file, i, pairs->values[i]);
-        component_at(world, id)->written |= 1ull << i;
+        parameter_mark_written(world, id, i);
         bool words = kind->parameters[i].unit == UNIT_TEXT;
         trace(world, id, TRACE_SET, i,
               words ? words_digest(string_at(world, (ref)pairs->values[i])) : pairs->values[i]);
-        if (runs && kind->changed)
+        if (runs && kind->changed && i < restart_first_row(kind))
             kind->changed(world, id, i);
     }
     if (runs && kind->settled)

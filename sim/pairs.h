@@ -6,11 +6,9 @@
 
 #include "sim/sim.h"
 
-#define PAIRS_MAX 64
-
 struct pairs {
-    uint64_t values[PAIRS_MAX]; /* by the kind's row */
-    bool given[PAIRS_MAX];
+    uint64_t values[PARAMETERS_MOST]; /* by the kind's row */
+    bool given[PARAMETERS_MOST];
 };
 
 /* Reads the words from `first` on for a kind; on failure nothing is kept. */

@@ -181,8 +181,11 @@ bool act_tell(struct world *world, const struct command *command, struct text *a
     if (!component_at(world, id)->up)
         return error_set(error, ERROR_NOT_UP, 1, command_word(command, 1), NULL, NULL, NULL);
     command_tail(&words, command, 2);
-    if (tell(world, id, &words, answer, error))
+    if (tell(world, id, &words, answer, error)) {
+        if (text_same_key(command_word(&words, 0), "stop") && words.count == 1)
+            restart_by_hand(world, id);
         return true;
+    }
     error->word = (uint16_t)(error->word + 2);
     return false;
 }

@@ -109,6 +109,8 @@ static void world_event(struct world *world, uint32_t id, const struct event *ev
 {
     if (event_what(event) == FAULT_EVENT_LEAK)
         fault_leak_due(world, event);
+    else if (event_what(event) == RESTART_EVENT)
+        restart_due(world, event);
     else
         schedule_event(world, id, event);
 }

@@ -110,8 +110,10 @@ const struct parameter balancer_parameters[] = {
                       "HTTP/2; who comes without is taken, too",
                       "mode=http: 클라이언트의 TLS와 그 안의 HTTP/2가 여기서 끝납니다. 이 버전까지 "
                       "쓰고, TLS 없이 와도 받습니다"},
+    RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
-_Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] == BALANCER_PARAMETERS,
+_Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==
+                   BALANCER_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 static bool read_up(struct world *world, uint32_t id, struct value *value)
@@ -180,6 +182,8 @@ const struct metric balancer_metrics[] = {
      "맡고 있는 주소 수: 자기 것과, 대기하다 넘겨받은 것"},
     {"up", UNIT_COUNT, METRIC_GAUGE, 0, read_up, "1 while the process runs",
      "프로세스가 돌고 있으면 1"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof balancer_metrics / sizeof balancer_metrics[0] == BALANCER_METRICS,
+_Static_assert(sizeof balancer_metrics / sizeof balancer_metrics[0] ==
+                   BALANCER_METRICS + RESTART_METRICS,
                "as many as the header says");

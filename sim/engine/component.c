@@ -226,7 +226,12 @@ void parameter_put(struct world *world, uint32_t id, unsigned parameter, uint64_
 
 bool parameter_is_written(const struct world *world, uint32_t id, unsigned parameter)
 {
-    return (component_at(world, id)->written >> parameter & 1) != 0;
+    return (component_at(world, id)->written[parameter / 64] >> parameter % 64 & 1) != 0;
+}
+
+void parameter_mark_written(struct world *world, uint32_t id, unsigned parameter)
+{
+    component_at(world, id)->written[parameter / 64] |= 1ull << parameter % 64;
 }
 
 bool kind_is_called(const struct kind *kind, const char *name)
@@ -234,15 +239,22 @@ bool kind_is_called(const struct kind *kind, const char *name)
     return strcmp(kind->name, name) == 0 || (kind->also && strcmp(kind->also, name) == 0);
 }
 
-int parameter_find(const struct kind *kind, const char *name)
+static int parameter_find_by(const struct kind *kind, const char *name,
+                             bool (*is_same)(const char *, const char *))
 {
     for (int i = 0; i < kind->parameter_count; i++)
-        if (text_same_key(kind->parameters[i].name, name))
+        if (is_same(kind->parameters[i].name, name))
             return i;
     for (const struct old_name *old = kind->old_names; old && old->name; old++)
-        if (text_same_key(old->name, name))
+        if (is_same(old->name, name))
             return (int)old->parameter;
     return -1;
+}
+
+int parameter_find(const struct kind *kind, const char *name)
+{
+    int row = parameter_find_by(kind, name, text_same_key);
+    return row >= 0 ? row : parameter_find_by(kind, name, text_same_letters);
 }
 
 bool parameter_parse(struct world *world, const struct parameter *row, const char *words,
@@ -276,6 +288,8 @@ void parameter_add(struct text *text, const struct world *world, const struct pa
 {
     if (row->unit == UNIT_TEXT)
         text_add(text, string_at(world, (ref)value));
+    else if (parameter_is_list(value))
+        parameter_add_list(text, world, row, value);
     else
         value_add_exact(text, value, row->unit, row->named);
 }
@@ -359,6 +373,7 @@ void component_exit(struct world *world, uint32_t id, uint64_t status)
     stops(world, component_at(world, id));
     component_at(world, id)->up = 0;
     trace(world, id, TRACE_EXITED, status, 0);
+    restart_ended(world, id, status != 0);
 }
 
 static void signal_tell(struct world *world, uint32_t id, enum signal signal)
@@ -392,6 +407,7 @@ void component_signal(struct world *world, uint32_t id, enum signal signal)
         component->paused = 0;
         runs(world, component, component->life != 0);
         component->life++;
+        restart_started(world, id);
         trace(world, id, TRACE_STARTED, component->life, 0);
         break;
     case SIGNAL_KILL:
@@ -403,6 +419,7 @@ void component_signal(struct world *world, uint32_t id, enum signal signal)
         break;
     case SIGNAL_TERM:
         trace(world, id, TRACE_TERMINATED, 0, 0);
+        restart_by_hand(world, id);
         if (component->paused) {
             component->paused = 2; /* a stopped process gets it when it goes on */
             return;
@@ -417,11 +434,14 @@ void component_signal(struct world *world, uint32_t id, enum signal signal)
         signal_cont(world, id);
         return;
     case SIGNAL_POWER:
+        restart_by_hand(world, id);
         stops(world, component);
         component->up = component->paused = 0;
         break;
     }
     signal_tell(world, id, signal);
+    if (signal == SIGNAL_KILL)
+        restart_ended(world, id, true);
     if (signal == SIGNAL_START && component->life > 1)
         counted_begin(world, id);
 }

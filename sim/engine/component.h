@@ -11,6 +11,7 @@
 #include "sim/engine/command.h"
 #include "sim/engine/error.h"
 #include "sim/engine/queue.h"
+#include "sim/engine/restart.h"
 #include "sim/engine/value.h"
 
 struct world;
@@ -20,6 +21,8 @@ struct protocol;
 
 #define NAME_BYTES 72 /* A~B: two names of 32 and the sign between */
 
+#define PARAMETERS_MOST 256 /* of one kind */
+
 /* A row of a kind's table of parameters: parser, editor, help and completion read it. */
 struct parameter {
     const char *name; /* as the real program spells it */
@@ -27,9 +30,9 @@ struct parameter {
     uint64_t minimum,
         maximum;         /* in the unit's own counting; ignored for BOOLEAN, CHOICE and TEXT */
     const char *initial; /* the default, as a person would type it */
-    const char
-        *named;   /* CHOICE: "a|b|c"; others: words with numbers "no=0|unlimited=max", or NULL */
-    bool running; /* may be changed while it runs */
+    /* CHOICE: "a|b|c"; others: words with numbers "no=0|unlimited=max", or NULL */
+    const char *named;
+    bool running;        /* may be changed while it runs */
     const char *en, *ko; /* help, one sentence */
 };
 
@@ -151,7 +154,8 @@ struct kind {
     uint16_t port_parameter;    /* place + 1 of the one that changes the first port; 0: none does */
     uint16_t parameter_count, metric_count;
     const struct parameter *parameters;
-    const struct old_name *old_names; /* ends with a NULL name; may be NULL */
+    const struct old_name *old_names;       /* ends with a NULL name; may be NULL */
+    bool (*takes_list)(unsigned parameter); /* 1s,200ms: see parameter_item; may be NULL */
     const struct metric *metrics;
     const struct preset *presets;                 /* may be NULL */
     const char *(*metric_named)(unsigned metric); /* "a|b|c" of one of UNIT_CHOICE; may be NULL */
@@ -215,7 +219,6 @@ struct component {
     uint32_t unused;
     ref running;         /* u64[parameter_count]: what the process goes by */
     ref file;            /* the same in its configuration file: what the next start goes by */
-    uint64_t written;    /* a bit for each parameter that a command gave a value */
     ref state;           /* kind's state_bytes */
     ref log;             /* its log in the real program's words (component_log) */
     uint64_t began_ns;   /* first start of its process */
@@ -224,6 +227,8 @@ struct component {
     uint64_t cpu_ns;     /* CPU time that its process got (sim/machine/cpu.c), ... */
     uint64_t cpu_second; /* ... and in this second and the one before */
     uint64_t cpu_now_ns, cpu_before_ns;
+    uint64_t written[PARAMETERS_MOST / 64]; /* a bit for each parameter that a command gave */
+    struct restart restart;
 };
 
 /* The catalog: one table, one row a kind (sim/kinds.def). */
@@ -256,7 +261,10 @@ void parameter_put(struct world *world, uint32_t id, unsigned parameter,
                    uint64_t value); /* running only, no check */
 /* Did a command give it a value, be it the default's? */
 bool parameter_is_written(const struct world *world, uint32_t id, unsigned parameter);
-int parameter_find(const struct kind *kind, const char *name); /* old ones too; -1: there is none */
+void parameter_mark_written(struct world *world, uint32_t id, unsigned parameter);
+/* Old names too, and without regard to capitals and to what stands between words: max-threads is
+ * maxThreads.  -1: there is none. */
+int parameter_find(const struct kind *kind, const char *name);
 /* Is it this kind's name, or its other one? */
 bool kind_is_called(const struct kind *kind, const char *name);
 
@@ -265,6 +273,18 @@ bool parameter_parse(struct world *world, const struct parameter *row, const cha
                      uint64_t *number, struct error *error);
 void parameter_add(struct text *text, const struct world *world, const struct parameter *row,
                    uint64_t value); /* as a person would type it */
+
+/* The same of a parameter that takes a list of numbers or choices.  The value of a list is no
+ * number: parameter_item gives what it says for place i of `count`; false: it has another length.
+ */
+#define PARAMETER_LIST_MOST 16
+bool parameter_parse_list(struct world *world, const struct parameter *row, const char *words,
+                          uint64_t *number, struct error *error);
+bool parameter_is_list(uint64_t value);
+bool parameter_item(const struct world *world, uint64_t value, unsigned i, unsigned count,
+                    uint64_t *item);
+void parameter_add_list(struct text *text, const struct world *world, const struct parameter *row,
+                        uint64_t value);
 
 /* A string of the arena: what a TEXT parameter's value is. */
 ref string_take(struct world *world, const char *words);

@@ -175,6 +175,18 @@ bool text_same_key(const char *a, const char *b)
     return !*a && !*b;
 }
 
+bool text_same_letters(const char *a, const char *b)
+{
+    for (;; a++, b++) {
+        while (key_char(*a) == '-' && a[1])
+            a++;
+        while (key_char(*b) == '-' && b[1])
+            b++;
+        if (key_char(*a) != key_char(*b) || !*a)
+            return !*a && !*b;
+    }
+}
+
 static unsigned least(unsigned a, unsigned b)
 {
     return a < b ? a : b;

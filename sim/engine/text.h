@@ -49,6 +49,8 @@ bool text_list_next(const char **list, char *word, size_t room);
 /* Equal when case does not count, nor which of `-` `_` `.` stands between words: how keys of
  * parameters compare. */
 bool text_same_key(const char *a, const char *b);
+/* The same, and what stands between words may be missing: max-threads is maxThreads. */
+bool text_same_letters(const char *a, const char *b);
 
 /* How many letters must be put in, left out, changed or swapped with the next one to get from one
  * word to the other, up to `most` + 1. */

@@ -331,6 +331,9 @@ bool value_parse(const char *words, enum unit unit, const char *named, uint64_t 
 {
     if (named_find(named, words, number))
         return true;
+    /* A row that names on and off is of a database, which takes these, too. */
+    if (unit == UNIT_BOOLEAN && named && named_find("0|1|OFF=0|ON=1|Off=0|On=1", words, number))
+        return true;
     if (unit == UNIT_BOOLEAN) {
         bool yes = strcmp(words, "yes") == 0 || strcmp(words, "true") == 0;
         if (!yes && strcmp(words, "no") != 0 && strcmp(words, "false") != 0)

@@ -45,7 +45,12 @@ bool fault_stop(struct world *world, const struct command *command, struct text 
     (void)answer;
     if (!need_count(command, 2, 2, fault_usage(command), error))
         return false;
-    uint32_t id = need_up(world, command, error);
+    uint32_t id = component_find(world, command_word(command, 1));
+    if (id != 0 && restart_is_waiting(world, id)) {
+        restart_by_hand(world, id);
+        return true;
+    }
+    id = need_up(world, command, error);
     if (id == 0)
         return false;
     component_signal(world, id, SIGNAL_TERM);
@@ -99,6 +104,7 @@ bool fault_restart(struct world *world, const struct command *command, struct te
     end_of(&start, "start", world, id);
     if (!fault_end_after(world, after_ns, &start, error))
         return false;
+    restart_by_hand(world, id);
     component_signal(world, id, SIGNAL_KILL);
     if (after_ns == 0)
         component_signal(world, id, SIGNAL_START);

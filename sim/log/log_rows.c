@@ -44,8 +44,10 @@ const struct parameter log_parameters[] = {
     [LOG_STARTUP] = {"startup", UNIT_DURATION, 0, YEAR_NS, "5s", NULL, true,
                      "time from the start of its process until it accepts connections",
                      "프로세스가 켜진 뒤 연결을 받기까지 걸리는 시간"},
+    RESTART_PARAMETER_ROWS(LOG_PARAMETERS),
 };
-_Static_assert(sizeof log_parameters / sizeof log_parameters[0] == LOG_PARAMETERS,
+_Static_assert(sizeof log_parameters / sizeof log_parameters[0] ==
+                   LOG_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 static bool read_leads(struct world *world, uint32_t id, struct value *value)
@@ -127,6 +129,7 @@ const struct metric log_metrics[] = {
      "아직 디스크에 없는 레코드. 지금 전원이 나가면 이 브로커에서 사라집니다"},
     {"controller", UNIT_TEXT, METRIC_GAUGE, 0, read_controller,
      "the broker that it takes for the active controller", "지금 활성 컨트롤러로 보는 브로커"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof log_metrics / sizeof log_metrics[0] == LOG_METRICS,
+_Static_assert(sizeof log_metrics / sizeof log_metrics[0] == LOG_METRICS + RESTART_METRICS,
                "as many as the header says");

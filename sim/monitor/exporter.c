@@ -66,7 +66,11 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
         return export_buckets(world, part, metric, values, body_bytes);
     if (!metric_read(world, part, metric, &value))
         return 0;
-    if (row->type == METRIC_COUNTER)
+    /* Who starts it again counts that, not the process; without such a one nobody does. */
+    bool is_of_restarts = row->read == restart_read_count || row->read == restart_read_wait;
+    if (is_of_restarts && !restart_is_set(world, part))
+        return 0;
+    if (row->type == METRIC_COUNTER && !is_of_restarts)
         value.number -= counted_before(world, part, metric, 0);
     if (!sample_value(kind, metric, &value, &number))
         return 0;

@@ -37,8 +37,10 @@ const struct parameter monitor_parameters[] = {
                           "in one, as Alertmanager does without such a line",
                           "이 레이블이 같은 경보를 알림 하나로 묶습니다. \"\"로 비우면 모두 하나로 "
                           "묶습니다. Alertmanager에 이 설정이 없을 때와 같습니다"},
+    RESTART_PARAMETER_ROWS(MONITOR_PARAMETERS),
 };
-_Static_assert(sizeof monitor_parameters / sizeof monitor_parameters[0] == MONITOR_PARAMETERS,
+_Static_assert(sizeof monitor_parameters / sizeof monitor_parameters[0] ==
+                   MONITOR_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 const struct parameter alert_parameters[] = {
@@ -82,8 +84,10 @@ const struct metric monitor_metrics[] = {
      "보낸 호출. 되풀이한 것도 셉니다"},
     {"scrapes", UNIT_COUNT, COUNTED(monitor, scrapes), "scrapes of all parts",
      "부품들의 지표를 가져온 횟수"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof monitor_metrics / sizeof monitor_metrics[0] == MONITOR_METRICS,
+_Static_assert(sizeof monitor_metrics / sizeof monitor_metrics[0] ==
+                   MONITOR_METRICS + RESTART_METRICS,
                "as many as the header says");
 
 static bool read_state(struct world *world, uint32_t id, struct value *value)

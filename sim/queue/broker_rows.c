@@ -75,8 +75,10 @@ const struct parameter broker_parameters[] = {
          "클러스터가 갈라졌을 때 이 노드가 하는 일. ignore는 누군가 한쪽을 다시 켤 때까지 "
          "그대로 둡니다; pause_minority는 노드 절반 이하와만 연결된 동안 멈춥니다; autoheal은 모두 "
          "다시 연결되면 클라이언트가 적은 쪽을 다시 켭니다"},
+    RESTART_PARAMETER_ROWS(BROKER_PARAMETERS),
 };
-_Static_assert(sizeof broker_parameters / sizeof broker_parameters[0] == BROKER_PARAMETERS,
+_Static_assert(sizeof broker_parameters / sizeof broker_parameters[0] ==
+                   BROKER_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 /* While the broker is down, `ready` is 0, whatever its files hold. */
@@ -168,6 +170,7 @@ const struct metric broker_metrics[] = {
     {"leader", UNIT_TEXT, METRIC_GAUGE, 0, read_leader,
      "type=quorum: the node that it takes for the leader",
      "type=quorum일 때 지금 리더로 보는 노드"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof broker_metrics / sizeof broker_metrics[0] == BROKER_METRICS,
+_Static_assert(sizeof broker_metrics / sizeof broker_metrics[0] == BROKER_METRICS + RESTART_METRICS,
                "as many as the header says");

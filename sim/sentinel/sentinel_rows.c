@@ -23,8 +23,10 @@ const struct parameter sentinel_parameters[] = {
     [SENTINEL_PARALLEL_SYNCS] = {"parallel-syncs", UNIT_COUNT, 1, 1000, "1", NULL, true,
                                  "replicas that are given the new master at the same time",
                                  "새 마스터로 한꺼번에 옮기는 레플리카 수"},
+    RESTART_PARAMETER_ROWS(SENTINEL_PARAMETERS),
 };
-_Static_assert(sizeof sentinel_parameters / sizeof sentinel_parameters[0] == SENTINEL_PARAMETERS,
+_Static_assert(sizeof sentinel_parameters / sizeof sentinel_parameters[0] ==
+                   SENTINEL_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 static bool number(struct value *value, uint64_t n)
@@ -93,6 +95,8 @@ const struct metric sentinel_metrics[] = {
      "아는 레플리카의 수"},
     {"current_epoch", UNIT_COUNT, METRIC_COUNTER, (uint32_t)offsetof(struct sentinel, epoch), NULL,
      "the epoch of the last election that it heard of", "마지막으로 통보받은 선거의 epoch"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof sentinel_metrics / sizeof sentinel_metrics[0] == SENTINEL_METRICS,
+_Static_assert(sizeof sentinel_metrics / sizeof sentinel_metrics[0] ==
+                   SENTINEL_METRICS + RESTART_METRICS,
                "count of the rows");

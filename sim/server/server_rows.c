@@ -225,8 +225,10 @@ const struct parameter server_parameters[] = {
          "who comes where his login is not gets 401",
          "로그인 세션을 두는 곳: no, memory(이 서버), 또는 스토어 이름; 세션이 없는 "
          "곳에 온 요청은 401을 받습니다"},
+    RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
-_Static_assert(sizeof server_parameters / sizeof server_parameters[0] == SERVER_PARAMETERS,
+_Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==
+                   SERVER_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 static bool read_answers(struct world *world, uint32_t id, struct value *value)
@@ -364,6 +366,7 @@ const struct metric server_metrics[] = {
     {"latency_bucket", UNIT_COUNT, METRIC_COUNTER, offsetof(struct server, latency), read_answers,
      "answers by how long they took: for histogram_quantile in an alert",
      "걸린 시간별 응답 수: 경보에서 histogram_quantile에 씁니다"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof server_metrics / sizeof server_metrics[0] == SERVER_METRICS,
+_Static_assert(sizeof server_metrics / sizeof server_metrics[0] == SERVER_METRICS + RESTART_METRICS,
                "as many as the header says");

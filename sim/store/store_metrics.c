@@ -367,8 +367,9 @@ const struct metric store_metrics[] = {
           "마지막 시작에서 파일을 읽은 시간"),
     READ("up", UNIT_COUNT, GAUGE, read_up, "1 while the process runs and has read its files",
          "프로세스가 돌고 파일을 다 읽었으면 1"),
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof store_metrics / sizeof store_metrics[0] == STORE_METRICS,
+_Static_assert(sizeof store_metrics / sizeof store_metrics[0] == STORE_METRICS + RESTART_METRICS,
                "count of the rows");
 
 const char *store_metric_named(unsigned metric)

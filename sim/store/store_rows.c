@@ -172,8 +172,10 @@ const struct parameter store_parameters[] = {
                               "lfu: 이만큼(분) 안 쓰면 카운터가 1 내려갑니다; 0이면 안 내려갑니다"},
     [STORE_PORT] = {"port", UNIT_COUNT, 0, UINT16_MAX, "6379", NULL, true,
                     "where it listens; 0 is nowhere", "요청을 받는 포트. 0이면 받지 않습니다"},
+    RESTART_PARAMETER_ROWS(STORE_PARAMETERS),
 };
-_Static_assert(sizeof store_parameters / sizeof store_parameters[0] == STORE_PARAMETERS,
+_Static_assert(sizeof store_parameters / sizeof store_parameters[0] ==
+                   STORE_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 /* The aliases of config.c of 7.0.15. */

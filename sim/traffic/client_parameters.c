@@ -194,6 +194,8 @@ const struct parameter client_parameters[] = {
     [CLIENT_SCRAPE] = {"scrape", UNIT_BOOLEAN, 0, 0, "yes", NULL, true,
                        "a monitor may ask it for its metrics; no: the phones of customers",
                        "monitor가 지표를 가져갈 수 있습니다; 고객의 휴대폰이라면 no"},
+    RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
-_Static_assert(sizeof client_parameters / sizeof client_parameters[0] == CLIENT_PARAMETERS,
+_Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==
+                   CLIENT_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");

@@ -356,6 +356,7 @@ const struct metric client_metrics[] = {
     {"updates_missed", UNIT_COUNT, METRIC_COUNTER, 0, read_updates_missed,
      "moves that a phone jumped over and never shows (op=location)",
      "건너뛰어서 끝내 화면에 보이지 않은 움직임 (op=location)"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof client_metrics / sizeof client_metrics[0] == CLIENT_METRICS,
+_Static_assert(sizeof client_metrics / sizeof client_metrics[0] == CLIENT_METRICS + RESTART_METRICS,
                "as many as the header says");

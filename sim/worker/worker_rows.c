@@ -60,8 +60,10 @@ const struct parameter worker_parameters[] = {
                       "the work; without a good answer it does the message again",
                       "메시지마다 일을 마칠 때 부르는 스토어, 서버, 로드 밸런서; 제대로 된 응답이 "
                       "없으면 그 메시지를 다시 처리합니다"},
+    RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
-_Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] == WORKER_PARAMETERS,
+_Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==
+                   WORKER_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 /* Also what it has, and has not begun. */
@@ -146,6 +148,7 @@ const struct metric worker_metrics[] = {
     {"takeover", UNIT_DURATION, METRIC_GAUGE, 0, read_takeover,
      "time until it had the partitions of a worker that ended",
      "멈춘 워커의 파티션을 이어받기까지 걸린 시간"},
+    RESTART_METRIC_ROWS,
 };
-_Static_assert(sizeof worker_metrics / sizeof worker_metrics[0] == WORKER_METRICS,
+_Static_assert(sizeof worker_metrics / sizeof worker_metrics[0] == WORKER_METRICS + RESTART_METRICS,
                "as many as the header says");

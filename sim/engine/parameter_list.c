@@ -1,0 +1,94 @@
+/* Values of parameters that are lists, 1s,200ms: kept once each, for as long as the world is. */
+#include <string.h>
+
+#include "sim/engine/need.h"
+#include "sim/engine/world.h"
+
+/* No number of a parameter has these two bits so: it is at most INT64_MAX, or all ones. */
+#define LIST_MARK (2ull << 62)
+#define NO_WHOLE  LIST_MARK
+
+struct list {
+    uint64_t count;
+    uint64_t whole; /* 1,500 may be one number, too */
+    uint64_t items[PARAMETER_LIST_MOST];
+};
+
+bool parameter_is_list(uint64_t value)
+{
+    return value >> 62 == LIST_MARK >> 62;
+}
+
+static const struct list *list_of(const struct world *world, uint64_t value)
+{
+    return vector_at(&world->region, &world->lists, (uint32_t)value);
+}
+
+static bool list_keep(struct world *world, const struct list *list, uint64_t *number)
+{
+    uint32_t at = 0;
+    while (at < world->lists.count && memcmp(list_of(world, at), list, sizeof *list) != 0)
+        at++;
+    *number = LIST_MARK | at;
+    if (at < world->lists.count)
+        return true;
+    struct list *kept = vector_push(&world->region, &world->lists, sizeof *list);
+    if (kept)
+        *kept = *list;
+    return kept != NULL;
+}
+
+/* 1,000: no item of a list begins so. */
+static bool is_grouped(const char *words)
+{
+    for (; (words = strstr(words, ",0")) != NULL; words++)
+        if (words[2] >= '0' && words[2] <= '9')
+            return true;
+    return false;
+}
+
+bool parameter_parse_list(struct world *world, const struct parameter *row, const char *words,
+                          uint64_t *number, struct error *error)
+{
+    struct list list = {0};
+    struct error ignored;
+    if (row->unit == UNIT_TEXT || !strchr(words, ',') || is_grouped(words))
+        return parameter_parse(world, row, words, number, error);
+    bool is_one = parameter_parse(world, row, words, &list.whole, &ignored);
+    list.whole = is_one ? list.whole : NO_WHOLE;
+    for (const char *at = words; at != NULL; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
+        char item[64];
+        struct text text = TEXT(item);
+        text_clear(&text);
+        text_add_bytes(&text, at, strcspn(at, ","));
+        if (list.count == PARAMETER_LIST_MOST)
+            return parameter_parse(world, row, words, number, error);
+        if (!parameter_parse(world, row, item, &list.items[list.count++], error)) {
+            *number = list.whole;
+            return is_one;
+        }
+    }
+    return list_keep(world, &list, number) || need_room(world, error);
+}
+
+bool parameter_item(const struct world *world, uint64_t value, unsigned i, unsigned count,
+                    uint64_t *item)
+{
+    *item = value;
+    if (!parameter_is_list(value))
+        return true;
+    const struct list *list = list_of(world, value);
+    bool is_one = list->count != count && list->whole != NO_WHOLE;
+    *item = is_one ? list->whole : list->items[i < list->count ? i : 0];
+    return is_one || list->count == count;
+}
+
+void parameter_add_list(struct text *text, const struct world *world, const struct parameter *row,
+                        uint64_t value)
+{
+    const struct list *list = list_of(world, value);
+    for (unsigned i = 0; i < list->count; i++) {
+        text_add(text, i != 0 ? "," : "");
+        value_add_exact(text, list->items[i], row->unit, row->named);
+    }
+}

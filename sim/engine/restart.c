@@ -1,0 +1,187 @@
+/* A process that has ended is started again: the waits of systemd, Docker and Kubernetes. */
+#include <string.h>
+
+#include "sim/engine/world.h"
+
+enum { WHEN_NO, WHEN_ALWAYS, WHEN_ON_FAILURE, WHEN_UNLESS_STOPPED };
+enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
+
+/* moby, restartmanager.go */
+#define DOCKER_FIRST_NS (100 * MS_NS)
+#define DOCKER_MOST_NS  (60 * SECOND_NS)
+#define DOCKER_CALM_NS  (10 * SECOND_NS)
+/* kubelet.go, flowcontrol/backoff.go */
+#define KUBELET_FIRST_NS (10 * SECOND_NS)
+#define KUBELET_MOST_NS  (300 * SECOND_NS)
+#define KUBELET_CALM_NS  (600 * SECOND_NS)
+#define START_NS         MS_NS /* no fork and exec is quicker */
+
+unsigned restart_first_row(const struct kind *kind)
+{
+    unsigned count = kind->parameter_count;
+    bool has = kind->process && count >= RESTART_PARAMETERS &&
+               strcmp(kind->parameters[count - RESTART_PARAMETERS].name, "restart") == 0;
+    return has ? count - RESTART_PARAMETERS : count;
+}
+
+/* From the file: it may have been set while the process was down. */
+static uint64_t setting(const struct world *world, uint32_t id, enum restart_parameter which)
+{
+    const struct kind *kind = component_kind(world, id);
+    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
+    unsigned row = kind ? restart_first_row(kind) + which : 0;
+    return kind && row < kind->parameter_count ? file[row] : 0;
+}
+
+static struct restart *restart_of(const struct world *world, uint32_t id)
+{
+    return &component_at(world, id)->restart;
+}
+
+bool restart_is_set(const struct world *world, uint32_t id)
+{
+    return setting(world, id, RESTART_WHEN) != WHEN_NO;
+}
+
+bool restart_is_waiting(const struct world *world, uint32_t id)
+{
+    return restart_of(world, id)->timer != 0;
+}
+
+bool restart_read_count(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = restart_of(world, id)->count;
+    return true;
+}
+
+bool restart_read_wait(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = restart_is_waiting(world, id) ? (int64_t)restart_of(world, id)->wait_ns : 0;
+    return true;
+}
+
+static void wait_end(struct world *world, uint32_t id)
+{
+    struct restart *restart = restart_of(world, id);
+    if (restart->timer != 0)
+        world_cancel(world, restart->timer);
+    restart->timer = 0;
+}
+
+void restart_by_hand(struct world *world, uint32_t id)
+{
+    wait_end(world, id);
+    restart_of(world, id)->by_hand = 1;
+}
+
+/* A line of who looks after it: @ is the part's name, # a count, ~ the wait. */
+static void say(struct world *world, uint32_t id, const char *words)
+{
+    const struct restart *restart = restart_of(world, id);
+    char line[240];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    for (; *words; words++)
+        if (*words == '@')
+            text_add(&text, component_at(world, id)->name);
+        else if (*words == '#')
+            text_add_u64(&text, restart->in_a_row);
+        else if (*words == '~')
+            value_add_exact(&text, restart->wait_ns, UNIT_DURATION, NULL);
+        else
+            text_add_char(&text, *words);
+    component_log(world, id, line);
+}
+
+static bool window_is_over(const struct world *world, uint32_t id)
+{
+    return world->now_ns - restart_of(world, id)->window_ns > setting(world, id, RESTART_INTERVAL);
+}
+
+void restart_started(struct world *world, uint32_t id)
+{
+    struct restart *restart = restart_of(world, id);
+    wait_end(world, id);
+    if (!restart->is_own)
+        restart->wait_ns = restart->in_a_row = 0;
+    if (restart->starts == 0 || window_is_over(world, id)) {
+        restart->window_ns = world->now_ns;
+        restart->starts = 0;
+    }
+    restart->starts++;
+    restart->started_ns = world->now_ns;
+    restart->by_hand = restart->is_own = 0;
+}
+
+static uint64_t doubled(uint64_t last_ns, uint64_t first_ns, uint64_t most_ns)
+{
+    return last_ns < first_ns ? first_ns : 2 * last_ns < most_ns ? 2 * last_ns : most_ns;
+}
+
+static uint64_t next_wait_ns(struct world *world, uint32_t id)
+{
+    struct restart *restart = restart_of(world, id);
+    uint64_t ran_ns = world->now_ns - restart->started_ns;
+    switch (setting(world, id, RESTART_BY)) {
+    case BY_DOCKER:
+        return doubled(ran_ns >= DOCKER_CALM_NS ? 0 : restart->wait_ns, DOCKER_FIRST_NS,
+                       DOCKER_MOST_NS);
+    case BY_KUBERNETES:
+        restart->in_a_row = ran_ns > KUBELET_CALM_NS ? 0 : restart->in_a_row;
+        return restart->in_a_row == 0
+                   ? 0
+                   : doubled(restart->wait_ns, KUBELET_FIRST_NS, KUBELET_MOST_NS);
+    default:
+        return setting(world, id, RESTART_SEC);
+    }
+}
+
+void restart_ended(struct world *world, uint32_t id, bool failed)
+{
+    struct restart *restart = restart_of(world, id);
+    uint64_t when = setting(world, id, RESTART_WHEN), by = setting(world, id, RESTART_BY);
+    uint64_t most = setting(world, id, RESTART_MOST);
+    if (when == WHEN_NO || restart->by_hand || restart->timer != 0 ||
+        (when == WHEN_ON_FAILURE && !failed))
+        return;
+    if (when == WHEN_ON_FAILURE && most != 0 && restart->in_a_row >= most) {
+        say(world, id, "dockerd: container @ is not restarted: restartCount=# is its maximum");
+        return;
+    }
+    restart->wait_ns = next_wait_ns(world, id);
+    if (by == BY_KUBERNETES && restart->wait_ns != 0)
+        say(world, id, "kubelet: CrashLoopBackOff: back-off ~ restarting failed container=@");
+    struct payload payload = {.u32 = {id}};
+    restart->timer = world_after(world, restart->wait_ns > START_NS ? restart->wait_ns : START_NS,
+                                 world->self, RESTART_EVENT, &payload);
+}
+
+static bool is_too_quick(const struct world *world, uint32_t id)
+{
+    uint64_t burst = setting(world, id, RESTART_BURST);
+    return setting(world, id, RESTART_BY) == BY_SYSTEMD && burst != 0 &&
+           !window_is_over(world, id) && restart_of(world, id)->starts >= burst;
+}
+
+void restart_due(struct world *world, const struct event *event)
+{
+    static const char *const lines[] = {
+        [BY_SYSTEMD] = "systemd[1]: @.service: Scheduled restart job, restart counter is at #.",
+        [BY_DOCKER] = "dockerd: restarting container @ after ~, restartCount=#",
+        [BY_KUBERNETES] = "kubelet: Started container @"};
+    uint32_t id = event->payload.u32[0];
+    struct restart *restart = restart_of(world, id);
+    restart->timer = 0;
+    if (!restart_is_set(world, id) || component_at(world, id)->up ||
+        !component_at(world, component_at(world, id)->machine)->up)
+        return;
+    if (is_too_quick(world, id)) {
+        say(world, id, "systemd[1]: @.service: Start request repeated too quickly.");
+        return;
+    }
+    restart->count++;
+    restart->in_a_row++;
+    restart->is_own = 1;
+    say(world, id, lines[setting(world, id, RESTART_BY)]);
+    component_signal(world, id, SIGNAL_START);
+}
