@@ -79,9 +79,14 @@ static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
                        {"2013", "Lost connection to MySQL server during query"},
                        {"2006", "MySQL server has gone away"}},
     [SQL_NO_MORE_CLIENTS] = {{"08P01", "FATAL:  no more connections allowed (max_client_conn)"}},
-    [SQL_QUERY_WAIT_TIMEOUT] = {{"08P01", "FATAL:  query_wait_timeout"}},
+    /* libpq says both, and some drivers pass on only the second half. */
+    [SQL_QUERY_WAIT_TIMEOUT] = {{"08P01", "FATAL:  query_wait_timeout server closed the connection "
+                                          "unexpectedly"}},
     [SQL_LOGIN_FAILING] = {{"08P01", "FATAL:  server login has been failing, try again later "
-                                     "(server_login_retry)"}},
+                                     "(server_login_retry) server closed the connection "
+                                     "unexpectedly"}},
+    [SQL_STATEMENT_POOLING] = {{"08P01", "FATAL:  transaction blocks not allowed in statement "
+                                         "pooling mode"}},
 };
 
 static const struct error_words *words_of(enum sql_dialect dialect, enum sql_error error)
