@@ -4,6 +4,7 @@
 #include "sim/engine/need.h"
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
+#include "sim/net/sql.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
 #include "sim/traffic/client.h"
@@ -46,7 +47,7 @@ static enum kind_id kind_asked(const struct world *world, const char *names)
 }
 
 /* A client without op= gets the first operation that its target understands.  For a store that is
- * the default. */
+ * the default; at a database it writes, too. */
 static void operation_fit(struct world *world, struct pairs *pairs)
 {
     char op[32];
@@ -55,10 +56,11 @@ static void operation_fit(struct world *world, struct pairs *pairs)
     if (pairs->given[CLIENT_OP] || !pairs->given[CLIENT_TO])
         return;
     enum kind_id asked = kind_asked(world, string_at(world, (ref)pairs->values[CLIENT_TO]));
-    if (asked == KIND_NONE || kind_operations[asked][0] != '|')
+    const char *known = sql_is_spoken(asked) ? "|insert" : asked ? kind_operations[asked] : "";
+    if (known[0] != '|')
         return;
     text_clear(&text);
-    text_add_bytes(&text, kind_operations[asked] + 1, strcspn(kind_operations[asked] + 1, "|"));
+    text_add_bytes(&text, known + 1, strcspn(known + 1, "|"));
     pairs->given[CLIENT_OP] = parameter_parse(world, &catalog[KIND_CLIENT]->parameters[CLIENT_OP],
                                               op, &pairs->values[CLIENT_OP], &error);
     pairs_preset(catalog[KIND_CLIENT], pairs);

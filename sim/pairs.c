@@ -29,8 +29,12 @@ static int find_in_ms(const struct kind *kind, char *key)
 /* Durations that the real program takes as a number of milliseconds. */
 static bool is_in_ms(const struct kind *kind, int row, const char *key)
 {
-    static const char *const names[] = {"replica.lag.time.max", "broker.session.timeout",
-                                        "session-timeout", "max-poll-interval", "linger"};
+    static const char *const names[] = {"replica.lag.time.max",
+                                        "broker.session.timeout",
+                                        "session-timeout",
+                                        "max-poll-interval",
+                                        "linger",
+                                        "connect_timeout"};
     if (row < 0 || kind->parameters[row].unit != UNIT_DURATION)
         return false;
     bool is = parameter_find(kind, key) != row; /* found by its key in ms */

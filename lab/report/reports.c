@@ -9,6 +9,7 @@
 #include "sim/engine/need.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
+#include "sim/pool/view.h"
 
 #define NAME_CELLS   15
 #define METRIC_CELLS 9
@@ -137,6 +138,30 @@ static bool always_hidden(const struct session *session)
     return true;
 }
 
+/* `report errors [NAME]`: of who asks, or of all who ask this database. */
+static bool errors_act(struct session *session, struct call *call)
+{
+    static const char *const metrics[] = {
+        "sql_errors", "pool_timeouts", "deadlocks", "lock_timeouts", "refused", "failed", NULL};
+    if (!need_count(call->command, 2, 3, "report errors [NAME]", call->error))
+        return false;
+    if (session->hidden && any_hidden(session, metrics))
+        return error_set(call->error, ERROR_HIDDEN, 1, "errors", NULL, NULL, NULL);
+    for (uint32_t i = 0; i < session->variant_count; i++) {
+        struct world *world = session->variants[i].world;
+        uint32_t id = 0;
+        if (!(call->mask & 1u << i))
+            continue;
+        if (call->command->count == 3 &&
+            !(id = need_component(world, call->command, 2, call->error)))
+            return false;
+        struct text text = answer_of(session);
+        pools_report_errors(world, id, &text, session->options.language);
+        session_say(session, (int32_t)i, session->answer);
+    }
+    return true;
+}
+
 /* --- the table -------------------------------------------------------------------------------- */
 
 /* A row has `say`, asked once for each world, or `act`, which takes the whole line. */
@@ -162,6 +187,8 @@ static const struct row {
     {"availability", "how many requests were answered, beside the uptime of the parts",
      "답을 받은 요청의 비율과 부품마다 켜져 있던 시간", availability_say, NULL,
      availability_hidden},
+    {"errors", "the errors that NAME got from databases and its pool, by code and text",
+     "NAME이 DB와 커넥션 풀에서 받은 오류의 코드와 메시지", NULL, errors_act, NULL},
     {"variants", "where the variants differ", "변형끼리 무엇이 다른지", NULL, report_variants,
      NULL},
     {"ladder", "the packets of the last connection, or of NAME or A~B",
@@ -211,7 +238,7 @@ bool act_report(struct session *session, struct call *call)
     const char *name = command_word(call->command, 1);
     const struct row *row = row_named(name);
     const struct kind_report *of_kind = row ? NULL : kind_report_named(name);
-    if (row && row->act == act_report_ladder) /* it may name a part */
+    if (row && (row->act == act_report_ladder || row->act == errors_act)) /* may name a part */
         return row->act(session, call);
     if (!need_count(call->command, 2, 2, lab_command_find("report")->usage, call->error))
         return false;

@@ -67,7 +67,11 @@ struct pools {
     struct rows lines, calls;
     struct row_list ended;
     ref written; /* rows that it wrote, for `stale` */
-    uint32_t written_count, written_limit, unused;
+    uint32_t written_count, written_limit;
+    uint16_t table;
+    uint16_t keepalive; /* the owner may set these options of new sockets (struct tcp_options) */
+    uint32_t keepcnt, unused;
+    uint64_t keepidle_ns, keepintvl_ns, user_timeout_ns;
     struct stream keys, chance;
 };
 
@@ -88,6 +92,10 @@ void pools_init(struct world *world, uint32_t id, unsigned first_parameter,
 bool pools_check(struct world *world, uint32_t id, const uint64_t *values, unsigned first_parameter,
                  struct error *error);
 
+/* The same, of one of its databases: only PostgreSQL has synchronous_commit. */
+bool pools_check_level(const struct world *world, uint32_t database, const uint64_t *values,
+                       unsigned first_parameter, struct error *error);
+
 struct pool_target {
     char name[NAME_BYTES];
     uint32_t size; /* 0: maximumPoolSize */
@@ -100,14 +108,19 @@ void pools_use(struct world *world, uint32_t id, const struct pool_target *targe
 void pools_gone(struct world *world, uint32_t id);
 void pools_removed(struct world *world, uint32_t id);
 
+bool pools_hear(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 /* False: the socket is not theirs.  Theirs have the highest bit of the cookie set. */
-bool pools_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+static inline bool pools_socket(struct world *world, uint32_t id, uint32_t socket,
+                                enum socket_event what)
+{
+    return pools_of(world, id)->lines.used != 0 && pools_hear(world, id, socket, what);
+}
 void pools_event(struct world *world, uint32_t id, const struct event *event);
 
 /* --- calls: one transaction each -------------------------------------------------------------- */
 
 struct pool_ask {
-    const char *to;  /* a name of pools_use */
+    const char *to;  /* a name of pools_use; NULL: the first */
     uint32_t caller; /* the owner's number for it, not 0 */
     enum pool_op op;
     uint64_t keys; /* rows are drawn from so many; 0: unique */
@@ -115,6 +128,7 @@ struct pool_ask {
     uint64_t key;
     /* 0: the pool numbers a write and tells ledger and trace how it ended; else the owner does. */
     uint64_t write;
+    uint32_t value_bytes; /* of a row that it writes; 0: 100 */
     bool reads_later; /* a select of the owner follows; else with read_from a write is read back */
 };
 /* Its number until pools_next has told its end; 0: the region is full. */

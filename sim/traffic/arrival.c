@@ -95,8 +95,8 @@ static void arrival_open_all(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     uint32_t limit = pool_limit(world, id);
-    while (!c->by_slots && !client_produces(world, id) && c->first.place_count < limit &&
-           !world->region.full)
+    while (!c->by_slots && !client_produces(world, id) && c->queries == 0 &&
+           c->first.place_count < limit && !world->region.full)
         pool_open(world, id, 0);
     arrival_users(world, id);
 }

@@ -20,6 +20,7 @@
 #include "sim/queue/broker.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/traffic/crowd.h"
+#include "sim/traffic/query.h"
 
 static bool is_crowd_op(uint64_t op)
 {
@@ -34,7 +35,8 @@ static bool client_wants_crowd(const struct world *world, uint32_t id)
 /* Who speaks Redis's commands can ask where to; all others need `to`. */
 static bool can_ask(uint64_t op)
 {
-    return op != CLIENT_OP_HTTP && op != CLIENT_OP_PRODUCE && !is_crowd_op(op) && !publish_op(op);
+    return op != CLIENT_OP_HTTP && op != CLIENT_OP_PRODUCE && !is_crowd_op(op) && !publish_op(op) &&
+           !query_op(op);
 }
 
 const char *client_via(const struct world *world, uint32_t id)
@@ -67,6 +69,7 @@ static void client_init(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     const char *name = component_at(world, id)->name;
+    pools_init(world, id, CLIENT_POOL, CLIENT_CONNECT_TIMEOUT, CLIENT_EVENT_POOL);
     c->arrivals = stream_of(world->seed, name, "arrivals");
     c->keys = stream_of(world->seed, name, "keys");
     c->jitter = stream_of(world->seed, name, "jitter");
@@ -118,7 +121,7 @@ const struct operation *client_operation(uint64_t op)
 /* Is it an operation that this kind brings? */
 static bool takes(unsigned kind, const char *op)
 {
-    const char *list = kind_operations[kind];
+    const char *list = kind_operations[sql_is_spoken(kind) ? KIND_POSTGRES : kind];
     size_t bytes = strlen(op);
     for (const char *at = list; (at = strstr(at, op)) != NULL; at += bytes)
         if ((at == list || at[-1] == '|') && (at[bytes] == '|' || at[bytes] == 0))
@@ -141,7 +144,8 @@ static bool client_check(struct world *world, uint32_t id, const uint64_t *value
     const char *name = string_at(world, (ref)values[CLIENT_TO]);
     const char *via = string_at(world, (ref)values[CLIENT_VIA]);
     bool asks = via[0] != 0 && can_ask(values[CLIENT_OP]);
-    if (!seat_check(world, id, values, error) || (asks && !via_check(world, id, via, error)))
+    if (!query_check(world, id, values, error) || !seat_check(world, id, values, error) ||
+        (asks && !via_check(world, id, via, error)))
         return false;
     if (name[0] == 0 && asks)
         return true;
@@ -176,7 +180,9 @@ static void client_begin(struct world *world, uint32_t id)
     c->produces = produce_is_wanted(world, id);
     if (c->produces != 0)
         produce_begin(world, id);
+    c->queries = query_op(parameter_get(world, id, CLIENT_OP));
     client_resolve_connections(world, id);
+    query_aim(world, id);
     c->state = CLIENT_RUNNING;
     if (c->is_crowd)
         crowd_begin(world, id);
@@ -193,6 +199,8 @@ static void client_gone(struct world *world, uint32_t id)
     produce_forget(world, id);
     request_end_all(world, id);
     pool_forget(world, id);
+    pools_gone(world, id);
+    client_of(world, id)->callers = 0;
     quic_process_ended(world, id);
     cpu_cancel_all(world, id);
     memory_give_all(world, id);
@@ -273,6 +281,9 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
     case CLIENT_EVENT_READS:
         crowd_reads(world, id, event->payload.u32[0], event->payload.u32[1]);
         break;
+    case CLIENT_EVENT_POOL:
+        pools_event(world, id, event);
+        break;
     case CLIENT_EVENT_MEMBER:
         crowd_member(world, id, event->payload.u32[0]);
         break;
@@ -298,6 +309,7 @@ static bool client_turns(const struct world *world, uint32_t id)
     if (c->is_crowd != client_wants_crowd(world, id) ||
         c->publishes != publish_is_wanted(world, id) ||
         c->produces != produce_is_wanted(world, id) ||
+        c->queries != query_op(parameter_get(world, id, CLIENT_OP)) ||
         (!c->is_crowd && c->by_slots != client_wants_slots(world, id)))
         return true;
     if (!c->is_crowd || !location)
@@ -351,6 +363,15 @@ static void client_changed(struct world *world, uint32_t id, unsigned parameter)
     default:
         break; /* read when it is needed; the timer follows below */
     }
+    if (!client_queries(world, id))
+        pool_settle(world, id);
+}
+
+static void client_settled(struct world *world, uint32_t id)
+{
+    if (!client_queries(world, id))
+        return;
+    query_aim(world, id);
     pool_settle(world, id);
 }
 
@@ -359,6 +380,8 @@ static uint32_t client_leads_to(const struct world *world, uint32_t id, uint32_t
     const char *via = client_via(world, id);
     if (slots_are_asked(world, via))
         return slots_lead_to(world, &client_of(world, id)->slots, via, i);
+    if (i != 0 && query_op(parameter_get(world, id, CLIENT_OP)))
+        return pools_standby(world, id, i - 1);
     if (via[0] == 0)
         return component_named(world, parameter_text(world, id, CLIENT_TO), i);
     if (i != 0)
@@ -376,6 +399,12 @@ static void client_depends(const struct world *world, uint32_t id, struct depend
     }
     if (via[0] != 0) {
         dependency_add_copies(world, on, (struct dependency){.part = sentinel_ask(world, via)});
+        return;
+    }
+    if (parameter_get(world, id, CLIENT_OP) == CLIENT_OP_SELECT &&
+        pools_standby(world, id, 0) != 0) {
+        for (uint32_t i = 0, part; (part = pools_standby(world, id, i)) != 0; i++)
+            dependency_add(world, on, (struct dependency){.part = part, .need = (uint16_t)i});
         return;
     }
     for (uint32_t i = 0, part; (part = component_named(world, to, i)) != 0; i++)
@@ -421,6 +450,7 @@ static void client_removed(struct world *world, uint32_t id)
     histogram_release(&world->region, &c->crowd.connect_times);
     deliveries_forget(world, id);
     recent_release(world, &c->recent);
+    pools_removed(world, id);
 }
 
 void client_stall(struct world *world, uint32_t id, uint32_t count)
@@ -470,6 +500,7 @@ const struct kind client_kind = {
     .event = client_event,
     .socket = client_socket,
     .changed = client_changed,
+    .settled = client_settled,
     .removed = client_removed,
     .leads_to = client_leads_to,
     .is_connected = seat_is_open,

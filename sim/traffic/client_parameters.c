@@ -1,12 +1,14 @@
 /* The parameters of the kind `client`. */
 #include "sim/traffic/client.h"
 
+#include "sim/pool/pool_rows.h"
+
 #define YEAR_NS (365 * 86400 * SECOND_NS)
 
 const struct parameter client_parameters[] = {
     [CLIENT_TO] = {"to", UNIT_TEXT, 0, 0, "", NULL, true,
-                   "the store or server it asks; another one from the next connection on",
-                   "요청을 보낼 스토어나 서버; 바꾸면 다음 연결부터 그리로 갑니다"},
+                   "the store, database or server it asks; another one from the next connection on",
+                   "요청을 보낼 스토어, DB, 서버; 바꾸면 다음 연결부터 그리로 갑니다"},
     [CLIENT_OP] =
         {"op", UNIT_CHOICE, 0, 0, "set",
 #define KIND(id, row, operations) operations
@@ -15,10 +17,12 @@ const struct parameter client_parameters[] = {
          , true,
          "what it asks: SET, GET, INCR or DEL of a store, HTTP's GET of a server; ws: messages "
          "over WebSockets that stay; location: where something is that moves; publish: messages "
-         "into a queue; produce: records into a log",
+         "into a queue; produce: records into a log; select, insert, update, transfer (two rows): "
+         "a transaction of a database",
          "보내는 것: 스토어의 SET, GET, INCR, DEL, 서버의 HTTP GET; ws는 열어 둔 "
          "WebSocket으로 메시지를 주고받고, location은 움직이는 것의 위치를 받습니다; publish는 "
-         "큐에, produce는 로그에 메시지를 넣습니다"},
+         "큐에, produce는 로그에 메시지를 넣습니다; select, insert, update, transfer(두 행)는 DB의 "
+         "트랜잭션입니다"},
     [CLIENT_RATE] = {"rate", UNIT_RATE, 0, 1000000 * RATE_ONE, "1000/s", "max=max", true,
                      "requests a second whatever happens to them; max: each connection asks again "
                      "when it was answered",
@@ -26,10 +30,11 @@ const struct parameter client_parameters[] = {
     [CLIENT_ARRIVAL] = {"arrival", UNIT_CHOICE, 0, 0, "poisson", "poisson|constant", true,
                         "requests come at random, as people do, or at equal distances",
                         "요청이 무작위로 오거나(사람처럼) 같은 간격으로 옵니다"},
-    [CLIENT_CONNECTIONS] =
-        {"connections", UNIT_COUNT, 1, 1000000, "auto", "auto=0", true,
-         "connections at most; auto is 50, with rate=max 1, with op=ws or location 1000",
-         "연결 수의 상한; auto는 50, rate=max면 1, op=ws, location이면 1000"},
+    [CLIENT_CONNECTIONS] = {"connections", UNIT_COUNT, 1, 1000000, "auto", "auto=0", true,
+                            "connections at most; auto is 50, with rate=max 1, with op=ws or "
+                            "location 1000; with a pool: callers at most, and auto is no limit",
+                            "연결 수의 상한; auto는 50, rate=max면 1, op=ws, location이면 1000; "
+                            "풀이 있으면 동시 요청 수의 상한이고 auto는 무제한"},
     [CLIENT_PIPELINE] = {"pipeline", UNIT_COUNT, 1, 10000, "1", NULL, true,
                          "requests that may wait for an answer on one connection; with rate=max "
                          "so many go out together, and the next when all are answered",
@@ -71,8 +76,9 @@ const struct parameter client_parameters[] = {
                       "rate=max일 때 답을 받고 다음 요청까지 쉬는 시간"},
     [CLIENT_CONNECT_TIMEOUT] =
         {"connect_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
-         "how long a connection may take to be made; 0s: timeout alone counts",
-         "연결을 맺는 데 기다리는 시간; 0s면 timeout만 따집니다"},
+         "how long a connection may take to be made; 0s: timeout alone counts; with a pool 10s by "
+         "default",
+         "연결을 맺는 데 기다리는 시간; 0s면 timeout만 따집니다; 풀이 있으면 기본값은 10s"},
     [CLIENT_KEEPALIVE] = {"keepalive", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
                           "no: a new connection for each request",
                           "no면 요청마다 새 연결을 맺습니다"},
@@ -194,6 +200,7 @@ const struct parameter client_parameters[] = {
     [CLIENT_SCRAPE] = {"scrape", UNIT_BOOLEAN, 0, 0, "yes", NULL, true,
                        "a monitor may ask it for its metrics; no: the phones of customers",
                        "monitor가 지표를 가져갈 수 있습니다; 고객의 휴대폰이라면 no"},
+    POOL_PARAMETER_ROWS(CLIENT_POOL),
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
 _Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==

@@ -3,6 +3,7 @@
 
 #include "sim/net/deliveries.h"
 #include "sim/ledger/ledger.h"
+#include "sim/pool/pool_rows.h"
 #include "sim/traffic/crowd.h"
 
 static bool number(struct value *value, uint64_t number_of)
@@ -238,6 +239,22 @@ static bool read_last_p99(struct world *world, uint32_t id, struct value *value)
     return read_last(world, id, 990, value);
 }
 
+static bool read_connections(struct world *world, uint32_t id, struct value *value)
+{
+    return number(value, client_of(world, id)->connected + pools_of(world, id)->connected);
+}
+
+static bool read_connects(struct world *world, uint32_t id, struct value *value)
+{
+    return number(value, client_of(world, id)->connects + pools_of(world, id)->connects);
+}
+
+static bool read_connect_failures(struct world *world, uint32_t id, struct value *value)
+{
+    return number(value,
+                  client_of(world, id)->connect_failures + pools_of(world, id)->connect_failures);
+}
+
 #define COUNTED(member) METRIC_COUNTER, offsetof(struct client, member), NULL
 #define GAUGED(member)  METRIC_GAUGE, offsetof(struct client, member), NULL
 
@@ -294,9 +311,11 @@ const struct metric client_metrics[] = {
     {"last_latency_p99", UNIT_DURATION, METRIC_GAUGE, 0, read_last_p99,
      "99 % of the answers of the last second took at most this",
      "지난 1초의 응답 99%가 이 시간 안에 왔습니다"},
-    {"connections", UNIT_COUNT, GAUGED(connected), "connections that are open", "열려 있는 연결"},
-    {"connects", UNIT_COUNT, COUNTED(connects), "connections that were made", "지금까지 맺은 연결"},
-    {"connect_failures", UNIT_COUNT, COUNTED(connect_failures),
+    {"connections", UNIT_COUNT, METRIC_GAUGE, 0, read_connections, "connections that are open",
+     "열려 있는 연결"},
+    {"connects", UNIT_COUNT, METRIC_COUNTER, 0, read_connects, "connections that were made",
+     "지금까지 맺은 연결"},
+    {"connect_failures", UNIT_COUNT, METRIC_COUNTER, 0, read_connect_failures,
      "connections that could not be made", "맺지 못한 연결"},
     {"connect_p50", UNIT_DURATION, METRIC_GAUGE, 0, read_connect_p50,
      "half of its WebSockets connected within this time",
@@ -356,6 +375,7 @@ const struct metric client_metrics[] = {
     {"updates_missed", UNIT_COUNT, METRIC_COUNTER, 0, read_updates_missed,
      "moves that a phone jumped over and never shows (op=location)",
      "건너뛰어서 끝내 화면에 보이지 않은 움직임 (op=location)"},
+    POOL_METRIC_ROWS,
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof client_metrics / sizeof client_metrics[0] == CLIENT_METRICS + RESTART_METRICS,

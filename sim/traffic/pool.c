@@ -12,6 +12,7 @@
 
 #include "sim/net/failure.h"
 #include "sim/sentinel/sentinel.h"
+#include "sim/traffic/query.h"
 
 uint32_t pool_limit(const struct world *world, uint32_t id)
 {
@@ -227,8 +228,8 @@ void pool_settle(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     if (c->state != CLIENT_RUNNING)
         return;
-    if (client_produces(world, id)) {
-        produce_settle(world, id);
+    if (client_produces(world, id) || client_queries(world, id)) {
+        (client_queries(world, id) ? query_settle : produce_settle)(world, id);
         request_arm(world, id);
         return;
     }
@@ -444,7 +445,7 @@ void pool_socket(struct world *world, uint32_t id, uint32_t connection, enum soc
         produce_socket(world, id, connection, what);
         return;
     }
-    if (nodes_socket(world, id, connection, what))
+    if (pools_socket(world, id, connection, what) || nodes_socket(world, id, connection, what))
         return;
     uint32_t place = (uint32_t)socket_cookie(world, connection, id);
     if (place == 0 || place > c->place_limit || place_at(world, c, place)->on.socket != connection)

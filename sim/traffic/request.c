@@ -9,6 +9,7 @@
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
 #include "sim/traffic/places.h"
+#include "sim/traffic/query.h"
 
 #define THROW_NS (100 * US_NS) /* until an app that gets an exception at once calls again */
 
@@ -340,6 +341,8 @@ void request_time_out(struct world *world, uint32_t id)
                                 "org.apache.kafka.common.errors.TimeoutException: Expiring 1 "
                                 "record(s): delivery.timeout.ms has passed since batch creation");
             produce_give_up(world, id, i);
+        } else if (r->state == REQUEST_ASKED && client_queries(world, id)) {
+            query_give_up(world, id, i);
         } else if (r->state == REQUEST_ASKED && client_publishes(world, id)) {
             pool_give_up(world, id, i);
         } else if (r->state == REQUEST_ASKED) {

@@ -119,6 +119,10 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
 {
     struct worker *w = worker_of(world, id);
     const struct message header = amqp_message(AMQP_HEADER);
+    if (pools_socket(world, id, connection, what)) {
+        worker_sql_settle(world, id);
+        return;
+    }
     if (worker_calls_socket(world, id, connection, what))
         return;
     if (w->reads != 0) {
@@ -253,15 +257,20 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
         if (number == w->connections && w->on.socket != 0)
             beats(world, id);
         break;
+    case WORKER_EVENT_POOL:
+        break;
     }
 }
 
 static void worker_event(struct world *world, uint32_t id, const struct event *event)
 {
-    if (component_at(world, id)->paused != 0)
+    if (event_what(event) == WORKER_EVENT_POOL)
+        pools_event(world, id, event);
+    else if (component_at(world, id)->paused != 0)
         late_keep(world, &worker_of(world, id)->missed, event);
     else
         happens(world, id, event_what(event), &event->payload);
+    worker_sql_settle(world, id);
 }
 
 /* What came due while it was paused. */
@@ -282,6 +291,17 @@ static void starts(struct world *world, uint32_t id)
     reader_start(world, id);
 }
 
+static void worker_init(struct world *world, uint32_t id)
+{
+    pools_init(world, id, WORKER_POOL, WORKER_CONNECT_TIMEOUT, WORKER_EVENT_POOL);
+}
+
+static void worker_settled(struct world *world, uint32_t id)
+{
+    worker_sql_aim(world, id);
+    worker_sql_settle(world, id);
+}
+
 static void worker_signal(struct world *world, uint32_t id, enum signal signal)
 {
     static const struct process process = {.start = starts, .gone = gone, .thaw = thaws};
@@ -289,6 +309,7 @@ static void worker_signal(struct world *world, uint32_t id, enum signal signal)
         ends(world, id);
     else
         process_signal(world, id, signal, &process);
+    worker_settled(world, id);
 }
 
 /* --- its settings ----------------------------------------------------------------------------- */
@@ -300,6 +321,9 @@ static bool worker_check(struct world *world, uint32_t id, const uint64_t *value
     const char *calls = string_at(world, (ref)values[WORKER_CALLS]);
     if (strcmp(calls, parameter_text(world, id, WORKER_CALLS)) != 0 &&
         !worker_calls_check(world, calls, error))
+        return false;
+    if (!pools_check(world, id, values, WORKER_POOL, error) ||
+        !pools_check_level(world, component_find(world, calls), values, WORKER_POOL, error))
         return false;
     if (name[0] == 0)
         return error_set(error, ERROR_WORKER_NOWHERE, WORKER_FROM, NULL, NULL, NULL, NULL);
@@ -340,6 +364,7 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
 static void worker_removed(struct world *world, uint32_t id)
 {
     vector_clear(&world->region, &worker_of(world, id)->missed);
+    pools_removed(world, id);
 }
 
 static uint32_t worker_leads_to(const struct world *world, uint32_t id, uint32_t i)
@@ -397,10 +422,12 @@ const struct kind worker_kind = {
     .parameters = worker_parameters,
     .metrics = worker_metrics,
     .check = worker_check,
+    .init = worker_init,
     .signal = worker_signal,
     .event = worker_event,
     .socket = worker_socket,
     .changed = worker_changed,
+    .settled = worker_settled,
     .removed = worker_removed,
     .leads_to = worker_leads_to,
     .asks = worker_asks,

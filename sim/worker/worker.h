@@ -10,6 +10,7 @@
 
 #include "sim/engine/row_list.h"
 #include "sim/net/connector.h"
+#include "sim/pool/pool.h"
 #include "sim/queue/amqp.h"
 #include "sim/queue/track.h"
 #include "sim/worker/reader.h"
@@ -27,7 +28,11 @@ enum worker_parameter {
     WORKER_MAX_POLL_INTERVAL,
     WORKER_OFFSET_RESET,
     WORKER_CALLS,
-    WORKER_PARAMETERS
+    WORKER_CALLS_OP, /* from here on for a database */
+    WORKER_CALLS_KEYS,
+    WORKER_CONNECT_TIMEOUT,
+    WORKER_POOL, /* enum pool_parameter */
+    WORKER_PARAMETERS = WORKER_POOL + POOL_PARAMETERS
 };
 enum worker_ack { ACK_AFTER, ACK_BEFORE, ACK_NONE };
 enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE };
@@ -63,6 +68,7 @@ struct call {
 enum worker_state { WORKER_DOWN, WORKER_AWAY, WORKER_CONNECTS, WORKER_CONSUMES, WORKER_ENDS };
 
 struct worker {
+    struct pools pools; /* first */
     uint64_t done, done_twice, failed;
     uint64_t assigned_ns; /* when its group last gave it partitions */
     uint64_t takeover_ns; /* from another member's end until then; 0: none has ended */
@@ -94,7 +100,8 @@ enum worker_event {
     WORKER_EVENT_HANDSHAKE, /* it should be over */
     WORKER_EVENT_BEAT,
     WORKER_EVENT_TICK, /* of a reader */
-    WORKER_EVENT_CALL  /* its patience is over; u32[3]: the call's number */
+    WORKER_EVENT_CALL, /* its patience is over; u32[3]: the call's number */
+    WORKER_EVENT_POOL  /* with a payload of its own */
 };
 
 static inline struct worker *worker_of(const struct world *world, uint32_t id)
@@ -153,9 +160,15 @@ void worker_calls_time_out(struct world *world, uint32_t id, const struct payloa
 void worker_calls_end(struct world *world, uint32_t id);                /* the process is gone */
 void worker_task_over(struct world *world, uint32_t id, uint32_t task); /* worker.c: it is done */
 
+/* --- worker_sql.c: calls= names a database ---------------------------------------------------- */
+
+void worker_sql_aim(struct world *world, uint32_t id); /* it started, or a setting changed */
+bool worker_sql_begin(struct world *world, uint32_t id, uint32_t task); /* false: it names none */
+void worker_sql_settle(struct world *world, uint32_t id); /* the last thing that each event does */
+
 /* --- worker_rows.c ---------------------------------------------------------------------------- */
 
-#define WORKER_METRICS 8
+#define WORKER_METRICS 16
 extern const struct parameter worker_parameters[];
 extern const struct metric worker_metrics[];
 

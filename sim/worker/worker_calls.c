@@ -34,6 +34,7 @@ bool worker_calls_check(const struct world *world, const char *name, struct erro
         return error_set(error, ERROR_NOTHING_NAMED, WORKER_CALLS, name, NULL, NULL, NULL);
     uint16_t kind = component_at(world, to)->kind;
     return kind == KIND_STORE || kind == KIND_SERVER || kind == KIND_BALANCER ||
+           pools_can_ask(world, to) ||
            error_set(error, ERROR_WORKER_CALLS, WORKER_CALLS, name, component_kind(world, to)->name,
                      NULL, NULL);
 }
@@ -65,6 +66,8 @@ bool worker_calls_begin(struct world *world, uint32_t id, uint32_t task)
     uint32_t call = 1;
     if (target(world, id)[0] == 0)
         return false;
+    if (worker_sql_begin(world, id, task))
+        return true;
     while (call <= w->calls.count && call_at(world, w, call)->task != 0)
         call++;
     if (call > w->calls.count &&
@@ -193,4 +196,5 @@ void worker_calls_end(struct world *world, uint32_t id)
         if (call_at(world, w, i)->write != 0)
             ledger_end(world, call_at(world, w, i)->write, LEDGER_TIMED_OUT);
     vector_clear(&world->region, &w->calls);
+    pools_gone(world, id);
 }

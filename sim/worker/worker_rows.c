@@ -1,5 +1,6 @@
 /* The tables of the kind `worker`: its parameters and its metrics. */
 #include "sim/log/log.h"
+#include "sim/pool/pool_rows.h"
 #include "sim/queue/broker.h"
 #include "sim/log/partition_view.h"
 #include "sim/worker/queue_view.h"
@@ -55,11 +56,21 @@ const struct parameter worker_parameters[] = {
          "is there already",
          "from=kafka일 때 위치가 없는 그룹이 읽기 시작하는 곳; latest면 이미 있던 "
          "메시지를 건너뜁니다"},
-    [WORKER_CALLS] = {"calls", UNIT_TEXT, 0, 0, "", NULL, true,
-                      "a store, server or balancer that it calls for each message, at the end of "
-                      "the work; without a good answer it does the message again",
-                      "메시지마다 일을 마칠 때 부르는 스토어, 서버, 로드 밸런서; 제대로 된 응답이 "
-                      "없으면 그 메시지를 다시 처리합니다"},
+    [WORKER_CALLS] =
+        {"calls", UNIT_TEXT, 0, 0, "", NULL, true,
+         "a store, database, server or balancer that it calls for each message, at the end of "
+         "the work; without a good answer it does the message again",
+         "메시지마다 일을 마칠 때 부르는 스토어, DB, 서버, 로드 밸런서; 제대로 된 응답이 "
+         "없으면 그 메시지를 다시 처리합니다"},
+    [WORKER_CALLS_OP] = {"calls_op", UNIT_CHOICE, 0, 0, "insert", POOL_OP_WORDS, true,
+                         "calls= names a database: the transaction for each message",
+                         "calls=가 DB일 때 메시지마다 실행하는 트랜잭션"},
+    [WORKER_CALLS_KEYS] =
+        {"calls_keys", UNIT_COUNT, 1, 1000000000000, "unique", "unique=0", true,
+         "calls= names a database: so many rows to choose from; unique: a row for each write",
+         "calls=가 DB일 때 고르는 행의 수; unique는 쓰기마다 새 행"},
+    [WORKER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
+    POOL_PARAMETER_ROWS(WORKER_POOL),
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
 _Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==
@@ -148,6 +159,7 @@ const struct metric worker_metrics[] = {
     {"takeover", UNIT_DURATION, METRIC_GAUGE, 0, read_takeover,
      "time until it had the partitions of a worker that ended",
      "멈춘 워커의 파티션을 이어받기까지 걸린 시간"},
+    POOL_METRIC_ROWS,
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof worker_metrics / sizeof worker_metrics[0] == WORKER_METRICS + RESTART_METRICS,

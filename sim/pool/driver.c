@@ -1,0 +1,261 @@
+/*
+ * The driver: one connection to a database.  It reads its socket only while it waits for an answer:
+ * that the other side has ended an idle connection is found out by who uses it next.
+ */
+#include "sim/net/connector.h"
+#include "sim/pool/pool_state.h"
+
+bool pools_can_ask(const struct world *world, uint32_t part)
+{
+    return part != 0 && sql_is_spoken(component_at(world, part)->kind);
+}
+
+/* --- its states ------------------------------------------------------------------------------- */
+
+static bool is_in_use(const struct pool_line *l)
+{
+    return l->state > POOL_LINE_IDLE || (l->state == POOL_LINE_CONNECTS && l->rules != POOL_HIKARI);
+}
+
+static void become(struct world *world, uint32_t id, uint32_t line, unsigned state)
+{
+    struct pools *all = pools_of(world, id);
+    struct pool_line *l = pool_line_at(world, id, line);
+    if (l->state == POOL_LINE_IDLE) {
+        struct sql_pool *p = sql_pool_at(world, id, l->pool);
+        row_list_take_out(pool_line_links(world, id), &p->idle, line);
+        p->idle_count--;
+        all->idle--;
+    }
+    all->active -= is_in_use(l);
+    l->state = (uint8_t)state;
+    l->since_ns = world->now_ns;
+    all->active += is_in_use(l);
+    if (state == POOL_LINE_IDLE) {
+        struct sql_pool *p = sql_pool_at(world, id, l->pool);
+        row_list_put_first(pool_line_links(world, id), &p->idle, line);
+        p->idle_count++;
+        all->idle++;
+        all->to_do = 1;
+    }
+}
+
+void driver_become(struct world *world, uint32_t id, uint32_t line, enum pool_line_state state)
+{
+    become(world, id, line, state);
+}
+
+/* --- opening and closing ---------------------------------------------------------------------- */
+
+uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
+{
+    struct pools *all = pools_of(world, id);
+    const struct tcp_options options = {.nodelay = true,
+                                        .keepalive = all->keepalive != 0,
+                                        .keepcnt = all->keepcnt,
+                                        .keepidle_ns = all->keepidle_ns,
+                                        .keepintvl_ns = all->keepintvl_ns,
+                                        .user_timeout_ns = all->user_timeout_ns};
+    uint32_t line = rows_take(&world->region, &all->lines, sizeof(struct pool_line));
+    if (line == 0)
+        return 0;
+    struct sql_pool *p = sql_pool_at(world, id, pool);
+    struct pool_line *l = pool_line_at(world, id, line);
+    uint64_t patience_ns = parameter_get(world, id, all->connect_parameter);
+    p->total++;
+    l->pool = pool;
+    l->rules = (uint16_t)p->rules;
+    l->number = ++all->opened;
+    l->to = component_find(world, p->name);
+    l->dialect = (uint16_t)(l->to != 0 ? sql_dialect_of(world, l->to) : p->dialect);
+    p->dialect = l->dialect;
+    l->socket = connector_connect_with(world, id, l->to, &options);
+    if (l->socket != 0)
+        tcp_set_cookie(world, l->socket, id, POOL_COOKIE | line);
+    become(world, id, line, POOL_LINE_CONNECTS);
+    if (patience_ns != 0)
+        pool_timer_set(world, id, &l->timer, TIMER_LINE, line, patience_ns);
+    return line;
+}
+
+void driver_stop_timers(struct world *world, struct pool_line *l)
+{
+    pool_timer_stop(world, &l->timer);
+    pool_timer_stop(world, &l->life);
+    pool_timer_stop(world, &l->keepalive);
+    pool_timer_stop(world, &l->leak);
+}
+
+static void socket_gone(struct world *world, uint32_t id, struct pool_line *l)
+{
+    pools_of(world, id)->connected -= l->open;
+    l->open = 0;
+    l->socket = 0;
+}
+
+void driver_close(struct world *world, uint32_t id, uint32_t line)
+{
+    struct pools *all = pools_of(world, id);
+    struct pool_line *l = pool_line_at(world, id, line);
+    const struct message quit = sql_message((enum sql_dialect)l->dialect, SQL_QUIT);
+    bool refills = l->rules == POOL_HIKARI && l->state != POOL_LINE_CONNECTS;
+    uint32_t pool = l->pool;
+    if (l->socket != 0 && l->open != 0 && l->awaits == 0)
+        tcp_send(world, l->socket, id, &quit);
+    if (l->socket != 0)
+        tcp_close(world, l->socket, id);
+    socket_gone(world, id, l);
+    driver_stop_timers(world, l);
+    become(world, id, line, 0);
+    rows_give(&world->region, &all->lines, sizeof *l, line);
+    all->to_do = 1;
+    if (pool == 0)
+        return;
+    sql_pool_at(world, id, pool)->total--;
+    if (refills)
+        hikari_fill(world, id, pool);
+}
+
+static void fail(struct world *world, uint32_t id, uint32_t line, struct trouble trouble)
+{
+    const struct pool_line *l = pool_line_at(world, id, line);
+    trouble.dialect = l->dialect;
+    if (l->state == POOL_LINE_CONNECTS) {
+        pools_of(world, id)->connect_failures++;
+        trace(world, id, TRACE_CONNECT_FAILED, l->to, 0);
+    }
+    lending_failed(world, id, line, trouble);
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+/* Connector/J reads wait_timeout when it connects, and blames it after a longer rest. */
+static bool rested_too_long(const struct world *world, const struct pool_line *l)
+{
+    const struct kind *kind = component_kind(world, l->to);
+    int row = kind != NULL && l->dialect == SQL_MYSQL ? parameter_find(kind, "wait_timeout") : -1;
+    return row >= 0 && world->now_ns - l->heard_ns > parameter_get(world, l->to, (unsigned)row);
+}
+
+void driver_send(struct world *world, uint32_t id, uint32_t line, const struct message *message,
+                 uint64_t patience_ns)
+{
+    struct pool_line *l = pool_line_at(world, id, line);
+    if (l->socket == 0) {
+        const struct trouble gone = {.kind =
+                                         rested_too_long(world, l) ? TROUBLE_IDLED : TROUBLE_GONE};
+        fail(world, id, line, l->ending.kind != TROUBLE_NONE ? l->ending : gone);
+        return;
+    }
+    l->awaits = 1;
+    l->sent_ns = world->now_ns;
+    tcp_send(world, l->socket, id, message);
+    if (patience_ns != 0)
+        pool_timer_set(world, id, &l->timer, TIMER_LINE, line, patience_ns);
+}
+
+void driver_test(struct world *world, uint32_t id, uint32_t line)
+{
+    const struct pool_line *l = pool_line_at(world, id, line);
+    const struct message ping = sql_message((enum sql_dialect)l->dialect, SQL_PING);
+    become(world, id, line, POOL_LINE_TESTED);
+    driver_send(world, id, line, &ping, pool_setting(world, id, POOL_VALIDATION_TIMEOUT) * MS_NS);
+}
+
+void driver_timer(struct world *world, uint32_t id, uint32_t line)
+{
+    unsigned state = pool_line_at(world, id, line)->state;
+    if (state == POOL_LINE_HELD)
+        transaction_go_on(world, id, line);
+    else
+        fail(world, id, line,
+             (struct trouble){.kind = state == POOL_LINE_CONNECTS ? TROUBLE_NO_CONNECTION
+                                                                  : TROUBLE_SILENT});
+}
+
+/* --- what its socket tells -------------------------------------------------------------------- */
+
+static void logs_in(struct world *world, uint32_t id, uint32_t line, const struct message *answer)
+{
+    struct pools *all = pools_of(world, id);
+    struct pool_line *l = pool_line_at(world, id, line);
+    enum sql_login login = sql_login_step(world, l->socket, id, answer);
+    l->dialect = (uint16_t)sql_dialect_in(answer);
+    if (login == SQL_LOGIN_REFUSED)
+        fail(world, id, line, trouble_of(answer));
+    if (login != SQL_LOGIN_DONE)
+        return;
+    pool_timer_stop(world, &l->timer);
+    l->open = 1;
+    l->sent_ns = world->now_ns;
+    all->connected++;
+    all->connects++;
+    trace(world, id, TRACE_CONNECTED, l->to, 0);
+    lending_connected(world, id, line);
+}
+
+static void hears(struct world *world, uint32_t id, uint32_t line, const struct message *answer)
+{
+    struct pool_line *l = pool_line_at(world, id, line);
+    bool error = answer->type == SQL_ERROR;
+    if (message_protocol(answer) != PROTOCOL_OF(KIND_POSTGRES))
+        return; /* the name is another kind's now */
+    if (l->state == POOL_LINE_CONNECTS) {
+        l->heard_ns = world->now_ns;
+        logs_in(world, id, line, answer);
+        return;
+    }
+    if (l->awaits == 0) {
+        if (error && l->dialect == SQL_POSTGRES)
+            l->ending = trouble_of(answer);
+        return;
+    }
+    l->heard_ns = world->now_ns;
+    pool_timer_stop(world, &l->timer);
+    if (error && ((answer->flags & SQL_FATAL) != 0 || l->state == POOL_LINE_TESTED)) {
+        fail(world, id, line, trouble_of(answer));
+        return;
+    }
+    l->awaits = 0;
+    if (l->state == POOL_LINE_TESTED)
+        lending_tested(world, id, line);
+    else
+        transaction_answered(world, id, line, answer);
+}
+
+static void ended(struct world *world, uint32_t id, uint32_t line, enum socket_event what)
+{
+    struct pool_line *l = pool_line_at(world, id, line);
+    struct trouble trouble = {.kind = TROUBLE_BROKEN};
+    if (what == SOCKET_FAILED)
+        trouble.kind =
+            tcp_failure(world, l->socket) == TCP_REFUSED ? TROUBLE_REFUSED : TROUBLE_NO_CONNECTION;
+    if (what == SOCKET_CLOSED)
+        tcp_close(world, l->socket, id);
+    if (l->open != 0)
+        trace(world, id, TRACE_CONNECTION_LOST, l->to, 0);
+    socket_gone(world, id, l);
+    if (l->awaits != 0 || l->state == POOL_LINE_CONNECTS)
+        fail(world, id, line, trouble);
+}
+
+bool pools_hear(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+{
+    uint64_t cookie = socket != 0 && !quic_is(socket) ? tcp_cookie(world, socket, id) : 0;
+    uint32_t line = (uint32_t)cookie;
+    struct message answer;
+    if ((cookie & POOL_COOKIE) == 0)
+        return false;
+    if (line > pools_of(world, id)->lines.used || pool_line_at(world, id, line)->socket != socket)
+        return true;
+    if (what == SOCKET_CONNECTED)
+        sql_login_begin(world, socket, id);
+    while ((what == SOCKET_READABLE || what == SOCKET_CLOSED) &&
+           pool_line_at(world, id, line)->socket == socket &&
+           tcp_receive(world, socket, id, &answer))
+        hears(world, id, line, &answer);
+    bool ends = what == SOCKET_CLOSED || what == SOCKET_RESET || what == SOCKET_FAILED;
+    if (ends && pool_line_at(world, id, line)->socket == socket)
+        ended(world, id, line, what);
+    return true;
+}

@@ -1,0 +1,162 @@
+/* What a trouble is called: by the database and its own tools, and by the Java drivers. */
+#include "sim/pool/pool_state.h"
+
+/* --- the database's words --------------------------------------------------------------------- */
+
+static enum sql_error error_of(struct trouble trouble)
+{
+    switch ((enum trouble_kind)trouble.kind) {
+    case TROUBLE_ANSWER:
+        return (enum sql_error)trouble.error;
+    case TROUBLE_BROKEN:
+        return SQL_CONNECTION_LOST;
+    case TROUBLE_GONE:
+    case TROUBLE_IDLED:
+        return SQL_GONE_AWAY;
+    default:
+        return SQL_FINE;
+    }
+}
+
+const char *exception_state(struct trouble trouble)
+{
+    bool connects = trouble.kind == TROUBLE_REFUSED || trouble.kind == TROUBLE_NO_CONNECTION;
+    if (trouble.kind == TROUBLE_NOT_AVAILABLE)
+        return "-";
+    if (trouble.dialect != SQL_POSTGRES)
+        return trouble.dialect == SQL_MYSQL || trouble.kind == TROUBLE_ANSWER ? "08S01" : "08000";
+    if (trouble.kind == TROUBLE_ANSWER)
+        return sql_error_code(SQL_POSTGRES, (enum sql_error)trouble.error);
+    return connects ? "08001" : "08006";
+}
+
+const char *exception_code(struct trouble trouble)
+{
+    enum sql_error error = error_of(trouble);
+    return error != SQL_FINE ? sql_error_code((enum sql_dialect)trouble.dialect, error)
+                             : exception_state(trouble);
+}
+
+bool exception_add_native(struct text *text, const struct world *world, const struct exception *e)
+{
+    enum sql_error error = error_of(e->trouble);
+    if (error != SQL_FINE)
+        sql_error_add(text, world, (enum sql_dialect)e->trouble.dialect, error, e->table);
+    return error != SQL_FINE;
+}
+
+/* --- Java's ----------------------------------------------------------------------------------- */
+
+#define PSQL           "org.postgresql.util.PSQLException: "
+#define COMMUNICATIONS "com.mysql.cj.jdbc.exceptions.CommunicationsException: "
+#define LINK_FAILURE   COMMUNICATIONS "Communications link failure\n"
+#define NON_TRANSIENT  "java.sql.SQLNonTransientConnectionException: "
+#define IO_ERROR       PSQL "An I/O error occurred while sending to the backend."
+#define LAST_PACKETS                                                                               \
+    "The last packet successfully received from the server was {0} milliseconds ago. The last "    \
+    "packet sent successfully to the server was {1} milliseconds ago."
+#define NO_PACKETS                                                                                 \
+    "The last packet sent successfully to the server was 0 milliseconds ago. The driver has not "  \
+    "received any packets from the server."
+#define READ_TIMED_OUT "\nCaused by: java.net.SocketTimeoutException: Read timed out"
+#define NOT_IN_TIME    "\nCaused by: java.net.SocketTimeoutException: Connect timed out"
+#define WAS_RESET      NON_TRANSIENT "(conn={3}) Connection reset by peer"
+
+/* {0}, {1}: ms since the last packet came and left; {2} host and port; {3} the connection. */
+static const char *const templates[TROUBLE_NOT_AVAILABLE][SQL_DIALECTS] = {
+    [TROUBLE_BROKEN] = {IO_ERROR, LINK_FAILURE LAST_PACKETS, WAS_RESET},
+    [TROUBLE_GONE] = {IO_ERROR, LINK_FAILURE LAST_PACKETS, WAS_RESET},
+    [TROUBLE_IDLED] = {IO_ERROR,
+                       COMMUNICATIONS LAST_PACKETS
+                       " is longer than the server configured value of 'wait_timeout'. You should "
+                       "consider either expiring and/or testing connection validity before use in "
+                       "your application, increasing the server configured values for client "
+                       "timeouts, or using the Connector/J connection property "
+                       "'autoReconnect=true' to avoid this problem.",
+                       WAS_RESET},
+    [TROUBLE_SILENT] = {IO_ERROR READ_TIMED_OUT, LINK_FAILURE LAST_PACKETS READ_TIMED_OUT,
+                        NON_TRANSIENT "(conn={3}) Read timed out"},
+    [TROUBLE_REFUSED] = {PSQL "Connection to {2} refused. Check that the hostname and port are "
+                              "correct and that the postmaster is accepting TCP/IP connections.",
+                         LINK_FAILURE NO_PACKETS
+                         "\nCaused by: java.net.ConnectException: Connection refused",
+                         NON_TRANSIENT "Socket fail to connect to {2}. Connection refused"},
+    [TROUBLE_NO_CONNECTION] = {PSQL "The connection attempt failed." NOT_IN_TIME,
+                               LINK_FAILURE NO_PACKETS NOT_IN_TIME,
+                               NON_TRANSIENT "Socket fail to connect to {2}. Connect timed out"}};
+
+static const char *class_of(struct trouble trouble)
+{
+    if (trouble.dialect == SQL_POSTGRES)
+        return PSQL;
+    switch ((enum sql_error)trouble.error) {
+    case SQL_DEADLOCK:
+    case SQL_LOCK_TIMEOUT:
+        return trouble.dialect == SQL_MYSQL
+                   ? "com.mysql.cj.jdbc.exceptions.MySQLTransactionRollbackException: "
+               : trouble.error == SQL_DEADLOCK ? "java.sql.SQLTransactionRollbackException: "
+                                               : "java.sql.SQLException: ";
+    case SQL_RESERVED_SLOTS:
+    case SQL_TOO_MANY:
+    case SQL_TERMINATED:
+        return NON_TRANSIENT;
+    case SQL_NO_TABLE:
+        return "java.sql.SQLSyntaxErrorException: ";
+    default:
+        return "java.sql.SQLException: ";
+    }
+}
+
+/* PgJDBC has one blank behind "ERROR:", where psql has two. */
+static void answer_add(struct text *text, const struct world *world, const struct exception *e)
+{
+    struct text words = TEXT((char[256]){0});
+    exception_add_native(&words, world, e);
+    text_add(text, class_of(e->trouble));
+    for (const char *at = words.at; *at != 0; at++)
+        if (at[0] != ' ' || at[1] != ' ')
+            text_add_char(text, *at);
+}
+
+static void not_available_add(struct text *text, const struct exception *e)
+{
+    static const char *const names[] = {"ms (total=", ", active=", ", idle=", ", waiting="};
+    const uint32_t figures[] = {e->active + e->idle, e->active, e->idle, e->waiting};
+    text_add(text, "java.sql.SQLTransientConnectionException: ");
+    if (e->rules == POOL_HIKARI) {
+        text_add(text, "HikariPool-");
+        text_add_u64(text, e->pool);
+        text_add(text, " - ");
+    }
+    text_add(text, "Connection is not available, request timed out after ");
+    text_add_u64(text, e->waited_ms);
+    for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {
+        text_add(text, names[i]);
+        text_add_u64(text, figures[i]);
+    }
+    text_add_char(text, ')');
+}
+
+void exception_add_java(struct text *text, const struct world *world, const struct exception *e)
+{
+    struct text heard = TEXT((char[32]){0}), sent = TEXT((char[32]){0});
+    struct text host = TEXT((char[NAME_BYTES + 8]){0}), number = TEXT((char[16]){0});
+    if (e->trouble.kind == TROUBLE_NOT_AVAILABLE) {
+        not_available_add(text, e);
+        return;
+    }
+    if (e->trouble.kind == TROUBLE_ANSWER) {
+        answer_add(text, world, e);
+        return;
+    }
+    text_add_grouped(&heard, e->waited_ms);
+    text_add_grouped(&sent, e->sent_ms);
+    text_add_u64(&number, e->number);
+    if (component_is_process(world, e->to)) {
+        text_add(&host, component_at(world, component_at(world, e->to)->machine)->name);
+        text_add_char(&host, ':');
+        text_add_u64(&host, component_port(world, e->to));
+    }
+    const char *const arguments[4] = {heard.at, sent.at, host.at, number.at};
+    text_add_template(text, templates[e->trouble.kind][e->trouble.dialect], arguments);
+}

@@ -1,0 +1,209 @@
+/*
+ * Who gets which connection.  The one that came back last is given out first, to who has waited
+ * longest.  HikariCP tests it when it has rested, and has a thread that makes new ones (hikari.c);
+ * without HikariCP each caller makes its own, and gets the error when that fails.
+ */
+#include "sim/pool/pool_state.h"
+
+#define UNTESTED_NS (500 * MS_NS) /* aliveBypassWindowMs */
+/* Who asks while a connection is handed over races with a thread that has to wake up first, and
+ * wins once in so many times (TRUTH db.pool.fair). */
+#define RACE_WON_IN 3u
+
+/* --- waiting ---------------------------------------------------------------------------------- */
+
+static uint64_t deadline_of(const struct world *world, uint32_t id, const struct pool_call *c)
+{
+    uint64_t patience_ms = pool_setting(world, id, POOL_CONNECTION_TIMEOUT);
+    bool for_ever = patience_ms == 0 || pools_of(world, id)->own != 0;
+    return for_ever ? TIME_NEVER : c->asked_ns + patience_ms * MS_NS;
+}
+
+static void queue_up(struct world *world, uint32_t id, uint32_t call, bool first)
+{
+    struct pool_call *c = pool_call_at(world, id, call);
+    struct sql_pool *p = sql_pool_at(world, id, c->pool);
+    uint64_t deadline_ns = deadline_of(world, id, c);
+    c->state = CALL_IS_WAITING;
+    c->line = 0;
+    if (first)
+        row_list_put_first(pool_call_links(world, id), &p->waiting, call);
+    else
+        row_list_put_last(pool_call_links(world, id), &p->waiting, call);
+    p->waiting_count++;
+    pools_of(world, id)->pending++;
+    pools_of(world, id)->to_do = 1;
+    if (deadline_ns != TIME_NEVER)
+        pool_timer_set(world, id, &c->timer, TIMER_WAIT, call, deadline_ns - world->now_ns);
+    if (p->rules == POOL_HIKARI && p->waiting_count > p->idle_count)
+        hikari_want(p);
+}
+
+void lending_wait(struct world *world, uint32_t id, uint32_t call)
+{
+    struct sql_pool *p = sql_pool_at(world, id, pool_call_at(world, id, call)->pool);
+    uint32_t loser = p->waiting.first;
+    bool wins = p->returned != 0 && loser != 0 && p->rules == POOL_HIKARI &&
+                stream_chance(&pools_of(world, id)->chance, 1, RACE_WON_IN);
+    p->returned = 0;
+    if (wins) {
+        row_list_take_out(pool_call_links(world, id), &p->waiting, loser);
+        row_list_put_last(pool_call_links(world, id), &p->waiting, loser);
+    }
+    queue_up(world, id, call, wins);
+}
+
+void lending_leave(struct world *world, uint32_t id, uint32_t call)
+{
+    struct pool_call *c = pool_call_at(world, id, call);
+    struct sql_pool *p = sql_pool_at(world, id, c->pool);
+    row_list_take_out(pool_call_links(world, id), &p->waiting, call);
+    pool_timer_stop(world, &c->timer);
+    p->waiting_count--;
+    pools_of(world, id)->pending--;
+}
+
+static void not_available(struct world *world, uint32_t id, uint32_t call)
+{
+    const struct trouble trouble = {.kind = TROUBLE_NOT_AVAILABLE};
+    transaction_end(world, id, call, trouble_throw(world, id, call, 0, trouble));
+}
+
+void lending_time_out(struct world *world, uint32_t id, uint32_t call)
+{
+    lending_leave(world, id, call);
+    not_available(world, id, call);
+}
+
+/* --- giving out ------------------------------------------------------------------------------- */
+
+static void give_out(struct world *world, uint32_t id, uint32_t line)
+{
+    struct pool_line *l = pool_line_at(world, id, line);
+    uint64_t leak_ms = pool_setting(world, id, POOL_LEAK_THRESHOLD);
+    if (leak_ms != 0 && l->rules == POOL_HIKARI)
+        pool_timer_set(world, id, &l->leak, TIMER_LEAK, line, leak_ms * MS_NS);
+    transaction_begin(world, id, line);
+}
+
+/* The first who waits has this line from now on. */
+static void assign(struct world *world, uint32_t id, const struct sql_pool *p, uint32_t line)
+{
+    uint32_t call = p->waiting.first;
+    lending_leave(world, id, call);
+    pool_call_at(world, id, call)->state = CALL_HAS_LINE;
+    pool_call_at(world, id, call)->line = line;
+    pool_line_at(world, id, line)->call = call;
+}
+
+void lending_settle(struct world *world, uint32_t id, uint32_t pool)
+{
+    struct sql_pool *p = sql_pool_at(world, id, pool);
+    p->returned = 0;
+    while (p->waiting.first != 0 && p->idle.first != 0) {
+        uint32_t line = p->idle.first;
+        assign(world, id, p, line);
+        if (p->rules == POOL_HIKARI &&
+            world->now_ns - pool_line_at(world, id, line)->used_ns > UNTESTED_NS)
+            driver_test(world, id, line);
+        else
+            give_out(world, id, line);
+    }
+    if (p->rules == POOL_HIKARI) {
+        hikari_add(world, id, pool);
+        return;
+    }
+    for (uint32_t line; p->waiting.first != 0 && p->total < p->size;) {
+        if ((line = driver_open(world, id, pool)) == 0)
+            return;
+        assign(world, id, p, line);
+    }
+}
+
+void lending_connected(struct world *world, uint32_t id, uint32_t line)
+{
+    struct pool_line *l = pool_line_at(world, id, line);
+    l->born_ns = l->used_ns = world->now_ns;
+    if (l->rules == POOL_HIKARI) {
+        hikari_added(world, id, l->pool, true);
+        hikari_age(world, id, line);
+    }
+    lending_tested(world, id, line);
+}
+
+void lending_tested(struct world *world, uint32_t id, uint32_t line)
+{
+    if (pool_line_at(world, id, line)->call != 0)
+        give_out(world, id, line);
+    else
+        lending_rest(world, id, line);
+}
+
+/* --- coming back ------------------------------------------------------------------------------ */
+
+void lending_rest(struct world *world, uint32_t id, uint32_t line)
+{
+    const struct pool_line *l = pool_line_at(world, id, line);
+    const struct sql_pool *p = l->pool != 0 ? sql_pool_at(world, id, l->pool) : NULL;
+    if (p == NULL || l->evicted != 0 || p->rules == POOL_NONE || p->total > p->size)
+        driver_close(world, id, line);
+    else
+        driver_become(world, id, line, POOL_LINE_IDLE);
+}
+
+void lending_return(struct world *world, uint32_t id, uint32_t line)
+{
+    struct pool_line *l = pool_line_at(world, id, line);
+    uint64_t leak = pool_setting(world, id, POOL_LEAK);
+    l->call = 0;
+    if (leak != 0 && stream_chance(&pools_of(world, id)->chance, leak, 100 * PERCENT_ONE)) {
+        driver_become(world, id, line, POOL_LINE_LEAKED);
+        return;
+    }
+    pool_timer_stop(world, &l->leak);
+    if (l->warned != 0)
+        trouble_log_leak(world, id, line, true);
+    l->warned = 0;
+    l->used_ns = world->now_ns;
+    if (l->pool != 0)
+        sql_pool_at(world, id, l->pool)->returned = 1;
+    lending_rest(world, id, line);
+}
+
+/* Its connection failed the test.  The test is not cut short by connectionTimeout. */
+static void ask_again(struct world *world, uint32_t id, uint32_t call)
+{
+    const struct pool_call *c = pool_call_at(world, id, call);
+    if (c->pool == 0)
+        transaction_end(world, id, call, REFUSED_BROKEN);
+    else if (deadline_of(world, id, c) <= world->now_ns)
+        not_available(world, id, call);
+    else
+        queue_up(world, id, call, sql_pool_at(world, id, c->pool)->idle_count != 0);
+}
+
+void lending_failed(struct world *world, uint32_t id, uint32_t line, struct trouble trouble)
+{
+    const struct pool_line l = *pool_line_at(world, id, line);
+    bool connects = l.state == POOL_LINE_CONNECTS, tested = l.state == POOL_LINE_TESTED;
+    unsigned why = 0;
+    if ((connects || tested) && l.pool != 0)
+        sql_pool_at(world, id, l.pool)->failure = trouble;
+    if (tested)
+        trouble_log_invalid(world, id, line);
+    else if (l.rules == POOL_HIKARI && connects)
+        hikari_added(world, id, l.pool, false);
+    else if (l.rules == POOL_HIKARI)
+        trouble_log_broken(world, id, line, trouble);
+    if (l.call == 0 && connects && trouble.kind == TROUBLE_ANSWER)
+        trouble_throw(world, id, 0, line, trouble);
+    if (l.call != 0 && !tested) {
+        const struct pool_call *c = pool_call_at(world, id, l.call);
+        why = c->undoes != 0 ? c->why : trouble_throw(world, id, l.call, line, trouble);
+    }
+    driver_close(world, id, line);
+    if (l.call != 0 && tested)
+        ask_again(world, id, l.call);
+    else if (l.call != 0)
+        transaction_end(world, id, l.call, why);
+}

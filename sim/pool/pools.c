@@ -1,0 +1,354 @@
+/* The pools of a part: which there are, their timers, and the work that the owner asks for. */
+#include <string.h>
+
+#include "sim/ledger/ledger.h"
+#include "sim/net/connector.h"
+#include "sim/pool/pool_state.h"
+
+#define TIMEOUT_LEAST_MS 250u /* HikariConfig.SOFT_TIMEOUT_FLOOR */
+
+void pools_init(struct world *world, uint32_t id, unsigned first_parameter,
+                unsigned connect_parameter, uint8_t event)
+{
+    const char *name = component_at(world, id)->name;
+    *pools_of(world, id) = (struct pools){.first_parameter = (uint16_t)first_parameter,
+                                          .connect_parameter = (uint16_t)connect_parameter,
+                                          .event = event,
+                                          .keys = stream_of(world->seed, name, "rows"),
+                                          .chance = stream_of(world->seed, name, "pool")};
+}
+
+/* --- settings --------------------------------------------------------------------------------- */
+
+static bool standbys_check(const struct world *world, const char *names, uint16_t row,
+                           struct error *error)
+{
+    char name[NAME_BYTES];
+    while (text_list_next(&names, name, sizeof name)) {
+        uint32_t part = component_find(world, name);
+        if (part == 0)
+            return error_set(error, ERROR_NOTHING_NAMED, row, name, NULL, NULL, NULL);
+        if (!pools_can_ask(world, part) && !component_kind(world, part)->passes_on)
+            return error_set(error, ERROR_POOL_READ_FROM, row, name,
+                             component_kind(world, part)->name, NULL, NULL);
+    }
+    return true;
+}
+
+bool pools_check(struct world *world, uint32_t id, const uint64_t *values, unsigned first_parameter,
+                 struct error *error)
+{
+    const uint64_t *own = values + first_parameter;
+    const char *standbys = string_at(world, (ref)own[POOL_READ_FROM]);
+    const char *table = string_at(world, (ref)own[POOL_TABLE]);
+    uint64_t patience_ms = own[POOL_CONNECTION_TIMEOUT];
+    if (own[POOL_RULES] == POOL_HIKARI && patience_ms != 0 && patience_ms < TIMEOUT_LEAST_MS)
+        return error_set(error, ERROR_POOL_TIMEOUT,
+                         (uint16_t)(first_parameter + POOL_CONNECTION_TIMEOUT), NULL, NULL, NULL,
+                         NULL);
+    if (sql_table(world, table) == SQL_NO_NUMBER)
+        return error_set(error, ERROR_POOL_TABLE, (uint16_t)(first_parameter + POOL_TABLE), table,
+                         NULL, NULL, NULL);
+    unsigned row = first_parameter + POOL_READ_FROM;
+    return strcmp(standbys, parameter_text(world, id, row)) == 0 ||
+           standbys_check(world, standbys, (uint16_t)row, error);
+}
+
+bool pools_check_level(const struct world *world, uint32_t database, const uint64_t *values,
+                       unsigned first_parameter, struct error *error)
+{
+    unsigned row = first_parameter + POOL_SYNCHRONOUS_COMMIT;
+    return database == 0 || values[row] == SQL_LEVEL_DEFAULT ||
+           sql_dialect_of(world, database) == SQL_POSTGRES ||
+           error_set(error, ERROR_POOL_LEVEL, (uint16_t)row, component_at(world, database)->name,
+                     component_kind(world, database)->name, NULL, NULL);
+}
+
+uint32_t pools_standby(const struct world *world, uint32_t id, uint32_t i)
+{
+    return component_named(world, pool_setting_text(world, id, POOL_READ_FROM), i);
+}
+
+/* --- which pools there are -------------------------------------------------------------------- */
+
+/* Its connections in use finish their work, and count for no pool any more. */
+static void pool_disown(struct world *world, uint32_t id, uint32_t pool)
+{
+    struct sql_pool *p = sql_pool_at(world, id, pool);
+    for (uint32_t line = 1; p->total != 0 && line <= pools_of(world, id)->lines.used; line++) {
+        struct pool_line *l = pool_line_at(world, id, line);
+        if (l->state == 0 || l->pool != pool)
+            continue;
+        if (l->call == 0) {
+            driver_close(world, id, line);
+        } else {
+            l->pool = 0;
+            p->total--;
+        }
+    }
+    pool_timer_stop(world, &p->sleep);
+    pool_timer_stop(world, &p->house);
+    p->adder = ADDER_RESTS;
+    p->tasks = 0;
+    p->failure = (struct trouble){0};
+}
+
+static void pool_renew_ages(struct world *world, uint32_t id, uint32_t pool)
+{
+    struct sql_pool *p = sql_pool_at(world, id, pool);
+    uint64_t life_ms = pool_setting(world, id, POOL_MAX_LIFETIME);
+    uint64_t keepalive_ms = pool_setting(world, id, POOL_KEEPALIVE_TIME);
+    if (p->life_ms == life_ms && p->keepalive_ms == keepalive_ms)
+        return;
+    p->life_ms = life_ms;
+    p->keepalive_ms = keepalive_ms;
+    for (uint32_t line = 1; line <= pools_of(world, id)->lines.used; line++) {
+        const struct pool_line *l = pool_line_at(world, id, line);
+        if (l->state > POOL_LINE_CONNECTS && l->pool == pool)
+            hikari_age(world, id, line);
+    }
+}
+
+static uint32_t pool_named(const struct world *world, uint32_t id, const char *name, uint32_t count)
+{
+    for (uint32_t pool = 1; pool <= count; pool++)
+        if (strcmp(sql_pool_at(world, id, pool)->name, name) == 0)
+            return pool;
+    return 0;
+}
+
+/* The next place, `pool`, is this database's.  False: the region is full. */
+static bool pool_aim(struct world *world, uint32_t id, uint32_t pool, const struct pool_target *to)
+{
+    struct pools *all = pools_of(world, id);
+    uint32_t rules = all->own != 0 ? all->own - 1u : (uint32_t)pool_setting(world, id, POOL_RULES);
+    if (pool > all->each.count &&
+        vector_push(&world->region, &all->each, sizeof(struct sql_pool)) == NULL)
+        return false;
+    struct sql_pool *p = sql_pool_at(world, id, pool);
+    bool anew = p->rules != rules || strcmp(p->name, to->name) != 0;
+    if (anew) {
+        struct text name = TEXT(p->name);
+        pool_disown(world, id, pool);
+        text_clear(&name);
+        text_add(&name, to->name);
+        p->rules = rules;
+    }
+    p->size = to->size != 0 ? to->size : (uint32_t)pool_setting(world, id, POOL_MAXIMUM_SIZE);
+    if (rules == POOL_NONE && all->own == 0)
+        p->size = UINT32_MAX;
+    while (p->total > p->size && p->idle.last != 0)
+        driver_close(world, id, p->idle.last);
+    if (rules != POOL_HIKARI)
+        return true;
+    pool_renew_ages(world, id, pool);
+    if (anew)
+        hikari_begin(world, id, pool);
+    else
+        hikari_fill(world, id, pool);
+    return true;
+}
+
+static void pool_drop_last(struct world *world, uint32_t id)
+{
+    struct pools *all = pools_of(world, id);
+    uint32_t pool = all->each.count;
+    struct sql_pool *p = sql_pool_at(world, id, pool);
+    pool_disown(world, id, pool);
+    for (uint32_t call; (call = p->waiting.first) != 0;) {
+        lending_leave(world, id, call);
+        transaction_end(world, id, call, REFUSED_BROKEN);
+    }
+    for (uint32_t call = 1; call <= all->calls.used; call++)
+        if (pool_call_at(world, id, call)->pool == pool)
+            pool_call_at(world, id, call)->pool = 0;
+    *p = (struct sql_pool){0};
+    all->each.count--;
+}
+
+void pools_use(struct world *world, uint32_t id, const struct pool_target *targets, uint32_t count)
+{
+    struct pools *all = pools_of(world, id);
+    const char *standbys = pool_setting_text(world, id, POOL_READ_FROM);
+    uint32_t used = 0;
+    for (uint32_t i = 0; i < count; i++)
+        if (pool_named(world, id, targets[i].name, used) == 0)
+            used += pool_aim(world, id, used + 1, &targets[i]);
+    all->named = (uint16_t)used;
+    if (used != 0)
+        all->table = sql_table(world, pool_setting_text(world, id, POOL_TABLE));
+    struct pool_target standby = {.size = count != 0 ? targets[0].size : 0};
+    while (count != 0 && text_list_next(&standbys, standby.name, sizeof standby.name))
+        used += pool_aim(world, id, used + 1, &standby);
+    while (all->each.count > used)
+        pool_drop_last(world, id);
+    all->to_do |= used != 0;
+}
+
+uint32_t pool_for_name(const struct world *world, uint32_t id, const char *name)
+{
+    return pool_named(world, id, name, pools_of(world, id)->named);
+}
+
+/* Of several databases each is read at its own standbys. */
+uint32_t pool_for_reading(struct world *world, uint32_t id, uint32_t pool)
+{
+    struct pools *all = pools_of(world, id);
+    uint32_t count = all->each.count - all->named;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t other = all->named + 1 + all->turn++ % count;
+        if (all->named == 1)
+            return other;
+        uint32_t a = component_find(world, sql_pool_at(world, id, pool)->name);
+        uint32_t b = component_find(world, sql_pool_at(world, id, other)->name);
+        a = a != 0 ? ledger_member(world, a) : 0;
+        b = b != 0 ? ledger_member(world, b) : 0;
+        if (a != 0 && b != 0 && ledger_are_kin(world, a, b))
+            return other;
+    }
+    return pool;
+}
+
+/* --- timers ----------------------------------------------------------------------------------- */
+
+void pool_timer_stop(struct world *world, struct pool_timer *timer)
+{
+    if (timer->serial != 0)
+        world_cancel(world, timer->event);
+    *timer = (struct pool_timer){0};
+}
+
+void pool_timer_set(struct world *world, uint32_t id, struct pool_timer *timer,
+                    enum pool_timer_kind kind, uint32_t row, uint64_t delay_ns)
+{
+    struct pools *all = pools_of(world, id);
+    pool_timer_stop(world, timer);
+    all->serial += all->serial == UINT32_MAX ? 2u : 1u;
+    const struct payload payload = {.u32 = {(uint32_t)kind, row, all->serial}};
+    timer->serial = all->serial;
+    timer->event = world_after(world, delay_ns, id, all->event, &payload);
+}
+
+void pools_event(struct world *world, uint32_t id, const struct event *event)
+{
+    struct pools *all = pools_of(world, id);
+    struct payload *due = vector_push(&world->region, &all->due, sizeof *due);
+    if (due != NULL)
+        *due = event->payload;
+    all->to_do = 1;
+}
+
+static struct pool_timer *timer_of(struct world *world, uint32_t id, enum pool_timer_kind kind,
+                                   uint32_t row)
+{
+    const struct pools *all = pools_of(world, id);
+    if (kind == TIMER_WAIT)
+        return row <= all->calls.used ? &pool_call_at(world, id, row)->timer : NULL;
+    if (kind >= TIMER_ADDER) {
+        struct sql_pool *p = row <= all->each.count ? sql_pool_at(world, id, row) : NULL;
+        return p == NULL ? NULL : kind == TIMER_ADDER ? &p->sleep : &p->house;
+    }
+    if (row > all->lines.used)
+        return NULL;
+    struct pool_line *l = pool_line_at(world, id, row);
+    return kind == TIMER_LINE   ? &l->timer
+           : kind == TIMER_LIFE ? &l->life
+           : kind == TIMER_LEAK ? &l->leak
+                                : &l->keepalive;
+}
+
+static void timer_fired(struct world *world, uint32_t id, struct payload payload)
+{
+    enum pool_timer_kind kind = (enum pool_timer_kind)payload.u32[0];
+    uint32_t row = payload.u32[1];
+    struct pool_timer *timer = timer_of(world, id, kind, row);
+    if (timer == NULL || timer->serial != payload.u32[2])
+        return;
+    *timer = (struct pool_timer){0};
+    switch (kind) {
+    case TIMER_WAIT:
+        lending_time_out(world, id, row);
+        break;
+    case TIMER_LINE:
+        driver_timer(world, id, row);
+        break;
+    case TIMER_LIFE:
+        hikari_retire(world, id, row);
+        break;
+    case TIMER_KEEPALIVE:
+        hikari_keep_alive(world, id, row);
+        break;
+    case TIMER_LEAK:
+        pool_line_at(world, id, row)->warned = 1;
+        trouble_log_leak(world, id, row, false);
+        break;
+    case TIMER_ADDER:
+        sql_pool_at(world, id, row)->adder = ADDER_RESTS;
+        break;
+    case TIMER_HOUSE:
+        hikari_keep_house(world, id, row);
+        break;
+    }
+}
+
+/* --- work ------------------------------------------------------------------------------------- */
+
+/* Ends are told before connections are handed over: who asks again at once takes part in the race.
+ */
+bool pools_work(struct world *world, uint32_t id, struct pool_end *end)
+{
+    struct pools *all = pools_of(world, id);
+    for (uint32_t i = 0; i < all->due.count; i++)
+        timer_fired(world, id, *(const struct payload *)vector_at(&world->region, &all->due, i));
+    if (all->due.count != 0)
+        memset(vector_at(&world->region, &all->due, 0), 0, all->due.count * sizeof(struct payload));
+    all->due.count = 0;
+    while (all->ended.first == 0 && all->to_do != 0) {
+        all->to_do = 0;
+        for (uint32_t pool = 1; pool <= all->each.count; pool++)
+            lending_settle(world, id, pool);
+    }
+    uint32_t call = all->ended.first;
+    if (call == 0)
+        return false;
+    const struct pool_call *c = pool_call_at(world, id, call);
+    *end = (struct pool_end){c->caller, c->why, c->to, c->key, c->write, c->place};
+    row_list_take_out(pool_call_links(world, id), &all->ended, call);
+    rows_give(&world->region, &all->calls, sizeof *c, call);
+    all->to_do = 1;
+    return true;
+}
+
+/* --- the end ---------------------------------------------------------------------------------- */
+
+void pools_gone(struct world *world, uint32_t id)
+{
+    struct pools *all = pools_of(world, id);
+    for (uint32_t call = 1; call <= all->calls.used; call++) {
+        struct pool_call *c = pool_call_at(world, id, call);
+        pool_timer_stop(world, &c->timer);
+        if (c->state == CALL_HAS_LINE && c->numbers != 0 && c->write != 0)
+            ledger_end(world, c->write, LEDGER_TIMED_OUT);
+    }
+    for (uint32_t line = 1; line <= all->lines.used; line++)
+        driver_stop_timers(world, pool_line_at(world, id, line));
+    for (uint32_t pool = 1; pool <= all->each.count; pool++) {
+        pool_timer_stop(world, &sql_pool_at(world, id, pool)->sleep);
+        pool_timer_stop(world, &sql_pool_at(world, id, pool)->house);
+    }
+    rows_clear(&world->region, &all->calls, sizeof(struct pool_call));
+    rows_clear(&world->region, &all->lines, sizeof(struct pool_line));
+    vector_clear(&world->region, &all->each);
+    vector_clear(&world->region, &all->due);
+    all->ended = (struct row_list){0, 0};
+    all->active = all->idle = all->pending = all->connected = 0;
+    all->to_do = 0;
+    all->named = 0;
+}
+
+void pools_removed(struct world *world, uint32_t id)
+{
+    pools_gone(world, id);
+    vector_clear(&world->region, &pools_of(world, id)->errors);
+    written_forget(world, pools_of(world, id));
+}

@@ -1,0 +1,46 @@
+/* What screens see of pools. */
+#include "sim/pool/view.h"
+
+#include "sim/pool/pool_state.h"
+
+bool pools_are_in(const struct world *world, uint32_t id)
+{
+    uint16_t kind = id != 0 ? component_at(world, id)->kind : KIND_NONE;
+    bool asks = kind == KIND_CLIENT || kind == KIND_SERVER || kind == KIND_WORKER;
+    return asks && pools_of(world, id)->event != 0;
+}
+
+bool pool_sight(const struct world *world, uint32_t id, uint32_t i, struct pool_sight *sight)
+{
+    if (!pools_are_in(world, id) || i >= pools_of(world, id)->each.count)
+        return false;
+    const struct sql_pool *p = sql_pool_at(world, id, i + 1);
+    *sight = (struct pool_sight){.database = component_find(world, p->name),
+                                 .size = p->size == UINT32_MAX ? 0 : p->size,
+                                 .active = p->total - p->idle_count - (p->adder == ADDER_CONNECTS),
+                                 .idle = p->idle_count,
+                                 .waiting = p->waiting_count,
+                                 .waits_since_ns =
+                                     p->waiting.first != 0
+                                         ? pool_call_at(world, id, p->waiting.first)->asked_ns
+                                         : TIME_NEVER};
+    return true;
+}
+
+bool pool_line_sight(const struct world *world, uint32_t id, uint32_t *at,
+                     struct pool_line_sight *sight)
+{
+    while (pools_are_in(world, id) && *at < pools_of(world, id)->lines.used) {
+        const struct pool_line *l = pool_line_at(world, id, ++*at);
+        if (l->state == 0)
+            continue;
+        *sight = (struct pool_line_sight){.pool = l->pool - 1,
+                                          .number = l->number,
+                                          .socket = l->socket,
+                                          .database = l->to,
+                                          .state = (enum pool_line_state)l->state,
+                                          .since_ns = l->since_ns};
+        return true;
+    }
+    return false;
+}
