@@ -84,6 +84,8 @@ uint64_t ledger_write(struct world *world, uint32_t client); /* the next number 
 void ledger_ack(struct world *world, uint64_t write, uint32_t to, uint64_t place);
 /* `user` got its OK from a server that made this write for it, directly or through others. */
 void ledger_serve(struct world *world, uint64_t write, uint32_t user);
+/* Both were made for one request: who is served `write` is served `earlier`, too.  0: none. */
+void ledger_follows(struct world *world, uint64_t write, uint64_t earlier);
 /* A person pointed `id` at another place to write to.  What stands safely where it wrote before is
  * not lost by that, also when the new place once copied the old one. */
 void ledger_left(struct world *world, uint32_t id);

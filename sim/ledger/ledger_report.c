@@ -150,10 +150,16 @@ static bool served_add(struct world *world, struct text *text, enum language lan
         requests += account_at(world, i)->served != 0 ? account_at(world, i)->acked : 0;
     if (requests == 0)
         return false;
+    lost -= causes_of(world, of).all;
+    if (ledger_root(world)->earlier.count != 0) { /* a request may have several */
+        row(text, language, "writes of servers for requests answered OK",
+            "OK로 응답한 요청에서 서버가 한 쓰기", requests);
+        row(text, language, "of them lost", "그중 유실된 쓰기", lost);
+        return true;
+    }
     row(text, language, "requests answered OK for which a server wrote",
         "서버가 쓰기를 하고 OK로 응답한 요청", requests);
-    row(text, language, "of them with a lost write", "그중 쓰기가 유실된 요청",
-        lost - causes_of(world, of).all);
+    row(text, language, "of them with a lost write", "그중 쓰기가 유실된 요청", lost);
     return true;
 }
 

@@ -10,6 +10,8 @@
 #include "sim/net/http.h"
 #include "sim/net/payload.h"
 #include "sim/net/protocol.h"
+#include "sim/pool/pool.h"
+#include "sim/pool/view.h"
 #include "sim/store/store.h"
 
 #define GET_BYTES 296u /* of Prometheus 2.42 with its Accept and its timeout */
@@ -54,6 +56,13 @@ static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metr
     return BUCKETS;
 }
 
+/* An app without a database has no pool that it could tell of. */
+static bool is_of_no_pool(const struct world *world, uint32_t part, const struct metric *row)
+{
+    return row->read == NULL && row->offset < sizeof(struct pools) && pools_are_in(world, part) &&
+           pools_of(world, part)->named == 0;
+}
+
 /* Adds what one metric says now; how many values. */
 static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
                            struct exported *values, uint64_t *body_bytes)
@@ -64,7 +73,7 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     double number;
     if (metric_is_histogram(row))
         return export_buckets(world, part, metric, values, body_bytes);
-    if (!metric_read(world, part, metric, &value))
+    if (is_of_no_pool(world, part, row) || !metric_read(world, part, metric, &value))
         return 0;
     /* Who starts it again counts that, not the process; without such a one nobody does. */
     bool is_of_restarts = row->read == restart_read_count || row->read == restart_read_wait;

@@ -84,6 +84,9 @@ enum resp_type {
     RESP_SENTINEL_END
 };
 
+/* Flag of RESP_SET: its tag is a time to live, in milliseconds. */
+#define RESP_SET_PX 0x8000u
+
 /* message.info.state */
 #define RESP_INFO_IS_SLAVE 1u
 #define RESP_INFO_LINK_UP  2u

@@ -83,7 +83,7 @@ void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum so
         if (job != 0 && (error == KAFKA_OK || error == KAFKA_MESSAGE_TOO_LARGE))
             calls_over(world, id, job, error == KAFKA_OK ? 0 : REFUSED_ERROR);
         else if (job != 0) /* another broker leads now */
-            job_push(world, v, &v->pools[POOL_BUS].calling, job);
+            job_push(world, v, &v->calls[POOL_BUS].calling, job);
     }
     look(world, id);
 }
@@ -104,7 +104,7 @@ static void all_will_read(struct world *world, uint32_t id, const struct topic_o
 bool bus_topic_settle(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
-    struct job_queue *calling = &v->pools[POOL_BUS].calling;
+    struct job_queue *calling = &v->calls[POOL_BUS].calling;
     struct job *j = job_at(world, v, calling->jobs.first);
     uint64_t key = v->bus_sent + 1;
     struct topic_owed as;

@@ -1,84 +1,20 @@
 /*
- * A server that asks another component while it works on a request: a pool of connections, its
- * patience, and what it does without an answer.
+ * The lines on which a server asks stores and servers: a pool of connections for each call, and its
+ * patience.
  *
  * A call waits for a line: one that idles (who was used last is used first, as connection pools
  * do), or a new one while there are fewer than calls_connections.  calls_timeout runs from the
  * moment the call is due, waiting and connecting included; a call that timed out takes its line
- * with it, as nobody knows what would come on it.  A call that failed is answered 502, one without
- * an answer 504; with calls_optional=yes the request is served all the same.
+ * with it, as nobody knows what would come on it.
  *
  * With via= each new line asks a sentinel for the master first (sim/net/connector.h).
  */
-#include <string.h>
-
-#include "sim/engine/depend.h"
 #include "sim/server/server_state.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/post.h"
 #include "sim/net/resp.h"
 #include "sim/sentinel/sentinel.h"
-
-/* --- who is asked --------------------------------------------------------------------------- */
-
-bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
-{
-    const char *name = string_at(world, (ref)values[SERVER_CALLS]);
-    const char *via = string_at(world, (ref)values[SERVER_VIA]);
-    if (strcmp(via, parameter_text(world, id, SERVER_VIA)) != 0 &&
-        !(slots_are_asked(world, via) ? slots_check_names(world, via, SERVER_VIA, error)
-                                      : sentinel_check_names(world, via, SERVER_VIA, error)))
-        return false;
-    if (name[0] == 0 || strcmp(name, parameter_text(world, id, SERVER_CALLS)) == 0)
-        return true; /* what it names may have been removed */
-    uint32_t to = component_find(world, name);
-    if (to == 0)
-        return error_set(error, ERROR_NOTHING_NAMED, SERVER_CALLS, name, NULL, NULL, NULL);
-    uint16_t kind = component_at(world, to)->kind;
-    return kind == KIND_STORE || kind == KIND_SERVER || kind == KIND_BALANCER ||
-           error_set(error, ERROR_SERVER_CALLS, SERVER_CALLS, name, component_kind(world, to)->name,
-                     NULL, NULL);
-}
-
-static const char *via_of(const struct world *world, uint32_t id)
-{
-    return parameter_text(world, id, SERVER_VIA);
-}
-
-bool calls_wanted(const struct world *world, uint32_t id)
-{
-    return parameter_text(world, id, SERVER_CALLS)[0] != 0 || via_of(world, id)[0] != 0;
-}
-
-uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t i)
-{
-    if (slots_are_asked(world, via_of(world, id)))
-        return slots_lead_to(world, &server_of(world, id)->slots, via_of(world, id), i);
-    if (i != 0)
-        return 0;
-    if (via_of(world, id)[0] == 0)
-        return component_find(world, parameter_text(world, id, SERVER_CALLS));
-    uint32_t told = sentinel_ask(world, via_of(world, id));
-    return told != 0 ? told : server_of(world, id)->pools[POOL_CALLS].route.told;
-}
-
-/* Without an optional answer the request is served all the same. */
-void calls_depend(const struct world *world, uint32_t id, struct dependencies *on)
-{
-    struct dependency part = {.optional = parameter_get(world, id, SERVER_CALLS_OPTIONAL) != 0};
-    if (slots_are_asked(world, via_of(world, id))) {
-        slots_depend(world, &server_of(world, id)->slots, via_of(world, id), part.optional, on);
-        return;
-    }
-    if (via_of(world, id)[0] != 0) {
-        part.part = sentinel_ask(world, via_of(world, id));
-        dependency_add_copies(world, on, part);
-        return;
-    }
-    part.part = component_find(world, parameter_text(world, id, SERVER_CALLS));
-    dependency_add(world, on, part);
-}
 
 /* --- lines ---------------------------------------------------------------------------------- */
 
@@ -87,16 +23,16 @@ static struct row_links line_links(const struct world *world, const struct serve
     return ROW_LINKS(struct line, next, line_at(world, v, 1));
 }
 
-static struct pool *pool_of_line(const struct world *world, struct server *v, uint32_t line)
+static struct call *pool_of_line(const struct world *world, struct server *v, uint32_t line)
 {
-    return &v->pools[line_at(world, v, line)->pool];
+    return &v->calls[line_at(world, v, line)->pool];
 }
 
 static void line_drop(struct world *world, uint32_t id, uint32_t line)
 {
     struct server *v = server_of(world, id);
     struct line *l = line_at(world, v, line);
-    struct pool *pool = pool_of_line(world, v, line);
+    struct call *pool = pool_of_line(world, v, line);
     if (l->on.socket != 0)
         tcp_close(world, l->on.socket, id);
     if (l->state == LINE_IDLE)
@@ -110,10 +46,9 @@ static void line_rest(struct world *world, uint32_t id, uint32_t line, bool clos
 {
     struct server *v = server_of(world, id);
     struct line *l = line_at(world, v, line);
-    struct pool *pool = pool_of_line(world, v, line);
+    struct call *pool = pool_of_line(world, v, line);
     l->job = 0;
-    if (closes || l->old != 0 ||
-        pool->line_count > parameter_get(world, id, SERVER_CALLS_CONNECTIONS)) {
+    if (closes || l->old != 0 || pool->line_count > pool->as.connections) {
         line_drop(world, id, line);
         return;
     }
@@ -126,12 +61,15 @@ static const char *names_of(const struct world *world, uint32_t id, enum server_
 {
     return pool == POOL_BUS        ? bus_names(world, id)
            : pool == POOL_SESSIONS ? parameter_text(world, id, SERVER_SESSIONS)
-                                   : parameter_text(world, id, SERVER_CALLS);
+           : pool == POOL_CACHE    ? parameter_text(world, id, SERVER_CACHE)
+                                   : server_of(world, id)->calls[pool].as.name;
 }
 
 static const char *knowing_of(const struct world *world, uint32_t id, enum server_pool pool)
 {
-    return pool == POOL_CALLS ? via_of(world, id) : bus_via(world, names_of(world, id, pool));
+    if (pool < POOL_CALLS)
+        return bus_via(world, names_of(world, id, pool));
+    return pool == server_of(world, id)->via_call ? parameter_text(world, id, SERVER_VIA) : "";
 }
 
 static struct connecting connecting_of(const struct world *world, uint32_t id, uint32_t line)
@@ -143,7 +81,7 @@ static struct connecting connecting_of(const struct world *world, uint32_t id, u
                                                   : names_of(world, id, pool),
                                .via = l->node != 0 ? "" : knowing_of(world, id, pool),
                                .guide = &sentinel_guide,
-                               .route = &server_of(world, id)->pools[pool].route,
+                               .route = &server_of(world, id)->calls[pool].route,
                                .open = connector_connect,
                                .cookie = (uint64_t)SERVER_SOCKET_LINE << 32 | line};
 }
@@ -159,7 +97,7 @@ bool calls_open_line(struct world *world, uint32_t id, uint32_t job)
         (struct line){.job = job, .state = LINE_CONNECTS, .pool = j->pool, .node = j->node};
     const struct connecting by = connecting_of(world, id, line);
     job_at(world, v, job)->line = line;
-    v->pools[j->pool].line_count++;
+    v->calls[j->pool].line_count++;
     struct line *l = line_at(world, v, line);
     if (j->pool == POOL_BUS && bus_is_exchange(world, component_named(world, by.to, 0)))
         exchange_open(world, &by, BUS_EXCHANGE, false, &l->link);
@@ -170,41 +108,32 @@ bool calls_open_line(struct world *world, uint32_t id, uint32_t job)
 
 /* --- the end of a call ---------------------------------------------------------------------- */
 
-void calls_over(struct world *world, uint32_t id, uint32_t job, unsigned why)
-{
-    struct server *v = server_of(world, id);
-    struct job *j = job_at(world, v, job);
-    uint32_t status = why == 0 && j->pool == POOL_SESSIONS ? j->status : 200;
-    if (j->event != 0)
-        world_cancel(world, j->event);
-    j->event = 0;
-    j->line = 0;
-    if (why != 0) {
-        v->calls_failed += j->pool == POOL_CALLS;
-        trace(world, id, TRACE_CALL_FAILED, j->number, why);
-        if (j->write != 0)
-            ledger_end(world, j->write,
-                       why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
-        if (j->pool == POOL_CALLS && parameter_get(world, id, SERVER_CALLS_OPTIONAL) != 0)
-            v->served_without++;
-        else
-            status = why == REFUSED_TIMED_OUT ? 504 : 502;
-    }
-    j->write = 0;
-    work_back(world, id, job, status);
-}
-
 /* The line is gone, or goes: its call came to nothing. */
 static void line_fail(struct world *world, uint32_t id, uint32_t line, unsigned why)
 {
     const struct line *l = line_at(world, server_of(world, id), line);
     uint32_t job = l->job;
-    bool calls = l->pool == POOL_CALLS;
+    bool slots = calls_by_slots(server_of(world, id), l->pool);
     line_drop(world, id, line);
-    if (calls)
+    if (slots)
         call_nodes_ask(world, id);
     if (job != 0)
         calls_over(world, id, job, why);
+}
+
+/* Nearly always it is the first: all wait for as long. */
+static void queue_leave(struct world *world, struct server *v, struct job_queue *queue,
+                        uint32_t job)
+{
+    struct job_queue others = {0};
+    if (queue->jobs.first == job) {
+        job_pop(world, v, queue);
+        return;
+    }
+    for (uint32_t i = job_pop(world, v, queue); i != 0; i = job_pop(world, v, queue))
+        if (i != job)
+            job_push(world, v, &others, i);
+    *queue = others;
 }
 
 void calls_time_out(struct world *world, uint32_t id, uint32_t job)
@@ -216,21 +145,25 @@ void calls_time_out(struct world *world, uint32_t id, uint32_t job)
         v->late++;
         return;
     }
+    if ((j->marks & JOB_IN_POOL) != 0) {
+        pools_give_up(world, id, j->line, false);
+        component_log_often(world, id,
+                            "java.util.concurrent.TimeoutException: the database did not answer "
+                            "within calls_timeout");
+        calls_over(world, id, job, REFUSED_TIMED_OUT);
+        return;
+    }
     if (j->line != 0) {
         const struct line *l = line_at(world, v, j->line);
         failure_log(world, id, &l->on,
                     l->state == LINE_CONNECTS ? REFUSED_CONNECT : REFUSED_TIMED_OUT, NULL);
-        connector_silent(&l->on, &v->pools[j->pool].route);
+        connector_silent(&l->on, &v->calls[j->pool].route);
         line_fail(world, id, j->line, REFUSED_TIMED_OUT);
         return;
     }
     failure_log_pool(world, id);
-    struct job_queue others = {0}, *calling = &v->pools[j->pool].calling;
-    for (uint32_t i = job_pop(world, v, calling); i != 0; i = job_pop(world, v, calling))
-        if (i != job)
-            job_push(world, v, &others, i);
-    *calling = others;
-    if (j->pool == POOL_CALLS && v->by_slots != 0)
+    queue_leave(world, v, &v->calls[j->pool].calling, job);
+    if (calls_by_slots(v, j->pool))
         call_nodes_silent(world, id);
     calls_over(world, id, job, REFUSED_TIMED_OUT);
 }
@@ -249,28 +182,30 @@ static void ask_http(struct world *world, uint32_t id, const struct line *l, con
     tcp_send(world, l->on.socket, id, &ask);
 }
 
-static uint16_t type_of(const struct world *world, uint32_t id)
+static uint16_t type_of(const struct call_settings *call)
 {
-    static const uint16_t types[] = {RESP_GET, RESP_SET, RESP_INCR};
-    return types[parameter_get(world, id, SERVER_CALLS_OP)];
+    return !call_writes(call) ? RESP_GET : call->op == SERVER_CALL_INCR ? RESP_INCR : RESP_SET;
 }
 
-/* Numbers its write, and draws its key. */
-static void key_draw_for(struct world *world, uint32_t id, struct job *j)
+void calls_draw_key(struct world *world, uint32_t id, struct job *job)
 {
-    uint64_t keys = parameter_get(world, id, SERVER_CALLS_KEYS);
-    j->write = type_of(world, id) == RESP_GET ? 0 : ledger_write(world, id);
-    j->key = j->write; /* calls_keys=unique */
-    if (keys != 0 || j->write == 0)
-        j->key = stream_below(&server_of(world, id)->keys, keys != 0 ? keys : 1 + world->writes);
+    struct server *v = server_of(world, id);
+    const struct call_settings *call = &v->calls[job->pool].as;
+    job->write = call_writes(call) ? ledger_write(world, id) : 0;
+    if ((job->marks & JOB_KEYED) != 0)
+        return;
+    job->key = job->write; /* calls_keys=unique */
+    if (call->keys != 0 || job->write == 0)
+        job->key = stream_below(&v->keys, call->keys != 0 ? call->keys : 1 + world->writes);
 }
 
 static void ask_store(struct world *world, uint32_t id, const struct line *l, struct job *j)
 {
-    uint16_t type = type_of(world, id);
-    uint64_t value = type == RESP_SET ? parameter_get(world, id, SERVER_CALLS_VALUE) : 0;
+    const struct call_settings *call = &server_of(world, id)->calls[j->pool].as;
+    uint16_t type = type_of(call);
+    uint64_t value = type == RESP_SET ? call->value_bytes : 0;
     if (l->node == 0)
-        key_draw_for(world, id, j);
+        calls_draw_key(world, id, j);
     const struct message ask = {
         .bytes = resp_request_bytes((enum resp_type)type, j->key, value),
         .type = type,
@@ -291,26 +226,12 @@ static void line_ask(struct world *world, uint32_t id, uint32_t line)
         bus_ask(world, id, l, j);
     else if (l->pool == POOL_SESSIONS)
         sessions_ask(world, id, l, j);
+    else if (l->pool == POOL_CACHE)
+        cache_ask(world, id, l, j);
     else if (component_at(world, l->on.to)->kind == KIND_STORE)
         ask_store(world, id, l, j);
     else
         ask_http(world, id, l, j);
-}
-
-void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_pool pool)
-{
-    struct server *v = server_of(world, id);
-    struct job *j = job_at(world, v, job);
-    struct payload payload = {.u32 = {job}};
-    v->calls += pool == POOL_CALLS;
-    j->pool = (uint8_t)pool;
-    j->state = JOB_CALLS;
-    j->event = world_after(world, parameter_get(world, id, SERVER_CALLS_TIMEOUT), id,
-                           SERVER_EVENT_CALL, &payload);
-    j->node = j->moved = 0;
-    if (pool == POOL_CALLS && v->by_slots != 0)
-        key_draw_for(world, id, j);
-    job_push(world, v, &v->pools[pool].calling, job);
 }
 
 void calls_take_line(struct world *world, uint32_t id, uint32_t line, uint32_t job)
@@ -322,28 +243,20 @@ void calls_take_line(struct world *world, uint32_t id, uint32_t line, uint32_t j
     line_ask(world, id, line);
 }
 
-static bool pool_settle(struct world *world, uint32_t id, enum server_pool which)
+bool calls_get_line(struct world *world, uint32_t id, enum server_pool which)
 {
     struct server *v = server_of(world, id);
-    struct pool *pool = &v->pools[which];
-    if (pool->calling.jobs.first == 0)
-        return false;
-    if (which == POOL_CALLS && v->by_slots != 0)
+    struct call *pool = &v->calls[which];
+    if (calls_by_slots(v, which))
         return call_nodes_settle(world, id);
     if (which == POOL_BUS && bus_is_topic(world, bus_names(world, id)))
         return bus_topic_settle(world, id);
     uint32_t line = idle_take(line_links(world, v), &pool->line_idle);
     if (line == 0)
-        return pool->line_count < parameter_get(world, id, SERVER_CALLS_CONNECTIONS) &&
+        return pool->line_count < pool->as.connections &&
                calls_open_line(world, id, job_pop(world, v, &pool->calling));
     calls_take_line(world, id, line, job_pop(world, v, &pool->calling));
     return true;
-}
-
-bool calls_settle(struct world *world, uint32_t id)
-{
-    return pool_settle(world, id, POOL_CALLS) || pool_settle(world, id, POOL_BUS) ||
-           pool_settle(world, id, POOL_SESSIONS);
 }
 
 /* --- what is heard -------------------------------------------------------------------------- */
@@ -373,11 +286,13 @@ static void line_answered(struct world *world, uint32_t id, uint32_t line,
         trace(world, id, TRACE_WRITE_ACKED, write, world->now_ns - job_at(world, v, job)->since_ns);
     }
     if (why == 0)
-        job_at(world, v, job)->wrote = http ? answer->http.wrote : write;
+        calls_wrote(world, job_at(world, v, job), http ? answer->http.wrote : write);
+    if (l->pool == POOL_CACHE && answer->type == RESP_NIL)
+        job_at(world, v, job)->marks |= JOB_MISSED;
     if (why != 0 && why != REFUSED_MOVED)
         failure_log(world, id, &l->on, (enum refusal)why, answer);
     /* A master that became a replica: the sentinels are asked again, as clients do. */
-    bool slots = l->pool == POOL_CALLS && v->by_slots != 0;
+    bool slots = calls_by_slots(v, l->pool);
     bool demoted = why == REFUSED_READONLY && !slots &&
                    knowing_of(world, id, (enum server_pool)l->pool)[0] != 0;
     line_rest(world, id, line, demoted || (http && (answer->flags & HTTP_FLAG_CLOSE) != 0));
@@ -466,11 +381,9 @@ void calls_socket(struct world *world, uint32_t id, uint32_t line, uint32_t conn
 void calls_changed(struct world *world, uint32_t id, enum server_pool pool)
 {
     struct server *v = server_of(world, id);
-    if (pool == POOL_CALLS)
-        call_nodes_look(world, id);
     for (uint32_t line = 1; line <= v->lines.used; line++) {
         struct line *l = line_at(world, v, line);
-        if (l->pool != pool)
+        if (pool == POOL_CALLS ? l->pool < pool : l->pool != pool)
             continue;
         if (l->state == LINE_IDLE)
             line_drop(world, id, line);
@@ -489,6 +402,9 @@ void calls_end(struct world *world, uint32_t id)
     }
     rows_clear(&world->region, &v->lines, sizeof(struct line));
     for (unsigned i = 0; i < POOLS; i++)
-        v->pools[i] = (struct pool){.route = v->pools[i].route};
+        v->calls[i] = (struct call){.route = v->calls[i].route, .as = v->calls[i].as};
+    v->starter = 0;
+    cache_end(world, id);
+    pools_gone(world, id);
     slots_forget(world, &v->slots);
 }

@@ -58,7 +58,7 @@ static uint32_t line_to(const struct world *world, const struct server *v, uint3
     *count = 0;
     for (uint32_t line = 1; line <= v->lines.used; line++) {
         const struct line *l = line_at(world, v, line);
-        if (l->state == 0 || l->pool != POOL_CALLS || l->node != node)
+        if (l->state == 0 || l->pool != v->via_call || l->node != node)
             continue;
         ++*count;
         found = l->state == LINE_IDLE ? line : found;
@@ -69,8 +69,8 @@ static uint32_t line_to(const struct world *world, const struct server *v, uint3
 bool call_nodes_settle(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
-    uint32_t most = (uint32_t)parameter_get(world, id, SERVER_CALLS_CONNECTIONS), count;
-    struct pool *pool = &v->pools[POOL_CALLS];
+    struct call *pool = &v->calls[v->via_call];
+    uint32_t most = pool->as.connections, count;
     struct job_queue later = {0};
     bool went = false;
     if (v->slots.ranges.count == 0) {
@@ -112,6 +112,6 @@ bool call_nodes_redirected(struct world *world, uint32_t id, uint32_t job,
     j->moved++;
     j->node = answer->moved.to;
     j->line = 0;
-    job_push(world, v, &v->pools[POOL_CALLS].calling, job);
+    job_push(world, v, &v->calls[v->via_call].calling, job);
     return true;
 }

@@ -29,7 +29,15 @@ static void lifetime_listen(struct world *world, uint32_t id)
 void lifetime_listens_anew(struct world *world, uint32_t id)
 {
     const struct server *v = server_of(world, id);
-    if (component_at(world, id)->up && v->life_event == 0 && v->starts_late == 0)
+    if (component_at(world, id)->up && v->life_event == 0 && v->starts_late == 0 &&
+        (v->starter == 0 || component_at(world, id)->life == 1))
+        lifetime_listen(world, id);
+}
+
+/* It listens when it has what calls_at_start= brings; but what is added is there at once. */
+static void lifetime_started(struct world *world, uint32_t id)
+{
+    if (!calls_at_start(world, id) || component_at(world, id)->life == 1)
         lifetime_listen(world, id);
 }
 
@@ -42,7 +50,7 @@ void lifetime_begin(struct world *world, uint32_t id)
         server_of(world, id)->life_event =
             world_after(world, startup_ns, id, SERVER_EVENT_LIFE, &nothing);
     else
-        lifetime_listen(world, id);
+        lifetime_started(world, id);
 }
 
 /* --- it ends -------------------------------------------------------------------------------- */
@@ -131,33 +139,49 @@ void lifetime_settle(struct world *world, uint32_t id)
         server_exits(world, id, 0);
 }
 
-void lifetime_aborts(struct world *world, uint32_t id)
+/* When this event is over. */
+static void exits_soon(struct world *world, uint32_t id, uint64_t status)
 {
     static const struct payload nothing;
     struct server *v = server_of(world, id);
     if (v->life_event != 0)
         world_cancel(world, v->life_event);
-    v->aborts = 1;
+    v->aborts = status;
     v->life_event = world_at(world, world->now_ns, id, SERVER_EVENT_LIFE, &nothing);
 }
 
-/* --- its timer ------------------------------------------------------------------------------ */
-
 #define SIGABRT_STATUS 134u /* 128 + SIGABRT, as a shell shows it */
+
+void lifetime_aborts(struct world *world, uint32_t id)
+{
+    exits_soon(world, id, SIGABRT_STATUS);
+}
+
+void lifetime_asked(struct world *world, uint32_t id, bool well)
+{
+    if (!well) {
+        component_log(world, id, "Application run failed");
+        exits_soon(world, id, 1);
+    } else if (component_at(world, id)->life > 1) {
+        lifetime_listens_anew(world, id);
+    }
+}
+
+/* --- its timer ------------------------------------------------------------------------------ */
 
 void lifetime_due(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     v->life_event = 0;
     if (v->aborts != 0) {
-        server_exits(world, id, SIGABRT_STATUS);
+        server_exits(world, id, v->aborts);
     } else if (component_at(world, id)->paused) {
         v->starts_late = 1;
     } else if (v->draining != 0) {
         server_exits(world, id, 0);
     } else {
         v->starts_late = 0;
-        lifetime_listen(world, id);
+        lifetime_started(world, id);
     }
 }
 

@@ -1,6 +1,6 @@
 /*
  * Whom a server connects to, and what it needs of them: for its calls, to publish, to subscribe,
- * and for its logins.
+ * for its logins and for its cache.
  */
 #include <string.h>
 
@@ -13,7 +13,7 @@ struct needed {
     const char *names;
     uint32_t told; /* the master that they told last */
 };
-enum { NEEDS = 3 };
+enum { NEED_CACHE = 3, NEEDS };
 #define HOPS_MOST 3u
 
 static uint32_t next_on_way(const struct world *world, uint32_t from, uint32_t i)
@@ -41,16 +41,20 @@ static bool publishes_there(const struct world *world, uint32_t from, const char
 static const char *heard_alone(const struct world *world, uint32_t id)
 {
     const char *names = parameter_text(world, id, SERVER_SUBSCRIBE);
-    uint32_t called = names[0] == 0 ? 0 : calls_lead_to(world, id, 0);
-    return called != 0 && publishes_there(world, called, names, HOPS_MOST) ? "" : names;
+    for (uint32_t i = 0, to; names[0] != 0 && (to = calls_lead_to(world, id, i)) != 0; i++)
+        if (publishes_there(world, to, names, HOPS_MOST))
+            return "";
+    return names;
 }
 
 static void needs_take(const struct world *world, uint32_t id, struct needed needs[NEEDS])
 {
     const struct server *v = server_of(world, id);
-    needs[0] = (struct needed){bus_names(world, id), v->pools[POOL_BUS].route.told};
+    needs[0] = (struct needed){bus_names(world, id), v->calls[POOL_BUS].route.told};
     needs[1] = (struct needed){heard_alone(world, id), v->subscription.route.told};
     needs[2] = (struct needed){sessions_store(world, id), 0};
+    needs[NEED_CACHE] =
+        (struct needed){parameter_text(world, id, SERVER_CACHE), v->calls[POOL_CACHE].route.told};
 }
 
 static uint32_t needed_at(const struct world *world, const struct needed *needed, uint32_t i)
@@ -73,16 +77,7 @@ uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i)
         for (uint32_t k = 0; (to = needed_at(world, &needs[need], k)) != 0; k++)
             if (i-- == 0)
                 return to;
-    return 0;
-}
-
-/* The number after those of the needs that are listed. */
-static uint16_t next_need(const struct dependencies *on)
-{
-    uint16_t next = 0;
-    for (uint32_t i = 0; i < on->count; i++)
-        next = on->at[i].need >= next ? (uint16_t)(on->at[i].need + 1) : next;
-    return next;
+    return pools_standby(world, id, i);
 }
 
 void server_depends(const struct world *world, uint32_t id, struct dependencies *on)
@@ -91,7 +86,7 @@ void server_depends(const struct world *world, uint32_t id, struct dependencies 
     calls_depend(world, id, on);
     needs_take(world, id, needs);
     for (uint32_t need = 0; need < NEEDS; need++) {
-        struct dependency on_it = {.need = next_need(on)};
+        struct dependency on_it = {.need = calls_next_need(on), .optional = need == NEED_CACHE};
         bool master = bus_via(world, needs[need].names)[0] != 0;
         for (uint32_t k = 0; (on_it.part = needed_at(world, &needs[need], k)) != 0; k++)
             if (master)
@@ -99,6 +94,10 @@ void server_depends(const struct world *world, uint32_t id, struct dependencies 
             else
                 dependency_add(world, on, on_it);
     }
+    /* Selects go to the standbys in turn, also to one that is away. */
+    for (uint32_t i = 0, standby; (standby = pools_standby(world, id, i)) != 0; i++)
+        dependency_add(world, on,
+                       (struct dependency){.part = standby, .need = calls_next_need(on)});
 }
 
 bool server_publishes_to(const struct world *world, uint32_t id, uint32_t store)

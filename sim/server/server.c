@@ -8,6 +8,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/process.h"
 #include "sim/net/protocol.h"
+#include "sim/pool/pool_rows.h"
 #include "sim/server/server_state.h"
 
 static struct row_links noted_links(const struct world *world, const struct server *v)
@@ -111,6 +112,7 @@ static void server_init(struct world *world, uint32_t id)
     const char *name = component_at(world, id)->name;
     server_of(world, id)->services = stream_of(world->seed, name, "services");
     server_of(world, id)->keys = stream_of(world->seed, name, "keys");
+    pools_init(world, id, SERVER_POOL, SERVER_CONNECT_TIMEOUT, SERVER_EVENT_POOL);
 }
 
 static void server_start(struct world *world, uint32_t id)
@@ -120,8 +122,8 @@ static void server_start(struct world *world, uint32_t id)
     v->requests_before = v->requests;
     heap_start(world, id);
     work_begin(world, id);
+    calls_read(world, id);
     lifetime_begin(world, id);
-    call_nodes_look(world, id);
 }
 
 void server_gone(struct world *world, uint32_t id)
@@ -223,6 +225,9 @@ static void server_event(struct world *world, uint32_t id, const struct event *e
     case SERVER_EVENT_TOPIC:
         bus_topic_due(world, id);
         break;
+    case SERVER_EVENT_POOL:
+        pools_event(world, id, event);
+        break;
     }
     server_settle(world, id);
 }
@@ -233,6 +238,10 @@ static void server_socket(struct world *world, uint32_t id, uint32_t connection,
     uint64_t cookie = what != SOCKET_ACCEPTABLE ? socket_cookie(world, connection, id) : 0;
     bool line = cookie >> 32 == SERVER_SOCKET_LINE, slots = cookie >> 32 == SERVER_SOCKET_SLOTS;
     bool bus = cookie >> 32 == SERVER_SOCKET_BUS;
+    if (cookie >> 63 != 0 && pools_socket(world, id, connection, what)) {
+        server_settle(world, id);
+        return;
+    }
     if (slots)
         call_nodes_socket(world, id, connection, what);
     if (line && server_of(world, id)->heap.out == 0)
@@ -248,6 +257,13 @@ static void server_socket(struct world *world, uint32_t id, uint32_t connection,
 
 static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 {
+    if (parameter == SERVER_CALLS_CONNECTIONS || parameter == SERVER_POOL + POOL_MAXIMUM_SIZE)
+        server_of(world, id)->sized_by_calls = parameter == SERVER_CALLS_CONNECTIONS;
+    calls_read(world, id);
+    if (parameter == SERVER_CALLS_AT_START)
+        calls_changed(world, id, POOL_CALLS);
+    if (parameter == SERVER_CACHE)
+        calls_changed(world, id, POOL_CACHE);
     if (parameter == SERVER_ACCEPT_COUNT || parameter == SERVER_HTTP)
         lifetime_listens_anew(world, id);
     if (parameter == SERVER_CALLS || parameter == SERVER_VIA) {
@@ -274,6 +290,7 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 static void server_removed(struct world *world, uint32_t id)
 {
     server_gone(world, id);
+    pools_removed(world, id);
     histogram_release(&world->region, &server_of(world, id)->latency);
 }
 
@@ -298,10 +315,7 @@ static const struct kind_report walls = {"walls",
 
 static unsigned server_asks(const struct world *world, uint32_t id)
 {
-    uint32_t to = calls_lead_to(world, id, 0);
-    bool reads = parameter_get(world, id, SERVER_CALLS_OP) == SERVER_CALL_GET;
-    bool there = to && component_at(world, to)->kind != KIND_NONE; /* it may have been removed */
-    return there && component_kind(world, to)->keeps && !reads ? ASKS_WRITES : 0;
+    return calls_write(world, id) ? ASKS_WRITES : 0;
 }
 
 static const struct map_rows *server_on_map(struct world *world, uint32_t id)
@@ -357,6 +371,7 @@ const struct kind server_kind = {
     .parameter_count = SERVER_PARAMETERS + RESTART_PARAMETERS,
     .metric_count = SERVER_METRICS + RESTART_METRICS,
     .parameters = server_parameters,
+    .takes_list = calls_take_list,
     .metrics = server_metrics,
     .presets = server_presets,
     .report = &walls,

@@ -1,6 +1,7 @@
 /*
  * The tables of the kind `server`: its parameters and its metrics.
  */
+#include "sim/pool/pool_rows.h"
 #include "sim/server/server_state.h"
 
 #include "sim/ledger/ledger.h"
@@ -75,34 +76,42 @@ const struct parameter server_parameters[] = {
                                 "that wait, and the one for calls, holds the event loop, too",
                                 "그 기다림과 calls의 기다림이 이벤트 루프도 붙잡습니다"},
     [SERVER_CALLS] = {"calls", UNIT_TEXT, 0, 0, "", NULL, true,
-                      "a store, server or balancer that it asks once for each request, after "
-                      "service and external",
-                      "요청마다 한 번, service와 external 뒤에 묻는 스토어, 서버, 로드 밸런서"},
+                      "databases, stores, servers or balancers that it asks for each request, one "
+                      "after the other, after service and external; each calls_... takes one value "
+                      "for all, or a list in the same order",
+                      "요청마다 service와 external 뒤에 차례로 호출하는 DB, 스토어, 서버, 로드 "
+                      "밸런서; calls_... 설정에는 공통 값 하나나 같은 순서의 목록을 씁니다"},
     [SERVER_VIA] =
         {"via", UNIT_TEXT, 0, 0, "", NULL, true,
          "used in place of `calls`, also when both are set: Sentinels, which are asked for the "
          "master at each connection; or nodes of a cluster, which are asked who has which key",
          "`calls` 대신 쓰고, 둘 다 있으면 via를 따릅니다. Sentinel 목록이면 연결할 때마다 마스터를 "
          "묻고, 클러스터 노드 목록이면 키마다 맡은 노드를 물어 압니다"},
-    [SERVER_CALLS_OP] = {"calls_op", UNIT_CHOICE, 0, 0, "get", "get|set|incr", true,
-                         "what it asks of a store; a server gets an HTTP GET",
-                         "스토어에 보내는 명령; 서버에는 HTTP GET을 보냅니다"},
+    [SERVER_CALLS_OP] = {"calls_op", UNIT_CHOICE, 0, 0, "get",
+                         "get|set|incr|" POOL_OP_WORDS "|http", true,
+                         "what it asks of a store or a database; get and select, set and update "
+                         "stand for each other; a server gets an HTTP GET",
+                         "스토어나 DB에 보내는 명령; get과 select, set과 update는 서로 통합니다; "
+                         "서버에는 HTTP GET을 보냅니다"},
     [SERVER_CALLS_KEYS] = {"calls_keys", UNIT_COUNT, 1, 1000000000000, "1000", "unique=0", true,
                            "one of k:0 to k:N-1 at random; unique: each write has a key of its own",
                            "k:0부터 k:N-1 가운데 하나; unique면 쓰기마다 새 키"},
     [SERVER_CALLS_VALUE] = {"calls_value", UNIT_SIZE, 0, 536870912, "100B", NULL, true,
                             "size of each value that it writes", "쓰는 값 하나의 크기"},
     [SERVER_CALLS_CONNECTIONS] = {"calls_connections", UNIT_COUNT, 1, 100000, "8", NULL, true,
-                                  "connections of the pool; without a free one a call waits",
-                                  "커넥션 풀의 연결 수; 빈 연결이 없으면 기다립니다"},
+                                  "connections of the pool; without a free one a call waits. A "
+                                  "database has maximumPoolSize, unless this is given",
+                                  "커넥션 풀의 연결 수; 빈 연결이 없으면 기다립니다. 따로 주지 "
+                                  "않으면 DB에는 maximumPoolSize를 씁니다"},
     [SERVER_CALLS_TIMEOUT] = {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "1s", NULL, true,
                               "how long a call may take, waiting and connecting included; past it "
-                              "504",
-                              "기다림과 연결까지 합쳐 호출 하나에 주는 시간; 넘으면 504"},
-    [SERVER_CALLS_OPTIONAL] = {"calls_optional", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
-                               "yes: a request whose call failed is answered without it; no: 502 "
-                               "or 504",
-                               "yes면 호출이 실패해도 정상 응답합니다; no면 502나 504"},
+                              "504. For a database it counts only when it is given",
+                              "기다림과 연결까지 합쳐 호출 하나에 주는 시간; 넘으면 504. DB "
+                              "호출에는 직접 줬을 때만 적용됩니다"},
+    [SERVER_CALLS_OPTIONAL] = {"calls_optional", UNIT_TEXT, 0, 0, "no", NULL, true,
+                               "names of calls that a request is answered without when they fail; "
+                               "yes: all; no: 502 or 504",
+                               "실패해도 정상 응답하는 호출의 이름; yes면 전부, no면 502나 504"},
     [SERVER_NOFILE] = {"nofile", UNIT_COUNT, 16, 1073741816, "1048576", NULL, true,
                        "file descriptors of the process; each connection takes one",
                        "프로세스의 파일 디스크립터 수; 연결마다 하나씩 씁니다"},
@@ -225,6 +234,28 @@ const struct parameter server_parameters[] = {
          "who comes where his login is not gets 401",
          "로그인 세션을 두는 곳: no, memory(이 서버), 또는 스토어 이름; 세션이 없는 "
          "곳에 온 요청은 401을 받습니다"},
+    [SERVER_CALLS_AT_START] =
+        {"calls_at_start", UNIT_TEXT, 0, 0, "", NULL, true,
+         "whom it asks once when its process starts, and never again; without an answer it exits",
+         "프로세스가 켜질 때 한 번만 호출하는 대상; 응답이 없으면 프로세스가 종료됩니다"},
+    [SERVER_CACHE] =
+        {"cache", UNIT_TEXT, 0, 0, "", NULL, true,
+         "a store, or its Sentinels, in front of the first database of calls=: a read looks there "
+         "and fills it after a miss, a write deletes its key; a dead one is a miss",
+         "calls=의 첫 DB 앞에 두는 스토어나 그 Sentinel: 읽기는 먼저 찾아보고 미스면 채우며, "
+         "쓰기는 그 키를 지웁니다; 죽어 있으면 미스입니다"},
+    [SERVER_CACHE_TTL] = {"cache_ttl", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
+                          "how long the cache keeps what it is given; 0s: for ever",
+                          "캐시에 넣은 값의 TTL; 0s면 만료되지 않습니다"},
+    [SERVER_SINGLE_FLIGHT] =
+        {"single_flight", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "of its requests that miss the same key one asks, and the others wait for it",
+         "같은 키에서 미스가 난 요청 중 하나만 조회하고, 나머지는 그 결과를 기다립니다"},
+    [SERVER_COLD] = {"cold", UNIT_PERCENT, 0, 100 * PERCENT_ONE, "0%", NULL, true,
+                     "with cache=: share of reads that are for a key which nobody read before",
+                     "cache=가 있을 때, 아무도 읽은 적 없는 키를 찾는 읽기의 비율"},
+    [SERVER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
+    POOL_PARAMETER_ROWS(SERVER_POOL),
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==
@@ -288,6 +319,24 @@ static bool read_bus_down(struct world *world, uint32_t id, struct value *value)
     return true;
 }
 
+/* A server that never had a cache has no such numbers. */
+static bool has_had_cache(const struct world *world, uint32_t id)
+{
+    return parameter_is_written(world, id, SERVER_CACHE);
+}
+
+static bool read_hits(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = (int64_t)server_of(world, id)->cache.hits;
+    return has_had_cache(world, id);
+}
+
+static bool read_misses(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = (int64_t)server_of(world, id)->cache.misses;
+    return has_had_cache(world, id);
+}
+
 #define COUNTED(member) METRIC_COUNTER, offsetof(struct server, member), NULL
 #define GAUGED(member)  METRIC_GAUGE, offsetof(struct server, member), NULL
 
@@ -306,14 +355,14 @@ const struct metric server_metrics[] = {
      "요청이 붙잡고 있는 스레드나 루프"},
     {"queued", UNIT_COUNT, GAUGED(queued), "requests that wait for a thread or their loop",
      "스레드나 루프를 기다리는 요청"},
-    {"calls", UNIT_COUNT, COUNTED(calls), "calls to calls= or via= so far",
+    {"calls", UNIT_COUNT, COUNTED(calls_made), "calls to calls= or via= so far",
      "지금까지 calls=나 via=로 보낸 호출"},
     {"calls_failed", UNIT_COUNT, COUNTED(calls_failed),
      "calls that came to nothing: no connection, an error, no answer in time",
      "실패한 호출: 연결이 안 되거나, 오류이거나, 제때 답이 없음"},
     {"served_without", UNIT_COUNT, COUNTED(served_without),
-     "calls_optional=yes: requests answered without what the call would have brought",
-     "calls_optional=yes일 때, 호출의 답 없이 응답한 요청"},
+     "calls_optional=: requests answered without what the call would have brought",
+     "calls_optional=에 든 호출의 답 없이 응답한 요청"},
     {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_acked_lost,
      "writes of its calls that a store acked and no longer has",
      "스토어가 OK를 준 뒤 유실된, 호출의 쓰기"},
@@ -366,6 +415,12 @@ const struct metric server_metrics[] = {
     {"latency_bucket", UNIT_COUNT, METRIC_COUNTER, offsetof(struct server, latency), read_answers,
      "answers by how long they took: for histogram_quantile in an alert",
      "걸린 시간별 응답 수: 경보에서 histogram_quantile에 씁니다"},
+    {"cache_hits", UNIT_COUNT, METRIC_COUNTER, 0, read_hits, "reads that cache= answered",
+     "캐시 히트"},
+    {"cache_misses", UNIT_COUNT, METRIC_COUNTER, 0, read_misses,
+     "reads for which cache= had no value, or no answer",
+     "캐시 미스: 값이 없거나 캐시가 응답하지 않은 읽기"},
+    POOL_METRIC_ROWS,
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof server_metrics / sizeof server_metrics[0] == SERVER_METRICS + RESTART_METRICS,

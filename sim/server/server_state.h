@@ -20,15 +20,10 @@
 #include "sim/net/tls.h"
 #include "sim/server/audience.h"
 #include "sim/server/bus.h"
+#include "sim/server/calls.h"
 #include "sim/server/calls_nodes.h"
 #include "sim/server/heap.h"
 #include "sim/server/server.h"
-
-/* A queue of jobs through next. */
-struct job_queue {
-    struct row_list jobs;
-    uint32_t count;
-};
 
 enum channel_state {
     CHANNEL_FREE,
@@ -131,27 +126,15 @@ struct job {
                           when it fired while the process stood still */
     uint64_t write;    /* that its call is, by the ledger; 0 none */
     uint64_t key;      /* that its call is about */
-    uint64_t wrote;    /* the write behind its answer: its call's, or of a server that it called */
-    uint32_t line;     /* that its call is on; 0 none yet */
+    uint64_t wrote; /* the last write behind its answer: a call's, or of a server that it called */
+    uint32_t line;  /* that its call is on; 0 none yet */
     uint32_t heap_bytes;   /* what it has allocated */
     uint32_t audience;     /* of a message: row of the client whose numbers the room's are */
     ref post;              /* of a message that a bus takes: sim/net/post.h; 0 none */
     struct ws_who visitor; /* of an HTTP request */
     uint32_t login;        /* that it has, or that it begins; 0 none */
-    uint32_t unused;
-};
-
-/* Whom it asks: each has a pool of connections, and a way there. */
-enum server_pool {
-    POOL_CALLS,    /* calls= or via= */
-    POOL_BUS,      /* bus= or publish= */
-    POOL_SESSIONS, /* sessions=NAME */
-    POOLS
-};
-struct pool {
-    struct job_queue calling; /* jobs that wait for a line */
-    uint32_t line_count, line_idle;
-    struct route route;
+    uint8_t call, step;    /* its place among the calls, and enum call_step there */
+    uint8_t marks, unused;
 };
 
 enum line_state { LINE_IDLE = 1, LINE_CONNECTS, LINE_BUSY };
@@ -177,6 +160,7 @@ struct loop {
 };
 
 struct server {
+    struct pools pools; /* first: sim/pool/pool.h */
     uint64_t requests, responses, errors, accepted, refused;
     uint64_t messages_in, deliveries, closed_slow;
     uint64_t kept_bytes;                       /* frames of all channels that wait in the process */
@@ -189,9 +173,15 @@ struct server {
     struct rows channels, jobs, audiences, kept, vehicles;
 
     /* calls.c */
-    uint64_t calls, calls_failed, served_without;
+    uint64_t calls_made, calls_failed, served_without;
     struct rows lines;
-    struct pool pools[POOLS];
+    uint32_t calls_end, calls_ever; /* the place after its last call: now, and at most */
+    uint32_t via_call;              /* the place of via=; 0 none */
+    uint32_t requests_call;         /* 1: not all of them are of its start */
+    uint32_t sized_by_calls;        /* 1: calls_connections was set after maximumPoolSize */
+    uint32_t starter;               /* the job of calls_at_start=; 0 none */
+    uint64_t start_failures;        /* of its pools' connects, when that began */
+    struct cache cache;
     struct slot_map slots;
     struct subscription subscription;
     struct topic_link topic; /* bus_topic.c */
@@ -228,7 +218,8 @@ struct server {
     event_id life_event;  /* lifetime.c: it has started, or its time to end is over */
     uint32_t draining;    /* 1: SIGTERM came, and it finishes what it has */
     uint32_t starts_late; /* 1: life_event fired while it was paused */
-    uint64_t aborts;      /* 1: life_event is its SIGABRT */
+    uint64_t aborts;      /* life_event is its end, with this status; 0 not */
+    struct call calls[POOLS];
 };
 
 /* The numbers of its events. */
@@ -245,7 +236,8 @@ enum server_event {
     SERVER_EVENT_COLLECTED, /* a thread of the collector is done */
     SERVER_EVENT_LIFE,
     SERVER_EVENT_BUS, /* the subscription's */
-    SERVER_EVENT_TOPIC
+    SERVER_EVENT_TOPIC,
+    SERVER_EVENT_POOL
 };
 
 /* What the upper half of a socket's cookie says it is; the lower one is its row. */
@@ -289,6 +281,10 @@ static inline bool server_stands(const struct world *world, uint32_t id)
 {
     return component_at(world, id)->paused || heap_stands(&server_of(world, id)->heap);
 }
+static inline bool calls_by_slots(const struct server *v, uint32_t pool)
+{
+    return v->by_slots != 0 && pool == v->via_call;
+}
 void job_push(struct world *world, struct server *v, struct job_queue *queue, uint32_t job);
 uint32_t job_pop(struct world *world, struct server *v, struct job_queue *queue);
 
@@ -307,6 +303,7 @@ void lifetime_begin(struct world *world, uint32_t id);
 void lifetime_listens_anew(struct world *world, uint32_t id); /* acceptCount= or http= changed */
 void lifetime_end(struct world *world, uint32_t id);          /* SIGTERM */
 void lifetime_aborts(struct world *world, uint32_t id);       /* SIGABRT, when this event is over */
+void lifetime_asked(struct world *world, uint32_t id, bool well); /* calls_at_start= is over */
 void lifetime_due(struct world *world, uint32_t id);
 void lifetime_thaw(struct world *world, uint32_t id);
 void lifetime_forget(struct world *world, uint32_t id); /* the process is gone */
@@ -388,30 +385,6 @@ void work_end(struct world *world, uint32_t id);        /* the process is gone *
 /* It has what it waited for: it answers with this status, at once or at its turn. */
 void work_back(struct world *world, uint32_t id, uint32_t job, uint32_t status);
 
-/* --- calls.c: it asks another component ------------------------------------------------------ */
-
-bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
-bool calls_wanted(const struct world *world, uint32_t id);
-/* Asks one of the pool's connections; work_back follows. */
-void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_pool pool);
-/* It is answered; why: enum refusal, 0: well.  work_back follows. */
-void calls_over(struct world *world, uint32_t id, uint32_t job, unsigned why);
-bool calls_settle(struct world *world, uint32_t id); /* true: a call got its line */
-void calls_socket(struct world *world, uint32_t id, uint32_t line, uint32_t connection,
-                  enum socket_event what);
-void calls_time_out(struct world *world, uint32_t id, uint32_t job);
-/* The pool's parameter says something else now. */
-void calls_changed(struct world *world, uint32_t id, enum server_pool pool);
-void calls_end(struct world *world, uint32_t id); /* the process is gone; its jobs are there */
-uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t i);
-void calls_depend(const struct world *world, uint32_t id, struct dependencies *on);
-/* The same with its bus and the store of its logins (needs.c). */
-uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i);
-void server_depends(const struct world *world, uint32_t id, struct dependencies *on);
-/* An idle line takes a job, or a new one is opened for it. */
-void calls_take_line(struct world *world, uint32_t id, uint32_t line, uint32_t job);
-bool calls_open_line(struct world *world, uint32_t id, uint32_t job);
-
 /* --- answer.c: responses leave -------------------------------------------------------------- */
 
 void answer_begin(struct world *world, uint32_t id, uint32_t job, uint32_t status);
@@ -476,7 +449,8 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
                  struct error *error);
 
 /* --- server_rows.c -------------------------------------------------------------------------- */
-#define SERVER_METRICS 32
+#define SERVER_PARAMETERS (SERVER_POOL + POOL_PARAMETERS)
+#define SERVER_METRICS    (34 + POOL_METRICS)
 extern const struct preset server_presets[]; /* presets.c */
 extern const struct parameter server_parameters[];
 extern const struct metric server_metrics[];

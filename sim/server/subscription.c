@@ -68,7 +68,7 @@ static void subscription_look(struct world *world, uint32_t id)
     const struct connecting by = connecting_of(world, id);
     struct subscription *s = subscription_of(world, id);
     s->state = SUBSCRIPTION_LOOKS;
-    wait_for(world, id, parameter_get(world, id, SERVER_CALLS_TIMEOUT));
+    wait_for(world, id, server_of(world, id)->calls[POOL_BUS].as.timeout_ns);
     if (bus_is_exchange(world, component_named(world, by.to, 0)))
         exchange_open(world, &by, BUS_EXCHANGE, true, &s->link);
     else

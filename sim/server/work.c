@@ -191,6 +191,8 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
     if (j->pool == POOL_SESSIONS && status == 200) {
         job_at(world, server_of(world, id), job)->state = JOB_WORKS;
         job_work(world, id, job);
+    } else if (status == 200 && calls_next(world, id, job)) {
+        job_away(world, id, job);
     } else if (j->pool == POOL_CALLS && status == 200 && j->post != 0 && bus_publishes(world, id)) {
         calls_begin(world, id, job, POOL_BUS);
         job_away(world, id, job);
@@ -365,7 +367,7 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
         trace(world, id, TRACE_REQUEST_WAITS, j->number, v->queued - 1);
 }
 
-/* What it needs from outside, one after the other: external, then its call.  A connection server
+/* What it needs from outside, one after the other: external, then its calls.  A connection server
  * leaves messages to others, and nothing else: not that somebody connects, or checks its health. */
 static void job_call(struct world *world, uint32_t id, uint32_t job)
 {
@@ -375,7 +377,7 @@ static void job_call(struct world *world, uint32_t id, uint32_t job)
         work_back(world, id, job, 200);
         return;
     }
-    calls_begin(world, id, job, POOL_CALLS);
+    calls_first(world, id, job);
     job_away(world, id, job);
 }
 
@@ -445,7 +447,7 @@ void work_thaw(struct world *world, uint32_t id)
     v->late = 0;
     for (uint32_t job = 1; job <= v->jobs.used; job++) {
         const struct job *j = job_at(world, v, job);
-        if (j->state == JOB_CALLS && j->event == 0)
+        if (j->state == JOB_CALLS && j->event == 0 && (j->marks & JOB_PATIENT) == 0)
             calls_time_out(world, id, job);
         else if (j->state == JOB_BLOCKED && j->event == 0)
             fanout_stuck(world, id, job);

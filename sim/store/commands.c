@@ -61,6 +61,16 @@ static struct message run_get(struct world *world, uint32_t id, const struct mes
     return answer_of(request, RESP_OK, key_value_bytes(world, &store->keys, row), 0);
 }
 
+static struct message run_set(struct world *world, uint32_t id, const struct message *request,
+                              uint32_t key)
+{
+    uint32_t position = change_set(world, id, key, (uint32_t)request->command.value_bytes,
+                                   (uint32_t)request->command.write, 0);
+    if ((request->flags & RESP_SET_PX) != 0 && position != 0)
+        change_time(world, id, key, OP_EXPIRE, world->now_ns / MS_NS + request->command.tag);
+    return answer_of(request, RESP_OK, 0, position);
+}
+
 static struct message run_incr(struct world *world, uint32_t id, const struct message *request,
                                uint32_t key)
 {
@@ -197,9 +207,7 @@ struct message command_run(struct world *world, uint32_t id, uint32_t connection
     uint32_t key = key_asked(world, request->command.key, type != RESP_GET);
     switch (type) {
     case RESP_SET:
-        return answer_of(request, RESP_OK, 0,
-                         change_set(world, id, key, (uint32_t)request->command.value_bytes,
-                                    (uint32_t)request->command.write, 0));
+        return run_set(world, id, request, key);
     case RESP_GET:
         return key == UINT32_MAX ? answer_of(request, RESP_NIL, 0, 0)
                                  : run_get(world, id, request, key);

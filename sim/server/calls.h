@@ -1,0 +1,141 @@
+/*
+ * Whom a server asks while it works on a request, and what its files call of each other for that.
+ *
+ * Each name of calls= is a `struct call`, with its own settings and connections; so are the bus,
+ * the store of the logins and the cache.  A database is asked through sim/pool, all others on
+ * lines.
+ */
+#ifndef SIM_SERVER_CALLS_H
+#define SIM_SERVER_CALLS_H
+
+#include "sim/engine/depend.h"
+#include "sim/net/connector.h"
+#include "sim/pool/pool.h"
+
+#define CALLS_MOST PARAMETER_LIST_MOST
+
+/* Places of a server's calls. */
+enum server_pool {
+    POOL_BUS,      /* bus= or publish= */
+    POOL_SESSIONS, /* sessions=NAME */
+    POOL_CACHE,
+    POOL_CALLS, /* the first of calls= or via=; the others follow, then those of calls_at_start= */
+    POOLS = POOL_CALLS + CALLS_MOST
+};
+
+/* A queue of jobs through next. */
+struct job_queue {
+    struct row_list jobs;
+    uint32_t count;
+};
+
+/* What the settings say of one call. */
+struct call_settings {
+    char name[NAME_BYTES]; /* of those from POOL_CALLS on */
+    uint64_t keys, value_bytes;
+    uint64_t timeout_ns;  /* 0: it has none */
+    uint32_t connections; /* of a database, 0: maximumPoolSize */
+    uint8_t op;           /* enum server_call */
+    uint8_t sql;          /* 1: to a database or a PgBouncer */
+    uint8_t via;          /* 1: via= knows where it goes */
+    uint8_t optional;
+    uint8_t at_start; /* 1: no request makes it */
+    uint8_t cached;   /* 1: cache= stands in front of it */
+    uint16_t unused[3];
+};
+
+struct call {
+    struct job_queue calling; /* jobs that wait for a line */
+    uint32_t line_count, line_idle;
+    struct route route;
+    uint32_t unused;
+    struct call_settings as;
+};
+
+/* How far a job is with one of its calls. */
+enum call_step {
+    STEP_NONE,
+    STEP_LOOKS,   /* asks the cache */
+    STEP_FOLLOWS, /* waits for the job that asks for the same key */
+    STEP_ASKS,
+    STEP_FILLS, /* the cache, after a miss */
+    STEP_EVICTS /* from the cache, after a write */
+};
+
+/* A job's marks. */
+#define JOB_PATIENT 1u  /* no timer ends its wait */
+#define JOB_IN_POOL 2u  /* its `line` is a call of sim/pool */
+#define JOB_WITHOUT 4u  /* it goes on without an optional answer */
+#define JOB_MISSED  8u  /* the cache did not have its key */
+#define JOB_KEYED   16u /* its key is drawn */
+#define JOB_LEADS   32u /* others may wait for its answer (single_flight) */
+
+struct cache {
+    uint64_t hits, misses;
+    uint64_t cold;       /* keys that nobody read before: so many were given out */
+    struct rows flights; /* keys that a job is fetching */
+    struct vector heads; /* of their hash chains */
+    uint32_t flight_count, unused;
+};
+
+struct job;
+struct line;
+
+/* --- call_list.c: what the settings say ------------------------------------------------------- */
+
+bool calls_take_list(unsigned parameter);
+bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
+void calls_read(struct world *world, uint32_t id);         /* at its start, and after each change */
+bool calls_wanted(const struct world *world, uint32_t id); /* by a request */
+bool call_writes(const struct call_settings *call);
+bool calls_write(const struct world *world, uint32_t id); /* to a part that keeps data */
+uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t i);
+void calls_depend(const struct world *world, uint32_t id, struct dependencies *on);
+uint16_t calls_next_need(const struct dependencies *on); /* after those that are listed */
+
+/* --- call_steps.c: one call after the other --------------------------------------------------- */
+
+/* The job's first call begins; and the next, when one is over.  False: there is none. */
+bool calls_first(struct world *world, uint32_t id, uint32_t job);
+bool calls_next(struct world *world, uint32_t id, uint32_t job);
+/* Asks there; calls_over follows. */
+void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_pool pool);
+/* It is answered; why: enum refusal, 0: well.  work_back follows. */
+void calls_over(struct world *world, uint32_t id, uint32_t job, unsigned why);
+void calls_wrote(struct world *world, struct job *job, uint64_t write); /* with an OK; 0 none */
+bool calls_settle(struct world *world, uint32_t id);                    /* true: a call went on */
+/* Those of calls_at_start= begin; false: there are none.  Else lifetime_asked follows. */
+bool calls_at_start(struct world *world, uint32_t id);
+
+/* --- calls.c: lines to stores and servers ----------------------------------------------------- */
+
+void calls_draw_key(struct world *world, uint32_t id, struct job *job); /* and numbers its write */
+bool calls_get_line(struct world *world, uint32_t id,
+                    enum server_pool pool); /* a call got its line */
+void calls_socket(struct world *world, uint32_t id, uint32_t line, uint32_t connection,
+                  enum socket_event what);
+void calls_time_out(struct world *world, uint32_t id, uint32_t job);
+/* It leads somewhere else now. */
+void calls_changed(struct world *world, uint32_t id, enum server_pool pool);
+void calls_end(struct world *world, uint32_t id); /* the process is gone; its jobs are there */
+/* An idle line takes a job, or a new one is opened for it. */
+void calls_take_line(struct world *world, uint32_t id, uint32_t line, uint32_t job);
+bool calls_open_line(struct world *world, uint32_t id, uint32_t job);
+
+/* --- cache.c: cache-aside --------------------------------------------------------------------- */
+
+bool cache_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
+void cache_draw_key(struct world *world, uint32_t id, struct job *job);
+void cache_ask(struct world *world, uint32_t id, const struct line *line, const struct job *job);
+/* After a miss; true: another job fetches its key, and calls_over follows when that one has it. */
+bool cache_follows(struct world *world, uint32_t id, uint32_t job);
+/* A job that leads is done, well (0) or not: the same for those that wait for it. */
+void cache_landed(struct world *world, uint32_t id, uint32_t job, unsigned why);
+void cache_end(struct world *world, uint32_t id); /* the process is gone */
+
+/* --- needs.c: the same with its bus, its cache and the store of its logins -------------------- */
+
+uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i);
+void server_depends(const struct world *world, uint32_t id, struct dependencies *on);
+
+#endif
