@@ -1,0 +1,274 @@
+/*
+ * Files on their way between a database and a machine, piece by piece: CPU, then the line, then the
+ * disk.  No process runs at the other end, so the pieces are no TCP segments: they take the time
+ * that the line's latency and bandwidth give them, and stand still while it is cut.
+ */
+#include "sim/sql/replica_state.h"
+
+#include "sim/machine/machine.h"
+#include "sim/net/way.h"
+
+#define DUMP_SPEED   100000000ull  /* bytes of rows a second of CPU */
+#define PLAIN_SPEED  1000000000ull /* the same of files that are only copied */
+#define BEGIN_NS     (100 * MS_NS) /* the tool starts, and reads the catalog */
+#define LOOK_NS      (10 * MS_NS)
+#define PATIENCE_NS  (900 * SECOND_NS) /* of TCP with a silent peer */
+#define BACKUPS_KEPT 30u               /* of one database and kind on one machine */
+
+_Static_assert(sizeof(struct backup_label) == sizeof((struct file *)0)->mark, "it fills them");
+
+/* --- the files -------------------------------------------------------------------------------- */
+
+uint32_t backup_next(const struct world *world, uint32_t machine, uint32_t file,
+                     struct backup_label *label)
+{
+    while ((file = file_next(world, machine, file)) != 0) {
+        memcpy(label, file_at(world, file)->mark, sizeof *label);
+        if (file_at(world, file)->owner == machine && label->kind != 0)
+            return file;
+    }
+    return 0;
+}
+
+void backup_label_put(struct world *world, uint32_t file, const struct backup_label *label)
+{
+    memcpy(file_at(world, file)->mark, label, sizeof *label);
+}
+
+static void rotate(struct world *world, uint32_t machine, const struct backup_label *like)
+{
+    struct backup_label label;
+    uint32_t oldest = 0, count = 0;
+    for (uint32_t file = 0; (file = backup_next(world, machine, file, &label)) != 0;)
+        if (label.kind == like->kind && label.member == like->member && count++ == 0)
+            oldest = file;
+    if (count > BACKUPS_KEPT)
+        file_remove(world, oldest);
+}
+
+uint32_t backup_file(struct world *world, uint32_t id, const struct job *job)
+{
+    const struct sql *db = sql_of(world, id);
+    const struct backup_label label = {.kind = (uint16_t)job->kind,
+                                       .database_kind = component_at(world, id)->kind,
+                                       .member = db->member,
+                                       .tip = job->kind == JOB_ARCHIVE ? (struct tip){0} : job->tip,
+                                       .first_lsn = copies_of(world, id)->archiver.lsn,
+                                       .bytes = job->kind == JOB_ARCHIVE ? 0 : job->bytes,
+                                       .began_ns = world->now_ns,
+                                       .system = copies_of(world, id)->lineage.system};
+    uint32_t file = file_create(world, job->machine, job->name);
+    if (file != 0) {
+        backup_label_put(world, file, &label);
+        rotate(world, job->machine, &label);
+    }
+    return file;
+}
+
+uint32_t backup_shown(const struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    uint32_t place = db->log.records.count;
+    if (db->replication.standby && copies_of(world, id)->running)
+        return db->log.replayed;
+    while (place != 0 && (sql_record(world, db, place)->flags & RECORD_SHOWN) == 0)
+        place--;
+    return place;
+}
+
+/* --- jobs ------------------------------------------------------------------------------------- */
+
+static struct job *job_at(const struct world *world, uint32_t id, uint32_t i)
+{
+    return vector_at_sized(&world->region, &copies_of(world, id)->jobs, i, sizeof(struct job));
+}
+
+static void job_begin(struct world *world, uint32_t id, uint32_t i)
+{
+    struct job *job = job_at(world, id, i);
+    job->begun = 1;
+    job->moved_ns = world->now_ns;
+    copy_after(world, id, job->kind == JOB_ARCHIVE ? 0 : BEGIN_NS, COPY_EVENT_JOB, i);
+    if (job->kind == JOB_RESTORE)
+        restore_begin(world, id, job);
+}
+
+void job_add(struct world *world, uint32_t id, const struct job *job)
+{
+    struct copies *c = copies_of(world, id);
+    uint32_t i = 0;
+    while (i < c->jobs.count && job_at(world, id, i)->kind != JOB_FREE)
+        i++;
+    if (i == c->jobs.count && vector_push(&world->region, &c->jobs, sizeof *job) == NULL)
+        return;
+    *job_at(world, id, i) = *job;
+    job_at(world, id, i)->order = component_at(world, job->machine)->order;
+    if (c->running && sql_of(world, id)->phase == SQL_UP)
+        job_begin(world, id, i);
+}
+
+void jobs_start(struct world *world, uint32_t id)
+{
+    for (uint32_t i = 0; i < copies_of(world, id)->jobs.count; i++)
+        if (job_at(world, id, i)->kind != JOB_FREE)
+            job_begin(world, id, i);
+}
+
+bool backup_restores(const struct world *world, uint32_t id)
+{
+    for (uint32_t i = 0; i < copies_of(world, id)->jobs.count; i++)
+        if (job_at(world, id, i)->kind == JOB_RESTORE)
+            return true;
+    return false;
+}
+
+static void backup_ended(struct world *world, uint32_t id, const struct job *job,
+                         const char *failure)
+{
+    if (failure == NULL) {
+        trace(world, id, TRACE_SQL_BACKED_UP, job->machine, job->bytes);
+        return;
+    }
+    trace(world, id, TRACE_SQL_BACKUP_FAILED, job->machine, 0);
+    copy_log(world, id, job->kind == JOB_DUMP ? "pg_dump: error: {0}" : "pg_basebackup: error: {0}",
+             "mysqldump: Error: {0}", failure);
+}
+
+static void job_end(struct world *world, uint32_t id, uint32_t i, const char *failure)
+{
+    const struct job job = *job_at(world, id, i);
+    *job_at(world, id, i) = (struct job){0};
+    if (job.kind == JOB_RESTORE)
+        restore_ended(world, id, &job, failure);
+    else if (job.kind == JOB_ARCHIVE)
+        archive_ended(world, id, &job, failure == NULL);
+    else
+        backup_ended(world, id, &job, failure);
+}
+
+void jobs_gone(struct world *world, uint32_t id)
+{
+    for (uint32_t i = 0; i < copies_of(world, id)->jobs.count; i++)
+        if (job_at(world, id, i)->begun)
+            job_end(world, id, i, "server closed the connection unexpectedly");
+}
+
+/* The file at the other machine; 0: it is not there, or the machine is off. */
+static uint32_t far_file(const struct world *world, const struct job *job)
+{
+    const struct component *machine = component_at(world, job->machine);
+    if (machine->kind != KIND_MACHINE || machine->order != job->order || !machine->up)
+        return 0;
+    return file_find(world, job->machine, job->name);
+}
+
+/* NULL, or why the piece that came is not in its file. */
+static const char *piece_write(struct world *world, struct job *job, uint32_t file)
+{
+    uint64_t written;
+    if (file == 0 || file_at(world, file)->length != job->offset + job->moved)
+        return "could not transfer the file: Connection reset by peer";
+    enum file_error error = file_append(world, file, job->piece, &written);
+    if (error != FILE_OK)
+        return error == FILE_FULL ? "could not write to file: No space left on device"
+                                  : "could not write to file: Input/output error";
+    job->moved += job->piece;
+    if (job->piece != 0 && job->moved == job->bytes)
+        file_fsync(world, 0, file, 0, 0);
+    job->piece = 0;
+    return NULL;
+}
+
+static uint64_t piece_cost_ns(const struct world *world, uint32_t id, struct job *job)
+{
+    bool plain = job->moved < job->plain_bytes;
+    uint64_t left = (plain ? job->plain_bytes : job->bytes) - job->moved;
+    uint64_t speed = job->kind == JOB_RESTORE ? sql_of(world, id)->set.recovery_speed : DUMP_SPEED;
+    job->piece = left < COPY_PIECE_BYTES ? left : COPY_PIECE_BYTES;
+    return job->piece * SECOND_NS / (plain ? PLAIN_SPEED : speed);
+}
+
+void job_step(struct world *world, uint32_t id, uint32_t i)
+{
+    struct job *job = job_at(world, id, i);
+    uint32_t file = far_file(world, job);
+    if (job->kind == JOB_RESTORE && (file != 0 || job->moved == job->bytes))
+        file = file_find(world, id, COPY_INCOMING);
+    const char *failure = piece_write(world, job, file);
+    if (failure == NULL && job->moved < job->bytes) {
+        job->moved_ns = world->now_ns;
+        copy_work(world, id, piece_cost_ns(world, id, job), COPY_EVENT_JOB_WORKED, i);
+    } else if (failure == NULL && file_at(world, file)->durable < file_at(world, file)->length) {
+        copy_after(world, id, LOOK_NS, COPY_EVENT_JOB, i);
+    } else {
+        job_end(world, id, i, failure);
+    }
+}
+
+/* TIME_NEVER: the line is cut. */
+static uint64_t line_ns(struct world *world, uint32_t from, uint32_t to, uint64_t bytes)
+{
+    if (from == to)
+        return 0;
+    uint32_t there = way_need(world, from, to), back = way_need(world, to, from);
+    if (there == 0 || back == 0 || way_at(world, there)->cut || way_at(world, back)->cut)
+        return TIME_NEVER;
+    const uint64_t *values = way_at(world, there)->values;
+    return values[LINK_LATENCY] + bytes * 8 * SECOND_NS / values[LINK_BANDWIDTH];
+}
+
+/* What is not in the page cache comes from the disk. */
+static uint64_t read_ns(const struct world *world, const struct job *job, uint32_t file)
+{
+    if (job->kind != JOB_RESTORE || file_cold(world, file) <= job->moved)
+        return 0;
+    return job->piece * SECOND_NS / parameter_get(world, job->machine, MACHINE_DISK_BANDWIDTH) *
+           (100 * PERCENT_ONE) / parameter_get(world, job->machine, MACHINE_DISK_SPEED);
+}
+
+void job_worked(struct world *world, uint32_t id, uint32_t i)
+{
+    const struct job *job = job_at(world, id, i);
+    uint32_t own = component_at(world, id)->machine, file = far_file(world, job);
+    if (file == 0) {
+        job_end(world, id, i, "could not transfer the file: No route to host");
+        return;
+    }
+    uint64_t time_ns = job->kind == JOB_RESTORE ? line_ns(world, job->machine, own, job->piece)
+                                                : line_ns(world, own, job->machine, job->piece);
+    if (time_ns != TIME_NEVER)
+        copy_after(world, id, time_ns + read_ns(world, job, file), COPY_EVENT_JOB, i);
+    else if (world->now_ns - job->moved_ns < PATIENCE_NS)
+        copy_after(world, id, SECOND_NS, COPY_EVENT_JOB_WORKED, i);
+    else
+        job_end(world, id, i, "could not transfer the file: Connection timed out");
+}
+
+/* --- dump, base-backup ------------------------------------------------------------------------ */
+
+void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint32_t machine)
+{
+    const struct sql *db = sql_of(world, id);
+    struct job job = {
+        .kind = kind, .machine = machine, .bytes = db->tables.bytes + COPY_HEADER_BYTES};
+    struct text name = TEXT(job.name);
+    text_add(&name, component_at(world, id)->name);
+    text_add_char(&name, '-');
+    text_add_decimal(&name, (int64_t)(world->now_ns / MS_NS), 3);
+    text_add(&name, kind == BACKUP_BASE ? "s.tar" : "s.sql");
+    if (!component_at(world, machine)->up) {
+        backup_ended(world, id, &job, "could not transfer the file: No route to host");
+        return;
+    }
+    if (file_find(world, machine, job.name) != 0)
+        return; /* one of this instant is under way */
+    bool serves = db->phase == SQL_UP;
+    job.plain_bytes = kind == BACKUP_BASE ? job.bytes : 0;
+    if (serves)
+        job.tip = vault_keep(world, id, backup_shown(world, id));
+    /* The shell makes the file before the tool connects. */
+    if (backup_file(world, id, &job) != 0 && serves)
+        job_add(world, id, &job);
+    else
+        backup_ended(world, id, &job, "connection to server failed");
+}

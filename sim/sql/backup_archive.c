@@ -1,0 +1,122 @@
+/*
+ * PostgreSQL's archiver: full segments of the WAL go to another machine.  Segments that follow one
+ * another there are one file, as a directory of them would be.
+ */
+#include "sim/sql/replica_state.h"
+
+#include "sim/machine/machine.h"
+
+#define SEGMENT_BYTES (16 * 1024 * 1024ull)
+#define TRIES         3u               /* NUM_ARCHIVE_RETRIES of pgarch.c, a second apart; */
+#define REST_NS       (60 * SECOND_NS) /* then PGARCH_AUTOWAKE_INTERVAL */
+
+uint32_t backup_archive_machine(const struct world *world, uint32_t id)
+{
+    const char *name = sql_text(world, id, SQL_ARCHIVE_TO);
+    uint32_t named = *name == 0 ? id : component_find(world, name);
+    return named == 0 ? 0 : component_at(world, named)->machine;
+}
+
+struct archiver_row backup_archiver(const struct world *world, uint32_t id)
+{
+    return copies_of(world, id)->archiver.counts;
+}
+
+void archive_ended(struct world *world, uint32_t id, const struct job *job, bool well)
+{
+    struct archiver *archiver = &copies_of(world, id)->archiver;
+    struct backup_label label;
+    archiver->busy = 0;
+    if (!well) {
+        archiver->counts.failed++;
+        archiver->counts.failed_ns = world->now_ns;
+        archiver->retry_ns = world->now_ns + (++archiver->tries % TRIES == 0 ? REST_NS : SECOND_NS);
+        if (copies_of(world, id)->running)
+            component_log_often(world, id, "LOG:  archive command failed with exit code 1");
+        return;
+    }
+    uint32_t file = file_find(world, job->machine, job->name);
+    memcpy(&label, file_at(world, file)->mark, sizeof label);
+    label.tip = job->tip;
+    label.bytes = job->offset + job->bytes;
+    backup_label_put(world, file, &label);
+    archiver->lsn = vault_record(world, job->tip, job->tip.count)->end;
+    archiver->tries = 0;
+    archiver->counts.archived++;
+    archiver->counts.archived_ns = world->now_ns;
+    archive_look(world, id);
+}
+
+/* The file that ends where the next segment begins; else a new one.  False: there is no room. */
+static bool file_choose(struct world *world, uint32_t id, struct job *job)
+{
+    const struct sql *db = sql_of(world, id);
+    uint64_t lsn = copies_of(world, id)->archiver.lsn;
+    struct text name = TEXT(job->name);
+    struct backup_label label;
+    for (uint32_t file = 0; (file = backup_next(world, job->machine, file, &label)) != 0;) {
+        uint32_t count = label.tip.count;
+        if (label.kind != BACKUP_ARCHIVE || label.member != db->member ||
+            vault_common_with_log(world, label.tip, id) != count ||
+            (count == 0 ? label.first_lsn : sql_lsn(world, db, count)) != lsn)
+            continue;
+        file_truncate(world, file, label.bytes); /* a segment that did not get whole */
+        text_add(&name, file_at(world, file)->name);
+        job->offset = label.bytes;
+        return true;
+    }
+    text_add(&name, component_at(world, id)->name);
+    text_add_char(&name, '-');
+    text_add_decimal(&name, (int64_t)(world->now_ns / MS_NS), 3);
+    text_add(&name, "s.wal");
+    return backup_file(world, id, job) != 0;
+}
+
+/* The last place of the segment that is due; 0: none is. */
+static uint32_t segment_due(const struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    const struct archiver *archiver = &copies_of(world, id)->archiver;
+    uint32_t end = sql_log_shippable(world, id);
+    uint64_t lsn = sql_lsn(world, db, end), timeout_ns = db->set.archive_timeout_ns;
+    if (lsn <= archiver->lsn)
+        return 0;
+    if (lsn - archiver->lsn < SEGMENT_BYTES) {
+        bool late = timeout_ns != 0 && world->now_ns - archiver->switched_ns >= timeout_ns;
+        return late || archiver->tries != 0 ? end : 0;
+    }
+    uint32_t place = sql_log_place(world, db, archiver->lsn + SEGMENT_BYTES);
+    while (place < end && (sql_lsn(world, db, place) <= archiver->lsn ||
+                           (sql_record(world, db, place)->flags & RECORD_COMMITS) == 0))
+        place++;
+    return place;
+}
+
+void archive_look(struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    struct archiver *archiver = &copies_of(world, id)->archiver;
+    if (!db->set.archive_mode || db->replication.standby || db->phase != SQL_UP || archiver->busy ||
+        world->now_ns < archiver->retry_ns)
+        return;
+    /* It was switched on later: what is removed stays out. */
+    uint64_t oldest_lsn = sql_lsn(world, db, sql_log_oldest(world, id) - 1);
+    if (archiver->lsn < oldest_lsn)
+        archiver->lsn = oldest_lsn;
+    uint32_t place = segment_due(world, id);
+    if (place == 0)
+        return;
+    /* One that is cut short has its 16 MB all the same. */
+    struct job job = {.kind = JOB_ARCHIVE,
+                      .machine = backup_archive_machine(world, id),
+                      .tip = vault_keep(world, id, place),
+                      .bytes = SEGMENT_BYTES,
+                      .plain_bytes = SEGMENT_BYTES};
+    archiver->busy = 1;
+    archiver->switched_ns = world->now_ns;
+    if (job.machine != 0 && component_at(world, job.machine)->up && job.tip.count != 0 &&
+        file_choose(world, id, &job))
+        job_add(world, id, &job);
+    else
+        archive_ended(world, id, &job, false);
+}

@@ -1,0 +1,97 @@
+/*
+ * The records that backups hold, each once for the whole world: a nightly dump costs only the rows
+ * of its day.  A line goes on from a place of another line, as a log does after a crash or a
+ * promotion.
+ */
+#include "sim/sql/replica_state.h"
+
+struct line {
+    struct tip from;
+    struct vector records;
+};
+
+static struct line *line_at(const struct world *world, uint32_t line)
+{
+    return vector_at_sized(&world->region, &world->vault, line - 1, sizeof(struct line));
+}
+
+const struct sql_record *vault_record(const struct world *world, struct tip tip, uint32_t place)
+{
+    const struct line *line = line_at(world, tip.line);
+    while (place <= line->from.count)
+        line = line_at(world, line->from.line);
+    return vector_at_sized(&world->region, &line->records, place - line->from.count - 1,
+                           sizeof(struct sql_record));
+}
+
+/* With `other`, or else with the database's log. */
+static uint32_t common(const struct world *world, struct tip tip, struct tip other,
+                       const struct sql *db)
+{
+    uint32_t low = 0, high = tip.count < other.count ? tip.count : other.count;
+    while (low < high) {
+        uint32_t middle = high - (high - low) / 2;
+        if (same_commit(vault_record(world, tip, middle), db != NULL
+                                                              ? sql_record(world, db, middle)
+                                                              : vault_record(world, other, middle)))
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return low;
+}
+
+uint32_t vault_common(const struct world *world, struct tip a, struct tip b)
+{
+    return common(world, a, b, NULL);
+}
+
+uint32_t vault_common_with_log(const struct world *world, struct tip tip, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    return common(world, tip, (struct tip){.count = db->log.records.count}, db);
+}
+
+struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_ns)
+{
+    uint32_t low = 0, high = tip.count;
+    while (low < high) {
+        uint32_t middle = high - (high - low) / 2;
+        if (vault_record(world, tip, middle)->time_ns <= time_ns)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return (struct tip){tip.line, low};
+}
+
+/* A line that ends at the tip; 0: the region is full. */
+static uint32_t line_behind(struct world *world, struct tip tip)
+{
+    const struct line *old = tip.line == 0 ? NULL : line_at(world, tip.line);
+    if (old != NULL && old->from.count + old->records.count == tip.count)
+        return tip.line;
+    struct line *line = vector_push(&world->region, &world->vault, sizeof *line);
+    if (line == NULL)
+        return 0;
+    line->from = tip;
+    return world->vault.count;
+}
+
+struct tip vault_keep(struct world *world, uint32_t id, uint32_t count)
+{
+    struct tip *kept = &copies_of(world, id)->kept;
+    kept->count = vault_common_with_log(world, *kept, id);
+    if (count <= kept->count)
+        return (struct tip){kept->line, count};
+    uint32_t line = line_behind(world, *kept);
+    while (line != 0 && kept->count < count) {
+        struct sql_record *record =
+            vector_push(&world->region, &line_at(world, line)->records, sizeof *record);
+        if (record == NULL)
+            break;
+        kept->line = line;
+        *record = *sql_record(world, sql_of(world, id), ++kept->count);
+    }
+    return *kept;
+}

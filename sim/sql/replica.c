@@ -1,0 +1,394 @@
+/* A database as a primary or a standby: its role, and where its events and sockets go. */
+#include "sim/sql/replica_state.h"
+
+#include "sim/machine/machine.h"
+#include "sim/net/tcp/tcp.h"
+
+/* --- what all its files use ------------------------------------------------------------------- */
+
+event_id copy_after(struct world *world, uint32_t id, uint64_t delay_ns, enum copy_event what,
+                    uint64_t number)
+{
+    const struct payload payload = {.u64 = {number, 0, 0, copies_of(world, id)->era}};
+    return world_after(world, delay_ns, id, (uint8_t)what, &payload);
+}
+
+void copy_work(struct world *world, uint32_t id, uint64_t cost_ns, enum copy_event what,
+               uint64_t number)
+{
+    const struct payload payload = {.u64 = {number, 0, 0, copies_of(world, id)->era}};
+    cpu_run(world, id, cost_ns + 1, (uint8_t)what, &payload);
+}
+
+void copy_cancel(struct world *world, event_id *event)
+{
+    if (*event != 0)
+        world_cancel(world, *event);
+    *event = 0;
+}
+
+void copy_log(struct world *world, uint32_t id, const char *postgres, const char *mysql,
+              const char *what)
+{
+    char line[400];
+    struct text text = TEXT(line);
+    const char *words = is_postgres(world, id) ? postgres : mysql;
+    if (words == NULL)
+        return;
+    text_add_template(&text, words, (const char *const[4]){what});
+    component_log_often(world, id, line);
+}
+
+struct message copy_message(enum copy_type type, uint32_t bytes)
+{
+    return (struct message){.type = (uint16_t)type, .bytes = bytes};
+}
+
+void incoming_remove(struct world *world, uint32_t id)
+{
+    uint32_t file = file_find(world, id, COPY_INCOMING);
+    if (file != 0)
+        file_remove(world, file);
+}
+
+/* --- another log in place of its own ---------------------------------------------------------- */
+
+static struct sql_record record_from(const struct world *world, struct tip tip, uint32_t base,
+                                     uint32_t place)
+{
+    struct sql_record record = *vault_record(world, tip, place);
+    if (place > base)
+        record = record_logged(record);
+    record.flags &= RECORD_COMMITS;
+    return record;
+}
+
+static uint32_t records_that_stay(const struct world *world, const struct sql *db, struct tip tip,
+                                  uint32_t base)
+{
+    uint32_t stay = 0;
+    for (uint32_t place = 1; place <= tip.count && place <= db->log.records.count; place++) {
+        const struct sql_record *own = sql_record(world, db, place);
+        const struct sql_record record = record_from(world, tip, base, place);
+        if (!same_commit(own, &record) || own->change != record.change)
+            break;
+        if ((own->flags & RECORD_COMMITS) != 0)
+            stay = place;
+    }
+    return stay;
+}
+
+/* What was under way is about places that are gone. */
+static void places_forget(struct world *world, uint32_t id)
+{
+    struct copies *c = copies_of(world, id);
+    const struct sql_log *log = &sql_of(world, id)->log;
+    copy_cancel(world, &c->waits.timer);
+    c->waits = (struct waiting_for){0};
+    c->replay = (struct replay){.synced = log->wal.synced, .chunk = log->wal.synced};
+    if (c->archiver.lsn > log->end)
+        c->archiver.lsn = log->end;
+    for (uint32_t i = 0; i < SLOTS_MOST; i++)
+        if (c->slots[i].lsn > log->end)
+            c->slots[i].lsn = log->end;
+}
+
+static void tick_plan(struct world *world, uint32_t id)
+{
+    struct copies *c = copies_of(world, id);
+    copy_cancel(world, &c->tick);
+    c->tick = copy_after(world, id, SECOND_NS, COPY_EVENT_TICK, 0);
+}
+
+void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t base,
+                  enum ledger_cause cause)
+{
+    struct copies *c = copies_of(world, id);
+    struct sql *db = sql_of(world, id);
+    senders_close(world, id);
+    jobs_gone(world, id);
+    incoming_remove(world, id);
+    c->era++;
+    c->running = 0; /* it does not hear of its log meanwhile */
+    sql_log_cut(world, id, records_that_stay(world, db, tip, base), cause);
+    for (uint32_t place = db->log.records.count + 1; place <= tip.count; place++) {
+        const struct sql_record record = record_from(world, tip, base, place);
+        sql_log_add(world, id, &record);
+    }
+    sql_log_settle(world, id);
+    sql_log_replay(world, id, db->log.records.count);
+    c->running = 1;
+    c->kept = (struct tip){tip.line, base};
+    c->archiver.lsn = db->log.end;
+    places_forget(world, id);
+    tick_plan(world, id);
+    waits_changed(world, id);
+}
+
+/* --- its role --------------------------------------------------------------------------------- */
+
+uint32_t replication_source(const struct world *world, uint32_t id)
+{
+    uint32_t source = component_find(world, sql_text(world, id, SQL_REPLICAOF));
+    bool fits = source != 0 && source != id &&
+                component_at(world, source)->kind == component_at(world, id)->kind;
+    return fits ? source : 0;
+}
+
+bool replication_check_source(struct world *world, uint32_t id, const char *name, unsigned row,
+                              struct error *error)
+{
+    uint32_t source = component_find(world, name);
+    if (source == 0 ||
+        (source != id && component_at(world, source)->kind == component_at(world, id)->kind))
+        return true;
+    return error_set(error, ERROR_COPY_OTHER_KIND, (uint16_t)row, name,
+                     component_kind(world, source)->name, component_kind(world, id)->name, NULL);
+}
+
+void copy_promoted(struct world *world, uint32_t id)
+{
+    struct copies *c = copies_of(world, id);
+    struct sql *db = sql_of(world, id);
+    char number[24];
+    struct text text = TEXT(number);
+    c->replay.promoting = 0;
+    c->archiver.lsn = db->log.end;
+    db->replication.standby = 0;
+    text_add_u64(&text, ++c->lineage.timeline);
+    copy_log(world, id, "LOG:  selected new timeline ID: {0}", NULL, number);
+    copy_log(world, id, "LOG:  database system is ready to accept connections",
+             "[Note] Replica SQL thread exiting, replication stopped", NULL);
+    trace(world, id, TRACE_SQL_PROMOTED, db->log.records.count, 0);
+}
+
+/* The real one is restarted for this, so its sessions end. */
+static void demote(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    bool served = db->phase == SQL_UP;
+    if (served)
+        sql_shut(world, id);
+    db->replication.standby = 1;
+    sql_log_flush(world, id);
+    sql_log_replay(world, id, db->log.records.count);
+    if (served)
+        sql_open(world, id);
+}
+
+/* An empty database is a whole copy of an empty one; of any other it needs a base backup. */
+static void first_copy(struct world *world, uint32_t id)
+{
+    struct copies *c = copies_of(world, id);
+    uint32_t source = replication_source(world, id);
+    if (source == 0 || sql_of(world, id)->log.records.count != 0 ||
+        c->lineage.system == copies_of(world, source)->lineage.system)
+        return;
+    if (sql_of(world, source)->log.records.count == 0) {
+        c->lineage = copies_of(world, source)->lineage;
+        ledger_join(world, id, source);
+        senders_close(world, id);
+    } else if (sql_of(world, id)->phase == SQL_UP) {
+        c->receiver.bare = 1;
+        sql_shut(world, id);
+    }
+}
+
+void copy_follow(struct world *world, uint32_t id)
+{
+    struct copies *c = copies_of(world, id);
+    struct sql *db = sql_of(world, id);
+    const char *name = sql_text(world, id, SQL_REPLICAOF);
+    if (strcmp(name, c->receiver.source) == 0 || backup_restores(world, id))
+        return;
+    bool bare = c->receiver.bare != 0;
+    receiver_close(world, id);
+    c->receiver = (struct receiver){0};
+    text_add(&TEXT(c->receiver.source), name);
+    if (bare)
+        sql_open(world, id);
+    c->replay.promoting = *name == 0;
+    if (*name == 0) {
+        copy_log(world, id, "LOG:  received promote request", NULL, NULL);
+        replay_next(world, id);
+        return;
+    }
+    if (!db->replication.standby) {
+        demote(world, id);
+        trace(world, id, TRACE_REPLICA_OF, component_find(world, name), db->log.end);
+    }
+    first_copy(world, id);
+    c->receiver.retry = copy_after(world, id, 0, COPY_EVENT_CONNECT, 0);
+}
+
+static void text_forget(struct world *world, ref values, unsigned row)
+{
+    uint64_t *value = (uint64_t *)arena_at(&world->region, values) + row;
+    string_give(world, (ref)*value);
+    *value = string_take(world, "");
+}
+
+bool replication_promote(struct world *world, uint32_t id)
+{
+    const struct component *process = component_at(world, id);
+    if (!sql_of(world, id)->replication.standby || !sql_serves(sql_of(world, id)))
+        return false;
+    text_forget(world, process->running, sql_text_row(SQL_REPLICAOF));
+    text_forget(world, process->file, sql_text_row(SQL_REPLICAOF));
+    copy_follow(world, id);
+    return true;
+}
+
+/* --- its life --------------------------------------------------------------------------------- */
+
+/* initdb */
+static void begin_anew(struct world *world, uint32_t id)
+{
+    struct copies *c = copies_of(world, id);
+    c->disk_gone_ns = file_gone_ns(world, component_at(world, id)->machine);
+    c->lineage = (struct lineage){
+        .system = c->disk_gone_ns << 16 ^ (component_at(world, id)->order + 1), .timeline = 1};
+    c->archiver = (struct archiver){0};
+    memset(c->slots, 0, sizeof c->slots);
+}
+
+void replication_init(struct world *world, uint32_t id)
+{
+    struct replication *replication = &sql_of(world, id)->replication;
+    replication->state = arena_take(&world->region, sizeof(struct copies));
+    replication->standby = *sql_text(world, id, SQL_REPLICAOF) != 0;
+    if (replication->state != 0)
+        begin_anew(world, id);
+}
+
+static bool runs(const struct world *world, uint32_t id)
+{
+    return sql_of(world, id)->replication.state != 0 && copies_of(world, id)->running != 0;
+}
+
+void replication_start(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    if (db->replication.state == 0)
+        return;
+    struct copies *c = copies_of(world, id);
+    bool standby = *sql_text(world, id, SQL_REPLICAOF) != 0;
+    if (c->disk_gone_ns != file_gone_ns(world, component_at(world, id)->machine))
+        begin_anew(world, id);
+    c->lineage.timeline += db->replication.standby && !standby;
+    db->replication.standby = standby;
+    if (standby)
+        sql_log_replay(world, id, db->log.records.count);
+    c->running = 1;
+    incoming_remove(world, id);
+    places_forget(world, id);
+    tick_plan(world, id);
+    waits_changed(world, id);
+    jobs_start(world, id);
+    copy_follow(world, id);
+}
+
+void replication_gone(struct world *world, uint32_t id)
+{
+    if (!runs(world, id))
+        return;
+    struct copies *c = copies_of(world, id);
+    c->running = 0;
+    c->era++;
+    senders_close(world, id);
+    receiver_close(world, id);
+    c->receiver = (struct receiver){0};
+    jobs_gone(world, id);
+    copy_cancel(world, &c->tick);
+    copy_cancel(world, &c->waits.timer);
+}
+
+void replication_removed(struct world *world, uint32_t id)
+{
+    struct replication *replication = &sql_of(world, id)->replication;
+    if (replication->state == 0)
+        return;
+    vector_clear(&world->region, &copies_of(world, id)->senders);
+    vector_clear(&world->region, &copies_of(world, id)->jobs);
+    arena_give(&world->region, replication->state, sizeof(struct copies));
+    replication->state = 0;
+}
+
+void replication_changed(struct world *world, uint32_t id)
+{
+    if (!runs(world, id))
+        return;
+    copy_follow(world, id);
+    waits_changed(world, id);
+    archive_look(world, id);
+}
+
+void replication_logged(struct world *world, uint32_t id)
+{
+    if (!runs(world, id))
+        return;
+    senders_send(world, id);
+    if (sql_of(world, id)->replication.standby) {
+        receiver_tell(world, id);
+        replay_next(world, id);
+    }
+    archive_look(world, id);
+}
+
+/* --- events and sockets ----------------------------------------------------------------------- */
+
+static void tick(struct world *world, uint32_t id)
+{
+    copies_of(world, id)->tick = 0;
+    tick_plan(world, id);
+    senders_tick(world, id);
+    receiver_tick(world, id);
+    slots_tick(world, id);
+    archive_look(world, id);
+}
+
+void replication_event(struct world *world, uint32_t id, const struct event *event)
+{
+    const uint64_t *numbers = event->payload.u64;
+    if (!runs(world, id) || numbers[3] != copies_of(world, id)->era)
+        return;
+    switch ((enum copy_event)event_what(event)) {
+    case COPY_EVENT_TICK:
+        tick(world, id);
+        break;
+    case COPY_EVENT_CONNECT:
+        receiver_connect(world, id);
+        break;
+    case COPY_EVENT_COPIED:
+        if (numbers[0] != 0)
+            receiver_copied(world, id, numbers[2] != FILE_OK);
+        break;
+    case COPY_EVENT_REPLAYED:
+        replay_done(world, id, numbers[0]);
+        break;
+    case COPY_EVENT_CONFLICT:
+        copies_of(world, id)->replay.busy = 0;
+        replay_next(world, id);
+        break;
+    case COPY_EVENT_SEMI_SYNC:
+        waits_timer(world, id);
+        break;
+    case COPY_EVENT_JOB:
+        job_step(world, id, (uint32_t)numbers[0]);
+        break;
+    case COPY_EVENT_JOB_WORKED:
+        job_worked(world, id, (uint32_t)numbers[0]);
+        break;
+    }
+}
+
+void replication_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+{
+    uint32_t sender = (uint32_t)tcp_cookie(world, socket, id);
+    if (!runs(world, id))
+        return;
+    if (sender != 0)
+        senders_socket(world, id, sender - 1, what);
+    else
+        receiver_socket(world, id, what);
+}

@@ -1,0 +1,151 @@
+/*
+ * A standby shows its readers what it has received, and what happens when a reader is in the way.
+ *
+ * Tables have no pages here.  So an update that comes PRUNE_NS after the last cleanup is the next
+ * one: it removes the row versions that were dead by then, as pruning and VACUUM do.
+ */
+#include "sim/sql/replica_state.h"
+
+#define PRUNE_NS   (200 * MS_NS)
+#define STEP_BYTES (64 * 1024ull)
+#define PRUNES     (1ull << 32) /* in the number of COPY_EVENT_REPLAYED */
+
+static bool takes_table(const struct sql_record *record)
+{
+    return record->change == CHANGE_ALTER || record->change == CHANGE_DROP;
+}
+
+static bool prunes(const struct world *world, uint32_t id, const struct sql_record *record)
+{
+    return record->change == CHANGE_UPDATE && is_postgres(world, id) &&
+           !sql_of(world, id)->set.standby_feedback &&
+           record->time_ns >= copies_of(world, id)->replay.pruned_ns + PRUNE_NS;
+}
+
+/* Programs read with READ COMMITTED; a person's transaction keeps its first snapshot. */
+static bool is_in_the_way(const struct replay *replay, const struct sql_session *session,
+                          const struct sql_record *record)
+{
+    bool runs = session->state == SESSION_RUNS || session->state == SESSION_SLEEPS;
+    bool open = session->state >= SESSION_IDLE && session->in_transaction && !session->aborted;
+    if (takes_table(record))
+        return (runs || open) && session->statement.sql.table == record->table &&
+               (open ? session->transaction_ns : session->statement_ns) <= replay->blocked_ns;
+    if (open && session->peer == 0)
+        return session->transaction_ns < replay->horizon_ns;
+    return runs && session->statement_ns < replay->horizon_ns;
+}
+
+static void reader_cancel(struct world *world, uint32_t id, uint32_t session,
+                          const struct sql_record *record)
+{
+    if (sql_session_cancel(world, id, session, SQL_RECOVERY_CONFLICT)) {
+        component_log_often(world, id, "ERROR:  canceling statement due to conflict with recovery");
+    } else {
+        component_log_often(world, id,
+                            "FATAL:  terminating connection due to conflict with recovery");
+        sql_session_end(world, id, session, SQL_RECOVERY_CONFLICT);
+    }
+    component_log_often(world, id,
+                        takes_table(record)
+                            ? "DETAIL:  User was holding a relation lock for too long."
+                            : "DETAIL:  User query might have needed to see row versions that must "
+                              "be removed.");
+}
+
+/* It looks again after 1 ms, 2 ms ... 1 s, as WaitExceedsMaxStandbyDelay does.  MySQL never
+ * cancels. */
+static bool must_wait(struct world *world, uint32_t id, const struct sql_record *record)
+{
+    const struct sql *db = sql_of(world, id);
+    struct replay *replay = &copies_of(world, id)->replay;
+    uint64_t delay_ns = is_postgres(world, id) ? db->set.standby_delay_ns : TIME_NEVER;
+    uint64_t waited_ns = world->now_ns - replay->receipt_ns;
+    bool waits = false;
+    if (replay->blocked_ns == 0) {
+        replay->blocked_ns = world->now_ns;
+        replay->wait_ns = MS_NS;
+    }
+    for (uint32_t i = 1; i <= db->sessions.used && (!waits || waited_ns >= delay_ns); i++) {
+        if (!is_in_the_way(replay, sql_session(world, db, i), record))
+            continue;
+        if (waited_ns >= delay_ns)
+            reader_cancel(world, id, i, record);
+        else
+            waits = true;
+    }
+    if (!waits) {
+        replay->blocked_ns = 0;
+        return false;
+    }
+    uint64_t left_ns = delay_ns - waited_ns;
+    copy_after(world, id, left_ns < replay->wait_ns ? left_ns : replay->wait_ns,
+               COPY_EVENT_CONFLICT, 0);
+    replay->wait_ns = replay->wait_ns < SECOND_NS / 2 ? replay->wait_ns * 2 : SECOND_NS;
+    return true;
+}
+
+/* The last place of a step: whole transactions, and only the first may meet a reader. */
+static uint32_t step_end(const struct world *world, uint32_t id, uint32_t *meets)
+{
+    const struct sql *db = sql_of(world, id);
+    uint32_t from = db->log.replayed, end = from;
+    for (uint32_t place = from + 1; place <= db->log.wal.synced; place++) {
+        const struct sql_record *record = sql_record(world, db, place);
+        bool may_meet = takes_table(record) || prunes(world, id, record);
+        if (may_meet && end != from)
+            return end;
+        if (may_meet)
+            *meets = place;
+        if ((record->flags & RECORD_COMMITS) == 0)
+            continue;
+        end = place;
+        if (record->end - sql_lsn(world, db, from) >= STEP_BYTES)
+            return end;
+    }
+    return db->log.wal.synced;
+}
+
+void replay_next(struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    struct replay *replay = &copies_of(world, id)->replay;
+    if (replay->synced != db->log.wal.synced) {
+        replay->chunk = replay->synced;
+        replay->synced = db->log.wal.synced;
+    }
+    if (replay->busy || !db->replication.standby)
+        return;
+    if (db->log.replayed >= db->log.wal.synced) {
+        if (replay->promoting && db->log.replayed >= db->log.records.count)
+            copy_promoted(world, id);
+        return;
+    }
+    if (replay->blocked_ns == 0 && db->log.replayed >= replay->chunk)
+        replay->receipt_ns = world->now_ns;
+    uint32_t meets = 0, end = step_end(world, id, &meets);
+    uint64_t bytes = sql_lsn(world, db, end) - sql_lsn(world, db, db->log.replayed), number = end;
+    replay->busy = 1;
+    if (meets != 0) {
+        const struct sql_record record = *sql_record(world, db, meets);
+        if (must_wait(world, id, &record))
+            return;
+        if (!takes_table(&record)) {
+            replay->pruned_ns = record.time_ns;
+            number |= PRUNES;
+        }
+    }
+    replay->blocked_ns = 0;
+    copy_work(world, id, bytes * SECOND_NS / db->set.recovery_speed, COPY_EVENT_REPLAYED, number);
+}
+
+void replay_done(struct world *world, uint32_t id, uint64_t number)
+{
+    struct replay *replay = &copies_of(world, id)->replay;
+    sql_log_replay(world, id, (uint32_t)number);
+    replay->busy = 0;
+    if ((number & PRUNES) != 0)
+        replay->horizon_ns = world->now_ns;
+    receiver_tell(world, id);
+    replay_next(world, id);
+}

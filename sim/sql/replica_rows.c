@@ -1,0 +1,132 @@
+/* What people see of replication: the lag, the rows of the status tables, the messages' names. */
+#include "sim/sql/replica_state.h"
+
+uint32_t replication_replicas(const struct world *world, uint32_t id)
+{
+    const struct copies *c = copies_of(world, id);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < c->senders.count; i++)
+        count += sender_at(world, c, i)->state >= SENDER_CATCHUP;
+    return count;
+}
+
+/* Of a log's first `end` records, those behind `has`. */
+static struct replication_lag lag_behind(const struct world *world, const struct sql *db,
+                                         uint32_t has, uint32_t end)
+{
+    if (has >= end)
+        return (struct replication_lag){0};
+    return (struct replication_lag){sql_lsn(world, db, end) - sql_lsn(world, db, has),
+                                    world->now_ns - sql_record(world, db, has + 1)->time_ns};
+}
+
+static struct replication_lag lag_of(const struct world *world, uint32_t standby, uint32_t source)
+{
+    const struct sql *own = sql_of(world, standby), *other = sql_of(world, source);
+    uint32_t end = backup_shown(world, source), low = 0;
+    uint32_t high = backup_shown(world, standby);
+    if (sql_log_shippable(world, source) > end)
+        end = sql_log_shippable(world, source);
+    if (high > end)
+        high = end;
+    while (low < high) {
+        uint32_t middle = high - (high - low) / 2;
+        if (same_commit(sql_record(world, own, middle), sql_record(world, other, middle)))
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return lag_behind(world, other, low, end);
+}
+
+struct replication_lag replication_lag(const struct world *world, uint32_t id)
+{
+    enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
+    uint32_t source = replication_source(world, id);
+    struct replication_lag most = {0};
+    if (source != 0)
+        return lag_of(world, id, source);
+    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;) {
+        if (replication_source(world, other) != id)
+            continue;
+        const struct replication_lag lag = lag_of(world, other, id);
+        if (lag.bytes > most.bytes)
+            most = lag;
+    }
+    return most;
+}
+
+static const char *sync_state(const struct world *world, const struct copies *c, uint32_t i)
+{
+    if (sender_at(world, c, i)->priority == 0)
+        return "async";
+    if (!waits_is_sync(world, c, i))
+        return "potential";
+    return c->waits.any ? "quorum" : "sync";
+}
+
+bool replication_row(const struct world *world, uint32_t id, uint32_t i, struct replica_row *row)
+{
+    static const char *const states[] = {"", "backup", "catchup", "streaming"};
+    const struct copies *c = copies_of(world, id);
+    const struct sql *db = sql_of(world, id);
+    for (uint32_t at = 0; at < c->senders.count; at++) {
+        const struct sender *sender = sender_at(world, c, at);
+        if (sender->state == SENDER_FREE || !component_is_process(world, sender->peer) || i-- != 0)
+            continue;
+        *row = (struct replica_row){
+            .component = sender->peer,
+            .priority = sender->priority,
+            .state = states[sender->state],
+            .sync_state = sync_state(world, c, at),
+            .sent_lsn = sql_lsn(world, db, sender->sent),
+            .write_lsn = sql_lsn(world, db, sender->has[0]),
+            .flush_lsn = sql_lsn(world, db, sender->has[1]),
+            .replay_lsn = sql_lsn(world, db, sender->has[2]),
+            .replay_lag_ns = lag_behind(world, db, sender->has[2], sender->sent).time_ns};
+        return true;
+    }
+    return false;
+}
+
+bool replication_receiver(const struct world *world, uint32_t id, struct receiver_row *row)
+{
+    const struct receiver *r = &copies_of(world, id)->receiver;
+    const struct sql *db = sql_of(world, id);
+    uint32_t replayed = db->log.replayed;
+    if (!db->replication.standby)
+        return false;
+    *row = (struct receiver_row){
+        .source = replication_source(world, id),
+        .streaming = r->streams != 0,
+        .stopped = r->refusal != COPY_FINE && !is_postgres(world, id),
+        .error = receiver_error(world, id),
+        .received_lsn = sql_lsn(world, db, db->log.wal.synced),
+        .replayed_lsn = sql_lsn(world, db, replayed),
+        .replayed_ns = replayed == 0 ? 0 : sql_record(world, db, replayed)->time_ns,
+        .behind_ns = lag_behind(world, db, replayed, db->log.records.count).time_ns};
+    return true;
+}
+
+static void places_words(struct text *text, const struct message *message)
+{
+    text_add_char(text, ' ');
+    text_add_u64(text, message->wal.first);
+    text_add(text, "..");
+    text_add_u64(text, message->wal.last);
+}
+
+#define ROW(type, name, way, more) [(type)&0xff] = {name, way, more, NULL, NULL}
+static const struct message_row rows[] = {
+    ROW(COPY_START, "START_REPLICATION", MESSAGE_ASKS, NULL),
+    ROW(COPY_STREAMS, "Streaming", MESSAGE_ANSWERS, NULL),
+    ROW(COPY_REFUSED, "ERROR", MESSAGE_ANSWERS, NULL),
+    ROW(COPY_PIECE, "Base backup", MESSAGE_ANSWERS, NULL),
+    ROW(COPY_WHOLE, "Base backup ends", MESSAGE_ANSWERS, NULL),
+    ROW(COPY_RECORDS, "Log", MESSAGE_ANSWERS, places_words),
+    ROW(COPY_STATUS, "Standby status", MESSAGE_ASKS, NULL),
+    ROW(COPY_ALIVE, "Keepalive", MESSAGE_ANSWERS, NULL),
+};
+
+const struct protocol sql_copy_protocol = {PROTOCOL_OF(KIND_MYSQL), false,
+                                           sizeof rows / sizeof rows[0], rows};
