@@ -10,6 +10,7 @@
 
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
+#include "sim/sql/sql.h"
 
 /* Sends a signal to each process on a machine, also to those that are down: what a killed process
  * left in the page cache is lost with the power, and its component has to know. */
@@ -41,6 +42,7 @@ static void destroy(struct world *world, uint32_t machine)
 {
     if (component_at(world, machine)->up)
         power_cut(world, machine);
+    sql_disk_gone(world, machine);
     machine_destroy_disk(world, machine);
     trace(world, machine, TRACE_DESTROYED, 0, 0);
 }

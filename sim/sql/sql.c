@@ -1,12 +1,238 @@
-/* The kinds postgres, mysql and mariadb. */
-#include "sim/sql/sql.h"
+/* The kinds postgres, mysql and mariadb: signals, events and sockets go to who they are for. */
+#include "sim/net/process.h"
+#include "sim/sql/sql_inside.h"
 
+/* The last thing that each event does: the kernel may kill it here. */
+void sql_settle(struct world *world, uint32_t id)
+{
+    static const uint64_t idle_bytes[SQL_DIALECTS] = {40000000, 380000000, 90000000};
+    struct sql *db = sql_of(world, id);
+    const uint64_t before = db->memory;
+    const uint64_t now = idle_bytes[db->dialect] + db->connections * db->set.connection_bytes;
+    if (db->phase == SQL_DOWN || before == now)
+        return;
+    db->memory = now;
+    if (now > before)
+        memory_take(world, id, now - before);
+    else
+        memory_give(world, id, before - now);
+}
+
+/* --- events ----------------------------------------------------------------------------------- */
+
+static void happens_to_others(struct world *world, uint32_t id, unsigned what,
+                              const struct payload *payload)
+{
+    const struct event event = {.time_ns = world->now_ns,
+                                .kind =
+                                    (uint16_t)((unsigned)component_at(world, id)->kind << 8 | what),
+                                .who = id,
+                                .payload = *payload};
+    uint32_t session = 0;
+    if (what < LOCKS_EVENT) {
+        replication_event(world, id, &event);
+    } else if (what > LOCKS_EVENT) {
+        person_event(world, id, &event);
+    } else {
+        const enum lock_end end = locks_event(world, id, &event, &session);
+        if (end != 0)
+            statement_locked(world, id, session, end);
+    }
+}
+
+static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+{
+    struct sql *db = sql_of(world, id);
+    if (what >= COPY_EVENTS) {
+        happens_to_others(world, id, what, payload);
+    } else if (what >= SQL_EVENT_WORKED && what <= SQL_EVENT_NEXT) {
+        sessions_event(world, id, what, payload);
+    } else if (what == SQL_EVENT_SYNCED) {
+        log_synced(world, id, payload);
+    } else if (what == SQL_EVENT_CHECKPOINTED) {
+        checkpoint_synced(world, id, (enum file_error)payload->u64[2]);
+    } else if (what != SQL_EVENT_READ && payload->u32[0] != db->era) {
+        return;
+    } else if (what == SQL_EVENT_WRITER) {
+        log_writer(world, id);
+    } else if (what == SQL_EVENT_ROOM) {
+        db->log.stalled = 0;
+        log_turn(world, id);
+    } else if (what == SQL_EVENT_CHECKPOINT) {
+        checkpoint_due(world, id);
+    } else {
+        life_event(world, id, what, payload);
+    }
+}
+
+static void sql_event(struct world *world, uint32_t id, const struct event *event)
+{
+    if (component_at(world, id)->paused != 0) {
+        late_keep(world, &sql_of(world, id)->missed, event);
+        return;
+    }
+    happens(world, id, event_what(event), &event->payload);
+    sql_settle(world, id);
+}
+
+static void sql_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+{
+    if (what != SOCKET_ACCEPTABLE && (tcp_cookie(world, socket, id) & COPY_COOKIE) != 0)
+        replication_socket(world, id, socket, what);
+    else
+        sessions_socket(world, id, socket, what);
+    sql_settle(world, id);
+}
+
+static void sql_settled(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->unread = component_at(world, id)->paused != 0;
+    if (db->phase == SQL_DOWN || db->unread != 0)
+        return;
+    sql_settings_read(world, id);
+    sessions_changed(world, id);
+    checkpoint_changed(world, id);
+    if (db->phase != SQL_BOOTS && db->phase != SQL_RECOVERS)
+        replication_changed(world, id);
+    log_changed(world, id);
+    sql_settle(world, id);
+}
+
+/* SIGCONT: what came due meanwhile, in its order. */
+static void thaws(struct world *world, uint32_t id)
+{
+    cpu_resume(world, id);
+    tcp_process_resumed(world, id);
+    late_happen(world, id, &sql_of(world, id)->missed, happens);
+    if (sql_of(world, id)->unread != 0)
+        sql_settled(world, id);
+}
+
+static void sql_signal(struct world *world, uint32_t id, enum signal signal)
+{
+    switch (signal) {
+    case SIGNAL_START:
+        life_start(world, id);
+        break;
+    case SIGNAL_KILL:
+        life_gone(world, id, LOST_KILL);
+        break;
+    case SIGNAL_POWER:
+        life_gone(world, id, LOST_POWER);
+        break;
+    case SIGNAL_TERM:
+        life_stop(world, id);
+        break;
+    case SIGNAL_STOP:
+        cpu_pause(world, id);
+        tcp_process_paused(world, id);
+        break;
+    case SIGNAL_CONT:
+        thaws(world, id);
+        break;
+    }
+    sql_settle(world, id);
+}
+
+/* --- the kinds -------------------------------------------------------------------------------- */
+
+static void sql_init(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->dialect = sql_dialect_of(world, id);
+    db->log.clean = 1;
+    sql_settings_read(world, id);
+    books_open(world, id);
+    replication_init(world, id);
+}
+
+static void sql_removed(struct world *world, uint32_t id)
+{
+    if (sql_of(world, id)->member == 0) /* its parameters were refused */
+        return;
+    replication_removed(world, id);
+    life_lose_files(world, id, LOST_COMMAND);
+    books_close(world, id);
+}
+
+static bool sql_is_full(const struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    return db->log.stalled != 0 ||
+           (db->connections != 0 &&
+            db->connections + db->set.reserved_connections >= db->set.max_connections);
+}
+
+static const struct map_rows *sql_on_map(struct world *world, uint32_t id)
+{
+    static const struct map_rows rows[] = {
+        {{"{connections}/{max_connections} connections", "연결 {connections}/{max_connections}"},
+         {"at work", "실행 중"},
+         {"{active}", "{active}개"}},
+        {{"{connections}/{max_connections} connections", "연결 {connections}/{max_connections}"},
+         {"wait for locks", "락 대기"},
+         {"{waiting}", "{waiting}개"}},
+        {{"standby", "스탠바이"}, {"behind", "지연"}, {"{replication_lag}", "{replication_lag}"}},
+        {{"recovering", "복구 중"},
+         {"log", "로그"},
+         {"{log_since_checkpoint}", "{log_since_checkpoint}"}}};
+    const struct sql *db = sql_of(world, id);
+    return &rows[db->phase == SQL_RECOVERS      ? 3
+                 : db->replication.standby != 0 ? 2
+                                                : db->locks.waiting != 0];
+}
+
+static const struct over_time over_time[] = {{"throughput", {"statements", "쿼리"}},
+                                             {"active", {"at work", "실행 중"}},
+                                             {"waiting", {"wait for locks", "락 대기"}},
+                                             {"connections", {"connections", "연결"}},
+                                             {NULL, {NULL, NULL}}};
+static const struct protocol *const protocols[] = {&sql_protocol, &sql_copy_protocol, NULL};
 static const struct operation operations[] = {{.message = SQL_SELECT},
                                               {.message = SQL_INSERT, .writes = true},
                                               {.message = SQL_UPDATE, .writes = true},
                                               {.message = SQL_BEGIN, .writes = true}};
 
+#define DATABASE                                                                                   \
+    .role = ROLE_SERVICE, .taken_by = "kill", .state_bytes = sizeof(struct sql), .process = true,  \
+    .buildable = true, .metric_count = SQL_METRICS + RESTART_METRICS, .metrics = sql_metrics,      \
+    .metric_named = sql_metric_named, .operations = operations, .check = sql_check,                \
+    .init = sql_init, .signal = sql_signal, .event = sql_event, .socket = sql_socket,              \
+    .settled = sql_settled, .removed = sql_removed, .keeps = &sql_keeper,                          \
+    .copy_of = replication_source, .on_map = sql_on_map, .is_full = sql_is_full,                   \
+    .over_time = over_time, .protocols = protocols
+#define INNODB                                                                                     \
+    DATABASE, .ports = {3306}, .parameter_count = MYSQL_PARAMETERS + RESTART_PARAMETERS,           \
+              .old_names = mysql_old_names
+
 const struct kind postgres_kind = {
-    .name = "postgres", .en = "", .ko = "", .operations = operations};
-const struct kind mysql_kind = {.name = "mysql", .en = "", .ko = ""};
-const struct kind mariadb_kind = {.name = "mariadb", .en = "", .ko = ""};
+    DATABASE,
+    .name = "postgres",
+    .also = "postgresql",
+    .program = "postgres",
+    .en = "PostgreSQL 15 as a process: connections, locks, commits, its WAL and standbys",
+    .ko = "PostgreSQL 15 프로세스입니다. 연결, 락, 커밋, WAL, 스탠바이를 봅니다",
+    .ports = {5432},
+    .parameter_count = POSTGRES_PARAMETERS + RESTART_PARAMETERS,
+    .parameters = postgres_parameters,
+    .old_names = postgres_old_names,
+};
+
+const struct kind mysql_kind = {
+    INNODB,
+    .name = "mysql",
+    .program = "mysqld",
+    .en = "MySQL 8 with InnoDB as a process: connections, locks, commits, its logs and replicas",
+    .ko = "InnoDB를 쓰는 MySQL 8 프로세스입니다. 연결, 락, 커밋, 로그, 레플리카를 봅니다",
+    .parameters = mysql_parameters,
+};
+
+const struct kind mariadb_kind = {
+    INNODB,
+    .name = "mariadb",
+    .program = "mariadbd",
+    .en = "MariaDB 10.11 as a process: as mysql, and without a binary log unless it is asked for",
+    .ko = "MariaDB 10.11 프로세스입니다. mysql과 같고, 기본값으로는 바이너리 로그가 없습니다",
+    .parameters = mariadb_parameters,
+};

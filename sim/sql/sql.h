@@ -51,6 +51,7 @@ enum sql_change { CHANGE_NOTHING, CHANGE_INSERT, CHANGE_UPDATE, CHANGE_ALTER, CH
 #define RECORD_COMMITS   1u /* the last one of its transaction */
 #define RECORD_SHOWN     2u /* readers of this database see it */
 #define RECORD_NO_BINLOG 4u /* the tables have it, the binary log lost it */
+#define RECORD_ACKED     8u /* it counts for what a fault would take */
 
 /* A plain value: standbys, dumps and archives keep copies of it. */
 struct sql_record {
@@ -64,7 +65,7 @@ struct sql_record {
     uint16_t table;
     uint8_t change; /* enum sql_change */
     uint8_t flags;
-    uint32_t unused;
+    uint32_t acked; /* sql_books.c */
 };
 
 /* The files of a log, and how far they are.  Places never lie within a transaction. */
@@ -79,7 +80,7 @@ struct sql_files {
     uint32_t unused;
 };
 struct sql_segment {
-    uint64_t begin; /* LSN */
+    uint64_t begin, end; /* LSNs: of its first byte, and when it is full */
     uint32_t file, unused;
 };
 
@@ -88,6 +89,8 @@ struct sql_log {
     uint64_t end;           /* LSN */
     struct sql_files wal;   /* WAL, redo log */
     struct sql_files bin;   /* the binary log */
+    uint32_t whole;         /* the last place with RECORD_COMMITS: only up to here it is flushed */
+    uint32_t lacked_room;   /* 1: it ended for want of a new segment */
     uint32_t decided;       /* MySQL: up to here the binary log has it as sync_binlog wants it */
     uint32_t replayed;      /* of a standby: shown up to here */
     uint32_t marked[3];     /* `decided` as the redo log has it: written, being synced, synced */
@@ -97,7 +100,7 @@ struct sql_log {
     uint64_t checkpoint;    /* LSN: a recovery begins here */
     uint64_t checkpointing; /* LSN of the one that is under way */
     uint64_t checkpoint_began_ns;
-    uint32_t checkpoint_stage;
+    uint16_t checkpoint_stage, checkpoint_again;
     uint32_t clean; /* 1: it ended in good order */
     event_id writer, checkpointer;
 };
@@ -145,7 +148,7 @@ struct sql_session {
     uint8_t login_step;       /* challenges so far */
     uint8_t closing;          /* 1: nothing comes any more */
     uint8_t released;         /* 1: its commit is shown, its locks are given back */
-    uint16_t fatal;           /* enum sql_error that ends it as soon as its commit is on the disk */
+    uint8_t ends, fatal;      /* it is ended, with this error, once its commit is on the disk */
     uint32_t work;            /* of the CPU */
     uint32_t first, place;    /* of its commit */
     uint32_t person;          /* the opener's own number */
@@ -182,6 +185,7 @@ enum sql_event {
     SQL_EVENT_ROOM,
     SQL_EVENT_CHECKPOINT,
     SQL_EVENT_CHECKPOINTED,
+    SQL_EVENT_DRAINED,
     SQL_EVENT_FAILS
     /* COPY_EVENTS up to LOCKS_EVENT are the copies'; those behind it the persons'. */
 };
@@ -209,7 +213,8 @@ struct sql {
     uint32_t failing;  /* 1: it is about to end itself */
     uint32_t data_file, spare_file;
     uint64_t started_ns, recovery_began_ns, recovery_lsn;
-    uint64_t memory, logging_in;
+    uint64_t memory;
+    uint64_t unread;                      /* 1: parameters were set while it was paused */
     uint64_t tenth, answered[SQL_TENTHS]; /* statements in the last tenths of a second */
     /* Metrics. */
     uint64_t connections, active, idle_in_transaction, rejected, most_connections;
@@ -256,6 +261,7 @@ bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum
 void sql_session_end(struct world *world, uint32_t id, uint32_t session, enum sql_error why);
 
 struct sql_table sql_table_of(const struct world *world, uint32_t id, uint32_t table);
+void sql_checkpoint(struct world *world, uint32_t id); /* CHECKPOINT */
 void sql_kill_backend(struct world *world, uint32_t id);
 /* A line of its log, behind the dialect's word for a note. */
 void sql_note(struct world *world, uint32_t id, const char *words);

@@ -1,0 +1,239 @@
+/*
+ * What a database tells the ledger: where in its log each write stands, or why it is gone.
+ *
+ * A book outlives its database.  How many acked writes stand behind a place is asked at any time,
+ * so the records carry the sums of a Fenwick tree, which grows and is cut with the log.
+ */
+#include "sim/sql/sql_inside.h"
+
+/* An entry is 0, or these bits and a place; of what is gone, the number of its loss. */
+#define ENTRY_GONE   (1u << 31)
+#define ENTRY_OWN    (1u << 30)
+#define ENTRY_NUMBER (ENTRY_OWN - 1)
+
+struct loss {
+    uint64_t time_ns, cause;
+};
+
+struct book {
+    struct vector entries; /* u32, by write */
+    struct vector losses;
+    uint32_t component; /* 0: it was removed, or this member is no database */
+    uint32_t unused;
+};
+
+static struct book *book_of(const struct world *world, uint32_t member)
+{
+    return vector_at_sized(&world->region, &world->books, member - 1, sizeof(struct book));
+}
+
+static uint32_t entry_of(const struct world *world, uint32_t member, uint64_t write)
+{
+    const struct vector *entries = &book_of(world, member)->entries;
+    return write < entries->count
+               ? *(uint32_t *)vector_at_sized(&world->region, entries, (uint32_t)write, 4)
+               : 0;
+}
+
+static const struct loss *loss_of(const struct world *world, uint32_t member, uint32_t entry)
+{
+    return vector_at(&world->region, &book_of(world, member)->losses, entry & ENTRY_NUMBER);
+}
+
+static uint32_t place_in(uint32_t entry)
+{
+    return (entry & ENTRY_GONE) != 0 ? 0 : entry & ENTRY_NUMBER;
+}
+
+static struct ledger_fate fate(const struct world *world, uint32_t member, uint64_t write)
+{
+    uint32_t entry = entry_of(world, member, write);
+    if ((entry & ENTRY_GONE) != 0)
+        return (struct ledger_fate){WRITE_GONE, (uint8_t)loss_of(world, member, entry)->cause};
+    return (struct ledger_fate){.state = entry == 0 ? WRITE_UNKNOWN : WRITE_THERE};
+}
+
+static void entry_put(struct world *world, uint32_t member, uint32_t write, uint32_t entry)
+{
+    struct vector *entries = &book_of(world, member)->entries;
+    const struct ledger_fate was = fate(world, member, write);
+    while (entries->count <= write)
+        if (vector_push(&world->region, entries, 4) == NULL)
+            return;
+    uint32_t *at = vector_at_sized(&world->region, entries, write, 4);
+    *at = (*at & ENTRY_OWN) | entry;
+    ledger_changed(world, member, write, was, fate(world, member, write));
+}
+
+/* --- acked writes by place -------------------------------------------------------------------- */
+
+static uint32_t lowest_bit(uint32_t number)
+{
+    return number & (0u - number);
+}
+
+static void acked_set(struct world *world, struct sql *db, uint32_t place, bool acked)
+{
+    struct sql_record *record = sql_record(world, db, place);
+    if (((record->flags & RECORD_ACKED) != 0) == acked)
+        return;
+    record->flags ^= RECORD_ACKED;
+    for (; place <= db->log.records.count; place += lowest_bit(place))
+        sql_record(world, db, place)->acked += acked ? 1 : UINT32_MAX;
+}
+
+static uint64_t acked_up_to(const struct world *world, const struct sql *db, uint32_t place)
+{
+    uint64_t sum = 0;
+    for (; place != 0; place -= lowest_bit(place))
+        sum += sql_record(world, db, place)->acked;
+    return sum;
+}
+
+uint64_t books_acked_behind(const struct world *world, const struct sql *db, uint32_t place)
+{
+    return acked_up_to(world, db, db->log.records.count) - acked_up_to(world, db, place);
+}
+
+/* --- changes ---------------------------------------------------------------------------------- */
+
+void books_open(struct world *world, uint32_t id)
+{
+    ledger_open(world, id);
+    uint32_t member = ledger_member(world, id);
+    while (world->books.count < member)
+        if (vector_push(&world->region, &world->books, sizeof(struct book)) == NULL)
+            return;
+    sql_of(world, id)->member = member;
+    if (member != 0)
+        book_of(world, member)->component = id;
+}
+
+uint32_t books_component(const struct world *world, uint32_t member)
+{
+    return member <= world->books.count ? book_of(world, member)->component : 0;
+}
+
+void books_close(struct world *world, uint32_t id)
+{
+    if (sql_of(world, id)->member != 0)
+        book_of(world, sql_of(world, id)->member)->component = 0;
+}
+
+uint32_t books_place(const struct world *world, const struct sql *db, uint32_t write)
+{
+    return place_in(entry_of(world, db->member, write));
+}
+
+void books_regain(struct world *world, struct sql *db, uint32_t place)
+{
+    uint32_t write = sql_record(world, db, place)->write;
+    if (write == 0 || books_place(world, db, write) != 0)
+        return;
+    entry_put(world, db->member, write, place);
+    acked_set(world, db, place, ledger_is_acked(world, write));
+}
+
+void books_add(struct world *world, struct sql *db, uint32_t place, bool own)
+{
+    struct sql_record *record = sql_record(world, db, place);
+    const uint32_t write = record->write;
+    for (uint32_t step = 1; step < lowest_bit(place); step *= 2)
+        record->acked += sql_record(world, db, place - step)->acked;
+    if (write == 0)
+        return;
+    if (own)
+        ledger_taken(world, db->member, write, write);
+    if (books_place(world, db, write) != 0) {
+        ledger_twice(world, db->member, write);
+        return;
+    }
+    entry_put(world, db->member, write, place | (own ? ENTRY_OWN : 0));
+    acked_set(world, db, place, ledger_is_acked(world, write));
+}
+
+void books_lose(struct world *world, struct sql *db, uint32_t place, enum ledger_cause cause)
+{
+    struct vector *losses = &book_of(world, db->member)->losses;
+    const uint32_t write = sql_record(world, db, place)->write;
+    if (write == 0 || books_place(world, db, write) != place)
+        return;
+    struct loss *last = losses->count ? vector_at(&world->region, losses, losses->count - 1) : NULL;
+    if (last == NULL || last->time_ns != world->now_ns || last->cause != cause)
+        last = vector_push(&world->region, losses, sizeof *last);
+    if (last == NULL)
+        return;
+    *last = (struct loss){world->now_ns, cause};
+    acked_set(world, db, place, false);
+    entry_put(world, db->member, write, ENTRY_GONE | (losses->count - 1));
+}
+
+/* --- the keeper ------------------------------------------------------------------------------- */
+
+static uint32_t place(const struct world *world, uint32_t member, uint64_t write)
+{
+    return place_in(entry_of(world, member, write));
+}
+
+static struct ledger_fate acked(struct world *world, uint32_t member, uint64_t write)
+{
+    uint32_t at = place(world, member, write);
+    if (at != 0)
+        acked_set(world, sql_of(world, book_of(world, member)->component), at, true);
+    return fate(world, member, write);
+}
+
+static bool replaced(const struct world *world, uint32_t member, uint64_t write)
+{
+    const struct sql *db = sql_of(world, book_of(world, member)->component);
+    const uint32_t at = place(world, member, write);
+    const struct sql_record *record = sql_record(world, db, at);
+    return record->change == CHANGE_UPDATE &&
+           tables_version(world, db, record->table, record->key) > at;
+}
+
+static uint64_t gone_ns(const struct world *world, uint32_t member, uint64_t write)
+{
+    uint32_t entry = entry_of(world, member, write);
+    return (entry & ENTRY_GONE) != 0 ? loss_of(world, member, entry)->time_ns : 0;
+}
+
+/* For the ledger a write's place is its number; an answer has its member above that. */
+static uint32_t taker(const struct world *world, uint64_t at)
+{
+    uint32_t member = (uint32_t)(at >> 32);
+    for (uint32_t i = 1; member == 0 && i <= world->books.count; i++)
+        member = (entry_of(world, i, at) & ENTRY_OWN) != 0 ? i : 0;
+    return member;
+}
+
+static bool takes_writes(const struct world *world, uint32_t id)
+{
+    return sql_serves(sql_of(world, id)) && sql_of(world, id)->replication.standby == 0;
+}
+
+static bool check(const struct world *world, uint32_t member, struct text *why)
+{
+    const struct book *book = book_of(world, member);
+    const struct sql *db = book->component != 0 ? sql_of(world, book->component) : NULL;
+    uint64_t there = 0, found = 0, with_ok = 0;
+    for (uint32_t write = 1; write < book->entries.count; write++) {
+        uint32_t at = place(world, member, write);
+        there += at != 0;
+        with_ok += at != 0 && ledger_is_acked(world, write);
+        found += at != 0 && db != NULL && at <= db->log.records.count &&
+                 sql_record(world, db, at)->write == write;
+    }
+    return !ledger_differs(why, "database: writes in its log", found, there) &&
+           !ledger_differs(why, "database: acked", with_ok,
+                           db != NULL ? books_acked_behind(world, db, 0) : 0);
+}
+
+const struct ledger_keeper sql_keeper = {.fate = fate,
+                                         .replaced = replaced,
+                                         .acked = acked,
+                                         .gone_ns = gone_ns,
+                                         .place = place,
+                                         .taker = taker,
+                                         .takes_writes = takes_writes,
+                                         .check = check};

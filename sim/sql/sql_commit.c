@@ -1,0 +1,150 @@
+/*
+ * The end of a transaction: a commit waits for its own disk, then for a standby, then it is shown.
+ *
+ * Until it is shown it keeps its locks, so a hot row shares no fsync.  InnoDB without a binary log
+ * shows it before its fsync (db.hot-row), MariaDB before it waits for a replica
+ * (db.mysql.semi-sync).
+ */
+#include <string.h>
+
+#include "sim/sql/sql_inside.h"
+
+static void changes_drop(struct world *world, struct sql_session *s)
+{
+    if (s->changes.count != 0)
+        memset(vector_at(&world->region, &s->changes, 0), 0,
+               s->changes.count * sizeof(struct sql_record));
+    s->changes.count = 0;
+}
+
+void transaction_undo(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    db->rollbacks += s->aborted == 0;
+    changes_drop(world, s);
+    locks_release(world, id, session);
+}
+
+static enum sql_level level_of(const struct sql *db, const struct sql_session *s)
+{
+    if (!is_postgres(db))
+        return SQL_LEVEL_ON;
+    return (enum sql_level)(s->transaction_level != 0 ? s->transaction_level
+                            : s->level != 0           ? s->level
+                                                      : db->set.level);
+}
+
+static void shows(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    if (s->released != 0)
+        return;
+    s->released = 1;
+    for (uint32_t place = s->first; place <= s->place; place++) {
+        tables_show(world, id, place);
+        db->alters += sql_record(world, db, place)->change == CHANGE_ALTER;
+    }
+    db->commits += s->first <= s->place;
+    locks_release(world, id, session);
+}
+
+static void finishes(struct world *world, uint32_t id, uint32_t session)
+{
+    shows(world, id, session);
+    statement_answer(world, id, session, SQL_FINE, 0);
+}
+
+static void is_local(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    const unsigned level = s->transaction_level;
+    if (db->set.after_commit != 0)
+        shows(world, id, session);
+    if (level <= SQL_LEVEL_LOCAL || s->ends != 0 ||
+        replication_confirms(world, id, level, s->place)) {
+        finishes(world, id, session);
+        return;
+    }
+    session_set(world, db, s, SESSION_WAITS_COPY);
+    row_list_put_last(session_links(world, db), &db->waiting[level], session);
+}
+
+static void changes_log(struct world *world, uint32_t id, struct sql_session *s)
+{
+    struct sql *db = sql_of(world, id);
+    s->first = db->log.records.count + 1;
+    for (uint32_t i = 0; i < s->changes.count; i++) {
+        struct sql_record *record = vector_at(&world->region, &s->changes, i);
+        record->time_ns = world->now_ns;
+        record->origin = db->member;
+        record->flags = i + 1 == s->changes.count ? RECORD_COMMITS : 0;
+        log_append(world, id, record, true);
+        if (record->write != 0)
+            trace(world, id, TRACE_WRITE_APPLIED, record->write, db->log.records.count);
+    }
+    s->place = db->log.records.count;
+    changes_drop(world, s);
+}
+
+void commit_begin(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    const enum sql_level level = level_of(db, s);
+    const bool waits = is_postgres(db) ? level != SQL_LEVEL_OFF : db->set.flush_at_commit == 1;
+    session_set(world, db, s, SESSION_COMMITS);
+    session_deadline(world, id, session, 0);
+    s->in_transaction = s->released = 0;
+    s->transaction_level = (uint8_t)level;
+    changes_log(world, id, s);
+    if (s->first > s->place) { /* it has only read */
+        finishes(world, id, session);
+        return;
+    }
+    if (!is_postgres(db) && db->set.log_bin == 0)
+        shows(world, id, session);
+    if (level == SQL_LEVEL_OFF)
+        finishes(world, id, session);
+    else
+        row_list_put_last(session_links(world, db), &db->committing, session);
+    log_commit(world, id, waits);
+}
+
+void commits_turn(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    uint32_t session;
+    while ((session = db->committing.first) != 0 && db->failing == 0 &&
+           sql_session(world, db, session)->place <= log_safe(db)) {
+        row_list_take_out(session_links(world, db), &db->committing, session);
+        is_local(world, id, session);
+    }
+}
+
+void sql_commits_confirm(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    for (unsigned level = SQL_LEVEL_REMOTE_WRITE; level < SQL_LEVELS; level++) {
+        uint32_t session;
+        while ((session = db->waiting[level].first) != 0 &&
+               replication_confirms(world, id, level, sql_session(world, db, session)->place) &&
+               session == db->waiting[level].first) {
+            row_list_take_out(session_links(world, db), &db->waiting[level], session);
+            finishes(world, id, session);
+        }
+    }
+}
+
+void commit_leave(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    const struct sql_session *s = sql_session(world, db, session);
+    row_list_take_out(session_links(world, db),
+                      s->state == SESSION_COMMITS ? &db->committing
+                                                  : &db->waiting[s->transaction_level],
+                      session);
+    shows(world, id, session);
+}

@@ -1,0 +1,217 @@
+/*
+ * The files of a log: segments of the WAL or the redo log, and binary logs.
+ *
+ * A WAL segment has its 16 MB, and the redo log its whole size, before anything is written there,
+ * so a full disk stops neither at once.  A file here only grows: that room is a file of its own,
+ * which gives up what the log takes.
+ */
+#include <string.h>
+
+#include "sim/sql/sql_inside.h"
+
+#define BINLOG_BYTES (1ull << 30) /* max_binlog_size */
+#define REDO_FILES   32u
+
+static struct sql_segment *last_of(const struct world *world, const struct sql_files *files)
+{
+    return files->segments.count == 0 ? NULL : segment_at(world, files, files->segments.count - 1);
+}
+
+static uint64_t end_of(const struct sql *db, const struct sql_files *files, uint64_t begin)
+{
+    if (is_postgres(db))
+        return (begin / WAL_SEGMENT_BYTES + 1) * WAL_SEGMENT_BYTES;
+    return begin + (files == &db->log.bin ? BINLOG_BYTES : db->set.log_bytes / REDO_FILES);
+}
+
+uint64_t files_bytes(const struct world *world, const struct sql_files *files)
+{
+    return files->segments.count == 0 ? 0 : files->written_lsn - segment_at(world, files, 0)->begin;
+}
+
+enum file_error files_reserve(struct world *world, uint32_t id, uint64_t more)
+{
+    const struct sql *db = sql_of(world, id);
+    const struct sql_files *wal = &db->log.wal;
+    const uint64_t has = file_at(world, db->spare_file)->length, used = files_bytes(world, wal);
+    uint64_t written, want = db->set.log_bytes > used ? db->set.log_bytes - used : 0;
+    enum file_error error = FILE_OK;
+    if (is_postgres(db))
+        want = end_of(db, wal, wal->written_lsn) - wal->written_lsn;
+    if (want + more > has)
+        error = file_append(world, db->spare_file, want + more - has, &written);
+    file_settle(world, db->spare_file);
+    file_truncate(world, db->spare_file, error == FILE_OK ? want : has);
+    return error;
+}
+
+static void name_add(struct text *name, const struct sql *db, const struct sql_files *files)
+{
+    const uint64_t segment = files->written_lsn / WAL_SEGMENT_BYTES + 1;
+    if (is_postgres(db)) {
+        text_add(name, "pg_wal/00000001");
+        text_add_hex(name, segment >> 8, 8);
+        text_add_hex(name, segment & 0xff, 8);
+        for (char *c = name->at + strlen("pg_wal/"); *c != 0; c++)
+            *c = (char)(*c >= 'a' ? *c - 'a' + 'A' : *c);
+    } else if (files == &db->log.bin) {
+        text_add(name, "binlog.");
+        text_add_padded(name, files->number, 6);
+    } else {
+        text_add(name, db->dialect == SQL_MYSQL ? "#innodb_redo/#ib_redo" : "ib_logfile");
+        text_add_u64(name, files->number - 1);
+    }
+}
+
+static enum file_error segment_add(struct world *world, uint32_t id, struct sql_files *files)
+{
+    const struct sql *db = sql_of(world, id);
+    char name[48];
+    struct text text = TEXT(name);
+    enum file_error error = is_postgres(db) ? files_reserve(world, id, 0) : FILE_OK;
+    if (error != FILE_OK)
+        return error;
+    files->number++;
+    text_clear(&text);
+    name_add(&text, db, files);
+    const uint32_t file = file_create(world, id, name);
+    struct sql_segment *segment =
+        file == 0 ? NULL : vector_push(&world->region, &files->segments, sizeof *segment);
+    if (segment == NULL)
+        return FILE_FULL;
+    *segment = (struct sql_segment){
+        .begin = files->written_lsn, .end = end_of(db, files, files->written_lsn), .file = file};
+    return FILE_OK;
+}
+
+/* Of a transaction counts all or nothing. */
+static uint32_t whole_up_to(const struct world *world, const struct sql *db, uint64_t lsn)
+{
+    uint32_t place = sql_log_place(world, db, lsn);
+    while (place != 0 && (sql_record(world, db, place)->flags & RECORD_COMMITS) == 0)
+        place--;
+    return place;
+}
+
+enum file_error files_write(struct world *world, uint32_t id, struct sql_files *files,
+                            uint32_t place)
+{
+    const struct sql *db = sql_of(world, id);
+    const uint64_t lsn = sql_lsn(world, db, place);
+    enum file_error error = FILE_OK;
+    while (files->written_lsn < lsn && error == FILE_OK) {
+        const struct sql_segment *last = last_of(world, files);
+        if (last == NULL || files->written_lsn >= last->end) {
+            error = segment_add(world, id, files);
+            continue;
+        }
+        uint64_t written, bytes = (lsn < last->end ? lsn : last->end) - files->written_lsn;
+        const uint64_t spare = file_at(world, db->spare_file)->length;
+        if (files == &db->log.wal)
+            file_truncate(world, db->spare_file, spare > bytes ? spare - bytes : 0);
+        error = file_append(world, last->file, bytes, &written);
+        files->written_lsn += written;
+    }
+    if (place > files->written)
+        files->written = whole_up_to(world, db, files->written_lsn);
+    return error;
+}
+
+/* The segment in which the first byte stands that is not known to be synced; else the last. */
+static uint32_t first_unsynced(const struct world *world, const struct sql_files *files)
+{
+    uint32_t i = files->segments.count - 1;
+    while (i > 0 && segment_at(world, files, i)->begin > files->synced_lsn)
+        i--;
+    return i;
+}
+
+static uint64_t durable_from(const struct world *world, const struct sql_files *files, uint32_t i)
+{
+    for (; i < files->segments.count; i++) {
+        const struct sql_segment *segment = segment_at(world, files, i);
+        const struct file *file = file_at(world, segment->file);
+        if (file->durable < file->length)
+            return segment->begin + file->durable;
+    }
+    return files->written_lsn;
+}
+
+uint32_t files_durable(const struct world *world, const struct sql *db,
+                       const struct sql_files *files)
+{
+    return whole_up_to(world, db, durable_from(world, files, 0));
+}
+
+void files_sync(struct world *world, uint32_t id, struct sql_files *files)
+{
+    struct sql *db = sql_of(world, id);
+    if (db->set.fsync == 0 || files->segments.count == 0) {
+        files->synced_lsn = files->written_lsn;
+        files->synced = files->written;
+        return;
+    }
+    files->syncing = 1;
+    db->fsyncs++;
+    file_fsync(world, id, segment_at(world, files, first_unsynced(world, files))->file,
+               SQL_EVENT_SYNCED, files == &db->log.bin);
+}
+
+void files_synced(struct world *world, uint32_t id, struct sql_files *files)
+{
+    const uint32_t first = files->segments.count == 0 ? 0 : first_unsynced(world, files);
+    const uint64_t lsn = durable_from(world, files, first);
+    files->syncing = 0;
+    if (lsn <= files->synced_lsn)
+        return;
+    files->synced_lsn = lsn;
+    files->synced = whole_up_to(world, sql_of(world, id), lsn);
+}
+
+static uint32_t at_most(uint32_t number, uint32_t most)
+{
+    return number < most ? number : most;
+}
+
+void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t place)
+{
+    const uint64_t lsn = sql_lsn(world, sql_of(world, id), place);
+    struct sql_segment *last;
+    while ((last = last_of(world, files)) != NULL && last->begin >= lsn) {
+        file_remove(world, last->file);
+        *last = (struct sql_segment){0};
+        files->segments.count--;
+    }
+    if (last != NULL)
+        file_truncate(world, last->file, lsn - last->begin);
+    files->written_lsn = files->written_lsn < lsn ? files->written_lsn : lsn;
+    files->synced_lsn = files->synced_lsn < lsn ? files->synced_lsn : lsn;
+    files->written = at_most(files->written, place);
+    files->synced = at_most(files->synced, place);
+    files->wanted = at_most(files->wanted, place);
+}
+
+void files_forget_before(struct world *world, struct sql_files *files, uint64_t lsn)
+{
+    uint32_t gone = 0;
+    while (gone < files->segments.count && segment_at(world, files, gone)->end <= lsn)
+        file_remove(world, segment_at(world, files, gone++)->file);
+    if (gone == 0)
+        return;
+    files->segments.count -= gone;
+    memmove(segment_at(world, files, 0), segment_at(world, files, gone),
+            files->segments.count * sizeof(struct sql_segment));
+    memset(segment_at(world, files, files->segments.count), 0, gone * sizeof(struct sql_segment));
+}
+
+void files_begin_anew(struct world *world, uint32_t id, struct sql_files *files)
+{
+    const struct sql *db = sql_of(world, id);
+    for (uint32_t i = 0; i < files->segments.count; i++) {
+        struct sql_segment *segment = segment_at(world, files, i);
+        file_settle(world, segment->file);
+        segment->end = segment->begin + file_at(world, segment->file)->length;
+    }
+    files->written_lsn = files->synced_lsn = db->log.end;
+    files->written = files->synced = files->wanted = db->log.records.count;
+}

@@ -1,0 +1,370 @@
+/*
+ * The log of commits: when it is written and synced, and what a crash leaves of it.
+ *
+ * One fsync runs at a time, and who comes meanwhile shares the next: group commit.  With a binary
+ * log a group is first prepared in the redo log and then written to the binary log, which decides:
+ * after a crash what was only prepared is rolled back (db.commit-fsyncs, db.innodb.binlog-power).
+ */
+#include <string.h>
+
+#include "sim/sql/sql_inside.h"
+
+#define WAL_PAGE_BYTES 8192u
+#define ROOM_EVERY_NS  (60 * SECOND_NS) /* MY_WAIT_FOR_USER_TO_FIX_PANIC */
+
+enum { MARK_WRITTEN, MARK_SYNCING, MARK_SYNCED };
+
+uint32_t sql_log_place(const struct world *world, const struct sql *db, uint64_t lsn)
+{
+    uint32_t low = db->log.records.count, high = low;
+    for (uint32_t step = 1; sql_lsn(world, db, low) > lsn; step *= 2) { /* most are near the end */
+        high = low - 1;
+        low = low > step ? low - step : 0;
+    }
+    while (low < high) {
+        const uint32_t middle = low + (high - low + 1) / 2;
+        if (sql_lsn(world, db, middle) <= lsn)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return low;
+}
+
+void log_append(struct world *world, uint32_t id, const struct sql_record *record, bool own)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_record copy = *record; /* it may stand in this very log */
+    struct sql_record *to = vector_push(&world->region, &db->log.records, sizeof *to);
+    if (to == NULL)
+        return;
+    copy.bytes += copy.bytes == 0; /* an LSN tells records apart */
+    db->log.end += copy.bytes;
+    copy.end = db->log.end;
+    copy.flags &= RECORD_COMMITS;
+    copy.before = copy.acked = 0;
+    *to = copy;
+    if (copy.flags != 0)
+        db->log.whole = db->log.records.count;
+    books_add(world, db, db->log.records.count, own);
+}
+
+/* --- writing and syncing ---------------------------------------------------------------------- */
+
+static void wal_failed(struct world *world, uint32_t id, enum file_error error)
+{
+    static const char *const lines[2][2] = {
+        {"[ERROR] [FATAL] InnoDB: Cannot write to the redo log: Input/output error",
+         "[ERROR] [FATAL] InnoDB: Cannot write to the redo log: No space left on device"},
+        {"PANIC:  could not write to log file: Input/output error",
+         "PANIC:  could not write to file \"pg_wal/xlogtemp.1\": No space left on device"}};
+    struct sql *db = sql_of(world, id);
+    db->log.lacked_room = error == FILE_FULL;
+    life_fail(world, id, lines[is_postgres(db)][error == FILE_FULL]);
+}
+
+static bool wal_write(struct world *world, uint32_t id)
+{
+    struct sql_log *log = &sql_of(world, id)->log;
+    enum file_error error = files_write(world, id, &log->wal, log->records.count);
+    if (error != FILE_OK)
+        wal_failed(world, id, error);
+    else
+        log->marked[MARK_WRITTEN] = log->decided;
+    return error == FILE_OK;
+}
+
+static void wal_sync(struct world *world, uint32_t id)
+{
+    struct sql_log *log = &sql_of(world, id)->log;
+    if (log->wal.syncing != 0 || !wal_write(world, id))
+        return;
+    log->marked[MARK_SYNCING] = log->marked[MARK_WRITTEN];
+    files_sync(world, id, &log->wal);
+}
+
+/* No error reaches anybody: commits stand still, and it looks for room once a minute. */
+static void binlog_failed(struct world *world, uint32_t id, enum file_error error)
+{
+    struct sql *db = sql_of(world, id);
+    if (error != FILE_FULL) {
+        life_fail(world, id,
+                  "[ERROR] Binary logging not possible. Message: An error occurred during flush "
+                  "stage of the commit. 'binlog_error_action' is set to 'ABORT_SERVER'.");
+        return;
+    }
+    db->log.stalled = 1;
+    trace(world, id, TRACE_SQL_STALLED, 0, 0);
+    component_log(
+        world, id,
+        db->dialect == SQL_MYSQL
+            ? "[ERROR] [MY-000035] [Server] Disk is full writing './binlog' (OS errno 28 - "
+              "No space left on device). Waiting for someone to free space... Retry in "
+              "60 secs."
+            : "[Warning] mariadbd: Disk is full writing './binlog' (Errcode: 28 \"No "
+              "space left on device\"). Waiting for someone to free space...");
+    sql_after(world, id, ROOM_EVERY_NS, SQL_EVENT_ROOM);
+}
+
+/* False: the group has to wait. */
+static bool group_goes_on(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_log *log = &db->log;
+    if (db->set.flush_at_commit == 1 && log->wal.synced < log->group) {
+        log->wal.wanted = log->group > log->wal.wanted ? log->group : log->wal.wanted;
+        return false;
+    }
+    if (log->bin.written < log->group) {
+        enum file_error error = files_write(world, id, &log->bin, log->group);
+        if (error != FILE_OK) {
+            binlog_failed(world, id, error);
+            return false;
+        }
+        if (db->set.sync_binlog != 0 && ++log->unsynced >= db->set.sync_binlog) {
+            log->unsynced = 0;
+            log->bin.wanted = log->group;
+        }
+    }
+    if (log->bin.synced < log->bin.wanted && log->bin.syncing == 0)
+        files_sync(world, id, &log->bin);
+    return log->bin.synced >= log->bin.wanted;
+}
+
+static void binlog_turn(struct world *world, uint32_t id)
+{
+    struct sql_log *log = &sql_of(world, id)->log;
+    while (log->decided < log->whole && log->stalled == 0) {
+        if (log->group <= log->decided)
+            log->group = log->whole;
+        if (!group_goes_on(world, id))
+            return;
+        log->decided = log->group;
+    }
+}
+
+/* The WAL writer, and InnoDB's flush once a second: each comes only when there is work. */
+static void writer_arm(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    const uint64_t every_ns = is_postgres(db) ? db->set.writer_delay_ns : SECOND_NS;
+    if (db->log.writer == 0)
+        db->log.writer =
+            sql_after(world, id, until_next(world, db->started_ns, every_ns), SQL_EVENT_WRITER);
+}
+
+/* That a prepared commit counts stands only in the redo log, while the binary log is not synced. */
+static bool marks_wait(const struct sql *db)
+{
+    return db->set.log_bin != 0 && db->set.sync_binlog != 1 &&
+           db->log.marked[MARK_SYNCED] < db->log.whole;
+}
+
+void log_turn(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_log *log = &db->log;
+    if (db->failing != 0 || db->phase == SQL_DOWN || db->phase == SQL_BOOTS)
+        return;
+    if (db->set.log_bin != 0)
+        binlog_turn(world, id);
+    else
+        log->decided = log->whole;
+    if (log->wal.wanted > log->wal.synced)
+        wal_sync(world, id);
+    if (log->wal.wanted < log->whole || marks_wait(db))
+        writer_arm(world, id);
+    if (db->phase != SQL_RECOVERS)
+        replication_logged(world, id);
+    commits_turn(world, id);
+    checkpoint_turn(world, id);
+}
+
+void log_commit(struct world *world, uint32_t id, bool waits)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_log *log = &db->log;
+    bool writes = db->set.flush_at_commit == 2 || db->set.writer_threads != 0;
+    if (is_postgres(db)) /* a full page wakes the WAL writer (db.pg.async-rate) */
+        writes = log->end / WAL_PAGE_BYTES > log->wal.written_lsn / WAL_PAGE_BYTES;
+    if (waits && db->set.log_bin == 0)
+        log->wal.wanted = log->whole;
+    if (!waits && writes && db->failing == 0)
+        wal_write(world, id);
+    log_turn(world, id);
+}
+
+/* Commits that wait may have to wait for more now. */
+void log_changed(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    if (db->committing.first != 0)
+        db->log.wal.wanted = db->log.whole;
+    log_turn(world, id);
+}
+
+uint32_t log_safe(const struct sql *db)
+{
+    if (db->set.log_bin != 0)
+        return db->log.decided;
+    return is_postgres(db) || db->set.flush_at_commit == 1 ? db->log.wal.synced : db->log.whole;
+}
+
+void log_synced(struct world *world, uint32_t id, const struct payload *payload)
+{
+    struct sql *db = sql_of(world, id);
+    const bool binlog = payload->u64[3] != 0;
+    if (payload->u64[2] != FILE_OK) {
+        life_fail(world, id,
+                  is_postgres(db) ? "PANIC:  could not fdatasync file in pg_wal: Input/output error"
+                                  : "[ERROR] [FATAL] InnoDB: fsync() returned EIO, aborting.");
+        return;
+    }
+    files_synced(world, id, binlog ? &db->log.bin : &db->log.wal);
+    if (!binlog)
+        db->log.marked[MARK_SYNCED] = db->log.marked[MARK_SYNCING];
+    log_turn(world, id);
+}
+
+void log_writer(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->log.writer = 0;
+    if (db->log.stalled == 0 && marks_wait(db))
+        wal_sync(world, id);
+    sql_log_flush(world, id);
+}
+
+/* --- what is left ----------------------------------------------------------------------------- */
+
+static uint32_t binlog_kept(const struct world *world, const struct sql *db, bool power)
+{
+    return power ? files_durable(world, db, &db->log.bin) : db->log.bin.written;
+}
+
+uint32_t log_kept(const struct world *world, const struct sql *db, bool power)
+{
+    const uint32_t kept = power ? files_durable(world, db, &db->log.wal) : db->log.wal.written;
+    if (db->set.log_bin == 0 || db->replication.standby != 0)
+        return kept;
+    const uint32_t in_binlog = binlog_kept(world, db, power);
+    const uint32_t marked = db->log.marked[power ? MARK_SYNCED : MARK_WRITTEN];
+    const uint32_t decided = in_binlog > marked ? in_binlog : marked;
+    return decided < kept ? decided : kept;
+}
+
+static void lower(uint32_t *place, uint32_t most)
+{
+    *place = *place < most ? *place : most;
+}
+
+void sql_log_cut(struct world *world, uint32_t id, uint32_t count, enum ledger_cause cause)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_log *log = &db->log;
+    lower(&count, log->records.count);
+    const uint64_t lost = books_acked_behind(world, db, count);
+    if (lost != 0)
+        trace(world, id, TRACE_LOG_CUT, lost, trace_lost(0, cause, db->member));
+    files_cut(world, id, &log->wal, count);
+    files_cut(world, id, &log->bin, count);
+    for (; log->records.count > count; log->records.count--) {
+        tables_hide(world, id, log->records.count);
+        books_lose(world, db, log->records.count, cause);
+        memset(sql_record(world, db, log->records.count), 0, sizeof(struct sql_record));
+    }
+    log->end = sql_lsn(world, db, count);
+    log->checkpoint = log->checkpoint < log->end ? log->checkpoint : log->end;
+    log->checkpointing = log->checkpointing < log->end ? log->checkpointing : log->end;
+    lower(&log->whole, count);
+    lower(&log->decided, count);
+    lower(&log->replayed, count);
+    lower(&log->group, count);
+    for (unsigned i = MARK_WRITTEN; i <= MARK_SYNCED; i++)
+        lower(&log->marked[i], count);
+    if (db->data_file != 0 && count == 0)
+        file_truncate(world, db->data_file, 0);
+}
+
+void log_crash(struct world *world, uint32_t id, enum ledger_cause cause)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_log *log = &db->log;
+    const uint32_t kept = log_kept(world, db, cause == LOST_POWER);
+    const uint32_t in_binlog = binlog_kept(world, db, cause == LOST_POWER);
+    sql_log_cut(world, id, kept, cause);
+    for (uint32_t place = in_binlog + 1; db->set.log_bin != 0 && place <= kept; place++)
+        sql_record(world, db, place)->flags |= RECORD_NO_BINLOG;
+    if (in_binlog < kept)
+        files_cut(world, id, &log->bin, in_binlog);
+    world_cancel(world, log->writer);
+    world_cancel(world, log->checkpointer);
+    log->writer = log->checkpointer = 0;
+    log->wal.syncing = log->bin.syncing = log->stalled = log->checkpoint_stage = 0;
+}
+
+/* --- for copies ------------------------------------------------------------------------------- */
+
+uint32_t sql_log_shippable(const struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    return is_postgres(db) ? db->log.wal.synced : db->log.decided;
+}
+
+uint32_t sql_log_oldest(const struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    const struct sql_files *files = db->set.log_bin != 0 ? &db->log.bin : &db->log.wal;
+    const uint64_t begin = files->written_lsn - files_bytes(world, files);
+    const uint32_t before = sql_log_place(world, db, begin);
+    return before + 1 + (sql_lsn(world, db, before) < begin);
+}
+
+void sql_log_add(struct world *world, uint32_t id, const struct sql_record *record)
+{
+    log_append(world, id, record, false);
+}
+
+void sql_log_flush(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->log.wal.wanted = db->log.whole;
+    if (db->failing == 0 && db->data_file != 0 && wal_write(world, id))
+        log_turn(world, id);
+}
+
+void sql_log_replay(struct world *world, uint32_t id, uint32_t place)
+{
+    struct sql_log *log = &sql_of(world, id)->log;
+    lower(&place, log->records.count);
+    while (log->replayed < place)
+        tables_show(world, id, ++log->replayed);
+    tables_grow(world, id, 0);
+}
+
+void log_begin_binlog(struct world *world, uint32_t id)
+{
+    struct sql_log *log = &sql_of(world, id)->log;
+    files_begin_anew(world, id, &log->bin);
+    log->decided = log->group = log->records.count;
+    for (unsigned i = MARK_WRITTEN; i <= MARK_SYNCED; i++)
+        log->marked[i] = log->decided;
+}
+
+void sql_log_settle(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_log *log = &db->log;
+    life_make_files(world, id);
+    if (db->data_file == 0)
+        return;
+    log->whole = log->records.count;
+    sql_log_replay(world, id, log->records.count);
+    file_settle(world, db->data_file);
+    files_forget_before(world, &log->wal, UINT64_MAX);
+    files_forget_before(world, &log->bin, UINT64_MAX);
+    files_begin_anew(world, id, &log->wal);
+    log_begin_binlog(world, id);
+    log->checkpoint = log->checkpointing = log->end;
+    files_reserve(world, id, 0);
+}

@@ -1,0 +1,396 @@
+/*
+ * Sessions: who may connect, the login, time-outs of who does nothing, and how one ends.
+ *
+ * A session reads its next question when it has answered the last, and only then hears that the
+ * other side has gone: a statement that nobody waits for any more keeps its place and its locks.
+ */
+#include "sim/sql/sql_inside.h"
+
+static const struct login {
+    uint8_t challenges;  /* with TCP's, one round trip less than it takes (db.connection-cost) */
+    uint64_t cost_ns;    /* a fork and SCRAM, or a thread */
+    uint64_t timeout_ns; /* authentication_timeout, connect_timeout */
+} logins[SQL_DIALECTS] = {{2, 3 * MS_NS, 60 * SECOND_NS},
+                          {2, 300 * US_NS, 10 * SECOND_NS},
+                          {1, 300 * US_NS, 10 * SECOND_NS}};
+
+static struct sql_session *session_of(const struct world *world, uint32_t id, uint32_t session)
+{
+    return sql_session(world, sql_of(world, id), session);
+}
+
+/* in_transaction changes only while a session is at work. */
+void session_set(struct world *world, struct sql *db, struct sql_session *s, enum sql_state state)
+{
+    db->active += (uint64_t)(state > SESSION_IDLE) - (s->state > SESSION_IDLE);
+    if (s->in_transaction != 0)
+        db->idle_in_transaction += (uint64_t)(state == SESSION_IDLE) - (s->state == SESSION_IDLE);
+    if (state <= SESSION_IDLE || s->state <= SESSION_IDLE)
+        s->state_ns = world->now_ns;
+    s->state = (uint8_t)state;
+}
+
+/* A timer that comes too early is left, and set again then: most deadlines are never met. */
+static void timer_follow(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql_session *s = session_of(world, id, session);
+    const struct payload who = {.u32 = {session, s->pid}};
+    if (s->deadline_ns == 0 || (s->timer != 0 && s->timer_ns <= s->deadline_ns))
+        return;
+    world_cancel(world, s->timer);
+    s->timer_ns = s->deadline_ns > world->now_ns ? s->deadline_ns : world->now_ns;
+    s->timer = world_at(world, s->timer_ns, id, SQL_EVENT_TIMER, &who);
+}
+
+void session_deadline(struct world *world, uint32_t id, uint32_t session, uint64_t after_ns)
+{
+    session_of(world, id, session)->deadline_ns = after_ns == 0 ? 0 : world->now_ns + after_ns;
+    timer_follow(world, id, session);
+}
+
+void session_work(struct world *world, uint32_t id, uint32_t session, uint64_t cost_ns)
+{
+    struct sql_session *s = session_of(world, id, session);
+    const struct payload who = {.u32 = {session, s->pid}};
+    s->work = cpu_run(world, id, cost_ns, SQL_EVENT_WORKED, &who);
+}
+
+static uint64_t idle_limit_ns(const struct sql *db, const struct sql_session *s)
+{
+    return s->in_transaction != 0 && is_postgres(db) ? db->set.idle_in_transaction_ns
+                                                     : db->set.idle_ns;
+}
+
+static void idles(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    session_set(world, db, s, SESSION_IDLE);
+    session_deadline(world, id, session, idle_limit_ns(db, s));
+}
+
+void sessions_changed(struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    for (uint32_t session = 1; session <= db->sessions.used; session++) {
+        struct sql_session *s = sql_session(world, db, session);
+        if (s->state != SESSION_IDLE)
+            continue;
+        s->deadline_ns = idle_limit_ns(db, s) == 0 ? 0 : s->state_ns + idle_limit_ns(db, s);
+        timer_follow(world, id, session);
+    }
+}
+
+/* --- the end ---------------------------------------------------------------------------------- */
+
+static void session_free(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    session_set(world, db, s, SESSION_FREE);
+    db->connections -= s->counted;
+    world_cancel(world, s->timer);
+    world_cancel(world, s->sleep);
+    vector_clear(&world->region, &s->changes);
+    rows_give(&world->region, &db->sessions, sizeof *s, session);
+}
+
+/* MySQL closes a connection without a word, but for a refusal and for who is at work. */
+static void last_word(struct world *world, uint32_t id, const struct sql_session *s,
+                      const struct message *error)
+{
+    const struct sql *db = sql_of(world, id);
+    const enum sql_error why = (enum sql_error)error->sql.error;
+    char line[200];
+    struct text text = TEXT(line);
+    if (s->socket != 0 && why != SQL_FINE && (is_postgres(db) || s->state != SESSION_IDLE))
+        tcp_send(world, s->socket, id, error);
+    if (s->socket != 0)
+        tcp_close(world, s->socket, id);
+    if (why == SQL_FINE || !is_postgres(db))
+        return;
+    text_clear(&text);
+    sql_error_add(&text, world, SQL_POSTGRES, why, 0);
+    component_log_often(world, id, line);
+}
+
+static void ends_now(struct world *world, uint32_t id, uint32_t session, enum sql_error why)
+{
+    const struct sql *db = sql_of(world, id);
+    const struct sql_session s = *sql_session(world, db, session);
+    struct message error = sql_error_message((enum sql_dialect)db->dialect, why, true);
+    error.sql.tag = s.statement.sql.tag;
+    error.sql.write = s.statement.sql.write;
+    statement_stop(world, id, session);
+    if (s.state >= SESSION_COMMITS && s.ends != SESSION_ENDS_NOW)
+        commit_leave(world, id, session);
+    else if (s.in_transaction != 0 || (s.state > SESSION_IDLE && s.state < SESSION_COMMITS))
+        transaction_undo(world, id, session);
+    last_word(world, id, &s, &error);
+    session_free(world, id, session);
+    if (s.peer == 0)
+        person_answered(world, id, s.person, &error);
+    life_session_left(world, id);
+}
+
+void sql_session_end(struct world *world, uint32_t id, uint32_t session, enum sql_error why)
+{
+    struct sql_session *s = session_of(world, id, session);
+    if (s->state == SESSION_COMMITS) { /* nothing interrupts a commit on its way to the disk */
+        s->ends = SESSION_ENDS_LATER;
+        s->fatal = (uint8_t)why;
+    } else if (s->state != SESSION_FREE) {
+        ends_now(world, id, session, why);
+    }
+}
+
+void sessions_end(struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    for (uint32_t session = 1; session <= db->sessions.used; session++)
+        if (sql_session(world, db, session)->state != SESSION_FREE)
+            ends_now(world, id, session, SQL_TERMINATED);
+}
+
+void sessions_forget(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    for (uint32_t session = 1; session <= db->sessions.used; session++)
+        if (sql_session(world, db, session)->state != SESSION_FREE)
+            session_free(world, id, session);
+    rows_clear(&world->region, &db->sessions, sizeof(struct sql_session));
+    db->committing = (struct row_list){0};
+    for (unsigned level = 0; level < SQL_LEVELS; level++)
+        db->waiting[level] = db->committing;
+}
+
+void session_answer(struct world *world, uint32_t id, uint32_t session,
+                    const struct message *answer)
+{
+    struct sql_session *s = session_of(world, id, session);
+    const struct payload who = {.u32 = {session, s->pid}};
+    if (s->ends != 0) {
+        s->ends = SESSION_ENDS_NOW;
+        ends_now(world, id, session, (enum sql_error)s->fatal);
+        return;
+    }
+    idles(world, id, session);
+    if (s->peer == 0) {
+        person_answered(world, id, s->person, answer);
+        return;
+    }
+    if (s->socket != 0)
+        tcp_send(world, s->socket, id, answer);
+    if (s->closing != 0 || tcp_waiting(world, s->socket, id) != 0)
+        world_after(world, 0, id, SQL_EVENT_NEXT, &who);
+}
+
+/* --- the beginning ---------------------------------------------------------------------------- */
+
+static enum sql_error refusal(const struct sql *db, bool administrator)
+{
+    const uint64_t most = db->set.max_connections;
+    if (db->phase == SQL_DRAINS || db->phase == SQL_ENDS)
+        return SQL_SHUTTING_DOWN;
+    if (db->phase == SQL_RECOVERS)
+        return SQL_NOT_YET;
+    if (db->phase != SQL_UP)
+        return db->restarts != 0 ? SQL_IN_RECOVERY : SQL_STARTING_UP;
+    if (db->connections >= most + (administrator && !is_postgres(db)))
+        return SQL_TOO_MANY;
+    if (!administrator && db->connections + db->set.reserved_connections >= most)
+        return SQL_RESERVED_SLOTS;
+    return SQL_FINE;
+}
+
+static uint32_t session_new(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    const uint32_t session = rows_take(&world->region, &db->sessions, sizeof(struct sql_session));
+    if (session == 0)
+        return 0;
+    struct sql_session *s = sql_session(world, db, session);
+    s->pid = ++db->pids;
+    s->opened_ns = world->now_ns;
+    session_set(world, db, s, SESSION_LOGS_IN);
+    return session;
+}
+
+static void counts(struct sql *db, struct sql_session *s)
+{
+    s->counted = 1;
+    db->connections++;
+    if (db->connections > db->most_connections)
+        db->most_connections = db->connections;
+}
+
+uint32_t sql_session_open(struct world *world, uint32_t id, uint32_t person, enum sql_error *why)
+{
+    struct sql *db = sql_of(world, id);
+    *why = refusal(db, true);
+    db->rejected += *why != SQL_FINE;
+    const uint32_t session = *why == SQL_FINE ? session_new(world, id) : 0;
+    if (session == 0)
+        return 0;
+    sql_session(world, db, session)->person = person;
+    counts(db, sql_session(world, db, session));
+    idles(world, id, session);
+    return session;
+}
+
+static void admits(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    const enum sql_error why = refusal(db, false);
+    if (why != SQL_FINE) {
+        db->rejected++;
+        ends_now(world, id, session, why);
+        return;
+    }
+    counts(db, sql_session(world, db, session));
+    session_work(world, id, session, logins[db->dialect].cost_ns);
+}
+
+static void challenges(struct world *world, uint32_t id, uint32_t session)
+{
+    const struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    const bool ready = s->login_step++ == logins[db->dialect].challenges;
+    struct message message =
+        sql_message((enum sql_dialect)db->dialect, ready ? SQL_READY : SQL_CHALLENGE);
+    message.sql.key = s->pid;
+    tcp_send(world, s->socket, id, &message);
+    if (ready)
+        idles(world, id, session);
+}
+
+static void accepts(struct world *world, uint32_t id, uint32_t socket)
+{
+    const struct sql *db = sql_of(world, id);
+    const uint32_t session = session_new(world, id);
+    if (session == 0) {
+        tcp_abort(world, socket, id);
+        return;
+    }
+    struct sql_session *s = sql_session(world, db, session);
+    s->socket = socket;
+    s->peer = tcp_peer(world, socket, id);
+    tcp_set_cookie(world, socket, id, session);
+    tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
+    tcp_set_option(world, socket, id, TCP_OPTION_KEEPALIVE, 1);
+    session_deadline(world, id, session, logins[db->dialect].timeout_ns);
+    if (!is_postgres(db) && !sql_is_database(component_at(world, s->peer)->kind))
+        admits(world, id, session);
+}
+
+/* --- what comes ------------------------------------------------------------------------------- */
+
+static void cancels(struct world *world, uint32_t id, uint64_t pid)
+{
+    const struct sql *db = sql_of(world, id);
+    for (uint32_t session = 1; session <= db->sessions.used; session++)
+        if (sql_session(world, db, session)->pid == pid) {
+            sql_session_cancel(world, id, session, SQL_CANCELED);
+            return;
+        }
+}
+
+static void hears(struct world *world, uint32_t id, uint32_t session, const struct message *message)
+{
+    const struct sql_session *s = session_of(world, id, session);
+    const uint32_t socket = s->socket;
+    const bool logs_in = s->state == SESSION_LOGS_IN;
+    if (logs_in && message->type >> PROTOCOL_SHIFT == PROTOCOL_SQL_COPY) {
+        session_free(world, id, session);
+        tcp_set_cookie(world, socket, id, 0);
+        replication_accept(world, id, socket, message);
+    } else if (message->type == SQL_CANCEL) {
+        cancels(world, id, message->sql.key);
+    } else if (logs_in && message->type == SQL_HELLO && s->counted == 0) {
+        admits(world, id, session);
+    } else if (logs_in && message->type == SQL_PROOF && s->login_step != 0) {
+        challenges(world, id, session);
+    } else if (!logs_in && message->type >= SQL_BEGIN && message->type < SQL_OK &&
+               message->type != SQL_QUIT) {
+        if (message->type != SQL_SELECT && message->sql.write != 0)
+            trace(world, id, TRACE_WRITE_RECEIVED, message->sql.write, 0);
+        sql_session_ask(world, id, session, message);
+    } else {
+        ends_now(world, id, session, SQL_FINE);
+    }
+}
+
+static void reads(struct world *world, uint32_t id, uint32_t session)
+{
+    const uint32_t pid = session_of(world, id, session)->pid;
+    struct message message;
+    for (;;) {
+        const struct sql_session *s = session_of(world, id, session);
+        if (s->pid != pid || s->state > SESSION_IDLE)
+            return;
+        if (s->socket != 0 && tcp_receive(world, s->socket, id, &message)) {
+            hears(world, id, session, &message);
+            continue;
+        }
+        if (s->closing != 0)
+            ends_now(world, id, session, SQL_FINE);
+        return;
+    }
+}
+
+void sessions_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+{
+    if (what == SOCKET_ACCEPTABLE) {
+        while ((socket = tcp_accept(world, id)) != 0)
+            accepts(world, id, socket);
+        return;
+    }
+    const uint32_t session = (uint32_t)tcp_cookie(world, socket, id);
+    if (session == 0 || session > sql_of(world, id)->sessions.used)
+        return;
+    struct sql_session *s = session_of(world, id, session);
+    if (s->socket != socket)
+        return;
+    s->closing |= what == SOCKET_CLOSED || what == SOCKET_RESET;
+    if (what == SOCKET_RESET)
+        s->socket = 0;
+    reads(world, id, session);
+}
+
+static void times_out(struct world *world, uint32_t id, uint32_t session)
+{
+    const struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    world_cancel(world, s->timer);
+    s->timer = 0;
+    if (s->deadline_ns == 0 || s->deadline_ns > world->now_ns)
+        timer_follow(world, id, session);
+    else if (s->state > SESSION_IDLE)
+        sql_session_cancel(world, id, session, SQL_STATEMENT_TIMEOUT);
+    else if (s->state == SESSION_LOGS_IN || !is_postgres(db))
+        ends_now(world, id, session, SQL_FINE);
+    else
+        ends_now(world, id, session,
+                 s->in_transaction != 0 ? SQL_IDLE_IN_TRANSACTION : SQL_IDLE_SESSION);
+}
+
+void sessions_event(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+{
+    const uint32_t session = payload->u32[0];
+    if (session > sql_of(world, id)->sessions.used)
+        return;
+    struct sql_session *s = session_of(world, id, session);
+    if (s->pid != payload->u32[1])
+        return;
+    if (what == SQL_EVENT_WORKED) {
+        s->work = 0;
+        (s->state == SESSION_LOGS_IN ? challenges : statement_worked)(world, id, session);
+    } else if (what == SQL_EVENT_SLEPT && s->state == SESSION_SLEEPS) {
+        s->sleep = 0;
+        statement_slept(world, id, session);
+    } else if (what == SQL_EVENT_TIMER) {
+        times_out(world, id, session);
+    } else if (what == SQL_EVENT_NEXT) {
+        reads(world, id, session);
+    }
+}

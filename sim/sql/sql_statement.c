@@ -1,0 +1,278 @@
+/*
+ * A statement: it gets its table and its row, then a core, then waits its own time.
+ *
+ * An error undoes the whole transaction in PostgreSQL, which takes nothing but its end from then
+ * on. InnoDB undoes only the statement, but for a deadlock (db.lock-wait).
+ */
+#include "sim/sql/sql_inside.h"
+
+#define CONTROL_NS   (20 * US_NS) /* CPU of what touches no table */
+#define RECORD_BYTES 60u          /* in the log besides the value: 160 for a small row */
+#define ROW_BYTES    100u         /* in an answer, of a row that nobody changed */
+
+static struct sql_session *session_of(const struct world *world, uint32_t id, uint32_t session)
+{
+    return sql_session(world, sql_of(world, id), session);
+}
+
+static bool is_on_rows(unsigned type)
+{
+    return type == SQL_SELECT || type == SQL_INSERT || type == SQL_UPDATE;
+}
+
+static bool is_on_table(unsigned type)
+{
+    return is_on_rows(type) || type == SQL_ALTER || type == SQL_LOCK || type == SQL_DROP;
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+static void row_read(const struct world *world, const struct sql *db, const struct message *select,
+                     struct message *answer)
+{
+    const uint32_t version = tables_version(world, db, select->sql.table, select->sql.key);
+    const uint32_t sought = select->sql.write == 0 ? 0 : books_place(world, db, select->sql.write);
+    const struct sql_record *row = version == 0 ? NULL : sql_record(world, db, version);
+    answer->sql.key = row == NULL ? 0 : row->write;
+    answer->bytes += row == NULL ? ROW_BYTES : row->bytes - RECORD_BYTES;
+    if (sought != 0 && (sql_record(world, db, sought)->flags & RECORD_SHOWN) != 0)
+        answer->flags |= SQL_SAW;
+}
+
+void statement_answer(struct world *world, uint32_t id, uint32_t session, enum sql_error error,
+                      unsigned flags)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    const struct message *question = &s->statement;
+    struct message answer =
+        sql_message((enum sql_dialect)db->dialect, error == SQL_FINE ? SQL_OK : SQL_ERROR);
+    answer.flags |= (uint16_t)(flags | s->level | (s->in_transaction ? SQL_IN_TRANSACTION : 0));
+    answer.sql.error = (uint16_t)error;
+    answer.sql.tag = question->sql.tag;
+    answer.sql.write = question->sql.write;
+    answer.sql.table = question->sql.table;
+    if (error == SQL_FINE && s->state >= SESSION_COMMITS && s->first <= s->place)
+        answer.sql.place = (uint64_t)db->member << 32 | s->place;
+    if (error == SQL_FINE && question->type == SQL_SELECT)
+        row_read(world, db, question, &answer);
+    if (error == SQL_FINE && is_on_rows(question->type))
+        throughput_count(world, db);
+    if (s->in_transaction == 0)
+        s->transaction_level = 0;
+    session_answer(world, id, session, &answer);
+}
+
+void statement_stop(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql_session *s = session_of(world, id, session);
+    if (s->work != 0)
+        cpu_cancel(world, s->work);
+    world_cancel(world, s->sleep);
+    s->work = 0;
+    s->sleep = 0;
+    if (s->state == SESSION_WAITS_TABLE || s->state == SESSION_WAITS_ROW)
+        locks_give_up(world, id, session);
+}
+
+static void error_log(struct world *world, uint32_t id, enum sql_error error, uint32_t table)
+{
+    char line[200];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    sql_error_add(&text, world, SQL_POSTGRES, error, table);
+    component_log_often(world, id, line);
+}
+
+static void fails(struct world *world, uint32_t id, uint32_t session, enum sql_error error)
+{
+    const struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    const bool all = is_postgres(db) || s->in_transaction == 0 || error == SQL_DEADLOCK ||
+                     (error == SQL_LOCK_TIMEOUT && db->set.rollback_on_timeout != 0);
+    statement_stop(world, id, session);
+    if (all) {
+        transaction_undo(world, id, session);
+        s->in_transaction = s->aborted = is_postgres(db) && s->in_transaction != 0;
+    }
+    if (is_postgres(db)) /* MySQL's log has no errors of statements */
+        error_log(world, id, error, s->statement.sql.table);
+    statement_answer(world, id, session, error, all ? SQL_UNDONE : 0);
+}
+
+bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum sql_error why)
+{
+    const struct sql_session *s = session_of(world, id, session);
+    if (s->state == SESSION_WAITS_COPY) {
+        if (is_postgres(sql_of(world, id)))
+            component_log_often(
+                world, id,
+                "WARNING:  canceling wait for synchronous replication due to user request");
+        commit_leave(world, id, session);
+        statement_answer(world, id, session, why, 0);
+        return true;
+    }
+    if (s->state <= SESSION_IDLE || s->state == SESSION_COMMITS || !is_on_table(s->statement.type))
+        return false;
+    fails(world, id, session, why);
+    return true;
+}
+
+/* --- what it does ----------------------------------------------------------------------------- */
+
+/* False: the statement is over. */
+static bool row_fits(struct world *world, uint32_t id, uint32_t session, uint64_t bytes)
+{
+    const struct sql *db = sql_of(world, id);
+    const enum file_error error = tables_grow(world, id, bytes);
+    if (error == FILE_OK || (db->dialect == SQL_MYSQL && db->set.log_bin != 0))
+        return true; /* its binary log meets the same disk */
+    if (db->dialect == SQL_MARIADB && error == FILE_FULL)
+        life_fail(world, id, "[ERROR] [FATAL] InnoDB: Error (Out of disk space) in rollback.");
+    else
+        fails(world, id, session, error == FILE_FULL ? SQL_DISK_FULL : SQL_DISK_FAILED);
+    return false;
+}
+
+static void change_keep(struct world *world, struct sql_session *s, enum sql_change change)
+{
+    const struct message *question = &s->statement;
+    struct sql_record *record = vector_push(&world->region, &s->changes, sizeof *record);
+    if (record == NULL)
+        return;
+    const bool again = s->changes.count > 1 && record[-1].write == question->sql.write;
+    *record = (struct sql_record){.key = question->sql.key,
+                                  .bytes = RECORD_BYTES + question->sql.value_bytes,
+                                  .write = again ? 0 : question->sql.write,
+                                  .table = question->sql.table,
+                                  .change = (uint8_t)change};
+}
+
+void statement_slept(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql_session *s = session_of(world, id, session);
+    const unsigned type = s->statement.type;
+    if (type == SQL_INSERT &&
+        !row_fits(world, id, session, RECORD_BYTES + (uint64_t)s->statement.sql.value_bytes))
+        return;
+    if (type != SQL_SELECT && type != SQL_LOCK)
+        change_keep(world, s,
+                    type == SQL_INSERT   ? CHANGE_INSERT
+                    : type == SQL_UPDATE ? CHANGE_UPDATE
+                    : type == SQL_ALTER  ? CHANGE_ALTER
+                                         : CHANGE_DROP);
+    if (s->in_transaction != 0)
+        statement_answer(world, id, session, SQL_FINE, 0);
+    else
+        commit_begin(world, id, session);
+}
+
+static void control(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql_session *s = session_of(world, id, session);
+    const unsigned type = s->statement.type;
+    const bool undoes = s->in_transaction != 0 && (type == SQL_COMMIT || type == SQL_ROLLBACK);
+    if (type == SQL_COMMIT && s->aborted == 0) {
+        commit_begin(world, id, session);
+        return;
+    }
+    if (undoes) {
+        transaction_undo(world, id, session);
+        s->in_transaction = s->aborted = 0;
+    }
+    if (type == SQL_SET || type == SQL_RESET)
+        s->level = type == SQL_SET ? s->statement.flags & SQL_LEVEL_BITS : 0;
+    if (type == SQL_PREPARE || type == SQL_RESET)
+        s->prepared = type == SQL_PREPARE;
+    statement_answer(world, id, session, SQL_FINE, undoes ? SQL_UNDONE : 0);
+}
+
+void statement_worked(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql_session *s = session_of(world, id, session);
+    const struct payload who = {.u32 = {session, s->pid}};
+    if (!is_on_table(s->statement.type)) {
+        control(world, id, session);
+    } else if (s->statement.sql.time_ns == 0) {
+        statement_slept(world, id, session);
+    } else {
+        session_set(world, sql_of(world, id), s, SESSION_SLEEPS);
+        s->sleep = world_after(world, s->statement.sql.time_ns, id, SQL_EVENT_SLEPT, &who);
+    }
+}
+
+/* --- its way to a core ------------------------------------------------------------------------ */
+
+static void runs(struct world *world, uint32_t id, uint32_t session, uint64_t cost_ns)
+{
+    session_set(world, sql_of(world, id), session_of(world, id, session), SESSION_RUNS);
+    session_work(world, id, session, cost_ns);
+}
+
+static void has_table(struct world *world, uint32_t id, uint32_t session)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    const struct message *question = &s->statement;
+    if (sql_table_of(world, id, question->sql.table).dropped != 0)
+        fails(world, id, session, SQL_NO_TABLE);
+    else if (question->type == SQL_UPDATE &&
+             !lock_row(world, id, session, question->sql.table, question->sql.key))
+        session_set(world, db, s, SESSION_WAITS_ROW);
+    else
+        runs(world, id, session, db->set.statement_ns);
+}
+
+void statement_locked(struct world *world, uint32_t id, uint32_t session, enum lock_end end)
+{
+    const struct sql_session *s = session_of(world, id, session);
+    if (s->state != SESSION_WAITS_TABLE && s->state != SESSION_WAITS_ROW)
+        return;
+    if (end != LOCK_GRANTED)
+        fails(world, id, session, end == LOCK_DEADLOCK ? SQL_DEADLOCK : SQL_LOCK_TIMEOUT);
+    else if (s->state == SESSION_WAITS_TABLE)
+        has_table(world, id, session);
+    else
+        runs(world, id, session, sql_of(world, id)->set.statement_ns);
+}
+
+static enum sql_error objection(const struct sql *db, const struct sql_session *s)
+{
+    const unsigned type = s->statement.type;
+    if (s->aborted != 0 && type != SQL_COMMIT && type != SQL_ROLLBACK && type != SQL_PING)
+        return SQL_ABORTED;
+    if ((s->statement.flags & SQL_PREPARED) != 0 && s->prepared == 0)
+        return SQL_NO_STATEMENT;
+    if (db->replication.standby == 0 || type == SQL_SELECT || !is_on_table(type))
+        return SQL_FINE;
+    return type == SQL_UPDATE && is_postgres(db) ? SQL_READ_ONLY_UPDATE : SQL_READ_ONLY;
+}
+
+void sql_session_ask(struct world *world, uint32_t id, uint32_t session,
+                     const struct message *question)
+{
+    struct sql *db = sql_of(world, id);
+    struct sql_session *s = sql_session(world, db, session);
+    const unsigned type = question->type, level = question->flags & SQL_LEVEL_BITS;
+    session_set(world, db, s, SESSION_RUNS);
+    s->statement = *question;
+    s->statement_ns = world->now_ns;
+    s->transaction_ns = s->in_transaction != 0 ? s->transaction_ns : world->now_ns;
+    s->in_transaction |= type == SQL_BEGIN || (question->flags & SQL_BEGINS) != 0;
+    if (level != 0 && level < SQL_LEVELS && type != SQL_SET)
+        s->transaction_level = (uint8_t)level;
+    session_deadline(world, id, session, is_on_table(type) ? db->set.statement_timeout_ns : 0);
+    const enum sql_error error = objection(db, s);
+    if (error != SQL_FINE)
+        fails(world, id, session, error);
+    else if (!is_on_table(type))
+        runs(world, id, session,
+             db->set.statement_ns < CONTROL_NS ? db->set.statement_ns : CONTROL_NS);
+    else if (lock_table(world, id, session, question->sql.table,
+                        type == SQL_SELECT ? LOCK_READ
+                        : is_on_rows(type) ? LOCK_WRITE
+                                           : LOCK_EXCLUSIVE))
+        has_table(world, id, session);
+    else
+        session_set(world, db, s, SESSION_WAITS_TABLE);
+}
