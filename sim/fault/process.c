@@ -3,6 +3,11 @@
  */
 #include "sim/fault/fault.h"
 
+#include "sim/sql/sql.h"
+
+#define STOP_WORDS "fast|smart|immediate" /* enum sql_stop */
+#define STOP_USAGE "stop NAME [smart|fast|immediate]"
+
 /* The process that the command names, which must be up; 0 with the error. */
 static uint32_t need_up(struct world *world, const struct command *command, struct error *error)
 {
@@ -42,10 +47,18 @@ bool fault_kill(struct world *world, const struct command *command, struct text 
 bool fault_stop(struct world *world, const struct command *command, struct text *answer,
                 struct error *error)
 {
-    (void)answer;
-    if (!need_count(command, 2, 2, fault_usage(command), error))
-        return false;
     uint32_t id = component_find(world, command_word(command, 1));
+    bool has_ways = id != 0 && component_at(world, id)->kind == KIND_POSTGRES;
+    uint64_t way = STOP_FAST;
+    (void)answer;
+    if (!need_count(command, 2, has_ways ? 3 : 2, has_ways ? STOP_USAGE : fault_usage(command),
+                    error))
+        return false;
+    if (command->count == 3 &&
+        !value_parse(command_word(command, 2), UNIT_CHOICE, STOP_WORDS, &way, error)) {
+        error->word = 2;
+        return false;
+    }
     if (id != 0 && restart_is_waiting(world, id)) {
         restart_by_hand(world, id);
         return true;
@@ -53,6 +66,8 @@ bool fault_stop(struct world *world, const struct command *command, struct text 
     id = need_up(world, command, error);
     if (id == 0)
         return false;
+    if (has_ways)
+        sql_of(world, id)->stop = (uint32_t)way;
     component_signal(world, id, SIGNAL_TERM);
     return true;
 }
