@@ -13,7 +13,7 @@
 void receiver_close(struct world *world, uint32_t id)
 {
     struct receiver *r = &copies_of(world, id)->receiver;
-    if (r->socket != 0 && component_at(world, id)->up)
+    if (r->socket != 0 && sql_of(world, id)->phase != SQL_DOWN)
         tcp_close(world, r->socket, id);
     if (r->copying)
         incoming_remove(world, id);

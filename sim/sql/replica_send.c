@@ -10,7 +10,7 @@
 
 static void sender_close(struct world *world, uint32_t id, struct sender *sender)
 {
-    if (sender->socket != 0 && component_at(world, id)->up)
+    if (sender->socket != 0 && sql_of(world, id)->phase != SQL_DOWN)
         tcp_close(world, sender->socket, id);
     *sender = (struct sender){0};
 }

@@ -104,6 +104,8 @@ struct waiting_for {
     uint32_t wanted, any;  /* synchronous_standby_names */
     uint32_t confirmed[3]; /* as sender.has */
     uint32_t alone;        /* 1: semi-sync has given up */
+    uint32_t oldest, unused; /* the first commit that waits for semi-sync, */
+    uint64_t oldest_ns; /* and since when */
     event_id timer;
 };
 

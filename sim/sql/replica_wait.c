@@ -139,24 +139,13 @@ static bool semi_sync_heard(struct world *world, uint32_t id)
     return c->waits.confirmed[0] != before;
 }
 
-static uint64_t oldest_wait_ns(const struct world *world, const struct sql *db)
-{
-    uint64_t since_ns = TIME_NEVER;
-    for (unsigned level = 0; level < SQL_LEVELS; level++) {
-        uint32_t first = db->waiting[level].first;
-        if (first != 0 && sql_session(world, db, first)->state_ns < since_ns)
-            since_ns = sql_session(world, db, first)->state_ns;
-    }
-    return since_ns;
-}
-
 void waits_timer(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     struct waiting_for *waits = &copies_of(world, id)->waits;
-    uint64_t since_ns = oldest_wait_ns(world, db);
+    uint64_t since_ns = waits->oldest_ns;
     copy_cancel(world, &waits->timer);
-    if (since_ns == TIME_NEVER || !replication_semi_sync(world, id))
+    if (waits->oldest <= waits->confirmed[0] || !replication_semi_sync(world, id))
         return;
     if (world->now_ns - since_ns < db->set.semi_sync_timeout_ns) {
         waits->timer =
@@ -165,6 +154,7 @@ void waits_timer(struct world *world, uint32_t id)
         return;
     }
     waits->alone = 1;
+    waits->oldest = 0;
     component_log(world, id, "[Warning] Timeout waiting for reply of binlog");
     component_log(world, id, "[Note] Semi-sync replication switched OFF.");
     trace(world, id, TRACE_SQL_ALONE, 0, 0);
@@ -181,6 +171,10 @@ bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint
                position <= waits->confirmed[level - SQL_LEVEL_REMOTE_WRITE];
     if (!replication_semi_sync(world, id) || position <= waits->confirmed[0])
         return true;
+    if (waits->oldest <= waits->confirmed[0]) {
+        waits->oldest = (uint32_t)position;
+        waits->oldest_ns = world->now_ns;
+    }
     if (waits->timer == 0)
         waits->timer = copy_after(world, id, sql_of(world, id)->set.semi_sync_timeout_ns,
                                   COPY_EVENT_SEMI_SYNC, 0);
@@ -216,7 +210,7 @@ void waits_changed(struct world *world, uint32_t id)
         sender->priority = sender->state == SENDER_FREE ? 0 : names.priority;
     }
     if (!semi_sync_is_set(sql_of(world, id)))
-        c->waits.alone = 0;
+        c->waits.alone = c->waits.oldest = 0;
     waits_heard(world, id);
     waits_timer(world, id);
     sql_commits_confirm(world, id);
