@@ -101,11 +101,11 @@ struct replay {
 };
 
 struct waiting_for {
-    uint32_t wanted, any;  /* synchronous_standby_names */
-    uint32_t confirmed[3]; /* as sender.has */
-    uint32_t alone;        /* 1: semi-sync has given up */
+    uint32_t wanted, any;    /* synchronous_standby_names */
+    uint32_t confirmed[3];   /* as sender.has */
+    uint32_t alone;          /* 1: semi-sync has given up */
     uint32_t oldest, unused; /* the first commit that waits for semi-sync, */
-    uint64_t oldest_ns; /* and since when */
+    uint64_t oldest_ns;      /* and since when */
     event_id timer;
 };
 

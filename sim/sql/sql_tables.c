@@ -90,7 +90,7 @@ static void rows_follow(struct world *world, struct sql *db, uint32_t drop, bool
         if (sql_record(world, db, place)->table != table)
             continue;
         if (gone)
-            books_lose(world, db, place, LOST_COMMAND);
+            books_lose(world, db, place, LOST_DROPPED);
         else
             books_regain(world, db, place);
     }

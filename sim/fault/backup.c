@@ -1,0 +1,160 @@
+/* What people do with a database's copies: promote, dump, base-backup, restore. */
+#include "sim/fault/fault.h"
+
+#include <string.h>
+
+#include "sim/sql/backup.h"
+#include "sim/sql/sql.h"
+
+static uint32_t database_of(struct world *world, const struct command *command, unsigned most,
+                            struct error *error)
+{
+    if (!need_count(command, 2, most, fault_usage(command), error))
+        return 0;
+    uint32_t id = need_component(world, command, 1, error);
+    if (id == 0 || sql_is_database(component_at(world, id)->kind))
+        return id;
+    error_set(error, ERROR_SQL_NO_DATABASE, 1, command_word(command, 1),
+              component_kind(world, id)->name, NULL, NULL);
+    return 0;
+}
+
+static bool refuse(const struct command *command, enum error_id why, struct error *error)
+{
+    return error_set(error, why, 1, command_word(command, 1), NULL, NULL, NULL);
+}
+
+static bool unexpected(const struct command *command, unsigned word, struct error *error)
+{
+    return error_set(error, ERROR_EXTRA_WORD, (uint16_t)word, command_word(command, word),
+                     fault_usage(command), NULL, NULL);
+}
+
+/* The word is KEY=VALUE: `value` is the command with only VALUE there. */
+static bool has_key(const struct command *command, unsigned word, const char *key,
+                    struct command *value)
+{
+    if (strncmp(command_word(command, word), key, strlen(key)) != 0)
+        return false;
+    *value = *command;
+    value->words[word].start = (uint16_t)(value->words[word].start + strlen(key));
+    return true;
+}
+
+/* A person's tool has to reach the process. */
+static bool answers(const struct world *world, const struct command *command, uint32_t id,
+                    struct error *error)
+{
+    if (!component_at(world, id)->up)
+        return refuse(command, ERROR_NOT_UP, error);
+    if (component_at(world, id)->paused)
+        return refuse(command, ERROR_IS_PAUSED, error);
+    return sql_serves(sql_of(world, id)) || refuse(command, ERROR_COPY_NOT_READY, error);
+}
+
+bool fault_promote(struct world *world, const struct command *command, struct text *answer,
+                   struct error *error)
+{
+    (void)answer;
+    uint32_t id = database_of(world, command, 2, error);
+    if (id == 0 || !answers(world, command, id, error))
+        return false;
+    return replication_promote(world, id) || refuse(command, ERROR_COPY_NO_STANDBY, error);
+}
+
+static bool back_up(struct world *world, const struct command *command, enum backup_kind kind,
+                    struct error *error)
+{
+    struct command value;
+    uint32_t id = database_of(world, command, 3, error);
+    if (id == 0)
+        return false;
+    if (kind == BACKUP_BASE && sql_dialect_of(world, id) != SQL_POSTGRES)
+        return error_set(error, ERROR_COPY_POSTGRES_ONLY, 0, command_word(command, 0),
+                         component_kind(world, id)->name, command_word(command, 1), NULL);
+    uint32_t machine = kind == BACKUP_BASE ? backup_archive_machine(world, id) : 0;
+    if (command->count == 3 && !has_key(command, 2, "to=", &value))
+        return unexpected(command, 2, error);
+    if (command->count == 3 && (machine = need_machine(world, &value, 2, error)) == 0)
+        return false;
+    backup_begin(world, id, kind, machine != 0 ? machine : component_at(world, id)->machine);
+    return true;
+}
+
+bool fault_dump(struct world *world, const struct command *command, struct text *answer,
+                struct error *error)
+{
+    (void)answer;
+    return back_up(world, command, BACKUP_DUMP, error);
+}
+
+bool fault_base_backup(struct world *world, const struct command *command, struct text *answer,
+                       struct error *error)
+{
+    (void)answer;
+    return back_up(world, command, BACKUP_BASE, error);
+}
+
+enum { FROM_DUMP, FROM_ARCHIVE, FROM_PRIMARY, FROM_NOWHERE };
+
+static bool wish_read(struct world *world, const struct command *command, uint64_t *from,
+                      struct restore_wish *wish, struct error *error)
+{
+    struct command value;
+    for (unsigned i = 2; i < command->count; i++) {
+        bool read;
+        if (has_key(command, i, "from=", &value))
+            read = need_value(&value, i, UNIT_CHOICE, "dump|archive|primary", from, error);
+        else if (has_key(command, i, "until=", &value))
+            read = need_value(&value, i, UNIT_DURATION, NULL, &wish->until_ns, error);
+        else if (has_key(command, i, "on=", &value))
+            read = (wish->machine = need_machine(world, &value, i, error)) != 0;
+        else
+            read = unexpected(command, i, error);
+        if (!read)
+            return false;
+    }
+    wish->with_log = *from == FROM_ARCHIVE;
+    return *from != FROM_NOWHERE ||
+           error_set(error, ERROR_MISSING_WORD, 1, command_word(command, 1), fault_usage(command),
+                     NULL, NULL);
+}
+
+static bool copy_anew(struct world *world, const struct command *command, uint32_t id,
+                      struct error *error)
+{
+    if (!need_count(command, 3, 3, fault_usage(command), error) ||
+        !answers(world, command, id, error))
+        return false;
+    if (*sql_text(world, id, SQL_REPLICAOF) == 0)
+        return refuse(command, ERROR_COPY_NO_STANDBY, error);
+    backup_copy_anew(world, id);
+    return true;
+}
+
+bool fault_restore(struct world *world, const struct command *command, struct text *answer,
+                   struct error *error)
+{
+    struct restore_wish wish = {.until_ns = TIME_NEVER};
+    uint64_t from = FROM_NOWHERE;
+    uint32_t id = database_of(world, command, 5, error);
+    if (id == 0 || !wish_read(world, command, &from, &wish, error))
+        return false;
+    if (from == FROM_PRIMARY)
+        return copy_anew(world, command, id, error);
+    const struct component *machine = component_at(world, component_at(world, id)->machine);
+    if (!machine->up)
+        return error_set(error, ERROR_MACHINE_OFF, 1, machine->name, NULL, NULL, NULL);
+    if (component_at(world, id)->paused)
+        return refuse(command, ERROR_IS_PAUSED, error);
+    if (*sql_text(world, id, SQL_REPLICAOF) != 0)
+        return refuse(command, ERROR_COPY_IS_STANDBY, error);
+    if (backup_restores(world, id))
+        return refuse(command, ERROR_COPY_RESTORES, error);
+    if (sql_of(world, id)->replication.standby && sql_serves(sql_of(world, id)))
+        return refuse(command, ERROR_COPY_NOT_READY, error);
+    bool base = wish.with_log && sql_dialect_of(world, id) == SQL_POSTGRES;
+    return backup_restore(world, id, &wish, answer) ||
+           error_set(error, ERROR_COPY_NONE, 1, base ? "base-backup" : "dump",
+                     command_word(command, 1), NULL, NULL);
+}
