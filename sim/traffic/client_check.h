@@ -1,0 +1,10 @@
+/* Whether a client's settings are right together. */
+#ifndef SIM_TRAFFIC_CLIENT_CHECK_H
+#define SIM_TRAFFIC_CLIENT_CHECK_H
+
+#include "sim/traffic/client.h"
+
+bool client_can_ask(uint64_t op); /* `via` counts for it */
+bool client_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
+
+#endif
