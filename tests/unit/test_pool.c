@@ -1,0 +1,355 @@
+/* Clients and workers that ask a database: the driver, the pool, and what they say. */
+#include "tests/unit/plain_world.h"
+
+#include "sim/pool/view.h"
+
+static struct world *with(const char *database)
+{
+    struct world *world = plain_open();
+    plain_say(world, "network latency=1ms");
+    plain_say(world, "machine db-1");
+    plain_say(world, "machine db-2");
+    plain_say(world, "machine app-1");
+    plain_say(world, database);
+    plain_run_ms(world, 1000);
+    return world;
+}
+
+static void done(struct world *world)
+{
+    plain_check(world);
+    plain_close(world);
+}
+
+static void holds(const char *text, const char *words)
+{
+    if (strstr(text, words) == NULL)
+        fail_msg("no \"%s\" in:\n%s", words, text);
+}
+
+static void logged(struct world *world, const char *name, const char *words)
+{
+    static char all[32768];
+    struct text text = TEXT(all);
+    text_clear(&text);
+    component_log_add(world, component_find(world, name), &text, COMPONENT_LOG_LINES);
+    holds(all, words);
+}
+
+static void reported(struct world *world, const char *name, const char *words)
+{
+    struct text text = TEXT((char[4096]){0});
+    pools_report_errors(world, component_find(world, name), &text, LANGUAGE_EN);
+    holds(text.at, words);
+}
+
+/* --- the driver ------------------------------------------------------------------------------- */
+
+static void a_client_without_op_writes_on_its_own_connections(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add mysql db on db-1");
+    plain_say(world, "add client c on app-1 to=db rate=max connections=4 count=100");
+    run_more_ms(world, 2000);
+    same(world, "c.acked", 100);
+    same(world, "db.commits", 100);
+    same(world, "db.connections", 4);
+    same(world, "c.connections", 4);
+    plain_say(world, "wipe db-1");
+    same(world, "c.acked_lost", 100);
+    done(world);
+}
+
+static void each_statement_of_a_transaction_is_a_round_trip(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1 fsync=off");
+    plain_say(world, "add client one on app-1 to=db op=update rate=max");
+    plain_say(world, "add client two on app-1 to=db op=update rate=max autocommit=no");
+    plain_say(world, "add client three on app-1 to=db op=transfer rate=max");
+    plain_say(world, "add client slow on app-1 to=db op=transfer rate=max query_time=10ms "
+                     "in_transaction=100ms");
+    run_more_ms(world, 1000);
+    between(world, "one.latency_p50", 2000000, 3000000);
+    between(world, "two.latency_p50", 4000000, 5000000);
+    between(world, "three.latency_p50", 6000000, 7200000);
+    between(world, "slow.latency_p50", 125000000, 130000000);
+    done(world);
+}
+
+static void transfers_deadlock_and_go_on(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add mysql db on db-1");
+    plain_say(world, "add client c on app-1 to=db op=transfer keys=2 rate=max connections=4 "
+                     "count=200 pool=hikari");
+    run_more_ms(world, 5000);
+    between(world, "c.deadlocks", 1, 199);
+    same(world, "c.refused", plain_metric(world, "c.deadlocks"));
+    same(world, "c.acked", 200 - plain_metric(world, "c.refused"));
+    same(world, "db.idle_in_transaction", 0);
+    reported(world, "c", "1213   Deadlock found when trying to get lock");
+    reported(world, "db", "1213");
+    done(world);
+}
+
+static void a_rest_beyond_wait_timeout_is_named(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add mysql db on db-1 wait_timeout=3");
+    plain_say(world, "add client own on app-1 to=db rate=max think=5s count=2");
+    plain_say(world, "add client plain on app-1 to=db rate=max think=5s count=2 pool=plain");
+    plain_say(world, "add client tests on app-1 to=db rate=max think=5s count=2 pool=hikari");
+    plain_say(world, "add client kept on app-1 to=db rate=max think=5s count=2 keepaliveTime=2s");
+    run_more_ms(world, 6000);
+    reported(world, "own", "2013   Lost connection to MySQL server during query");
+    reported(world, "plain", "5,000 milliseconds ago. The last packet sent successfully");
+    reported(world, "plain", "is longer than the server configured value of 'wait_timeout'.");
+    reported(world, "tests", "No database errors.");
+    logged(world, "tests", "Possibly consider using a shorter maxLifetime value.");
+    same(world, "kept.connects", 10);
+    same(world, "kept.acked", 2);
+    done(world);
+}
+
+static void a_write_is_read_back_from_the_standby(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1 synchronous_standby_names=copy");
+    plain_say(world, "link db-1 db-2 latency=20ms");
+    plain_say(world, "add postgres copy on db-2 replicaof=db");
+    run_more_ms(world, 2000);
+    plain_say(world, "add client early on app-1 to=db rate=10/s count=20 arrival=constant "
+                     "read_from=copy synchronous_commit=local");
+    plain_say(world, "add client late on app-1 to=db rate=10/s count=20 arrival=constant "
+                     "read_from=copy synchronous_commit=remote_apply");
+    run_more_ms(world, 3000);
+    same(world, "early.stale", 20);
+    same(world, "late.acked", 20);
+    same(world, "late.stale", 0);
+    done(world);
+}
+
+/* --- the pool --------------------------------------------------------------------------------- */
+
+static void a_leak_is_logged_and_seen(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1");
+    struct pool_line_sight line;
+    uint32_t leaked = 0;
+    plain_say(world, "add client c on app-1 to=db rate=max timeout=1min connection_leak=100% "
+                     "connection-timeout=3000 leakDetectionThreshold=2s");
+    run_more_ms(world, 4000);
+    logged(world, "c", "Connection leak detection triggered for org.postgresql.jdbc.PgConnection@");
+    logged(world, "c",
+           "java.sql.SQLTransientConnectionException: HikariPool-1 - Connection is not available, "
+           "request timed out after 3000ms (total=10, active=10, idle=0, waiting=0)");
+    for (uint32_t at = 0; pool_line_sight(world, component_find(world, "c"), &at, &line);)
+        leaked += line.state == POOL_LINE_LEAKED && line.since_ns < 2 * SECOND_NS;
+    assert_int_equal(leaked, 10);
+    done(world);
+}
+
+static void a_time_out_closes_an_own_connection_only(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1");
+    plain_say(world, "add client own on app-1 to=db rate=max count=1 in_transaction=2s");
+    plain_say(world, "add client pooled on app-1 to=db rate=max count=1 in_transaction=2s "
+                     "maximumPoolSize=1");
+    run_more_ms(world, 1500);
+    same(world, "own.connections", 0);
+    same(world, "pooled.timed_out", 1);
+    same(world, "pooled.pool_active", 1);
+    run_more_ms(world, 1500);
+    same(world, "own.unacked_kept", 0);
+    same(world, "pooled.unacked_kept", 1);
+    same(world, "pooled.pool_idle", 1);
+    done(world);
+}
+
+static void size_rules_and_database_change_while_it_runs(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1");
+    plain_say(world, "add postgres other on db-2");
+    plain_say(world, "add client c on app-1 to=db rate=200/s query_time=5ms maximumPoolSize=20");
+    run_more_ms(world, 1000);
+    same(world, "db.connections", 20);
+    plain_say(world, "set c maximumPoolSize=5");
+    run_more_ms(world, 100);
+    same(world, "db.connections", 5);
+    plain_say(world, "set c to=other");
+    run_more_ms(world, 1000);
+    same(world, "db.connections", 0);
+    same(world, "other.connections", 5);
+    int64_t before = plain_metric(world, "c.connects") - plain_metric(world, "c.sent");
+    plain_say(world, "set c pool=no");
+    run_more_ms(world, 1000);
+    plain_say(world, "set c rate=0/s");
+    run_more_ms(world, 100);
+    same(world, "c.connects", before + plain_metric(world, "c.sent"));
+    same(world, "other.connections", 0);
+    same(world, "c.failed", 0);
+    done(world);
+}
+
+static void a_paused_pool_does_nothing_until_it_goes_on(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1");
+    plain_say(world, "add client c on app-1 to=db rate=max connections=2 count=2 timeout=1h "
+                     "in_transaction=5s maximumPoolSize=1 connectionTimeout=2s");
+    run_more_ms(world, 1000);
+    plain_say(world, "pause c");
+    run_more_ms(world, 60000);
+    same(world, "c.pool_timeouts", 0);
+    same(world, "db.idle_in_transaction", 1);
+    plain_say(world, "resume c");
+    run_more_ms(world, 100);
+    same(world, "c.pool_timeouts", 1);
+    same(world, "c.acked", 1);
+    logged(world, "c", "Thread starvation or clock leap detected (housekeeper delta=1m900ms).");
+    done(world);
+}
+
+static void a_pool_larger_than_the_database_takes_is_told_so(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1 max_connections=13");
+    plain_say(world, "add client c on app-1 to=db rate=100/s maximumPoolSize=20");
+    run_more_ms(world, 2000);
+    same(world, "c.connections", 10);
+    same(world, "c.failed", 0);
+    reported(world, "c", "53300  FATAL:  remaining connection slots are reserved");
+    done(world);
+}
+
+/* --- workers, and wrong settings -------------------------------------------------------------- */
+
+static void a_worker_does_a_message_again_until_its_row_is_written(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add postgres db on db-1");
+    plain_say(world, "add rabbitmq jobs on db-2");
+    plain_say(world, "add worker w on app-1 from=jobs threads=4 calls=db maximumPoolSize=2 "
+                     "connectionTimeout=1s");
+    plain_say(world, "add client c on app-1 to=jobs rate=50/s count=200");
+    run_more_ms(world, 2000);
+    plain_say(world, "kill db");
+    run_more_ms(world, 3000);
+    between(world, "w.pool_timeouts", 4, 12);
+    same(world, "w.pool_pending", 4);
+    logged(world, "w", "Caused by: org.postgresql.util.PSQLException: Connection to db-1:5432");
+    plain_say(world, "start db");
+    run_more_ms(world, 10000);
+    same(world, "w.done", 200);
+    plain_say(world, "remove w");
+    run_more_ms(world, 100);
+    same(world, "db.connections", 0);
+    done(world);
+}
+
+static void wrong_settings_are_errors(void **unused)
+{
+    (void)unused;
+    static const struct {
+        const char *line;
+        unsigned error;
+    } rows[] = {{"add client c on app-1 to=db op=set", ERROR_CLIENT_NO_STORE},
+                {"add client c on app-1 to=cache op=select", ERROR_CLIENT_NO_STORE},
+                {"add client c on app-1 to=cache maximumPoolSize=5", ERROR_CLIENT_NO_SQL},
+                {"add client c on app-1 to=db pipeline=4", ERROR_CLIENT_ONLY_STORE},
+                {"add client c on app-1 to=db connectionTimeout=30", ERROR_POOL_TIMEOUT},
+                {"add client c on app-1 to=db read_from=cache", ERROR_POOL_READ_FROM},
+                {"add client c on app-1 to=db read_from=nobody", ERROR_NOTHING_NAMED},
+                {"add client c on app-1 to=db synchronous_commit=off", ERROR_POOL_LEVEL},
+                {"add client c on app-1 to=db connectTimeout=3000", ERROR_NONE}};
+    struct world *world = with("add mysql db on db-1");
+    plain_say(world, "add store cache on db-2");
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+        if (plain_try(world, rows[i].line).id != rows[i].error)
+            fail_msg("%s", rows[i].line);
+    done(world);
+}
+
+/* Whatever is changed or broken in whichever order, the gauges are the sums over the connections,
+ * and every request ends. */
+static void the_books_hold_through_changes_and_faults(void **unused)
+{
+    (void)unused;
+    static const char *const lines[] = {"set c pool=hikari",
+                                        "set c pool=plain",
+                                        "set c pool=no",
+                                        "set c maximumPoolSize=2",
+                                        "set c maximumPoolSize=8 minimumIdle=0",
+                                        "set c to=other",
+                                        "set c to=db",
+                                        "set c read_from=other",
+                                        "set c read_from=",
+                                        "set c op=transfer",
+                                        "set c op=select",
+                                        "set c in_transaction=50ms",
+                                        "set c in_transaction=0s",
+                                        "set c socketTimeout=300ms",
+                                        "set c maxLifetime=1s keepaliveTime=400ms",
+                                        "set c connectionTimeout=300ms",
+                                        "kill db",
+                                        "start db",
+                                        "start db",
+                                        "stop db",
+                                        "pause c",
+                                        "resume c",
+                                        "resume c",
+                                        "kill c",
+                                        "start c",
+                                        "start c",
+                                        "forget app-1 db-1",
+                                        "set c rate=max",
+                                        "set c rate=200/s"};
+    for (uint64_t seed = 1; seed <= 6; seed++) {
+        struct world *world = with("add postgres db on db-1");
+        struct stream dice = stream_of(seed, "test", "lines");
+        plain_say(world, "add mysql other on db-2");
+        plain_say(world, "add client c on app-1 to=db op=update keys=20 rate=200/s retry=1");
+        for (unsigned i = 0; i < 100; i++) {
+            struct pool_line_sight line;
+            int64_t idle = 0, out = 0, connecting = 0;
+            plain_try(world, lines[stream_below(&dice, sizeof lines / sizeof lines[0])]);
+            run_more_ms(world, stream_below(&dice, 400));
+            for (uint32_t at = 0; pool_line_sight(world, component_find(world, "c"), &at, &line);) {
+                idle += line.state == POOL_LINE_IDLE;
+                out += line.state > POOL_LINE_IDLE;
+                connecting += line.state == POOL_LINE_CONNECTS;
+            }
+            same(world, "c.pool_idle", idle);
+            between(world, "c.pool_active", out, out + connecting);
+        }
+        plain_try(world, "resume c");
+        plain_say(world, "set c rate=0/s");
+        run_more_ms(world, 5000);
+        same(world, "c.in_flight", 0);
+        done(world);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_client_without_op_writes_on_its_own_connections),
+        cmocka_unit_test(each_statement_of_a_transaction_is_a_round_trip),
+        cmocka_unit_test(transfers_deadlock_and_go_on),
+        cmocka_unit_test(a_rest_beyond_wait_timeout_is_named),
+        cmocka_unit_test(a_write_is_read_back_from_the_standby),
+        cmocka_unit_test(a_leak_is_logged_and_seen),
+        cmocka_unit_test(a_time_out_closes_an_own_connection_only),
+        cmocka_unit_test(size_rules_and_database_change_while_it_runs),
+        cmocka_unit_test(a_paused_pool_does_nothing_until_it_goes_on),
+        cmocka_unit_test(a_pool_larger_than_the_database_takes_is_told_so),
+        cmocka_unit_test(a_worker_does_a_message_again_until_its_row_is_written),
+        cmocka_unit_test(wrong_settings_are_errors),
+        cmocka_unit_test(the_books_hold_through_changes_and_faults),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
