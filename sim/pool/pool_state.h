@@ -99,6 +99,7 @@ struct pool_call {
     uint32_t before, after; /* among the waiting, or the ended */
     uint32_t caller;        /* 0: nobody is told */
     uint32_t pool, line;
+    uint32_t home, unused; /* the pool that it was meant for; a standby may answer */
     uint8_t state;      /* enum pool_call_state */
     uint8_t op;         /* enum pool_op */
     uint8_t step;       /* statements that were answered */

@@ -20,6 +20,7 @@ static uint32_t call_begin(struct world *world, uint32_t id, const struct pool_c
     struct pool_call *c = pool_call_at(world, id, call);
     *c = *what;
     c->asked_ns = world->now_ns;
+    c->home = c->pool;
     if (c->pool != 0 && c->op == POOL_SELECT)
         c->pool = pool_for_reading(world, id, c->pool);
     if (c->pool != 0)
@@ -90,13 +91,19 @@ static void write_ended(struct world *world, uint32_t id, const struct pool_call
     }
 }
 
+/* Rows of different databases are different rows. */
+static uint64_t row_of(const struct pool_call *c)
+{
+    return c->key ^ (uint64_t)c->home << 48;
+}
+
 /* The program knows of it from now on: a select that does not show it is stale. */
 static void write_acked(struct world *world, uint32_t id, const struct pool_call *c)
 {
     const struct pool_call read = {
         .pool = c->pool, .op = POOL_SELECT, .keyed = 1, .key = c->key, .expected = c->write};
     if (c->op != POOL_INSERT || c->keys == 0)
-        written_put(world, pools_of(world, id), c->key, c->write);
+        written_put(world, pools_of(world, id), row_of(c), c->write);
     if (c->reads_back != 0)
         call_begin(world, id, &read);
 }
@@ -146,8 +153,8 @@ void transaction_begin(struct world *world, uint32_t id, uint32_t line)
     rows_draw(world, id, c);
     if (c->numbers != 0)
         trace(world, id, TRACE_WRITE_SENT, c->write, c->key);
-    if (c->op == POOL_SELECT && c->expected == 0 && pools_of(world, id)->named == 1)
-        c->expected = written_get(world, pools_of(world, id), c->key);
+    if (c->op == POOL_SELECT && c->expected == 0)
+        c->expected = written_get(world, pools_of(world, id), row_of(c));
     transaction_go_on(world, id, line);
 }
 

@@ -55,7 +55,7 @@ static void a_client_without_op_writes_on_its_own_connections(void **unused)
     same(world, "db.commits", 100);
     same(world, "db.connections", 4);
     same(world, "c.connections", 4);
-    plain_say(world, "wipe db-1");
+    plain_say(world, "destroy db-1");
     same(world, "c.acked_lost", 100);
     done(world);
 }
