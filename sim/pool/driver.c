@@ -142,8 +142,9 @@ void driver_send(struct world *world, uint32_t id, uint32_t line, const struct m
 {
     struct pool_line *l = pool_line_at(world, id, line);
     if (l->socket == 0) {
-        const struct trouble gone = {.kind =
-                                         rested_too_long(world, l) ? TROUBLE_IDLED : TROUBLE_GONE};
+        struct trouble gone = {.kind = l->dialect == SQL_MARIADB ? TROUBLE_GONE : TROUBLE_BROKEN};
+        if (rested_too_long(world, l))
+            gone.kind = TROUBLE_IDLED;
         fail(world, id, line, l->ending.kind != TROUBLE_NONE ? l->ending : gone);
         return;
     }

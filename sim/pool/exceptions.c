@@ -65,15 +65,13 @@ bool exception_add_native(struct text *text, const struct world *world, const st
 /* {0}, {1}: ms since the last packet came and left; {2} host and port; {3} the connection. */
 static const char *const templates[TROUBLE_NOT_AVAILABLE][SQL_DIALECTS] = {
     [TROUBLE_BROKEN] = {IO_ERROR, LINK_FAILURE LAST_PACKETS, WAS_RESET},
-    [TROUBLE_GONE] = {IO_ERROR, LINK_FAILURE LAST_PACKETS, WAS_RESET},
-    [TROUBLE_IDLED] = {IO_ERROR,
-                       COMMUNICATIONS LAST_PACKETS
+    [TROUBLE_GONE] = {[SQL_MARIADB] = WAS_RESET},
+    [TROUBLE_IDLED] = {[SQL_MYSQL] = COMMUNICATIONS LAST_PACKETS
                        " is longer than the server configured value of 'wait_timeout'. You should "
                        "consider either expiring and/or testing connection validity before use in "
                        "your application, increasing the server configured values for client "
                        "timeouts, or using the Connector/J connection property "
-                       "'autoReconnect=true' to avoid this problem.",
-                       WAS_RESET},
+                       "'autoReconnect=true' to avoid this problem."},
     [TROUBLE_SILENT] = {IO_ERROR READ_TIMED_OUT, LINK_FAILURE LAST_PACKETS READ_TIMED_OUT,
                         NON_TRANSIENT "(conn={3}) Read timed out"},
     [TROUBLE_REFUSED] = {PSQL "Connection to {2} refused. Check that the hostname and port are "

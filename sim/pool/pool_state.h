@@ -29,7 +29,7 @@ enum trouble_kind {
     TROUBLE_NONE,
     TROUBLE_ANSWER,  /* the database's error */
     TROUBLE_BROKEN,  /* the connection ended */
-    TROUBLE_GONE,    /* it had ended before the statement */
+    TROUBLE_GONE,    /* it had ended before the statement: MariaDB tells the two apart */
     TROUBLE_IDLED,   /* the same, after a rest that was longer than wait_timeout */
     TROUBLE_SILENT,  /* socketTimeout */
     TROUBLE_REFUSED, /* no connection */
@@ -100,14 +100,14 @@ struct pool_call {
     uint32_t caller;        /* 0: nobody is told */
     uint32_t pool, line;
     uint32_t home, unused; /* the pool that it was meant for; a standby may answer */
-    uint8_t state;      /* enum pool_call_state */
-    uint8_t op;         /* enum pool_op */
-    uint8_t step;       /* statements that were answered */
-    uint8_t numbers;    /* 1: the pool keeps the ledger for it */
-    uint8_t keyed;      /* 1: it has its first row */
-    uint8_t reads_back; /* 1: after its OK */
-    uint8_t undoes;     /* 1: a statement failed, ROLLBACK is under way */
-    uint8_t commits;    /* 1: its transaction ends with a COMMIT */
+    uint8_t state;         /* enum pool_call_state */
+    uint8_t op;            /* enum pool_op */
+    uint8_t step;          /* statements that were answered */
+    uint8_t numbers;       /* 1: the pool keeps the ledger for it */
+    uint8_t keyed;         /* 1: it has its first row */
+    uint8_t reads_back;    /* 1: after its OK */
+    uint8_t undoes;        /* 1: a statement failed, ROLLBACK is under way */
+    uint8_t commits;       /* 1: its transaction ends with a COMMIT */
     uint32_t why, to, value_bytes;
     uint64_t keys, key, second_key, write, place;
     uint64_t expected; /* of a select: its part's last acked write of the row */

@@ -70,6 +70,10 @@ void query_aim(struct world *world, uint32_t id)
         return;
     text_add(&name, parameter_text(world, id, CLIENT_TO));
     all->own = 0;
+    if (pooled && !client_closed_loop(world, id)) { /* auto stays: no limit */
+        const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
+        parameter_put(world, id, CLIENT_CONNECTIONS, file[CLIENT_CONNECTIONS]);
+    }
     if (!pooled) {
         all->own = 1 + (parameter_get(world, id, CLIENT_KEEPALIVE) != 0 ? POOL_OWN : POOL_NONE);
         target.size = pool_limit(world, id);
@@ -96,8 +100,7 @@ static enum pool_op op_of(const struct request *r)
 static void ask_all(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
-    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    bool limited = c->pools.own == 0 && file[CLIENT_CONNECTIONS] != CLIENT_CONNECTIONS_AUTO;
+    bool limited = c->pools.own == 0 && pool_limit(world, id) != CLIENT_CONNECTIONS_AUTO;
     while (c->first.waiting.first != 0 && (!limited || c->callers < pool_limit(world, id))) {
         uint32_t request = request_pop(world, &c->first.waiting);
         struct request *r = request_at(world, request);
