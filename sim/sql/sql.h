@@ -101,7 +101,8 @@ struct sql_log {
     uint64_t checkpointing; /* LSN of the one that is under way */
     uint64_t checkpoint_began_ns;
     uint16_t checkpoint_stage, checkpoint_again;
-    uint32_t clean; /* 1: it ended in good order */
+    uint32_t clean;        /* 1: it ended in good order */
+    uint64_t binlog_lacks; /* records with RECORD_NO_BINLOG */
     event_id writer, checkpointer;
 };
 

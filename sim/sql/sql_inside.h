@@ -34,7 +34,7 @@ static inline uint64_t until_next(const struct world *world, uint64_t since_ns, 
 
 #define POSTGRES_PARAMETERS 24
 #define MYSQL_PARAMETERS    19
-#define SQL_METRICS         29
+#define SQL_METRICS         30
 extern const struct parameter postgres_parameters[], mysql_parameters[], mariadb_parameters[];
 extern const struct old_name postgres_old_names[], mysql_old_names[];
 extern const struct metric sql_metrics[];

@@ -269,6 +269,8 @@ void sql_log_cut(struct world *world, uint32_t id, uint32_t count, enum ledger_c
     files_cut(world, id, &log->wal, count);
     files_cut(world, id, &log->bin, count);
     for (; log->records.count > count; log->records.count--) {
+        log->binlog_lacks -=
+            (sql_record(world, db, log->records.count)->flags & RECORD_NO_BINLOG) != 0;
         tables_hide(world, id, log->records.count);
         books_lose(world, db, log->records.count, cause);
         memset(sql_record(world, db, log->records.count), 0, sizeof(struct sql_record));
@@ -293,8 +295,10 @@ void log_crash(struct world *world, uint32_t id, enum ledger_cause cause)
     const uint32_t kept = log_kept(world, db, cause == LOST_POWER);
     const uint32_t in_binlog = binlog_kept(world, db, cause == LOST_POWER);
     sql_log_cut(world, id, kept, cause);
-    for (uint32_t place = in_binlog + 1; db->set.log_bin != 0 && place <= kept; place++)
+    for (uint32_t place = in_binlog + 1; db->set.log_bin != 0 && place <= kept; place++) {
+        log->binlog_lacks += (sql_record(world, db, place)->flags & RECORD_NO_BINLOG) == 0;
         sql_record(world, db, place)->flags |= RECORD_NO_BINLOG;
+    }
     if (in_binlog < kept)
         files_cut(world, id, &log->bin, in_binlog);
     world_cancel(world, log->writer);

@@ -222,6 +222,9 @@ const struct metric sql_metrics[] = {
     {"up", UNIT_COUNT, READ(read_up), "1 while it takes connections", "연결을 받는 동안 1"},
     {"rows", UNIT_COUNT, READ(read_rows), "rows that were inserted or changed, in all tables",
      "모든 테이블에서 넣거나 바꾼 행"},
+    {"binlog_lacks", UNIT_COUNT, NOW(log.binlog_lacks),
+     "changes that its tables have and a crash took from the binary log: no replica gets them",
+     "테이블에는 있지만 크래시로 바이너리 로그에서 사라진 변경. 레플리카는 받지 못합니다"},
     {"memory", UNIT_SIZE, NOW(memory), "memory of its processes", "프로세스가 쓰는 메모리"},
     RESTART_METRIC_ROWS,
 };
