@@ -28,7 +28,7 @@ static bool standbys_check(const struct world *world, const char *names, uint16_
         uint32_t part = component_find(world, name);
         if (part == 0)
             return error_set(error, ERROR_NOTHING_NAMED, row, name, NULL, NULL, NULL);
-        if (!pools_can_ask(world, part) && !component_kind(world, part)->passes_on)
+        if (!pools_can_ask(world, part))
             return error_set(error, ERROR_POOL_READ_FROM, row, name,
                              component_kind(world, part)->name, NULL, NULL);
     }

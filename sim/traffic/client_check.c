@@ -93,7 +93,8 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
     struct text op = TEXT((char[32]){0});
     value_add_exact(&op, values[CLIENT_OP], UNIT_CHOICE, client_parameters[CLIENT_OP].named);
     uint16_t kind = to != 0 ? component_at(world, to)->kind : KIND_NONE;
-    if (to != 0 && !takes(kind, op.at) && !catalog[kind]->passes_on)
+    bool sql = query_op(values[CLIENT_OP]) || sql_is_spoken(kind); /* no balancer passes it on */
+    if (to != 0 && !takes(kind, op.at) && (sql || !catalog[kind]->passes_on))
         return error_set(error, ERROR_CLIENT_NO_STORE, same ? CLIENT_OP : CLIENT_TO, name,
                          catalog[kind]->name, op.at, taker_of(op.at));
     return http_check(values, error);

@@ -371,14 +371,25 @@ static uint32_t worker_leads_to(const struct world *world, uint32_t id, uint32_t
 {
     const char *from = parameter_text(world, id, WORKER_FROM);
     uint32_t queues = names_count(from);
+    if (i > queues && pools_of(world, id)->named != 0)
+        return pools_standby(world, id, i - queues - 1);
     return i < queues ? component_named(world, from, i)
                       : component_named(world, parameter_text(world, id, WORKER_CALLS), i - queues);
 }
 
 static void worker_depends(const struct world *world, uint32_t id, struct dependencies *on)
 {
-    for (uint32_t i = 0, part; (part = worker_leads_to(world, id, i)) != 0; i++)
-        dependency_add(world, on, (struct dependency){.part = part});
+    uint32_t queues = names_count(parameter_text(world, id, WORKER_FROM));
+    bool reads = parameter_get(world, id, WORKER_CALLS_OP) == POOL_SELECT;
+    for (uint32_t i = 0, part; (part = worker_leads_to(world, id, i)) != 0; i++) {
+        /* Any of its brokers will do; what it calls it needs besides. */
+        uint16_t need =
+            pools_of(world, id)->named != 0 && i >= queues ? (uint16_t)(i - queues + 1) : 0;
+        bool unused = reads ? i == queues && pools_standby(world, id, 0) != 0 : i > queues;
+        dependency_add(
+            world, on,
+            (struct dependency){.part = part, .need = need, .optional = need != 0 && unused});
+    }
 }
 
 static const struct map_rows *worker_on_map(struct world *world, uint32_t id)

@@ -260,6 +260,7 @@ static void wrong_settings_are_errors(void **unused)
     } rows[] = {{"add client c on app-1 to=db op=set", ERROR_CLIENT_NO_STORE},
                 {"add client c on app-1 to=cache op=select", ERROR_CLIENT_NO_STORE},
                 {"add client c on app-1 to=cache maximumPoolSize=5", ERROR_CLIENT_NO_SQL},
+                {"add client c on app-1 to=front op=select", ERROR_CLIENT_NO_STORE},
                 {"add client c on app-1 to=db pipeline=4", ERROR_CLIENT_ONLY_STORE},
                 {"add client c on app-1 to=db connectionTimeout=30", ERROR_POOL_TIMEOUT},
                 {"add client c on app-1 to=db read_from=cache", ERROR_POOL_READ_FROM},
@@ -268,6 +269,7 @@ static void wrong_settings_are_errors(void **unused)
                 {"add client c on app-1 to=db connectTimeout=3000", ERROR_NONE}};
     struct world *world = with("add mysql db on db-1");
     plain_say(world, "add store cache on db-2");
+    plain_say(world, "add balancer front on db-2 to=cache mode=tcp");
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (plain_try(world, rows[i].line).id != rows[i].error)
             fail_msg("%s", rows[i].line);
