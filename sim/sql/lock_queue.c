@@ -46,15 +46,20 @@ static bool buckets_grow(const struct lock_set *set)
     return true;
 }
 
+uint32_t thing_find(const struct lock_set *set, uint32_t table, uint64_t key)
+{
+    uint32_t thing = set->locks->bucket_count != 0 ? *bucket_of(set, table, key) : 0;
+    while (thing != 0 && (thing_at(set, thing)->table != table || thing_at(set, thing)->key != key))
+        thing = thing_at(set, thing)->next;
+    return thing;
+}
+
 uint32_t thing_need(const struct lock_set *set, uint32_t table, uint64_t key)
 {
     struct locks *locks = set->locks;
-    if (locks->thing_count == locks->bucket_count && !buckets_grow(set))
-        return 0;
-    uint32_t thing = *bucket_of(set, table, key);
-    for (; thing != 0; thing = thing_at(set, thing)->next)
-        if (thing_at(set, thing)->table == table && thing_at(set, thing)->key == key)
-            return thing;
+    uint32_t thing = thing_find(set, table, key);
+    if (thing != 0 || (locks->thing_count == locks->bucket_count && !buckets_grow(set)))
+        return thing;
     thing = rows_take(set->region, &locks->things, sizeof(struct lock_thing));
     if (thing == 0)
         return 0;

@@ -76,6 +76,7 @@ static inline bool claim_is_shared(const struct claim *claim)
     return claim->mode == LOCK_READ || claim->mode == LOCK_WRITE;
 }
 
+uint32_t thing_find(const struct lock_set *set, uint32_t table, uint64_t key); /* 0: it is free */
 /* NULL, 0: the world is full. */
 struct locker *locker_need(const struct lock_set *set, uint32_t session);
 uint32_t thing_need(const struct lock_set *set, uint32_t table, uint64_t key);

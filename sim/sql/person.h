@@ -5,7 +5,8 @@
 
 #include "sim/net/sql.h"
 
-#define PERSON_EVENT 201
+#define PERSON_EVENT    201
+#define PERSON_ALTER_NS (10 * MS_NS) /* unless it is said */
 
 struct person_wish {
     uint64_t key;             /* of SQL_SELECT and SQL_UPDATE */

@@ -1,0 +1,150 @@
+/* What people do to a database: long-transaction, alter-table, lock-table, drop-table. */
+#include "sim/fault/fault.h"
+
+#include "sim/sql/person.h"
+
+#define YEAR_NS (365ull * 86400 * SECOND_NS)
+
+static uint32_t need_database(struct world *world, const struct command *command,
+                              struct error *error)
+{
+    if (!need_count(command, 2, COMMAND_WORDS, fault_usage(command), error))
+        return 0;
+    uint32_t id = need_process(world, command, 1, error);
+    if (id == 0)
+        return 0;
+    const struct component *component = component_at(world, id);
+    if (!sql_is_database(component->kind))
+        return error_set(error, ERROR_SQL_NO_DATABASE, 1, component->name,
+                         component_kind(world, id)->name, NULL, NULL);
+    return component->paused
+               ? error_set(error, ERROR_IS_PAUSED, 1, component->name, NULL, NULL, NULL)
+               : id;
+}
+
+/* What stands behind `key=` in the word; NULL: it has another key. */
+static const char *value_of(const char *word, const char *key)
+{
+    char written[32];
+    struct text text = TEXT(written);
+    size_t bytes = strcspn(word, "=");
+    text_clear(&text);
+    text_add_bytes(&text, word, bytes);
+    return word[bytes] == '=' && text_same_key(written, key) ? word + bytes + 1 : NULL;
+}
+
+/* A plain number has the unit of the real setting. */
+static bool duration_read(const char *words, enum unit unit, uint64_t *ns, struct error *error)
+{
+    uint64_t times = unit == UNIT_MS ? MS_NS : 1;
+    if (!value_parse(words, unit, NULL, ns, error))
+        return false;
+    if (*ns > YEAR_NS / times)
+        return error_set(error, ERROR_OUT_OF_RANGE, 0, words, "0s", "365d", NULL);
+    *ns *= times;
+    return true;
+}
+
+static bool option_read(const struct command *command, unsigned word, struct person_wish *wish,
+                        struct error *error)
+{
+    const char *words = command_word(command, word), *value;
+    bool reads = wish->type == SQL_SELECT || wish->type == SQL_UPDATE, read;
+    uint64_t op = 0;
+    if (reads && (value = value_of(words, "op")) != NULL) {
+        read = value_parse(value, UNIT_CHOICE, "select|update", &op, error);
+        wish->type = op == 0 ? SQL_SELECT : SQL_UPDATE;
+    } else if (reads && (value = value_of(words, "key")) != NULL) {
+        read = value_parse(value, UNIT_COUNT, NULL, &wish->key, error) &&
+               (wish->key <= INT64_MAX ||
+                error_set(error, ERROR_OUT_OF_RANGE, 0, value, "0", "9223372036854775807", NULL));
+    } else if (wish->type == SQL_ALTER && (value = value_of(words, "takes")) != NULL) {
+        read = duration_read(value, UNIT_DURATION, &wish->takes_ns, error);
+    } else if ((value = value_of(words, "lock_timeout")) != NULL) {
+        read = duration_read(value, UNIT_MS, &wish->lock_timeout_ns, error);
+    } else if ((value = value_of(words, "lock_wait_timeout")) != NULL) {
+        read = duration_read(value, UNIT_SECONDS, &wish->lock_timeout_ns, error);
+    } else {
+        return error_set(error, ERROR_EXTRA_WORD, (uint16_t)word, words, fault_usage(command), NULL,
+                         NULL);
+    }
+    error->word = (uint16_t)word;
+    error->byte = (uint16_t)(value - words);
+    return read;
+}
+
+static bool end_after(struct world *world, const struct command *command, uint32_t pid,
+                      uint64_t for_ns, struct error *error)
+{
+    char session[32];
+    struct text text = TEXT(session);
+    struct command end;
+    text_add(&text, "commit=");
+    text_add_u64(&text, pid);
+    command_of(&end, command_word(command, 0), command_word(command, 1), session, "if-needed",
+               (const char *)NULL);
+    return fault_end_after(world, for_ns, &end, error);
+}
+
+static bool end_now(struct world *world, const struct command *command, struct error *error)
+{
+    uint32_t id = component_find(world, command_word(command, 1));
+    const char *session = value_of(command_word(command, 2), "commit");
+    uint64_t pid;
+    if (id != 0 && sql_is_database(component_at(world, id)->kind) && session != NULL &&
+        value_parse(session, UNIT_COUNT, NULL, &pid, error) && pid != 0)
+        person_leave(world, id, (uint32_t)pid);
+    return true;
+}
+
+static bool somebody_comes(struct world *world, const struct command *command, enum sql_type type,
+                           struct text *answer, struct error *error)
+{
+    struct person_wish wish = {.type = (uint16_t)type,
+                               .takes_ns = type == SQL_ALTER ? PERSON_ALTER_NS : 0};
+    bool stays = type == SQL_SELECT || type == SQL_LOCK;
+    if (stays && fault_if_needed(command))
+        return end_now(world, command, error);
+    uint32_t id = need_database(world, command, error);
+    const char *table = command_word(command, 2);
+    bool named = table[0] != 0 && strchr(table, '=') == NULL && strcmp(table, "for") != 0;
+    unsigned word = named ? 3 : 2;
+    uint64_t for_ns;
+    if (id == 0)
+        return false;
+    for (; word < command->count && !(stays && strcmp(command_word(command, word), "for") == 0);
+         word++)
+        if (!option_read(command, word, &wish, error))
+            return false;
+    if (!fault_duration(command, word, "for", &for_ns, error))
+        return false;
+    wish.table = sql_table(world, named ? table : "");
+    if (wish.table == SQL_NO_NUMBER)
+        return error_set(error, ERROR_SQL_TOO_MANY_TABLES, 2, table, "1000", NULL, NULL);
+    uint32_t pid = person_begin(world, id, &wish, answer);
+    return pid == 0 || for_ns == 0 || end_after(world, command, pid, for_ns, error);
+}
+
+bool fault_long_transaction(struct world *world, const struct command *command, struct text *answer,
+                            struct error *error)
+{
+    return somebody_comes(world, command, SQL_SELECT, answer, error);
+}
+
+bool fault_alter_table(struct world *world, const struct command *command, struct text *answer,
+                       struct error *error)
+{
+    return somebody_comes(world, command, SQL_ALTER, answer, error);
+}
+
+bool fault_lock_table(struct world *world, const struct command *command, struct text *answer,
+                      struct error *error)
+{
+    return somebody_comes(world, command, SQL_LOCK, answer, error);
+}
+
+bool fault_drop_table(struct world *world, const struct command *command, struct text *answer,
+                      struct error *error)
+{
+    return somebody_comes(world, command, SQL_DROP, answer, error);
+}

@@ -1,0 +1,262 @@
+/* The locks of a database alone, beside a plain list of who has what. */
+#include "dice.h"
+#include "plain_world.h"
+#include "sim/sql/lock_view.h"
+#include "sim/sql/sql.h"
+
+#define SESSIONS 9u
+#define TABLES   2u
+#define KEYS     20u
+#define THINGS   (TABLES * (KEYS + 1)) /* a table, then its rows */
+
+struct bench {
+    struct world *world;
+    uint32_t id;
+    uint8_t has[SESSIONS][THINGS]; /* enum lock_mode */
+    struct {
+        uint8_t mode; /* 0: it waits for nothing */
+        uint32_t thing;
+        uint64_t since_ns, order;
+    } wants[SESSIONS];
+    bool must_end[SESSIONS];
+    uint8_t last_end[SESSIONS];
+    uint64_t asked, timeout_ns, ends[LOCK_DEADLOCK + 1];
+};
+
+static void bench_open(struct bench *bench, const char *line)
+{
+    *bench = (struct bench){.world = plain_open()};
+    plain_say(bench->world, "machine m");
+    plain_say(bench->world, line);
+    bench->id = component_find(bench->world, "db");
+}
+
+static void takes(struct bench *bench, uint32_t session, uint32_t thing, uint8_t mode)
+{
+    for (uint32_t other = 1; other < SESSIONS; other++) {
+        uint8_t has = other != session ? bench->has[other][thing] : 0;
+        assert_true(has == 0 || (has <= LOCK_WRITE && mode <= LOCK_WRITE));
+        if (mode == LOCK_ROW && other != session && bench->has[session][thing] == 0 &&
+            bench->wants[other].mode != 0 && bench->wants[other].thing == thing)
+            assert_true(bench->wants[other].order > bench->wants[session].order);
+    }
+    if (mode > bench->has[session][thing])
+        bench->has[session][thing] = mode;
+}
+
+static bool waits_for(const struct bench *bench, uint32_t from, uint32_t to, unsigned steps)
+{
+    for (uint32_t other = 1; other < SESSIONS && steps != 0 && bench->wants[from].mode != 0;
+         other++)
+        if (bench->has[other][bench->wants[from].thing] != 0 &&
+            (other == to || waits_for(bench, other, to, steps - 1)))
+            return true;
+    return false;
+}
+
+static void wait_ends(struct bench *bench, uint32_t session, enum lock_end end)
+{
+    assert_int_not_equal(bench->wants[session].mode, 0);
+    if (end == LOCK_GRANTED)
+        takes(bench, session, bench->wants[session].thing, bench->wants[session].mode);
+    else if (end == LOCK_DEADLOCK)
+        assert_true(waits_for(bench, session, session, SESSIONS));
+    else
+        assert_int_equal(bench->world->now_ns - bench->wants[session].since_ns, bench->timeout_ns);
+    bench->wants[session].mode = 0;
+    bench->must_end[session] = end == LOCK_DEADLOCK;
+    bench->last_end[session] = (uint8_t)end;
+    bench->ends[end]++;
+}
+
+/* Only the locks hear of time: the sessions are the test's own. */
+static void passes(struct bench *bench, uint64_t ns)
+{
+    struct world *world = bench->world;
+    uint64_t until_ns = world->now_ns + ns;
+    struct event event;
+    uint32_t session;
+    while (queue_pop_until(&world->region, &world->queue, until_ns, &event)) {
+        world->now_ns = event.time_ns;
+        if (event.who != bench->id || event_what(&event) != LOCKS_EVENT)
+            continue;
+        enum lock_end end = locks_event(world, bench->id, &event, &session);
+        if (end != 0)
+            wait_ends(bench, session, end);
+    }
+    world->now_ns = until_ns;
+}
+
+static bool asks(struct bench *bench, uint32_t session, uint32_t table, uint32_t key, uint8_t mode)
+{
+    uint32_t thing = table * (KEYS + 1) + (mode == LOCK_ROW ? 1 + key : 0);
+    bench->wants[session].order = ++bench->asked;
+    if (mode == LOCK_ROW ? lock_row(bench->world, bench->id, session, table, key)
+                         : lock_table(bench->world, bench->id, session, table, mode)) {
+        takes(bench, session, thing, mode);
+        return true;
+    }
+    bench->wants[session].mode = mode;
+    bench->wants[session].thing = thing;
+    bench->wants[session].since_ns = bench->world->now_ns;
+    passes(bench, 0);
+    return false;
+}
+
+static void ends(struct bench *bench, uint32_t session)
+{
+    locks_release(bench->world, bench->id, session);
+    memset(bench->has[session], 0, THINGS);
+    bench->wants[session].mode = 0;
+    bench->must_end[session] = false;
+    passes(bench, 0);
+}
+
+static void step(struct bench *bench, struct dice *dice)
+{
+    uint32_t session = 1 + draw(dice, SESSIONS - 1), what = draw(dice, 40), waiting = 0;
+    if (bench->must_end[session] || what < 5) {
+        ends(bench, session);
+    } else if (what == 5) {
+        locks_give_up(bench->world, bench->id, session);
+        bench->wants[session].mode = 0;
+    } else if (bench->wants[session].mode == 0) {
+        asks(bench, session, draw(dice, TABLES), draw(dice, 1 + draw(dice, KEYS)),
+             (uint8_t)(what < 8    ? LOCK_EXCLUSIVE
+                       : what < 18 ? LOCK_READ + what % 2
+                                   : LOCK_ROW));
+    }
+    passes(bench, draw(dice, 300) * MS_NS);
+    for (session = 1; session < SESSIONS; session++)
+        waiting += bench->wants[session].mode != 0;
+    assert_int_equal(sql_of(bench->world, bench->id)->locks.waiting, waiting);
+}
+
+/* When all who can go on do so, nobody is left waiting: no wake-up and no deadlock was missed. */
+static void all_finish(struct bench *bench)
+{
+    const struct locks *locks = &sql_of(bench->world, bench->id)->locks;
+    for (unsigned round = 0; round < 2 * SESSIONS; round++) {
+        passes(bench, SECOND_NS);
+        for (uint32_t session = 1; session < SESSIONS; session++)
+            if (bench->wants[session].mode == 0)
+                ends(bench, session);
+    }
+    assert_int_equal(locks->waiting + locks->row_waiting + locks->thing_count, 0);
+    assert_int_equal(locks->deadlocks, bench->ends[LOCK_DEADLOCK]);
+    assert_int_equal(locks->timeouts, bench->ends[LOCK_TIMED_OUT]);
+}
+
+static void random_sessions_never_share_and_never_hang(void **state)
+{
+    static const char *const lines[] = {
+        "add postgres db on m", "add mysql db on m innodb_lock_wait_timeout=100000",
+        "add postgres db on m lock_timeout=2s",
+        "add mariadb db on m innodb_lock_wait_timeout=2 lock_wait_timeout=2"};
+    struct bench bench;
+    (void)state;
+    for (unsigned i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        bench_open(&bench, lines[i]);
+        bench.timeout_ns = i < 2 ? 0 : 2 * SECOND_NS;
+        for (uint64_t seed = 1; seed <= 100; seed++) {
+            struct dice dice = {seed};
+            for (unsigned n = 0; n < 200; n++)
+                step(&bench, &dice);
+            all_finish(&bench);
+        }
+        assert_true(bench.ends[LOCK_GRANTED] > 100 && bench.ends[LOCK_DEADLOCK] > 20);
+        assert_int_equal(bench.ends[LOCK_TIMED_OUT] != 0, bench.timeout_ns != 0);
+        plain_close(bench.world);
+    }
+}
+
+/* "db.deadlock": A has row 1 and wants 2; later B has 2 and wants 1. */
+static void deadlocks_have_the_measured_victims(void **state)
+{
+    enum { A = 1, B };
+    static const struct {
+        const char *line;
+        uint32_t later_ms, heavy, victim, after_ms;
+    } cases[] = {
+        {"add postgres db on m", 300, 0, A, 700}, {"add postgres db on m", 1500, 0, B, 1000},
+        {"add postgres db on m", 300, A, A, 700}, {"add postgres db on m", 300, B, A, 700},
+        {"add mysql db on m", 300, 0, B, 0},      {"add mysql db on m", 1500, 0, B, 0},
+        {"add mysql db on m", 300, A, B, 0},      {"add mysql db on m", 300, B, A, 0},
+        {"add mariadb db on m", 300, 0, B, 0},    {"add mariadb db on m", 300, B, A, 0}};
+    struct bench bench;
+    (void)state;
+    for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        bench_open(&bench, cases[i].line);
+        for (uint32_t key = 0; key < KEYS && cases[i].heavy != 0; key++)
+            asks(&bench, cases[i].heavy, 1, key, LOCK_ROW);
+        assert_true(asks(&bench, A, 0, 1, LOCK_ROW) && asks(&bench, B, 0, 2, LOCK_ROW));
+        assert_false(asks(&bench, A, 0, 2, LOCK_ROW));
+        passes(&bench, cases[i].later_ms * MS_NS);
+        assert_false(asks(&bench, B, 0, 1, LOCK_ROW));
+        if (cases[i].after_ms != 0) {
+            passes(&bench, cases[i].after_ms * MS_NS - 1);
+            assert_int_equal(bench.ends[LOCK_DEADLOCK], 0);
+            passes(&bench, 1);
+        }
+        assert_int_equal(bench.last_end[cases[i].victim], LOCK_DEADLOCK);
+        ends(&bench, cases[i].victim);
+        assert_int_equal(bench.last_end[A + B - cases[i].victim], LOCK_GRANTED);
+        plain_close(bench.world);
+    }
+}
+
+/* A reader stands between two ALTERs, and the first gives up. */
+static void mysql_lets_a_later_alter_go_first(void **state)
+{
+    struct bench bench;
+    (void)state;
+    for (int mysql = 0; mysql < 2; mysql++) {
+        bench_open(&bench, mysql ? "add mysql db on m" : "add postgres db on m");
+        assert_true(asks(&bench, 1, 0, 0, LOCK_READ));
+        assert_false(asks(&bench, 2, 0, 0, LOCK_EXCLUSIVE));
+        assert_false(asks(&bench, 3, 0, 0, LOCK_READ));
+        assert_false(asks(&bench, 4, 0, 0, LOCK_EXCLUSIVE));
+        assert_true(asks(&bench, 1, 0, 0, LOCK_READ) && asks(&bench, 5, 1, 0, LOCK_READ));
+        ends(&bench, 2);
+        assert_int_equal(bench.last_end[3], mysql ? 0 : LOCK_GRANTED);
+        plain_close(bench.world);
+    }
+}
+
+static void screens_see_who_waits_for_whom(void **state)
+{
+    struct world *world = plain_open();
+    struct lock_line line;
+    (void)state;
+    plain_say(world, "machine m");
+    plain_say(world, "add mysql db on m");
+    plain_say(world, "add client users on m to=db op=select rate=100/s connections=40");
+    uint32_t id = component_find(world, "db");
+    assert_false(lock_view_line(world, component_find(world, "users"), &line));
+    run_more_ms(world, 1000);
+    plain_say(world, "long-transaction db for 5s");
+    run_more_ms(world, 1000);
+    plain_say(world, "alter-table db takes=30ms");
+    run_more_ms(world, 900);
+    assert_true(lock_view_line(world, id, &line));
+    assert_string_equal(line.table, "data");
+    assert_true(line.holders == 1 && line.waiters == 41);
+    assert_true(line.holder[0].doing == LOCK_DOING_LONG_TRANSACTION &&
+                line.holder[0].since_ns == SECOND_NS && line.holder[0].waits_for == 0);
+    assert_true(line.waiter[0].doing == LOCK_DOING_ALTER && line.waiter[0].work_ns == 30 * MS_NS &&
+                line.waiter[0].waits_for == line.holder[0].pid);
+    for (unsigned i = 1; i < LOCK_VIEW_WAITERS; i++)
+        assert_true(line.waiter[i].doing == LOCK_DOING_SELECT &&
+                    line.waiter[i].waits_for == line.waiter[0].pid &&
+                    line.waiter[i].since_ns >= line.waiter[i - 1].since_ns);
+    plain_close(world);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(random_sessions_never_share_and_never_hang),
+                                       cmocka_unit_test(deadlocks_have_the_measured_victims),
+                                       cmocka_unit_test(mysql_lets_a_later_alter_go_first),
+                                       cmocka_unit_test(screens_see_who_waits_for_whom)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
