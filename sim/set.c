@@ -5,6 +5,7 @@
 #include "sim/machine_tools.h"
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
+#include "sim/net/sql.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
@@ -178,7 +179,9 @@ bool act_tell(struct world *world, const struct command *command, struct text *a
         tell = machine_tell; /* it needs kinds that stand above the machine */
     if (!tell)
         return error_set(error, ERROR_NO_TELL, 1, command_word(command, 1), NULL, NULL, NULL);
-    if (!component_at(world, id)->up)
+    const struct component *told = component_at(world, id);
+    bool says_itself = sql_is_database(told->kind) && component_at(world, told->machine)->up;
+    if (!told->up && !says_itself)
         return error_set(error, ERROR_NOT_UP, 1, command_word(command, 1), NULL, NULL, NULL);
     command_tail(&words, command, 2);
     if (tell(world, id, &words, answer, error)) {

@@ -1,6 +1,7 @@
 /* The kinds postgres, mysql and mariadb: signals, events and sockets go to who they are for. */
 #include "sim/net/process.h"
 #include "sim/sql/sql_inside.h"
+#include "sim/sql/tell.h"
 
 /* The last thing that each event does: the kernel may kill it here. */
 void sql_settle(struct world *world, uint32_t id)
@@ -217,6 +218,8 @@ const struct kind postgres_kind = {
     .parameter_count = POSTGRES_PARAMETERS + RESTART_PARAMETERS,
     .parameters = postgres_parameters,
     .old_names = postgres_old_names,
+    .tell = sql_tell,
+    .tells = POSTGRES_TELLS,
 };
 
 const struct kind mysql_kind = {
@@ -226,6 +229,8 @@ const struct kind mysql_kind = {
     .en = "MySQL 8 with InnoDB as a process: connections, locks, commits, its logs and replicas",
     .ko = "InnoDB를 쓰는 MySQL 8 프로세스입니다. 연결, 락, 커밋, 로그, 레플리카를 봅니다",
     .parameters = mysql_parameters,
+    .tell = sql_tell,
+    .tells = MYSQL_TELLS,
 };
 
 const struct kind mariadb_kind = {
@@ -235,4 +240,6 @@ const struct kind mariadb_kind = {
     .en = "MariaDB 10.11 as a process: as mysql, and without a binary log unless it is asked for",
     .ko = "MariaDB 10.11 프로세스입니다. mysql과 같고, 기본값으로는 바이너리 로그가 없습니다",
     .parameters = mariadb_parameters,
+    .tell = sql_tell,
+    .tells = MYSQL_TELLS,
 };
