@@ -7,6 +7,7 @@
  */
 #include <string.h>
 
+#include "sim/pool/pool_state.h"
 #include "sim/server/server_state.h"
 
 #define THREADS_SHOWN 40u
@@ -34,9 +35,12 @@ static const struct stack *stack_of(const struct job *j)
                                         "sun.nio.ch.FileDispatcherImpl.write0(Native Method)"};
     static const struct stack blocked = {THREAD_TIMED_WAITING, " (parking)",
                                          "java.util.concurrent.Semaphore.tryAcquire"};
+    static const struct stack follows = {THREAD_WAITING, " (parking)",
+                                         "java.util.concurrent.CompletableFuture.join"};
     switch (j->state) {
-    case JOB_AWAY:
     case JOB_CALLS:
+        return j->step == STEP_FOLLOWS ? &follows : &waits;
+    case JOB_AWAY:
         return &waits;
     case JOB_WRITES:
         return &writes;
@@ -103,13 +107,19 @@ static void pool_add(const struct world *world, uint32_t id, struct dump *dump)
 {
     static const struct stack reads = {THREAD_RUNNABLE, "",
                                        "java.net.SocketInputStream.socketRead0(Native Method)"};
+    static const struct stack borrows = {THREAD_TIMED_WAITING, " (parking)",
+                                         "com.zaxxer.hikari.util.ConcurrentBag.borrow"};
     const struct server *v = server_of(world, id);
     bool own = parameter_get(world, id, SERVER_CONNECTION_THREADS) != 0;
     uint64_t number = 0, all = resident_threads(world, id);
     dump->name = own ? "connection-" : "http-nio-80-exec-";
-    for (uint32_t job = 1; job <= v->jobs.used; job++)
-        if (job_at(world, v, job)->state != 0 && job_at(world, v, job)->thread != 0)
-            thread_add(dump, ++number, stack_of(job_at(world, v, job)));
+    for (uint32_t job = 1; job <= v->jobs.used; job++) {
+        const struct job *j = job_at(world, v, job);
+        bool pending = j->state == JOB_CALLS && (j->marks & JOB_IN_POOL) != 0 && j->line != 0 &&
+                       pool_call_at(world, id, j->line)->state == CALL_IS_WAITING;
+        if (j->state != 0 && j->thread != 0)
+            thread_add(dump, ++number, pending ? &borrows : stack_of(j));
+    }
     while (number < all)
         thread_add(dump, ++number, own ? &reads : &idle_stack);
 }

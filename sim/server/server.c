@@ -318,6 +318,12 @@ static unsigned server_asks(const struct world *world, uint32_t id)
     return calls_write(world, id) ? ASKS_WRITES : 0;
 }
 
+/* More wait for a connection to the database than have one. */
+static bool pool_is_full(const struct world *world, uint32_t id)
+{
+    return pools_of(world, id)->pending > pools_of(world, id)->active;
+}
+
 static const struct map_rows *server_on_map(struct world *world, uint32_t id)
 {
 #define CONNECTIONS                                                                                \
@@ -334,15 +340,22 @@ static const struct map_rows *server_on_map(struct world *world, uint32_t id)
         {"{threads_busy}/{loops}  waiting {queued}", "{threads_busy}/{loops}  대기 {queued}"}};
     static const struct map_rows without_bus = {
         CONNECTIONS, {"bus", "버스"}, {"{bus_down?away}", "{bus_down?끊김}"}};
+    static const struct map_rows without_connection = {
+        CONNECTIONS,
+        {"pool", "풀"},
+        {"{pool_active} in use  waiting {pool_pending}",
+         "사용 {pool_active}  대기 {pool_pending}"}};
 #undef CONNECTIONS
     if (subscription_is_away(world, id))
         return &without_bus;
+    if (pool_is_full(world, id))
+        return &without_connection;
     return parameter_get(world, id, SERVER_MODEL) == SERVER_EVENTLOOP ? &loops : &threads;
 }
 /* Without its bus it waits for that, as behind a wall. */
 static bool server_is_full(const struct world *world, uint32_t id)
 {
-    return walls_full(world, id) || subscription_is_away(world, id);
+    return walls_full(world, id) || subscription_is_away(world, id) || pool_is_full(world, id);
 }
 
 static const struct over_time server_over_time[] = {

@@ -156,6 +156,12 @@ static const char *has_no_thread(struct stage *stage, const struct part *part)
         waiting <= threads || look_number(look, part, "threads_busy") < threads ||
         (store && !runs(stage, store)))
         return NULL;
+    if (look_number(look, part, "pool_pending") > threads / 2) /* more threads would wait, too */
+        return stage_print(stage,
+                           stage_in(stage,
+                                    "the threads of %s wait for a connection to its database",
+                                    "%s의 스레드가 DB 커넥션을 기다립니다"),
+                           part->name);
     return stage_print(
         stage,
         stage_in(
@@ -171,7 +177,9 @@ static const char *only_reads(struct stage *stage, const struct part *part)
     const struct part *store = part->kind == KIND_SERVER ? store_asked(look, part) : NULL;
     if (!runs(stage, store) || look->now_ns < QUIET_NS || store->kept.acked ||
         look_number(look, store, "keys") || !look_number(look, store, "keyspace_misses") ||
-        !look_number(look, part, "calls") || look_setting(look, part, "sessions"))
+        !look_number(look, part, "calls") || look_setting(look, part, "sessions") ||
+        look_setting(look, part, "cache") || look_number(look, part, "pool_active") ||
+        look_number(look, part, "pool_idle"))
         return NULL;
     return stage_print(
         stage,
