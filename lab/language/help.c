@@ -380,14 +380,26 @@ static void guess_try(void *user, const char *name)
     nearest_try(guess->topic, name, &guess->best, &guess->distance);
 }
 
+/* What every process has is told once, of the server. */
+static bool is_told_elsewhere(const struct kind *kind, const char *topic)
+{
+    unsigned first = restart_first_row(kind);
+    int metric = metric_find(kind, topic);
+    return first < kind->parameter_count && kind != catalog[KIND_SERVER] &&
+           (parameter_find(kind, topic) >= (int)first ||
+            metric >= kind->metric_count - RESTART_METRICS);
+}
+
 static void kind_topic_add(struct text *text, const struct kind *kind, const char *topic,
                            enum language language)
 {
     if (kind_is_called(kind, topic))
         help_kind_add(text, kind, language);
     tool_add(text, kind, topic, language);
+    if (is_told_elsewhere(kind, topic))
+        return;
     for (unsigned i = 0; i < kind->parameter_count; i++)
-        if (text_same_key(topic, kind->parameters[i].name))
+        if (text_same_letters(topic, kind->parameters[i].name))
             parameter_row_add(text, kind, &kind->parameters[i], language);
     for (unsigned i = 0; i < kind->metric_count; i++)
         if (text_same_key(topic, kind->metrics[i].name))

@@ -273,6 +273,7 @@ void calls_read(struct world *world, uint32_t id)
         gone->name[0] = 0;
         gone->via = gone->sql = gone->cached = 0;
         gone->connections = LINES_USUAL;
+        gone->timeout_ns = TIMEOUT_USUAL_NS;
     }
     v->calls_end = POOL_CALLS + list.count;
     v->calls_ever = v->calls_end > v->calls_ever ? v->calls_end : v->calls_ever;

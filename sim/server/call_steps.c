@@ -11,19 +11,24 @@
 #include "sim/pool/view.h"
 #include "sim/server/server_state.h"
 
+static void patience_begins(struct world *world, uint32_t id, uint32_t job, uint64_t timeout_ns)
+{
+    struct job *j = job_at(world, server_of(world, id), job);
+    struct payload payload = {.u32 = {job}};
+    j->marks = (uint8_t)((j->marks & ~JOB_PATIENT) | (timeout_ns == 0 ? JOB_PATIENT : 0));
+    if (timeout_ns != 0)
+        j->event = world_after(world, timeout_ns, id, SERVER_EVENT_CALL, &payload);
+}
+
 void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_pool pool)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
     struct call *call = &v->calls[pool];
-    struct payload payload = {.u32 = {job}};
     v->calls_made += pool >= POOL_CALLS;
     j->pool = (uint8_t)pool;
     j->state = JOB_CALLS;
-    if (call->as.timeout_ns != 0)
-        j->event = world_after(world, call->as.timeout_ns, id, SERVER_EVENT_CALL, &payload);
-    else
-        j->marks |= JOB_PATIENT;
+    patience_begins(world, id, job, call->as.timeout_ns);
     j->node = j->moved = 0;
     if (calls_by_slots(v, pool))
         calls_draw_key(world, id, j);
@@ -70,7 +75,7 @@ bool calls_next(struct world *world, uint32_t id, uint32_t job)
     bool missed = (j->marks & JOB_MISSED) != 0;
     if (j->step == STEP_NONE)
         return false;
-    if (j->step == STEP_LOOKS && missed)
+    if (j->step == STEP_LOOKS && missed && j->call < server_of(world, id)->calls_end)
         return cache_follows(world, id, job) || step_begin(world, id, job, STEP_ASKS);
     if (j->step == STEP_ASKS && (j->marks & JOB_KEYED) != 0)
         return step_begin(world, id, job, missed ? STEP_FILLS : STEP_EVICTS);
@@ -228,12 +233,17 @@ static bool start_gives_up(struct world *world, uint32_t id)
 
 static bool call_settle(struct world *world, uint32_t id, struct server *v, uint32_t pool)
 {
-    if (v->calls[pool].calling.jobs.first == 0)
+    struct call *call = &v->calls[pool];
+    uint32_t first = call->calling.jobs.first;
+    if (first == 0)
         return false;
-    if (!v->calls[pool].as.sql)
-        return calls_get_line(world, id, (enum server_pool)pool);
-    database_ask(world, id, job_pop(world, v, &v->calls[pool].calling));
-    return true;
+    if (call->as.sql) {
+        database_ask(world, id, job_pop(world, v, &call->calling));
+        return true;
+    }
+    if ((job_at(world, v, first)->marks & JOB_PATIENT) != 0) /* a database had this place */
+        patience_begins(world, id, first, call->as.timeout_ns);
+    return calls_get_line(world, id, (enum server_pool)pool);
 }
 
 bool calls_settle(struct world *world, uint32_t id)

@@ -170,7 +170,7 @@ static void every_metric_of_a_part_can_be_reached(void **state)
     const struct kind *kind = catalog[KIND_STORE];
     const char *last = kind->metrics[kind->metric_count - 1].name;
     assert_hides(lab, last);
-    for (int i = 0; i < 6; i++)
+    for (unsigned i = 0; i < kind->metric_count / 8u; i++)
         press(lab, KEY_CODE_PAGE_DOWN);
     assert_shows(lab, last);
     assert_int_equal(lab->model.row, 0);

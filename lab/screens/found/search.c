@@ -81,6 +81,11 @@ static void add_help(struct found *found, const char *kind, const char *name, co
     text_add(&text, name);
     text_add(&text, ": ");
     text_add(&text, help);
+    /* Of a row that many kinds share, the first stands for all. */
+    for (uint32_t i = 0; i < found->count; i++)
+        if (found->rows[i].kind == FOUND_HELP && strcmp(found->rows[i].name, name) == 0 &&
+            strcmp(strchr(found->rows[i].words, ':'), strchr(words, ':')) == 0)
+            return;
     struct found_row *row = add_row(found, FOUND_HELP, words);
     if (row)
         snprintf(row->name, sizeof row->name, "%s", name);

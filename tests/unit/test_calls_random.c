@@ -1,0 +1,105 @@
+/*
+ * A server with several calls and a cache, under random faults and changes: its books agree all the
+ * time, and when all is well again no thread is left waiting.
+ */
+#include "tests/unit/dice.h"
+#include "tests/unit/plain_world.h"
+
+static const char *const begin[] = {
+    "network latency=1ms",
+    "machine users-1",
+    "machine app-1",
+    "machine db-1",
+    "machine redis-1",
+    "machine back-1",
+    "add postgres db on db-1",
+    "add mysql other on back-1",
+    "add store redis on redis-1 save=\"\"",
+    "add store counts on back-1 save=\"\"",
+    "add server mail on back-1 calls=counts,other calls_op=set,insert",
+    "add server shop on app-1 maxThreads=30 calls=db calls_keys=5 cache=redis cache_ttl=100ms "
+    "query_time=20ms connectionTimeout=1s socketTimeout=2s restart=always restart_by=docker",
+    "add client users on users-1 to=shop op=http rate=100/s connections=100 timeout=3s"};
+
+/* One that does not fit the moment is refused. */
+static const char *const events[] = {
+    "kill shop",
+    "pause shop for 700ms",
+    "kill db",
+    "restart db after 500ms",
+    "pause db for 1500ms",
+    "restart redis after 300ms",
+    "pause redis for 1500ms",
+    "restart mail after 300ms",
+    "cut app-1 db-1 for 1s",
+    "set shop single_flight=yes",
+    "set shop single_flight=yes cold=50%",
+    "set shop single_flight=no",
+    "set shop cache=\"\"",
+    "set shop cache=redis",
+    "set shop cache=counts",
+    "set shop calls=\"\"",
+    "set shop calls=db calls_op=select",
+    "set shop calls=counts calls_op=set",
+    "set shop calls=db,mail calls_op=update",
+    "set shop calls=mail,db,db,other calls_op=http,select,transfer,insert",
+    "set shop calls=other,counts calls_op=select,incr",
+    "set shop calls_optional=yes",
+    "set shop calls_optional=no",
+    "set shop calls_timeout=200ms",
+    "set shop calls_at_start=other,counts",
+    "set shop calls_at_start=db",
+    "set shop calls_at_start=\"\"",
+    "set shop maximumPoolSize=2",
+    "set shop calls_connections=3"};
+
+static void books_agree(struct world *world, uint64_t seed)
+{
+    char words[400] = "";
+    struct text why = TEXT(words);
+    if (!world_check(world, &why))
+        fail_msg("seed %llu: %s", (unsigned long long)seed, words);
+}
+
+static void one_world(uint64_t seed)
+{
+    struct dice dice = {seed};
+    struct world *world = plain_open();
+    for (size_t i = 0; i < sizeof begin / sizeof *begin; i++)
+        plain_say(world, begin[i]);
+    if (seed % 2 != 0)
+        plain_say(world, "set shop model=eventloop");
+    for (int i = 0; i < 40; i++) {
+        plain_try(world, events[draw(&dice, sizeof events / sizeof *events)]);
+        run_more_ms(world, draw(&dice, 400));
+        books_agree(world, seed);
+    }
+    run_more_ms(world, 3000);
+    plain_try(world, "start db");
+    plain_say(world, "set shop calls_at_start=\"\""); /* an INCR there may fail for ever */
+    plain_say(world, "set users rate=0/s");
+    run_more_ms(world, 120000);
+    books_agree(world, seed);
+    assert_int_equal(plain_metric(world, "shop.up"), 1);
+    assert_int_equal(plain_metric(world, "shop.threads_busy"), 0);
+    assert_int_equal(plain_metric(world, "shop.pool_pending"), 0);
+    int64_t acked = plain_metric(world, "users.acked");
+    plain_say(world, "set shop calls=db calls_op=select calls_timeout=5s");
+    plain_say(world, "set users rate=10/s arrival=constant");
+    run_more_ms(world, 5000);
+    assert_in_range(plain_metric(world, "users.acked") - acked, 40, 51);
+    plain_close(world);
+}
+
+static void nothing_is_left_waiting(void **unused)
+{
+    (void)unused;
+    for (uint64_t seed = 1; seed <= 60; seed++)
+        one_world(seed);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(nothing_is_left_waiting)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
