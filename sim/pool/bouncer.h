@@ -153,8 +153,8 @@ void bouncer_servers_tend(struct world *world, uint32_t id);
 
 /* --- bouncer_rows.c, bouncer_tell.c ----------------------------------------------------------- */
 
-extern const struct parameter bouncer_parameters[BOUNCER_PARAMETERS];
-extern const struct metric bouncer_metrics[BOUNCER_METRICS];
+extern const struct parameter bouncer_parameters[BOUNCER_PARAMETERS + RESTART_PARAMETERS];
+extern const struct metric bouncer_metrics[BOUNCER_METRICS + RESTART_METRICS];
 bool bouncer_tell(struct world *world, uint32_t id, const struct command *words,
                   struct text *answer, struct error *error);
 

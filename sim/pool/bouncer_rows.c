@@ -55,6 +55,7 @@ const struct parameter bouncer_parameters[] = {
         {"client_login_timeout", UNIT_SECONDS, 0, YEAR_NS, "60s", NULL, true,
          "how long a login waits for a database that has never answered; 0: no limit",
          "한 번도 응답하지 않은 DB를 로그인이 기다리는 시간; 0이면 제한이 없습니다"},
+    RESTART_PARAMETER_ROWS(BOUNCER_PARAMETERS),
 };
 
 static bool read_active(struct world *world, uint32_t id, struct value *value)
@@ -110,4 +111,5 @@ const struct metric bouncer_metrics[] = {
      "DB 로그인이 실패하고 있어서 끊은 클라이언트 수"},
     {"up", UNIT_COUNT, METRIC_GAUGE, 0, read_up, "1 while the process runs",
      "프로세스가 돌고 있으면 1"},
+    RESTART_METRIC_ROWS,
 };
