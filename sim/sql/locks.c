@@ -122,7 +122,7 @@ static uint32_t lightest(const struct lock_set *set, uint32_t start, uint32_t en
     return victim;
 }
 
-/* PostgreSQL lets somebody pass who only waits for his turn, when that opens the circle. */
+/* PostgreSQL lets somebody pass who only waits for a turn, when that opens the circle. */
 static bool let_pass(const struct lock_set *set, uint32_t end)
 {
     for (uint32_t session = end; session != 0; session = locker_at(set, session)->from)
@@ -144,7 +144,7 @@ static void circles_break(const struct lock_set *set, uint32_t start, bool innod
     }
 }
 
-/* PostgreSQL serves in the order of coming.  In MySQL who wants a table for himself goes before
+/* PostgreSQL serves in the order of coming.  In MySQL who wants a table alone goes before
  * all who would share it. */
 static uint32_t place_in_line(const struct lock_set *set, const struct claim *claim, bool innodb)
 {

@@ -5,12 +5,12 @@
 
 #define SOCKET_OF_POSTGRES "\"/var/run/postgresql/.s.PGSQL.5432\""
 
-/* In `persons`, at the place of his session. */
+/* In `persons`, at the place of the session. */
 struct person {
     uint32_t pid; /* 0: nobody */
     uint16_t type, table;
-    uint16_t error; /* of his last answer */
-    uint8_t holds;  /* 1: his statement is answered, his transaction open */
+    uint16_t error; /* of the last answer */
+    uint8_t holds;  /* 1: the statement is answered, the transaction open */
     uint8_t commits;
 };
 
@@ -108,7 +108,13 @@ uint32_t person_begin(struct world *world, uint32_t id, const struct person_wish
     locks_set_timeout(world, id, session, wish->lock_timeout_ns);
     sql_session_ask(world, id, session, &question);
     enum sql_error why = (enum sql_error)person_at(world, id, session)->error;
-    if (why != SQL_FINE)
+    const char *const statement[4] = {wish->type == SQL_ALTER  ? "ALTER TABLE"
+                                      : wish->type == SQL_DROP ? "DROP TABLE"
+                                                               : "LOCK TABLE"};
+    if (why == SQL_READ_ONLY && sql_dialect_of(world, id) == SQL_POSTGRES)
+        text_add_template(answer, "ERROR:  cannot execute {0} in a read-only transaction\n",
+                          statement);
+    else if (why != SQL_FINE)
         person_error_add(answer, world, id, why, wish->table);
     sql_settle(world, id);
     return why == SQL_FINE ? pid : 0;

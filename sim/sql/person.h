@@ -17,11 +17,11 @@ struct person_wish {
     uint16_t table;
 };
 
-/* Logs in and sends the statement; returns the session's pid.  `answer` gets what his client prints
+/* Logs in and sends the statement; returns the session's pid.  `answer` gets what the client prints
  * at once: 0 after a refusal or an error. */
 uint32_t person_begin(struct world *world, uint32_t id, const struct person_wish *wish,
                       struct text *answer);
-/* He commits and goes; if he still waits, he gives up.  Nothing, if he has gone. */
+/* The session commits and ends; if it still waits, it gives up.  Nothing, if it is gone. */
 void person_leave(struct world *world, uint32_t id, uint32_t pid);
 
 /* A new session; 0: `answer` has what psql or mysql prints when it cannot log in. */

@@ -61,6 +61,7 @@ size_t tell_width(const char *words, size_t bytes);                /* in letters
 void token_text(const struct token *token, char *to, size_t room); /* without its quotes */
 void tell_next(struct tell *tell);
 bool tell_is(const struct tell *tell, const char *word);
+bool tell_is_listed(const char *name, const char *words); /* which have blanks between them */
 bool tell_is_one_of(const struct tell *tell, const char *words);
 bool tell_takes(struct tell *tell, const char *words); /* all of them, or none */
 bool tell_needs(struct tell *tell, const char *words);

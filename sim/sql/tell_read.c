@@ -87,6 +87,9 @@ static uint8_t aggregate(struct query *query, enum node_type type)
 static uint8_t call(struct query *query, const char *name, const char *at)
 {
     static const char *const aggregates[] = {"count", "min", "max", "sum"};
+    static const char left_out[] =
+        "avg coalesce concat database date_trunc length lower pg_database_size "
+        "pg_sleep pg_switch_wal round sleep substr substring upper";
     struct tell *tell = query->tell;
     uint8_t arguments[2] = {0, 0};
     unsigned count = 0;
@@ -97,6 +100,8 @@ static uint8_t call(struct query *query, const char *name, const char *at)
         arguments[count++ != 0] = query_expression(query);
     tell_needs(tell, ")");
     const struct function *function = tell_function(tell, name);
+    if (function == NULL && tell_is_listed(name, left_out))
+        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
     if (function == NULL || count < function->least || count > function->most)
         return tell_fail(tell, at, "function {0}({1}) does not exist",
                          "1305 (42000): FUNCTION app.{0} does not exist", name,

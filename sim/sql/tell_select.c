@@ -22,6 +22,12 @@ static bool is_same(const struct query *query, uint8_t a, uint8_t b)
 
 static bool column_find(struct query *query, struct node *node)
 {
+    /* The real views have these: to call them unknown would be a lie. */
+    static const char left_out[] =
+        "pid usename client_port backend_start backend_xid backend_xmin query_id write_lag "
+        "flush_lag "
+        "active_pid safe_wal_size confirmed_flush_lsn transactionid virtualxid unit n_dead_tup "
+        "table_schema trx_id trx_weight trx_isolation_level";
     char name[TELL_NAME_BYTES];
     token_text(&node->token, name, sizeof name);
     const struct view_column *column = query->view != NULL ? query->view->columns : NULL;
@@ -30,6 +36,8 @@ static bool column_find(struct query *query, struct node *node)
             node->number = column->field;
             return true;
         }
+    if (query->view != NULL && tell_is_listed(name, left_out))
+        return tell_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, name);
     return tell_fail(query->tell, node->token.at, "column \"{0}\" does not exist",
                      "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);
 }

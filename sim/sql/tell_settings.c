@@ -33,15 +33,6 @@ static const char left_out[] =
     "server_id max_allowed_packet interactive_timeout thread_cache_size slow_query_log "
     "long_query_time sql_mode autocommit datadir super_read_only max_execution_time";
 
-static bool is_listed(const char *name, const char *list)
-{
-    char word[TELL_NAME_BYTES];
-    while (text_list_next(&list, word, sizeof word))
-        if (text_same_key(word, name))
-            return true;
-    return false;
-}
-
 /* In the largest unit that leaves nothing over. */
 static void postgres_add(struct text *text, uint64_t value, bool is_time)
 {
@@ -101,7 +92,7 @@ static int parameter_need(struct tell *tell, const char *name)
     int place = parameter_find(component_kind(tell->world, tell->id), name);
     if (place >= (int)restart_first_row(component_kind(tell->world, tell->id)))
         place = -1;
-    if (place < 0 && (is_listed(name, left_out) || fixed_find(tell, name) != FIXED))
+    if (place < 0 && (tell_is_listed(name, left_out) || fixed_find(tell, name) != FIXED))
         tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
     else if (place < 0)
         tell_fail(tell, NULL, "unrecognized configuration parameter \"{0}\"",
@@ -130,7 +121,7 @@ static const char *setting_name(const struct tell *tell, uint64_t row)
         return tell_is_in(tell, fixed[row - 1 - kind->parameter_count].in)
                    ? fixed[row - 1 - kind->parameter_count].name
                    : NULL;
-    if (row > restart_first_row(kind) || is_listed(kind->parameters[row - 1].name, of_the_lab))
+    if (row > restart_first_row(kind) || tell_is_listed(kind->parameters[row - 1].name, of_the_lab))
         return NULL;
     for (const struct old_name *old = kind->old_names; tell->mariadb && old->name != NULL; old++)
         if (old->parameter == row - 1)
@@ -207,9 +198,9 @@ static bool value_take(struct tell *tell, unsigned place, const char *words, uin
     text_clear(&text);
     text_add_lower(&text, words);
     if (row->unit == UNIT_BOOLEAN)
-        words = is_listed(words, "1 on true")     ? "yes"
-                : is_listed(words, "0 off false") ? "no"
-                                                  : lower;
+        words = tell_is_listed(words, "1 on true")     ? "yes"
+                : tell_is_listed(words, "0 off false") ? "no"
+                                                       : lower;
     if (parameter_parse(tell->world, row, row->unit == UNIT_CHOICE ? lower : words, value,
                         &error)) {
         memcpy(values, values_of(tell, true), kind->parameter_count * sizeof values[0]);
@@ -339,7 +330,7 @@ void tell_reload(struct tell *tell)
                                             string_at(tell->world, (ref)running)) == 0
                                    : file == running)
             continue;
-        if (!row->running || is_listed(row->name, at_start)) {
+        if (!row->running || tell_is_listed(row->name, at_start)) {
             reload_note(tell, row->name,
                         "parameter \"{0}\" cannot be changed without restarting the server");
             continue;

@@ -67,6 +67,15 @@ bool tell_is(const struct tell *tell, const char *word)
     return tell_same(tell->token.at, tell->token.bytes, word);
 }
 
+bool tell_is_listed(const char *name, const char *words)
+{
+    char word[TELL_NAME_BYTES];
+    while (text_list_next(&words, word, sizeof word))
+        if (text_same_key(word, name))
+            return true;
+    return false;
+}
+
 bool tell_is_one_of(const struct tell *tell, const char *words)
 {
     char word[32];
@@ -179,8 +188,8 @@ bool tell_fail_lab(struct tell *tell, enum error_id id, const char *word)
     if (tell->failed)
         return false;
     tell->failed = true;
-    return error_set(&tell->error, id, 0, word, component_kind(tell->world, tell->id)->name,
-                     component_at(tell->world, tell->id)->name, NULL);
+    return error_set(&tell->error, id, 0, word, NULL, component_at(tell->world, tell->id)->name,
+                     NULL);
 }
 
 bool tell_fail_syntax(struct tell *tell)
