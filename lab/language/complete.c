@@ -197,6 +197,20 @@ static void tell_offer(const struct completion *c, unsigned word)
             offer(c, command.name, "");
 }
 
+/* The options of its usage that take a value: [takes=10ms]. */
+static void options_offer(const struct completion *c, const char *name)
+{
+    const struct verb *verb = verb_find(name);
+    for (const char *at = verb ? verb->usage : ""; (at = strchr(at, '[')) != NULL;) {
+        char key[32] = "";
+        size_t bytes = strcspn(++at, "= ]") + 1;
+        if (at[bytes - 1] != '=' || bytes >= sizeof key || strncmp(at, "key=value", 9) == 0)
+            continue;
+        memcpy(key, at, bytes);
+        offer(c, key, "");
+    }
+}
+
 /* What a verb of the world takes. */
 static void verb_offer(const struct completion *c, unsigned word)
 {
@@ -211,6 +225,8 @@ static void verb_offer(const struct completion *c, unsigned word)
         parameters_offer(c, kind_named("machine"));
     else
         parts_offer(c);
+    if (word > 1)
+        options_offer(c, name);
 }
 
 static void arguments_offer(const struct completion *c, unsigned word)
