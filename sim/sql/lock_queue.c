@@ -132,6 +132,8 @@ uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *s
     uint32_t claim = behind || claim_fits(set, locker->wanted) ? 0 : thing->holders.first;
     for (; claim != 0 && count < room; claim = claim_at(set, claim)->next)
         sessions[count++] = claim_at(set, claim)->session;
+    if (claim_is_shared(wanted) && room > count + thing->unshared)
+        room = count + thing->unshared; /* behind the last of these nobody is in its way */
     for (claim = thing->waiters.first; claim != locker->wanted && count < room;
          claim = claim_at(set, claim)->next)
         if (!claim_is_shared(wanted) || !claim_is_shared(claim_at(set, claim)))

@@ -16,8 +16,8 @@ struct lock_thing {
     uint32_t table;
     uint64_t key;
     struct claim_list holders, waiters;
-    uint32_t search; /* the last one that came by */
-    uint32_t unused;
+    uint32_t search;   /* the last one that came by */
+    uint32_t unshared; /* waiters that want it alone */
 };
 
 struct claim {

@@ -36,6 +36,7 @@ static void line_leave(const struct lock_set *set, uint32_t claim)
     const struct claim *entry = claim_at(set, claim);
     struct locker *locker = locker_at(set, entry->session);
     claim_remove(set, &thing_at(set, entry->thing)->waiters, claim);
+    thing_at(set, entry->thing)->unshared -= !claim_is_shared(entry);
     events_cancel(set, locker);
     locker->wanted = 0;
     set->locks->waiting--;
@@ -167,6 +168,7 @@ static void line_join(const struct lock_set *set, uint32_t claim)
     uint64_t timeout_ns = row ? rules->row_lock_timeout_ns : rules->lock_timeout_ns;
     claim_insert(set, &thing_at(set, entry->thing)->waiters, claim,
                  place_in_line(set, entry, innodb));
+    thing_at(set, entry->thing)->unshared += !claim_is_shared(entry);
     locker->wanted = claim;
     locker->turn = ++set->locks->turns;
     set->locks->waiting++;

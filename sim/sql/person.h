@@ -30,8 +30,8 @@ uint32_t person_log_in(struct world *world, uint32_t id, struct text *answer);
 void person_error_add(struct text *text, const struct world *world, uint32_t id,
                       enum sql_error error, uint32_t table);
 
-/* What the database tells. */
-void person_answered(struct world *world, uint32_t id, uint32_t person,
+/* What the database tells.  A person's number is that of the session. */
+void person_answered(struct world *world, uint32_t id, uint32_t session,
                      const struct message *answer);
 void person_event(struct world *world, uint32_t id, const struct event *event);
 void persons_gone(struct world *world, uint32_t id);

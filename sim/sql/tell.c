@@ -108,7 +108,7 @@ static bool kill_run(struct tell *tell)
     if (tell->token.type != TOKEN_NUMBER || !datum_as(&id, DATUM_NUMBER))
         return tell_fail_syntax(tell);
     tell_next(tell);
-    uint32_t session = tell_session_of(tell, (uint64_t)id.number, 0);
+    uint32_t session = tell_session_of(tell, (uint64_t)id.number);
     if (!tell_ends(tell))
         return false;
     if ((uint64_t)id.number == tell->pid)

@@ -43,7 +43,7 @@ static void signal_send(struct query *query, const struct datum *pid, struct dat
 {
     struct tell *tell = query->tell;
     uint64_t number = number_of(pid);
-    uint32_t session = tell_session_of(tell, number, query->group.row);
+    uint32_t session = tell_session_of(tell, number);
     if (pid->type == DATUM_NULL)
         return;
     datum_put(result, DATUM_BOOLEAN, session != 0 || number == tell->pid);
@@ -75,9 +75,8 @@ static void blocking_call(struct query *query, const struct datum *arguments, st
     const struct tell *tell = query->tell;
     const struct lock_set set = lock_set_of(tell->world, tell->id);
     uint32_t sessions[BLOCKERS_SHOWN + 1];
-    uint32_t count =
-        lock_blockers(&set, tell_session_of(tell, number_of(arguments), query->group.row), sessions,
-                      BLOCKERS_SHOWN + 1);
+    uint32_t count = lock_blockers(&set, tell_session_of(tell, number_of(arguments)), sessions,
+                                   BLOCKERS_SHOWN + 1);
     struct text text = datum_text(result);
     text_add_char(&text, '{');
     for (uint32_t i = 0; i < count && i < BLOCKERS_SHOWN; i++) {

@@ -31,6 +31,7 @@ struct tell {
     struct world *world;
     uint32_t id;
     uint32_t pid;
+    uint32_t likely;     /* the session that was looked at last: a pid is mostly its */
     bool mysql, mariadb; /* of MariaDB both */
     bool vertical;       /* \G */
     bool failed;
@@ -147,8 +148,8 @@ struct function {
 extern const struct view tell_session_views[], tell_setting_views[], tell_copy_views[];
 extern const struct view_column tell_variable_columns[];
 
-/* The session with this pid, 0 none; `likely`: where to look first. */
-uint32_t tell_session_of(const struct tell *tell, uint64_t pid, uint64_t likely);
+/* The session with this pid; 0: none, or the asker's own. */
+uint32_t tell_session_of(const struct tell *tell, uint64_t pid);
 /* SQL_NO_NUMBER with the error. */
 uint16_t tell_table(struct tell *tell, const char *name, const char *at);
 const struct view *tell_view(const struct tell *tell, const char *name);
@@ -223,7 +224,7 @@ uint8_t query_expression(struct query *query);
 bool query_all_columns(struct query *query);
 bool query_read(struct query *query); /* behind the word SELECT */
 /* tell_value.c */
-void query_value(struct query *query, uint8_t node, struct datum *datum);
+void query_value(struct query *query, uint8_t index, struct datum *datum);
 /* tell_select.c: runs it and prints the answer. */
 bool query_answer(struct query *query);
 /* tell_print.c */

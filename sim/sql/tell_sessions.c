@@ -67,14 +67,15 @@ static struct sql_session session_of(const struct tell *tell, uint64_t row)
                                 .state_ns = now};
 }
 
-uint32_t tell_session_of(const struct tell *tell, uint64_t pid, uint64_t likely)
+uint32_t tell_session_of(const struct tell *tell, uint64_t pid)
 {
+    uint32_t likely = tell->likely;
     const struct sql *db = sql_of(tell->world, tell->id);
     if (pid == 0 || pid == tell->pid)
         return 0;
     if (likely != 0 && likely <= db->sessions.used &&
-        sql_session(tell->world, db, (uint32_t)likely)->pid == pid)
-        return (uint32_t)likely;
+        sql_session(tell->world, db, likely)->pid == pid)
+        return likely;
     for (uint32_t row = 1; row <= db->sessions.used; row++)
         if (sql_session(tell->world, db, row)->pid == pid)
             return row;
@@ -212,6 +213,7 @@ static void session_cell(struct tell *tell, uint64_t row, unsigned field, struct
     const struct locker *locker = locker_at(&set, (uint32_t)row);
     struct lock_claim wait;
     bool works = is_at_work(&session);
+    tell->likely = (uint32_t)row;
     if (field == FIELD_PID)
         datum_put(datum, DATUM_NUMBER, session.pid);
     else if (field == FIELD_OPENED)

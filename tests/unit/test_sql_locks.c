@@ -252,11 +252,55 @@ static void screens_see_who_waits_for_whom(void **state)
     plain_close(world);
 }
 
+/* Whatever happens to the process meanwhile, every person goes in the end and leaves no lock. */
+static void people_leave_nothing_behind(void **state)
+{
+    static const char *const kinds[] = {"add postgres db on m", "add mysql db on m",
+                                        "add mariadb db on m"};
+    static const char *const lines[] = {
+        "long-transaction db for 2s",
+        "long-transaction db op=update key=1 for 1s",
+        "alter-table db takes=300ms",
+        "alter-table db lock_timeout=200ms",
+        "lock-table db for 500ms",
+        "drop-table db other",
+        "pause db for 700ms",
+        "restart db",
+        "stop db",
+        "start db",
+        "kill-backend db",
+        "restart shop",
+        "tell db KILL 3",
+        "tell db SELECT pg_terminate_backend(pid) FROM pg_locks WHERE granted",
+        "tell db SELECT pg_cancel_backend(pid) FROM pg_locks"};
+    (void)state;
+    for (uint64_t seed = 0; seed < 30; seed++) {
+        struct dice dice = {seed};
+        struct bench bench;
+        bench_open(&bench, kinds[seed % 3]);
+        struct world *world = bench.world;
+        plain_say(world, "add client shop on m to=db op=transfer keys=3 rate=40/s connections=4 "
+                         "in_transaction=20ms");
+        for (unsigned n = 0; n < 60; n++) {
+            plain_try(world, lines[draw(&dice, sizeof lines / sizeof lines[0])]);
+            run_more_ms(world, draw(&dice, 2) * draw(&dice, 1500));
+            plain_check(world);
+        }
+        plain_say(world, "kill shop");
+        run_more_ms(world, 30000);
+        const struct sql *db = sql_of(world, bench.id);
+        assert_int_equal(db->connections + db->locks.waiting + db->locks.thing_count, 0);
+        same(world, "shop.acked_lost", 0);
+        plain_close(world);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(random_sessions_never_share_and_never_hang),
                                        cmocka_unit_test(deadlocks_have_the_measured_victims),
                                        cmocka_unit_test(mysql_lets_a_later_alter_go_first),
+                                       cmocka_unit_test(people_leave_nothing_behind),
                                        cmocka_unit_test(screens_see_who_waits_for_whom)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
