@@ -1,7 +1,9 @@
-/* What people do to a database: long-transaction, alter-table, lock-table, drop-table. */
+/* What people do to a database: long-transaction, alter-table, lock-table, drop-table,
+ * kill-backend. */
 #include "sim/fault/fault.h"
 
 #include "sim/sql/person.h"
+#include "sim/sql/sql.h"
 
 #define YEAR_NS (365ull * 86400 * SECOND_NS)
 
@@ -147,4 +149,17 @@ bool fault_drop_table(struct world *world, const struct command *command, struct
                       struct error *error)
 {
     return somebody_comes(world, command, SQL_DROP, answer, error);
+}
+
+bool fault_kill_backend(struct world *world, const struct command *command, struct text *answer,
+                        struct error *error)
+{
+    (void)answer;
+    uint32_t id = need_database(world, command, error);
+    if (id == 0 || !need_count(command, 2, 2, fault_usage(command), error))
+        return false;
+    if (!component_at(world, id)->up)
+        return error_set(error, ERROR_NOT_UP, 1, component_at(world, id)->name, NULL, NULL, NULL);
+    sql_kill_backend(world, id);
+    return true;
 }

@@ -38,11 +38,7 @@ static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
     [SQL_IDLE_IN_TRANSACTION] = {{"25P03", "FATAL:  terminating connection due to "
                                            "idle-in-transaction timeout"}},
     [SQL_IDLE_SESSION] = {{"57P05", "FATAL:  terminating connection due to idle-session timeout"}},
-    [SQL_STATEMENT_TIMEOUT] = {{"57014", "ERROR:  canceling statement due to statement timeout"},
-                               {"3024", "Query execution was interrupted, maximum statement "
-                                        "execution time exceeded"},
-                               {"1969", "Query execution was interrupted (max_statement_time "
-                                        "exceeded)"}},
+    [SQL_STATEMENT_TIMEOUT] = {{"57014", "ERROR:  canceling statement due to statement timeout"}},
     [SQL_CANCELED] = {{"57014", "ERROR:  canceling statement due to user request"},
                       {"1317", "Query execution was interrupted"}},
     [SQL_LOCK_TIMEOUT] = {{"55P03", "ERROR:  canceling statement due to lock timeout"},

@@ -81,7 +81,8 @@ struct sql_files {
 };
 struct sql_segment {
     uint64_t begin, end; /* LSNs: of its first byte, and when it is full */
-    uint32_t file, unused;
+    uint32_t file;
+    uint32_t joined; /* 1: it stands for several */
 };
 
 struct sql_log {

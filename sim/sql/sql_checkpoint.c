@@ -117,7 +117,7 @@ void checkpoint_synced(struct world *world, uint32_t id, enum file_error error)
     log->checkpoint = log->checkpointing;
     log->checkpoint_stage = CHECKPOINT_NONE;
     db->checkpoints++;
-    files_forget_before(world, &log->wal, needed < log->checkpoint ? needed : log->checkpoint);
+    files_forget_before(world, db, &log->wal, needed < log->checkpoint ? needed : log->checkpoint);
     if (!is_postgres(db))
         files_reserve(world, id, 0);
     if (log->checkpoint_again != 0)
@@ -125,7 +125,7 @@ void checkpoint_synced(struct world *world, uint32_t id, enum file_error error)
     else if (db->phase == SQL_RECOVERS || db->phase == SQL_ENDS)
         life_checkpointed(world, id);
     else
-        checkpoint_turn(world, id);
+        log_turn(world, id);
 }
 
 void checkpoint_changed(struct world *world, uint32_t id)

@@ -118,7 +118,7 @@ void commits_turn(struct world *world, uint32_t id)
     struct sql *db = sql_of(world, id);
     uint32_t session;
     while ((session = db->committing.first) != 0 && db->failing == 0 &&
-           sql_session(world, db, session)->place <= log_safe(db)) {
+           sql_session(world, db, session)->place <= log_safe(world, db)) {
         row_list_take_out(session_links(world, db), &db->committing, session);
         is_local(world, id, session);
     }

@@ -11,6 +11,8 @@
 
 #define BINLOG_BYTES (1ull << 30) /* max_binlog_size */
 #define REDO_FILES   32u
+#define FILES_MOST                                                                                 \
+    8u /* of a WAL or redo log: older segments become one, for a world has few files */
 
 static struct sql_segment *last_of(const struct world *world, const struct sql_files *files)
 {
@@ -63,6 +65,40 @@ static void name_add(struct text *name, const struct sql *db, const struct sql_f
     }
 }
 
+static void segments_take_out(struct world *world, struct sql_files *files, uint32_t first,
+                              uint32_t count)
+{
+    if (count == 0)
+        return;
+    files->segments.count -= count;
+    memmove(segment_at(world, files, first), segment_at(world, files, first + count),
+            (files->segments.count - first) * sizeof(struct sql_segment));
+    memset(segment_at(world, files, files->segments.count), 0, count * sizeof(struct sql_segment));
+}
+
+static bool is_on_disk(const struct world *world, const struct sql_segment *segment)
+{
+    return file_at(world, segment->file)->durable == segment->end - segment->begin;
+}
+
+static void segments_join(struct world *world, const struct sql *db, struct sql_files *files)
+{
+    uint64_t written;
+    while (files->segments.count >= FILES_MOST) {
+        struct sql_segment *first = segment_at(world, files, 0), *next = first + 1;
+        if (!is_on_disk(world, first) || !is_on_disk(world, next) ||
+            file_append(world, first->file, 0, &written) != FILE_OK)
+            return;
+        file_remove(world, next->file);
+        file_append(world, first->file, next->end - next->begin, &written);
+        file_settle(world, first->file);
+        file_rename(world, first->file, is_postgres(db) ? "pg_wal/older" : "ib_redo_older");
+        first->end = next->end;
+        first->joined = 1;
+        segments_take_out(world, files, 1, 1);
+    }
+}
+
 static enum file_error segment_add(struct world *world, uint32_t id, struct sql_files *files)
 {
     const struct sql *db = sql_of(world, id);
@@ -71,6 +107,8 @@ static enum file_error segment_add(struct world *world, uint32_t id, struct sql_
     enum file_error error = is_postgres(db) ? files_reserve(world, id, 0) : FILE_OK;
     if (error != FILE_OK)
         return error;
+    if (files == &db->log.wal)
+        segments_join(world, db, files);
     files->number++;
     text_clear(&text);
     name_add(&text, db, files);
@@ -184,6 +222,8 @@ void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32
     }
     if (last != NULL)
         file_truncate(world, last->file, lsn - last->begin);
+    if (last != NULL && last->joined != 0 && lsn < last->end)
+        last->end = lsn;
     files->written_lsn = files->written_lsn < lsn ? files->written_lsn : lsn;
     files->synced_lsn = files->synced_lsn < lsn ? files->synced_lsn : lsn;
     files->written = at_most(files->written, place);
@@ -191,17 +231,20 @@ void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32
     files->wanted = at_most(files->wanted, place);
 }
 
-void files_forget_before(struct world *world, struct sql_files *files, uint64_t lsn)
+void files_forget_before(struct world *world, const struct sql *db, struct sql_files *files,
+                         uint64_t lsn)
 {
     uint32_t gone = 0;
     while (gone < files->segments.count && segment_at(world, files, gone)->end <= lsn)
         file_remove(world, segment_at(world, files, gone++)->file);
-    if (gone == 0)
+    segments_take_out(world, files, 0, gone);
+    struct sql_segment *first = files->segments.count != 0 ? segment_at(world, files, 0) : NULL;
+    if (is_postgres(db))
+        lsn -= lsn % WAL_SEGMENT_BYTES;
+    if (first == NULL || first->joined == 0 || lsn <= first->begin || !is_on_disk(world, first))
         return;
-    files->segments.count -= gone;
-    memmove(segment_at(world, files, 0), segment_at(world, files, gone),
-            files->segments.count * sizeof(struct sql_segment));
-    memset(segment_at(world, files, files->segments.count), 0, gone * sizeof(struct sql_segment));
+    first->begin = lsn;
+    file_truncate(world, first->file, first->end - lsn);
 }
 
 void files_begin_anew(struct world *world, uint32_t id, struct sql_files *files)

@@ -77,7 +77,8 @@ void files_synced(struct world *world, uint32_t id, struct sql_files *files);
 uint32_t files_durable(const struct world *world, const struct sql *db,
                        const struct sql_files *files);
 void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t place);
-void files_forget_before(struct world *world, struct sql_files *files, uint64_t lsn);
+void files_forget_before(struct world *world, const struct sql *db, struct sql_files *files,
+                         uint64_t lsn);
 /* What they have is on the disk, and the next byte goes to a new file, behind the end of the log.
  */
 void files_begin_anew(struct world *world, uint32_t id, struct sql_files *files);
@@ -98,7 +99,7 @@ void log_commit(struct world *world, uint32_t id, bool waits);
 /* Does all that can be done now, and tells who waits for it. */
 void log_turn(struct world *world, uint32_t id);
 /* Commits up to this place have waited for the own disk as long as they must. */
-uint32_t log_safe(const struct sql *db);
+uint32_t log_safe(const struct world *world, const struct sql *db);
 void log_synced(struct world *world, uint32_t id, const struct payload *payload);
 void log_writer(struct world *world, uint32_t id);
 /* How many records a kill, or a power cut, would leave. */

@@ -313,8 +313,6 @@ void sql_kill_backend(struct world *world, uint32_t id)
     life_gone(world, id, LOST_KILL);
     sql_of(world, id)->restarts = 1;
     boots(world, id);
-    if (component_at(world, id)->paused != 0)
-        tcp_process_paused(world, id);
     sql_settle(world, id);
 }
 

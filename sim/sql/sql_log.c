@@ -203,11 +203,17 @@ void log_changed(struct world *world, uint32_t id)
     log_turn(world, id);
 }
 
-uint32_t log_safe(const struct sql *db)
+/* What does not fit into the redo log waits for a checkpoint, whatever the settings. */
+uint32_t log_safe(const struct world *world, const struct sql *db)
 {
-    if (db->set.log_bin != 0)
-        return db->log.decided;
-    return is_postgres(db) || db->set.flush_at_commit == 1 ? db->log.wal.synced : db->log.whole;
+    const struct sql_log *log = &db->log;
+    if (is_postgres(db))
+        return log->wal.synced;
+    const uint32_t fits = sql_log_place(world, db, log->checkpoint + db->set.log_bytes);
+    const uint32_t safe = db->set.log_bin != 0           ? log->decided
+                          : db->set.flush_at_commit == 1 ? log->wal.synced
+                                                         : log->whole;
+    return safe < fits ? safe : fits;
 }
 
 void log_synced(struct world *world, uint32_t id, const struct payload *payload)
@@ -365,8 +371,8 @@ void sql_log_settle(struct world *world, uint32_t id)
     log->whole = log->records.count;
     sql_log_replay(world, id, log->records.count);
     file_settle(world, db->data_file);
-    files_forget_before(world, &log->wal, UINT64_MAX);
-    files_forget_before(world, &log->bin, UINT64_MAX);
+    files_forget_before(world, db, &log->wal, UINT64_MAX);
+    files_forget_before(world, db, &log->bin, UINT64_MAX);
     files_begin_anew(world, id, &log->wal);
     log_begin_binlog(world, id);
     log->checkpoint = log->checkpointing = log->end;

@@ -1,6 +1,6 @@
 /*
- * Whole worlds: a busy store against the bare handling of as many events, and the way back in a
- * lesson's and in a busy world against a plain copy of the same state.
+ * Whole worlds: a busy store and database against the bare handling of as many events, and the way
+ * back in a lesson's and in a busy world against a plain copy of the same state.
  */
 #include <string.h>
 
@@ -20,6 +20,14 @@ static const char lesson[] = "seed 7\n"
                              "add store cache on redis-1 save=\"60 1000\" appendonly=yes\n"
                              "add client orders on app-1 to=cache op=set rate=1000/s value=100B\n"
                              "run 1s\n";
+
+static const char transfers[] =
+    "seed 3\n"
+    "machine db-1 cores=4 fsync=1ms\n"
+    "machine app-1\n"
+    "add postgres db on db-1\n"
+    "add client bank on app-1 to=db op=transfer keys=100000 rate=2000/s maximumPoolSize=20\n"
+    "run 60s\n";
 
 static struct session *session_of(const char *script, uint64_t history_bytes)
 {
@@ -58,12 +66,12 @@ static double bare_seconds(uint64_t events)
     return seconds;
 }
 
-static void busy_store(void)
+static void busy_world(const char *work, const char *script, double goal)
 {
     double ours[3], bare = 0;
     uint64_t events = 0;
     for (int round = 0; round < 3; round++) {
-        struct session *session = session_of(busy, 0);
+        struct session *session = session_of(script, 0);
         double start = clock_seconds();
         session_finish(session, TIME_NEVER);
         ours[round] = clock_seconds() - start;
@@ -72,10 +80,9 @@ static void busy_store(void)
         bare += bare_seconds(events) / 3;
     }
     qsort(ours, 3, sizeof ours[0], compare_doubles);
-    printf("60 simulated s of 20,000 writes/s   %.2f s (goal 3), %.1f M events/s, %.1f times the "
-           "bare queue\n",
-           ours[1], (double)events / ours[1] / 1e6, ours[1] / bare);
-    keep_goal("60 simulated s of 20,000 writes/s", ours[1], "s", AT_MOST, 3);
+    printf("%s   %.2f s (goal %.0f), %.1f M events/s, %.1f times the bare queue\n", work, ours[1],
+           goal, (double)events / ours[1] / 1e6, ours[1] / bare);
+    keep_goal(work, ours[1], "s", AT_MOST, goal);
 }
 
 enum { TRIES = 15 };
@@ -154,7 +161,8 @@ static void way_back(const char *name, const char *script, unsigned minutes, uns
 int main(void)
 {
     setvbuf(stdout, NULL, _IOLBF, 0);
-    busy_store();
+    busy_world("60 simulated s of 20,000 writes/s", busy, 3);
+    busy_world("60 simulated s of 2,000 transactions/s", transfers, 2);
     puts("going back, median / worst (goals: 100 ms in the last 10 min, 500 ms in an hour, 256 "
          "MiB)");
     way_back("lesson", lesson, 10, 10, 100);
