@@ -343,8 +343,8 @@ static const struct map_rows *server_on_map(struct world *world, uint32_t id)
     static const struct map_rows without_connection = {
         CONNECTIONS,
         {"pool", "풀"},
-        {"{pool_active} in use  waiting {pool_pending}",
-         "사용 {pool_active}  대기 {pool_pending}"}};
+        {"{pool_active}/{pool_active+pool_idle}  waiting {pool_pending}",
+         "{pool_active}/{pool_active+pool_idle}  대기 {pool_pending}"}};
 #undef CONNECTIONS
     if (subscription_is_away(world, id))
         return &without_bus;
