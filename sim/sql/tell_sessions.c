@@ -119,13 +119,13 @@ static const char *statement_words(unsigned type, bool mysql)
     case SQL_ROLLBACK:
         return "ROLLBACK";
     case SQL_SELECT:
-        return "SELECT * FROM {0} WHERE id = {1}";
+        return "SELECT * FROM {0} WHERE id={1}";
     case SQL_INSERT:
         return mysql ? "INSERT INTO {0} VALUES (?)" : "INSERT INTO {0} VALUES ($1)";
     case SQL_UPDATE:
-        return "UPDATE {0} SET n = n + 1 WHERE id = {1}";
+        return "UPDATE {0} SET n=n+1 WHERE id={1}";
     case SQL_ALTER:
-        return "ALTER TABLE {0} ADD COLUMN note text";
+        return "ALTER TABLE {0} ADD note text";
     case SQL_LOCK:
         return mysql ? "LOCK TABLES {0} WRITE" : "LOCK TABLE {0}";
     case SQL_DROP:
