@@ -95,12 +95,13 @@ foreach(seed IN ITEMS 1130 1171)
   add_test(NAME messages_of_seed_${seed} COMMAND test_messages_random 1 ${seed})
 endforeach()
 add_test(NAME many_records COMMAND test_log_random 10 3)
+add_test(NAME many_commits COMMAND test_sql_copies_random 60 7)
 add_test(NAME many_buses COMMAND test_bus_random 8 3)
 add_test(NAME many_at_risk COMMAND test_at_risk 150)
 add_test(NAME many_hidden COMMAND test_app_hidden 99)
 set_tests_properties(messages_of_seed_1130 messages_of_seed_1171 PROPERTIES LABELS large)
-set_tests_properties(many_random_worlds many_messages many_records many_buses many_at_risk many_hidden PROPERTIES LABELS "all;large")
-set_tests_properties(many_random_worlds many_messages messages_of_seed_1130 messages_of_seed_1171 many_records many_buses
+set_tests_properties(many_random_worlds many_messages many_records many_commits many_buses many_at_risk many_hidden PROPERTIES LABELS "all;large")
+set_tests_properties(many_random_worlds many_messages messages_of_seed_1130 messages_of_seed_1171 many_records many_commits many_buses
                      many_at_risk many_hidden PROPERTIES COST 10 TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/term/CMakeLists.txt)
