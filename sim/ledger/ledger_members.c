@@ -175,6 +175,27 @@ void ledger_left(struct world *world, uint32_t id)
     }
 }
 
+/* A member that is down and has lost its disk will not answer for the writes: until its client
+ * goes elsewhere, the copy that runs and has most of them does. */
+static uint32_t member_or_heir(const struct world *world, const struct ledger_account *account)
+{
+    uint32_t from = account->member, heir = from;
+    if (from == 0 || member_at(world, from)->answers != 0)
+        return from;
+    const struct ledger_sums own = account_sums(world, account, from);
+    if (own.there != 0 || own.lost[LOST_DISK] == 0)
+        return from;
+    uint64_t most = 0;
+    for (uint32_t i = member_at(world, from)->next; i != from; i = member_at(world, i)->next) {
+        uint64_t there = account_sums(world, account, i).there;
+        if (member_at(world, i)->answers != 0 && there > most) {
+            most = there;
+            heir = i;
+        }
+    }
+    return heir;
+}
+
 /* Of the old place and the new one, which once copied it, the one that has more answers. */
 uint32_t ledger_authority(const struct world *world, const struct ledger_account *account)
 {
@@ -183,7 +204,7 @@ uint32_t ledger_authority(const struct world *world, const struct ledger_account
         return from; /* it was never copied: the way there need not be looked for */
     uint32_t reached = member_reached(world, account);
     if (reached == 0 || reached == from)
-        return from;
+        return member_or_heir(world, account);
     bool kept =
         account->left != 0 && is_master(world, from) &&
         account_sums(world, account, from).there > account_sums(world, account, reached).there;
