@@ -6,7 +6,8 @@
 #include "lab/app/screens.h"
 #include "lab/canvas/canvas.h"
 
-#define ROWS_MOST (HOME_LESSONS + 3 + HOME_ENTRIES)
+#define ROWS_MOST   (HOME_LESSONS + 3 + HOME_ENTRIES)
+#define ROWS_AROUND 29 /* of a large screen: all but the list of lessons */
 
 uint32_t home_plug(const struct model *model)
 {
@@ -33,7 +34,8 @@ void home_listed(const struct model *model, struct listed *listed)
             listed->at[listed->count++] = i;
     }
     uint32_t half = (listed->count + own + 1) / 2;
-    listed->left = home_is_large(model) || half > listed->count ? listed->count : half;
+    listed->asks = home_is_large(model) && (int)listed->count + own + ROWS_AROUND <= model->rows;
+    listed->left = listed->asks || half > listed->count ? listed->count : half;
 }
 
 static uint32_t rows_of(const struct model *model, uint32_t rows[ROWS_MOST])

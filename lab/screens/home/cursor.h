@@ -10,9 +10,10 @@ uint32_t home_plug(const struct model *model); /* its place in the list; lesson_
 struct listed {
     uint32_t at[HOME_LESSONS];
     uint32_t count, left;
+    bool asks; /* one column has room for all, with what each lesson asks */
 };
 void home_listed(const struct model *model, struct listed *listed);
-bool home_is_large(const struct model *model); /* one column, with what each lesson asks */
+bool home_is_large(const struct model *model);
 
 void home_step(struct model *model, int by);
 int home_steps_to(const struct model *model, uint32_t row); /* from the cursor */

@@ -21,7 +21,7 @@ static struct entry title_of(const struct model *model, uint32_t row, const char
 
 /* --- lessons ---------------------------------------------------------------------------------- */
 
-static struct table_row lesson_row(struct stage *stage, uint32_t at)
+static struct table_row lesson_row(struct stage *stage, uint32_t at, bool asks)
 {
     const struct model *model = stage->model;
     const struct home *home = &model->home;
@@ -35,14 +35,13 @@ static struct table_row lesson_row(struct stage *stage, uint32_t at)
           .style = STYLE_ACTION},
          title_of(model, at, text->title),
          {state, .style = STYLE_DIM},
-         {home_is_large(model) ? stage_print(stage, " %s", text->asks) : "", STYLE_DIM,
-          .runs_on = true}},
+         {asks ? stage_print(stage, " %s", text->asks) : "", STYLE_DIM, .runs_on = true}},
         spot_row(home_steps_to(model, at))};
 }
 
 /* `rows` has room for a heading and two rows a lesson; `airy`: a blank one before each. */
 static struct table column_of(struct stage *stage, const uint32_t *at, uint32_t count, bool airy,
-                              struct table_row *rows)
+                              bool asks, struct table_row *rows)
 {
     const struct home *home = &stage->model->home;
     struct table table = {
@@ -54,7 +53,7 @@ static struct table column_of(struct stage *stage, const uint32_t *at, uint32_t 
             rows[table.count++] = (struct table_row){
                 .at = {{stage_say(stage, WORD_GROUP_OWN), STYLE_STRONG, .runs_on = true}}};
         table.place = home->cursor == at[i] ? table.count : table.place;
-        rows[table.count++] = lesson_row(stage, at[i]);
+        rows[table.count++] = lesson_row(stage, at[i], asks);
     }
     return table;
 }
@@ -80,9 +79,9 @@ void lessons_draw(struct canvas *canvas, const void *what)
     home_listed(stage->model, &listed);
     const struct phrase heading = heading_of(stage, &listed);
     bool airy = 2 * (int)listed.left + 2 <= canvas->rows;
-    const struct table left = column_of(stage, listed.at, listed.left, airy, rows);
+    const struct table left = column_of(stage, listed.at, listed.left, airy, listed.asks, rows);
     const struct table right = column_of(stage, listed.at + listed.left, listed.count - listed.left,
-                                         airy, rows + left.count);
+                                         airy, listed.asks, rows + left.count);
     enum { ALL, HEADING, COLUMNS, LEFT, RIGHT, BOXES };
     const struct box boxes[BOXES] = {
         [HEADING] = {.rows = {1, 0, !listed.count}, .draw = text_draw, .what = &heading},
