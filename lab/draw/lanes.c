@@ -92,6 +92,20 @@ void band_draw(struct canvas *canvas, const void *what)
         band_words(canvas, band);
 }
 
+void places_taken_draw(struct canvas *canvas, const void *what)
+{
+    const struct places_taken *places = what;
+    int step = places->count > 0 ? (int)((canvas->columns + 1) / places->count) : 0;
+    for (int row = 0; row < canvas->rows; row++) {
+        if (step < APART)
+            fill_row(canvas, row, 0, canvas->columns,
+                     fill_cells(places->taken, places->count, canvas->columns), places->fill);
+        for (int i = 0; step >= APART && i < places->count; i++)
+            fill_row(canvas, row, i * step, step - 1, i < places->taken ? step - 1 : 0,
+                     places->fill);
+    }
+}
+
 /* --- lanes ------------------------------------------------------------------------------------ */
 
 struct lane_columns {

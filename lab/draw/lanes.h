@@ -21,6 +21,13 @@ struct band {
 };
 void band_draw(struct canvas *canvas, const void *what);
 
+/* Equal places side by side, of which the first ones are taken; a bar where they have no room. */
+struct places_taken {
+    int64_t taken, count;
+    enum fill fill;
+};
+void places_taken_draw(struct canvas *canvas, const void *what);
+
 /* A label, a band, what it comes to, and a remark: each in a column that all lanes share. */
 struct lane {
     struct phrase label, words, remark;

@@ -63,6 +63,9 @@ void look_waits_take(struct look_waits *waits, struct world *world,
     for (uint32_t id = 0; log && waits->share_count < WAITS_ROWS &&
                           (id = component_next(world, id, KIND_WORKER)) != 0;)
         share_take(&waits->shares[waits->share_count++], world, log, id);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lock_view_line(world, id, &waits->table))
+            break;
     alert_take(&waits->alert, world);
     snprintf(state, sizeof state, "%s.state", waits->alert.name);
     waits->alert.hidden = waits->alert.name[0] && hidden && hidden(user, state);

@@ -1,12 +1,14 @@
 /*
  * Who waits for what, where no metric says it: a balancer's checks of each server, each worker's
- * share of a log, and an alert on its way to the phone.  A part of the snapshot (look.h).
+ * share of a log, an alert on its way to the phone, and the line in front of a table.  A part of
+ * the snapshot (look.h).
  */
 #ifndef LAB_LOOK_LOOK_WAITS_H
 #define LAB_LOOK_LOOK_WAITS_H
 
 #include "sim/balance/backend_view.h"
 #include "sim/monitor/monitor.h"
+#include "sim/sql/lock_view.h"
 
 #define WAITS_ROWS 16 /* further ones are left out */
 
@@ -37,6 +39,7 @@ struct look_waits {
     struct look_share shares[WAITS_ROWS];
     uint32_t backend_count, share_count;
     struct look_alert alert;
+    struct lock_line table; /* of the first database in which somebody has a lock */
 };
 
 /* `hidden` says whether a metric is; it may be NULL. */

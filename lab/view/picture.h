@@ -24,8 +24,9 @@ struct picture {
     /* The number while it runs; false: the metric that answers the question is the number.  NULL:
      * it always is. */
     bool (*count)(struct stage *stage, unsigned side, struct tally *tally);
-    bool whole;    /* draws both cases by itself */
-    bool machines; /* calls stores by their machines, and so do the news beside it */
+    const char *unit; /* what LOST counts, where that is not the unit of the question */
+    bool whole;       /* draws both cases by itself */
+    bool machines;    /* calls stores by their machines, and so do the news beside it */
 };
 
 extern const struct picture picture_parts; /* follows from the parts */

@@ -123,7 +123,8 @@ struct writes stage_writes(const struct stage *stage, unsigned side)
     const struct look *look = stage->looks[side], *before = stage->before[side];
     const struct part *store = stage_store(stage, side);
     struct writes writes = writes_of_all(look);
-    if (!store || !before || writes.gone > 0 || look_number(look, store, "loading") == 0)
+    bool reads = look_number(look, store, "loading") || look_number(look, store, "recovering");
+    if (!store || !before || writes.gone > 0 || !reads)
         return writes;
     bool powerless = stage_lost_power(stage, side, store);
     writes.gone = look_number(before, look_part(before, store->name),

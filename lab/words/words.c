@@ -78,6 +78,7 @@ static const struct {
     {"packets", "packet", "개"},
     {"keys", "key", "개"},
     {"deliveries", "delivery", "번"},
+    {"queries", "query", "번"},
     {"reconnections", "reconnection", "번"},
     {"seconds", "second", "초"},
     {"s", "s", "초"},

@@ -63,6 +63,7 @@ static void lessons_follow_each_other_as_the_file_order_says(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct model *model = &lab->model;
     assert_int_equal(lesson_numbered(lab, 1), 0);
+    assert_int_equal(lesson_numbered(lab, 17), lesson_numbered(lab, 4) + 1);
     assert_int_equal(lesson_numbered(lab, 11), lesson_numbered(lab, 9) + 1);
     assert_int_equal(lesson_numbered(lab, 10), model->home.lesson_count - 1);
     for (uint32_t i = 1; i < model->home.lesson_count; i++)

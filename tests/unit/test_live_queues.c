@@ -1,82 +1,10 @@
 /* The live screen of lessons 12 to 14, played by keys: each picture's numbers are those of the
  * world's metrics, and nothing is given away before a guess. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/live_fixture.h"
 
-#include "lab/app/figures.h"
-#include "lab/lesson/run.h"
 #include "lab/screens/lesson/pictures/picture.h"
 
-enum { SPOF = 11, QUEUE, ALARM }; /* places on the home screen */
-
-/* In Try. */
-static struct lab *open_at(enum language language, uint32_t lesson)
-{
-    struct lab *lab = open_lab(language);
-    assert_true(canvas_resize(&lab->canvas, 40, 120));
-    flow_open(&lab->model, lesson_numbered(lab, lesson + 1));
-    press(lab, KEY_CODE_ENTER);
-    return lab;
-}
-
-static void to_question(struct lab *lab)
-{
-    while (lab->model.asking != FIELD_GUESS)
-        press(lab, KEY_CODE_ENTER);
-}
-
-static void guess(struct lab *lab, const char *words)
-{
-    to_question(lab);
-    type(lab, words);
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
-}
-
-/* The clock stands there: then each number is exact. */
-static void run_to(struct lab *lab, uint64_t ms)
-{
-    if (!drive_moving(&lab->model.drive))
-        type(lab, " ");
-    while (now_ns(lab) < ms * MS_NS && drive_moving(&lab->model.drive))
-        pass(lab, FRAME_NS);
-    if (drive_moving(&lab->model.drive))
-        type(lab, " ");
-}
-
-static void to_its_end(struct lab *lab)
-{
-    if (!drive_moving(&lab->model.drive))
-        type(lab, " ");
-    pass_all(lab);
-    assert_int_equal(lab->model.asking, FIELD_SAW);
-}
-
-static int64_t metric(struct lab *lab, const char *name)
-{
-    struct value value;
-    assert_int_equal(lesson_place(lab->model.session, name, &value), TOLD_KNOWN);
-    return value.number;
-}
-
-static int64_t seconds(struct lab *lab, const char *name)
-{
-    return metric(lab, name) / (int64_t)SECOND_NS;
-}
-
-/* "3,609" between two words; on the smallest screen, too. */
-static void assert_counts(struct lab *lab, const char *before, int64_t number, const char *after)
-{
-    char words[160];
-    struct text text = TEXT(words);
-    text_clear(&text);
-    text_add(&text, before);
-    figures_add_count(&text, &lab->model, number);
-    text_add(&text, after);
-    assert_true(canvas_resize(&lab->canvas, 24, 80));
-    assert_shows(lab, words);
-    assert_true(canvas_resize(&lab->canvas, 40, 120));
-    assert_shows(lab, words);
-}
+enum { SPOF = 12, QUEUE, ALARM };
 
 /* So many rows have both. */
 static int rows_with(struct lab *lab, const char *one, const char *other)

@@ -62,6 +62,8 @@ void flow_take_end(struct model *model); /* the watched run is over: what its ex
 /* A figure that no part has by itself: "rdb:cache.keys", "cache.at_risk_power.peak",
  * "world.machines"; as the watched run ended, or as it is now. */
 bool flow_figure(const struct model *model, const char *name, struct value *value);
+/* As it is now, also when the lesson's run has ended once. */
+bool flow_figure_now(const struct model *model, const char *name, struct value *value);
 
 /* --- questions (flow_guess.c) ---------------------------------------------------------------- */
 const char *person_name(const struct model *model, uint32_t person);

@@ -17,6 +17,11 @@ static bool read_now(const struct model *model, const char *name, struct value *
     return session_figure(model->session, twins_figure_name(model, name, words), value);
 }
 
+bool flow_figure_now(const struct model *model, const char *name, struct value *value)
+{
+    return !session_hidden(model->session, name) && read_now(model, name, value);
+}
+
 bool flow_figure(const struct model *model, const char *name, struct value *value)
 {
     const struct ended *ended = ended_of(model);

@@ -97,6 +97,8 @@ void live_stage_take(struct stage *stage, const struct model *model)
     int64_t scale;
     if (question && question->unit[0] && lesson_unit(question, &scale) == UNIT_COUNT)
         stage->unit = question->unit;
+    if (stage->picture->unit)
+        stage->unit = stage->picture->unit;
     if (compares(model))
         stage_take_twins(stage);
     else if (flow_of(model)->step == STEP_VARY && twins_exist(model) && !model->twins.large)

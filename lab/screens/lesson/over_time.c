@@ -26,16 +26,18 @@ static bool is_hidden_by(const struct question *question, const char *metric)
 }
 
 /* The metric of the answer itself; of lost writes what was at risk until the fault; of a choice
- * about one world the first that would have given it away. */
+ * about one world, and of a number that sums a time up, the first that would have given it away. */
 static const struct chart *chart_of(const struct stage *stage, unsigned side)
 {
     const struct question *question = stage->now.question;
     const struct look *look = stage->looks[side];
-    const struct chart *found = NULL;
+    const struct chart *found = NULL, *telling = NULL;
     if (!question)
         return NULL;
     const char *colon = strchr(question->answer, ':'), *asked = metric_of(question->answer);
     bool lost = strcmp(asked, "acked_lost") == 0 || strcmp(asked, "keys") == 0;
+    bool sums =
+        strcmp(asked, "peak") == 0 || strcmp(asked, "since") == 0 || strcmp(asked, "dark") == 0;
     for (uint32_t i = 0; i < look->chart_count; i++) {
         const struct chart *chart = &look->charts[i];
         if (chart->count < SAMPLES_LEAST || session_hidden(stage->model->session, chart->name))
@@ -47,8 +49,10 @@ static const struct chart *chart_of(const struct stage *stage, unsigned side)
         if (question->form == QUESTION_CHOICE && stage->sides == 1 &&
             is_hidden_by(question, chart->name))
             return chart;
+        if (sums && !telling && is_hidden_by(question, chart->name))
+            telling = chart;
     }
-    return found;
+    return found ? found : telling;
 }
 
 bool over_time_exists(const struct stage *stage)
