@@ -79,9 +79,9 @@ static const char *const templates[TROUBLE_NOT_AVAILABLE][SQL_DIALECTS] = {
                          LINK_FAILURE NO_PACKETS
                          "\nCaused by: java.net.ConnectException: Connection refused",
                          NON_TRANSIENT "Socket fail to connect to {2}. Connection refused"},
-    [TROUBLE_NO_CONNECTION] = {PSQL "The connection attempt failed." NOT_IN_TIME,
-                               LINK_FAILURE NO_PACKETS NOT_IN_TIME,
-                               NON_TRANSIENT "Socket fail to connect to {2}. Connect timed out"}};
+    [TROUBLE_NO_CONNECTION] = {
+        PSQL "The connection attempt failed." NOT_IN_TIME, LINK_FAILURE NO_PACKETS NOT_IN_TIME,
+        "java.sql.SQLTimeoutException: Socket timeout when connecting to {2}. Connect timed out"}};
 
 static const char *class_of(struct trouble trouble)
 {
@@ -98,6 +98,10 @@ static const char *class_of(struct trouble trouble)
     case SQL_TOO_MANY:
     case SQL_TERMINATED:
         return NON_TRANSIENT;
+    case SQL_CANCELED:
+        return trouble.dialect == SQL_MYSQL
+                   ? "com.mysql.cj.jdbc.exceptions.MySQLQueryInterruptedException: "
+                   : "java.sql.SQLException: ";
     case SQL_NO_TABLE:
         return "java.sql.SQLSyntaxErrorException: ";
     default:
@@ -105,12 +109,19 @@ static const char *class_of(struct trouble trouble)
     }
 }
 
-/* PgJDBC has one blank behind "ERROR:", where psql has two. */
+/* PgJDBC has one blank behind "ERROR:", where psql has two.  MariaDB's driver names the
+ * connection, once there is one. */
 static void answer_add(struct text *text, const struct world *world, const struct exception *e)
 {
     struct text words = TEXT((char[256]){0});
     exception_add_native(&words, world, e);
     text_add(text, class_of(e->trouble));
+    if (e->trouble.dialect == SQL_MARIADB && e->trouble.error != SQL_TOO_MANY &&
+        e->trouble.error != SQL_RESERVED_SLOTS) {
+        text_add(text, "(conn=");
+        text_add_u64(text, e->number);
+        text_add(text, ") ");
+    }
     for (const char *at = words.at; *at != 0; at++)
         if (at[0] != ' ' || at[1] != ' ')
             text_add_char(text, *at);

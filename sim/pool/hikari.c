@@ -9,7 +9,6 @@
 #define LAST_BACKOFF_NS  (5 * SECOND_NS)
 #define FIRST_HOUSE_NS   (100 * MS_NS)
 #define HOUSE_NS         (30 * SECOND_NS)
-#define VARIES_FROM_NS   (10 * SECOND_NS) /* a shorter maxLifetime is exact */
 
 static uint32_t minimum_idle(const struct world *world, uint32_t id, const struct sql_pool *p)
 {
@@ -82,7 +81,7 @@ void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made)
 static void keepalive_set(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t every_ns = pool_setting(world, id, POOL_KEEPALIVE_TIME) * MS_NS;
+    uint64_t every_ns = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->keepalive.ms * MS_NS;
     pool_timer_stop(world, &l->keepalive);
     if (every_ns != 0)
         pool_timer_set(world, id, &l->keepalive, TIMER_KEEPALIVE, line,
@@ -93,9 +92,9 @@ static void keepalive_set(struct world *world, uint32_t id, uint32_t line)
 void hikari_age(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t life_ns = pool_setting(world, id, POOL_MAX_LIFETIME) * MS_NS;
+    uint64_t life_ns = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->life.ms * MS_NS;
     uint64_t age_ns = world->now_ns - l->born_ns;
-    if (life_ns > VARIES_FROM_NS)
+    if (life_ns != 0)
         life_ns -= stream_below(&pools_of(world, id)->chance, life_ns / 40);
     pool_timer_stop(world, &l->life);
     if (life_ns != 0)
@@ -143,7 +142,7 @@ static void log_starvation(struct world *world, uint32_t id, uint32_t pool, uint
 void hikari_keep_house(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    uint64_t idle_ns = pool_setting(world, id, POOL_IDLE_TIMEOUT) * MS_NS;
+    uint64_t idle_ns = p->rest.ms * MS_NS;
     uint32_t least = minimum_idle(world, id, p);
     if (world->now_ns - p->housekept_ns > HOUSE_NS * 3 / 2)
         log_starvation(world, id, pool, world->now_ns - p->housekept_ns);

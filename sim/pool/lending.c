@@ -80,7 +80,7 @@ void lending_time_out(struct world *world, uint32_t id, uint32_t call)
 static void give_out(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t leak_ms = pool_setting(world, id, POOL_LEAK_THRESHOLD);
+    uint64_t leak_ms = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->leak.ms;
     if (leak_ms != 0 && l->rules == POOL_HIKARI)
         pool_timer_set(world, id, &l->leak, TIMER_LEAK, line, leak_ms * MS_NS);
     transaction_begin(world, id, line);

@@ -55,6 +55,11 @@ struct exception {
 enum adder_state { ADDER_RESTS, ADDER_CONNECTS, ADDER_SLEEPS };
 
 /* The pool for one database; told by its place + 1. */
+/* A time that HikariCP goes by, and the setting that it came from. */
+struct pool_limit {
+    uint64_t ms, written_ms;
+};
+
 struct sql_pool {
     char name[NAME_BYTES];
     uint32_t rules; /* enum pool_rules */
@@ -68,7 +73,7 @@ struct sql_pool {
     uint32_t dialect; /* of its database, when that was last seen */
     uint32_t started; /* 1: it has made a connection */
     uint64_t backoff_ns;
-    uint64_t life_ms, keepalive_ms; /* that the timers of its lines go by */
+    struct pool_limit life, keepalive, leak, rest; /* rest: idleTimeout */
     uint64_t housekept_ns;
     struct pool_timer sleep, house;
     struct trouble failure; /* the last one of connecting or testing */
@@ -180,6 +185,11 @@ void hikari_age(struct world *world, uint32_t id, uint32_t line); /* sets the ti
 void hikari_keep_house(struct world *world, uint32_t id, uint32_t pool);
 void hikari_retire(struct world *world, uint32_t id, uint32_t line);
 void hikari_keep_alive(struct world *world, uint32_t id, uint32_t line);
+
+/* --- hikari_limits.c: the settings that it goes by -------------------------------------------- */
+
+/* True: the timers of its lines' ages must be set again. */
+bool hikari_read_limits(struct world *world, uint32_t id, uint32_t pool);
 
 /* --- driver.c: a connection ------------------------------------------------------------------- */
 

@@ -95,13 +95,8 @@ static void pool_disown(struct world *world, uint32_t id, uint32_t pool)
 
 static void pool_renew_ages(struct world *world, uint32_t id, uint32_t pool)
 {
-    struct sql_pool *p = sql_pool_at(world, id, pool);
-    uint64_t life_ms = pool_setting(world, id, POOL_MAX_LIFETIME);
-    uint64_t keepalive_ms = pool_setting(world, id, POOL_KEEPALIVE_TIME);
-    if (p->life_ms == life_ms && p->keepalive_ms == keepalive_ms)
+    if (!hikari_read_limits(world, id, pool))
         return;
-    p->life_ms = life_ms;
-    p->keepalive_ms = keepalive_ms;
     for (uint32_t line = 1; line <= pools_of(world, id)->lines.used; line++) {
         const struct pool_line *l = pool_line_at(world, id, line);
         if (l->state > POOL_LINE_CONNECTS && l->pool == pool)

@@ -68,7 +68,7 @@ void trouble_log_invalid(struct world *world, uint32_t id, uint32_t line)
 {
     static const char *const reasons[SQL_DIALECTS] = {
         "This connection has been closed.", "No operations allowed after connection closed.",
-        "Connection is closed"};
+        "Connection.setNetworkTimeout cannot be called on a closed connection"};
     const struct pool_line *l = pool_line_at(world, id, line);
     struct text text = TEXT((char[WORDS_BYTES]){0});
     line_words(&text, l,

@@ -100,15 +100,12 @@ static void a_rest_beyond_wait_timeout_is_named(void **unused)
     plain_say(world, "add client own on app-1 to=db rate=max think=5s count=2");
     plain_say(world, "add client plain on app-1 to=db rate=max think=5s count=2 pool=plain");
     plain_say(world, "add client tests on app-1 to=db rate=max think=5s count=2 pool=hikari");
-    plain_say(world, "add client kept on app-1 to=db rate=max think=5s count=2 keepaliveTime=2s");
     run_more_ms(world, 6000);
     reported(world, "own", "2013   Lost connection to MySQL server during query");
     reported(world, "plain", "5,000 milliseconds ago. The last packet sent successfully");
     reported(world, "plain", "is longer than the server configured value of 'wait_timeout'.");
     reported(world, "tests", "No database errors.");
     logged(world, "tests", "Possibly consider using a shorter maxLifetime value.");
-    same(world, "kept.connects", 10);
-    same(world, "kept.acked", 2);
     done(world);
 }
 
@@ -131,6 +128,65 @@ static void a_write_is_read_back_from_the_standby(void **unused)
 }
 
 /* --- the pool --------------------------------------------------------------------------------- */
+
+static void times_below_the_limits_are_not_taken(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add mysql db on db-1 wait_timeout=45");
+    plain_say(world, "add client kept on app-1 to=db rate=max think=70s keepaliveTime=30s");
+    plain_say(world, "add client eager on app-1 to=db rate=max think=70s keepaliveTime=29s");
+    plain_say(world, "add client young on app-1 to=db count=1 maxLifetime=30s keepaliveTime=30s");
+    plain_say(world, "add client short on app-1 to=db count=1 maxLifetime=29s idleTimeout=1min "
+                     "connection_leak=100% leakDetectionThreshold=1999");
+    run_more_ms(world, 40000);
+    same(world, "young.connects", 20);
+    same(world, "short.connects", 10);
+    logged(world, "young", "keepaliveTime is greater than or equal to maxLifetime, disabling it.");
+    logged(world, "short", "maxLifetime is less than 30000ms, setting to default 1800000ms.");
+    logged(world, "short", "leakDetectionThreshold is less than 2000ms or more than maxLifetime");
+    logged(world, "short", "idleTimeout has been set but has no effect");
+    run_more_ms(world, 35000);
+    same(world, "kept.connects", 10);
+    same(world, "kept.acked", 2);
+    same(world, "eager.connects", 20);
+    logged(world, "eager", "HikariPool-1 - keepaliveTime is less than 30000ms, disabling it.");
+    done(world);
+}
+
+static void an_idle_timeout_must_fit_between_its_limits(void **unused)
+{
+    (void)unused;
+    static const struct {
+        const char *set;
+        int64_t left;
+    } cases[] = {{"set c idleTimeout=10s", 2},
+                 {"set c idleTimeout=9s", 10},
+                 {"set c idleTimeout=10s maxLifetime=0", 2}};
+    for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct world *world = with("add postgres db on db-1");
+        plain_say(world, "add client c on app-1 to=db count=1 pool=hikari");
+        run_more_ms(world, 1000);
+        plain_say(world, "set c minimumIdle=2");
+        plain_say(world, cases[i].set);
+        run_more_ms(world, 31000);
+        same(world, "c.pool_idle", cases[i].left);
+        plain_say(world, "set c maxLifetime=5min idleTimeout=5min");
+        logged(world, "c", "idleTimeout is close to or more than maxLifetime, disabling it.");
+        done(world);
+    }
+}
+
+static void the_driver_of_mariadb_names_the_connection(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add mariadb db on db-1 innodb_lock_wait_timeout=1");
+    plain_say(world, "long-transaction db op=update key=0");
+    plain_say(world,
+              "add client c on app-1 to=db op=update keys=1 count=1 timeout=5s maximumPoolSize=1");
+    run_more_ms(world, 3000);
+    logged(world, "c", "java.sql.SQLException: (conn=1) Lock wait timeout exceeded");
+    done(world);
+}
 
 static void a_leak_is_logged_and_seen(void **unused)
 {
@@ -344,6 +400,9 @@ int main(void)
         cmocka_unit_test(transfers_deadlock_and_go_on),
         cmocka_unit_test(a_rest_beyond_wait_timeout_is_named),
         cmocka_unit_test(a_write_is_read_back_from_the_standby),
+        cmocka_unit_test(times_below_the_limits_are_not_taken),
+        cmocka_unit_test(an_idle_timeout_must_fit_between_its_limits),
+        cmocka_unit_test(the_driver_of_mariadb_names_the_connection),
         cmocka_unit_test(a_leak_is_logged_and_seen),
         cmocka_unit_test(a_time_out_closes_an_own_connection_only),
         cmocka_unit_test(size_rules_and_database_change_while_it_runs),

@@ -1,0 +1,85 @@
+/*
+ * HikariCP does not take every setting as it is written: it warns, and goes by another value.
+ * Source: HikariConfig.validateNumerics of 6.0.
+ */
+#include "sim/pool/pool_state.h"
+
+#define LIFE_LEAST_MS      30000u
+#define LIFE_DEFAULT_MS    1800000u
+#define KEEPALIVE_LEAST_MS 30000u
+#define LEAK_LEAST_MS      2000u
+#define IDLE_LEAST_MS      10000u
+#define IDLE_DEFAULT_MS    600000u
+#define IDLE_MARGIN_MS     1000u
+
+struct limited {
+    uint64_t ms;
+    const char *warning; /* NULL: it counts as written */
+};
+
+static struct limited life_of(uint64_t ms)
+{
+    if (ms != 0 && ms < LIFE_LEAST_MS)
+        return (struct limited){LIFE_DEFAULT_MS,
+                                "maxLifetime is less than 30000ms, setting to default 1800000ms."};
+    return (struct limited){ms, NULL};
+}
+
+static struct limited keepalive_of(uint64_t ms, uint64_t life_ms)
+{
+    if (ms != 0 && ms < KEEPALIVE_LEAST_MS)
+        return (struct limited){0, "keepaliveTime is less than 30000ms, disabling it."};
+    if (life_ms != 0 && ms >= life_ms)
+        return (struct limited){
+            0, "keepaliveTime is greater than or equal to maxLifetime, disabling it."};
+    return (struct limited){ms, NULL};
+}
+
+static struct limited leak_of(uint64_t ms, uint64_t life_ms)
+{
+    if (ms != 0 && (ms < LEAK_LEAST_MS || (life_ms != 0 && ms > life_ms)))
+        return (struct limited){0, "leakDetectionThreshold is less than 2000ms or more than "
+                                   "maxLifetime, disabling it."};
+    return (struct limited){ms, NULL};
+}
+
+static struct limited idle_of(uint64_t ms, uint64_t life_ms, bool shrinks)
+{
+    if (shrinks && life_ms != 0 && ms + IDLE_MARGIN_MS > life_ms)
+        return (struct limited){0,
+                                "idleTimeout is close to or more than maxLifetime, disabling it."};
+    if (shrinks && ms != 0 && ms < IDLE_LEAST_MS)
+        return (struct limited){IDLE_DEFAULT_MS,
+                                "idleTimeout is less than 10000ms, setting to default 600000ms."};
+    if (!shrinks && ms != 0 && ms != IDLE_DEFAULT_MS)
+        return (struct limited){ms, "idleTimeout has been set but has no effect because the pool "
+                                    "is operating as a fixed size pool."};
+    return (struct limited){ms, NULL};
+}
+
+/* Each change is warned of once. */
+static bool take(struct world *world, uint32_t id, uint32_t pool, struct pool_limit *limit,
+                 struct limited value, uint64_t written_ms)
+{
+    bool changed = limit->ms != value.ms;
+    if (value.warning != NULL && (changed || limit->written_ms != written_ms))
+        trouble_log_pool(world, id, pool, value.warning);
+    *limit = (struct pool_limit){value.ms, written_ms};
+    return changed;
+}
+
+bool hikari_read_limits(struct world *world, uint32_t id, uint32_t pool)
+{
+    struct sql_pool *p = sql_pool_at(world, id, pool);
+    uint64_t life = pool_setting(world, id, POOL_MAX_LIFETIME);
+    uint64_t keepalive = pool_setting(world, id, POOL_KEEPALIVE_TIME);
+    uint64_t leak = pool_setting(world, id, POOL_LEAK_THRESHOLD);
+    uint64_t idle = pool_setting(world, id, POOL_IDLE_TIMEOUT);
+    bool shrinks = pool_setting(world, id, POOL_MINIMUM_IDLE) < p->size;
+    bool ages = take(world, id, pool, &p->life, life_of(life), life);
+    if (take(world, id, pool, &p->keepalive, keepalive_of(keepalive, p->life.ms), keepalive))
+        ages = true;
+    take(world, id, pool, &p->leak, leak_of(leak, p->life.ms), leak);
+    take(world, id, pool, &p->rest, idle_of(idle, p->life.ms, shrinks), idle);
+    return ages;
+}
