@@ -8,6 +8,7 @@
 #include "lab/report/report.h"
 #include "sim/engine/need.h"
 #include "sim/ledger/ledger.h"
+#include "sim/net/sql.h"
 
 #define STEPS_MAX  64
 #define NAME_CELLS 12
@@ -26,8 +27,9 @@ struct life {
     struct ledger_life ledger;
     uint64_t key;
     bool sent, applied, lost;
-    uint64_t forked_ns; /* the last snapshot that began before it; TIME_NEVER none */
-    uint32_t stages;    /* a bit for each stage that was said */
+    uint64_t forked_ns;       /* the last snapshot that began before it; TIME_NEVER none */
+    uint64_t place_reused_ns; /* from then on its place in a database's log is another's */
+    uint32_t stages;          /* a bit for each stage that was said */
     struct step steps[STEPS_MAX];
     uint32_t count;
 };
@@ -175,7 +177,8 @@ static void stage_heard(struct life *life, const struct record *record)
 {
     static const uint16_t stages[] = {TRACE_WRITTEN, TRACE_FSYNCED, TRACE_FORKED, TRACE_SNAPSHOTTED,
                                       TRACE_REWRITTEN};
-    if (record->who != life->ledger.store)
+    if (record->who != life->ledger.store ||
+        (life->place_reused_ns != 0 && record->time_ns >= life->place_reused_ns))
         return;
     if (record->what == TRACE_FORKED && !life->applied)
         life->forked_ns = record->time_ns;
@@ -222,6 +225,11 @@ static void heard(void *user, struct world *world, const struct record *record)
         if ((record->what == TRACE_WRITE_APPLIED || record->what == TRACE_QUEUED) &&
             record->who == life->ledger.store)
             life->applied = true;
+        if (record->what == TRACE_WRITE_APPLIED && record->who == life->ledger.store &&
+            sql_is_database(component_at(world, record->who)->kind)) {
+            life->ledger.position = record->b; /* a database forgets the place of what is gone */
+            life->place_reused_ns = life->ledger.lost_at_ns;
+        }
         if (record->what == TRACE_LOG_APPENDED) { /* by the leader: what befalls it is told */
             life->applied = true;
             life->ledger.store = record->who;

@@ -172,7 +172,7 @@ static const struct map_rows *sql_on_map(struct world *world, uint32_t id)
          {"at work", "실행 중"},
          {"{active}", "{active}개"}},
         {{"{connections}/{max_connections} connections", "연결 {connections}/{max_connections}"},
-         {"wait for locks", "락 대기"},
+         {"lock waits", "락 대기"},
          {"{waiting}", "{waiting}개"}},
         {{"standby", "스탠바이"}, {"behind", "지연"}, {"{replication_lag}", "{replication_lag}"}},
         {{"recovering", "복구 중"},
@@ -186,7 +186,7 @@ static const struct map_rows *sql_on_map(struct world *world, uint32_t id)
 
 static const struct over_time over_time[] = {{"throughput", {"statements", "쿼리"}},
                                              {"active", {"at work", "실행 중"}},
-                                             {"waiting", {"wait for locks", "락 대기"}},
+                                             {"waiting", {"lock waits", "락 대기"}},
                                              {"connections", {"connections", "연결"}},
                                              {NULL, {NULL, NULL}}};
 static const struct protocol *const protocols[] = {&sql_protocol, &sql_copy_protocol, NULL};

@@ -227,8 +227,10 @@ void log_synced(struct world *world, uint32_t id, const struct payload *payload)
         return;
     }
     files_synced(world, id, binlog ? &db->log.bin : &db->log.wal);
-    if (!binlog)
+    if (!binlog) {
         db->log.marked[MARK_SYNCED] = db->log.marked[MARK_SYNCING];
+        trace(world, id, TRACE_FSYNCED, db->log.wal.synced, 0);
+    }
     log_turn(world, id);
 }
 
