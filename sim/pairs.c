@@ -26,6 +26,27 @@ static int find_in_ms(const struct kind *kind, char *key)
     return row >= 0 && kind->parameters[row].unit == UNIT_DURATION ? row : -1;
 }
 
+/* A line of Spring's application.properties. */
+static int find_in_spring(const struct kind *kind, const char *key)
+{
+    static const char before[] = "spring.datasource.hikari.";
+    return strncmp(key, before, sizeof before - 1) == 0
+               ? parameter_find(kind, key + sizeof before - 1)
+               : -1;
+}
+
+/* What a database's own file has for one of our values: PostgreSQL's other words for on and off,
+ * and the name of MySQL's binary log, which turns it on. */
+static const char *as_in_database(const struct parameter *row, const char *words)
+{
+    uint64_t on;
+    struct error ignored;
+    bool level = strcmp(row->name, "synchronous_commit") == 0;
+    if (level && value_parse(words, UNIT_BOOLEAN, "off|on", &on, &ignored))
+        return on ? "on" : "off";
+    return strcmp(row->name, "log_bin") == 0 && strstr(words, "bin") != NULL ? "on" : words;
+}
+
 /* Durations that the real program takes as a number of milliseconds. */
 static bool is_in_ms(const struct kind *kind, int row, const char *key)
 {
@@ -90,6 +111,7 @@ static bool value_read(struct world *world, const struct kind *kind, unsigned ro
             return false;
         words = "on-failure";
     }
+    words = as_in_database(&kind->parameters[row], words);
     if (kind->takes_list && kind->takes_list(row))
         return parameter_parse_list(world, &kind->parameters[row], words, &pairs->values[row],
                                     error);
@@ -111,6 +133,7 @@ bool pair_read(struct world *world, const struct kind *kind, const struct comman
     int row = parameter_find(kind, key);
     const char *written = words + bytes + 1;
     row = row < 0 ? find_in_ms(kind, key) : row;
+    row = row < 0 ? find_in_spring(kind, key) : row;
     if (written[0] != 0 && written[strspn(written, "0123456789")] == 0 &&
         is_in_ms(kind, row, key)) {
         text_clear(&value);

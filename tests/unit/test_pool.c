@@ -307,6 +307,21 @@ static void a_worker_does_a_message_again_until_its_row_is_written(void **unused
     done(world);
 }
 
+static void lines_of_real_files_can_be_pasted(void **unused)
+{
+    (void)unused;
+    struct world *world = with("add mariadb db on db-1 log-bin=/var/log/mysql/mariadb-bin");
+    plain_say(world, "add mariadb copy on db-2 replicaof=db");
+    plain_say(world, "add postgres quick on db-2 synchronous_commit=false");
+    plain_say(world, "add client c on app-1 to=quick spring.datasource.hikari.maximum-pool-size=3 "
+                     "synchronous_commit=OFF");
+    run_more_ms(world, 2100);
+    same(world, "db.replicas", 1);
+    same(world, "quick.connections", 3);
+    between(world, "quick.at_risk_power", 1, 1000);
+    done(world);
+}
+
 static void wrong_settings_are_errors(void **unused)
 {
     (void)unused;
@@ -409,6 +424,7 @@ int main(void)
         cmocka_unit_test(a_paused_pool_does_nothing_until_it_goes_on),
         cmocka_unit_test(a_pool_larger_than_the_database_takes_is_told_so),
         cmocka_unit_test(a_worker_does_a_message_again_until_its_row_is_written),
+        cmocka_unit_test(lines_of_real_files_can_be_pasted),
         cmocka_unit_test(wrong_settings_are_errors),
         cmocka_unit_test(the_books_hold_through_changes_and_faults),
     };
