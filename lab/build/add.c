@@ -3,9 +3,8 @@
 #include <string.h>
 
 #include "lab/build/add_plans.h"
+#include "lab/build/calls.h"
 #include "lab/build/wiring.h"
-
-#define THREADS_LEAST 50 /* a request holds its thread while it waits for a call */
 
 static const char *put_visitors(struct plan *plan, const char *to)
 {
@@ -33,7 +32,7 @@ static const char *put_web(struct plan *plan, const char *like, const char *sett
     return put_part(plan, "server", like, "app-1", all);
 }
 
-static const char *put_site(struct plan *plan, const char *settings)
+const char *put_site(struct plan *plan, const char *settings)
 {
     const char *web = put_web(plan, "web", settings);
     put_visitors(plan, web);
@@ -55,6 +54,8 @@ static const char *put_users_of(struct plan *plan, uint32_t to)
         return put_orders(plan, "to", list, is_kind(world, to, KIND_KAFKA) ? "produce" : "publish");
     if (is_clustered(world, to))
         return put_orders(plan, "via", list, "set");
+    if (speaks_sql(world, to))
+        return put_orders(plan, "to", name_of(world, master_of(world, to)), "insert");
     if (is_kind(world, answers, KIND_STORE))
         return put_orders(plan, "to", name_of(world, master_of(world, to)), "set");
     if (answers && setting_is(world, answers, "websocket", "yes"))
@@ -139,26 +140,45 @@ void add_balancer(struct plan *plan, uint32_t chosen)
     }
 }
 
-/* The server and its peers call a new part. */
-static void peers_call(struct plan *plan, uint32_t server, const char *callee, const char *how)
+/* A request holds its thread while it waits for a call. */
+const char *threads_for_calls(const struct world *world, uint32_t server)
 {
-    const struct world *world = plan->world;
     int threads = parameter_find(catalog[KIND_SERVER], "maxThreads");
+    return parameter_get(world, server, (unsigned)threads) < 50 ? " maxThreads=50" : "";
+}
+
+/* The server and its peers call a new part, and nothing else. */
+static void peers_call(struct plan *plan, uint32_t server, const char *callee, const char *op,
+                       const char *keys)
+{
+    static const char *const others[] = {"via", "cache", "read_from"};
+    const struct world *world = plan->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;) {
-        char more[60] = "";
+        char pairs[COMMAND_BYTES] = "";
+        struct text text = TEXT(pairs);
+        struct callees calls;
         if (!is_peer(world, server, id))
             continue;
-        if (parameter_get(world, id, (unsigned)threads) < THREADS_LEAST)
-            snprintf(more, sizeof more, " maxThreads=%d", THREADS_LEAST);
-        plan_line(plan, "set %s calls=%s%s%s%s", name_of(world, id), callee, how,
-                  *setting_text(world, id, "via") ? " via=\"\"" : "", more);
+        callees_read(&calls, world, id);
+        callees_insert(&calls, 0, callee,
+                       op                           ? op
+                       : database_called(world, id) ? "get"
+                                                    : NULL,
+                       keys);
+        calls.count = 1;
+        callees_add(&text, &calls, world, id);
+        for (unsigned i = 0; i < sizeof others / sizeof *others; i++)
+            if (*setting_text(world, id, others[i]))
+                pair_add(&text, others[i], "");
+        plan_line(plan, "set %s%s%s", name_of(world, id), pairs, threads_for_calls(world, id));
     }
 }
 
 /* A second tier: it takes over the calls of the server before it. */
 static const char *put_tier(struct plan *plan, uint32_t server)
 {
-    static const char *const keys[] = {"calls", "via", "calls_op", "calls_keys", "calls_value"};
+    static const char *const keys[] = {"calls",       "via",   "calls_op", "calls_keys",
+                                       "calls_value", "cache", "read_from"};
     const struct world *world = plan->world;
     char settings[LIST_BYTES / 2] = "";
     struct text text = TEXT(settings);
@@ -169,7 +189,7 @@ static const char *put_tier(struct plan *plan, uint32_t server)
             pair_add(&text, keys[i], value);
     }
     const char *api = put_web(plan, "api", settings);
-    peers_call(plan, server, api, "");
+    peers_call(plan, server, api, NULL, NULL);
     return api;
 }
 
@@ -185,6 +205,8 @@ void add_web(struct plan *plan, uint32_t chosen)
     } else if (is_kind(world, at, KIND_WORKER) && calls_nobody(world, at)) {
         plan_choose(plan, put_web(plan, "api", ""));
         plan_set(plan, name_of(world, at), "calls", plan->chosen);
+    } else if (speaks_sql(world, at)) {
+        plan_choose(plan, put_site_before(plan, name_of(world, master_of(world, at))));
     } else {
         if (is_kind(world, at, KIND_STORE))
             snprintf(settings, sizeof settings, " %s=%s calls_op=set calls_keys=unique",
@@ -217,9 +239,11 @@ static const char *put_cache(struct plan *plan, uint32_t chosen)
         plan_set(plan, name_of(world, chosen), "calls", cache);
         return cache;
     }
+    if (put_in_front(plan, database_near(world, chosen ? chosen : at), cache))
+        return cache;
     for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
         if (is_kind(world, at, KIND_SERVER) && calls_nobody(world, at)) {
-            peers_call(plan, at, cache, " calls_op=set calls_keys=unique");
+            peers_call(plan, at, cache, "set", "unique");
             return cache;
         }
     put_orders(plan, "to", cache, "set");
@@ -256,7 +280,12 @@ static const char *put_replica(struct plan *plan, const char *master, uint32_t i
 
 void add_replica(struct plan *plan, uint32_t chosen)
 {
-    uint32_t id;
+    const struct world *world = plan->world;
+    uint32_t id = database_near(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
+    if (id) {
+        put_standby(plan, id);
+        return;
+    }
     const char *master = need_master(plan, chosen, &id);
     put_replica(plan, master, id);
     plan_choose(plan, master); /* it is the one to break */
@@ -270,7 +299,7 @@ static void callers_follow(struct plan *plan, const char *master, const char *se
         const char *key = is_kind(world, id, KIND_CLIENT)   ? "to"
                           : is_kind(world, id, KIND_SERVER) ? "calls"
                                                             : NULL;
-        if (key && strcmp(setting_text(world, id, key), master) == 0 &&
+        if (key && list_has(setting_text(world, id, key), master) &&
             !*setting_text(world, id, "via"))
             plan_set(plan, name_of(world, id), "via", sentinels);
         for (unsigned i = 0; i < sizeof buses / sizeof *buses; i++)

@@ -21,6 +21,9 @@ enum addition_id {
     ADD_CHAT,
     ADD_WORKER,
     ADD_CLUSTER,
+    ADD_MYSQL,
+    ADD_POSTGRES,
+    ADD_BOUNCER,
     ADDITIONS
 };
 

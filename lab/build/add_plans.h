@@ -19,5 +19,21 @@ void add_queue(struct plan *plan, uint32_t chosen);
 void add_kafka(struct plan *plan, uint32_t chosen);
 void add_worker(struct plan *plan, uint32_t chosen);
 void add_monitor(struct plan *plan, uint32_t chosen);
+void add_mysql(struct plan *plan, uint32_t chosen);
+void add_postgres(struct plan *plan, uint32_t chosen);
+void add_bouncer(struct plan *plan, uint32_t chosen);
+
+/* --- what the plans share --------------------------------------------------------------------- */
+
+/* A web server with its users; `settings` begins with a blank. */
+const char *put_site(struct plan *plan, const char *settings);
+const char *put_site_before(struct plan *plan, const char *database);
+/* " maxThreads=50" for a server that has too few to wait for calls, or "". */
+const char *threads_for_calls(const struct world *world, uint32_t server);
+/* The primary that the part is, copies, or reaches by its calls; 0: none. */
+uint32_t database_near(const struct world *world, uint32_t chosen);
+void put_standby(struct plan *plan, uint32_t primary);
+/* The servers of this database read through the cache.  False: none is left without one. */
+bool put_in_front(struct plan *plan, uint32_t database, const char *cache);
 
 #endif

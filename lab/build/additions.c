@@ -12,9 +12,9 @@ const struct addition additions[ADDITIONS] = {
     [ADD_SECOND] = {'3', add_second, {"a second server", "서버 한 대 더"},
         {"The same again, with a balancer before both.", "같은 서버를 하나 더 두고 밸런서로 나눕니다."}},
     [ADD_CACHE] = {'4', add_cache, {"a cache", "캐시"},
-        {"A Redis. The server writes to it for each request.", "Redis입니다. 서버가 요청마다 여기에 씁니다."}},
+        {"A Redis for each request, or in front of a database.", "요청마다 쓰는 Redis입니다. DB가 있으면 그 앞에 둡니다."}},
     [ADD_REPLICA] = {'5', add_replica, {"a replica", "레플리카"},
-        {"It copies a Redis, but does not take over.", "Redis를 복제합니다. 스스로 승격하지는 않습니다."}},
+        {"It copies a Redis or a database. It does not take over.", "Redis나 DB를 복제합니다. 스스로 승격하지는 않습니다."}},
     [ADD_SENTINELS] = {'6', add_sentinels, {"three Sentinels", "Sentinel 세 대"},
         {"They promote a replica, and the callers follow.", "레플리카를 승격하고, 앱이 새 마스터를 따라갑니다."}},
     [ADD_QUEUE] = {'7', add_queue, {"a queue", "큐"},
@@ -31,6 +31,12 @@ const struct addition additions[ADDITIONS] = {
         {"One more takes messages from the queue.", "큐의 메시지를 처리할 워커를 하나 더 둡니다."}},
     [ADD_CLUSTER] = {'r', add_cluster, {"a Redis Cluster", "Redis Cluster"},
         {"Three masters share the keys, each with a replica.", "마스터 세 대가 키를 나누고 레플리카를 둡니다."}},
+    [ADD_MYSQL] = {'m', add_mysql, {"MySQL", "MySQL"},
+        {"The server writes a row to it for each request.", "서버가 요청마다 여기에 한 행을 씁니다."}},
+    [ADD_POSTGRES] = {'p', add_postgres, {"PostgreSQL", "PostgreSQL"},
+        {"The server writes a row to it for each request.", "서버가 요청마다 여기에 한 행을 씁니다."}},
+    [ADD_BOUNCER] = {'g', add_bouncer, {"PgBouncer", "PgBouncer"},
+        {"Callers share 20 connections to PostgreSQL.", "앱이 PostgreSQL 커넥션 20개를 나눠 씁니다."}},
 };
 /* clang-format on */
 
@@ -55,6 +61,10 @@ const enum addition_id *additions_usual(enum kind_id kind)
     static const enum addition_id store[] = {ADD_REPLICA, ADD_SENTINELS, ADD_QUEUE, ADD_MONITOR};
     static const enum addition_id queue[] = {ADD_WORKER, ADD_USERS, ADD_CACHE, ADD_MONITOR};
     static const enum addition_id other[] = {ADD_USERS, ADD_WEB, ADD_CACHE, ADD_QUEUE};
+    static const enum addition_id postgres[] = {ADD_CACHE, ADD_REPLICA, ADD_BOUNCER, ADD_MONITOR};
+    static const enum addition_id database[] = {ADD_CACHE, ADD_REPLICA, ADD_WEB, ADD_MONITOR};
+    if (sql_is_spoken(kind))
+        return kind == KIND_POSTGRES ? postgres : database;
     if (kind == KIND_RABBITMQ || kind == KIND_KAFKA || kind == KIND_WORKER)
         return queue;
     return kind == KIND_NONE       ? first

@@ -1,9 +1,14 @@
 /* The table of the most used settings. */
 #include "lab/build/edit.h"
 
+#include "lab/build/calls.h"
 #include "lab/build/wiring.h"
 
 /* clang-format off */
+#define OF_INNODB {{"innodb_flush_log_at_trx_commit", {"1", "2", "0"}}, \
+                   {"sync_binlog", {"1", "0", "100"}},                  \
+                   {"max_connections", {"5", "20", "151", "1000"}},     \
+                   {"lock_wait_timeout", {"2s", "50s", "365d"}}}
 static const struct edit by_kind[KIND_COUNT][EDITS_MOST] = {
     [KIND_CLIENT] = {{"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}},
                      {"timeout", {"100ms", "500ms", "1s", "5s", "30s"}},
@@ -37,6 +42,16 @@ static const struct edit by_kind[KIND_COUNT][EDITS_MOST] = {
                     {"unclean.leader.election.enable", {"no", "yes"}},
                     {"retention", {"1min", "1h", "7d"}},
                     {"broker.session.timeout", {"3s", "9s", "30s"}}},
+    [KIND_POSTGRES] = {{"synchronous_commit", {"on", "off", "remote_apply"}},
+                       {"max_connections", {"10", "20", "100", "1000"}},
+                       {"lock_timeout", {"0s", "500ms", "2s"}},
+                       {"idle_in_transaction_session_timeout", {"0s", "5s", "1min"}}},
+    [KIND_MYSQL] = OF_INNODB,
+    [KIND_MARIADB] = OF_INNODB,
+    [KIND_PGBOUNCER] = {{"pool_mode", {"transaction", "session", "statement"}},
+                        {"default_pool_size", {"1", "5", "20", "100"}},
+                        {"max_client_conn", {"5", "100", "1000"}},
+                        {"server_login_retry", {"1s", "5s", "15s"}}},
     [KIND_MONITOR] = {{"scrape_interval", {"5s", "15s", "1min"}},
                       {"evaluation_interval", {"5s", "15s", "1min"}},
                       {"group_wait", {"0s", "5s", "30s"}},
@@ -69,12 +84,17 @@ static const struct edit of_producers[EDITS_MOST] = {
 static const struct edit of_readers[EDITS_MOST] = {
     {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"commit", {"auto", "after", "before"}},
     {"session-timeout", {"6s", "10s", "45s"}}, {"auto-offset-reset", {"latest", "earliest"}}};
+static const struct edit of_database_callers[EDITS_MOST] = {
+    {"maximumPoolSize", {"2", "10", "50", "200"}}, {"connectionTimeout", {"250ms", "2s", "30s"}},
+    {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"maxThreads", {"4", "10", "50", "200", "1000"}}};
 /* clang-format on */
 
 static const struct edit *table_of(const struct world *world, uint32_t id)
 {
     if (is_kind(world, id, KIND_WORKER) && is_kind(world, asked_by(world, id), KIND_KAFKA))
         return of_readers;
+    if (is_kind(world, id, KIND_SERVER) && database_called(world, id))
+        return of_database_callers;
     return setting_is(world, id, "op", "ws")         ? of_people
            : setting_is(world, id, "op", "location") ? of_followers
            : setting_is(world, id, "op", "publish")  ? of_publishers

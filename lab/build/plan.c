@@ -8,9 +8,10 @@
 
 #define STEM_MOST 24 /* a name has 31 letters at most, with its number */
 
-const char *const naming_keys[] = {"via",  "to",        "calls",       "from",    "watch",
-                                   "bus",  "replicaof", "subscribe",   "publish", "sessions",
-                                   "join", "standby",   "dead-letter", NULL};
+const char *const naming_keys[] = {
+    "via",         "to",        "calls",     "from",           "watch", "bus",
+    "replicaof",   "subscribe", "publish",   "sessions",       "join",  "standby",
+    "dead-letter", "cache",     "read_from", "calls_at_start", NULL};
 
 void plan_begin(struct plan *plan, const struct world *world)
 {
@@ -146,7 +147,7 @@ uint32_t master_of(const struct world *world, uint32_t store)
     enum { STEPS_MOST = 16 }; /* replicas may copy each other in a circle */
     for (unsigned i = 0; i < STEPS_MOST; i++) {
         uint32_t master = component_find(world, setting_text(world, store, "replicaof"));
-        if (!is_kind(world, master, KIND_STORE))
+        if (!is_kind(world, master, KIND_STORE) && !is_database(world, master))
             break;
         store = master;
     }

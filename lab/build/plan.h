@@ -5,6 +5,7 @@
 #define LAB_BUILD_PLAN_H
 
 #include "lab/language/language.h"
+#include "sim/net/sql.h"
 
 #define PLAN_BYTES 16384
 #define PLAN_NAMES 32
@@ -43,7 +44,7 @@ bool list_has(const char *list, const char *name);
 /* The settings that name other parts; ends with NULL. */
 extern const char *const naming_keys[];
 
-/* The store whose copy it is, through all steps; itself when it is a master. */
+/* The store or database whose copy it is, through all steps; itself when it is a master. */
 uint32_t master_of(const struct world *world, uint32_t store);
 
 static inline const char *name_of(const struct world *world, uint32_t id)
@@ -54,6 +55,16 @@ static inline const char *name_of(const struct world *world, uint32_t id)
 static inline bool is_kind(const struct world *world, uint32_t id, enum kind_id kind)
 {
     return id != 0 && component_at(world, id)->kind == kind;
+}
+
+static inline bool is_database(const struct world *world, uint32_t id)
+{
+    return id != 0 && sql_is_database(component_at(world, id)->kind);
+}
+
+static inline bool speaks_sql(const struct world *world, uint32_t id)
+{
+    return id != 0 && sql_is_spoken(component_at(world, id)->kind);
 }
 
 #endif

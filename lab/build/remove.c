@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/build/calls.h"
 #include "lab/build/wiring.h"
 #include "sim/sentinel/sentinel.h"
 
@@ -48,7 +49,7 @@ static uint32_t master_left(const struct removal *removal, uint32_t store)
     uint32_t master = master_of(world, store);
     if (!goes(removal, master))
         return master;
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (!goes(removal, id) && master_of(world, id) == master)
             return id;
     return 0;
@@ -60,10 +61,14 @@ static uint32_t heir_of(const struct removal *removal, uint32_t id, const char *
     const struct world *world = removal->world;
     if (is_kind(world, id, KIND_SENTINEL))
         id = asked_by(world, id);
-    if (list_has("watch,standby,dead-letter", key))
+    if (list_has("watch,standby,dead-letter,read_from", key))
         return 0;
     if (is_kind(world, id, KIND_STORE))
         return is_clustered(world, id) ? 0 : master_left(removal, id);
+    if (is_kind(world, id, KIND_PGBOUNCER))
+        id = asked_by(world, id);
+    if (is_database(world, id))
+        return master_left(removal, id);
     if (is_kind(world, id, KIND_BALANCER)) {
         uint32_t standby = first_left(removal, setting_text(world, id, "standby"));
         return standby ? standby : first_left(removal, setting_text(world, id, "to"));
@@ -154,6 +159,37 @@ static void weights_add(struct text *pairs, const struct removal *removal, uint3
     pair_add(pairs, "weights", left);
 }
 
+/* Each call keeps its own settings.  A server that goes leaves its calls to its caller. */
+static void calls_left_add(struct text *pairs, const struct removal *removal, uint32_t id)
+{
+    const struct world *world = removal->world;
+    struct callees calls, its;
+    char via[LIST_BYTES];
+    uint32_t guide = list_left(removal, id, "via", &TEXT(via));
+    callees_read(&calls, world, id);
+    for (unsigned i = calls.count; i-- > 0;) {
+        uint32_t named = component_find(world, calls.at[i].name);
+        bool unguided = guide && !*via && is_kind(world, named, KIND_STORE);
+        if (!named || !(goes(removal, named) || unguided))
+            continue;
+        uint32_t heir = heir_of(removal, unguided ? guide : named, "calls");
+        if (heir && heir != id && is_kind(world, named, KIND_SERVER)) {
+            callees_read(&its, world, named);
+            callees_remove(&calls, i);
+            for (unsigned k = its.count; k-- > 0;)
+                if (first_left(removal, its.at[k].name) &&
+                    component_find(world, its.at[k].name) != id)
+                    callees_insert(&calls, i, its.at[k].name, its.at[k].values[CALL_OP],
+                                   its.at[k].values[CALL_KEYS]);
+        } else if (heir && heir != id) {
+            memcpy(calls.at[i].name, name_of(world, heir), NAME_BYTES);
+        } else {
+            callees_remove(&calls, i);
+        }
+    }
+    callees_add(pairs, &calls, world, id);
+}
+
 static void rewire(struct plan *plan, const struct removal *removal, uint32_t id)
 {
     const struct kind *kind = component_kind(plan->world, id);
@@ -163,7 +199,11 @@ static void rewire(struct plan *plan, const struct removal *removal, uint32_t id
         int row = parameter_find(kind, *key);
         if (row < 0 || !kind->parameters[row].running || !rewired(removal, id, *key, &TEXT(value)))
             continue;
-        pair_add(&text, *key, value);
+        if (is_kind(plan->world, id, KIND_SERVER) && strcmp(*key, "calls") == 0 &&
+            (!*setting_text(plan->world, id, "via") || database_called(plan->world, id)))
+            calls_left_add(&text, removal, id);
+        else
+            pair_add(&text, *key, value);
         if (strcmp(*key, "to") == 0)
             weights_add(&text, removal, id);
     }

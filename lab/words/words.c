@@ -55,6 +55,11 @@ static const struct {
     {"flip-file", {"flip a byte of a file", "파일 한 바이트 바꾸기"}},
     {"forget", {"forget open connections", "열린 연결 잊기"}},
     {"drop-next", {"drop a packet", "패킷 버리기"}},
+    {"promote", {"promote it", "승격하기"}},
+    {"dump", {"write a dump", "덤프 뜨기"}},
+    {"base-backup", {"take a base backup", "베이스 백업 뜨기"}},
+    {"restore", {"restore", "복원하기"}},
+    {"kill-backend", {"kill one backend", "백엔드 하나 죽이기"}},
 };
 
 const char *word_verb(enum language language, const char *verb)

@@ -292,6 +292,66 @@ static void either_redis_can_be_removed_after_a_failover(void **state)
     }
 }
 
+static void assert_setting(struct session *session, const char *part, const char *key,
+                           const char *value)
+{
+    char now[200] = "";
+    setting_add(&TEXT(now), world_of(session), component_find(world_of(session), part), key);
+    assert_string_equal(now, value);
+}
+
+static void a_database_gets_a_cache_a_pooler_and_a_replica_and_loses_them(void **state)
+{
+    static const char *const order[] = {"bouncer", "cache", "db-2", "db"};
+    struct session *session = opened("");
+    (void)state;
+    story[0] = 0;
+    add(session, ADD_WEB, "");
+    add(session, ADD_POSTGRES, "web");
+    add(session, ADD_CACHE, "db");
+    add(session, ADD_BOUNCER, "db");
+    add(session, ADD_REPLICA, "db");
+    assert_setting(session, "web", "calls", "bouncer,bouncer");
+    assert_setting(session, "web", "calls_op", "select,insert");
+    type(session, "run 2s");
+    assert_all_are_served(session);
+    assert_true(figure(session, "web.cache_hits") > 0);
+    assert_true(figure(session, "bouncer.transactions") > 400);
+    assert_int_equal(figure(session, "db.replicas"), 1);
+    for (unsigned i = 0; i < sizeof order / sizeof *order; i++) {
+        take_out(session, order[i]);
+        assert_setting(session, "web", "calls", i < 3 ? "db,db" : "");
+        type(session, "run 1s");
+        assert_all_are_served(session);
+        assert_file_builds_the_same(session);
+    }
+    session_close(session);
+}
+
+static void a_replica_takes_the_place_of_a_database_that_is_removed(void **state)
+{
+    (void)state;
+    for (enum addition_id what = ADD_MYSQL; what <= ADD_POSTGRES; what++) {
+        struct session *session = opened("");
+        story[0] = 0;
+        add(session, ADD_WEB, "");
+        add(session, ADD_CACHE, "web");
+        add(session, ADD_SENTINELS, "cache");
+        add(session, what, "web");
+        add(session, ADD_REPLICA, "db");
+        type(session, "run 1s");
+        take_out(session, "db");
+        assert_setting(session, "web", "calls", "cache,db-2");
+        assert_setting(session, "web", "calls_op", "set,insert");
+        type(session, "run 2s");
+        assert_all_are_served(session);
+        start_over(session);
+        type(session, "run 1s");
+        assert_all_are_served(session);
+        session_close(session);
+    }
+}
+
 static uint32_t dice(uint64_t *seed, uint32_t sides)
 {
     *seed = *seed * 6364136223846793005u + 1442695040888963407u;
@@ -394,6 +454,7 @@ static void each_value_of_the_table_can_be_set(void **state)
     for (unsigned what = 0; what < ADDITIONS; what++)
         add(session, what, "");
     type(session, "add client taxis on users-1 to=chat op=location");
+    type(session, "add mariadb maria on users-1");
     type(session, "link app-1 redis-1");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct edit *edits;
@@ -465,6 +526,8 @@ int main(void)
         cmocka_unit_test(callers_follow_the_sentinels_and_the_file_knows_no_failover),
         cmocka_unit_test(the_replica_takes_the_place_of_a_master_that_is_removed),
         cmocka_unit_test(either_redis_can_be_removed_after_a_failover),
+        cmocka_unit_test(a_database_gets_a_cache_a_pooler_and_a_replica_and_loses_them),
+        cmocka_unit_test(a_replica_takes_the_place_of_a_database_that_is_removed),
         cmocka_unit_test(any_keys_leave_a_world_that_runs_and_can_be_kept),
         cmocka_unit_test(so_it_is_in_each_world_of_the_sandbox),
         cmocka_unit_test(each_value_of_the_table_can_be_set),

@@ -6,6 +6,7 @@
 #include "lab/screens/sandbox/words.h"
 #include "lab/view/draw.h"
 #include "lab/view/stage.h"
+#include "sim/net/sql.h"
 
 struct seen {
     struct pair worlds[SANDBOX_MAX];
@@ -18,12 +19,20 @@ struct seen {
 static const char *kind_words(struct stage *stage, const struct sandbox_part *part)
 {
     static const char *const words[KIND_COUNT][LANGUAGES] = {
-        [KIND_CLIENT] = {"users", "사용자"},      [KIND_STORE] = {"Redis", "Redis"},
-        [KIND_SERVER] = {"server", "서버"},       [KIND_SENTINEL] = {"Sentinel", "Sentinel"},
-        [KIND_BALANCER] = {"balancer", "밸런서"}, [KIND_RABBITMQ] = {"RabbitMQ", "RabbitMQ"},
-        [KIND_WORKER] = {"worker", "워커"},       [KIND_KAFKA] = {"Kafka", "Kafka"},
-        [KIND_MONITOR] = {"monitor", "모니터"}};
-    if (part->kind == KIND_STORE && part->asks[0])
+        [KIND_CLIENT] = {"users", "사용자"},
+        [KIND_STORE] = {"Redis", "Redis"},
+        [KIND_SERVER] = {"server", "서버"},
+        [KIND_SENTINEL] = {"Sentinel", "Sentinel"},
+        [KIND_BALANCER] = {"balancer", "밸런서"},
+        [KIND_RABBITMQ] = {"RabbitMQ", "RabbitMQ"},
+        [KIND_WORKER] = {"worker", "워커"},
+        [KIND_KAFKA] = {"Kafka", "Kafka"},
+        [KIND_MONITOR] = {"monitor", "모니터"},
+        [KIND_POSTGRES] = {"PostgreSQL", "PostgreSQL"},
+        [KIND_MYSQL] = {"MySQL", "MySQL"},
+        [KIND_MARIADB] = {"MariaDB", "MariaDB"},
+        [KIND_PGBOUNCER] = {"PgBouncer", "PgBouncer"}};
+    if ((part->kind == KIND_STORE || sql_is_database(part->kind)) && part->asks[0])
         return stage_in(stage, "replica", "레플리카");
     return words[part->kind][0] ? words[part->kind][stage->model->language] : "";
 }
@@ -53,9 +62,9 @@ static void parts_take(struct seen *seen, struct stage *stage, const struct sand
         world->path[0]
             ? NULL
             : stage_in(stage,
-                       "One key adds a web server, a cache, a replica or a queue. Then break it, "
+                       "One key adds a web server, a cache, a database or a queue. Then break it, "
                        "and keep it.",
-                       "키 하나로 웹 서버, 캐시, 레플리카, 큐를 추가합니다. 부숴 보고 저장하세요.");
+                       "키 하나로 웹 서버, 캐시, DB, 큐를 추가합니다. 부숴 보고 저장하세요.");
     seen->parts =
         (struct table){.columns = {[2] = {.rank = 1}}, .rows = seen->rows, .moves = TABLE_SCROLLS};
     for (uint32_t i = 0; i < 2 * count; i++) { /* the users, then the others */

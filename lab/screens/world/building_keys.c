@@ -232,7 +232,7 @@ static bool holds(struct model *model)
 static void looked(struct model *model)
 {
     static const enum addition_id may_not_fit[] = {ADD_REPLICA, ADD_SENTINELS, ADD_MONITOR,
-                                                   ADD_BALANCER};
+                                                   ADD_BALANCER, ADD_BOUNCER};
     static struct plan trial;
     struct building *building = &model->building;
     if (!is_sandbox(model))

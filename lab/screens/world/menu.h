@@ -7,7 +7,7 @@
 #include "lab/app/building.h"
 #include "lab/app/screens.h"
 
-#define MENU_ROWS 16
+#define MENU_ROWS 20
 
 struct menu_row {
     char key;

@@ -6,6 +6,7 @@
 #include "lab/app/twins.h"
 #include "lab/build/add.h"
 #include "lab/build/edit.h"
+#include "lab/build/wiring.h"
 #include "lab/screens/world/menu.h"
 
 #define BOTH(en, ko) ((const char *const[LANGUAGES]){[LANGUAGE_EN] = (en), [LANGUAGE_KO] = (ko)})
@@ -149,41 +150,97 @@ void menu_of_settings(struct model *model)
 
 /* --- b: more faults --------------------------------------------------------------------------- */
 
+enum fault_of {
+    OF_MACHINE,
+    OF_PROCESS,
+    OF_ALL,
+    OF_DATABASE,
+    OF_PRIMARY,
+    OF_STANDBY,
+    OF_POSTGRES,
+    OF_PATH
+};
+
 static const struct {
     const char *verb, *more;
-    enum { OF_MACHINE, OF_PROCESS, OF_ALL } of;
-} faults[] = {{"isolate", "", OF_MACHINE},
-              {"fill-disk", "", OF_MACHINE},
-              {"heal", "all", OF_ALL},
-              {"free-disk", "", OF_MACHINE},
-              {"fail-disk", "", OF_MACHINE},
-              {"mend-disk", "", OF_MACHINE},
-              {"burn", " 100% for 30s", OF_MACHINE},
-              {"destroy", "", OF_MACHINE},
-              {"restart", "", OF_PROCESS}};
+    enum fault_of of;
+    char key; /* 0: the next digit */
+} faults[] = {{"promote", "", OF_STANDBY, 'p'},
+              {"long-transaction", " for 60s", OF_DATABASE, 't'},
+              {"alter-table", "", OF_PRIMARY, 'a'},
+              {"lock-table", " for 10s", OF_PRIMARY, 'x'},
+              {"dump", "", OF_DATABASE, 'u'},
+              {"drop-table", "", OF_PRIMARY, 'd'},
+              {"restore", " from=dump", OF_PRIMARY, 'r'},
+              {"kill-backend", "", OF_POSTGRES, 'o'},
+              {"forget", "", OF_PATH, 'f'},
+              {"isolate", "", OF_MACHINE, 0},
+              {"fill-disk", "", OF_MACHINE, 0},
+              {"heal", "all", OF_ALL, 0},
+              {"free-disk", "", OF_MACHINE, 0},
+              {"fail-disk", "", OF_MACHINE, 0},
+              {"mend-disk", "", OF_MACHINE, 0},
+              {"burn", " 100% for 30s", OF_MACHINE, 0},
+              {"destroy", "", OF_MACHINE, 0},
+              {"restart", "", OF_PROCESS, 0}};
+
+/* The machine of the first part that asks this one from elsewhere; 0: none does. */
+static uint32_t caller_machine(const struct world *world, uint32_t id)
+{
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;)
+        if (component_at(world, other)->machine != component_at(world, id)->machine &&
+            !is_database(world, other) && names_part(world, other, name_of(world, id)))
+            return component_at(world, other)->machine;
+    return 0;
+}
+
+static bool fault_fits(const struct world *world, uint32_t id, enum fault_of of)
+{
+    bool runs = is_database(world, id) && component_at(world, id)->up;
+    bool copies = runs && component_kind(world, id)->copy_of(world, id) != 0;
+    const bool fits[] = {[OF_MACHINE] = component_at(world, id)->machine != 0,
+                         [OF_PROCESS] = component_kind(world, id)->process,
+                         [OF_ALL] = true,
+                         [OF_DATABASE] = runs,
+                         [OF_PRIMARY] = runs && !copies,
+                         [OF_STANDBY] = copies,
+                         [OF_POSTGRES] = runs && is_kind(world, id, KIND_POSTGRES),
+                         [OF_PATH] = speaks_sql(world, id) && caller_machine(world, id)};
+    return fits[of];
+}
 
 static void fault_plan(struct model *model, const struct menu_row *row, struct plan *plan)
 {
     const struct world *world = model_world(model);
+    const char *verb = faults[row->what].verb, *more = faults[row->what].more;
+    enum fault_of of = faults[row->what].of;
     uint32_t id = part_of(model);
-    if (id && faults[row->what].of == OF_MACHINE)
-        id = component_at(world, id)->machine;
-    if (id)
-        plan_line(plan, "%s %s%s", faults[row->what].verb,
-                  faults[row->what].of == OF_ALL ? "" : name_of(world, id), faults[row->what].more);
+    if (!id || !fault_fits(world, id, of))
+        return;
+    const char *name =
+        name_of(world, of == OF_MACHINE || of == OF_PATH ? component_at(world, id)->machine : id);
+    if (of == OF_PATH)
+        plan_line(plan, "%s %s %s", verb, name_of(world, caller_machine(world, id)), name);
+    else
+        plan_line(plan, "%s %s%s", verb, of == OF_ALL ? "" : name, more);
 }
 
 void menu_of_faults(struct model *model)
 {
-    const struct part *part = look_part(&model->look, model->selected);
     struct menu *menu = menu_begin(model, "What else happens to {0}?", "{0}에 어떤 장애를 낼까요?");
+    uint32_t id = part_of(model);
+    char digit = '0';
     menu->plan_of = fault_plan;
+    if (!id)
+        return;
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
         const struct verb *verb = verb_find(faults[i].verb);
-        if ((faults[i].of == OF_MACHINE && !part->machine) ||
-            (faults[i].of == OF_PROCESS && !catalog[part->kind]->process))
+        char key = faults[i].key;
+        if (!fault_fits(model_world(model), id, faults[i].of))
             continue;
-        menu_add(menu, 0,
+        if (!key)
+            key = ++digit;
+        menu_add(menu, key,
                  BOTH(word_verb(LANGUAGE_EN, verb->name), word_verb(LANGUAGE_KO, verb->name)),
                  BOTH(verb->en, verb->ko), (int)i);
     }

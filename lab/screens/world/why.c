@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/look/tracks.h"
+#include "sim/net/sql.h"
 
 #define QUIET_NS (2 * SECOND_NS) /* so long a world runs before it is told what never happens */
 
@@ -154,7 +155,7 @@ static const char *has_no_thread(struct stage *stage, const struct part *part)
     const struct part *store = store_asked(look, part);
     if (part->kind != KIND_SERVER || !runs(stage, part) || !part->full || part->hides ||
         waiting <= threads || look_number(look, part, "threads_busy") < threads ||
-        (store && !runs(stage, store)))
+        (store && !runs(stage, store)) || look_number(look, part, "pool_pending"))
         return NULL;
     if (look_number(look, part, "pool_pending") > threads / 2) /* more threads would wait, too */
         return stage_print(stage,
@@ -188,6 +189,89 @@ static const char *only_reads(struct stage *stage, const struct part *part)
         part->name, store->name, part->name);
 }
 
+/* --- databases -------------------------------------------------------------------------------- */
+
+static bool is_primary(const struct stage *stage, const struct part *part)
+{
+    return runs(stage, part) && sql_is_database(part->kind) &&
+           strcmp(text_of(stage->looks[0], part, "role"), "primary") == 0;
+}
+
+/* A primary of the same data that runs, or else a standby that does; NULL: neither. */
+static const struct part *database_left(const struct stage *stage, const struct part *database)
+{
+    const struct look *look = stage->looks[0];
+    const struct part *found = NULL;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part->family == database->family && runs(stage, part) &&
+            (!found || is_primary(stage, part)))
+            found = part;
+    return found;
+}
+
+/* The database, or the pgbouncer, that a part sends to. */
+static const struct part *database_asked(const struct look *look, const struct part *part)
+{
+    for (uint32_t i = 0; i < look->call_count; i++) {
+        const struct look_call *call = &look->calls[i];
+        const struct part *to = call->from == part->id ? look_part_id(look, call->to) : NULL;
+        if (to && call->used && !call->copies && sql_is_spoken(to->kind))
+            return to;
+    }
+    return NULL;
+}
+
+static const char *database_is_gone(struct stage *stage, const struct part *part)
+{
+    const struct part *asked = runs(stage, part) ? database_asked(stage->looks[0], part) : NULL;
+    const struct part *left = asked && !runs(stage, asked) ? database_left(stage, asked) : NULL;
+    if (!left)
+        return NULL;
+    if (!is_primary(stage, left))
+        return stage_print(
+            stage,
+            stage_in(stage, "A replica of a database does not take over.  By hand: promote %s",
+                     "DB 레플리카는 스스로 승격되지 않습니다.  직접 하려면: promote %s"),
+            left->name);
+    return stage_print(
+        stage,
+        stage_in(
+            stage,
+            "%s still asks %s; the primary is %s.  To follow it, change the name: set %s %s=...",
+            "%s의 요청은 아직 %s에 갑니다. 프라이머리는 %s입니다.  이름을 바꿔 주세요: set %s "
+            "%s=..."),
+        part->name, asked->name, left->name, part->name,
+        part_is_user(part) || part->kind == KIND_PGBOUNCER ? "to" : "calls");
+}
+
+static const char *waits_for_a_lock(struct stage *stage, const struct part *part)
+{
+    const struct look *look = stage->looks[0];
+    if (!sql_is_database(part->kind) || !runs(stage, part) || part->hides ||
+        look_number(look, part, "waiting") < 2)
+        return NULL;
+    return stage_print(
+        stage,
+        stage_in(stage, "%s sessions of %s wait for a lock.  Who has it: tell %s %s",
+                 "세션 %s개가 %s에서 락을 기다립니다.  누가 잡았는지: tell %s %s"),
+        stage_count(stage, look_number(look, part, "waiting")), part->name, part->name,
+        part->kind == KIND_POSTGRES ? "SELECT * FROM pg_stat_activity" : "SHOW PROCESSLIST");
+}
+
+static const char *has_no_connection(struct stage *stage, const struct part *part)
+{
+    const struct look *look = stage->looks[0];
+    int64_t pending = look_number(look, part, "pool_pending");
+    int64_t active = look_number(look, part, "pool_active");
+    if (!runs(stage, part) || part->hides || active == 0 || pending <= active)
+        return NULL;
+    return stage_print(
+        stage,
+        stage_in(stage, "%s: all %s connections of the pool are in use, and %s requests wait",
+                 "%s: 풀의 커넥션 %s개가 모두 사용 중이라 요청 %s건이 기다립니다"),
+        part->name, stage_count(stage, active), stage_count(stage, pending));
+}
+
 /* The advice behind two blanks gets a row of its own where one is too short: a command stays whole.
  */
 static const char *broken(struct stage *stage, const char *words, int columns)
@@ -203,11 +287,10 @@ int why_take(struct stage *stage, int columns, struct phrase lines[WHY_MOST])
     static const struct {
         const char *(*say)(struct stage *stage, const struct part *part);
         enum style style;
-    } rules[] = {{asks_the_old_master, STYLE_RISK},
-                 {does_not_take_over, STYLE_RISK},
-                 {threw_keys_away, STYLE_GONE},
-                 {has_no_thread, STYLE_RISK},
-                 {only_reads, STYLE_PLAIN}};
+    } rules[] = {{asks_the_old_master, STYLE_RISK}, {does_not_take_over, STYLE_RISK},
+                 {threw_keys_away, STYLE_GONE},     {database_is_gone, STYLE_RISK},
+                 {waits_for_a_lock, STYLE_RISK},    {has_no_connection, STYLE_RISK},
+                 {has_no_thread, STYLE_RISK},       {only_reads, STYLE_PLAIN}};
     const struct look *look = stage->looks[0];
     int count = 0;
     for (size_t k = 0; k < sizeof rules / sizeof *rules && count < WHY_MOST; k++) {

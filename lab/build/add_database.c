@@ -1,0 +1,159 @@
+/* The additions around a database: itself, its replica, PgBouncer, and a cache in front of it. */
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/build/add_plans.h"
+#include "lab/build/calls.h"
+#include "lab/build/wiring.h"
+
+#define INSERTS " calls_op=insert calls_keys=unique"
+
+uint32_t database_near(const struct world *world, uint32_t chosen)
+{
+    for (unsigned i = 0; chosen && i < FOLLOWED_MOST; i++) {
+        uint32_t called = database_called(world, chosen);
+        if (is_database(world, chosen))
+            return master_of(world, chosen);
+        if (is_kind(world, chosen, KIND_STORE))
+            break;
+        chosen = called ? called : asked_by(world, chosen);
+    }
+    return 0;
+}
+
+/* The last tier of web servers behind the chosen part; 0: none that can take one more call. */
+static uint32_t server_for_database(const struct world *world, uint32_t chosen)
+{
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER), at = server;
+    for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
+        if (is_kind(world, at, KIND_SERVER))
+            server = at;
+    return !server || setting_is(world, server, "websocket", "yes") ||
+                   (*setting_text(world, server, "via") && !*setting_text(world, server, "calls"))
+               ? 0
+               : server;
+}
+
+const char *put_site_before(struct plan *plan, const char *database)
+{
+    char settings[NAME_BYTES + 60];
+    snprintf(settings, sizeof settings, " calls=%s" INSERTS, database);
+    return put_site(plan, settings);
+}
+
+/* Each request ends with an INSERT there. */
+static void servers_call(struct plan *plan, uint32_t chosen, const char *database)
+{
+    const struct world *world = plan->world;
+    uint32_t server = server_for_database(world, chosen);
+    if (!server)
+        put_site_before(plan, database);
+    for (uint32_t id = 0; server && (id = component_next(world, id, KIND_SERVER)) != 0;) {
+        char pairs[COMMAND_BYTES] = "";
+        struct callees calls;
+        if (!is_peer(world, server, id))
+            continue;
+        callees_read(&calls, world, id);
+        callees_insert(&calls, calls.count, database, "insert", "unique");
+        callees_add(&TEXT(pairs), &calls, world, id);
+        plan_line(plan, "set %s%s%s", name_of(world, id), pairs, threads_for_calls(world, id));
+    }
+}
+
+void add_mysql(struct plan *plan, uint32_t chosen)
+{
+    plan_choose(plan, put_part(plan, "mysql", "db", "mysql-1", ""));
+    servers_call(plan, chosen, plan->chosen);
+}
+
+void add_postgres(struct plan *plan, uint32_t chosen)
+{
+    plan_choose(plan, put_part(plan, "postgres", "db", "pg-1", ""));
+    servers_call(plan, chosen, plan->chosen);
+}
+
+void put_standby(struct plan *plan, uint32_t primary)
+{
+    char more[NAME_BYTES + 20];
+    snprintf(more, sizeof more, " replicaof=%s", name_of(plan->world, primary));
+    put_like(plan, primary, "replicaof,synchronous_standby_names,rpl_semi_sync_source_enabled",
+             more);
+    plan_choose(plan, name_of(plan->world, primary)); /* it is the one to break */
+}
+
+/* --- PgBouncer -------------------------------------------------------------------------------- */
+
+static void callers_turn(struct plan *plan, const char *from, const char *to)
+{
+    const struct world *world = plan->world;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const char *key = is_kind(world, id, KIND_CLIENT) ? "to" : "calls";
+        const char *list = setting_text(world, id, key);
+        char name[NAME_BYTES], turned[LIST_BYTES] = "";
+        struct text text = TEXT(turned);
+        if (!list_has(list, from))
+            continue;
+        while (text_list_next(&list, name, sizeof name)) {
+            text_add(&text, text.used ? "," : "");
+            text_add(&text, strcmp(name, from) == 0 ? to : name);
+        }
+        put_towards(plan, id, key, turned);
+    }
+}
+
+void add_bouncer(struct plan *plan, uint32_t chosen)
+{
+    static const char *const has_one[LANGUAGES] = {
+        "This PostgreSQL has a PgBouncer already.",
+        "이 PostgreSQL 앞에는 이미 PgBouncer가 있습니다."};
+    const struct world *world = plan->world;
+    uint32_t near = database_near(world, chosen);
+    uint32_t id =
+        is_kind(world, near, KIND_POSTGRES) ? near : component_next(world, 0, KIND_POSTGRES);
+    const char *database =
+        id ? name_of(world, master_of(world, id)) : put_part(plan, "postgres", "db", "pg-1", "");
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_PGBOUNCER)) != 0;)
+        if (id && names_part(world, other, database))
+            plan->refusal = has_one;
+    plan_choose(plan, put_with(plan, "pgbouncer", "bouncer", "pooler-1", "to", database,
+                               "pool_mode=transaction"));
+    if (id)
+        callers_turn(plan, database, plan->chosen);
+    else
+        servers_call(plan, chosen, plan->chosen);
+}
+
+/* --- a cache in front ------------------------------------------------------------------------- */
+
+/* A server that only writes gets something to read. */
+static void reads_add(struct callees *calls, const char *database)
+{
+    unsigned first = calls->count;
+    for (unsigned i = calls->count; i-- > 0;) {
+        if (strcmp(calls->at[i].name, database) != 0)
+            continue;
+        if (strcmp(calls->at[i].values[CALL_OP], "select") == 0)
+            return;
+        first = i;
+    }
+    callees_insert(calls, first, database, "select", "1000");
+}
+
+bool put_in_front(struct plan *plan, uint32_t database, const char *cache)
+{
+    const struct world *world = plan->world;
+    bool any = false;
+    for (uint32_t id = 0; database && (id = component_next(world, id, KIND_SERVER)) != 0;) {
+        uint32_t called = database_called(world, id);
+        char pairs[COMMAND_BYTES] = "";
+        struct callees calls;
+        if (database_near(world, called) != database || *setting_text(world, id, "cache"))
+            continue;
+        callees_read(&calls, world, id);
+        reads_add(&calls, name_of(world, called));
+        callees_add(&TEXT(pairs), &calls, world, id);
+        plan_line(plan, "set %s cache=%s%s", name_of(world, id), cache, pairs);
+        any = true;
+    }
+    return any;
+}
