@@ -267,9 +267,9 @@ static void ways_check(const struct night *night)
     const struct incident *incident = night->incident;
     struct incident_losses before, looking;
     struct error error;
-    incident_count(incident, night->page, &before);
+    incident_count_from(incident, night->page, &before);
     session_advance(night->page, session_now(night->page) + incident->look_ns, 0);
-    incident_count(incident, night->page, &looking);
+    incident_count_from(incident, night->page, &looking);
     incident_since(&looking, &before);
     struct incident_trial *trial =
         incident_trial_open(incident, night->page, 0, night->check->check.language, &error);

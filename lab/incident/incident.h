@@ -89,6 +89,7 @@ struct incident {
     struct incident_goal *goals;
     uint32_t goal_count;
     char counted[INCIDENT_LOSSES][72]; /* the metrics behind the losses: world.acked_lost, ... */
+    bool lost_in_all; /* `goal ... in-all`: writes that were lost before the page count, too */
     struct incident_sign *signs;
     uint32_t sign_count;
     struct incident_price *prices;
@@ -125,6 +126,10 @@ bool incident_goal_met(const struct incident_goal *goal, const struct incident_l
  * difference of two. */
 void incident_count(const struct incident *incident, struct session *session,
                     struct incident_losses *losses);
+/* The same as the instant from which losses count.  With `in-all` no write is lost by then: it is
+ * the way that decides which ones come back. */
+void incident_count_from(const struct incident *incident, struct session *session,
+                         struct incident_losses *losses);
 void incident_since(struct incident_losses *losses, const struct incident_losses *before);
 
 /* Every way of the author, tried from one instant on. */

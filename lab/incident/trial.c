@@ -65,6 +65,14 @@ void incident_count(const struct incident *incident, struct session *session,
     }
 }
 
+void incident_count_from(const struct incident *incident, struct session *session,
+                         struct incident_losses *losses)
+{
+    incident_count(incident, session, losses);
+    if (incident->lost_in_all)
+        losses->of[INCIDENT_LOST] = 0;
+}
+
 void incident_since(struct incident_losses *losses, const struct incident_losses *before)
 {
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++) {
@@ -204,7 +212,7 @@ struct incident_trial *incident_trial_open(const struct incident *incident,
         return NULL;
     }
     trial->start_ns = session_now(trial->from);
-    incident_count(incident, trial->from, &trial->before);
+    incident_count_from(incident, trial->from, &trial->before);
     return trial;
 }
 

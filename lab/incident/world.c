@@ -73,10 +73,13 @@ static bool read_goal(struct world_reading *reading)
     const char *metric = word(reading, at), *dot = strrchr(metric, '.');
     struct incident_goal goal = {0};
     unsigned loss = 0;
-    if (!need_count(&reading->command, at + 3, at + 3, "goal METRIC OP VALUE", &reading->error))
-        return false;
     while (loss < INCIDENT_LOSSES && (!dot || strcmp(dot + 1, rows[loss].name) != 0))
         loss++;
+    bool in_all = loss == INCIDENT_LOST && strcmp(word(reading, at + 3), "in-all") == 0;
+    if (!need_count(&reading->command, at + 3, at + 3 + in_all, "goal METRIC OP VALUE",
+                    &reading->error))
+        return false;
+    incident->lost_in_all = incident->lost_in_all || in_all;
     if (loss == INCIDENT_LOSSES && dot && strncmp(metric, "world.", 6) != 0) {
         goal.condition = rest_of(&reading->command, at);
         return goal_add(reading, &goal);

@@ -212,7 +212,10 @@ void call_end(struct oncall *oncall);                        /* the retrospectiv
 /* False: it is no command at all, with the error. */
 bool rules_read(const struct oncall *oncall, const struct command *command, enum act *act,
                 struct error *error);
-bool rules_tell_changes(const struct command *command);
+bool rules_is_sql(const struct world *world, const struct command *command);
+bool rules_tell_changes(const struct world *world, const struct command *command);
+/* Then promote, restore, dump and base-backup are open. */
+bool rules_has_database(const struct oncall *oncall);
 /* The kind of a change, as one is asked for a bet only once: "set", "tell CONFIG". */
 void rules_kind(const struct command *command, struct text *to);
 /* Whom it is about: `set api-1 queue=50`, `set api-1.queue=50`; 0: nobody that is there. */

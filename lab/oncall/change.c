@@ -46,17 +46,36 @@ static bool later_take(struct oncall *oncall, const struct command *command, str
         call_say_error(oncall, ONCALL_REFUSED, &error);
         return false;
     }
-    bool changes = act == ACT_CHANGE || (act == ACT_TELL && rules_tell_changes(inner));
+    bool changes =
+        act == ACT_CHANGE || (act == ACT_TELL && rules_tell_changes(call_world(oncall), inner));
     if (changes && strcmp(command_word(inner, 0), "after") != 0)
         return true;
     call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, command_word(inner, 0));
     return false;
 }
 
+/* To find the right dump is the engineer's work: the lab does not search all machines for it. */
+static bool restores_unseen(const struct command *command)
+{
+    bool dump = false, where = false;
+    for (unsigned i = 2; i < command->count; i++) {
+        dump = dump || strcmp(command_word(command, i), "from=dump") == 0;
+        where = where || strncmp(command_word(command, i), "on=", 3) == 0;
+    }
+    return strcmp(command_word(command, 0), "restore") == 0 && dump && !where;
+}
+
 /* What no engineer can do from here. */
 static bool is_allowed(struct oncall *oncall, const struct command *command)
 {
+    static const char *const which[LANGUAGES] = {
+        "Which dump? Name its machine with on=MACHINE; `tell MACHINE ls -l` lists the files",
+        "어느 덤프인가요? on=MACHINE으로 머신을 써 주세요. 파일은 `tell MACHINE ls -l`로 봅니다"};
     const char *verb = command_word(command, 0);
+    if (restores_unseen(command)) {
+        call_say(oncall, ONCALL_REFUSED, which[oncall->options.language]);
+        return false;
+    }
     if (!rules_customers(oncall, command)) {
         call_say_word(oncall, ONCALL_REFUSED, WORD_CALL_CUSTOMERS);
         return false;

@@ -19,6 +19,7 @@ void oncall_answer(struct oncall *oncall)
 
 static const char *const usual[] = {"tell",    "set",     "start", "stop",    "restart",
                                     "isolate", "machine", "add",   "power-on"};
+static const char *const of_databases[] = {"promote", "dump", "restore"};
 
 /* What the line takes when it is typed: into the row of this time, or a new one. */
 static uint32_t price_put(struct oncall *oncall, struct oncall_price *prices, uint32_t count,
@@ -66,7 +67,9 @@ static uint32_t price_of_size(struct oncall *oncall, struct oncall_price *prices
     if (!id)
         return count;
     snprintf(line, sizeof line, "set %s ram=", component_at(world, id)->name);
-    return price_put(oncall, prices, count, most, line, "set MACHINE cores= ram= bandwidth=");
+    return price_put(oncall, prices, count, most, line,
+                     rules_has_database(oncall) ? "set MACHINE cores= ram= bandwidth= fsync="
+                                                : "set MACHINE cores= ram= bandwidth=");
 }
 
 uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint32_t most)
@@ -76,6 +79,9 @@ uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint3
     uint32_t count = 0;
     for (size_t i = 0; i < sizeof usual / sizeof *usual; i++)
         count = price_put(oncall, prices, count, most, usual[i], usual[i]);
+    for (size_t i = 0; i < sizeof of_databases / sizeof *of_databases && rules_has_database(oncall);
+         i++)
+        count = price_put(oncall, prices, count, most, of_databases[i], of_databases[i]);
     count = price_of_size(oncall, prices, count, most);
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
         char words[NAME_BYTES + 8];

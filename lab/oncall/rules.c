@@ -9,9 +9,11 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "lab/language/commands.h"
 #include "sim/engine/need.h"
+#include "sim/net/sql.h"
 
 static const struct {
     const char *name;
@@ -25,12 +27,29 @@ static const struct {
 
 static const size_t command_count = sizeof commands / sizeof *commands;
 
+bool rules_has_database(const struct oncall *oncall)
+{
+    const struct world *world = call_world(oncall);
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;)
+        if (sql_is_database(component_at(world, id)->kind))
+            return true;
+    return false;
+}
+
+static bool is_of_database(const char *verb)
+{
+    static const char *const verbs_of_databases[] = {"promote", "restore", "dump", "base-backup"};
+    for (size_t i = 0; i < sizeof verbs_of_databases / sizeof *verbs_of_databases; i++)
+        if (strcmp(verb, verbs_of_databases[i]) == 0)
+            return true;
+    return false;
+}
+
 bool rules_read(const struct oncall *oncall, const struct command *command, enum act *act,
                 struct error *error)
 {
     const char *name = command_word(command, 0), *best = NULL;
     unsigned distance = 99;
-    (void)oncall;
     for (size_t i = 0; i < command_count; i++) {
         nearest_try(name, commands[i].name, &best, &distance);
         if (strcmp(name, commands[i].name) == 0) {
@@ -38,7 +57,7 @@ bool rules_read(const struct oncall *oncall, const struct command *command, enum
             return true;
         }
     }
-    *act = ACT_CLOSED;
+    *act = is_of_database(name) && rules_has_database(oncall) ? ACT_CHANGE : ACT_CLOSED;
     if (lab_command_find(name) || verb_find(name))
         return true;
     return error_set(error, best ? ERROR_UNKNOWN_COMMAND : ERROR_NO_COMMAND, 0, name, best, NULL,
@@ -60,8 +79,53 @@ static const char *const changing[][2] = {
     {"disable", NULL},        {"shutdown", NULL},        {"purge_queue", NULL},
     {"delete_queue", NULL},   {"close_connection", NULL}};
 
-bool rules_tell_changes(const struct command *command)
+static bool is_among(const char *word, size_t bytes, const char *list)
 {
+    char known[40];
+    while (text_list_next(&list, known, sizeof known))
+        if (strlen(known) == bytes && strncasecmp(word, known, bytes) == 0)
+            return true;
+    return false;
+}
+
+/* A statement that begins with a word that changes, or calls a function that acts.  What stands in
+ * quotes is only text. */
+static bool sql_changes(const struct command *command)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
+    static const char statements[] =
+        "ALTER DROP TRUNCATE DELETE UPDATE INSERT CREATE LOCK SET KILL START "
+        "STOP CHANGE RESET PURGE FLUSH CHECKPOINT VACUUM SHUTDOWN PAUSE RESUME RECONNECT";
+    static const char functions[] =
+        "pg_promote pg_cancel_backend pg_terminate_backend pg_reload_conf pg_switch_wal "
+        "pg_create_physical_replication_slot pg_drop_replication_slot pg_wal_replay_pause "
+        "pg_wal_replay_resume";
+    bool first = true, quoted = false;
+    const char *option = command_word(command, 3); /* psql -c, mysql -e */
+    unsigned from = strcmp(option, "-c") == 0 || strcmp(option, "-e") == 0 ? 4 : 2;
+    for (unsigned i = from; i < command->count; i++)
+        for (const char *at = command_word(command, i); *at;) {
+            size_t bytes = strspn(at, letters);
+            if (bytes && !quoted && is_among(at, bytes, first ? statements : functions))
+                return true;
+            quoted = quoted != (*at == '\'');
+            first = bytes ? false : first || (*at == ';' && !quoted);
+            at += bytes ? bytes : 1;
+        }
+    return false;
+}
+
+bool rules_is_sql(const struct world *world, const struct command *command)
+{
+    uint32_t id = component_find(world, command_word(command, 1));
+    return strcmp(command_word(command, 0), "tell") == 0 && id &&
+           sql_is_spoken(component_at(world, id)->kind);
+}
+
+bool rules_tell_changes(const struct world *world, const struct command *command)
+{
+    if (rules_is_sql(world, command))
+        return sql_changes(command);
     for (size_t i = 0; i < sizeof changing / sizeof *changing; i++)
         if (text_same_key(command_word(command, 2), changing[i][0]) &&
             (!changing[i][1] || text_same_key(command_word(command, 3), changing[i][1])))

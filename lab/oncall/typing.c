@@ -118,6 +118,16 @@ static void hand_over(struct oncall *oncall, const char *rest)
 
 static bool word_help(struct oncall *oncall, const char *word);
 
+static void commands_say(struct oncall *oncall)
+{
+    static const char *const of_databases[LANGUAGES] = {
+        "A database: tell NAME and SQL, promote NAME, dump NAME, restore NAME from=dump on=MACHINE",
+        "DB: tell NAME 뒤에 SQL, promote NAME, dump NAME, restore NAME from=dump on=MACHINE"};
+    call_say_word(oncall, ONCALL_TOLD, WORD_CALL_HELP);
+    if (rules_has_database(oncall))
+        call_say(oncall, ONCALL_TOLD, of_databases[oncall->options.language]);
+}
+
 static void help_say(struct oncall *oncall, const char *rest)
 {
     char topic[LINE_MAX_BYTES];
@@ -133,7 +143,7 @@ static void help_say(struct oncall *oncall, const char *rest)
         abort();
     text_clear(&text);
     if (!*rest)
-        call_say_word(oncall, ONCALL_TOLD, WORD_CALL_HELP);
+        commands_say(oncall);
     else if (help_add(&text, rest, oncall->options.language, &error))
         call_say(oncall, ONCALL_ANSWER, text.at);
     else
@@ -275,7 +285,8 @@ static void command_type(struct oncall *oncall, const char *line)
     enum act act;
     char words[LINE_MAX_BYTES];
     snprintf(words, sizeof words, "%s", line);
-    quotes_read(words);
+    if (!language_split(&command, words, 0, &error) || !rules_is_sql(call_world(oncall), &command))
+        quotes_read(words); /* SQL has its own use for them */
     if (!language_split(&command, words, 0, &error) ||
         !rules_read(oncall, &command, &act, &error)) {
         call_say_error(oncall, ONCALL_REFUSED, &error);
@@ -287,7 +298,8 @@ static void command_type(struct oncall *oncall, const char *line)
         tells_say(oncall, part);
     else if (act == ACT_CLOSED)
         call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, command_word(&command, 0));
-    else if (act == ACT_CHANGE || (act == ACT_TELL && rules_tell_changes(&command)))
+    else if (act == ACT_CHANGE ||
+             (act == ACT_TELL && rules_tell_changes(call_world(oncall), &command)))
         change_type(oncall, &command);
     else
         inquiry_begin(oncall, &command, act);

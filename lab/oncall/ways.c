@@ -14,7 +14,7 @@ static struct session *keep_copy(const struct oncall *oncall)
 void ways_from_page(struct oncall *oncall)
 {
     oncall->from = keep_copy(oncall);
-    incident_count(oncall->incident, oncall->session, &oncall->page_losses);
+    incident_count_from(oncall->incident, oncall->session, &oncall->page_losses);
     oncall->from_losses = oncall->page_losses;
 }
 
@@ -25,7 +25,7 @@ void ways_from_repair(struct oncall *oncall)
     session_close(oncall->from);
     oncall->from = keep_copy(oncall);
     oncall->repaired_ns = oncall_now(oncall);
-    incident_count(oncall->incident, oncall->session, &oncall->from_losses);
+    incident_count_from(oncall->incident, oncall->session, &oncall->from_losses);
 }
 
 void ways_tally(struct oncall *oncall)

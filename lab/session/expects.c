@@ -91,7 +91,8 @@ bool act_expect(struct session *session, struct call *call)
 bool act_goal(struct session *session, struct call *call)
 {
     const char *usage = lab_command_find("goal")->usage;
-    if (call->command->count == 4 && !call->command->words[1].quoted)
+    bool in_all = strcmp(command_word(call->command, 4), "in-all") == 0; /* of an incident */
+    if (call->command->count == 4 + in_all && !call->command->words[1].quoted)
         return true;
     if (call->command->count < 5)
         return error_set(call->error, ERROR_MISSING_WORD, (uint16_t)(call->command->count - 1),

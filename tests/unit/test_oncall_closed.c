@@ -132,7 +132,8 @@ static size_t price_matches(const struct world *world, const char *item, size_t 
         sscanf(line, "set %31[^. ]", name);
         uint32_t id = component_find(world, name);
         return id && strcmp(component_kind(world, id)->name, "machine") == 0 &&
-                       (strstr(line, "cores") || strstr(line, "ram") || strstr(line, "bandwidth"))
+                       (strstr(line, "cores") || strstr(line, "ram") || strstr(line, "bandwidth") ||
+                        (strstr(line, "fsync") && strstr(item, "fsync")))
                    ? strlen(machines)
                    : 0;
     }
@@ -195,12 +196,48 @@ static void prices_are_kept(const char *folder)
 static void each_command_takes_what_the_page_says(void **state)
 {
     static const char *const folders[] = {
-        "01-error-pages",   "02-now-and-then",     "03-no-login",
-        "04-slow-checkout", "05-all-disconnected", "06-two-regions",
-        "07-no-messages",   "08-no-notifications", "09-product-pages"};
+        "01-error-pages",      "02-now-and-then", "03-no-login",    "04-slow-checkout",
+        "05-all-disconnected", "06-two-regions",  "07-no-messages", "08-no-notifications",
+        "09-product-pages",    "10-no-projects",  "11-one-in-four", "12-no-start"};
     (void)state;
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
         prices_are_kept(folders[i]);
+}
+
+/* The line is typed; a question for a bet is skipped.  Did it count as a change? */
+static bool counts_as_change(struct oncall *oncall, const char *line)
+{
+    uint32_t typed = oncall_said_count(oncall);
+    night_type(oncall, line);
+    night_type(oncall, "");
+    return oncall_said(oncall, typed).changes;
+}
+
+static void sql_is_a_look_or_a_change(void **state)
+{
+    static const char *const looks[] = {
+        "tell db-3 SELECT count(*) FROM data",
+        "tell db-3 SHOW archive_mode",
+        "tell db-3 SELECT pid FROM pg_stat_activity WHERE query = 'a; DROP pg_promote'",
+        "restore db-1 from=dump",
+        "drop-table db-3",
+        "forget host-1 host-3"};
+    static const char *const changes[] = {
+        "tell db-2 select pg_promote()", "tell db-3 SELECT 1; ALTER SYSTEM SET lock_timeout = 1000",
+        "tell db-3 psql -c \"SELECT pg_reload_conf()\"", "dump db-3",
+        "restore db-1 from=dump on=host-5"};
+    struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/10-no-projects");
+    (void)state;
+    oncall_answer(oncall);
+    assert_null(strstr(night_type(oncall, "page"), "host-5"));
+    assert_non_null(strstr(night_type(oncall, looks[2]), "(0 rows)"));
+    for (size_t i = 0; i < sizeof looks / sizeof *looks; i++)
+        if (counts_as_change(oncall, looks[i]))
+            fail_msg("`%s` counts as a change", looks[i]);
+    for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
+        if (!counts_as_change(oncall, changes[i]))
+            fail_msg("`%s` counts as a look", changes[i]);
+    oncall_close(oncall);
 }
 
 int main(void)
@@ -209,6 +246,7 @@ int main(void)
         cmocka_unit_test(every_other_command_is_closed),
         cmocka_unit_test(looks_tell_no_more_than_at_work),
         cmocka_unit_test(completion_and_the_page_tell_nothing),
+        cmocka_unit_test(sql_is_a_look_or_a_change),
         cmocka_unit_test(each_command_takes_what_the_page_says),
     };
     return cmocka_run_group_tests(tests, night_setup, night_teardown);
