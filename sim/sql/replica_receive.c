@@ -224,7 +224,7 @@ static void piece_came(struct world *world, uint32_t id, const struct message *p
     r->copying = 2;
     r->copy = (struct tip){piece->wal.first, piece->wal.last};
     r->copy_lineage = *(const struct lineage *)payload_of(world, piece);
-    ledger_join(world, id, tcp_peer(world, r->socket, id));
+    ledger_join_members(world, sql_of(world, id)->member, piece->wal.state);
     file_fsync(world, id, file, COPY_EVENT_COPIED, c->era);
 }
 
@@ -260,8 +260,9 @@ void backup_copy_anew(struct world *world, uint32_t id)
 
 /* --- the stream ------------------------------------------------------------------------------- */
 
-static void stream_began(struct world *world, uint32_t id, const struct lineage *lineage)
+static void stream_began(struct world *world, uint32_t id, const struct message *message)
 {
+    const struct lineage *lineage = payload_of(world, message);
     struct copies *c = copies_of(world, id);
     struct receiver *r = &c->receiver;
     uint32_t source = tcp_peer(world, r->socket, id);
@@ -270,7 +271,7 @@ static void stream_began(struct world *world, uint32_t id, const struct lineage 
     if (lineage->system != c->lineage.system)
         senders_close(world, id);
     c->lineage = *lineage;
-    ledger_join(world, id, source);
+    ledger_join_members(world, sql_of(world, id)->member, message->wal.state);
     if (r->bare)
         sql_open(world, id);
     r->streams = 1;
@@ -305,7 +306,7 @@ static void receiver_read(struct world *world, uint32_t id)
         if (message.type == COPY_RECORDS)
             records_came(world, id, &message);
         else if (message.type == COPY_STREAMS && message.payload != 0)
-            stream_began(world, id, payload_of(world, &message));
+            stream_began(world, id, &message);
         else if (message.type == COPY_PIECE || message.type == COPY_WHOLE)
             piece_came(world, id, &message);
         else if (message.type == COPY_REFUSED)

@@ -36,6 +36,7 @@ static void lineage_add(struct world *world, uint32_t id, struct message *messag
     struct lineage *lineage = payload_write(world, message, sizeof *lineage);
     if (lineage != NULL)
         *lineage = copies_of(world, id)->lineage;
+    message->wal.state = sql_of(world, id)->member; /* it may be removed while this is under way */
 }
 
 static void pieces_send(struct world *world, uint32_t id, struct sender *sender)

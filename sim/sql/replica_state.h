@@ -23,10 +23,10 @@ struct lineage {
 /* The numbers stand in message.wal. */
 enum copy_type {
     COPY_START = PROTOCOL_SQL_COPY << PROTOCOL_SHIFT, /* payload: struct copy_start */
-    COPY_STREAMS,                                     /* payload: struct lineage */
-    COPY_REFUSED,                                     /* state: why; first: its timeline */
+    COPY_STREAMS, /* state: its member; payload: struct lineage */
+    COPY_REFUSED, /* state: why; first: its timeline */
     COPY_PIECE,
-    COPY_WHOLE,   /* the last piece.  first, last: its tip; payload: struct lineage */
+    COPY_WHOLE,   /* the last piece.  first, last: its tip; else as COPY_STREAMS */
     COPY_RECORDS, /* first, last; payload: the records */
     COPY_STATUS,  /* written, synced, applied */
     COPY_ALIVE
