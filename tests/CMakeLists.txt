@@ -111,7 +111,7 @@ endif()
 # The programs of the tests that ./check runs in release.
 add_custom_target(release_tests)
 add_dependencies(release_tests ${LONG_TESTS} ${LONG_SCREEN_TESTS} test_random_worlds test_messages_random test_log_random
-                 test_bus_random test_at_risk test_app_hidden)
+                 test_sql_copies_random test_bus_random test_at_risk test_app_hidden)
 
 # Films of the lessons, to look at: tests/shots/films builds and runs it.
 add_executable(film EXCLUDE_FROM_ALL shots/film.c)

@@ -139,6 +139,17 @@ void senders_tick(struct world *world, uint32_t id)
     }
 }
 
+bool replication_holds_end(const struct world *world, uint32_t id)
+{
+    const struct copies *c = copies_of(world, id);
+    for (uint32_t i = 0; i < c->senders.count && is_postgres(world, id); i++) {
+        const struct sender *sender = sender_at(world, c, i);
+        if (sender->state == SENDER_STREAMING && sender->has[1] < sql_log_shippable(world, id))
+            return true;
+    }
+    return false;
+}
+
 /* --- a standby comes -------------------------------------------------------------------------- */
 
 static enum copy_refusal why_not(const struct world *world, uint32_t id,

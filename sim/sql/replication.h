@@ -37,6 +37,8 @@ void replication_logged(struct world *world,
 /* May the commit at this position have its OK?  level: synchronous_commit.  After a false the
  * database is told when to ask again. */
 bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint64_t position);
+/* PostgreSQL ends in good order only when each connected standby has synced all. */
+bool replication_holds_end(const struct world *world, uint32_t id);
 /* Bytes at the end of the log that slots and the archive still need. */
 uint64_t replication_kept_bytes(const struct world *world, uint32_t id);
 /* Of these, for slots. */

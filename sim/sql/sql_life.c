@@ -272,6 +272,10 @@ void life_checkpointed(struct world *world, uint32_t id)
         return;
     }
     db->log.clean = 1;
+    if (replication_holds_end(world, id)) {
+        sql_after(world, id, 10 * MS_NS, SQL_EVENT_DRAINED);
+        return;
+    }
     log_begin_binlog(world, id); /* closing a binary log syncs it */
     say(world, id, "database system is shut down", "Shutdown complete");
     exits(world, id, 0, LOST_SHUTDOWN);
@@ -330,6 +334,8 @@ void life_event(struct world *world, uint32_t id, unsigned what, const struct pa
         replays(world, id, what == SQL_EVENT_READ);
     else if (what == SQL_EVENT_DRAINED && db->phase == SQL_DRAINS)
         ends(world, id);
+    else if (what == SQL_EVENT_DRAINED && db->phase == SQL_ENDS && db->log.clean != 0)
+        life_checkpointed(world, id);
     else if (what == SQL_EVENT_FAILS)
         exits(world, id, 1, LOST_KILL);
 }

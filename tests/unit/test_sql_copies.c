@@ -109,6 +109,22 @@ static void a_standby_goes_on_with_the_one_that_was_promoted(void **unused)
     plain_close(world);
 }
 
+static void postgres_stops_when_its_standby_has_all(void **unused)
+{
+    (void)unused;
+    struct world *world = with("postgres db", "");
+    after(world, "add postgres copy on b replicaof=db", 1000);
+    after(world, "cut a b", 1000);
+    after(world, "stop db", 3000);
+    assert_int_equal(plain_try(world, "start db").id, ERROR_IS_UP);
+    after(world, "heal all", 5000);
+    assert_true(logged(world, "db", "database system is shut down"));
+    plain_say(world, "promote copy");
+    after(world, "set w to=copy", 100);
+    same(world, "w.acked_lost", 0);
+    plain_close(world);
+}
+
 static void mariadb_without_a_binary_log_has_no_replica(void **unused)
 {
     (void)unused;
@@ -238,6 +254,7 @@ int main(void)
         cmocka_unit_test(a_late_standby_is_shut_until_it_has_a_copy),
         cmocka_unit_test(first_waits_for_the_first_and_any_for_any),
         cmocka_unit_test(a_standby_goes_on_with_the_one_that_was_promoted),
+        cmocka_unit_test(postgres_stops_when_its_standby_has_all),
         cmocka_unit_test(mariadb_without_a_binary_log_has_no_replica),
         cmocka_unit_test(only_a_slot_keeps_the_log_for_a_standby_that_is_away),
         cmocka_unit_test(a_restore_passes_over_a_dump_that_is_not_whole),

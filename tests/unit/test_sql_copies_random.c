@@ -6,8 +6,8 @@
  * over, a table has as many rows as its writer's books leave, and each standby has all of them.
  * With a synchronous copy the loss of the primary's machine loses nothing.
  *
- * test_sql_copies_random [COUNT [FIRST]]: so many seeds, from the first on; of one seed what is done is
- * told.
+ * test_sql_copies_random [COUNT [FIRST]]: so many seeds, from the first on; of one seed what is
+ * done is told.
  */
 #define SEEDS 6
 #include "tests/unit/random_faults.h"
@@ -179,9 +179,11 @@ static void all_start(struct world *world, unsigned from)
         try(world, "resume d%u", i);
     }
     run_more_ms(world, 3000);
-    for (unsigned i = from; i < DATABASES; i++) /* MySQL looks for room once a minute */
-        if (sql_of(world, database(world, i))->log.stalled)
+    for (unsigned i = from; i < DATABASES; i++) {
+        const struct sql *db = sql_of(world, database(world, i));
+        if (db->log.stalled || db->phase == SQL_ENDS) /* for room, for a standby: a minute */
             run_more_ms(world, 61000);
+    }
     for (unsigned i = from; i < DATABASES; i++)
         try(world, "start d%u", i);
     run_more_ms(world, 8000);
@@ -261,11 +263,13 @@ static void account(struct world *world, uint64_t seed, unsigned heir)
         fail_msg("seed %u: not all follow d%u", (unsigned)seed, heir);
     for (unsigned i = 0; i < DATABASES; i++) {
         ledger_meets_log(world, seed, database(world, i));
-        for (unsigned t = 0; t < 3; t++)
-            if (rows_of(world, database(world, i), tables[t]) > rows_of(world, id, tables[t]) ||
-                (safe &&
-                 rows_of(world, database(world, i), tables[t]) != rows_of(world, id, tables[t])))
+        for (unsigned t = 0; t < 3; t++) {
+            int64_t lacks =
+                rows_of(world, id, tables[t]) - rows_of(world, database(world, i), tables[t]);
+            /* A binary log that is not synced may lose what the tables keep. */
+            if (lacks != 0 && (lacks < 0 || safe || dialect == SQL_POSTGRES))
                 fail_msg("seed %u: d%u has other rows in %s", (unsigned)seed, i, tables[t]);
+        }
     }
     rows_add_up(world, seed, id, "data", "rows");
     rows_add_up(world, seed, id, "orders", "shop");
