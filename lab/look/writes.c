@@ -39,7 +39,7 @@ static bool is_held_together(const struct look *look, const struct part *store)
     for (uint32_t i = 0; i < look->part_count; i++)
         others = others || (&look->parts[i] != store && look->parts[i].up &&
                             look->parts[i].kind == store->kind);
-    return others && !look_figure_of(look, store, "only_copied");
+    return others && catalog[store->kind]->hands_out && !look_figure_of(look, store, "only_copied");
 }
 
 struct writes writes_of(const struct look *look, const struct part *store)

@@ -160,7 +160,7 @@ static void sql_removed(struct world *world, uint32_t id)
 static bool sql_is_full(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    return db->log.stalled != 0 ||
+    return db->log.stalled != 0 || db->locks.waiting > 1 ||
            (db->connections != 0 &&
             db->connections + db->set.reserved_connections >= db->set.max_connections);
 }
@@ -171,9 +171,9 @@ static const struct map_rows *sql_on_map(struct world *world, uint32_t id)
         {{"{connections}/{max_connections} connections", "연결 {connections}/{max_connections}"},
          {"at work", "실행 중"},
          {"{active}", "{active}개"}},
-        {{"{connections}/{max_connections} connections", "연결 {connections}/{max_connections}"},
-         {"lock waits", "락 대기"},
-         {"{waiting}", "{waiting}개"}},
+        {{"{waiting} in lock wait", "락 대기 {waiting}개"},
+         {"connections", "연결"},
+         {"{connections}", "{connections}개"}},
         {{"standby", "스탠바이"}, {"behind", "지연"}, {"{replication_lag}", "{replication_lag}"}},
         {{"recovering", "복구 중"},
          {"log", "로그"},
