@@ -9,6 +9,7 @@
  * they never bring the OOM killer (Linux reclaims them first).  There is no swap.
  */
 #include "sim/machine/inside.h"
+#include "sim/machine/workers.h"
 
 #include <string.h>
 
@@ -22,7 +23,7 @@ struct tenant {
     uint32_t pid;    /* of a forked child; 0: the component's own process */
     uint64_t bytes;  /* that count for it */
     uint64_t shared; /* of a child: that it has, too, and that count for its parent */
-    uint64_t what;   /* of a child: what comes to the component when the kernel kills it */
+    uint64_t what;   /* what comes to the component when the kernel kills a child or a worker */
 };
 
 static struct tenant *tenant_at(const struct world *world, const struct machine_state *machine,
@@ -256,7 +257,10 @@ static bool kill_largest(struct world *world, uint32_t machine)
     trace(world, victim.component, TRACE_OOM_KILL, victim.bytes, 0);
     kernel_killed(world, machine, &victim);
     memory_give_all(world, victim.component);
-    component_signal(world, victim.component, SIGNAL_KILL);
+    if (victim.what != 0)
+        machine_answer(world, victim.component, (uint8_t)victim.what, &(struct payload){0});
+    else
+        component_signal(world, victim.component, SIGNAL_KILL);
     return true;
 }
 
@@ -316,6 +320,14 @@ bool memory_take(struct world *world, uint32_t component, uint64_t bytes)
         return true;
     memory_check(world, machine);
     return tenant_find(world, component, 0) != NULL;
+}
+
+void memory_has_workers(struct world *world, uint32_t component, uint8_t what)
+{
+    struct tenant *tenant = tenant_find(world, component, 0);
+
+    if (tenant != NULL)
+        tenant->what = what;
 }
 
 void memory_give(struct world *world, uint32_t component, uint64_t bytes)

@@ -1,4 +1,5 @@
 /* The kinds postgres, mysql and mariadb: signals, events and sockets go to who they are for. */
+#include "sim/machine/workers.h"
 #include "sim/net/process.h"
 #include "sim/sql/sql_inside.h"
 #include "sim/sql/tell.h"
@@ -17,6 +18,8 @@ void sql_settle(struct world *world, uint32_t id)
         memory_take(world, id, now - before);
     else
         memory_give(world, id, before - now);
+    if (before == 0 && db->dialect == SQL_POSTGRES)
+        memory_has_workers(world, id, SQL_EVENT_OUT_OF_MEMORY);
 }
 
 /* --- events ----------------------------------------------------------------------------------- */
@@ -66,8 +69,22 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
     }
 }
 
+/* TRUTH db.pg.stop.  Without a session there is no backend to kill, and a stopped postmaster starts
+ * nothing again. */
+static void is_out_of_memory(struct world *world, uint32_t id)
+{
+    if (sql_of(world, id)->connections != 0 && component_at(world, id)->paused == 0)
+        sql_kill_backend(world, id);
+    else
+        component_signal(world, id, SIGNAL_KILL);
+}
+
 static void sql_event(struct world *world, uint32_t id, const struct event *event)
 {
+    if (event_what(event) == SQL_EVENT_OUT_OF_MEMORY) {
+        is_out_of_memory(world, id);
+        return;
+    }
     if (component_at(world, id)->paused != 0) {
         late_keep(world, &sql_of(world, id)->missed, event);
         return;

@@ -188,6 +188,7 @@ enum sql_event {
     SQL_EVENT_CHECKPOINT,
     SQL_EVENT_CHECKPOINTED,
     SQL_EVENT_DRAINED,
+    SQL_EVENT_OUT_OF_MEMORY,
     SQL_EVENT_FAILS
     /* COPY_EVENTS up to LOCKS_EVENT are the copies'; those behind it the persons'. */
 };

@@ -307,6 +307,26 @@ static void a_worker_does_a_message_again_until_its_row_is_written(void **unused
     done(world);
 }
 
+static void postgres_outlives_the_oom_killer_and_mysql_does_not(void **unused)
+{
+    (void)unused;
+    struct world *world = with("machine small ram=100MB");
+    plain_say(world, "machine medium ram=382MB");
+    plain_say(world, "add postgres db on small");
+    plain_say(world, "add mysql my on medium");
+    plain_say(world, "add client c on app-1 to=db rate=10/s maximumPoolSize=80");
+    plain_say(world, "add client d on app-1 to=my rate=10/s maximumPoolSize=80");
+    run_more_ms(world, 3000);
+    logged(world, "db", "all server processes terminated; reinitializing");
+    plain_say(world, "set c maximumPoolSize=20");
+    run_more_ms(world, 10000);
+    between(world, "small.oom_kills", 1, 2);
+    same(world, "db.up", 1);
+    same(world, "c.acked_lost", 0);
+    same(world, "my.up", 0);
+    done(world);
+}
+
 static void lines_of_real_files_can_be_pasted(void **unused)
 {
     (void)unused;
@@ -424,6 +444,7 @@ int main(void)
         cmocka_unit_test(a_paused_pool_does_nothing_until_it_goes_on),
         cmocka_unit_test(a_pool_larger_than_the_database_takes_is_told_so),
         cmocka_unit_test(a_worker_does_a_message_again_until_its_row_is_written),
+        cmocka_unit_test(postgres_outlives_the_oom_killer_and_mysql_does_not),
         cmocka_unit_test(lines_of_real_files_can_be_pasted),
         cmocka_unit_test(wrong_settings_are_errors),
         cmocka_unit_test(the_books_hold_through_changes_and_faults),
