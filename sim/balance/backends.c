@@ -4,13 +4,15 @@
  * roundrobin gives each server its turns evenly by weight: of 3 and 1, a a a b (HAProxy's fwrr;
  * TRUTH net.lb.algorithms); leastconn takes who has the least under way; source goes by the
  * client's address, modulo the sum of the weights, so that it moves when a server goes (hash-type
- * map-based); cookie stays with the server that answered first.
+ * map-based); cookie stays with the server that answered first.  hash goes by the address,
+ * too, but over all servers, and hashes again when it meets one that is out (nginx).
  */
 #include <string.h>
 
 #include "sim/balance/balancer_state.h"
 
-#define TURN (UINT64_C(1) << 32) /* of a server of weight 1 */
+#define HASH_TRIES 20u                 /* then nginx lets them take turns */
+#define TURN       (UINT64_C(1) << 32) /* of a server of weight 1 */
 
 /* --- the list ------------------------------------------------------------------------------- */
 
@@ -27,6 +29,15 @@ static bool too_many(struct error *error)
     text_clear(&text);
     text_add_u64(&text, BACKENDS_MAX);
     return error_set(error, ERROR_BALANCER_MANY, BALANCER_TO, most, NULL, NULL, NULL);
+}
+
+static bool is_listed(const char *list, const char *name)
+{
+    char word[NAME_BYTES];
+    while (text_list_next(&list, word, sizeof word))
+        if (strcmp(word, name) == 0)
+            return true;
+    return false;
 }
 
 bool backends_check(struct world *world, const uint64_t *values, struct error *error)
@@ -46,6 +57,10 @@ bool backends_check(struct world *world, const uint64_t *values, struct error *e
     }
     if (count == 0)
         return error_set(error, ERROR_BALANCER_NOWHERE, BALANCER_TO, NULL, NULL, NULL, NULL);
+    const char *backups = string_at(world, (ref)values[BALANCER_BACKUP]);
+    while (text_list_next(&backups, word, sizeof word))
+        if (!is_listed(string_at(world, (ref)values[BALANCER_TO]), word))
+            return error_set(error, ERROR_BALANCER_BACKUP, BALANCER_BACKUP, word, NULL, NULL, NULL);
     const char *weights = string_at(world, (ref)values[BALANCER_WEIGHTS]);
     uint64_t weight;
     while (text_list_next(&weights, word, sizeof word)) {
@@ -103,8 +118,10 @@ void backends_read(struct world *world, uint32_t id)
             backend_add(world, id, b->backend_count, component);
             place = b->backend_count;
         }
-        if (place != 0)
-            named[place - 1] = true;
+        if (place == 0)
+            continue;
+        named[place - 1] = true;
+        b->backends[place - 1].backup = is_listed(parameter_text(world, id, BALANCER_BACKUP), word);
     }
     for (uint32_t i = 0; i < b->backend_count; i++)
         if (!named[i]) /* what it has under way is finished; its place stays */
@@ -203,10 +220,29 @@ static bool backends_panic(const struct world *world, uint32_t id)
     return well * 100 * PERCENT_ONE < threshold * all;
 }
 
-bool backend_usable(const struct world *world, uint32_t id, const struct backend *backend)
+static bool backend_ready(const struct world *world, uint32_t id, const struct backend *backend)
 {
     return backend_offered(backend) &&
            ((backend->up && !backend_rests(world, id, backend)) || backends_panic(world, id));
+}
+
+/* A backup server waits for all others to be out, and for the backup servers before it. */
+static bool backup_waits(const struct world *world, uint32_t id, const struct backend *backup)
+{
+    const struct balancer *b = balancer_of(world, id);
+    bool all = parameter_get(world, id, BALANCER_ALLBACKUPS) != 0;
+    for (uint32_t i = 0; i < b->backend_count; i++) {
+        const struct backend *other = &b->backends[i];
+        if ((!other->backup || (!all && other < backup)) && backend_ready(world, id, other))
+            return true;
+    }
+    return false;
+}
+
+bool backend_usable(const struct world *world, uint32_t id, const struct backend *backend)
+{
+    return backend_ready(world, id, backend) &&
+           !(backend->backup && backup_waits(world, id, backend));
 }
 
 bool backend_out(const struct world *world, uint32_t id, const struct backend *backend)
@@ -219,9 +255,13 @@ uint32_t backends_active(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
     bool panic = backends_panic(world, id);
+    bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
     uint32_t count = 0;
-    for (uint32_t i = 0; i < b->backend_count; i++)
-        count += backend_offered(&b->backends[i]) && (b->backends[i].up || panic);
+    for (uint32_t i = 0; i < b->backend_count; i++) {
+        const struct backend *backend = &b->backends[i];
+        count += backend_offered(backend) && (backend->up || panic) &&
+                 (nginx || !backend->backup || !backup_waits(world, id, backend));
+    }
     return count;
 }
 
@@ -322,6 +362,50 @@ static uint32_t pick_source(const struct world *world, uint32_t id, uint64_t add
     return 0;
 }
 
+static bool has_refused(const struct front *front, uint32_t place)
+{
+    return (front->refused[place / 64] >> place % 64 & 1) != 0;
+}
+
+/* The sum is that of nginx's ip_hash, over all four bytes: the machines here share the first three.
+ * 0: it met none that could take the request. */
+static uint32_t pick_hash(const struct world *world, uint32_t id, const struct front *front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    uint64_t sum = 0, hash = 89;
+    for (uint32_t i = 0; i < b->backend_count; i++)
+        sum += b->backends[i].component != 0 ? b->backends[i].weight : 0;
+    for (unsigned tries = 0; sum != 0 && tries <= HASH_TRIES; tries++) {
+        for (unsigned byte = 4; byte > 0; byte--)
+            hash = (hash * 113 + (front->address >> 8 * (byte - 1) & 255)) % 6271;
+        uint64_t left = hash % sum;
+        uint32_t i = 0;
+        for (; b->backends[i].component == 0 || left >= b->backends[i].weight; i++)
+            left -= b->backends[i].component != 0 ? b->backends[i].weight : 0;
+        const struct backend *one = &b->backends[i];
+        if (backend_usable(world, id, one) && !backend_full(one) && !has_refused(front, i))
+            return i + 1;
+    }
+    return 0;
+}
+
+/* nginx goes on to a backup server once each of the others has refused this very request, though
+ * they are not out yet.  0: it is not so far. */
+static uint32_t pick_backup(const struct world *world, uint32_t id, const struct front *front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    uint32_t best = 0;
+    for (uint32_t i = 0; i < b->backend_count; i++) {
+        const struct backend *one = &b->backends[i];
+        if (has_refused(front, i) || backend_full(one) || !backend_ready(world, id, one))
+            continue;
+        if (!one->backup)
+            return 0;
+        best = best != 0 ? best : i + 1;
+    }
+    return best;
+}
+
 /* Who drains still gets those who stay with it. */
 static uint32_t pick_cookie(const struct world *world, uint32_t id, const struct front *front)
 {
@@ -344,6 +428,10 @@ uint32_t backend_pick(const struct world *world, uint32_t id, struct front *fron
                      : policy == BALANCER_COOKIE && but == 0 ? pick_cookie(world, id, front)
                                                              : 0;
     front->flags = (uint16_t)((front->flags & ~FRONT_STUCK) | (place != 0 ? FRONT_STUCK : 0));
+    if (policy == BALANCER_HASH)
+        place = pick_hash(world, id, front);
+    if (place == 0 && but != 0 && parameter_get(world, id, BALANCER_MAX_FAILS) != 0)
+        place = pick_backup(world, id, front);
     return place != 0 || policy == BALANCER_SOURCE ? place : pick_turn(world, id, policy, but);
 }
 

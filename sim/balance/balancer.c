@@ -210,7 +210,7 @@ static void balancer_changed(struct world *world, uint32_t id, unsigned paramete
         standby_changed(world, id);
     if (!component_at(world, id)->up)
         return;
-    if (parameter == BALANCER_TO || parameter == BALANCER_WEIGHTS)
+    if (parameter == BALANCER_TO || parameter == BALANCER_WEIGHTS || parameter == BALANCER_BACKUP)
         backends_read(world, id);
     if (parameter == BALANCER_CHECK)
         health_changed(world, id);

@@ -13,10 +13,12 @@ const struct parameter balancer_parameters[] = {
                           "a weight for each of them, 1 where none is said: 3,1",
                           "서버마다의 가중치; 없으면 1: 3,1"},
     [BALANCER_POLICY] =
-        {"policy", UNIT_CHOICE, 0, 0, "roundrobin", "roundrobin|leastconn|source|cookie", true,
+        {"policy", UNIT_CHOICE, 0, 0, "roundrobin", "roundrobin|leastconn|source|cookie|hash", true,
          "who gets the next: in turn, who has least under way, by the client's "
-         "address, who answered it first",
-         "다음 차례를 정하는 법: 돌아가며, 가장 한가한 곳, 클라이언트 주소, 처음 답한 곳"},
+         "address, who answered it first. hash: by the address as in nginx, where only the clients "
+         "of a failed server move",
+         "다음 차례를 정하는 법: 돌아가며, 가장 한가한 곳, 클라이언트 주소, 처음 답한 곳. hash는 "
+         "nginx처럼 주소로 정하고, 실패한 서버의 클라이언트만 옮깁니다"},
     [BALANCER_MODE] = {"mode", UNIT_CHOICE, 0, 0, "http", "http|tcp", false,
                        "http chooses for each request, tcp for each connection",
                        "http는 요청마다, tcp는 연결마다 서버를 고릅니다"},
@@ -110,6 +112,19 @@ const struct parameter balancer_parameters[] = {
                       "HTTP/2; who comes without is taken, too",
                       "mode=http: 클라이언트의 TLS와 그 안의 HTTP/2가 여기서 끝납니다. 이 버전까지 "
                       "쓰고, TLS 없이 와도 받습니다"},
+    [BALANCER_TIMEOUT_TUNNEL] =
+        {"timeout_tunnel", UNIT_DURATION, 0, YEAR_NS, "0s", "off=0", true,
+         "closes an idle WebSocket, or connection of mode=tcp, after this; off: timeout_server "
+         "counts",
+         "유휴 WebSocket과 mode=tcp의 연결을 닫기까지의 시간; off면 timeout_server를 따릅니다"},
+    [BALANCER_BACKUP] = {"backup", UNIT_TEXT, 0, 0, "", NULL, true,
+                         "servers of to= that get requests only while all others are out",
+                         "to=의 서버 가운데 나머지가 모두 빠졌을 때만 요청을 받는 서버"},
+    [BALANCER_ALLBACKUPS] =
+        {"allbackups", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "all backup servers share the requests, as in nginx; no: the first one that is up gets "
+         "them",
+         "nginx처럼 backup 서버 모두가 요청을 나눠 받습니다. no면 살아 있는 첫 서버만 받습니다"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

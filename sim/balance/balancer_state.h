@@ -51,8 +51,9 @@ struct front {
     uint32_t tls;        /* enum tls_version; before the handshake the highest that is offered */
     uint32_t connection; /* of a stream: the front whose socket it shares; 0: it has its own */
     event_id timer;
-    uint64_t address; /* of the client, as policy=source sees it */
-    uint64_t turn;    /* FRONT_QUEUED: the lowest is the next */
+    uint64_t address;                    /* of the client, as policy=source sees it */
+    uint64_t turn;                       /* FRONT_QUEUED: the lowest is the next */
+    uint64_t refused[BACKENDS_MAX / 64]; /* a bit for each server that did not take the request */
     struct message request;
 };
 
@@ -102,7 +103,8 @@ struct backend {
     /* nginx's passive checks: requests that failed in a row, the last one, and when a request was
      * let through to see */
     uint64_t fails, failed_ns, tried_ns;
-    uint32_t checked_well; /* 1: a check has passed since the balancer knows it */
+    uint16_t backup;       /* 1: backup= names it */
+    uint16_t checked_well; /* 1: a check has passed since the balancer knows it */
     uint32_t asked;        /* 1: the check's connection stands */
     uint32_t status;       /* enum check_status: of the last check */
     uint32_t code;         /* of HTTP, that it answered with; 0 none */
@@ -183,7 +185,7 @@ void back_note(struct world *world, uint32_t id, uint32_t back);
 
 /* --- backends.c: who is there --------------------------------------------------------------- */
 
-/* Reads to= and weights=; who was there stays as it is. */
+/* Reads to=, weights= and backup=; who was there stays as it is. */
 void backends_read(struct world *world, uint32_t id);
 bool backends_check(struct world *world, const uint64_t *values, struct error *error);
 uint32_t backend_find(const struct world *world, const struct balancer *b, const char *name);
@@ -276,8 +278,8 @@ void back_idle_changed(struct world *world, uint32_t id); /* how long they may i
 /* --- relay.c: what goes through ------------------------------------------------------------- */
 
 void relay_answer(struct world *world, uint32_t id, uint32_t back); /* http */
-/* HAProxy without a `timeout tunnel`: `timeout server` goes on in a tunnel, and what passes either
- * way begins it anew. */
+/* `timeout tunnel` counts in a tunnel, without it `timeout server`; what passes either way begins
+ * it anew. */
 void relay_patience(struct world *world, uint32_t id, uint32_t front);
 void relay_tunnel(struct world *world, uint32_t id, uint32_t front);
 void relay_end(struct world *world, uint32_t id, uint32_t front); /* a tunnel: closes both sides */

@@ -12,6 +12,8 @@
  *     already, and without a free port nobody was asked: then there is no wait.
  *   - Past `retries` the answer is 503.
  */
+#include <string.h>
+
 #include "sim/balance/balancer_state.h"
 #include "sim/net/payload.h"
 
@@ -284,6 +286,7 @@ void front_refused(struct world *world, uint32_t id, uint32_t front, bool waits)
     front_timer_stop(world, f);
     f->back = 0;
     backend_failed(world, id, f->server);
+    f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
     bool others = backends_active(world, id) > 1;
     bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
     if (f->tries == 0 || (nginx && !others)) { /* nginx asks no server twice */
@@ -342,6 +345,7 @@ void front_begin(struct world *world, uint32_t id, uint32_t front)
     b->requests++;
     f->tries = (uint32_t)parameter_get(world, id, BALANCER_RETRIES);
     f->server = 0;
+    memset(f->refused, 0, sizeof f->refused);
     f->flags = (uint16_t)(f->flags & ~FRONT_BEGUN);
     f->state = FRONT_COSTS;
     if (cost_ns == 0)

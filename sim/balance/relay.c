@@ -43,7 +43,9 @@ static bool pass_on(struct world *world, uint32_t id, const struct front *f, str
 
 void relay_patience(struct world *world, uint32_t id, uint32_t front)
 {
-    uint64_t patience_ns = parameter_get(world, id, BALANCER_TIMEOUT_SERVER);
+    uint64_t patience_ns = parameter_get(world, id, BALANCER_TIMEOUT_TUNNEL);
+    if (patience_ns == 0)
+        patience_ns = parameter_get(world, id, BALANCER_TIMEOUT_SERVER);
     if (patience_ns != 0)
         front_timer_start(world, id, front, patience_ns);
     else
