@@ -28,6 +28,15 @@ enum spof_reason {
     SPOF_BUS           /* servers share their rooms by way of it */
 };
 
+/* Do the clients' requests get there, as far as the world's own settings say so? */
+enum spof_use {
+    SPOF_CALLED,
+    SPOF_NOT_CALLED,
+    SPOF_CALLED_AT_START,
+    SPOF_BEHIND_QUEUE,
+    SPOF_COPY_NOT_CALLED
+};
+
 /* What the clients got in one of the equal slices of a try, from its fault to its end. */
 #define SPOF_SLICES 60
 enum spof_slice {
@@ -39,9 +48,11 @@ enum spof_slice {
 
 struct spof_part {
     char name[NAME_BYTES];
-    const char *kind;             /* "store", "machine", "link", ... */
-    char command[NAME_BYTES * 2]; /* what took it away, as a line */
+    const char *kind;              /* "store", "machine", "link", ... */
+    char command[NAME_BYTES * 2];  /* what took it away, as a line */
+    char for_good[NAME_BYTES * 2]; /* a line before it that turns restart= off; "" none */
     enum spof_reason reason;
+    enum spof_use use;
     char other[NAME_BYTES];    /* the copy, the client */
     char balancer[NAME_BYTES]; /* that sends requests to it, too; "" none */
     uint32_t residents;

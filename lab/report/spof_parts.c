@@ -1,9 +1,11 @@
 /* Which parts of a world can be taken away, and how. */
 #include "lab/report/spof.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/engine/depend.h"
+#include "sim/engine/restart.h"
 #include "sim/server/server.h"
 
 /* What runs on a machine and can be taken away by itself. */
@@ -112,9 +114,94 @@ static void give_reason(const struct world *world, uint32_t id, struct spof_part
     }
 }
 
+/* --- where requests get ---------------------------------------------------------------------- */
+
+struct reach {
+    uint8_t *use;      /* by component: enum spof_use */
+    uint32_t *waiting; /* reached, and not yet asked what they need */
+    uint32_t count;
+};
+
+static void reach_add(struct reach *reach, uint32_t id, enum spof_use use)
+{
+    if (reach->use[id] != SPOF_NOT_CALLED)
+        return;
+    reach->waiting[reach->count++] = id;
+    reach->use[id] = (uint8_t)use;
+}
+
+static bool asks_at_start(const struct world *world, uint32_t id, uint32_t part)
+{
+    char word[NAME_BYTES];
+    const char *list = component_at(world, id)->kind == KIND_SERVER
+                           ? parameter_text(world, id, SERVER_CALLS_AT_START)
+                           : "";
+    while (text_list_next(&list, word, sizeof word))
+        if (strcmp(word, component_at(world, part)->name) == 0)
+            return true;
+    return false;
+}
+
+/* All that the waiting ones need, and their machines. */
+static void reach_spread(const struct world *world, struct reach *reach, enum spof_use use)
+{
+    struct dependencies on;
+    while (reach->count > 0) {
+        uint32_t id = reach->waiting[--reach->count];
+        if (component_at(world, id)->machine)
+            reach_add(reach, component_at(world, id)->machine, use);
+        dependencies_of(world, id, &on);
+        for (uint32_t i = 0; i < on.count; i++)
+            if (!asks_at_start(world, id, on.at[i].part))
+                reach_add(reach, on.at[i].part, use);
+    }
+}
+
+/* Clients and workers act by themselves; all others wait to be called.  To be freed. */
+static uint8_t *uses_find(const struct world *world)
+{
+    uint32_t last = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        last = id > last ? id : last;
+    struct reach reach = {malloc(last + 1), calloc(last + 1, sizeof(uint32_t)), 0};
+    if (!reach.use || !reach.waiting)
+        abort();
+    memset(reach.use, SPOF_NOT_CALLED, last + 1);
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;)
+        reach_add(&reach, id, SPOF_CALLED);
+    reach_spread(world, &reach, SPOF_CALLED);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
+        reach_add(&reach, id, SPOF_BEHIND_QUEUE);
+    reach_spread(world, &reach, SPOF_BEHIND_QUEUE);
+    free(reach.waiting);
+    return reach.use;
+}
+
+static bool is_asked_at_start(const struct world *world, uint32_t part)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (asks_at_start(world, id, part))
+            return true;
+    return false;
+}
+
+static enum spof_use use_of(const struct world *world, uint32_t id, const uint8_t *uses)
+{
+    const struct kind *kind = component_kind(world, id);
+    if (uses[id] != SPOF_NOT_CALLED)
+        return (enum spof_use)uses[id];
+    if (component_at(world, id)->kind == KIND_SENTINEL ||
+        (kind->role == ROLE_GROUND && !is_machine(world, id)))
+        return SPOF_CALLED;
+    if (kind->copy_of && kind->copy_of(world, id))
+        return SPOF_COPY_NOT_CALLED;
+    return is_asked_at_start(world, id) ? SPOF_CALLED_AT_START : SPOF_NOT_CALLED;
+}
+
 uint32_t spof_parts(const struct world *world, struct spof_part *parts, uint32_t room)
 {
     uint32_t count = 0;
+    uint8_t *uses = uses_find(world);
     for (uint32_t id = component_next(world, 0, KIND_NONE); id && count < room;
          id = component_next(world, id, KIND_NONE)) {
         const char *verb = verb_of(world, id);
@@ -128,10 +215,15 @@ uint32_t spof_parts(const struct world *world, struct spof_part *parts, uint32_t
         text_add(&command, verb);
         text_add_char(&command, ' ');
         text_add(&command, part->name);
+        if (restart_is_set(world, id))
+            text_add_template(&TEXT(part->for_good), "set {0} restart=no",
+                              (const char *const[4]){part->name});
         part->kind = component_kind(world, id)->name;
         give_reason(world, id, part);
         find_balancer(world, id, &balancer);
+        part->use = use_of(world, id, uses);
     }
+    free(uses);
     return count;
 }
 

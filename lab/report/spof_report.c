@@ -49,13 +49,28 @@ static void clients_add(struct text *text, const struct spof *spof, uint32_t whi
     }
 }
 
+static const char *uncalled_words(enum spof_use use, bool ko)
+{
+    if (use == SPOF_CALLED_AT_START)
+        return ko ? "다른 부품이 시작할 때만 호출합니다" : "called only when others start";
+    if (use == SPOF_BEHIND_QUEUE)
+        return ko ? "큐 뒤에 있어 클라이언트는 기다리지 않습니다"
+                  : "behind a queue: no client waits for it";
+    if (use == SPOF_COPY_NOT_CALLED)
+        return ko ? "복제본이고, 요청이 오지 않습니다" : "a copy: not called here";
+    return ko ? "여기서는 요청이 오지 않습니다" : "not called here";
+}
+
 static void survived_add(struct text *text, const struct spof *spof, const struct spof_part *part,
                          bool ko)
 {
     uint64_t failed = part->refused + part->timed_out;
     if (part->cut_off) {
         clients_add(text, spof, part->cut_off);
-        text_add(text, ko ? ": 더는 응답을 받지 못합니다" : " gets no answer any more");
+        bool several = (part->cut_off & (part->cut_off - 1)) != 0;
+        text_add(text, ko        ? ": 더는 응답을 받지 못합니다"
+                       : several ? " get no answer any more"
+                                 : " gets no answer any more");
     } else if (part->calls_failed) { /* servers answer, but their calls to this part fail */
         text_add(text,
                  ko ? "응답은 오지만 서버의 호출이 실패: " : "answered, but servers' calls fail: ");
@@ -64,7 +79,9 @@ static void survived_add(struct text *text, const struct spof *spof, const struc
     } else if (part->recovered_after_ns == 0 && part->out_after_ns != TIME_NEVER) {
         taken_out_add(text, part, failed, ko);
     } else if (part->recovered_after_ns == 0 && failed == 0) {
-        text_add(text, ko ? "아무도 몰랐습니다" : "nobody noticed");
+        text_add(text, part->use != SPOF_CALLED ? uncalled_words(part->use, ko)
+                       : ko                     ? "아무도 몰랐습니다"
+                                                : "nobody noticed");
     } else if (part->recovered_after_ns == 0) {
         text_add(text,
                  ko ? "나머지는 답을 받고, 실패한 요청 " : "the others go on; requests failed: ");
@@ -156,14 +173,28 @@ void spof_warning(struct text *text, const struct spof *spof, enum language lang
 
 /* --- the table -------------------------------------------------------------------------------- */
 
-static void share_add(struct text *text, uint64_t share)
+/* A column is as wide as its longest name needs. */
+static size_t cells_for(const char *name, size_t least)
+{
+    return strlen(name) < least ? least : strlen(name) + 1;
+}
+
+static size_t name_cells(const struct spof *spof)
+{
+    size_t cells = NAME_CELLS;
+    for (uint32_t i = 0; i < spof->count; i++)
+        cells = cells_for(spof->parts[i].name, cells);
+    return cells;
+}
+
+static void share_add(struct text *text, uint64_t share, size_t cells)
 {
     size_t at = text->used;
     if (share == SPOF_UNKNOWN)
         text_add_char(text, '-');
     else
         percent_add(text, share);
-    pad(text, at, SHARE_CELLS);
+    pad(text, at, cells);
 }
 
 static void number_add(struct text *text, int64_t number, size_t cells)
@@ -174,17 +205,17 @@ static void number_add(struct text *text, int64_t number, size_t cells)
 }
 
 static void part_add(struct text *text, const struct spof *spof, const struct spof_part *part,
-                     bool ko)
+                     size_t cells, bool ko)
 {
     size_t at = text->used;
     text_add(text, part->name);
-    pad(text, at, NAME_CELLS);
+    pad(text, at, cells);
     at = text->used;
     text_add(text, part->spof ? "SPOF" : "-");
     pad(text, at, 6);
-    share_add(text, part->availability);
+    share_add(text, part->availability, SHARE_CELLS);
     for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++)
-        share_add(text, part->answered[i]);
+        share_add(text, part->answered[i], cells_for(spof->clients[i], SHARE_CELLS));
     number_add(text, part->acked_lost, SHARE_CELLS);
     number_add(text, part->unreachable, TELL_CELLS);
     spof_why(text, spof, part, ko ? LANGUAGE_KO : LANGUAGE_EN);
@@ -194,11 +225,13 @@ static void part_add(struct text *text, const struct spof *spof, const struct sp
 /* Each client has a column where there are several. */
 static void head_add(struct text *text, const struct spof *spof, bool ko)
 {
-    text_add(text, ko ? "부품            SPOF  가용성   " : "part            SPOF  answered ");
+    text_add(text, ko ? "부품" : "part");
+    pad(text, text->used, name_cells(spof) - 4);
+    text_add(text, ko ? "SPOF  가용성   " : "SPOF  answered ");
     for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++) {
         size_t at = text->used;
-        text_add_bytes(text, spof->clients[i], strnlen(spof->clients[i], SHARE_CELLS - 1));
-        pad(text, at, SHARE_CELLS);
+        text_add(text, spof->clients[i]);
+        pad(text, at, cells_for(spof->clients[i], SHARE_CELLS));
     }
     text_add(text, ko ? "유실     응답 없음   무슨 일이\n" : "lost     unreachable why\n");
 }
@@ -206,9 +239,10 @@ static void head_add(struct text *text, const struct spof *spof, bool ko)
 void spof_report(const struct spof *spof, struct text *text, enum language language)
 {
     bool ko = language == LANGUAGE_KO;
+    size_t cells = name_cells(spof);
     head_add(text, spof, ko);
     for (uint32_t i = 0; i < spof->count; i++)
-        part_add(text, spof, &spof->parts[i], ko);
+        part_add(text, spof, &spof->parts[i], cells, ko);
     spof_sum(text, spof, language);
     text_add(text, ko ? "\n각 부품을 " : "\neach part taken away at ");
     clock_add(text, spof->taken_ns, 1);

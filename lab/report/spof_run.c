@@ -211,9 +211,13 @@ static void parts_take(struct spof_run *run, struct session *session, struct wor
         watch->out_ns = TIME_NEVER;
         watch->backends = backends_of(world, watch->part);
     }
-    for (uint32_t i = 0; i < run->watch_count; i++)
-        if (run->watches[i].part->command[0]) /* it may be gone already */
-            session_line(session, run->watches[i].part->command, &refused);
+    for (uint32_t i = 0; i < run->watch_count; i++) {
+        const struct spof_part *part = run->watches[i].part;
+        if (part->for_good[0])
+            session_line(session, part->for_good, &refused);
+        if (part->command[0]) /* it may be gone already */
+            session_line(session, part->command, &refused);
+    }
     look(run, world, true);
     for (uint32_t i = 0; i < run->watch_count; i++)
         run->watches[i].before = heard_of(run, &run->watches[i]);

@@ -82,6 +82,8 @@ static void singles_replay(struct model *model)
         return;
     const struct spof_part *part = &singles->spof->parts[singles->cursor];
     model_back(model);
+    if (part->for_good[0])
+        model_command(model, part->for_good);
     if (!model_command(model, part->command))
         return;
     model->singles.replay = true;
