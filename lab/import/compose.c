@@ -27,38 +27,98 @@ bool compose_is(const struct import *import)
 /* --- what has no place --------------------------------------------------------------------------
  */
 
-static bool is_read(const char *key)
+/* Names of one service that stand together in one comment. */
+struct names {
+    char words[200];
+    struct text text;
+    size_t begin;
+    unsigned more; /* that found no room */
+};
+
+static void names_begin(struct names *names, const struct compose_service *service)
+{
+    names->text = TEXT(names->words);
+    names->more = 0;
+    text_clear(&names->text);
+    text_add_bytes(&names->text, service->name, strnlen(service->name, 40));
+    names->begin = names->text.used;
+}
+
+static void names_add(struct names *names, const char *name)
+{
+    if (names->text.used + strlen(name) + 16 > sizeof names->words) {
+        names->more++;
+        return;
+    }
+    text_add(&names->text, names->text.used == names->begin ? ": " : " ");
+    text_add(&names->text, name);
+}
+
+static void names_left(struct names *names, const struct compose *compose,
+                       const struct compose_service *service, const char *en, const char *ko)
+{
+    if (names->more > 0) {
+        text_add(&names->text, " +");
+        text_add_u64(&names->text, names->more);
+    }
+    if (names->text.used > names->begin)
+        compose_left(compose, service->line, names->words, en, ko);
+    names_begin(names, service);
+}
+
+static bool is_read(const struct compose_service *service, const char *key)
 {
     static const char *const keys[] = {
-        "image",   "build",    "command",        "entrypoint", "environment", "depends_on", "links",
-        "deploy",  "scale",    "ports",          "expose",     "hostname",    "extends",    "cpus",
-        "volumes", "profiles", "container_name", "mem_limit",  "env_file",    "<<"};
+        "image",   "build",     "environment",    "depends_on", "links",          "deploy",
+        "scale",   "ports",     "expose",         "hostname",   "extends",        "cpus",
+        "volumes", "profiles",  "container_name", "mem_limit",  "env_file",       "restart",
+        "configs", "<<",        "replicas",       "resources",  "restart_policy", "limits",
+        "memory",  "condition", "max_attempts"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         if (strcmp(keys[i], key) == 0)
             return true;
-    return false;
+    bool takes_flags = service->part == PART_STORE || service->part == PART_SENTINEL ||
+                       (compose_is_sql(service) && service->part != PART_BOUNCER);
+    return takes_flags && (strcmp(key, "command") == 0 || strcmp(key, "entrypoint") == 0);
 }
 
-/* One comment a service names all its keys that change nothing here. */
-static void keys_left(const struct compose *compose, const struct compose_service *service)
+/* With those of the maps that it merges, and those below `deploy`. */
+static void keys_add(const struct compose *compose, const struct compose_service *service,
+                     yaml_value map, unsigned depth, struct names *names)
 {
-    char names[512];
-    struct text text = TEXT(names);
-    text_clear(&text);
-    text_add(&text, service->name);
-    size_t begin = text.used;
-    const char *before = document_enter(compose, service->value);
-    for (yaml_value i = yaml_first(compose->yaml, service->value); i;
-         i = yaml_next(compose->yaml, i)) {
-        const char *key = yaml_key(compose->yaml, i);
-        if (is_read(key))
-            continue;
-        text_add(&text, text.used == begin ? ": " : " ");
-        text_add(&text, key);
+    const struct yaml *yaml = compose->yaml;
+    for (yaml_value i = yaml_first(yaml, map); i && depth < 8; i = yaml_next(yaml, i)) {
+        const char *key = yaml_key(yaml, i);
+        if (!key || import_has_word(key, "<<|deploy|resources|limits|restart_policy"))
+            keys_add(compose, service, i, depth + 1, names);
+        else if (!is_read(service, key) && !import_has_word(names->words + names->begin, key))
+            names_add(names, key);
     }
-    if (text.used > begin)
-        compose_left(compose, service->line, names, "not simulated: these keys",
-                     "시뮬레이션하지 않음: 이 키들");
+}
+
+/* One comment each names the keys, the variables and the files of a service that change nothing. */
+static void service_left(const struct compose *compose, const struct compose_service *service)
+{
+    struct names names;
+    const char *before = document_enter(compose, service->value);
+    names_begin(&names, service);
+    for (uint32_t i = 0; i < service->level_count; i++)
+        keys_add(compose, service, service->levels[i], 0, &names);
+    names_left(&names, compose, service, "not simulated: these keys",
+               "시뮬레이션하지 않음: 이 키들");
+    for (uint32_t i = 0; i < service->environment.count; i++) {
+        const struct variable *row = &service->environment.rows[i];
+        if (!row->read && row->value[0] &&
+            variables_find(&service->environment, row->name) == row->value)
+            names_add(&names, row->name);
+    }
+    names_left(&names, compose, service, "not simulated: these variables",
+               "시뮬레이션하지 않음: 이 환경 변수들");
+    for (uint32_t i = 0; i < service->mount_count; i++)
+        if (!service->mounts[i].read && !service->mounts[i].copied)
+            names_add(&names, service->mounts[i].target);
+    names_left(&names, compose, service, "no setting was read from these mounts",
+               "이 마운트에서는 설정을 읽지 않았습니다");
     document_leave(compose, before);
 }
 
@@ -77,76 +137,128 @@ static void top_left(const struct compose *compose)
 /* --- who comes from outside
  * ----------------------------------------------------------------------- */
 
-/* Someone's parts that nobody here uses: with ports for others, or where none has any. */
-static bool is_entry(const struct compose *compose, const struct compose_service *service)
+static bool is_web(const struct compose_service *service)
 {
-    bool any = false;
-    for (uint32_t i = 0; i < compose->service_count; i++) {
-        const struct compose_service *other = &compose->services[i];
-        any = any || (other->published && other->user && !other->called);
-    }
-    bool data = service->part == PART_QUEUE || service->part == PART_LOG;
-    if (service->made == 0 || !service->user)
-        return false;
-    return data || (!service->called && (service->published || !any));
+    return service->made > 0 && service->user &&
+           (service->part == PART_SERVER || service->part == PART_BALANCER);
 }
 
-static void client_make(struct compose *compose, uint32_t place)
+/* Visitors go where a port is published, but not around a balancer. */
+static bool is_door(const struct compose_service *service)
 {
-    const struct compose_service *service = &compose->services[place];
-    char words[1024], name[PLAN_NAME], machine[PLAN_NAME];
-    struct text text = TEXT(words);
-    bool web = strcmp(service->user, "op=http") == 0;
-    text_clear(&text);
-    compose_way_add(compose, place, "to", &text);
-    text_add_char(&text, ' ');
-    text_add(&text, service->user);
-    text_add(&text, " rate=200/s");
+    return is_web(service) && service->published && !service->behind &&
+           (service->called || !service->at_start);
+}
+
+/* What the file is there for: its doors; without any the services that nobody calls; without those
+ * what keeps data.  A queue gets its messages from a client in any case. */
+static bool is_entry(const struct compose_service *service, bool has_door, bool has_web)
+{
+    if (service->made == 0 || !service->user)
+        return false;
+    if (service->part == PART_QUEUE || service->part == PART_LOG)
+        return true;
+    if (has_door)
+        return is_door(service);
+    if (is_web(service))
+        return !service->called && !service->at_start && !service->background;
+    return !has_web && !service->called;
+}
+
+/* The first visitors are most of the traffic, so that what they need is what all depends on. */
+static void client_put(struct compose *compose, const char *way, const char *does)
+{
+    char words[1200], name[PLAN_NAME], machine[PLAN_NAME];
+    bool web = strcmp(does, "op=http") == 0;
+    snprintf(words, sizeof words, "%s %s rate=%s", way, does,
+             compose->has_visitors ? "20/s" : "200/s");
+    compose->has_visitors = compose->has_visitors || web;
     plan_name(compose->plan, name, web ? "visitors" : "orders", "client");
     plan_name(compose->plan, machine, web ? "users" : "app-host", "client-host");
-    import_client_as(compose->import, name, machine, words + 1);
+    import_client_as(compose->import, name, machine, words);
+}
+
+/* One for each way in that the service has. */
+static void client_make(struct compose *compose, uint32_t place)
+{
+    struct compose_service *service = &compose->services[place];
+    char words[1024];
+    struct text text = TEXT(words);
+    service->has_client = true;
+    if (compose->import->clients >= CLIENTS_MOST) {
+        compose_left(compose, service->line, service->name,
+                     "it gets no client: the import adds 8 at most",
+                     "클라이언트를 넣지 않았습니다: 8개까지만 넣습니다");
+        return;
+    }
+    text_clear(&text);
+    compose_way_add(compose, place, "to", &text);
+    client_put(compose, words + 1, service->user);
+    for (uint32_t i = 0; i < service->way_count && compose->import->clients < CLIENTS_MOST; i++) {
+        snprintf(words, sizeof words, "to=%s", service->ways[i].name);
+        client_put(compose, words, service->ways[i].user);
+    }
+}
+
+/* The main door comes first: a balancer or a gateway, then other servers, then the rest. */
+static unsigned rank_of(const struct compose_service *service)
+{
+    if (!is_web(service))
+        return 2;
+    return service->balances ||
+                   (!service->called && import_has_word(service->name, "gateway|frontend|front"))
+               ? 0
+               : 1;
+}
+
+/* Its callers may have its address in their own files. */
+static void uncalled_left(const struct compose *compose, const struct compose_service *service)
+{
+    const char *before = document_enter(compose, service->value);
+    if (service->made > 0 && service->user && !service->called && !service->at_start &&
+        !service->background && !service->has_client)
+        compose_left(compose, service->line, service->name,
+                     "no request gets here; if a server calls it, add it to that one's calls=",
+                     "요청이 오지 않습니다. 호출하는 서버가 있다면 그 서버의 calls=에 더하세요");
+    document_leave(compose, before);
 }
 
 /* Where every part is used by another, the first that somebody could come to. */
 static void clients_make(struct compose *compose)
 {
-    unsigned count = 0;
-    for (uint32_t i = 0; i < compose->service_count && count < CLIENTS_MOST; i++)
-        if (is_entry(compose, &compose->services[i])) {
-            client_make(compose, i);
-            count++;
-        }
-    for (uint32_t i = 0; i < compose->service_count && count == 0; i++)
-        if (compose->services[i].made > 0 && compose->services[i].user) {
-            client_make(compose, i);
-            count++;
-        }
-}
-
-/* --- the world
- * ------------------------------------------------------------------------------------ */
-
-/* Nodes of a cluster: with six or more, half of them are replicas. */
-static void cluster_make(const struct compose *compose)
-{
-    char words[1024];
-    struct text nodes = TEXT(words);
-    unsigned count = 0, masters = 0;
-    for (uint32_t i = 0; i < compose->service_count; i++)
-        count += compose->services[i].cluster ? compose->services[i].made : 0;
-    if (count < 3)
-        return;
-    text_clear(&nodes);
+    bool has_door = false, has_web = false;
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *service = &compose->services[i];
-        for (uint32_t j = 0; service->cluster && j < service->made; j++) {
-            bool copies = count >= 6 && masters == (count + 1) / 2;
-            text_add(&nodes, masters == 0 ? "" : copies ? " replicas=" : ",");
-            text_add(&nodes, service->names[j]);
-            masters++;
-        }
+        has_door = has_door || is_door(service);
+        has_web = has_web || (is_web(service) && !service->background);
     }
-    fprintf(compose->import->world, "cluster create %s\n", words);
+    for (unsigned rank = 0; rank < 3; rank++)
+        for (uint32_t i = 0; i < compose->service_count; i++)
+            if (rank_of(&compose->services[i]) == rank &&
+                is_entry(&compose->services[i], has_door, has_web))
+                client_make(compose, i);
+    for (uint32_t i = 0; i < compose->service_count && compose->import->clients == 0; i++)
+        if (compose->services[i].made > 0 && compose->services[i].user)
+            client_make(compose, i);
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        uncalled_left(compose, &compose->services[i]);
+}
+
+/* --- the world -------------------------------------------------------------------------------- */
+
+/* Stores come first: a server has to know their clusters and Sentinels. */
+static void parts_make(struct compose *compose)
+{
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        if (compose->services[i].part == PART_STORE || compose->services[i].part == PART_SENTINEL)
+            compose_make(compose, i);
+    compose_clusters_make(compose);
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        compose_make(compose, i);
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        compose_standbys_put(compose, i);
+    if (compose->monitor)
+        compose_alerts_make(compose, compose->monitor);
 }
 
 void compose_import(struct import *import)
@@ -159,13 +271,13 @@ void compose_import(struct import *import)
         import->wrong++;
     }
     if (compose_read(&compose, import, plan)) {
+        parts_make(&compose);
         for (uint32_t i = 0; i < compose.service_count; i++) {
-            compose_make(&compose, i);
-            keys_left(&compose, &compose.services[i]);
+            if (compose.services[i].made > 0)
+                service_left(&compose, &compose.services[i]);
             made = made || compose.services[i].made > 0;
         }
         top_left(&compose);
-        cluster_make(&compose);
         clients_make(&compose);
         if (!made && import->wrong == 0)
             import_empty(import, "services: {cache: {image: redis}}");

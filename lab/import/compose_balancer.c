@@ -6,36 +6,19 @@
 
 #include "lab/import/compose_world.h"
 
-static const char *build_of(const struct compose *compose, const struct compose_service *service)
+void compose_way_note(struct compose_service *service, const char *name, const char *user)
 {
-    yaml_value build = compose_at(compose, service, "build");
-    const char *text = yaml_text(compose->yaml, build);
-    text = text ? text : yaml_text(compose->yaml, yaml_at(compose->yaml, build, "context"));
-    return text ? text : "";
-}
-
-/* web-1 and web-2, or two of one image: requests may go to either. */
-static bool are_alike(const struct compose *compose, const struct compose_service *one,
-                      const struct compose_service *other)
-{
-    static const char digits[] = "0123456789-_";
-    size_t a = strlen(one->name), b = strlen(other->name);
-    while (a > 1 && strchr(digits, one->name[a - 1]))
-        a--;
-    while (b > 1 && strchr(digits, other->name[b - 1]))
-        b--;
-    bool named = a == b && strncmp(one->name, other->name, a) == 0;
-    bool image = one->program[0] && strcmp(one->program, other->program) == 0;
-    bool folder = !one->program[0] && !other->program[0] && build_of(compose, one)[0] &&
-                  strcmp(build_of(compose, one), ".") != 0 &&
-                  strcmp(build_of(compose, one), build_of(compose, other)) == 0;
-    return named || image || folder;
+    if (service->way_count == WAYS_MOST)
+        return;
+    snprintf(service->ways[service->way_count].name, PLAN_NAME, "%s", name);
+    service->ways[service->way_count++].user = user;
 }
 
 static bool is_web(const struct compose_service *service)
 {
-    return service->made > 0 && (service->part == PART_SERVER || service->part == PART_DATABASE) &&
-           service->user;
+    bool serves =
+        service->part == PART_SERVER || (service->part == PART_BALANCER && !service->balances);
+    return service->made > 0 && serves && service->user && !service->background;
 }
 
 /* nginx tries another server after an error, and leaves one alone for 10 s (max_fails=1). */
@@ -55,10 +38,10 @@ static unsigned group_make(struct compose *compose, struct compose_service *serv
     unsigned count = 0;
     fprintf(to, "add balancer %s on %s to=", name, machine);
     for (uint32_t i = 0; i < service->use_count; i++) {
-        struct compose_service *used = &compose->services[service->uses[i]];
-        if (!is_web(used) || !are_alike(compose, first, used))
+        struct compose_service *used = &compose->services[service->uses[i].service];
+        if (!is_web(used) || !compose_are_alike(compose, first, used))
             continue;
-        used->called = true;
+        used->called = used->behind = true;
         for (uint32_t j = 0; j < used->made; j++) {
             if (count < REPLICAS_MOST)
                 fprintf(to, "%s%s", count > 0 ? "," : "", used->names[j]);
@@ -79,11 +62,11 @@ static bool groups_make(struct compose *compose, struct compose_service *service
     char machine[PLAN_NAME], own[PLAN_NAME], longer[2 * PLAN_NAME];
     bool made = false;
     for (uint32_t i = 0; i < service->use_count; i++) {
-        const struct compose_service *first = &compose->services[service->uses[i]];
+        const struct compose_service *first = &compose->services[service->uses[i].service];
         bool again = !is_web(first);
         for (uint32_t j = 0; j < i && !again; j++)
-            again = is_web(&compose->services[service->uses[j]]) &&
-                    are_alike(compose, &compose->services[service->uses[j]], first);
+            again = is_web(&compose->services[service->uses[j].service]) &&
+                    compose_are_alike(compose, &compose->services[service->uses[j].service], first);
         if (again)
             continue;
         if (!made) {
@@ -95,10 +78,14 @@ static bool groups_make(struct compose *compose, struct compose_service *service
         snprintf(longer, sizeof longer, "%.15s-%.15s", name, first->name);
         plan_name(compose->plan, own, longer, "lb");
         group_make(compose, service, first, own, machine);
-        if (service->way_count < WAYS_MOST)
-            memcpy(service->ways[service->way_count++], own, sizeof own);
+        compose_way_note(service, own, "op=http");
     }
-    service->user = "op=http";
+    if (made)
+        service->user = "op=http";
+    if (made && !service->nginx)
+        compose_left(compose, service->line, service->name,
+                     "no configuration of it was read: this balancer has the usual settings",
+                     "설정을 읽지 못해 로드 밸런서에 기본 설정을 씁니다");
     return made;
 }
 
@@ -129,7 +116,8 @@ static bool haproxy_make(struct compose *compose, struct compose_service *servic
 bool compose_balancer_make(struct compose *compose, struct compose_service *service,
                            const char *name)
 {
-    service->balances = haproxy_make(compose, service, name) || groups_make(compose, service, name);
+    service->balances = compose_nginx_make(compose, service, name) ||
+                        haproxy_make(compose, service, name) || groups_make(compose, service, name);
     return service->balances;
 }
 
@@ -137,7 +125,7 @@ bool compose_balancer_make(struct compose *compose, struct compose_service *serv
 void compose_address_make(struct compose *compose, struct compose_service *service)
 {
     char machine[PLAN_NAME], host[PLAN_NAME + 8];
-    FILE *to = compose->import->world;
+    FILE *to = compose->world;
     snprintf(host, sizeof host, "%.26s-host", service->address);
     plan_name(compose->plan, machine, host, "host");
     fprintf(to, compose->import->language == LANGUAGE_KO

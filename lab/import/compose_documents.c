@@ -60,7 +60,7 @@ char *document_path(const struct compose *compose, yaml_value value, const char 
     if (named[0] == 0 || named[0] == '/' || named[0] == '~' || leads_up(named))
         return NULL;
     while (strncmp(named, "./", 2) == 0)
-        named += 2;
+        named += 1 + strspn(named + 1, "/");
     return joined(document_of(compose, value)->folder, named);
 }
 

@@ -18,7 +18,8 @@
 void variables_add(struct variables *variables, const char *name, const char *value)
 {
     variables->rows = plan_more(variables->rows, variables->count, sizeof *variables->rows);
-    variables->rows[variables->count++] = (struct variable){plan_copy(name), plan_copy(value)};
+    variables->rows[variables->count++] =
+        (struct variable){plan_copy(name), plan_copy(value), false};
 }
 
 static const char *row_find(const struct variables *variables, const char *name)

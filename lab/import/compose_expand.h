@@ -9,6 +9,7 @@
 
 struct variable {
     char *name, *value;
+    bool read; /* of a container: it came into the world, or has a comment */
 };
 
 struct variables {

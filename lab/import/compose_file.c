@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/import/compose_documents.h"
+#include "lab/import/nginx.h"
 
 static const struct {
     const char *words[LANGUAGES];
@@ -32,10 +33,12 @@ static const struct {
 #include "lab/import/compose_images.def"
 };
 
+enum { IMAGES = sizeof images / sizeof images[0] };
+
 void compose_left(const struct compose *compose, uint32_t line, const char *name, const char *en,
                   const char *ko)
 {
-    plan_left(compose->plan, line, name, compose->import->language == LANGUAGE_KO ? ko : en);
+    plan_say(compose->plan, line, name, en, ko);
 }
 
 /* --- values -------------------------------------------------------------------------------------
@@ -124,12 +127,11 @@ struct flag *compose_command(const struct compose *compose, const struct compose
     return split;
 }
 
-/* --- who uses whom
- * ---------------------------------------------------------------------------------- */
+/* --- what it is called ------------------------------------------------------------------------ */
 
 static bool is_called(const char *name, const char *host, size_t bytes)
 {
-    return name && strlen(name) == bytes && strncmp(name, host, bytes) == 0;
+    return strncmp(name, host, bytes) == 0 && name[bytes] == 0;
 }
 
 int compose_find(const struct compose *compose, const char *host, size_t bytes)
@@ -137,138 +139,111 @@ int compose_find(const struct compose *compose, const char *host, size_t bytes)
     for (uint32_t i = 0; i < compose->service_count; i++)
         if (is_called(compose->services[i].name, host, bytes))
             return (int)i;
-    for (uint32_t i = 0; i < compose->service_count; i++) {
-        const struct compose_service *service = &compose->services[i];
-        if (is_called(word_at(compose, service, "container_name"), host, bytes) ||
-            is_called(word_at(compose, service, "hostname"), host, bytes))
-            return (int)i;
-    }
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        for (uint32_t j = 0; j < compose->services[i].host_count; j++)
+            if (is_called(compose->services[i].hosts[j], host, bytes))
+                return (int)i;
     return -1;
 }
 
-static void use_add(struct compose *compose, struct compose_service *service, const char *host,
-                    size_t bytes)
+static void host_add(struct compose_service *service, const char *host)
 {
-    int found = bytes > 0 ? compose_find(compose, host, bytes) : -1;
-    if (found < 0 || &compose->services[found] == service)
+    if (!host || !host[0])
         return;
-    for (uint32_t i = 0; i < service->use_count; i++)
-        if (service->uses[i] == (uint32_t)found)
-            return;
-    service->uses = plan_more(service->uses, service->use_count, sizeof *service->uses);
-    service->uses[service->use_count++] = (uint32_t)found;
-    compose->services[found].used++;
+    service->hosts = (const char **)plan_more((void *)service->hosts, service->host_count,
+                                              sizeof *service->hosts);
+    service->hosts[service->host_count++] = host;
 }
 
-/* Does a variable of this name hold a host? */
-static bool holds_host(const char *name, size_t bytes)
+static void hosts_read(const struct compose *compose, struct compose_service *service)
 {
-    static const char *const words[] = {"HOST", "SERVER", "ADDR", "URL",     "URI",
-                                        "NODE", "BROKER", "PEER", "ENDPOINT"};
-    char upper[64] = "";
-    for (size_t i = 0; i < bytes && i + 1 < sizeof upper; i++) {
-        upper[i] = name[i];
-        if (name[i] >= 'a' && name[i] <= 'z')
-            upper[i] = (char)(name[i] - 'a' + 'A');
-    }
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (strstr(upper, words[i]))
-            return true;
-    return false;
-}
-
-/* Services that a text names as hosts: redis:6379, //db/shop, user@db; `alone`: a whole word, too.
- */
-static void hosts_take(struct compose *compose, struct compose_service *service, const char *text,
-                       bool alone)
-{
-    static const char letters[] =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-";
-    for (const char *at = text; *at;) {
-        size_t bytes = strspn(at, letters);
-        bool before = at - text > 1 && (at[-1] == '@' || (at[-1] == '/' && at[-2] == '/'));
-        bool port = at[bytes] == ':' && at[bytes + 1] >= '0' && at[bytes + 1] <= '9';
-        if (bytes > 0 && (before || port || alone))
-            use_add(compose, service, at, bytes);
-        at += bytes > 0 ? bytes : 1;
-    }
-}
-
-static void environment_take(struct compose *compose, struct compose_service *service)
-{
-    const struct variables *variables = &service->environment;
-    for (uint32_t i = 0; i < variables->count; i++) {
-        const char *name = variables->rows[i].name, *value = variables->rows[i].value;
-        if (variables_find(variables, name) == value) /* no later one replaces it */
-            hosts_take(compose, service, value, holds_host(name, strlen(name)));
-    }
-}
-
-/* depends_on: a list, or a map with conditions; links: SERVICE or SERVICE:ALIAS. */
-static void uses_read(struct compose *compose, struct compose_service *service)
-{
-    static const char *const keys[] = {"depends_on", "links"};
     const struct yaml *yaml = compose->yaml;
-    for (size_t key = 0; key < sizeof keys / sizeof keys[0]; key++) {
-        yaml_value list = compose_at(compose, service, keys[key]);
-        for (yaml_value i = yaml_first(yaml, list); i; i = yaml_next(yaml, i)) {
-            const char *name = yaml_key(yaml, i) ? yaml_key(yaml, i) : yaml_text(yaml, i);
-            if (name)
-                use_add(compose, service, name, strcspn(name, ":"));
-        }
+    host_add(service, word_at(compose, service, "container_name"));
+    host_add(service, word_at(compose, service, "hostname"));
+    for (yaml_value i = yaml_first(yaml, compose_at(compose, service, "networks")); i;
+         i = yaml_next(yaml, i)) {
+        host_add(service, yaml_text(yaml, yaml_at(yaml, i, "ipv4_address")));
+        for (yaml_value j = yaml_first(yaml, yaml_at(yaml, i, "aliases")); j;
+             j = yaml_next(yaml, j))
+            host_add(service, yaml_text(yaml, j));
     }
-    environment_take(compose, service);
-    uint32_t count;
-    struct flag *flags = compose_command(compose, service, &count);
-    for (uint32_t i = 0; i < count; i++)
-        hosts_take(compose, service, flags[i].words, false);
-    flags_free(flags, count);
-    char *path = compose_haproxy_path(compose, service);
-    char *text = path && import_is_file(path)
-                     ? document_text(compose, service->value, service->name, path, true)
-                     : NULL;
-    if (text)
-        hosts_take(compose, service, text, false);
-    free(text);
-    free(path);
 }
 
-/* --- one service
- * -------------------------------------------------------------------------------------- */
+/* --- one service ------------------------------------------------------------------------------ */
 
-/* The part that a program of this name is; false: it is none of them. */
-static bool part_read(struct compose_service *service, const char *program)
+/* The row of exactly this name, else the first whose word is in the name; -1: none. */
+static int image_find(const char *program)
 {
-    bool sentinel = strstr(program, "sentinel") != NULL;
-    for (size_t i = 0; i < sizeof images / sizeof images[0]; i++) {
-        if (strcmp(images[i].name, sentinel ? "redis-sentinel" : program) != 0)
-            continue;
-        service->part = images[i].part;
-        service->beside = besides[images[i].beside].words;
-        return true;
-    }
-    return false;
+    for (int i = 0; i < IMAGES; i++)
+        if (strcmp(images[i].name, program) == 0)
+            return i;
+    for (int i = 0; i < IMAGES; i++)
+        if (images[i].name[0] == '*' && import_has_word(program, images[i].name + 1))
+            return i;
+    return -1;
 }
 
-/* docker.io/bitnami/redis:7.2@sha256:... is redis; what is built may say it by its name: redis-2.
- */
-static void program_read(const struct compose *compose, struct compose_service *service)
+/* docker.io/bitnami/redis:7.2@sha256:... is redis. */
+static void program_take(struct compose_service *service, const char *image)
 {
-    const char *image = word_at(compose, service, "image"), *slash = strrchr(image, '/');
-    const char *name = slash ? slash + 1 : image;
-    char own[64];
+    const char *slash = strrchr(image, '/'), *name = slash ? slash + 1 : image;
     snprintf(service->program, sizeof service->program, "%.*s", (int)strcspn(name, ":@"), name);
+    if (strstr(image, "mssql/"))
+        snprintf(service->program, sizeof service->program, "mssql");
+}
+
+/* What is built may say it by its name, redis-2, where no Dockerfile says more. */
+static int image_by_name(const struct compose_service *service)
+{
+    char own[64];
     snprintf(own, sizeof own, "%s", service->name);
     for (size_t bytes = strlen(own); bytes > 1 && strchr("0123456789-_", own[bytes - 1]); bytes--)
         own[bytes - 1] = 0;
-    if (service->program[0] ? !part_read(service, service->program) : !part_read(service, own))
-        service->part = PART_SERVER;
-    uint32_t count;
-    struct flag *flags = compose_command(compose, service, &count);
-    for (uint32_t i = 0; i < count && service->part == PART_STORE; i++)
-        if (strstr(flags[i].words, "redis-sentinel") || strcmp(flags[i].words, "--sentinel") == 0)
-            service->part = PART_SENTINEL;
+    int row = image_find(own);
+    return row >= 0 && (images[row].name[0] != '*' || images[row].part == PART_SENTINEL) ? row : -1;
+}
+
+static void program_read(const struct compose *compose, struct compose_service *service,
+                         const char *base)
+{
+    const char *image = word_at(compose, service, "image");
+    program_take(service, base);
+    int row = image_find(service->program);
+    if (row >= 0 && images[row].part == PART_STORE && import_has_word(service->name, "sentinel"))
+        row = image_find("redis-sentinel");
+    if (row < 0) {
+        program_take(service, image);
+        row = image[0] ? image_find(service->program) : image_by_name(service);
+    }
+    if (row >= 0 && !service->program[0] && images[row].name[0] != '*')
+        program_take(service, images[row].name);
+    service->part = row >= 0 ? images[row].part : PART_SERVER;
+    service->beside = besides[row >= 0 ? images[row].beside : BESIDE_NOTHING].words;
+    for (uint32_t i = 0; i < service->mount_count && row < 0; i++)
+        if (import_has(service->mounts[i].target, "/haproxy.cfg")) {
+            service->part = PART_BALANCER;
+            program_take(service, "haproxy");
+        }
+    if (service->part == PART_STORE &&
+        import_has(service->command, "redis-sentinel|valkey-sentinel|--sentinel"))
+        service->part = PART_SENTINEL;
+}
+
+static void command_read(const struct compose *compose, struct compose_service *service)
+{
+    struct flag *flags = NULL;
+    uint32_t count = 0;
+    size_t bytes;
+    FILE *to = open_memstream(&service->command, &bytes);
+    if (!to)
+        abort();
+    words_add(compose, compose_at(compose, service, "entrypoint"), &flags, &count);
+    words_add(compose, compose_at(compose, service, "command"), &flags, &count);
+    for (uint32_t i = 0; i < count; i++)
+        fprintf(to, "%s ", flags[i].words);
     flags_free(flags, count);
+    if (fclose(to) != 0)
+        abort();
 }
 
 /* deploy.replicas, or scale as older files have it. */
@@ -292,14 +267,18 @@ static void service_read(struct compose *compose, yaml_value value)
     struct compose_service *service = &compose->services[compose->service_count++];
     *service = (struct compose_service){.name = yaml_key(yaml, value), .value = value};
     service->line = yaml_line(yaml, value);
+    char base[128];
     const char *before = document_enter(compose, value);
     for (yaml_value at = value; at && service->level_count < EXTENDS_MOST;
          at = document_base(compose, at, service->name))
         service->levels[service->level_count++] = at;
     container_read(compose, service);
-    program_read(compose, service);
+    hosts_read(compose, service);
+    command_read(compose, service);
+    mounts_read(compose, service, base);
+    program_read(compose, service, base);
     replicas_read(compose, service);
-    service->published = compose_at(compose, service, "ports") != 0;
+    service->published = yaml_first(yaml, compose_at(compose, service, "ports")) != 0;
     if (yaml_first(yaml, compose_at(compose, service, "profiles"))) {
         service->part = PART_BESIDE;
         service->beside = profile;
@@ -338,14 +317,13 @@ static void services_read(struct compose *compose, const struct compose_document
 
 bool compose_read(struct compose *compose, struct import *import, struct plan *plan)
 {
-    *compose = (struct compose){.import = import, .plan = plan};
+    *compose = (struct compose){.import = import, .plan = plan, .world = import->world};
     if (!documents_open(compose))
         return false;
     for (uint32_t i = 0; i < compose->document_count; i++) /* `extends` may add more */
         if (compose->documents[i]->is_included)
             services_read(compose, compose->documents[i]);
-    for (uint32_t i = 0; i < compose->service_count; i++)
-        uses_read(compose, &compose->services[i]);
+    uses_read(compose);
     return true;
 }
 
@@ -353,6 +331,10 @@ void compose_free(struct compose *compose)
 {
     for (uint32_t i = 0; i < compose->service_count; i++) {
         free(compose->services[i].uses);
+        free(compose->services[i].command);
+        free((void *)compose->services[i].hosts);
+        mounts_free(&compose->services[i]);
+        nginx_site_close(compose->services[i].nginx);
         variables_free(&compose->services[i].environment);
     }
     free(compose->services);

@@ -14,7 +14,12 @@
 
 enum compose_part {
     PART_SERVER,   /* what is built from a Dockerfile, or unknown */
-    PART_DATABASE, /* a server stands in for it */
+    PART_STAND_IN, /* it keeps data, and a server stands in for it: MongoDB, Elasticsearch */
+    PART_POSTGRES,
+    PART_MYSQL,
+    PART_MARIADB,
+    PART_BOUNCER,
+    PART_MEMCACHED, /* a store without files stands in for it */
     PART_STORE,
     PART_SENTINEL,
     PART_QUEUE,
@@ -22,6 +27,27 @@ enum compose_part {
     PART_BALANCER,
     PART_MONITOR,
     PART_BESIDE /* it has no place here */
+};
+
+/* How a service says that it uses another. */
+#define USE_AWAITS   1u  /* depends_on */
+#define USE_HEALTHY  2u  /* ... with condition: service_healthy */
+#define USE_FINISHED 4u  /* ... with condition: service_completed_successfully */
+#define USE_NAMES    8u  /* as a host: in links, a variable, its command or a file */
+#define USE_CACHES   16u /* in a variable with CACHE in its name */
+#define USE_GUESSED  32u
+
+struct compose_use {
+    uint32_t service, how;
+};
+
+/* A file or folder beside the compose file that the container has: volumes, configs, COPY. */
+struct compose_mount {
+    char *source; /* NULL: it lies somewhere else */
+    char *target;
+    yaml_value value;
+    bool copied; /* by its Dockerfile */
+    bool read;   /* something of it came into the world, or has a comment */
 };
 
 struct compose_service {
@@ -35,8 +61,16 @@ struct compose_service {
     const char *const *beside; /* why it has none, in each language */
     char program[64];          /* its image's last name; "" built */
     uint32_t replicas;
-    bool published; /* it has ports for others outside */
-    uint32_t *uses; /* services that it names, each once, in their order */
+    bool published;     /* it has ports for others outside */
+    bool background;    /* by its name or command it does jobs, and answers nobody */
+    bool jvm;           /* its Dockerfile says so */
+    char *command;      /* the words of entrypoint and command, as one text */
+    const char **hosts; /* what else it is called: container_name, hostname, aliases, addresses */
+    uint32_t host_count;
+    struct compose_mount *mounts;
+    uint32_t mount_count;
+    struct nginx_site *nginx; /* what its files say; NULL: it has none */
+    struct compose_use *uses; /* services that it names, each once, in their order */
     uint32_t use_count;
     uint32_t used; /* how many use it */
 
@@ -47,9 +81,22 @@ struct compose_service {
     bool begun, none;                     /* none: nothing came of it, and a comment says why */
     bool balances;                        /* a balancer that is one here, too */
     bool called;                          /* a server, worker or balancer of the world calls it */
-    bool copies, cluster;                 /* a store that is a replica, or a node of a cluster */
-    uint32_t watches;                     /* a Sentinel: its store's place, from 1 */
-    char ways[WAYS_MOST][PLAN_NAME];      /* a balancer's others, for services that are not alike */
+    bool behind;                          /* a balancer does */
+    bool at_start;                        /* a server calls it when it starts */
+    bool evicts;                          /* a store that drops any key when it is full */
+    bool cluster;                         /* a store that is a node of a cluster */
+    bool has_client;
+    bool works;          /* a worker: it takes from a queue */
+    char standbys[256];  /* synchronous_standby_names, as written */
+    uint32_t pools;      /* PgBouncer: its database's place, from 1 */
+    uint32_t copies;     /* a replica: its primary's place, from 1 */
+    uint32_t group;      /* of a cluster: its first node's place, from 1 */
+    uint32_t stands_for; /* a proxy that is left out: what is behind it, from 1 */
+    uint32_t watches;    /* a Sentinel: its store's place, from 1 */
+    struct {
+        char name[PLAN_NAME];
+        const char *user;
+    } ways[WAYS_MOST]; /* a balancer's others, for services that are not alike */
     uint32_t way_count;
     const char *user; /* what a client does there: "op=http"; NULL: nobody comes from outside */
 };
@@ -57,12 +104,15 @@ struct compose_service {
 struct compose {
     struct import *import;
     struct plan *plan;
+    FILE *world; /* of the import, while import->world gathers the lines of one part */
     struct yaml *yaml;
     struct compose_document **documents; /* the compose file first */
     uint32_t document_count;
     struct variables told; /* names of this shell's variables that have a comment */
     struct compose_service *services;
     uint32_t service_count;
+    bool has_visitors;                     /* a client for HTTP was made */
+    const struct compose_service *monitor; /* that was made; NULL: none */
 };
 
 /* False: import_wrong said why. */
@@ -72,9 +122,9 @@ void compose_free(struct compose *compose);
 /* A value of a service, or of the one that it extends; 0: there is none. */
 yaml_value compose_at(const struct compose *compose, const struct compose_service *service,
                       const char *key);
-/* A variable of its environment; NULL: it is not set there. */
+/* A variable of its environment, which counts as read from now on; NULL: it is not set there. */
 const char *compose_variable(const struct compose_service *service, const char *name);
-/* The service of this host name (its name, container_name or hostname); -1: none. */
+/* The service of this host name (its name, or one of its hosts); -1: none. */
 int compose_find(const struct compose *compose, const char *host, size_t bytes);
 
 /* What the container runs, entrypoint and command, split as a shell does; a `sh -c` is left away.
@@ -86,16 +136,43 @@ struct flag *compose_command(const struct compose *compose, const struct compose
 /* Its environment, from `environment` and `env_file`. */
 void container_read(struct compose *compose, struct compose_service *service);
 
+/* --- compose_mounts.c ------------------------------------------------------------------------- */
+/* Its mounts.  `base` gets the image that its Dockerfile begins with; "": there is none. */
+void mounts_read(struct compose *compose, struct compose_service *service, char base[128]);
+void mounts_free(struct compose_service *service);
 /* Where a file of the container lies beside the compose file: to be freed; NULL: nowhere there. */
-char *compose_mounted(const struct compose *compose, const struct compose_service *service,
-                      const char *path);
+char *compose_mounted(const struct compose_service *service, const char *path);
+/* Adds the plain files of the container that fit a pattern with * in its last part, in the order of
+ * their names: `name` is the path there, `value` the one beside the compose file. */
+void compose_mounted_all(const struct compose_service *service, const char *pattern,
+                         struct variables *files);
+/* The texts of all such files as one, to be freed. */
+char *compose_mounted_text(const struct compose_service *service, const char *pattern);
 /* The first of its `volumes` that is put over a file NAME.conf; 0: none. */
-yaml_value compose_conf_mount(const struct compose *compose, const struct compose_service *service);
+yaml_value compose_conf_mount(const struct compose_service *service);
 /* The text of such a file, to be freed; NULL: it cannot be read, and a comment says so. */
 char *compose_config_read(const struct compose *compose, const struct compose_service *service,
                           const char *path);
 /* compose_haproxy.c: where its haproxy.cfg lies, to be freed; NULL: none is mounted. */
 char *compose_haproxy_path(const struct compose *compose, const struct compose_service *service);
+
+/* compose_nginx.c: reads the files of an nginx into service->nginx. */
+void compose_nginx_read(struct compose *compose, struct compose_service *service);
+
+/* --- compose_uses.c --------------------------------------------------------------------------- */
+/* Who uses whom, and which containers only run once. */
+void uses_read(struct compose *compose);
+/* How the one uses the other: USE_ bits; 0: not at all. */
+uint32_t compose_uses(const struct compose_service *service, uint32_t other);
+/* Does the text have the service's name or one of its hosts as a word? */
+bool compose_is_named(const struct compose *compose, const char *text, uint32_t place);
+bool compose_is_sql(const struct compose_service *service); /* PgBouncer, too */
+/* web-1 and web-2, or two of one image: requests may go to either. */
+bool compose_are_alike(const struct compose *compose, const struct compose_service *one,
+                       const struct compose_service *other);
+
+/* Another balancer of the service, with what a client does there. */
+void compose_way_note(struct compose_service *service, const char *name, const char *user);
 
 /* Left out for a reason in two languages. */
 void compose_left(const struct compose *compose, uint32_t line, const char *name, const char *en,

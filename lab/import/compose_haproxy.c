@@ -9,7 +9,7 @@
 
 bool compose_haproxy_is(const struct compose_service *service)
 {
-    return strncmp(service->program, "haproxy", 7) == 0;
+    return service->part == PART_BALANCER && import_has(service->program, "haproxy");
 }
 
 /* Behind -f, or where the images of haproxy, haproxytech and Bitnami look. */
@@ -25,10 +25,10 @@ char *compose_haproxy_path(const struct compose *compose, const struct compose_s
     struct flag *flags = compose_command(compose, service, &count);
     for (uint32_t i = 0; i + 1 < count && !found; i++)
         if (strcmp(flags[i].words, "-f") == 0)
-            found = compose_mounted(compose, service, flags[i + 1].words);
+            found = compose_mounted(service, flags[i + 1].words);
     flags_free(flags, count);
     for (size_t i = 0; i < sizeof usual / sizeof usual[0] && !found; i++)
-        found = compose_mounted(compose, service, usual[i]);
+        found = compose_mounted(service, usual[i]);
     return found;
 }
 
@@ -48,9 +48,9 @@ static void parts_add(struct compose *compose, const struct compose_service *bal
     if (found < 0 || &compose->services[found] == balancer || is_known(site, address))
         return;
     struct compose_service *service = &compose->services[found];
-    bool web = service->part == PART_SERVER || service->part == PART_DATABASE ||
+    bool web = service->part == PART_SERVER || service->part == PART_STAND_IN ||
                (service->part == PART_BALANCER && !service->balances);
-    service->called = true;
+    service->called = service->behind = true;
     for (uint32_t i = 0; i < (service->made > 0 ? service->made : 1); i++) {
         site->parts = plan_more(site->parts, site->part_count, sizeof *site->parts);
         struct haproxy_part *part = &site->parts[site->part_count++];
@@ -92,8 +92,8 @@ bool compose_haproxy_make(struct compose *compose, struct compose_service *servi
         import->text = whole;
         import->file = outer;
     }
-    for (uint32_t i = 1; i < site.way_count && service->way_count < WAYS_MOST; i++)
-        memcpy(service->ways[service->way_count++], site.ways[i].name, PLAN_NAME);
+    for (uint32_t i = 1; i < site.way_count; i++)
+        compose_way_note(service, site.ways[i].name, user_of(site.ways[i].words));
     if (site.way_count > 0)
         service->user = user_of(site.ways[0].words);
     free(site.parts);

@@ -15,31 +15,29 @@ struct config {
     struct compose *compose;
     struct yaml *yaml; /* NULL: none is mounted, or it is wrong */
     char *path;
+    char folder[512];  /* where it lies in the container, up to the last slash */
     const char *outer; /* whose lines are counted again afterwards */
 };
 
-/* Behind --config.file, or where the image looks. */
-static char *path_of(const struct compose *compose, const struct compose_service *service,
-                     const char *const *usual)
+static void path_try(struct config *config, const struct compose_service *service,
+                     const char *inside)
 {
-    static const char option[] = "--config.file";
-    const size_t bytes = sizeof option - 1;
-    char *found = NULL;
-    uint32_t count;
-    struct flag *flags = compose_command(compose, service, &count);
-    for (uint32_t i = 0; i < count && !found; i++) {
-        const char *words = flags[i].words;
-        if (strncmp(words, option, bytes) != 0)
-            continue;
-        if (words[bytes] == '=')
-            found = compose_mounted(compose, service, words + bytes + 1);
-        else if (words[bytes] == 0 && i + 1 < count)
-            found = compose_mounted(compose, service, flags[i + 1].words);
-    }
-    flags_free(flags, count);
-    for (; *usual && !found; usual++)
-        found = compose_mounted(compose, service, *usual);
-    return found;
+    const char *slash = strrchr(inside, '/');
+    config->path = compose_mounted(service, inside);
+    snprintf(config->folder, sizeof config->folder, "%.*s", slash ? (int)(slash + 1 - inside) : 0,
+             inside);
+}
+
+/* Behind --config.file, or where the image looks. */
+static void path_find(struct config *config, const struct compose_service *service,
+                      const char *const *usual)
+{
+    const char *option = strstr(service->command, "-config.file");
+    char inside[512];
+    if (option && sscanf(option + 12, "%*[= ]%511s", inside) == 1)
+        path_try(config, service, inside);
+    for (; *usual && !config->path; usual++)
+        path_try(config, service, *usual);
 }
 
 /* Comments and errors name this file until config_close. */
@@ -47,7 +45,7 @@ static void config_open(struct config *config, struct compose *compose,
                         const struct compose_service *service, const char *const *usual)
 {
     *config = (struct config){.compose = compose, .outer = compose->import->file};
-    config->path = path_of(compose, service, usual);
+    path_find(config, service, usual);
     char *text = config->path ? compose_config_read(compose, service, config->path) : NULL;
     if (text) {
         compose->import->file = config->path;
@@ -73,12 +71,19 @@ static uint64_t duration_at(const struct config *config, yaml_value map, const c
 
 static void duration_put(const struct config *config, const char *parameter, uint64_t ns)
 {
-    char words[40];
-    struct text text = TEXT(words);
-    text_clear(&text);
-    value_add_exact(&text, ns, UNIT_DURATION, NULL);
     if (ns > 0)
-        fprintf(config->compose->import->world, " %s=%s", parameter, words);
+        plan_put(config->compose->import->world, parameter, ns, UNIT_DURATION);
+}
+
+/* A comment for each key of the map that is none of "a|b". */
+static void keys_left(const struct config *config, yaml_value map, const char *read)
+{
+    for (yaml_value i = yaml_first(config->yaml, map); i; i = yaml_next(config->yaml, i)) {
+        const char *key = yaml_key(config->yaml, i);
+        if (key && !import_has_word(key, read))
+            compose_left(config->compose, yaml_line(config->yaml, i), key, "not simulated",
+                         "시뮬레이션하지 않음");
+    }
 }
 
 /* --- prometheus.yml --------------------------------------------------------------------------- */
@@ -100,12 +105,13 @@ static uint64_t scraped_by(const struct config *config, const char *key)
     return ns;
 }
 
+static const char *const prometheus_paths[] = {"/etc/prometheus/prometheus.yml",
+                                               "/opt/bitnami/prometheus/conf/prometheus.yml", NULL};
+
 static void prometheus_put(struct compose *compose, const struct compose_service *service)
 {
-    static const char *const usual[] = {"/etc/prometheus/prometheus.yml",
-                                        "/opt/bitnami/prometheus/conf/prometheus.yml", NULL};
     struct config config;
-    config_open(&config, compose, service, usual);
+    config_open(&config, compose, service, prometheus_paths);
     if (config.yaml) {
         yaml_value global = yaml_at(config.yaml, yaml_root(config.yaml), "global");
         uint64_t interval_ns = scraped_by(&config, "scrape_interval");
@@ -113,8 +119,110 @@ static void prometheus_put(struct compose *compose, const struct compose_service
         duration_put(&config, "scrape_interval", interval_ns ? interval_ns : MINUTE_NS);
         duration_put(&config, "scrape_timeout", scraped_by(&config, "scrape_timeout"));
         duration_put(&config, "evaluation_interval", evaluation_ns ? evaluation_ns : MINUTE_NS);
+        keys_left(&config, yaml_root(config.yaml), "global|scrape_configs|rule_files|alerting");
+        keys_left(&config, global, "scrape_interval|scrape_timeout|evaluation_interval");
     }
     config_close(&config);
+}
+
+/* The parts that a target is; an exporter stands for what it asks. */
+static void target_add(const struct compose *compose, const char *target, struct text *parts)
+{
+    int found = compose_find(compose, target, strcspn(target, ":"));
+    const struct compose_service *service = found >= 0 ? &compose->services[found] : NULL;
+    if (service && service->part == PART_BESIDE && service->use_count == 1 &&
+        import_has(service->program, "exporter"))
+        service = &compose->services[service->uses[0].service];
+    for (uint32_t i = 0; service && i < service->made; i++) {
+        text_add(parts, parts->used > 0 ? "," : "");
+        text_add(parts, service->names[i]);
+    }
+}
+
+static void jobs_read(const struct config *config, struct variables *jobs)
+{
+    const struct yaml *yaml = config->yaml;
+    for (yaml_value job = yaml_first(yaml, yaml_at(yaml, yaml_root(yaml), "scrape_configs")); job;
+         job = yaml_next(yaml, job)) {
+        const char *name = yaml_text(yaml, yaml_at(yaml, job, "job_name"));
+        char words[1024];
+        struct text parts = TEXT(words);
+        text_clear(&parts);
+        keys_left(config, job,
+                  "job_name|static_configs|scrape_interval|scrape_timeout|metrics_path");
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, job, "static_configs")); i;
+             i = yaml_next(yaml, i))
+            for (yaml_value j = yaml_first(yaml, yaml_at(yaml, i, "targets")); j;
+                 j = yaml_next(yaml, j))
+                target_add(config->compose, yaml_text(yaml, j) ? yaml_text(yaml, j) : "", &parts);
+        if (name)
+            variables_add(jobs, name, words);
+    }
+}
+
+static void rule_files_take(const struct config *config, const struct compose_service *service,
+                            yaml_value value, const struct variables *jobs)
+{
+    struct compose *compose = config->compose;
+    const char *named = yaml_text(config->yaml, value);
+    struct variables files = {0};
+    char pattern[1024];
+    if (!named)
+        return;
+    snprintf(pattern, sizeof pattern, "%s%s", named[0] == '/' ? "" : config->folder,
+             named + (strncmp(named, "./", 2) == 0 ? 2 : 0));
+    compose_mounted_all(service, pattern, &files);
+    if (files.count == 0)
+        compose_left(compose, yaml_line(config->yaml, value), named,
+                     "no such file is mounted; its alerts are missing here",
+                     "마운트되지 않은 파일이라 그 경보는 빠졌습니다");
+    for (uint32_t i = 0; i < files.count; i++) {
+        char *text = compose_config_read(compose, service, files.rows[i].value);
+        compose->import->file = files.rows[i].value;
+        if (text)
+            compose_rules_make(compose, text, jobs);
+        compose->import->file = config->path;
+        free(text);
+    }
+    variables_free(&files);
+}
+
+void compose_alerts_make(struct compose *compose, const struct compose_service *service)
+{
+    struct config config;
+    struct variables jobs = {0};
+    if (compose->import->wrong > 0)
+        return;
+    config_open(&config, compose, service, prometheus_paths);
+    if (config.yaml) {
+        jobs_read(&config, &jobs);
+        for (yaml_value i = yaml_first(config.yaml,
+                                       yaml_at(config.yaml, yaml_root(config.yaml), "rule_files"));
+             i; i = yaml_next(config.yaml, i))
+            rule_files_take(&config, service, i, &jobs);
+    }
+    variables_free(&jobs);
+    config_close(&config);
+}
+
+/* Alone, these files do not say which programs their targets are. */
+bool prometheus_yml_is(const struct import *import)
+{
+    static const char *const keys[] = {
+        "global:", "scrape_configs:", "rule_files:", "groups:", "route:"};
+    const char *at = import->text, *line;
+    size_t bytes;
+    while ((line = import_line(&at, &bytes)) != NULL)
+        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+            if (strncmp(line, keys[i], strlen(keys[i])) == 0)
+                return true;
+    return false;
+}
+
+void prometheus_yml_import(struct import *import)
+{
+    import_refuse(import, 1, ERROR_IMPORT_MONITOR,
+                  strstr(import->text, "receivers:") ? "Alertmanager" : "Prometheus");
 }
 
 /* --- alertmanager.yml ------------------------------------------------------------------------- */
@@ -162,6 +270,9 @@ static void manager_put(struct compose *compose, const struct compose_service *s
         duration_put(&config, "group_interval", duration_at(&config, route, "group_interval"));
         duration_put(&config, "repeat_interval", duration_at(&config, route, "repeat_interval"));
         group_by_put(&config, route);
+        keys_left(&config, yaml_root(config.yaml), "route");
+        keys_left(&config, route,
+                  "group_wait|group_interval|repeat_interval|group_by|routes|receiver");
         if (routes)
             compose_left(compose, yaml_line(config.yaml, routes), "routes",
                          "not simulated: all alerts take the first route",

@@ -44,8 +44,7 @@ static int master_of_text(const struct compose *compose, const char *text)
     return -1;
 }
 
-/* Bitnami's image: REDIS_REPLICATION_MODE=replica and REDIS_MASTER_HOST. */
-static const char *variable(const struct compose_service *service, const char *name)
+const char *compose_store_variable(const struct compose_service *service, const char *name)
 {
     char redis[64], valkey[64];
     snprintf(redis, sizeof redis, "REDIS_%s", name);
@@ -55,11 +54,12 @@ static const char *variable(const struct compose_service *service, const char *n
     return value ? value : "";
 }
 
+/* Bitnami's image: REDIS_REPLICATION_MODE=replica and REDIS_MASTER_HOST. */
 static int master_of_variables(const struct compose *compose, const struct compose_service *service)
 {
-    const char *mode = variable(service, "REPLICATION_MODE");
-    const char *host = variable(service, "MASTER_HOST");
-    host = host[0] ? host : variable(service, "PRIMARY_HOST");
+    const char *mode = compose_store_variable(service, "REPLICATION_MODE");
+    const char *host = compose_store_variable(service, "MASTER_HOST");
+    host = host[0] ? host : compose_store_variable(service, "PRIMARY_HOST");
     bool copies = strcmp(mode, "slave") == 0 || strcmp(mode, "replica") == 0;
     return copies ? compose_find(compose, host, strlen(host)) : -1;
 }
@@ -82,7 +82,7 @@ static bool image_file_take(const struct compose *compose, const struct compose_
     char inside[128];
     const char *program = strstr(service->program, "valkey") ? "valkey" : "redis";
     snprintf(inside, sizeof inside, "/opt/bitnami/%s/mounted-etc/%s", program, name);
-    char *path = compose_mounted(compose, service, inside);
+    char *path = compose_mounted(service, inside);
     char *text = path ? compose_config_read(compose, service, path) : NULL;
     if (text)
         settings_take_flags(settings, &(struct flag){path, service->line, 1}, 1);
@@ -96,14 +96,14 @@ static void variables_take(const struct compose *compose, const struct compose_s
                            struct settings *settings)
 {
     const char *image = yaml_text(compose->yaml, compose_at(compose, service, "image"));
-    const char *log = variable(service, "AOF_ENABLED");
-    const char *rules = variable(service, "RDB_POLICY");
+    const char *log = compose_store_variable(service, "AOF_ENABLED");
+    const char *rules = compose_store_variable(service, "RDB_POLICY");
     bool valkey = strstr(service->program, "valkey") != NULL;
     if (!image || !strstr(image, "bitnami") ||
         image_file_take(compose, service, settings, valkey ? "valkey.conf" : "redis.conf"))
         return;
     setting_take(settings, service, "appendonly", strcmp(log, "no") == 0 ? "no" : "yes");
-    if (strcmp(variable(service, "RDB_POLICY_DISABLED"), "yes") == 0)
+    if (strcmp(compose_store_variable(service, "RDB_POLICY_DISABLED"), "yes") == 0)
         setting_take(settings, service, "save", "\"\"");
     char *save = plan_copy(rules);
     for (char *c = save; *c; c++)
@@ -124,7 +124,7 @@ static void unread_say(const struct compose *compose, const struct compose_servi
     const char *image = yaml_text(compose->yaml, compose_at(compose, service, "image"));
     bool named = first < count && flags[first].words[0] != '-';
     bool plain = count == 0 || flags[0].words[0] == '-' || command_line_is(flags[0].words);
-    yaml_value mount = compose_conf_mount(compose, service);
+    yaml_value mount = compose_conf_mount(service);
     if (official && image && !strstr(image, "bitnami") && !named && plain && mount &&
         !compose_at(compose, service, "entrypoint"))
         compose_left(
@@ -137,7 +137,8 @@ static void more_flags_take(const struct compose_service *service, struct settin
                             const char *name)
 {
     uint32_t count;
-    struct flag *flags = flags_split(variable(service, name), service->line, 1, &count);
+    struct flag *flags =
+        flags_split(compose_store_variable(service, name), service->line, 1, &count);
     if (count > 0)
         settings_take_flags(settings, flags, count);
     flags_free(flags, count);
@@ -162,9 +163,11 @@ static int settings_read(struct compose *compose, const struct compose_service *
     int master = master_take(compose, flags, &count);
     uint32_t first = first_flag(flags, count);
     variables_take(compose, service, settings);
+    if (strstr(service->program, "-cluster") && compose_store_variable(service, "NODES")[0])
+        setting_take(settings, service, "cluster-enabled", "yes");
     unread_say(compose, service, flags, count, first);
     if (first < count && flags[first].words[0] != '-') {
-        char *path = compose_mounted(compose, service, flags[first].words);
+        char *path = compose_mounted(service, flags[first].words);
         char *text = compose_config_read(compose, service, path);
         if (text) {
             int other = master_of_text(compose, text);
@@ -201,12 +204,33 @@ void compose_store_make(struct compose *compose, struct compose_service *service
     settings_print(settings);
     if (master && master->made > 0 && master != service && master->part == PART_STORE) {
         fprintf(compose->import->world, " replicaof=%s", master->address);
-        service->copies = true;
+        service->copies = (uint32_t)found + 1;
     }
     fputc('\n', compose->import->world);
     service->user = service->copies ? NULL : "op=set";
     service->cluster = settings_has(settings, "cluster-enabled");
+    service->evicts = settings_has(settings, "maxmemory-policy");
     settings_close(settings);
+}
+
+/* memcached keeps nothing on disk, and drops the oldest keys past -m megabytes, 64 without it. */
+void compose_memcached_make(struct compose *compose, struct compose_service *service,
+                            const char *name)
+{
+    const char *option = strstr(service->command, "-m "),
+               *longer = strstr(service->command, "--memory-limit=");
+    const char *size = option   ? option + 3
+                       : longer ? longer + 15
+                                : compose_variable(service, "MEMCACHED_CACHE_SIZE");
+    unsigned long megabytes = size ? strtoul(size, NULL, 10) : 0;
+    fprintf(compose->import->world,
+            import_in(compose->import, "# %s: a Redis without files stands in for memcached\n",
+                      "# %s: memcached 대신 파일을 쓰지 않는 Redis를 둡니다.\n"),
+            name);
+    compose_part_begin(compose, service, "store", name);
+    fprintf(compose->import->world, " save=\"\" maxmemory=%lumb maxmemory-policy=allkeys-lru\n",
+            megabytes > 0 && megabytes < 1000000 ? megabytes : 64);
+    service->user = "op=set";
 }
 
 /* --- Sentinels
@@ -247,7 +271,7 @@ static void watch_variables(const struct compose *compose, const struct compose_
                                            "SENTINEL_DOWN_AFTER", "DOWN_AFTER"};
     static const char *const timeouts[] = {"REDIS_SENTINEL_FAILOVER_TIMEOUT", "SENTINEL_FAILOVER",
                                            "FAILOVER_TIMEOUT"};
-    const char *host = variable(service, "MASTER_HOST");
+    const char *host = compose_store_variable(service, "MASTER_HOST");
     if (host[0])
         watch->store = compose_find(compose, host, strlen(host));
     for (size_t i = 0; i < 3; i++) {
@@ -264,9 +288,9 @@ static void watch_variables(const struct compose *compose, const struct compose_
 static int store_near(const struct compose *compose, const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
-        const struct compose_service *used = &compose->services[service->uses[i]];
+        const struct compose_service *used = &compose->services[service->uses[i].service];
         if (used->part == PART_STORE && !used->copies)
-            return (int)service->uses[i];
+            return (int)service->uses[i].service;
     }
     for (uint32_t i = 0; i < compose->service_count; i++)
         if (compose->services[i].part == PART_STORE && !compose->services[i].copies)
@@ -294,7 +318,7 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     for (uint32_t i = 0; i < count; i++) {
         watch_read(compose, flags[i].words, &watch);
         bool conf = strstr(flags[i].words, ".conf") && !strchr(flags[i].words, ' ');
-        char *path = conf ? compose_mounted(compose, service, flags[i].words) : NULL;
+        char *path = conf ? compose_mounted(service, flags[i].words) : NULL;
         char *text = conf ? compose_config_read(compose, service, path) : NULL;
         if (text)
             watch_read(compose, text, &watch);
@@ -326,10 +350,18 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
 static bool is_named(const struct compose_service *asked, uint32_t place,
                      const struct compose_service *service)
 {
-    if (asked->part == PART_LOG)
-        return service->part == PART_LOG;
-    return asked->part == PART_STORE &&
-           (service->watches == place + 1 || (asked->cluster && service->cluster));
+    if (asked->part == PART_LOG || asked->cluster)
+        return asked->group && service->group == asked->group;
+    return asked->part == PART_STORE && service->watches == place + 1;
+}
+
+bool compose_has_via(const struct compose *compose, uint32_t place)
+{
+    const struct compose_service *asked = &compose->services[place];
+    for (uint32_t i = 0; i < compose->service_count && asked->part == PART_STORE; i++)
+        if (is_named(asked, place, &compose->services[i]))
+            return true;
+    return false;
 }
 
 void compose_way_add(const struct compose *compose, uint32_t place, const char *key,
@@ -352,4 +384,13 @@ void compose_way_add(const struct compose *compose, uint32_t place, const char *
     text_add(way, key);
     text_add_char(way, '=');
     text_add(way, asked->address);
+}
+
+void compose_way_put(const struct compose *compose, uint32_t place, const char *key)
+{
+    char words[1024];
+    struct text way = TEXT(words);
+    text_clear(&way);
+    compose_way_add(compose, place, key, &way);
+    fputs(words, compose->import->world);
 }

@@ -108,16 +108,6 @@ static uint32_t part_of(struct maker *maker, const struct haproxy_server *server
     return part_new(maker, server, store, count > 0 ? master : NULL);
 }
 
-/* Backups get requests when all others are down: never here, but where only the master of several
- * stores is up, or where there are no others. */
-static bool takes_part(const struct haproxy_proxy *back, const struct haproxy_server *server)
-{
-    bool others = false;
-    for (uint32_t i = 0; i < back->server_count; i++)
-        others = others || !back->servers[i].backup;
-    return !server->backup || !others || back->asks == ASKS_MASTER;
-}
-
 /* --- one balancer
  * --------------------------------------------------------------------------------- */
 
@@ -196,6 +186,7 @@ static void settings_add(struct maker *maker, const struct haproxy_proxy *front,
     add_time(to, "timeout_connect",
              back->connect_ns == HAPROXY_UNSET ? 180 * SECOND_NS : back->connect_ns);
     add_time(to, "timeout_server", back->answer_ns);
+    add_time(to, "timeout_tunnel", back->tunnel_ns);
     add_count(to, "maxconn", maxconn);
     if (!back->tcp && !store)
         fprintf(to, " keepalive_timeout=5s%s", front->tls ? "" : " tls=no"); /* pool-purge-delay */
@@ -235,20 +226,28 @@ static bool is_given(struct maker *maker, const struct haproxy_server *server, b
     return false;
 }
 
-static bool is_behind(struct maker *maker, const struct haproxy_proxy *back,
-                      const struct haproxy_server *server, bool store, const uint32_t *behind,
-                      uint32_t count)
+static bool is_behind(struct maker *maker, const struct haproxy_server *server, bool store,
+                      const uint32_t *behind, uint32_t count)
 {
-    bool part = takes_part(back, server);
-    if (part && !is_given(maker, server, store, behind, count))
+    if (!is_given(maker, server, store, behind, count))
         return false;
-    if (!part)
-        left(maker, server->line, server->name, "a balancer here has no backup servers",
-             "여기 로드 밸런서에는 backup 서버가 없습니다");
-    else if (count >= BACKENDS_MOST)
+    if (count >= BACKENDS_MOST)
         left(maker, server->line, server->name, "a balancer here takes 16 servers, and has them",
              "여기 로드 밸런서는 서버를 16대까지 받는데 이미 다 찼습니다");
-    return part && count < BACKENDS_MOST;
+    return count < BACKENDS_MOST;
+}
+
+static void backups_add(struct maker *maker, const struct haproxy_proxy *back,
+                        const struct haproxy_server *const *servers, const uint32_t *behind,
+                        uint32_t count)
+{
+    unsigned backups = 0;
+    for (uint32_t i = 0; i < count; i++)
+        if (servers[i]->backup)
+            fprintf(maker->balancers, "%s%s",
+                    backups++ ? "," : " backup=", maker->site->parts[behind[i]].name);
+    if (backups > 1 && back->all_backups)
+        fputs(" allbackups=yes", maker->balancers);
 }
 
 static void balancer_comment(struct maker *maker, const struct haproxy_proxy *back, bool store)
@@ -309,7 +308,7 @@ static void balancer_make(struct maker *maker, const char *wanted,
     bool weighted = false;
     balancer_name(maker, name, wanted);
     for (uint32_t i = 0; i < back->server_count; i++) {
-        if (!is_behind(maker, back, &back->servers[i], store, behind, count))
+        if (!is_behind(maker, &back->servers[i], store, behind, count))
             continue;
         servers[count] = &back->servers[i];
         weighted = weighted || back->servers[i].weight != HAPROXY_UNSET;
@@ -328,6 +327,7 @@ static void balancer_make(struct maker *maker, const char *wanted,
         fprintf(maker->balancers, "%s%llu", i > 0 ? "," : " weights=",
                 servers[i]->weight == HAPROXY_UNSET ? 1ull
                                                     : (unsigned long long)servers[i]->weight);
+    backups_add(maker, back, servers, behind, count);
     settings_add(maker, front, back, store);
     fputc('\n', maker->balancers);
     for (uint32_t i = 0; i < count; i++)

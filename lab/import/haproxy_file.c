@@ -240,6 +240,16 @@ static void answer_take(struct haproxy_reader *reader)
                  &reader->proxy->answer_ns);
 }
 
+static void tunnel_take(struct haproxy_reader *reader)
+{
+    haproxy_span(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_ns);
+}
+
+static void backups_take(struct haproxy_reader *reader)
+{
+    reader->proxy->all_backups = true;
+}
+
 static const struct {
     const char *name;
     void (*take)(struct haproxy_reader *reader);
@@ -264,6 +274,8 @@ static const struct {
              {"contimeout", connect_take},
              {"timeout server", answer_take},
              {"srvtimeout", answer_take},
+             {"timeout tunnel", tunnel_take},
+             {"option allbackups", backups_take},
              {"server", haproxy_server_take},
              {"server-template", haproxy_server_take},
              {"default-server", haproxy_server_take}};
@@ -321,6 +333,8 @@ static void keyword_take(struct haproxy_reader *reader)
             continue;
         if (off && strcmp(name, "option redispatch") == 0)
             reader->proxy->redispatch = false;
+        else if (off && strcmp(name, "option allbackups") == 0)
+            reader->proxy->all_backups = false;
         else if (!off && known[i].take)
             known[i].take(reader);
         return;
@@ -385,6 +399,7 @@ static void proxy_begin(struct haproxy_reader *reader, enum haproxy_section sect
         again || section == SECTION_GLOBAL ? NULL : defaults_of(reader);
     struct haproxy_proxy proxy = {.connect_ns = HAPROXY_UNSET,
                                   .answer_ns = HAPROXY_UNSET,
+                                  .tunnel_ns = HAPROXY_UNSET,
                                   .retries = HAPROXY_UNSET,
                                   .maxconn = HAPROXY_UNSET,
                                   .usual = server};

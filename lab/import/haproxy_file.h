@@ -39,12 +39,12 @@ struct haproxy_proxy {
     enum haproxy_section section;
     char name[HAPROXY_NAME];
     uint32_t line;
-    bool tcp, tls, cookie, redispatch, disabled;
+    bool tcp, tls, cookie, redispatch, disabled, all_backups;
     char policy[HAPROXY_NAME]; /* one that a balancer has; "" none is said */
     enum haproxy_asks asks;
-    char page[HAPROXY_NAME];                          /* ASKS_PAGE */
-    uint64_t connect_ns, answer_ns, retries, maxconn; /* HAPROXY_UNSET each */
-    struct haproxy_server usual;                      /* default-server */
+    char page[HAPROXY_NAME];                                     /* ASKS_PAGE */
+    uint64_t connect_ns, answer_ns, tunnel_ns, retries, maxconn; /* HAPROXY_UNSET each */
+    struct haproxy_server usual;                                 /* default-server */
     struct haproxy_server *servers;
     struct haproxy_route *routes;
     uint32_t server_count, route_count;

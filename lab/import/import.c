@@ -148,7 +148,11 @@ static int import_text(struct import *import, const char *as)
     import->left.lines = streams[LEFT];
     snprintf(import->changed.file, sizeof import->changed.file, "%s", import->file);
     snprintf(import->left.file, sizeof import->left.file, "%s", import->file);
-    kind->import(import);
+    import->world_text = &said[WORLD];
+    if (import->text[strspn(import->text, " \t\r\n")] == 0)
+        import_refuse(import, 1, ERROR_IMPORT_NO_TEXT, NULL);
+    else
+        kind->import(import);
     for (int i = 0; i < STREAMS; i++)
         if (fclose(streams[i]) != 0)
             abort();

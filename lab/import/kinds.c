@@ -2,6 +2,7 @@
  * Which kind a file is, and what all kinds do in the same way.
  */
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistr.h>
 
@@ -42,11 +43,21 @@ void import_wrong(struct import *import, uint32_t line, uint32_t column, const s
     import->wrong++;
 }
 
-void import_empty(struct import *import, const char *example)
+void import_refuse(struct import *import, uint32_t line, enum error_id id, const char *what)
 {
     struct error error;
-    error_set(&error, ERROR_IMPORT_EMPTY, 0, example, NULL, NULL, NULL);
-    import_wrong(import, 1, 1, &error);
+    error_set(&error, id, 0, what, NULL, NULL, NULL);
+    import_wrong(import, line, 1, &error);
+}
+
+void import_empty(struct import *import, const char *example)
+{
+    import_refuse(import, 1, ERROR_IMPORT_EMPTY, example);
+}
+
+const char *import_in(const struct import *import, const char *en, const char *ko)
+{
+    return import->language == LANGUAGE_KO ? ko : en;
 }
 
 /* Lines of another file stand below its name. */
@@ -61,7 +72,11 @@ static void list_add(struct import *import, struct import_list *list, uint32_t l
     if (strcmp(file, list->file) != 0)
         fprintf(list->lines, "# %s:\n", file);
     memcpy(list->file, file, sizeof file);
-    fprintf(list->lines, "#%6u  %-28s %s\n", line, name, reason);
+    char row[2048];
+    snprintf(row, sizeof row, "#%6u  %-28s %s", line, name, reason);
+    for (const char *at = row; *at; at++)
+        fputc((unsigned char)*at < ' ' ? '?' : *at, list->lines);
+    fputc('\n', list->lines);
 }
 
 void import_left(struct import *import, uint32_t line, const char *name, const char *reason)
@@ -125,6 +140,34 @@ const char *import_line(const char **at, size_t *bytes)
     *at = line + *bytes + (line[*bytes] != 0);
     *bytes -= *bytes > 0 && line[*bytes - 1] == '\r';
     return line;
+}
+
+static bool is_letter(char c)
+{
+    return (c | 32) >= 'a' && (c | 32) <= 'z';
+}
+
+static bool has(const char *text, const char *words, bool whole)
+{
+    while (*words) {
+        size_t bytes = strcspn(words, "|");
+        for (const char *at = text; *at; at++)
+            if (strncasecmp(at, words, bytes) == 0 &&
+                (!whole || ((at == text || !is_letter(at[-1])) && !is_letter(at[bytes]))))
+                return true;
+        words += bytes + (words[bytes] != 0);
+    }
+    return false;
+}
+
+bool import_has(const char *text, const char *words)
+{
+    return has(text, words, false);
+}
+
+bool import_has_word(const char *text, const char *words)
+{
+    return has(text, words, true);
 }
 
 bool import_placeholder(const char *word, char initial[64])

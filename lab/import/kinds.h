@@ -27,6 +27,7 @@ struct import {
     bool with_client;           /* --with-client: the world has a client, not only a comment */
     enum language language;
     FILE *world; /* the lines of the world; shown when the kind is done and nothing was wrong */
+    char **world_text;                /* what `world` has got, after an fflush */
     struct import_list changed, left; /* import_changed and import_left write there; shown behind
                                        * the world as comments */
     unsigned wrong;                   /* counts import_wrong */
@@ -56,6 +57,12 @@ void import_kinds_add(struct text *text); /* "redis|sentinel|..." */
  * counts characters from 1. */
 void import_wrong(struct import *import, uint32_t line, uint32_t column, const struct error *error);
 
+/* The same for a whole line, with an error that has one argument at most. */
+void import_refuse(struct import *import, uint32_t line, enum error_id id, const char *what);
+
+/* The words in the import's language. */
+const char *import_in(const struct import *import, const char *en, const char *ko);
+
 /* The file has nothing that a world could have; `example` would be something. */
 void import_empty(struct import *import, const char *example);
 
@@ -76,6 +83,11 @@ bool import_text_good(struct import *import, char *text, size_t bytes);
 /* The next line of a text, without its end (LF, CR LF); NULL: there is none.  `at` begins as
  * import->text. */
 const char *import_line(const char **at, size_t *bytes);
+
+/* Has the text one of the words of "a|b|c" in it?  Case does not count. */
+bool import_has(const char *text, const char *words);
+/* The same, where no letter may touch the word. */
+bool import_has_word(const char *text, const char *words);
 
 /* Is it a word that another program fills in: $NAME, ${NAME:-1gb}, {{ name }}?  `initial` gets what
  * it is without that, "" when the word does not say. */

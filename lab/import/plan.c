@@ -141,3 +141,17 @@ void plan_left(struct plan *plan, uint32_t line, const char *name, const char *r
         (struct note){file_place(plan), line, plan->note_count, plan_copy(name), plan_copy(reason)};
     plan->note_count++;
 }
+
+void plan_say(struct plan *plan, uint32_t line, const char *name, const char *en, const char *ko)
+{
+    plan_left(plan, line, name, import_in(plan->import, en, ko));
+}
+
+void plan_put(FILE *to, const char *name, uint64_t number, enum unit unit)
+{
+    char words[40];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    value_add_exact(&text, number, unit, NULL);
+    fprintf(to, " %s=%s", name, words);
+}

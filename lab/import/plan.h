@@ -24,8 +24,14 @@ void plan_names_back(struct plan *plan, uint32_t count);
 /* A line that is not in the world; both texts are copied.  The second time counts for nothing. */
 void plan_left(struct plan *plan, uint32_t line, const char *name, const char *reason);
 
+/* The same with the reason in both languages. */
+void plan_say(struct plan *plan, uint32_t line, const char *name, const char *en, const char *ko);
+
 /* Room for one more behind `count` of them, zeroed; `array` may have moved, and is returned. */
 void *plan_more(void *array, uint32_t count, size_t bytes);
+
+/* Writes " NAME=VALUE" with the value as a person would type it. */
+void plan_put(FILE *to, const char *name, uint64_t number, enum unit unit);
 
 /* The text's copy, to be freed. */
 char *plan_copy(const char *text);

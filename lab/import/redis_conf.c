@@ -39,8 +39,6 @@ static void nothing_known(struct import *import)
     struct error error;
     const char *first = "";
     uint32_t line = line_first(import, &first);
-    if (import->text[strspn(import->text, " \t\r\n")] == 0)
-        import_empty(import, "appendonly yes"); /* what a redis-cli without a server leaves */
     if (line == 0)
         return; /* comments alone are Redis with its defaults */
     error_set(&error, is_info(first) ? ERROR_CONF_INFO : ERROR_CONF_NONE, 0, NULL, NULL, NULL,

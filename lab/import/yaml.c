@@ -37,6 +37,7 @@ struct yaml {
     struct anchor *anchors;
     uint32_t value_count, anchor_count;
     uint32_t total;
+    bool has_alias;
 };
 
 /* --- building -----------------------------------------------------------------------------------
@@ -132,6 +133,7 @@ static bool alias_take(struct builder *builder, const yaml_event_t *event)
     uint32_t id = value_add(builder, event);
     yaml->values[id].alias = yaml->values[named].alias ? yaml->values[named].alias : named;
     yaml->values[id].count = yaml->values[named].count;
+    yaml->has_alias = true;
     yaml->total += yaml->values[named].count;
     return true;
 }
@@ -191,7 +193,9 @@ static void level_end(struct builder *builder)
 static bool event_take(struct builder *builder, const yaml_event_t *event, bool *end)
 {
     if (++builder->yaml->total > VALUES_MOST)
-        return refuse_number(builder, event, ERROR_YAML_LARGE, VALUES_MOST);
+        return refuse_number(builder, event,
+                             builder->yaml->has_alias ? ERROR_YAML_LARGE : ERROR_IMPORT_MANY,
+                             VALUES_MOST);
     switch (event->type) {
     case YAML_SCALAR_EVENT:
         return scalar_take(builder, event);

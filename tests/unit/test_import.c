@@ -42,11 +42,11 @@ static void the_names_are_the_readers(void **unused)
     assert_int_equal(import("appendonly yes", "--name orders-db --on big"), 0);
     assert_line("machine big");
     assert_line("add store orders-db on big appendonly=yes");
-    assert_int_equal(import("", "--name Big"), 2);
+    assert_int_equal(import("# defaults", "--name Big"), 2);
     assert_memory_equal(output, "outage: --name: `Big` cannot be a name", 38);
-    assert_int_equal(import("", "--on 7"), 2);
+    assert_int_equal(import("# defaults", "--on 7"), 2);
     assert_memory_equal(output, "outage: --on: `7` cannot be a name", 34);
-    assert_int_equal(import("", "--name redis-1"), 2);
+    assert_int_equal(import("# defaults", "--name redis-1"), 2);
     assert_memory_equal(output, "outage: --name: the name `redis-1` is taken", 43);
 }
 

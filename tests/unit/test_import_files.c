@@ -34,7 +34,8 @@ static void a_haproxy_cfg_keeps_its_values(void **unused)
     (void)unused;
     assert_int_equal(import_as("haproxy.cfg", shop, "--with-client"), 0);
     assert_line("add server web1 on web1-host");
-    assert_line("add balancer www on haproxy-1 to=web1,web2 weights=3,1 policy=leastconn inter=3s "
+    assert_line("add balancer www on haproxy-1 to=web1,web2,old weights=3,1,1 backup=old "
+                "policy=leastconn inter=3s "
                 "fall=2 httpchk=\"/health\" redispatch=no timeout_connect=5s timeout_server=1min "
                 "maxconn=4000 keepalive_timeout=5s tls=no");
     assert_line("tell www set maxconn server web2 32");
@@ -42,7 +43,6 @@ static void a_haproxy_cfg_keeps_its_values(void **unused)
                 "timeout_connect=5s timeout_server=1min maxconn=4000 keepalive_timeout=5s tls=no");
     assert_line("#    10  acl                          not simulated: rules on requests; all are "
                 "served alike");
-    assert_line("#    18  old                          a balancer here has no backup servers");
     assert_line("#    21  server api1: ssl verify      not simulated: these words of a server");
 }
 
@@ -52,7 +52,8 @@ static void its_visitors_get_answers_until_all_servers_are_gone(void **unused)
     (void)unused;
     assert_int_equal(import_as("haproxy.cfg", shop, "--with-client --lang ko > my.lab"), 0);
     assert_int_equal(sh("(cat my.lab; echo 'run 2s'; echo 'expect visitors.failed == 0';"
-                        "echo 'expect visitors.acked > 300'; echo 'kill web1'; echo 'kill web2';"
+                        "echo 'expect visitors.acked > 300'; echo 'kill web1'; echo 'kill web2'; "
+                        "echo 'kill old';"
                         "echo 'run 3s'; echo 'expect visitors.failed > 300') | $O run -"),
                      0);
 }
@@ -70,7 +71,8 @@ static void redis_behind_tcp_is_a_store(void **unused)
                      0);
     assert_line("add store r1 on r1-host");
     assert_line("add store r2 on r2-host replicaof=r1");
-    assert_line("add balancer redis on haproxy-1 to=r1,r2 mode=tcp inter=1s tcp_check=role:master "
+    assert_line("add balancer redis on haproxy-1 to=r1,r2 backup=r2 mode=tcp inter=1s "
+                "tcp_check=role:master "
                 "redispatch=no timeout_connect=3min");
     assert_line("#   add client orders on app to=redis op=set rate=200/s start=5s");
 }
@@ -137,11 +139,11 @@ static void a_compose_file_keeps_flags_files_and_who_calls_whom(void **unused)
     assert_line("add store cache on cache-host save=\"\" appendonly=yes maxmemory=256mb");
     assert_line("add store copy on copy-host replicaof=cache");
     assert_line("machine web-1-host ram=512MiB");
-    assert_line("add server web-2 on web-2-host calls=cache");
+    assert_line("add server web-2 on web-2-host calls=db,cache calls_op=update,get heap=128MiB "
+                "restart=always restart_by=docker");
     assert_line("add balancer proxy on proxy-host to=web-1,web-2 check=no max_fails=1 "
                 "timeout_connect=1min timeout_server=1min");
     assert_line("add client visitors on users to=proxy op=http rate=200/s");
-    assert_line("#     4  web: restart                 not simulated: these keys");
 }
 
 static void its_store_is_missed_when_it_is_killed(void **unused)
@@ -260,7 +262,7 @@ static void other_compose_files_are_read_with_their_own_places(void **unused)
                             "services:\n"
                             "  base:\n"
                             "    image: redis\n"
-                            "    restart: always\n"
+                            "    init: true\n"
                             "    command: redis-server --maxmemory ${SIZE}\n");
     assert_int_equal(sh("mkfifo pipe"), 0);
     assert_int_equal(import_as("compose.yaml", text, ""), 0);
@@ -272,7 +274,7 @@ static void other_compose_files_are_read_with_their_own_places(void **unused)
     assert_line("#     3  include                      `pipe` is no file beside this one; what "
                 "stands there is missing here");
     assert_line("# part.yaml:");
-    assert_line("#     3  base: restart                not simulated: these keys");
+    assert_line("#     3  base: init                   not simulated: these keys");
     write_file("part.yaml",
                "services:\n  base: {image: redis, command: redis-server --port}\n  a: *b\n");
     assert_int_equal(import_as("compose.yaml", text, ""), 2);

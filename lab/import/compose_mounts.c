@@ -1,0 +1,279 @@
+/*
+ * The files beside a compose file that a container has: by `volumes`, by `configs`, and by COPY in
+ * its Dockerfile.
+ */
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include <dirent.h>
+
+#include "lab/import/compose_file.h"
+
+#define PATH_BYTES 2048
+
+static const char *last_part(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? slash + 1 : path;
+}
+
+static struct compose_mount *mount_add(const struct compose *compose,
+                                       struct compose_service *service, yaml_value value,
+                                       const char *source, const char *target)
+{
+    service->mounts = plan_more(service->mounts, service->mount_count, sizeof *service->mounts);
+    struct compose_mount *mount = &service->mounts[service->mount_count++];
+    mount->source = document_path(compose, value, source);
+    mount->target = plan_copy(target);
+    mount->value = value;
+    for (size_t bytes = strlen(target); bytes > 0 && target[bytes - 1] == '/'; bytes--)
+        mount->target[bytes - 1] = 0;
+    if (mount->source && !mount->source[0]) { /* ./ beside a file in the present folder */
+        free(mount->source);
+        mount->source = plan_copy(".");
+    }
+    return mount;
+}
+
+/* SOURCE:TARGET[:ro], or a map.  A volume has a name without dot or slash. */
+static void volume_read(const struct compose *compose, struct compose_service *service,
+                        yaml_value value)
+{
+    const struct yaml *yaml = compose->yaml;
+    const char *text = yaml_text(yaml, value), *colon = text ? strchr(text, ':') : NULL;
+    const char *source = yaml_text(yaml, yaml_at(yaml, value, "source"));
+    const char *target = yaml_text(yaml, yaml_at(yaml, value, "target"));
+    char from[PATH_BYTES], to[PATH_BYTES];
+    if (colon) {
+        snprintf(from, sizeof from, "%.*s", (int)(colon - text), text);
+        snprintf(to, sizeof to, "%.*s", (int)strcspn(colon + 1, ":"), colon + 1);
+        source = from;
+        target = to;
+    }
+    if (source && target && target[0] && (source[0] == '.' || strchr(source, '/')))
+        mount_add(compose, service, value, source, target);
+}
+
+static void config_read(const struct compose *compose, struct compose_service *service,
+                        yaml_value value)
+{
+    const struct yaml *yaml = compose->yaml;
+    const char *name =
+        yaml_text(yaml, yaml_is_map(yaml, value) ? yaml_at(yaml, value, "source") : value);
+    const char *target = yaml_text(yaml, yaml_at(yaml, value, "target"));
+    yaml_value configs = yaml_at(yaml, document_of(compose, value)->root, "configs");
+    char usual[PATH_BYTES];
+    if (!name)
+        return;
+    const char *file = yaml_text(yaml, yaml_at(yaml, yaml_at(yaml, configs, name), "file"));
+    snprintf(usual, sizeof usual, "/%s", name);
+    mount_add(compose, service, value, file ? file : "", target ? target : usual);
+}
+
+/* --- the Dockerfile --------------------------------------------------------------------------- */
+
+/* COPY SOURCE TARGET, where the target may be the folder that the file goes into. */
+static void copy_read(const struct compose *compose, struct compose_service *service,
+                      yaml_value build, const char *context, const char *words)
+{
+    char source[512], target[512], from[PATH_BYTES], to[PATH_BYTES];
+    if (strstr(words, "--from="))
+        return;
+    while (*(words += strspn(words, " \t")) == '-')
+        words += strcspn(words, " \t");
+    if (sscanf(words, "%511s %511s", source, target) != 2 || target[0] != '/')
+        return;
+    snprintf(from, sizeof from, "%.1000s/%s", context, source);
+    char *path = document_path(compose, build, from);
+    const char *last = last_part(target), *dot = strrchr(last, '.');
+    bool into = path && import_is_file(path) && strcmp(last, last_part(source)) != 0 &&
+                (!dot || strcmp(dot, ".d") == 0);
+    snprintf(to, sizeof to, "%s%s%s", target, into && last[0] ? "/" : "",
+             into ? last_part(source) : "");
+    if (path)
+        mount_add(compose, service, build, from, to)->copied = true;
+    free(path);
+}
+
+/* The stage that `target` names counts, else the last one. */
+static void dockerfile_read(const struct compose *compose, struct compose_service *service,
+                            char base[128])
+{
+    const struct yaml *yaml = compose->yaml;
+    yaml_value build = compose_at(compose, service, "build");
+    const char *context =
+        yaml_text(yaml, yaml_is_map(yaml, build) ? yaml_at(yaml, build, "context") : build);
+    const char *name = yaml_text(yaml, yaml_at(yaml, build, "dockerfile"));
+    const char *wanted = yaml_text(yaml, yaml_at(yaml, build, "target"));
+    char words[PATH_BYTES], stage[128] = "";
+    context = context ? context : ".";
+    snprintf(words, sizeof words, "%s/%s", context, name ? name : "Dockerfile");
+    char *path = build ? document_path(compose, build, words) : NULL;
+    char *text = path ? document_text(compose, build, service->name, path, true) : NULL;
+    const char *at = text ? text : "", *line;
+    size_t bytes;
+    while ((line = import_line(&at, &bytes)) != NULL) {
+        snprintf(words, sizeof words, "%.*s", (int)bytes, line);
+        if (strncasecmp(words, "COPY ", 5) == 0 || strncasecmp(words, "ADD ", 4) == 0)
+            copy_read(compose, service, build, context, words + 4);
+        if (strncasecmp(words, "FROM ", 5) != 0)
+            continue;
+        if (wanted && strcmp(stage, wanted) == 0)
+            break;
+        const char *image = words + 4 + strspn(words + 4, " ");
+        stage[0] = 0;
+        sscanf(image[0] == '-' ? image + strcspn(image, " ") : image, "%127s %*s %127s", base,
+               stage);
+        service->jvm = service->jvm || import_has(base, "temurin|jdk|jre|corretto|maven|gradle");
+    }
+    free(text);
+    free(path);
+}
+
+void mounts_read(struct compose *compose, struct compose_service *service, char base[128])
+{
+    const struct yaml *yaml = compose->yaml;
+    base[0] = 0;
+    dockerfile_read(compose, service, base);
+    for (uint32_t level = service->level_count; level > 0; level--) {
+        yaml_value own = service->levels[level - 1];
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, own, "volumes")); i;
+             i = yaml_next(yaml, i))
+            volume_read(compose, service, i);
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, own, "configs")); i;
+             i = yaml_next(yaml, i))
+            config_read(compose, service, i);
+    }
+}
+
+void mounts_free(struct compose_service *service)
+{
+    for (uint32_t i = 0; i < service->mount_count; i++) {
+        free(service->mounts[i].source);
+        free(service->mounts[i].target);
+    }
+    free(service->mounts);
+}
+
+/* --- looking files up ------------------------------------------------------------------------- */
+
+/* The mount that covers the path: a volume before a copy, the longest, then the last.  NULL: none.
+ */
+static struct compose_mount *mount_over(const struct compose_service *service, const char *path)
+{
+    struct compose_mount *found = NULL;
+    for (uint32_t i = 0; i < service->mount_count && !strstr(path, "/.."); i++) {
+        struct compose_mount *mount = &service->mounts[i];
+        size_t bytes = strlen(mount->target);
+        if (strncmp(path, mount->target, bytes) != 0 || (path[bytes] != 0 && path[bytes] != '/'))
+            continue;
+        if (!found || (found->copied && !mount->copied) || bytes >= strlen(found->target))
+            found = mount;
+    }
+    return found;
+}
+
+static char *path_beside(const struct compose_mount *mount, const char *path)
+{
+    char joined[2 * PATH_BYTES];
+    if (!mount || !mount->source)
+        return NULL;
+    const char *rest = path + strlen(mount->target);
+    size_t bytes = strlen(mount->source);
+    bool here = strcmp(mount->source, ".") == 0 && rest[0];
+    snprintf(joined, sizeof joined, "%s%s", here ? "" : mount->source,
+             rest + (rest[0] && (here || mount->source[bytes - 1] == '/')));
+    return plan_copy(joined);
+}
+
+char *compose_mounted(const struct compose_service *service, const char *path)
+{
+    struct compose_mount *mount = mount_over(service, path);
+    char *beside = path_beside(mount, path);
+    if (beside)
+        mount->read = true;
+    return beside;
+}
+
+static void file_add(const struct compose_service *service, const char *pattern, const char *path,
+                     struct variables *files)
+{
+    struct compose_mount *mount = mount_over(service, path);
+    char *beside =
+        fnmatch(pattern, path, FNM_PATHNAME | FNM_PERIOD) == 0 ? path_beside(mount, path) : NULL;
+    if (beside && import_is_file(beside) && !variables_find(files, path)) {
+        variables_add(files, path, beside);
+        mount->read = true;
+    }
+    free(beside);
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(((const struct variable *)a)->name, ((const struct variable *)b)->name);
+}
+
+void compose_mounted_all(const struct compose_service *service, const char *pattern,
+                         struct variables *files)
+{
+    char folder[PATH_BYTES], path[2 * PATH_BYTES];
+    uint32_t before = files->count;
+    for (uint32_t i = 0; i < service->mount_count; i++)
+        file_add(service, pattern, service->mounts[i].target, files);
+    snprintf(folder, sizeof folder, "%.*s", (int)(last_part(pattern) - pattern), pattern);
+    char *beside = path_beside(mount_over(service, folder), folder);
+    DIR *list = beside ? opendir(beside[0] ? beside : ".") : NULL;
+    for (const struct dirent *entry; list && (entry = readdir(list)) != NULL;) {
+        snprintf(path, sizeof path, "%s%s", folder, entry->d_name);
+        file_add(service, pattern, path, files);
+    }
+    if (list)
+        closedir(list);
+    free(beside);
+    if (files->count > before)
+        qsort(files->rows + before, files->count - before, sizeof *files->rows, by_name);
+}
+
+char *compose_mounted_text(const struct compose_service *service, const char *pattern)
+{
+    struct variables files = {0};
+    char *all;
+    size_t bytes;
+    FILE *to = open_memstream(&all, &bytes);
+    if (!to)
+        abort();
+    compose_mounted_all(service, pattern, &files);
+    for (uint32_t i = 0; i < files.count; i++) {
+        struct error error; /* a dump may be too large, or no text: it says nothing then */
+        char *text = import_read(files.rows[i].value, &(size_t){0}, &error);
+        fprintf(to, "%s\n", text ? text : "");
+        free(text);
+    }
+    variables_free(&files);
+    if (fclose(to) != 0)
+        abort();
+    return all;
+}
+
+yaml_value compose_conf_mount(const struct compose_service *service)
+{
+    for (uint32_t i = 0; i < service->mount_count; i++)
+        if (!service->mounts[i].copied && fnmatch("*?.conf", service->mounts[i].target, 0) == 0) {
+            service->mounts[i].read = true;
+            return service->mounts[i].value;
+        }
+    return 0;
+}
+
+char *compose_config_read(const struct compose *compose, const struct compose_service *service,
+                          const char *path)
+{
+    char *text = path ? document_text(compose, service->value, service->name, path, true) : NULL;
+    if (!text)
+        compose_left(compose, service->line, service->name,
+                     "its configuration file does not lie beside the compose file",
+                     "설정 파일이 compose 파일 옆에 없습니다");
+    return text;
+}

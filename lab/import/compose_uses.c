@@ -1,0 +1,332 @@
+/*
+ * Who uses whom in a compose file, and which of its containers only run once.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/compose_file.h"
+#include "lab/import/nginx.h"
+
+static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-";
+
+bool compose_is_sql(const struct compose_service *service)
+{
+    return service->part == PART_POSTGRES || service->part == PART_MYSQL ||
+           service->part == PART_MARIADB || service->part == PART_BOUNCER;
+}
+
+static const char *build_of(const struct compose *compose, const struct compose_service *service)
+{
+    yaml_value build = compose_at(compose, service, "build");
+    const char *text = yaml_text(compose->yaml, build);
+    text = text ? text : yaml_text(compose->yaml, yaml_at(compose->yaml, build, "context"));
+    return text ? text : "";
+}
+
+bool compose_are_alike(const struct compose *compose, const struct compose_service *one,
+                       const struct compose_service *other)
+{
+    static const char digits[] = "0123456789-_";
+    size_t a = strlen(one->name), b = strlen(other->name);
+    while (a > 1 && strchr(digits, one->name[a - 1]))
+        a--;
+    while (b > 1 && strchr(digits, other->name[b - 1]))
+        b--;
+    bool named = a == b && strncmp(one->name, other->name, a) == 0;
+    bool image = one->program[0] && strcmp(one->program, other->program) == 0 &&
+                 strcmp(one->command, other->command) == 0;
+    bool folder = !one->program[0] && !other->program[0] && build_of(compose, one)[0] &&
+                  strcmp(build_of(compose, one), ".") != 0 &&
+                  strcmp(build_of(compose, one), build_of(compose, other)) == 0;
+    return named || image || folder;
+}
+
+/* --- what the file says ----------------------------------------------------------------------- */
+
+uint32_t compose_uses(const struct compose_service *service, uint32_t other)
+{
+    for (uint32_t i = 0; i < service->use_count; i++)
+        if (service->uses[i].service == other)
+            return service->uses[i].how;
+    return 0;
+}
+
+static void use_add(struct compose *compose, struct compose_service *service, int other,
+                    uint32_t how)
+{
+    if (other < 0 || &compose->services[other] == service)
+        return;
+    for (uint32_t i = 0; i < service->use_count; i++)
+        if (service->uses[i].service == (uint32_t)other) {
+            service->uses[i].how |= how;
+            return;
+        }
+    service->uses = plan_more(service->uses, service->use_count, sizeof *service->uses);
+    service->uses[service->use_count++] = (struct compose_use){(uint32_t)other, how};
+}
+
+bool compose_is_named(const struct compose *compose, const char *text, uint32_t place)
+{
+    for (const char *at = text; *at;) {
+        size_t bytes = strspn(at, letters);
+        if (bytes > 0 && compose_find(compose, at, bytes) == (int)place)
+            return true;
+        at += bytes > 0 ? bytes : 1;
+    }
+    return false;
+}
+
+/* Services that a text names as hosts: redis:6379, //db/shop, user@db, --host=db; `alone`: the
+ * whole text, or a word of a list, too.  False: it names none. */
+static bool hosts_take(struct compose *compose, struct compose_service *service, const char *text,
+                       bool alone, uint32_t how)
+{
+    bool any = false;
+    for (const char *at = text; *at;) {
+        size_t bytes = strspn(at, letters);
+        const char *end = at + bytes;
+        bool url = at - text > 1 && at[-1] == '/' && at[-2] == '/';
+        bool user = url && end[strcspn(end, "@/ ,\n")] == '@';
+        bool before = url || (at > text && at[-1] == '@') ||
+                      (at - text > 4 && strncmp(at - 4, "ost=", 4) == 0) ||
+                      (at - text > 5 && strncmp(at - 5, "ost: ", 5) == 0);
+        bool port = end[0] == ':' && end[1] >= '0' && end[1] <= '9';
+        bool word = alone && !strstr(text, "://");
+        int found =
+            bytes > 0 && !user && (before || port || word) ? compose_find(compose, at, bytes) : -1;
+        use_add(compose, service, found, how);
+        any = any || found >= 0;
+        at += bytes > 0 ? bytes : 1;
+    }
+    return any;
+}
+
+static void environment_take(struct compose *compose, struct compose_service *service)
+{
+    const struct variables *variables = &service->environment;
+    for (uint32_t i = 0; i < variables->count; i++) {
+        const char *name = variables->rows[i].name, *value = variables->rows[i].value;
+        bool alone = import_has(
+            name, "HOST|SERVER|ADDR|URL|URI|NODE|BROKER|PEER|ENDPOINT|SEEDS|CLUSTER_WITH");
+        if (variables_find(variables, name) != value || /* a later one replaces it */
+            import_has(name, "CORS|ORIGIN|ALLOWED|TRUSTED|VIRTUAL_HOST|NO_PROXY|PASSWORD"))
+            continue;
+        if (hosts_take(compose, service, value, alone,
+                       USE_NAMES | (import_has(name, "CACHE") ? USE_CACHES : 0)))
+            compose_variable(service, name);
+    }
+}
+
+/* depends_on: a list, or a map with conditions; links: SERVICE or SERVICE:ALIAS. */
+static void list_take(struct compose *compose, struct compose_service *service, const char *key,
+                      uint32_t how)
+{
+    const struct yaml *yaml = compose->yaml;
+    for (yaml_value i = yaml_first(yaml, compose_at(compose, service, key)); i;
+         i = yaml_next(yaml, i)) {
+        const char *name = yaml_key(yaml, i) ? yaml_key(yaml, i) : yaml_text(yaml, i);
+        const char *condition = yaml_text(yaml, yaml_at(yaml, i, "condition"));
+        uint32_t when = !condition                       ? 0
+                        : strstr(condition, "healthy")   ? USE_HEALTHY
+                        : strstr(condition, "completed") ? USE_FINISHED
+                                                         : 0;
+        if (name)
+            use_add(compose, service, compose_find(compose, name, strcspn(name, ":")), how | when);
+    }
+}
+
+/* Spring Boot has its addresses in the folder that it is built from: those of all profiles count.
+ */
+static void application_take(struct compose *compose, struct compose_service *service)
+{
+    static const char *const endings[] = {"yml", "yaml", "properties"};
+    const char *profiles = variables_find(&service->environment, "SPRING_PROFILES_ACTIVE");
+    char profile[64] = "", named[1024];
+    yaml_value build = compose_at(compose, service, "build");
+    do {
+        for (size_t i = 0; build && i < sizeof endings / sizeof *endings; i++) {
+            snprintf(named, sizeof named, "%.800s/src/main/resources/application%s%s.%s",
+                     build_of(compose, service)[0] ? build_of(compose, service) : ".",
+                     profile[0] ? "-" : "", profile, endings[i]);
+            char *path = document_path(compose, build, named);
+            char *text = path ? document_text(compose, build, service->name, path, true) : NULL;
+            if (text) {
+                hosts_take(compose, service, text, false, USE_NAMES);
+                compose_left(compose, service->line, path, "only the hosts in it are read",
+                             "이 파일에서는 호스트만 읽습니다");
+            }
+            free(text);
+            free(path);
+        }
+    } while (profiles && text_list_next(&profiles, profile, sizeof profile));
+}
+
+/* Traefik and nginx-proxy find their servers by what those say of themselves. */
+static bool asks_for_proxy(const struct compose *compose, const struct compose_service *service,
+                           const struct compose_service *proxy)
+{
+    const struct yaml *yaml = compose->yaml;
+    yaml_value labels = compose_at(compose, service, "labels");
+    if (strcmp(proxy->program, "nginx-proxy") == 0)
+        return compose_variable(service, "VIRTUAL_HOST") != NULL;
+    labels = labels ? labels : yaml_at(yaml, compose_at(compose, service, "deploy"), "labels");
+    for (yaml_value i = yaml_first(yaml, labels); i; i = yaml_next(yaml, i)) {
+        const char *label = yaml_key(yaml, i) ? yaml_key(yaml, i) : yaml_text(yaml, i);
+        if (label && import_has(label, "traefik.http.|traefik.frontend."))
+            return true;
+    }
+    return false;
+}
+
+static void proxy_take(struct compose *compose, struct compose_service *service)
+{
+    static const char *const patterns[] = {"/etc/caddy/*", "/etc/envoy/*"};
+    char *path = compose_haproxy_path(compose, service);
+    char *text = path ? document_text(compose, service->value, service->name, path, true) : NULL;
+    if (text)
+        hosts_take(compose, service, text, false, USE_NAMES);
+    free(text);
+    free(path);
+    for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
+        text = compose_mounted_text(service, patterns[i]);
+        hosts_take(compose, service, text, false, USE_NAMES);
+        free(text);
+    }
+    compose_nginx_read(compose, service);
+    for (uint32_t i = 0; service->nginx && i < service->nginx->server_count; i++) {
+        const char *address = service->nginx->servers[i].address;
+        use_add(compose, service, compose_find(compose, address, strcspn(address, ":")), USE_NAMES);
+    }
+    bool finds =
+        strcmp(service->program, "traefik") == 0 || strcmp(service->program, "nginx-proxy") == 0;
+    for (uint32_t i = 0; finds && i < compose->service_count; i++)
+        if (asks_for_proxy(compose, &compose->services[i], service))
+            use_add(compose, service, (int)i, USE_NAMES);
+}
+
+/* --- containers that end ---------------------------------------------------------------------- */
+
+static bool runs_once(const struct compose *compose, const struct compose_service *service)
+{
+    const char *restart = yaml_text(compose->yaml, compose_at(compose, service, "restart"));
+    const char *command = service->command;
+    if (service->published || service->part == PART_BESIDE)
+        return false;
+    if (service->part != PART_SERVER) /* the image of a database, for its client program */
+        return import_has(command, "redis-cli|valkey-cli|psql |pg_dump|pg_restore|mysql -|mariadb "
+                                   "-|mysqldump|mysqlsh|"
+                                   "kafka-topics|rabbitmqadmin|rpk topic|mongosh|mongo -") &&
+               !import_has(command, "-server |-sentinel |pg_basebackup|docker-entrypoint|mysqld "
+                                    "|mariadbd|mongod |server-start|/run");
+    if (restart && import_has(restart, "always|unless-stopped"))
+        return false;
+    return import_has_word(service->name, "migrate|migration|migrations|migrator|init|setup|seed|"
+                                          "seeder|prestart|createbuckets") ||
+           (import_has_word(command, "migrate|alembic upgrade") && !strpbrk(command, "&;\n"));
+}
+
+static void ends_set(struct compose_service *service)
+{
+    static const char *const once[LANGUAGES] = {"it runs once and ends",
+                                                "한 번 실행하고 끝나는 컨테이너입니다"};
+    service->part = PART_BESIDE;
+    service->beside = once;
+}
+
+/* Who waits for a migration needs the database that it migrates. */
+static void finished_follow(struct compose *compose, struct compose_service *service)
+{
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        struct compose_service *once = &compose->services[service->uses[i].service];
+        if (!(service->uses[i].how & USE_FINISHED))
+            continue;
+        ends_set(once);
+        for (uint32_t j = 0; service->part == PART_SERVER && j < once->use_count; j++)
+            if (compose->services[once->uses[j].service].part != PART_SERVER)
+                use_add(compose, service, (int)once->uses[j].service, USE_AWAITS);
+    }
+}
+
+/* --- what the file leaves open ---------------------------------------------------------------- */
+
+/* A backend that knows the address of its frontend does not call it, when that one waits for it. */
+static void backwards_drop(const struct compose *compose, uint32_t place)
+{
+    struct compose_service *service = &compose->services[place];
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        struct compose_use use = service->uses[i];
+        const struct compose_service *other = &compose->services[use.service];
+        uint32_t back = compose_uses(other, place);
+        bool backwards =
+            other->part == PART_BALANCER
+                ? (back & USE_NAMES) || ((back & USE_AWAITS) && !(use.how & USE_AWAITS))
+                : other->part == PART_SERVER && (back & USE_AWAITS) && !(use.how & USE_AWAITS);
+        if (service->part != PART_SERVER || !backwards)
+            service->uses[kept++] = use;
+    }
+    service->use_count = kept;
+}
+
+/* Its address stands in the program's own files; a variable such as POSTGRES_DB gives it away. */
+static bool hints_at(const struct compose *compose, const struct compose_service *service)
+{
+    for (uint32_t i = 0; i < service->use_count; i++)
+        if (compose_is_sql(&compose->services[service->uses[i].service]))
+            return false;
+    for (uint32_t i = 0; i < service->environment.count; i++)
+        if (import_has_word(service->environment.rows[i].name,
+                            "POSTGRES|POSTGRESQL|MYSQL|MARIADB|DB|DATABASE|DATASOURCE"))
+            return true;
+    return false;
+}
+
+static void database_guess(struct compose *compose)
+{
+    int database = -1;
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        if (!compose_is_sql(&compose->services[i]))
+            continue;
+        if (database >= 0)
+            return;
+        database = (int)i;
+    }
+    for (uint32_t i = 0; database >= 0 && i < compose->service_count; i++)
+        if (compose->services[i].part == PART_SERVER && hints_at(compose, &compose->services[i]))
+            use_add(compose, &compose->services[i], database, USE_GUESSED);
+}
+
+void uses_read(struct compose *compose)
+{
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        struct compose_service *service = &compose->services[i];
+        static const char jobs[] = "worker|workers|rqworker|scheduler|cron|celery|beat|sidekiq|"
+                                   "backup|housekeeping|consumer";
+        const char *before = document_enter(compose, service->value);
+        list_take(compose, service, "depends_on", USE_AWAITS);
+        list_take(compose, service, "links", USE_AWAITS | USE_NAMES);
+        environment_take(compose, service);
+        hosts_take(compose, service, service->command, false, USE_NAMES);
+        if (service->part == PART_SERVER)
+            application_take(compose, service);
+        if (service->part == PART_BALANCER)
+            proxy_take(compose, service);
+        if (runs_once(compose, service))
+            ends_set(service);
+        service->background =
+            service->part == PART_SERVER && !service->published &&
+            (import_has_word(service->name, jobs) ||
+             import_has_word(service->command, "celery|sidekiq|rqworker|queue:work"));
+        document_leave(compose, before);
+    }
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        finished_follow(compose, &compose->services[i]);
+        backwards_drop(compose, i);
+    }
+    database_guess(compose);
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        for (uint32_t j = 0; j < compose->services[i].use_count; j++)
+            compose->services[compose->services[i].uses[j].service].used +=
+                compose->services[i].part != PART_BESIDE &&
+                compose->services[i].part != PART_MONITOR;
+}

@@ -1,0 +1,2 @@
+FROM nginx:alpine
+COPY api.conf /etc/nginx/conf.d

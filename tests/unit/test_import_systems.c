@@ -1,0 +1,360 @@
+/*
+ * The files of tests/import become the systems that their owners have: the values, a run, and what
+ * `spof` says.
+ */
+#include "tests/unit/import_fixture.h"
+
+/* Leaves the world in my.lab and in `output`. */
+static void bring(const char *file)
+{
+    char line[512];
+    snprintf(line, sizeof line,
+             "(cd '%s/tests/import' && $O import %s --with-client) > my.lab && cat my.lab",
+             OUTAGE_SOURCE_DIR, file);
+    if (sh(line) != 0)
+        fail_msg("%s:\n%s", file, output);
+}
+
+static void goes_on(const char *lines)
+{
+    write_file("more.lab", lines);
+    if (sh("cat my.lab more.lab | $O run - --quiet") != 0)
+        fail_msg("%s", output);
+}
+
+static void says(const char *words)
+{
+    if (!strstr(output, words))
+        fail_msg("no `%s` in:\n%s", words, output);
+}
+
+static void has_not(const char *words)
+{
+    if (strstr(output, words))
+        fail_msg("`%s` in:\n%s", words, output);
+}
+
+/* Its table, with one blank between the columns. */
+static void spof(void)
+{
+    assert_int_equal(sh("(cat my.lab; echo 'run 2s') > more.lab; $O spof more.lab --settle 2s "
+                        "--set visitors.rate=20/s | tr -s ' '"),
+                     0);
+}
+
+static void a_memory_limit_sets_the_heap(void **unused)
+{
+    (void)unused;
+    bring("01-memory-limit.yml");
+    assert_line("machine shop-host ram=512MiB");
+    assert_line("add server shop on shop-host heap=128MiB");
+    goes_on("run 3min\nexpect shop-host.oom_kills == 0\nexpect visitors.acked > 30000\n");
+}
+
+static void all_that_a_service_needs_is_called(void **unused)
+{
+    (void)unused;
+    bring("02-database-and-cache.yml");
+    assert_line("add server shop on shop-host calls=db,cache calls_op=update,get");
+    spof();
+    assert_line("SPOF 3: db, cache, shop");
+}
+
+static void visitors_go_to_the_published_port(void **unused)
+{
+    (void)unused;
+    bring("03-front-door.yml");
+    assert_line("add client visitors on users to=shop op=http rate=200/s");
+    has_not("visitors-2");
+    spof();
+    assert_line("helper - 100 % 0 0 not called here");
+    has_not("nobody noticed");
+}
+
+static void only_what_the_file_joins_is_a_cluster(void **unused)
+{
+    (void)unused;
+    bring("04-two-queues.yml");
+    assert_line("add rabbitmq event-queue on event-queue-host");
+    bring("05-two-logs.yml");
+    assert_line("add kafka audit-1 on audit-1-host");
+    says(" to=audit-1 op=produce");
+    bring("clusters.yml");
+    assert_line("add rabbitmq mq-2 on mq-2-host join=mq-1");
+    assert_line("add rabbitmq mq-3 on mq-3-host");
+    assert_line("add kafka log-2 on log-2-host join=log-1");
+    assert_line("add kafka log-3 on log-3-host");
+    assert_line("add server shop on shop-host calls=main,db via=watch-1,watch-2,watch-3 "
+                "calls_op=get,update");
+    assert_line("add worker mailer on mailer-host from=mq-1 calls=db");
+    says("mailer: main                 a worker here calls one part");
+    goes_on("run 3s\nexpect visitors.failed == 0\nexpect mailer.done > 20\n");
+}
+
+static void a_redis_cluster_has_one_client(void **unused)
+{
+    (void)unused;
+    bring("06-redis-cluster.yml");
+    assert_line("cluster create node-0,node-1,node-2 replicas=node-3,node-4,node-5");
+    has_not("orders-2");
+    goes_on("run 3s\nexpect orders.acked > 400\n");
+    bring("07-cluster-create.yml");
+    assert_line("cluster create r0,r1,r2 replicas=r3,r4,r5");
+    assert_line("#    21  create                       it runs once and ends");
+    has_not("add store create");
+    has_not("orders-2");
+}
+
+static void silent_websockets_stay_for_timeout_tunnel(void **unused)
+{
+    (void)unused;
+    bring("08-tunnel.cfg");
+    goes_on("remove visitors\nset c1 websocket=yes\nset c2 websocket=yes\n"
+            "add client people on users to=web op=ws connections=50 send=0/s retry=unlimited\n"
+            "run 10min\nexpect people.connects == 50\n");
+    bring("haproxy-retries.cfg");
+    says("add balancer three on haproxy-1 to=a,b policy=source check=no retries=3 redispatch=yes");
+}
+
+static void nginx_has_the_values_of_its_file(void **unused)
+{
+    (void)unused;
+    static const char values[] =
+        " to=a,b weights=3,1 policy=hash check=no max_fails=5 fail_timeout=30s retries=1 "
+        "timeout_connect=5s timeout_server=5min maxconn=256\n";
+    bring("09-nginx/nginx.conf");
+    says(values);
+    bring("09-nginx/docker-compose.yml");
+    says(values);
+    says("#     6  max_fails fail_timeout ");
+    goes_on("run 2s\nexpect visitors.failed == 0\n");
+}
+
+static void nginx_follows_includes_and_its_dockerfile(void **unused)
+{
+    (void)unused;
+    bring("edge/compose.yaml");
+    says("add balancer edge on edge-host to=one,two,spare backup=spare policy=leastconn check=no "
+         "max_fails=3 retries=2 ");
+    assert_line("tell edge disable server two");
+    assert_line("add balancer edge-api on edge-host to=api check=no max_fails=1 retries=0 "
+                "timeout_connect=1min timeout_server=5s maxconn=1024");
+    says("add balancer inner on inner-host to=api check=no max_fails=1 retries=0 "
+         "timeout_connect=500ms ");
+    says(" to=edge-api op=http");
+    has_not(" to=one op=http");
+    says("/somewhere/else.conf         no such file");
+    says("unused                       no proxy_pass leads here");
+    goes_on("run 2s\nexpect spare.requests == 0\nkill one\nrun 2s\nexpect spare.requests > "
+            "300\nexpect two.requests == 0\n");
+    bring("edge/nginx.conf");
+    says("add balancer nginx on nginx-1 to=one,two,spare backup=spare ");
+}
+
+static void what_nginx_refuses_has_its_place(void **unused)
+{
+    (void)unused;
+    assert_int_equal(import_as("one.conf", "server {\n  listen 80\n}\n", ""), 2);
+    says("one.conf:3:1: unexpected }");
+    assert_int_equal(import_as("one.conf", "server {\n  listen 80;\n", ""), 2);
+    says("unexpected end of the file");
+    assert_int_equal(import_as("one.conf", "http {}\ninclude one.conf;\n", ""), 2);
+    says("does a file include itself?");
+}
+
+static void kafka_keeps_its_settings(void **unused)
+{
+    (void)unused;
+    bring("10-kafka-settings.yml");
+    assert_line("add kafka kafka on kafka-host partitions=6 unclean.leader.election.enable=true "
+                "retention=3h replica.lag.time.max=10000ms");
+    goes_on("run 1s\n");
+}
+
+static void a_config_server_is_asked_at_the_start(void **unused)
+{
+    (void)unused;
+    bring("11-config-server.yml");
+    assert_line("add server shop on shop-host calls_at_start=config");
+    spof();
+    assert_line("config - 100 % 0 0 called only when others start");
+}
+
+static void prometheus_has_its_rules(void **unused)
+{
+    (void)unused;
+    bring("12-prometheus/docker-compose.yml");
+    says(" scrape_interval=30s evaluation_interval=1min group_wait=10s group_interval=1min "
+         "repeat_interval=1h ");
+    assert_line("alert shop-down \"shop.up == 0\" for=2min");
+    goes_on("set visitors rate=1/s\nkill shop\nrun 2min\nexpect prometheus.pages == 0\nrun "
+            "3min\nexpect prometheus.pages == 1\n");
+    assert_int_equal(sh("$O import '" OUTAGE_SOURCE_DIR
+                        "/tests/import/12-prometheus/prometheus/prometheus.yml'"),
+                     2);
+    says("import the compose file that mounts it");
+}
+
+static void rules_get_the_names_of_the_lab(void **unused)
+{
+    (void)unused;
+    write_file(
+        "prometheus.yml",
+        "rule_files: ['*.rules']\nremote_write: []\n"
+        "scrape_configs: [{job_name: redis, static_configs: [{targets: ['meter:9121']}]}]\n");
+    write_file("one.rules",
+               "groups:\n- rules:\n"
+               "  - {alert: Gone, expr: redis_up == 0}\n"
+               "  - {alert: Full, expr: 'rate(redis_evicted_keys_total{job=\"redis\"}[5m]) > 0', "
+               "labels: {severity: warning}}\n"
+               "  - {alert: Any, expr: redis_connected_clients > 9}\n"
+               "  - {alert: Own, expr: orders_total < 1}\n");
+    assert_int_equal(
+        import_as(
+            "compose.yaml",
+            "services:\n  cache: {image: redis}\n"
+            "  meter: {image: oliver006/redis_exporter, environment: {REDIS_ADDR: 'cache:6379'}}\n"
+            "  prom: {image: prom/prometheus, volumes: ['./:/etc/prometheus']}\n",
+            ""),
+        0);
+    assert_line("alert gone \"cache.up == 0\"");
+    assert_line("alert full \"rate(cache.evicted_keys[5m]) > 0\" severity=ticket");
+    assert_line("alert any \"*.connected_clients > 9\"");
+    says("#     6  Own                          the monitor here lacks");
+    says("#     2  remote_write ");
+}
+
+static void images_and_folders_by_other_names(void **unused)
+{
+    (void)unused;
+    bring("13-haproxy-by-another-name.yml");
+    says("add balancer lb on lb-host to=a,b ");
+    bring("14-folder-with-a-slash.yml");
+    assert_line("add store cache on cache-host maxmemory=5mb");
+}
+
+static void a_spring_service_has_its_pool_cache_and_database(void **unused)
+{
+    (void)unused;
+    bring("shop/compose.yaml");
+    assert_line("add postgres db on db-host max_connections=50 synchronous_commit=remote_apply "
+                "lock_timeout=2s statement_timeout=5000 max_wal_size=2GB");
+    assert_line("add postgres second on second-host hot_standby_feedback=on replicaof=db");
+    assert_line("set db synchronous_standby_names=\"ANY 1 (second)\"");
+    assert_line(
+        "add pgbouncer bouncer on bouncer-host to=db pool_mode=transaction default_pool_size=8");
+    assert_line(
+        "add server app-2 on app-2-host calls=bouncer calls_op=select cache=redis maxThreads=50 "
+        "cache_ttl=10min cold=10% maximumPoolSize=5 connectionTimeout=3000 socketTimeout=20s "
+        "heap=256MiB restart=on-failure restart_by=docker MaximumRetryCount=3");
+    says("add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 retries=1 "
+         "timeout_connect=1min timeout_server=90s\n");
+    says("flyway                       it runs once and ends");
+    says("shared_buffers               not simulated");
+    says("app: window ");
+    says("app: SPRING_DATASOURCE_PASSWORD not simulated");
+    has_not("secret-word");
+    has_not("visitors-2");
+    goes_on("run 5s\nexpect visitors.failed == 0\nexpect app-1.cache_hits > 50\nexpect db.replicas "
+            "== 1\n"
+            "kill app-1\nrun 1s\nexpect app-1.up == 1\n");
+}
+
+static void mysql_has_its_file_and_its_replica(void **unused)
+{
+    (void)unused;
+    bring("shop/mysql.yaml");
+    assert_line(
+        "add mysql source on source-host max_connections=40 innodb_flush_log_at_trx_commit=2 "
+        "log_bin=on sync_binlog=0 innodb_deadlock_detect=off innodb_redo_log_capacity=512M");
+    assert_line("add mysql reader on reader-host wait_timeout=60 replicaof=source");
+    says("add server site on site-host calls=source,reader calls_op=update,select heap=16MiB ");
+    says("spare                        no request gets here");
+    goes_on("run 20s\nexpect visitors.failed == 0\nexpect source.commits > 3000\n");
+}
+
+static void files_of_databases_alone(void **unused)
+{
+    (void)unused;
+    bring("shop/postgresql.conf");
+    says("add postgres db on db-host max_connections=300 synchronous_commit=remote_apply ");
+    goes_on("run 2s\nexpect orders.acked > 300\nkill walreceiver\nrun 1s\nmark gone\nrun "
+            "2s\nexpect orders.acked.since == 0\n");
+    bring("shop/conf.d/my.cnf");
+    says("add mysql db on db-host innodb_flush_log_at_trx_commit=2 sync_binlog=0 ");
+    goes_on("run 2s\nexpect orders.acked > 300\n");
+    assert_int_equal(import_as("one.conf", "[mariadb]\nlog-bin\nmax_connections=many\n", ""), 0);
+    assert_line("add mariadb db on db-host log_bin=on");
+    says("#     3  max_connections              it cannot have this value");
+}
+
+/* `spof` asks what happens without a part, not how soon Docker brings it back. */
+static void a_restart_policy_hides_no_single_point(void **unused)
+{
+    (void)unused;
+    assert_int_equal(
+        import_as(
+            "compose.yaml",
+            "services:\n  db: {image: mariadb, restart: always}\n"
+            "  blog: {image: wordpress, ports: ['80:80'], links: [db], restart: unless-stopped}\n",
+            "--with-client > my.lab"),
+        0);
+    goes_on("run 1s\nkill db\nrun 10s\nexpect db.up == 1\n");
+    spof();
+    assert_line("SPOF 2: db, blog");
+}
+
+static void empty_and_large_files_are_called_so(void **unused)
+{
+    (void)unused;
+    assert_int_equal(import_as("compose.yaml", "", ""), 2);
+    says("this file is empty");
+    assert_int_equal(sh("$O import '" OUTAGE_SOURCE_DIR "/tests/import/empty-compose.yml'"), 2);
+    says("services: {cache: {image: redis}}");
+    assert_int_equal(sh("(echo 'services:'; echo ' a:'; echo '  ports:'; seq 60000 | sed 's/^/  - "
+                        "/') | $O import -"),
+                     2);
+    says("this file has more than 50000 values");
+    has_not("alias");
+}
+
+static int folder_make(void **unused)
+{
+    (void)unused;
+    return mkdtemp(folder) ? 0 : -1;
+}
+
+static int folder_remove(void **unused)
+{
+    (void)unused;
+    return sh("rm -f my.lab more.lab one.conf one.rules prometheus.yml compose.yaml && rmdir "
+              "\"$PWD\"") == 0
+               ? 0
+               : -1;
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_memory_limit_sets_the_heap),
+        cmocka_unit_test(all_that_a_service_needs_is_called),
+        cmocka_unit_test(visitors_go_to_the_published_port),
+        cmocka_unit_test(only_what_the_file_joins_is_a_cluster),
+        cmocka_unit_test(a_redis_cluster_has_one_client),
+        cmocka_unit_test(silent_websockets_stay_for_timeout_tunnel),
+        cmocka_unit_test(nginx_has_the_values_of_its_file),
+        cmocka_unit_test(nginx_follows_includes_and_its_dockerfile),
+        cmocka_unit_test(what_nginx_refuses_has_its_place),
+        cmocka_unit_test(kafka_keeps_its_settings),
+        cmocka_unit_test(a_config_server_is_asked_at_the_start),
+        cmocka_unit_test(prometheus_has_its_rules),
+        cmocka_unit_test(rules_get_the_names_of_the_lab),
+        cmocka_unit_test(images_and_folders_by_other_names),
+        cmocka_unit_test(a_spring_service_has_its_pool_cache_and_database),
+        cmocka_unit_test(mysql_has_its_file_and_its_replica),
+        cmocka_unit_test(files_of_databases_alone),
+        cmocka_unit_test(a_restart_policy_hides_no_single_point),
+        cmocka_unit_test(empty_and_large_files_are_called_so),
+    };
+    return cmocka_run_group_tests(tests, folder_make, folder_remove);
+}
