@@ -55,6 +55,19 @@ void bouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t r
     bouncer_log(world, id, side, row, words);
 }
 
+void bouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const char *reason)
+{
+    char line[200];
+    struct text text = TEXT(line);
+    uint32_t peer = tcp_peer(world, bouncer_client(world, id, row)->socket, id);
+    text_add(&text, "LOG C: app/app@");
+    if (component_is_process(world, peer))
+        text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
+    text_add(&text, " closing because: ");
+    text_add(&text, reason);
+    component_log_often(world, id, line);
+}
+
 /* --- waiting ---------------------------------------------------------------------------------- */
 
 uint64_t bouncer_longest_wait(const struct world *world, uint32_t id)

@@ -122,6 +122,8 @@ static inline uint64_t bouncer_connected(const struct bouncer_pool *pool)
 /* "closing because: REASON" of a client (side 'C') or a server ('S') at this socket. */
 void bouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t row,
                          const char *reason);
+/* The same of a client that is told so.  Many are at once: equal lines are counted. */
+void bouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const char *reason);
 void bouncer_log(struct world *world, uint32_t id, char side, uint32_t row, const char *words);
 uint64_t bouncer_longest_wait(const struct world *world, uint32_t id);
 /* Gives free connections to the clients that wait, and gets more.  After all that happens. */

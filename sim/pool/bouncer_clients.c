@@ -32,7 +32,9 @@ void bouncer_client_close(struct world *world, uint32_t id, uint32_t row, enum s
     struct bouncer_pool *pool = bouncer_pool(world, id);
     const struct bouncer_client client = *bouncer_client(world, id, row);
     const struct message words = sql_error_message(SQL_POSTGRES, error, true);
-    if (reason != NULL)
+    if (reason != NULL && error != SQL_FINE)
+        bouncer_log_refusal(world, id, row, reason);
+    else if (reason != NULL)
         bouncer_log_closing(world, id, 'C', row, reason);
     if (client.waits)
         wait_end(world, id, row);
