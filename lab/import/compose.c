@@ -122,8 +122,22 @@ static void service_left(const struct compose *compose, const struct compose_ser
     document_leave(compose, before);
 }
 
+/* `docker compose up` lays NAME.override.yml over the file by itself. */
+static void override_left(const struct compose *compose)
+{
+    const char *file = compose->import->file, *dot = strrchr(file, '.');
+    char path[4096];
+    snprintf(path, sizeof path, "%.*s.override%s", dot ? (int)(dot - file) : 0, file,
+             dot ? dot : "");
+    if (dot && import_is_file(path))
+        compose_left(
+            compose, 1, path, "not read; for both files: docker compose config | outage import -",
+            "읽지 않았습니다. 두 파일을 합치려면: docker compose config | outage import -");
+}
+
 static void top_left(const struct compose *compose)
 {
+    override_left(compose);
     yaml_value root = yaml_root(compose->yaml);
     for (yaml_value i = yaml_first(compose->yaml, root); i; i = yaml_next(compose->yaml, i)) {
         const char *key = yaml_key(compose->yaml, i);

@@ -17,7 +17,9 @@ cluster_find(const struct compose *compose, struct compose_service *service,
             compose->services[i].made > 0 && joined(compose, place, i))
             service->group = compose->services[i].group;
     if (service->made > 0 && service->group == place + 1)
-        return joined(compose, place, place) ? service : NULL; /* its own replicas */
+        return service->part == PART_LOG || joined(compose, place, place)
+                   ? service
+                   : NULL; /* its own replicas */
     service->group = service->group ? service->group : place + 1;
     return service->group == place + 1 ? NULL : &compose->services[service->group - 1];
 }

@@ -136,6 +136,8 @@ static bool is_called(const char *name, const char *host, size_t bytes)
 
 int compose_find(const struct compose *compose, const char *host, size_t bytes)
 {
+    if (bytes == 0)
+        return -1;
     for (uint32_t i = 0; i < compose->service_count; i++)
         if (is_called(compose->services[i].name, host, bytes))
             return (int)i;

@@ -104,7 +104,7 @@ static bool expression_add(const struct compose *compose, const char *at,
         if (strchr("\"\\#", *at))
             return false;
         if ((unsigned char)*at > ' ' || at[strspn(at, " \t\r\n")])
-            text_add_char(to, (unsigned char)*at < ' ' ? ' ' : *at);
+            text_add_bytes(to, (unsigned char)*at < ' ' ? " " : at, 1);
         at++;
     }
     return at && !to->cut;

@@ -327,7 +327,8 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     }
     flags_free(flags, count);
     watch.store = watch.store >= 0 ? watch.store : store_near(compose, service);
-    if (watch.store < 0 || compose->services[watch.store].made == 0) {
+    if (watch.store < 0 || compose->services[watch.store].part != PART_STORE ||
+        compose->services[watch.store].made == 0) {
         compose_left(compose, service->line, service->name, "it watches no store of this file",
                      "이 파일에 감시할 스토어가 없습니다");
         service->none = true;

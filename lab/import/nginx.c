@@ -180,7 +180,8 @@ bool nginx_conf_is(const struct import *import)
             if (strlen(blocks[i]) != (size_t)(rest - word) ||
                 strncmp(word, blocks[i], strlen(blocks[i])) != 0)
                 continue;
-            if (*next == '{' || (strchr("ul", word[0]) && rest[strcspn(rest, "{\n")] == '{'))
+            if ((next[0] == '{' && next[1] != '{') ||
+                (strchr("ul", word[0]) && rest[strcspn(rest, "{\n")] == '{'))
                 return true;
         }
     }

@@ -108,6 +108,8 @@ void plan_close(struct plan *plan)
 
 static bool is_taken(const struct plan *plan, const char *name)
 {
+    if (strcmp(name, "world") == 0 || strcmp(name, "network") == 0 || strcmp(name, "all") == 0)
+        return true; /* the lab's own */
     for (uint32_t i = 0; i < plan->name_count; i++)
         if (strcmp(plan->names[i], name) == 0)
             return true;

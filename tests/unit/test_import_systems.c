@@ -304,6 +304,23 @@ static void a_restart_policy_hides_no_single_point(void **unused)
     assert_line("SPOF 2: db, blog");
 }
 
+static void odd_services_make_a_world_that_runs(void **unused)
+{
+    (void)unused;
+    write_file("compose.override.yaml", "services: {}\n");
+    assert_int_equal(
+        import_as(
+            "compose.yaml",
+            "services:\n  world: {image: example/game}\n  log: {image: apache/kafka, scale: 2}\n"
+            "  watch: {image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=world]}\n",
+            "--with-client | tee my.lab"),
+        0);
+    says("compose.override.yaml        not read");
+    says("it watches no store of this file");
+    goes_on("run 1s\nexpect visitors.acked > 100\n");
+    assert_int_equal(sh("rm compose.override.yaml"), 0);
+}
+
 static void empty_and_large_files_are_called_so(void **unused)
 {
     (void)unused;
@@ -354,6 +371,7 @@ int main(void)
         cmocka_unit_test(mysql_has_its_file_and_its_replica),
         cmocka_unit_test(files_of_databases_alone),
         cmocka_unit_test(a_restart_policy_hides_no_single_point),
+        cmocka_unit_test(odd_services_make_a_world_that_runs),
         cmocka_unit_test(empty_and_large_files_are_called_so),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
