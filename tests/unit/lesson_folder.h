@@ -41,7 +41,7 @@ static inline struct folder folder_copy(const char *skeleton)
     assert_int_equal(mkdir(folder.lesson, 0777), 0);
     for (unsigned i = 0; i < 3; i++) {
         snprintf(path, sizeof path, "%s/%s/%s", OUTAGE_SOURCE_DIR, skeleton, folder_files[i]);
-        char *words = reading_file(path, NULL);
+        char *words = reading_file(path, NULL, &(struct error){0});
         assert_non_null(words);
         folder_write(&folder, folder_files[i], words);
         free(words);
@@ -77,7 +77,7 @@ static inline void folder_change(const struct folder *folder, const char *name, 
     char path[200], words[30000] = "";
     struct text text = TEXT(words);
     folder_path(folder, name, path);
-    char *was = reading_file(path, NULL);
+    char *was = reading_file(path, NULL, &(struct error){0});
     assert_non_null(was);
     char *at = strstr(was, from);
     if (!at)
