@@ -39,7 +39,7 @@ static inline char *lesson_file(const char *name)
 {
     char path[4096];
     snprintf(path, sizeof path, "%s/lessons/skeleton/%s", OUTAGE_SOURCE_DIR, name);
-    char *words = reading_file(path, NULL);
+    char *words = reading_file(path, NULL, &(struct error){0});
     assert_non_null(words);
     return words;
 }
@@ -78,7 +78,7 @@ static inline void damage(const struct copy *copy, unsigned files, const char *f
         char path[200], words[20000] = "";
         struct text text = TEXT(words);
         snprintf(path, sizeof path, "%s/%s", copy->folder, names[i]);
-        char *was = reading_file(path, NULL), *rest = was, *at;
+        char *was = reading_file(path, NULL, &(struct error){0}), *rest = was, *at;
         assert_non_null(was);
         if (!strstr(was, from))
             fail_msg("%s: no `%s` to damage", names[i], from);

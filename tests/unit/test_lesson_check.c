@@ -313,12 +313,13 @@ static void test_a_question_guards_a_fault(void **state)
 static void test_sources_are_measured(void **state)
 {
     (void)state;
-    char *tables[] = {reading_file(OUTAGE_SOURCE_DIR "/tests/truth/redis.tsv", NULL),
-                      reading_file(OUTAGE_SOURCE_DIR "/tests/truth/slowdisk.tsv", NULL),
-                      reading_file(OUTAGE_SOURCE_DIR "/tests/truth/net.tsv", NULL),
-                      reading_file(OUTAGE_SOURCE_DIR "/tests/truth/ws.tsv", NULL),
-                      reading_file(OUTAGE_SOURCE_DIR "/tests/truth/queue.tsv", NULL),
-                      reading_file(OUTAGE_SOURCE_DIR "/tests/truth/alarm.tsv", NULL)};
+    char *tables[] = {
+        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/redis.tsv", NULL, &(struct error){0}),
+        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/slowdisk.tsv", NULL, &(struct error){0}),
+        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/net.tsv", NULL, &(struct error){0}),
+        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/ws.tsv", NULL, &(struct error){0}),
+        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/queue.tsv", NULL, &(struct error){0}),
+        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/alarm.tsv", NULL, &(struct error){0})};
     const size_t table_count = sizeof tables / sizeof *tables;
     uint32_t count;
     struct content *list = places_in(OUTAGE_SOURCE_DIR "/lessons", SHELF_LESSONS, &count);
