@@ -249,6 +249,8 @@ static void sum_up(struct spof *spof, const struct spof_part *untouched)
 {
     spof->untouched = untouched->availability;
     cut_off(spof, untouched);
+    for (uint32_t i = 0; i < spof->count && spof->client_count == 0; i++)
+        spof->parts[i].spof = false; /* there were no answers to take away */
     spof->worst_availability = 100 * PERCENT_ONE;
     qsort(spof->parts, spof->count, sizeof *spof->parts, worse);
     for (uint32_t i = 0; i < spof->count; i++) {

@@ -125,7 +125,9 @@ void spof_why(struct text *text, const struct spof *spof, const struct spof_part
     text_clear(&residents);
     text_add_u64(&residents, part->residents);
     const char *const arguments[4] = {part->other, number, NULL, NULL};
-    if (part->spof)
+    if (spof->client_count == 0)
+        text_add(text, uncalled_words(SPOF_NOT_CALLED, ko));
+    else if (part->spof)
         text_add_template(text, reason_of(part, ko), arguments);
     else
         survived_add(text, spof, part, ko);
@@ -144,6 +146,11 @@ void spof_sum(struct text *text, const struct spof *spof, enum language language
             text_add(text, named++ ? ", " : ": ");
             text_add(text, spof->parts[i].name);
         }
+    } else if (spof->client_count == 0) {
+        text_add(
+            text,
+            ko ? "클라이언트가 없어 알 수 없습니다. 하나 추가하거나 import --with-client를 쓰세요"
+               : "There is no client, so nothing can fail; add one, or use import --with-client");
     } else if (spof->cut_off) {
         text_add(text, ko ? "전체를 멈추는 부품은 없지만, 부품 하나로 끊기는 클라이언트: "
                           : "No part stops it all, but one alone cuts off ");

@@ -350,6 +350,15 @@ static int folder_remove(void **unused)
                : -1;
 }
 
+static void without_a_client_nothing_is_a_single_point(void **unused)
+{
+    (void)unused;
+    write_file("my.lab", "machine a\nadd postgres db on a\nadd server shop on a calls=db\n");
+    spof();
+    says("There is no client");
+    has_not("cannot answer without it");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -371,6 +380,7 @@ int main(void)
         cmocka_unit_test(mysql_has_its_file_and_its_replica),
         cmocka_unit_test(files_of_databases_alone),
         cmocka_unit_test(a_restart_policy_hides_no_single_point),
+        cmocka_unit_test(without_a_client_nothing_is_a_single_point),
         cmocka_unit_test(odd_services_make_a_world_that_runs),
         cmocka_unit_test(empty_and_large_files_are_called_so),
     };
