@@ -211,9 +211,10 @@ static bool bouncer_is_full(const struct world *world, uint32_t id)
 static const struct map_rows *bouncer_on_map(struct world *world, uint32_t id)
 {
     static const struct map_rows rows = {
-        {"{sv_active}/{default_pool_size} in use", "{sv_active}/{default_pool_size} 사용"},
-        {"waiting", "대기"},
-        {"{cl_waiting}", "{cl_waiting}"}};
+        {"{connections client|clients}", "클라이언트 {connections}개"},
+        {"pool", "풀"},
+        {"{sv_active}/{default_pool_size}  waiting {cl_waiting}",
+         "{sv_active}/{default_pool_size}  대기 {cl_waiting}"}};
     (void)world;
     (void)id;
     return &rows;

@@ -102,6 +102,40 @@ static void a_queue_says_how_many_wait(void **state)
     close_lab(lab);
 }
 
+static void choose_fault(struct lab *lab, const char *part, const char *key)
+{
+    select_part(lab, part);
+    type(lab, "b");
+    type(lab, key);
+}
+
+static void a_database_is_broken_by_keys_and_the_screen_says_what_helps(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/shop.lab"));
+    resize(lab, 40, 120);
+    command(lab, "run 2s");
+    assert_hides(lab, "brokers");
+    choose_fault(lab, "db", "t");
+    choose_fault(lab, "db", "a");
+    command(lab, "run 2s");
+    assert_shows(lab, "11 sessions of db wait for a lock");
+    assert_shows(lab, "all 10 connections of the pool are in use");
+    assert_hides(lab, "no free thread");
+    command(lab, "kill db");
+    command(lab, "run 1s");
+    assert_shows(lab, "By hand: promote db-2");
+    choose_fault(lab, "db-2", "p");
+    command(lab, "run 1s");
+    assert_shows(lab, "web still asks db; the primary is db-2");
+    command(lab, "set web calls=db-2,db-2");
+    command(lab, "run 10s");
+    assert_hides(lab, "still asks");
+    assert_true(figure(lab, "db-2.commits") > 1000);
+    close_lab(lab);
+}
+
 static void orders_wait_for_a_broker_without_power(void **state)
 {
     (void)state;
@@ -252,6 +286,7 @@ int main(void)
         cmocka_unit_test(the_number_is_what_the_last_fault_cost),
         cmocka_unit_test(people_who_get_no_connection_are_counted),
         cmocka_unit_test(a_queue_says_how_many_wait),
+        cmocka_unit_test(a_database_is_broken_by_keys_and_the_screen_says_what_helps),
         cmocka_unit_test(orders_wait_for_a_broker_without_power),
         cmocka_unit_test(its_advice_helps),
         cmocka_unit_test(a_replica_is_promoted_by_hand),
