@@ -253,7 +253,7 @@ static void statement_read(struct statement *statement, const struct command *co
     const char *rest = line;
     for (unsigned i = 0; i < command->count; i++) {
         for (const char *at = command_word(command, i); *at != 0; at++)
-            text_add_char(&text, strchr("=;'", *at) != NULL ? (char)' ' : *at);
+            text_add_bytes(&text, strchr("=;'", *at) != NULL ? " " : at, 1);
         text_add_char(&text, ' ');
     }
     while (statement->count < 4 &&
