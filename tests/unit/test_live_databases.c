@@ -31,6 +31,7 @@ static void one_key_expires(struct lab *lab)
     assert_counts(lab, "", metric(lab, "all:shop.pool_pending"), " wait");
     to_its_end(lab);
     assert_shows(lab, "key in Redis");
+    assert_shows(lab, "query run by the database"); /* the other case: one */
 }
 
 static void when_the_cache_dies(void **state)

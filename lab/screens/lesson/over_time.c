@@ -36,8 +36,7 @@ static const struct chart *chart_of(const struct stage *stage, unsigned side)
         return NULL;
     const char *colon = strchr(question->answer, ':'), *asked = metric_of(question->answer);
     bool lost = strcmp(asked, "acked_lost") == 0 || strcmp(asked, "keys") == 0;
-    bool sums =
-        strcmp(asked, "peak") == 0 || strcmp(asked, "since") == 0 || strcmp(asked, "dark") == 0;
+    bool sums = strcmp(asked, "since") == 0 || strcmp(asked, "dark") == 0;
     for (uint32_t i = 0; i < look->chart_count; i++) {
         const struct chart *chart = &look->charts[i];
         if (chart->count < SAMPLES_LEAST || session_hidden(stage->model->session, chart->name))
@@ -119,6 +118,8 @@ static const char *name_of(struct stage *stage, unsigned side, const struct char
     const char *words = metric_words_in(stage->model, stage->looks[side], chart->name);
     if (strncmp(metric, "at_risk", 7) == 0)
         return stage_in(stage, "writes at risk", "위험한 쓰기");
+    if (strcmp(metric, "last_latency_p50") == 0)
+        return stage_in(stage, "latency (median)", "지연 (중앙값)");
     if (strcmp(metric, "throughput") == 0)
         return stage_in(stage, "answered each second", "초당 응답");
     return stage_print(stage, "%.*s", metric_words_short(words), words);

@@ -82,7 +82,9 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     if (!shop_asks_for(stage, ".acked_lost"))
         return false;
     const struct writes writes = stage_writes(stage, side);
-    bool broke = writes.gone || stage->before[side];
+    const struct look *before = stage->before[side];
+    bool after = !writes.judged || (before && before->now_ns < stage->looks[side]->now_ns);
+    bool broke = writes.gone || (after && !writes.risk);
     int64_t number = broke ? writes.gone : writes.risk;
     *tally = (struct tally){writes.judged || number, number,
                             !number ? FILL_SAFE

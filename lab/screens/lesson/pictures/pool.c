@@ -48,7 +48,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         lineup_draw(canvas, &(struct lineup){links, stage->sides > 1 ? 2 : 3});
 }
 
-/* The most connections that were in use, or the queries that the shop asked for. */
+/* The most connections that were in use, or the queries that the database ran. */
 static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
     bool most = shop_asks_for(stage, ".pool_active.peak");
@@ -56,10 +56,10 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     if ((!most && !shop_asks_for(stage, ".since")) || !shop_take(stage, side, &shop))
         return false;
     *tally = (struct tally){true, most ? shop.used : 0, FILL_MOVES,
-                            stage_in(stage, "asked for", "쿼리")};
+                            stage_in(stage, "run by the database", "실행")};
     bool marked = shop_counted(stage, side, &tally->number);
     if (most)
-        tally->words = marked ? stage_in(stage, "in use at most", "까지 동시에 사용")
+        tally->words = marked ? stage_in(stage, "in use at most", "동시 사용 (최대)")
                               : stage_in(stage, "in use", "사용 중");
     else if (tally->number > shop.size)
         tally->fill = FILL_WAITS;

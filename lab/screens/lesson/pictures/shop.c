@@ -81,6 +81,8 @@ struct framed shop_pool(struct stage *stage, const struct shop *shop, struct pla
 
 int64_t shop_cpu(const struct shop *shop)
 {
+    if (!shop->look->now_ns) /* no time has passed that it could be a share of */
+        return 0;
     return look_number(shop->look, look_part_id(shop->look, shop->database->machine), "cpu");
 }
 
