@@ -17,8 +17,8 @@ static const char *const begin[] = {
     "add store redis on redis-1 save=\"\"",
     "add store counts on back-1 save=\"\"",
     "add server mail on back-1 calls=counts,other calls_op=set,insert",
-    "add server shop on app-1 maxThreads=30 calls=db calls_keys=5 cache=redis cache_ttl=100ms "
-    "query_time=20ms connectionTimeout=1s socketTimeout=2s restart=always restart_by=docker",
+    ("add server shop on app-1 maxThreads=30 calls=db calls_keys=5 cache=redis cache_ttl=100ms "
+     "query_time=20ms connectionTimeout=1s socketTimeout=2s restart=always restart_by=docker"),
     "add client users on users-1 to=shop op=http rate=100/s connections=100 timeout=3s"};
 
 /* One that does not fit the moment is refused. */
