@@ -73,7 +73,8 @@ void place_id(const char *path, struct text *id)
 
 static void short_name(const char *path, char name[NAME_LENGTH])
 {
-    const char *whole = last_name(path), *dash = strchr(whole, '-');
+    const char *whole = last_name(path);
+    const char *dash = *whole >= '0' && *whole <= '9' ? strchr(whole, '-') : NULL;
     size_t bytes = strlen(whole);
     bool world = bytes > 4 && strcmp(whole + bytes - 4, ".lab") == 0;
     if (world)
@@ -101,7 +102,7 @@ static unsigned names(const char *word, const struct content *place)
     if (*word >= '0' && *word <= '9' && !*end)
         return place->number && place->number == number ? 3 : 0;
     text_clear(&text);
-    if (place->number)
+    if (place->number || strchr(word, '@'))
         place_id(place->path, &text);
     if (strcmp(id, word) == 0)
         return 3;
@@ -131,7 +132,7 @@ char *places_named(enum shelf shelf, const char *word)
 
 char *places_look_up(const char *word, enum shelf *shelf)
 {
-    static const enum shelf order[] = {SHELF_LESSONS, SHELF_WORLDS, SHELF_ON_CALL};
+    static const enum shelf order[] = {SHELF_LESSONS, SHELF_WORLDS, SHELF_ON_CALL, SHELF_BRIEFS};
     char *found = NULL;
     for (unsigned i = 0; i < SHELVES && !found; i++) {
         *shelf = order[i];

@@ -14,8 +14,9 @@
 #define FOLDERS 4 /* of a shelf: the program's own, and three of the user's */
 #define SUFFIX  ".lab"
 
-const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds"};
-static const char *const variables[SHELVES] = {"OUTAGE_LESSONS", "OUTAGE_ONCALL", "OUTAGE_WORLDS"};
+const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds", "briefs"};
+static const char *const variables[SHELVES] = {"OUTAGE_LESSONS", "OUTAGE_ONCALL", "OUTAGE_WORLDS",
+                                               "OUTAGE_BRIEFS"};
 
 static bool is_folder(const char *path)
 {
@@ -110,6 +111,11 @@ static int worlds(const struct dirent *entry)
            strcmp(entry->d_name + bytes - suffix, SUFFIX) == 0;
 }
 
+static int shown(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.';
+}
+
 static int by_number(const struct dirent **a, const struct dirent **b)
 {
     long x = strtol((*a)->d_name, NULL, 10), y = strtol((*b)->d_name, NULL, 10);
@@ -119,7 +125,8 @@ static int by_number(const struct dirent **a, const struct dirent **b)
 struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count)
 {
     struct dirent **entries = NULL;
-    int found = scandir(folder, &entries, shelf == SHELF_WORLDS ? worlds : numbered, by_number);
+    int (*fits)(const struct dirent *) = shelf == SHELF_WORLDS ? worlds : numbered;
+    int found = scandir(folder, &entries, shelf == SHELF_BRIEFS ? shown : fits, by_number);
     struct content *places = calloc(found > 0 ? (size_t)found : 1, sizeof *places);
     *count = 0;
     for (int i = 0; i < found; i++) {
@@ -210,13 +217,13 @@ struct content *places_list(enum shelf shelf, uint32_t *count)
             abort();
         all = more;
         for (uint32_t k = 0; k < found; k++) {
-            if (i > 0 && (!is_place(some[k].path, shelf) ||
-                          is_copy(some[k].path, folders->path[0], shelf))) {
+            if (((i > 0 || shelf == SHELF_BRIEFS) && !is_place(some[k].path, shelf)) ||
+                (i > 0 && is_copy(some[k].path, folders->path[0], shelf))) {
                 free(some[k].path);
                 continue;
             }
             some[k].own = i > 0;
-            if (shelf != SHELF_WORLDS)
+            if (shelf != SHELF_WORLDS && shelf != SHELF_BRIEFS)
                 some[k].number = number_of(all, *count, some[k].path);
             all[(*count)++] = some[k];
         }

@@ -1,11 +1,12 @@
 /*
- * Where lessons, incidents and worlds are: the program's own, and beside them those of its user.
+ * Where lessons, incidents, worlds and briefs are: the program's own, and beside them those of its
+ * user.
  *
  * The program's own are in share/outage beside the folder of its binary, so that an installed
  * program can be moved as a whole; in a build folder share/outage is a link to the checkout.
  * What the folder $OUTAGE_DATA has of them stands in its place.  The user's own are in
- * $OUTAGE_LESSONS, $OUTAGE_ONCALL and $OUTAGE_WORLDS, in lessons, on-call and worlds of the current
- * folder, and in $XDG_DATA_HOME/outage.
+ * $OUTAGE_LESSONS, $OUTAGE_ONCALL, $OUTAGE_WORLDS and $OUTAGE_BRIEFS, in lessons, on-call, worlds
+ * and briefs of the current folder, and in $XDG_DATA_HOME/outage.
  */
 #ifndef LAB_PLACES_PLACES_H
 #define LAB_PLACES_PLACES_H
@@ -18,11 +19,11 @@
 
 #define PLACE_BYTES 4096 /* of a path */
 
-enum shelf { SHELF_LESSONS, SHELF_ON_CALL, SHELF_WORLDS, SHELVES };
+enum shelf { SHELF_LESSONS, SHELF_ON_CALL, SHELF_WORLDS, SHELF_BRIEFS, SHELVES };
 extern const char *const shelf_folders[SHELVES]; /* "lessons", ... */
 
 /* A lesson or an incident by its folder (lessons/01-plug), or a world by its file
- * (worlds/one-redis.lab). */
+ * (worlds/one-redis.lab).  The folder of a brief needs no number (briefs/shop-sessions). */
 struct content {
     char *path;
     uint32_t number; /* the folder's; of a list all differ, so the user's own may get another */
@@ -56,7 +57,7 @@ void place_id(const char *path, struct text *id);
 /* The place of a shelf that a word names: 01-plug, plug, 1, or its id; one-redis or one-redis.lab.
  * The user's own first.  The caller frees the path; NULL: none is called so. */
 char *places_named(enum shelf shelf, const char *word);
-/* The same of all shelves: lessons, then worlds, then incidents. */
+/* The same of all shelves: lessons, then worlds, then incidents, then briefs. */
 char *places_look_up(const char *word, enum shelf *shelf);
 
 /* The word is a file, or the folder of a lesson or an incident: then it is no name. */
