@@ -4,7 +4,7 @@
 set(DATA ${CMAKE_INSTALL_DATADIR}/outage)
 set(DOCUMENTS ${CMAKE_INSTALL_DATADIR}/doc/outage)
 install(TARGETS outage)
-install(DIRECTORY lessons on-call worlds DESTINATION ${DATA})
+install(DIRECTORY briefs lessons on-call worlds DESTINATION ${DATA})
 file(GLOB PAGES README*.md CONTRIBUTING.md)
 install(FILES ${PAGES} DESTINATION ${DOCUMENTS})
 install(DIRECTORY docs DESTINATION ${DOCUMENTS})

@@ -65,7 +65,7 @@ export default {
   'the same cells as the terminal, in Korean': stage => sameCells(stage, 'ko', {width: 640, height: 420}, 'two-web', ['ArrowDown', 'e']),
 
   async 'signs are as wide as the C library says'({open}) {
-    const signs = [...new Set(`${['lab', 'sim', 'lessons', 'on-call', 'worlds'].map(name => signsIn(join(ROOT, name))).join('')}😀🔥✅漢あ＠é`)]
+    const signs = [...new Set(`${['lab', 'sim', 'briefs', 'lessons', 'on-call', 'worlds'].map(name => signsIn(join(ROOT, name))).join('')}😀🔥✅漢あ＠é`)]
       .filter(sign => !/[\p{M}\p{C}]/u.test(sign));
     const wcwidth = 'import ctypes,sys; print([ctypes.CDLL(None).wcwidth(ord(sign)) for sign in sys.argv[1]])';
     const wanted = JSON.parse(await output('python3', ['-c', `import locale; locale.setlocale(locale.LC_ALL, ""); ${wcwidth}`, signs.join('')]));
