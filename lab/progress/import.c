@@ -176,8 +176,9 @@ static bool read_header(struct import *import)
     size_t name = strlen(EXCHANGE_NAME), bytes = (size_t)(import->end - import->line);
     while (bytes && (import->line[bytes - 1] == ' ' || import->line[bytes - 1] == '\t'))
         bytes--; /* as mail programs add them */
-    static const char *const headers[] = {EXCHANGE_CALLS, EXCHANGE_HEADER, EXCHANGE_BEFORE};
-    for (int i = 0; i < 3; i++)
+    static const char *const headers[] = {EXCHANGE_DESIGNS, EXCHANGE_CALLS, EXCHANGE_HEADER,
+                                          EXCHANGE_BEFORE};
+    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
         if (bytes == strlen(headers[i]) && memcmp(import->line, headers[i], bytes) == 0)
             return true;
     bool ours = bytes > name && memcmp(import->line, EXCHANGE_NAME " ", name + 1) == 0;

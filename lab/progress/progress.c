@@ -210,6 +210,38 @@ bool progress_call(struct progress *progress, const struct saved_call *call, con
                                               number(call->dark_ms), words(page), time_of(now_ms)});
 }
 
+bool progress_design(struct progress *progress, const struct saved_design *design,
+                     const char *script, uint64_t now_ms)
+{
+    struct saved_design last = {0};
+    char *before = NULL;
+    if (!store_begin(progress))
+        return false;
+    bool same = progress_design_find(progress, design->brief, DESIGN_LAST, &last, &before) &&
+                strcmp(before, script) == 0 &&
+                (!design->passed || (last.passed && last.won == design->won));
+    free(before);
+    /* A clock that went back hides no later design. */
+    uint64_t kept_ms = now_ms > last.kept_ms ? now_ms : last.kept_ms + 1;
+    const struct column_value cells[] = {words(design->brief),
+                                         time_of(kept_ms),
+                                         number(design->passed),
+                                         number((int64_t)design->won),
+                                         number((int64_t)design->cents),
+                                         words(script),
+                                         time_of(kept_ms)};
+    return store_end(progress, same || store_put(progress, RECORD_DESIGN, cells, PUT_NOW));
+}
+
+bool progress_result(struct progress *progress, const struct saved_result *result, uint64_t now_ms)
+{
+    return keep(progress, RECORD_RESULT,
+                (const struct column_value[]){words(result->topic), words(result->subject),
+                                              time_of(result->started_ms), words(result->name),
+                                              number(result->number), words(result->words),
+                                              time_of(now_ms)});
+}
+
 bool progress_sentence(struct progress *progress, const struct saved_sentence *sentence,
                        uint64_t now_ms)
 {

@@ -1,5 +1,5 @@
 /*
- * What a learner has done, kept in one SQLite file: lessons, guesses, reviews, meetings.
+ * What a learner has done, kept in one SQLite file: lessons, guesses, reviews, meetings, designs.
  *
  * $OUTAGE_PROGRESS, or $XDG_DATA_HOME/outage/progress.db (~/.local/share/outage/progress.db).  The
  * lab works without it: every function takes a NULL or an unusable progress, keeps nothing and
@@ -209,6 +209,41 @@ bool progress_call(struct progress *progress, const struct saved_call *call, con
 /* Of one incident (NULL: of all), the newest first.  Returns how many there are. */
 uint32_t progress_calls(struct progress *progress, const char *incident, struct saved_call *to,
                         uint32_t most);
+
+/* --- designs for a brief ---------------------------------------------------------------------- */
+
+struct saved_design {
+    char brief[SAVED_LESSON_BYTES]; /* its id */
+    uint64_t kept_ms;               /* filled in when read */
+    bool passed;                    /* false: it failed, or was not checked */
+    uint64_t won, cents;            /* a month, by the prices of that day */
+};
+/* `script`: the world file.  Each design is a record of its own and replaces none; the last one
+ * once more is not kept again, and stays passed if it was. */
+bool progress_design(struct progress *progress, const struct saved_design *design,
+                     const char *script, uint64_t now_ms);
+
+enum design_choice { DESIGN_LAST, DESIGN_CHEAPEST_PASSED };
+/* False: there is none.  The caller frees *script; `script` may be NULL. */
+bool progress_design_find(struct progress *progress, const char *brief, enum design_choice which,
+                          struct saved_design *design, char **script);
+
+/* --- results: a named number and its words, for what needs no record of its own --------------- */
+
+/* Topic, subject, time and name tell one from another.  A lab keeps, exports and merges those of
+ * topics that it does not know, so a new topic needs no new format. */
+struct saved_result {
+    char topic[SAVED_NAME_BYTES];     /* what kind of result: "call" */
+    char subject[SAVED_LESSON_BYTES]; /* the lesson, incident or brief */
+    uint64_t started_ms;              /* of the attempt, meeting or call; 0: of none */
+    char name[SAVED_NAME_BYTES];
+    int64_t number;
+    char words[SAVED_WORDS_BYTES];
+};
+bool progress_result(struct progress *progress, const struct saved_result *result, uint64_t now_ms);
+/* Of one subject (NULL: of all), the newest first.  Returns how many there are. */
+uint32_t progress_results(struct progress *progress, const char *topic, const char *subject,
+                          struct saved_result *to, uint32_t most);
 
 /* --- as text ---------------------------------------------------------------------------------- */
 

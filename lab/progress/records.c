@@ -104,6 +104,25 @@ const struct record_kind record_kinds[RECORD_COUNT] = {
                       {"page", COLUMN_TEXT, false},
                       {"changed", COLUMN_TIME, false}},
                      9},
+    /* What it cost and that it passed are of the key: no merge puts a draft in its place. */
+    [RECORD_DESIGN] = {"design",
+                       {{"brief", COLUMN_TEXT, true},
+                        {"kept", COLUMN_TIME, true},
+                        {"passed", COLUMN_NUMBER, true},
+                        {"won", COLUMN_NUMBER, true},
+                        {"cents", COLUMN_NUMBER, false},
+                        {"script", COLUMN_TEXT, false},
+                        {"changed", COLUMN_TIME, false}},
+                       7},
+    [RECORD_RESULT] = {"result",
+                       {{"topic", COLUMN_TEXT, true},
+                        {"subject", COLUMN_TEXT, true},
+                        {"started", COLUMN_TIME, true},
+                        {"name", COLUMN_TEXT, true},
+                        {"number", COLUMN_NUMBER, false},
+                        {"words", COLUMN_TEXT, false},
+                        {"changed", COLUMN_TIME, false}},
+                       7},
 };
 
 unsigned record_find(const char *name, size_t bytes)

@@ -48,6 +48,8 @@ enum record_id {
     RECORD_PAUSE,
     RECORD_RUN,
     RECORD_CALL,
+    RECORD_DESIGN,
+    RECORD_RESULT,
     RECORD_COUNT
 };
 extern const struct record_kind record_kinds[RECORD_COUNT];

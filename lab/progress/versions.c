@@ -55,6 +55,13 @@ static const char *const steps[STORE_VERSION] = {
     "NULL,"
     " page TEXT NOT NULL, changed INTEGER NOT NULL, PRIMARY KEY(incident, started))"
     " STRICT, WITHOUT ROWID;",
+    /* 6: designs for briefs, and named results of any topic */
+    "CREATE TABLE design(brief TEXT NOT NULL, kept INTEGER NOT NULL, passed INTEGER NOT NULL,"
+    " won INTEGER NOT NULL, cents INTEGER NOT NULL, script TEXT NOT NULL, changed INTEGER NOT NULL,"
+    " PRIMARY KEY(brief, kept, passed, won)) STRICT, WITHOUT ROWID;"
+    "CREATE TABLE result(topic TEXT NOT NULL, subject TEXT NOT NULL, started INTEGER NOT NULL,"
+    " name TEXT NOT NULL, number INTEGER NOT NULL, words TEXT NOT NULL, changed INTEGER NOT NULL,"
+    " PRIMARY KEY(topic, subject, started, name)) STRICT, WITHOUT ROWID;",
 };
 
 const char *version_step(int from)

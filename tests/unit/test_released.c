@@ -79,8 +79,8 @@ static void an_exported_text_is_taken_whole(void **state)
     }
 }
 
-/* The newest file has a record of each kind, so that a migration can lose none unseen.  The chosen
- * language stands in no exported text. */
+/* The newest file has a record of each kind of its format, so that a migration can lose none
+ * unseen.  The chosen language stands in no exported text. */
 static void the_newest_progress_file_has_something_of_everything(void **state)
 {
     (void)state;
@@ -89,7 +89,7 @@ static void the_newest_progress_file_has_something_of_everything(void **state)
     snprintf(place.file, sizeof place.file, "%s/progress-5.db", place.folder);
     struct progress *progress = open_good(&place);
     char *text = text_of(progress);
-    for (unsigned i = 0; i < RECORD_COUNT; i++) {
+    for (unsigned i = 0; i <= RECORD_CALL; i++) {
         char begin[40];
         snprintf(begin, sizeof begin, "\n%s ", record_kinds[i].name);
         if (!strstr(text, begin))
