@@ -48,7 +48,7 @@ static bool hold_bucket(struct region *region, struct histogram *histogram, uint
     return true;
 }
 
-void histogram_record(struct region *region, struct histogram *histogram, uint64_t value)
+static inline void record(struct region *region, struct histogram *histogram, uint64_t value)
 {
     uint32_t bucket = bucket_of(value);
     if (bucket >= histogram->limit && !hold_bucket(region, histogram, bucket)) {
@@ -65,6 +65,23 @@ void histogram_record(struct region *region, struct histogram *histogram, uint64
     histogram->count++;
     histogram->sum_low += value;
     histogram->sum_high += histogram->sum_low < value;
+}
+
+void histogram_record(struct region *region, struct histogram *histogram, uint64_t value)
+{
+    record(region, histogram, value);
+    if (histogram->since != 0) {
+        record(region, arena_at(region, histogram->since), value);
+    }
+}
+
+void histogram_mark(struct region *region, struct histogram *histogram)
+{
+    if (histogram->since != 0) {
+        histogram_release(region, arena_at(region, histogram->since));
+    } else {
+        histogram->since = arena_take(region, sizeof *histogram);
+    }
 }
 
 uint64_t histogram_percentile(const struct region *region, const struct histogram *histogram,
@@ -114,6 +131,10 @@ uint64_t histogram_mean(const struct histogram *histogram)
 
 void histogram_release(struct region *region, struct histogram *histogram)
 {
+    if (histogram->since != 0) {
+        histogram_release(region, arena_at(region, histogram->since));
+        arena_give(region, histogram->since, sizeof *histogram);
+    }
     arena_give(region, histogram->buckets, (uint64_t)histogram->limit * sizeof(uint64_t));
     *histogram = (struct histogram){0};
 }

@@ -14,6 +14,8 @@ struct histogram {
     uint32_t limit; /* of buckets; grows to the largest value */
     uint64_t count, minimum, maximum;
     uint64_t sum_high, sum_low; /* 128-bit sum */
+    ref since;                  /* struct histogram: what was recorded since histogram_mark */
+    uint32_t unused;
 };
 
 void histogram_record(struct region *region, struct histogram *histogram, uint64_t value);
@@ -26,6 +28,8 @@ uint64_t histogram_percentile(const struct region *region, const struct histogra
 uint64_t histogram_up_to(const struct region *region, const struct histogram *histogram,
                          uint64_t value);
 uint64_t histogram_mean(const struct histogram *histogram);
+/* From now on what is recorded goes into a second histogram, too, which begins empty. */
+void histogram_mark(struct region *region, struct histogram *histogram);
 void histogram_release(struct region *region, struct histogram *histogram);
 
 #endif

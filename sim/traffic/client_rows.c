@@ -257,6 +257,8 @@ static bool read_connect_failures(struct world *world, uint32_t id, struct value
 
 #define COUNTED(member) METRIC_COUNTER, offsetof(struct client, member), NULL
 #define GAUGED(member)  METRIC_GAUGE, offsetof(struct client, member), NULL
+/* It has .since. */
+#define OF_HISTOGRAM(member) METRIC_GAUGE, offsetof(struct client, member)
 
 const struct metric client_metrics[] = {
     {"sent", UNIT_COUNT, METRIC_COUNTER, 0, read_sent,
@@ -297,13 +299,13 @@ const struct metric client_metrics[] = {
     {"free_ports", UNIT_COUNT, METRIC_GAUGE, 0, read_free_ports,
      "ports that its machine has free towards the server that it connects to most",
      "가장 많이 연결하는 서버 쪽으로 머신에 남은 포트 수"},
-    {"latency_mean", UNIT_DURATION, METRIC_GAUGE, 0, read_mean,
+    {"latency_mean", UNIT_DURATION, OF_HISTOGRAM(latency), read_mean,
      "mean time until the last byte of the answer", "보낼 때부터 응답까지 걸린 시간의 평균"},
-    {"latency_p50", UNIT_DURATION, METRIC_GAUGE, 0, read_p50,
+    {"latency_p50", UNIT_DURATION, OF_HISTOGRAM(latency), read_p50,
      "half of the answers took at most this", "응답의 절반이 이 시간 안에 왔습니다"},
-    {"latency_p99", UNIT_DURATION, METRIC_GAUGE, 0, read_p99,
+    {"latency_p99", UNIT_DURATION, OF_HISTOGRAM(latency), read_p99,
      "99 % of the answers took at most this", "응답의 99%가 이 시간 안에 왔습니다"},
-    {"latency_max", UNIT_DURATION, METRIC_GAUGE, 0, read_max, "the slowest answer",
+    {"latency_max", UNIT_DURATION, OF_HISTOGRAM(latency), read_max, "the slowest answer",
      "가장 느린 응답"},
     {"last_latency_p50", UNIT_DURATION, METRIC_GAUGE, 0, read_last_p50,
      "half of the answers of the last second took at most this",
@@ -317,10 +319,10 @@ const struct metric client_metrics[] = {
      "지금까지 맺은 연결"},
     {"connect_failures", UNIT_COUNT, METRIC_COUNTER, 0, read_connect_failures,
      "connections that could not be made", "맺지 못한 연결"},
-    {"connect_p50", UNIT_DURATION, METRIC_GAUGE, 0, read_connect_p50,
+    {"connect_p50", UNIT_DURATION, OF_HISTOGRAM(crowd.connect_times), read_connect_p50,
      "half of its WebSockets connected within this time",
      "WebSocket 연결의 절반이 이 시간 안에 맺어졌습니다"},
-    {"connect_p99", UNIT_DURATION, METRIC_GAUGE, 0, read_connect_p99,
+    {"connect_p99", UNIT_DURATION, OF_HISTOGRAM(crowd.connect_times), read_connect_p99,
      "99 % of its WebSockets were there this long after they were tried",
      "WebSocket 연결의 99%가 이 시간 안에 맺어졌습니다"},
     {"requests", UNIT_COUNT, COUNTED(crowd.requests), "requests for a position (op=location)",
@@ -328,10 +330,10 @@ const struct metric client_metrics[] = {
     {"bytes", UNIT_SIZE, COUNTED(crowd.bytes),
      "bytes sent (of HTTP and frames both ways, without the upgrade; op=location)",
      "보낸 바이트 (양쪽의 HTTP와 프레임, 업그레이드는 빼고; op=location)"},
-    {"delay_mean", UNIT_DURATION, METRIC_GAUGE, 0, read_delay_mean,
+    {"delay_mean", UNIT_DURATION, OF_HISTOGRAM(latency), read_delay_mean,
      "how late a phone shows a move, on average (op=location)",
      "움직인 뒤 화면에 보이기까지 걸린 시간의 평균 (op=location)"},
-    {"delay_max", UNIT_DURATION, METRIC_GAUGE, 0, read_delay_max,
+    {"delay_max", UNIT_DURATION, OF_HISTOGRAM(latency), read_delay_max,
      "how late a phone shows a move, at worst (op=location)",
      "움직인 뒤 화면에 보이기까지 가장 오래 걸린 시간 (op=location)"},
     {"updates", UNIT_COUNT, METRIC_COUNTER, 0, read_updates,
