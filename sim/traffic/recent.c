@@ -67,39 +67,96 @@ uint32_t recent_count(const struct world *world, const struct recent *recent)
     return recent->count - recent_old(world, recent);
 }
 
-/* The byte of a latency that is looked at, when the bytes above it are those of `prefix`; -1 when
- * they are not. */
-static int recent_byte(uint64_t latency_ns, uint64_t prefix, unsigned shift)
+/* --- percentiles: a script may ask after each event ------------------------------------------- */
+
+#define HEAP_MOST 512u
+#define PARTS     256u
+
+/* The acks of the second that ends now. */
+struct second {
+    const struct ack *ring;
+    uint32_t first, count, mask;
+};
+
+static uint64_t latency_at(const struct second *second, uint32_t i)
 {
-    if (shift < 56 && latency_ns >> (shift + 8) != prefix >> (shift + 8))
-        return -1;
-    return (int)(latency_ns >> shift & 255);
+    return second->ring[(second->first + i) & second->mask].latency_ns;
 }
 
-/* Byte by byte from the highest: in which of 256 parts does the rank lie?  Needs no copy to sort.
- */
+/* In place of the smallest. */
+static void heap_replace(uint64_t *heap, uint32_t count, uint64_t value)
+{
+    uint32_t at = 0;
+    for (uint32_t child = 1; child < count; at = child, child = 2 * at + 1) {
+        child += child + 1 < count && heap[child + 1] < heap[child];
+        if (heap[child] >= value)
+            break;
+        heap[at] = heap[child];
+    }
+    heap[at] = value;
+}
+
+/* The n-th slowest of those that took at most `most_ns`, in one pass.  The newest come first: while
+ * a queue grows they are the slowest, and no other enters the heap. */
+static uint64_t nth_slowest(const struct second *second, uint32_t n, uint64_t least_ns,
+                            uint64_t most_ns)
+{
+    uint64_t heap[HEAP_MOST];
+    heap[0] = least_ns;
+    for (uint32_t i = 1; i < n; i++)
+        heap[i] = least_ns;
+    for (uint32_t i = second->count; i-- > 0;) {
+        uint64_t latency_ns = latency_at(second, i);
+        if (latency_ns > heap[0] && latency_ns <= most_ns)
+            heap_replace(heap, n, latency_ns);
+    }
+    return heap[0];
+}
+
+/* Of PARTS parts of the range, the one in which the n-th slowest lies; which it is there. */
+static uint32_t range_narrow(const struct second *second, uint32_t n, uint64_t *least_ns,
+                             uint64_t *most_ns)
+{
+    uint32_t parts[PARTS] = {0}, part = PARTS - 1;
+    const uint64_t width_ns = *most_ns - *least_ns;
+    unsigned shift = 0;
+    while (width_ns >> shift >= PARTS)
+        shift++;
+    for (uint32_t i = 0; i < second->count; i++) {
+        uint64_t above_ns = latency_at(second, i) - *least_ns;
+        if (above_ns <= width_ns)
+            parts[above_ns >> shift]++;
+    }
+    while (part > 0 && n > parts[part])
+        n -= parts[part--];
+    *least_ns += (uint64_t)part << shift;
+    if ((*most_ns - *least_ns) >> shift != 0)
+        *most_ns = *least_ns + ((uint64_t)1 << shift) - 1;
+    return n;
+}
+
+/* Needs no copy to sort.  The p99 is one of few that are slowest; for the median the range is
+ * narrowed first. */
 uint64_t recent_percentile(const struct world *world, const struct recent *recent,
                            uint32_t permille)
 {
-    uint32_t old = recent_old(world, recent);
-    uint64_t count = recent->count - old;
-    uint64_t rank = (count * permille + 999) / 1000;
-    if (rank == 0)
-        rank = 1;
-    uint64_t found = 0;
-    for (int shift = 56; shift >= 0; shift -= 8) {
-        uint64_t parts[256] = {0};
-        for (uint32_t i = old; i < recent->count; i++) {
-            int byte = recent_byte(recent_at(world, recent, i)->latency_ns, found, (unsigned)shift);
-            if (byte >= 0)
-                parts[byte]++;
-        }
-        unsigned part = 0;
-        while (part < 255 && rank > parts[part])
-            rank -= parts[part++];
-        found |= (uint64_t)part << shift;
+    const uint32_t old = recent_old(world, recent);
+    const struct second second = {arena_at(&world->region, recent->ring), recent->head + old,
+                                  recent->count - old, recent->limit - 1};
+    uint32_t rank = (uint32_t)(((uint64_t)second.count * permille + 999) / 1000);
+    uint32_t n = second.count + 1 - (rank != 0 ? rank : 1);
+    const uint32_t few = second.count / 64 + 4 < HEAP_MOST ? second.count / 64 + 4 : HEAP_MOST;
+    if (n <= few)
+        return nth_slowest(&second, n, 0, UINT64_MAX);
+    uint64_t least_ns = UINT64_MAX, most_ns = 0;
+    for (uint32_t i = 0; i < second.count; i++) {
+        uint64_t latency_ns = latency_at(&second, i);
+        least_ns = latency_ns < least_ns ? latency_ns : least_ns;
+        most_ns = latency_ns > most_ns ? latency_ns : most_ns;
     }
-    return found;
+    while (n > few && least_ns < most_ns)
+        n = range_narrow(&second, n, &least_ns, &most_ns);
+    return least_ns < most_ns ? nth_slowest(&second, n, least_ns, most_ns) : least_ns;
 }
 
 void recent_release(struct world *world, struct recent *recent)
