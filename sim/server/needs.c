@@ -52,7 +52,7 @@ static void needs_take(const struct world *world, uint32_t id, struct needed nee
     const struct server *v = server_of(world, id);
     needs[0] = (struct needed){bus_names(world, id), v->calls[POOL_BUS].route.told};
     needs[1] = (struct needed){heard_alone(world, id), v->subscription.route.told};
-    needs[2] = (struct needed){sessions_store(world, id), 0};
+    needs[2] = (struct needed){sessions_store(world, id), v->calls[POOL_SESSIONS].route.told};
     needs[NEED_CACHE] =
         (struct needed){parameter_text(world, id, SERVER_CACHE), v->calls[POOL_CACHE].route.told};
 }

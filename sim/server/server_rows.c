@@ -228,12 +228,12 @@ const struct parameter server_parameters[] = {
     [SERVER_PUBLISH] = {"publish", UNIT_TEXT, 0, 0, "", NULL, true,
                         "a message server gives the messages that it is asked with to the bus",
                         "메시지 서버: 요청으로 받은 메시지를 버스에 발행합니다"},
-    [SERVER_SESSIONS] =
-        {"sessions", UNIT_TEXT, 0, 0, "no", NULL, true,
-         "where logins live: no, memory (of this server), or the name of a store; "
-         "who comes where his login is not gets 401",
-         "로그인 세션을 두는 곳: no, memory(이 서버), 또는 스토어 이름; 세션이 없는 "
-         "곳에 온 요청은 401을 받습니다"},
+    [SERVER_SESSIONS] = {"sessions", UNIT_TEXT, 0, 0, "no", NULL, true,
+                         "where logins live: no, memory (of this server), a store, or Sentinels "
+                         "that know the master; a request whose login is not there gets 401",
+                         "로그인 세션을 두는 곳: no, memory(이 서버), 스토어, 또는 마스터를 아는 "
+                         "Sentinel 목록; 세션이 없는 "
+                         "곳에 온 요청은 401을 받습니다"},
     [SERVER_CALLS_AT_START] =
         {"calls_at_start", UNIT_TEXT, 0, 0, "", NULL, true,
          "whom it asks once when its process starts, and never again; without an answer it exits",
@@ -407,7 +407,7 @@ const struct metric server_metrics[] = {
      "process ends",
      "OutOfMemoryError 횟수: 더는 받아들이지 않고, 열려 있는 연결은 열린 채로 답이 없습니다; "
      "Node는 프로세스가 끝납니다"},
-    {"latency_p99", UNIT_DURATION, METRIC_GAUGE, 0, read_p99,
+    {"latency_p99", UNIT_DURATION, METRIC_GAUGE, offsetof(struct server, latency), read_p99,
      "99 % of the answers were written within this time of the request being read",
      "요청을 읽고 응답을 다 쓰기까지, 99%가 이 시간 안에 끝났습니다"},
     {"up", UNIT_COUNT, METRIC_GAUGE, 0, read_up, "1 while the process runs",

@@ -3,9 +3,11 @@
  *
  * Where the session lives decides who knows it: one server's memory, or a store that all servers
  * ask (spring.session.store-type=redis).  A request whose session is not known is answered 401, and
- * the visitor's next one logs in anew, which ends the login before.
+ * the visitor's next one logs in anew, which ends the login before.  Sentinels may be named in
+ * place of the store: each new connection asks them for the master (calls.c).
  */
 #include "sim/net/resp.h"
+#include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"
 
 #define SESSION_BYTES 1000u /* what Spring Session keeps of one */
@@ -85,6 +87,8 @@ bool sessions_check(struct world *world, uint32_t id, const uint64_t *values, st
     if (text_same_key(name, "no") || text_same_key(name, "memory") ||
         strcmp(name, place_of(world, id)) == 0)
         return true;
+    if (bus_via(world, name)[0] != 0)
+        return sentinel_check_names(world, name, SERVER_SESSIONS, error);
     uint32_t to = component_find(world, name);
     if (to == 0)
         return error_set(error, ERROR_NOTHING_NAMED, SERVER_SESSIONS, name, NULL, NULL, NULL);
