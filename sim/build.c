@@ -48,7 +48,7 @@ static enum kind_id kind_asked(const struct world *world, const char *names)
 
 /* A client without op= gets the first operation that its target understands.  For a store that is
  * the default; at a database it writes, too. */
-static void operation_fit(struct world *world, struct pairs *pairs)
+void operation_fit(struct world *world, struct pairs *pairs)
 {
     char op[32];
     struct text text = TEXT(op);

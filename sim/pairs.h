@@ -16,6 +16,8 @@ bool pairs_read(struct world *world, const struct kind *kind, const struct comma
                 unsigned first, struct pairs *pairs, struct error *error);
 /* Adds what the choices among the pairs set besides (struct preset). */
 void pairs_preset(const struct kind *kind, struct pairs *pairs);
+/* Of a client: to= without op= adds the operation that its target understands (sim/build.c). */
+void operation_fit(struct world *world, struct pairs *pairs);
 /* Reads one pair, which is `words` within the command's word. */
 bool pair_read(struct world *world, const struct kind *kind, const struct command *command,
                unsigned word, const char *words, struct pairs *pairs, struct error *error);

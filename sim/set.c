@@ -10,6 +10,7 @@
 #include "sim/pairs.h"
 #include "sim/parts.h"
 #include "sim/store/store.h"
+#include "sim/traffic/client_check.h"
 
 /* set NAME.key=value: the first word holds both. */
 static bool set_dotted(struct world *world, const struct command *command, struct error *error)
@@ -114,8 +115,11 @@ bool act_set(struct world *world, const struct command *command, struct text *an
         return need_count(command, 2 + (unsigned)taken, COMMAND_WORDS, usage, error) &&
                set_link(world, a, b, both, command, 1 + (unsigned)taken, error);
     uint32_t id = need_component(world, command, 1, error);
-    return id && pairs_read(world, component_kind(world, id), command, 2, &pairs, error) &&
-           set_component(world, id, command, 2, &pairs, error);
+    if (!id || !pairs_read(world, component_kind(world, id), command, 2, &pairs, error))
+        return false;
+    if (client_is_undecided(world, id))
+        operation_fit(world, &pairs);
+    return set_component(world, id, command, 2, &pairs, error);
 }
 
 /* --- remove and tell --- */

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "sim/balance/balancer_state.h"
+#include "sim/net/address.h"
 #include "sim/net/payload.h"
 
 #define RETRY_WAIT_NS SECOND_NS /* at most; HAProxy: min(timeout connect, 1 s) */
@@ -51,9 +52,8 @@ bool front_accept(struct world *world, uint32_t id)
     if (front == 0)
         return false; /* the region is full: the world stops */
     struct front *f = front_at(world, b, front);
-    uint32_t client = component_at(world, tcp_peer(world, socket, id))->machine;
     *f = (struct front){
-        .socket = socket, .state = FRONT_IDLE, .address = tcp_address(world, client)};
+        .socket = socket, .state = FRONT_IDLE, .address = socket_source_address(world, socket)};
     f->tls = (uint32_t)parameter_get(world, id, BALANCER_TLS);
     tcp_set_cookie(world, socket, id, (uint64_t)SOCKET_FRONT << 32 | front);
     tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);

@@ -4,6 +4,7 @@
 #include "sim/net/wire_inside.h"
 
 #include "sim/machine/machine.h"
+#include "sim/net/address.h"
 
 #define WINDOW_SHIFT_MOST 14 /* RFC 7323 2.3 */
 
@@ -83,8 +84,8 @@ static void ends_fill(const struct world *world, const struct segment *segment,
     wire->to = to->component;
     wire->from_machine = end_machine(world, segment->connection, 1u - segment->to);
     wire->to_machine = end_machine(world, segment->connection, segment->to);
-    wire->from_address = tcp_address(world, wire->from_machine);
-    wire->to_address = tcp_address(world, wire->to_machine);
+    wire->from_address = tcp_end_address(world, segment->connection, 1u - segment->to);
+    wire->to_address = tcp_end_address(world, segment->connection, segment->to);
     wire->from_port = tcp_port(world, segment->connection, from->component);
     wire->to_port = tcp_port(world, segment->connection, to->component);
     wire->from_state = from->state;

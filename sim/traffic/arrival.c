@@ -74,7 +74,7 @@ static void arrival_go_on(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     uint64_t rate = parameter_get(world, id, CLIENT_RATE);
-    bool waits = !c->begun || (rate != 0 && rate != CLIENT_RATE_MAX);
+    bool waits = !c->nowhere && (!c->begun || (rate != 0 && rate != CLIENT_RATE_MAX));
     if (c->state == CLIENT_RUNNING && c->arrival == 0 && waits && arrival_count_left(world, id))
         arrival_schedule(world, id, world->now_ns + c->ahead_ns);
 }
@@ -90,12 +90,12 @@ static void arrival_users(struct world *world, uint32_t id)
     }
 }
 
-/* The closed loop opens all its connections at its start. */
+/* The closed loop opens all its connections at its start; a person opens one to ask. */
 static void arrival_open_all(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     uint32_t limit = pool_limit(world, id);
-    while (!c->by_slots && !client_produces(world, id) && c->queries == 0 &&
+    while (!c->by_slots && !client_produces(world, id) && c->queries == 0 && c->people.count == 0 &&
            c->first.place_count < limit && !world->region.full)
         pool_open(world, id, 0);
     arrival_users(world, id);

@@ -17,6 +17,7 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/traffic/client_check.h"
 #include "sim/traffic/crowd.h"
+#include "sim/traffic/people.h"
 #include "sim/traffic/query.h"
 
 static bool is_crowd_op(uint64_t op)
@@ -49,14 +50,15 @@ static bool client_wants_slots(const struct world *world, uint32_t id)
 }
 
 /* Number of connections when none was given: 50, in the closed loop and of who publishes 1, of a
- * crowd 1000. */
+ * crowd 1000, of people one for each. */
 static void client_resolve_connections(struct world *world, uint32_t id)
 {
     const struct component *component = component_at(world, id);
     const uint64_t *file = arena_at(&world->region, component->file);
     if (file[CLIENT_CONNECTIONS] == CLIENT_CONNECTIONS_AUTO)
         parameter_put(world, id, CLIENT_CONNECTIONS,
-                      client_wants_crowd(world, id) ? 1000
+                      people_count(world, id) != 0    ? people_count(world, id)
+                      : client_wants_crowd(world, id) ? 1000
                       : client_closed_loop(world, id) || publish_is_wanted(world, id) ||
                               produce_is_wanted(world, id)
                           ? 1
@@ -81,7 +83,14 @@ static void client_init(struct world *world, uint32_t id)
 static void client_begin(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
+    c->nowhere = client_has_nowhere(world, id);
+    if (c->nowhere != 0) { /* it has not run yet: client_check lets nobody take `to` away */
+        client_resolve_connections(world, id);
+        c->state = CLIENT_RUNNING;
+        return;
+    }
     c->is_crowd = client_wants_crowd(world, id);
+    c->people.count = c->is_crowd ? 0 : people_count(world, id);
     c->by_slots = !c->is_crowd && client_wants_slots(world, id);
     c->publishes = publish_is_wanted(world, id);
     c->produces = produce_is_wanted(world, id);
@@ -106,6 +115,7 @@ static void client_gone(struct world *world, uint32_t id)
     produce_forget(world, id);
     request_end_all(world, id);
     pool_forget(world, id);
+    people_forget(world, id);
     pools_gone(world, id);
     client_of(world, id)->callers = 0;
     quic_process_ended(world, id);
@@ -213,7 +223,8 @@ static bool client_turns(const struct world *world, uint32_t id)
 {
     const struct client *c = client_of(world, id);
     bool location = parameter_get(world, id, CLIENT_OP) == CLIENT_OP_LOCATION;
-    if (c->is_crowd != client_wants_crowd(world, id) ||
+    if (c->nowhere != 0 || c->is_crowd != client_wants_crowd(world, id) ||
+        (!c->is_crowd && (c->people.count != 0) != (people_count(world, id) != 0)) ||
         c->publishes != publish_is_wanted(world, id) ||
         c->produces != produce_is_wanted(world, id) ||
         c->queries != query_op(parameter_get(world, id, CLIENT_OP)) ||
@@ -249,9 +260,11 @@ static void client_changed(struct world *world, uint32_t id, unsigned parameter)
     }
     if (c->is_crowd) {
         client_resolve_connections(world, id);
-        crowd_changed(world, id, parameter);
+        crowd_changed(world, id, parameter == CLIENT_PEOPLE ? CLIENT_CONNECTIONS : parameter);
         return;
     }
+    if (c->people.count != 0 && c->people.count != people_count(world, id))
+        people_changed(world, id);
     switch (parameter) {
     case CLIENT_RATE:
         client_resolve_connections(world, id);
@@ -259,6 +272,7 @@ static void client_changed(struct world *world, uint32_t id, unsigned parameter)
         arrival_rate_changed(world, id);
         break;
     case CLIENT_CONNECTIONS:
+    case CLIENT_PEOPLE:
     case CLIENT_PIPELINE:
         client_resolve_connections(world, id);
         pool_trim(world, id);

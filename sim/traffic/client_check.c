@@ -67,6 +67,17 @@ static const char *taker_of(const char *op)
     return catalog[kind]->name;
 }
 
+bool client_has_nowhere(const struct world *world, uint32_t id)
+{
+    return parameter_text(world, id, CLIENT_TO)[0] == 0 && client_via(world, id)[0] == 0;
+}
+
+bool client_is_undecided(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_CLIENT && client_has_nowhere(world, id) &&
+           parameter_get(world, id, CLIENT_OP) == CLIENT_SET;
+}
+
 /* `to` is looked at when it or `op` changes: what it names may be removed later. */
 bool client_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
@@ -78,6 +89,8 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
         return false;
     if (name[0] == 0 && asks)
         return true;
+    if (name[0] == 0 && client_has_nowhere(world, id) && via[0] == 0)
+        return true; /* it waits until it has one */
     if (name[0] == 0)
         return error_set(error, ERROR_CLIENT_NOWHERE, CLIENT_TO, NULL, NULL, NULL, NULL);
     bool same = strcmp(name, parameter_text(world, id, CLIENT_TO)) == 0;

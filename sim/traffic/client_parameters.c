@@ -7,8 +7,10 @@
 
 const struct parameter client_parameters[] = {
     [CLIENT_TO] = {"to", UNIT_TEXT, 0, 0, "", NULL, true,
-                   "the store, database or server it asks; another one from the next connection on",
-                   "요청을 보낼 스토어, DB, 서버; 바꾸면 다음 연결부터 그리로 갑니다"},
+                   "the store, database or server it asks; another one from the next connection "
+                   "on; without one it waits",
+                   "요청을 보낼 스토어, DB, 서버; 바꾸면 다음 연결부터 그리로 갑니다; 없으면 "
+                   "정해질 때까지 기다립니다"},
     [CLIENT_OP] =
         {"op", UNIT_CHOICE, 0, 0, "set",
 #define KIND(id, row, operations) operations
@@ -200,6 +202,12 @@ const struct parameter client_parameters[] = {
     [CLIENT_SCRAPE] = {"scrape", UNIT_BOOLEAN, 0, 0, "yes", NULL, true,
                        "a monitor may ask it for its metrics; no: the phones of customers",
                        "monitor가 지표를 가져갈 수 있습니다; 고객의 휴대폰이라면 no"},
+    [CLIENT_PEOPLE] =
+        {"people", UNIT_COUNT, 1, 1000000, "no", "no=0", true,
+         "op=http, ws, location: it stands for so many people, each with an address, ports, "
+         "connections and a login of their own; connections=auto is then one for each",
+         "op=http, ws, location일 때 이만큼의 사람을 대신합니다; 사람마다 주소, 포트, 연결, "
+         "로그인이 따로 있고, connections=auto는 한 사람에 하나입니다"},
     POOL_PARAMETER_ROWS(CLIENT_POOL),
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };

@@ -126,7 +126,7 @@ static bool read_due(struct world *world, uint32_t id, struct value *value)
 {
     const struct client *c = client_of(world, id);
     uint64_t rate = parameter_get(world, id, CLIENT_RATE);
-    bool sends = world->now_ns >= parameter_get(world, id, CLIENT_START) &&
+    bool sends = !c->nowhere && world->now_ns >= parameter_get(world, id, CLIENT_START) &&
                  c->sent < parameter_get(world, id, CLIENT_REQUESTS);
     if (c->is_crowd)
         return number(value, c->crowd.is_location ? location_last_second(world, id)

@@ -6,7 +6,9 @@
  * and is the same for all, so the one that has been connecting the longest has the first deadline.
  */
 #include "sim/net/failure.h"
+#include "sim/net/address.h"
 #include "sim/traffic/crowd.h"
+#include "sim/traffic/people.h"
 
 #define MEMBERS_FIRST 16u
 
@@ -107,7 +109,9 @@ void member_connect(struct world *world, uint32_t id, uint32_t number)
     m->to = to;
     m->tries++;
     connecting_add(world, c, number);
-    m->socket = connector_connect_with(world, id, to, &options);
+    m->socket = component_is_process(world, to)
+                    ? tcp_connect_from(world, id, to, &options, people_address(world, id, number))
+                    : 0;
     if (m->socket != 0)
         tcp_set_cookie(world, m->socket, id, number);
 }

@@ -60,6 +60,6 @@ void place_clear(struct world *world, struct client *c, uint32_t place)
     if (p->state != PLACE_CONNECTING)
         c->connected--;
     target->place_count--;
-    *p = (struct place){.state = PLACE_UNUSED, .cookie = p->cookie, .login = p->login};
+    *p = (struct place){.state = PLACE_UNUSED, .browser = p->browser};
     place_put_first(world, c, &c->free, place);
 }

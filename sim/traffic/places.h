@@ -19,4 +19,8 @@ uint32_t place_take(struct world *world, struct client *c); /* an unused one; 0 
 /* Takes the place out of its list and makes it unused; its socket is the caller's to close. */
 void place_clear(struct world *world, struct client *c, uint32_t place);
 
+/* pool_limit.c, of the i-th target: another connection is opened; an idle one is closed. */
+bool target_needs_more(const struct world *world, uint32_t id, uint32_t i);
+bool target_has_too_many(const struct world *world, uint32_t id, uint32_t i);
+
 #endif

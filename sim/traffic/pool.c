@@ -12,12 +12,8 @@
 
 #include "sim/net/failure.h"
 #include "sim/sentinel/sentinel.h"
+#include "sim/traffic/people.h"
 #include "sim/traffic/query.h"
-
-uint32_t pool_limit(const struct world *world, uint32_t id)
-{
-    return (uint32_t)parameter_get(world, id, CLIENT_CONNECTIONS);
-}
 
 /* --- where to: what a sentinel of `via` says, or `to` ----------------------------------------- */
 
@@ -55,6 +51,7 @@ void pool_open(struct world *world, uint32_t id, uint32_t target)
     const struct connecting by = connecting_of(world, id, place);
     p->state = PLACE_CONNECTING;
     p->since_ns = world->now_ns;
+    c->people.opening = c->people.count != 0 ? target : 0;
     connector_open(world, &by, &p->on);
     target_at(world, c, target)->place_count++;
     target_at(world, c, target)->connecting_count++;
@@ -75,6 +72,7 @@ static void place_make_roomy(struct world *world, uint32_t id, uint32_t place)
     else if (!p->roomy)
         place_put_first(world, c, roomy, place);
     p->roomy = 1;
+    people_stir(world, c, p->target);
 }
 
 static void place_make_full(struct world *world, struct client *c, uint32_t place)
@@ -123,6 +121,7 @@ static void pool_drop(struct world *world, uint32_t id, uint32_t place, enum req
     struct client *c = client_of(world, id);
     struct row_list asked = place_at(world, c, place)->asked;
     uint32_t users = place_at(world, c, place)->answered;
+    people_stir(world, c, place_at(world, c, place)->target);
     place_clear(world, c, place);
     for (uint32_t i = request_pop(world, &asked); i != 0; i = request_pop(world, &asked))
         users += request_fail(world, id, i, how);
@@ -213,14 +212,10 @@ static bool pool_ask_all(struct world *world, uint32_t id, uint32_t i)
     return target->waiting.first != 0;
 }
 
-static bool target_needs_more(const struct world *world, uint32_t id, uint32_t i)
+static void target_settle(struct world *world, uint32_t id, uint32_t i)
 {
-    const struct target *target = target_at(world, client_of(world, id), i);
-    /* One connection with streams will do for many. */
-    bool streams = http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP));
-    uint64_t each = client_publishes(world, id) ? UINT32_MAX : streams ? H2_STREAMS : 1;
-    return target->connecting_count * each < target->waiting_count &&
-           target->place_count < pool_limit(world, id) && !world->region.full;
+    while (pool_ask_all(world, id, i) && target_needs_more(world, id, i))
+        pool_open(world, id, i);
 }
 
 void pool_settle(struct world *world, uint32_t id)
@@ -235,23 +230,25 @@ void pool_settle(struct world *world, uint32_t id)
     }
     if (c->by_slots && c->first.waiting.first != 0)
         nodes_ask(world, id);
-    for (uint32_t i = c->by_slots; i <= c->nodes.count; i++)
-        while (pool_ask_all(world, id, i) && target_needs_more(world, id, i))
-            pool_open(world, id, i);
+    for (uint32_t i = c->by_slots; c->people.count == 0 && i <= c->nodes.count; i++)
+        target_settle(world, id, i);
+    while (c->people.stirred.first != 0)
+        target_settle(world, id, people_next_stirred(world, c));
     request_arm(world, id);
 }
 
 void pool_trim(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
-    uint32_t limit = pool_limit(world, id);
+    for (uint32_t person = 1; person <= c->people.persons.count; person++)
+        people_stir(world, c, person); /* each may have more now */
     for (uint32_t i = 1; i <= c->place_limit; i++) {
         struct place *p = place_at(world, c, i);
         if (!client_closed_loop(world, id))
             p->answered = 0; /* they are users no more */
         if (p->state != PLACE_OPEN)
             continue;
-        if (target_at(world, c, p->target)->place_count > limit && p->outstanding == 0)
+        if (target_has_too_many(world, id, p->target) && p->outstanding == 0)
             pool_close(world, id, i, REQUEST_BROKEN);
         else if (place_has_room(world, id, p))
             place_make_roomy(world, id, i);
@@ -283,7 +280,7 @@ static void pool_opened(struct world *world, uint32_t id, uint32_t place)
     place_take_out(world, c, &c->connecting, place);
     target->connecting_count--;
     p->state = PLACE_OPEN;
-    if (target->place_count > pool_limit(world, id))
+    if (target_has_too_many(world, id, p->target))
         pool_close(world, id, place, REQUEST_BROKEN);
     else
         place_make_roomy(world, id, place);
@@ -355,7 +352,7 @@ static void pool_answered(struct world *world, uint32_t id, uint32_t place,
 {
     struct client *c = client_of(world, id);
     struct place *p = place_at(world, c, place);
-    uint32_t request = speak_answered(world, p, answer);
+    uint32_t request = speak_answered(world, id, p, answer);
     if (request == 0)
         return;
     enum request_outcome how = speak_outcome(request_at(world, request), answer);
@@ -374,8 +371,7 @@ static void pool_answered(struct world *world, uint32_t id, uint32_t place,
     p->answered = 0;
     if (last)
         pool_leave(world, id, place, !demoted && server_closes(world, id, p, answer));
-    else if (target_at(world, c, p->target)->place_count > pool_limit(world, id) &&
-             p->outstanding == 0)
+    else if (target_has_too_many(world, id, p->target) && p->outstanding == 0)
         pool_close(world, id, place, REQUEST_BROKEN);
     else
         place_make_roomy(world, id, place);
@@ -479,17 +475,5 @@ void pool_socket(struct world *world, uint32_t id, uint32_t connection, enum soc
         break;
     case SOCKET_ACCEPTABLE:
         break;
-    }
-}
-
-void pool_stall(struct world *world, uint32_t id, uint32_t count)
-{
-    const struct client *c = client_of(world, id);
-    for (uint32_t i = 1; i <= c->place_limit; i++) {
-        const struct place *p = place_at(world, c, i);
-        if (p->state != PLACE_OPEN || quic_is(p->on.socket))
-            continue;
-        tcp_set_reading(world, p->on.socket, id, count == 0);
-        count -= count != 0;
     }
 }

@@ -8,6 +8,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
+#include "sim/traffic/people.h"
 #include "sim/traffic/places.h"
 #include "sim/traffic/query.h"
 
@@ -83,6 +84,7 @@ void request_wait(struct world *world, uint32_t id, uint32_t request, uint32_t t
     request_at(world, request)->place = target;
     request_push(world, &to->waiting, request);
     to->waiting_count++;
+    people_stir(world, client_of(world, id), target);
 }
 
 static void request_try(struct world *world, uint32_t id, uint32_t request)
@@ -98,7 +100,10 @@ static void request_try(struct world *world, uint32_t id, uint32_t request)
         produce_take(world, id, request);
         return;
     }
-    request_wait(world, id, request, c->by_slots != 0 ? nodes_target(world, id, r->key) : 0);
+    if (c->people.count != 0)
+        request_wait(world, id, request, r->person);
+    else
+        request_wait(world, id, request, c->by_slots != 0 ? nodes_target(world, id, r->key) : 0);
 }
 
 void request_due(struct world *world, uint32_t id, bool user)
@@ -120,6 +125,8 @@ void request_due(struct world *world, uint32_t id, bool user)
             brought->bytes != 0 ? brought->bytes : (uint32_t)parameter_get(world, id, CLIENT_VALUE);
         reads = !brought->writes;
     }
+    if (c->people.count != 0)
+        r->person = people_take(world, id);
     c->sent++;
     c->in_flight++;
     dark_due(world, id);
@@ -199,6 +206,8 @@ static void request_end(struct world *world, uint32_t id, uint32_t request,
     struct request *r = request_at(world, request);
     uint64_t write = r->write;
     c->in_flight--;
+    if (c->people.count != 0 && r->person != 0)
+        people_rest(world, id, r->person);
     dark_ended(world, id, r->due_ns, how == REQUEST_ACKED);
     if (request_is_refused(how))
         c->refused++;

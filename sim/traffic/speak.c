@@ -3,11 +3,13 @@
  */
 #include "sim/traffic/client.h"
 
+#include "sim/net/address.h"
 #include "sim/net/connector.h"
 #include "sim/net/resp.h"
 #include "sim/net/socket.h"
 #include "sim/net/ws.h"
 #include "sim/queue/amqp.h"
+#include "sim/traffic/people.h"
 #include "sim/traffic/places.h"
 
 static bool speaks_http(const struct world *world, uint32_t id)
@@ -31,16 +33,29 @@ struct tcp_options speak_options(const struct world *world, uint32_t id)
                                     parameter_get(world, id, CLIENT_TCP_USER_TIMEOUT)};
 }
 
+/* The TLS session that the next connection takes up: each person has one. */
+static uint64_t *session_of(const struct world *world, uint32_t id, uint32_t target)
+{
+    struct client *c = client_of(world, id);
+    return c->people.count != 0 ? &person_at(world, c, target)->session : &c->session;
+}
+
 /* Opens what lies below: TCP, or QUIC for HTTP/3. */
 uint32_t speak_connect(struct world *world, uint32_t id, uint32_t to)
 {
     const struct client *c = client_of(world, id);
     uint64_t resume = parameter_get(world, id, CLIENT_TLS_RESUME);
     const struct tcp_options options = speak_options(world, id);
+    uint32_t address = c->people.count != 0 ? people_address(world, id, c->people.opening) : 0;
     if (!speaks_http(world, id) || parameter_get(world, id, CLIENT_HTTP) != HTTP_3)
-        return connector_connect_with(world, id, to, &options);
-    uint64_t session = resume != CLIENT_NO_RESUME && c->session >> 32 == to ? c->session : 0;
-    return quic_connect(world, id, to, session, resume == CLIENT_EARLY_DATA);
+        return component_is_process(world, to) ? tcp_connect_from(world, id, to, &options, address)
+                                               : 0;
+    uint64_t kept = *session_of(world, id, c->people.opening);
+    uint64_t session = resume != CLIENT_NO_RESUME && kept >> 32 == to ? kept : 0;
+    uint32_t socket = quic_connect(world, id, to, session, resume == CLIENT_EARLY_DATA);
+    if (socket != 0)
+        quic_set_address(world, socket, address);
+    return socket;
 }
 
 /* --- requests ------------------------------------------------------------------------------- */
@@ -56,31 +71,40 @@ static enum http_connection header_of(const struct world *world, uint32_t id)
     return header;
 }
 
-/* Each connection is a visitor of its own. */
+/* Without people= each connection is a visitor of its own. */
 static struct ws_who visitor_of(const struct world *world, uint32_t id, const struct place *place)
 {
-    const struct place *first = place_at(world, client_of(world, id), 1);
-    return (struct ws_who){ws_client_key(world, id), (uint32_t)(place - first) + 1};
+    const struct client *c = client_of(world, id);
+    uint32_t number =
+        c->people.count != 0 ? place->target : (uint32_t)(place - place_at(world, c, 1)) + 1;
+    return (struct ws_who){ws_client_key(world, id), number};
 }
 
-static struct message http_request(const struct world *world, uint32_t id,
-                                   const struct place *place, const struct request *r, uint32_t tag)
+static struct browser *browser_of(const struct world *world, uint32_t id, struct place *place)
+{
+    const struct client *c = client_of(world, id);
+    return c->people.count != 0 ? &person_at(world, c, place->target)->browser : &place->browser;
+}
+
+static struct message http_request(const struct world *world, uint32_t id, struct place *place,
+                                   const struct request *r, uint32_t tag)
 {
     static const uint16_t flags[] = {
         [HTTP_NO_HEADER] = 0, [HTTP_KEEP_ALIVE] = HTTP_FLAG_KEEP, [HTTP_CLOSE] = HTTP_FLAG_CLOSE};
     enum http_connection header = header_of(world, id);
     enum http_version version = (enum http_version)place->http;
+    const struct browser *browser = browser_of(world, id, place);
     bool first = (place->flags & PLACE_SPOKEN) == 0;
     struct message ask = {.bytes = secured(place, http_request_bytes(version, header, first)),
                           .type = HTTP_REQUEST,
                           .flags = (uint16_t)((unsigned)version | flags[header]),
                           .http = {.number = r->key,
                                    .visitor = visitor_of(world, id, place),
-                                   .status = place->login,
+                                   .status = browser->login,
                                    .tag = tag}};
-    if (place->login != 0)
+    if (browser->login != 0)
         ask.bytes += HTTP_SESSION_BYTES;
-    http_set_cookie(&ask, place->cookie);
+    http_set_cookie(&ask, browser->cookie);
     return ask;
 }
 
@@ -155,7 +179,7 @@ static void speak_open(struct world *world, uint32_t id, const struct place *pla
 
 bool speak_connected(struct world *world, uint32_t id, struct place *place)
 {
-    struct client *c = client_of(world, id);
+    uint64_t *kept = session_of(world, id, place->target);
     uint64_t resume = parameter_get(world, id, CLIENT_TLS_RESUME);
     place->http = HTTP_1_1;
     if (client_publishes(world, id)) {
@@ -166,7 +190,7 @@ bool speak_connected(struct world *world, uint32_t id, struct place *place)
         return true;
     if (quic_is(place->on.socket)) {
         place->http = HTTP_3;
-        c->session = quic_session(world, place->on.socket, id);
+        *kept = quic_session(world, place->on.socket, id);
         return true;
     }
     place->http = (uint8_t)parameter_get(world, id, CLIENT_HTTP);
@@ -175,8 +199,7 @@ bool speak_connected(struct world *world, uint32_t id, struct place *place)
         speak_open(world, id, place);
         return true;
     }
-    uint64_t session =
-        resume != CLIENT_NO_RESUME && c->session >> 32 == place->on.to ? c->session : 0;
+    uint64_t session = resume != CLIENT_NO_RESUME && *kept >> 32 == place->on.to ? *kept : 0;
     tls_say(world, id, place, TLS_CLIENT_HELLO, session);
     if (session == 0 || place->tls != TLS_1_3 || resume != CLIENT_EARLY_DATA)
         return false;
@@ -206,16 +229,16 @@ static enum heard hear_hello(struct world *world, uint32_t id, struct place *pla
 static enum heard hear_tls(struct world *world, uint32_t id, struct place *place,
                            const struct message *message)
 {
-    struct client *c = client_of(world, id);
+    uint64_t *kept = session_of(world, id, place->target);
     switch (message->type) {
     case TLS_SERVER_HELLO:
         return hear_hello(world, id, place, message);
     case TLS_SERVER_FINISHED:
-        c->session = message->tls.session;
+        *kept = message->tls.session;
         speak_open(world, id, place);
         return HEARD_SECURE;
     case TLS_TICKET:
-        c->session = message->tls.session;
+        *kept = message->tls.session;
         return HEARD_NOTHING;
     default:
         return HEARD_NOTHING;
@@ -246,16 +269,18 @@ enum heard speak_hear(struct world *world, uint32_t id, struct place *place,
 /* --- answers -------------------------------------------------------------------------------- */
 
 /* RESP and HTTP/1.x answer in the order of asking; a stream says which it is. */
-uint32_t speak_answered(struct world *world, struct place *place, const struct message *answer)
+uint32_t speak_answered(struct world *world, uint32_t id, struct place *place,
+                        const struct message *answer)
 {
     if (amqp_is(answer))
         return publish_answered(world, place, answer);
+    struct browser *browser = browser_of(world, id, place);
     if (answer->type == HTTP_RESPONSE && http_cookie(answer) != 0)
-        place->cookie = http_cookie(answer);
+        browser->cookie = http_cookie(answer);
     if (answer->type == HTTP_RESPONSE && answer->http.status == 401)
-        place->login = 0;
+        browser->login = 0;
     if (answer->type == HTTP_RESPONSE && (answer->flags & HTTP_FLAG_SESSION) != 0)
-        place->login = http_login(answer->http.number);
+        browser->login = http_login(answer->http.number);
     if (!http_has_streams((enum http_version)place->http)) {
         struct request *first =
             place->asked.first == 0 ? NULL : request_at(world, place->asked.first);

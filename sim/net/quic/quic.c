@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "sim/net/address.h"
 #include "sim/net/payload.h"
 #include "sim/net/tls.h"
 #include "sim/net/way.h"
@@ -268,6 +269,18 @@ uint64_t quic_cookie(const struct world *world, uint32_t id, uint32_t component)
 {
     unsigned e = end_of(world, id, component);
     return e == 2 ? 0 : quic_end_at(world, id & ~QUIC_ID, e)->cookie;
+}
+
+void quic_set_address(struct world *world, uint32_t id, uint32_t address)
+{
+    quic_connection_at(world, id & ~QUIC_ID)->ends[0].address = address;
+}
+
+uint32_t quic_opener_address(const struct world *world, uint32_t id)
+{
+    const struct quic_end *end = &quic_connection_at(world, id & ~QUIC_ID)->ends[0];
+    return end->address != 0 ? end->address
+                             : tcp_address(world, component_at(world, end->component)->machine);
 }
 
 uint32_t quic_peer(const struct world *world, uint32_t id, uint32_t component)

@@ -57,8 +57,8 @@ struct quic_end {
     uint32_t component;
     uint16_t state; /* enum quic_end_state */
     uint16_t flags;
-    uint32_t ptos; /* in a row */
-    uint32_t unused;
+    uint32_t ptos;    /* in a row */
+    uint32_t address; /* of a person (sim/net/address.h); 0: its machine's */
 };
 
 struct quic_connection {

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "sim/machine/machine.h"
+#include "sim/net/address.h"
 #include "sim/net/way.h"
 
 #define CHUNKS      256u
@@ -40,6 +41,19 @@ uint32_t tcp_address(const struct world *world, uint32_t machine)
             break;
     }
     return 10u << 24 | n;
+}
+
+static bool is_of_person(const struct connection *connection)
+{
+    return connection->address >= ADDRESS_OF_PERSONS;
+}
+
+uint32_t tcp_end_address(const struct world *world, uint32_t index, unsigned end)
+{
+    const struct connection *connection = tcp_at(world, index);
+    return end == 0 && is_of_person(connection)
+               ? connection->address
+               : tcp_address(world, end_machine(world, index, end));
 }
 
 uint16_t tcp_port(const struct world *world, uint32_t index, uint32_t component)
@@ -224,9 +238,19 @@ static uint32_t port_find(const struct world *world, struct port_set *set, uint3
     return port == 0 && may_reuse ? port_reused(world, set) : port;
 }
 
+/* A person has the whole range and few connections: nobody keeps books of those ports. */
+static uint16_t port_of_person(const struct world *world, uint32_t index)
+{
+    uint32_t range[2];
+    range_read(world, end_machine(world, index, 0), range);
+    return (uint16_t)(range[0] + (world->events + index) % (range[1] - range[0] + 1));
+}
+
 uint16_t tcp_port_take(struct world *world, uint32_t index)
 {
     struct connection *connection = tcp_at(world, index);
+    if (is_of_person(connection))
+        return port_of_person(world, index);
     uint32_t way = connection->ways[0];
     struct port_set *set = set_need(world, way, &connection->ends[1]);
     uint32_t port = set == NULL ? 0 : port_find(world, set, way);
@@ -247,7 +271,7 @@ uint16_t tcp_port_take(struct world *world, uint32_t index)
 static struct port_set *set_of(const struct world *world, uint32_t index)
 {
     const struct connection *connection = tcp_at(world, index);
-    return connection->ends[0].port == 0
+    return connection->ends[0].port == 0 || is_of_person(connection)
                ? NULL
                : set_find(world, connection->ways[0], &connection->ends[1]);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/net/tcp/tcp_inside.h"
+#include "sim/net/address.h"
 #include "sim/net/wire.h"
 
 #include "sim/machine/machine.h"
@@ -73,9 +74,9 @@ static void row_of_end(const struct world *world, uint32_t index, unsigned e, st
     put_u64(row->words[SS_RECV], waits ? 0 : end->rcv_nxt - end->rcv_read);
     put_u64(row->words[SS_SEND],
             waits || end->snd_end == end->snd_una ? 0 : end->snd_end - end->snd_una);
-    put_address(row->words[SS_LOCAL], tcp_address(world, end_machine(world, index, e)));
+    put_address(row->words[SS_LOCAL], tcp_end_address(world, index, e));
     put_u64(row->words[SS_LOCAL_PORT], tcp_port(world, index, end->component));
-    put_address(row->words[SS_PEER], tcp_address(world, end_machine(world, index, 1 - e)));
+    put_address(row->words[SS_PEER], tcp_end_address(world, index, 1 - e));
     put_u64(row->words[SS_PEER_PORT], tcp_port(world, index, peer->component));
 }
 
