@@ -133,7 +133,7 @@ static void question_check(struct check *check, const struct scene *scene,
 
 /* --- goals, prices, commands ------------------------------------------------------------------ */
 
-static void goal_check(struct check *check, struct session *run, const struct goal *goal)
+static void goal_check(struct check *check, struct session *run, const struct lesson_goal *goal)
 {
     struct spot spot = spot_text(check_text(check), goal->line, NULL);
     struct command condition;

@@ -58,7 +58,7 @@ struct question {
     uint32_t belief_count;
 };
 
-struct goal {
+struct lesson_goal {
     char *words;           /* the sentence */
     char *condition;       /* "orders.acked_lost == 0" */
     uint32_t line, column; /* of the condition */
@@ -140,7 +140,7 @@ struct lesson_text { /* one language */
     uint32_t question_count;
     struct question *reviews; /* of review: one a part, in order */
     uint32_t review_count;
-    struct goal *goals;
+    struct lesson_goal *goals;
     uint32_t goal_count;
     char *path;
 };

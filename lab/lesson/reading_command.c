@@ -321,11 +321,11 @@ static bool read_goal(const struct lesson_command *c)
     struct lesson_text *to = c->reading->to;
     if (c->command.count < 5 || !c->command.words[1].quoted)
         return fail(c, 0, ERROR_LESSON_SENTENCE, word(c, 0), NULL);
-    struct goal *more = realloc(to->goals, (to->goal_count + 1) * sizeof *more);
+    struct lesson_goal *more = realloc(to->goals, (to->goal_count + 1) * sizeof *more);
     if (!more)
         return no_memory(c);
     to->goals = more;
-    struct goal *goal = &more[to->goal_count++];
+    struct lesson_goal *goal = &more[to->goal_count++];
     char condition[COMMAND_BYTES] = "";
     struct text text = TEXT(condition);
     struct command tail;

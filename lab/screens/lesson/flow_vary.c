@@ -135,7 +135,7 @@ void flow_goals(struct model *model)
     if (!flow_active(model))
         return;
     const struct lesson_text *text = flow_text(model);
-    for (uint32_t i = 0; i < text->goal_count && i < GOALS_MAX; i++) {
+    for (uint32_t i = 0; i < text->goal_count && i < LESSON_GOALS; i++) {
         struct goal_state *goal = &flow->goals[i];
         bool was_met = goal->known && goal->met;
         goal->met = goal_now(model, i);
@@ -336,7 +336,7 @@ void flow_check_goals(struct model *model)
     look_at_all(model);
     flow->tried = true;
     flow->passed = !flow->script.broken;
-    for (uint32_t i = 0; i < flow_text(model)->goal_count && i < GOALS_MAX; i++)
+    for (uint32_t i = 0; i < flow_text(model)->goal_count && i < LESSON_GOALS; i++)
         flow->passed = flow->passed && flow->goals[i].known && flow->goals[i].met;
     if (flow->passed && !flow->fault[0])
         look_for_cheaper(model);
@@ -348,7 +348,7 @@ static int first_failed(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     int first = -1;
-    for (uint32_t i = 0; flow->tried && i < flow_text(model)->goal_count && i < GOALS_MAX; i++)
+    for (uint32_t i = 0; flow->tried && i < flow_text(model)->goal_count && i < LESSON_GOALS; i++)
         if (!flow->goals[i].met && flow->goals[i].failed_ns &&
             (first < 0 || flow->goals[i].failed_ns < flow->goals[first].failed_ns))
             first = (int)i;
@@ -369,7 +369,7 @@ const char *flow_reason(const struct model *model)
     const struct lesson_text *text = flow_text(model);
     for (uint32_t i = 0; flow->tried && !flow->passed && i < text->block_count[STEP_VARY]; i++) {
         const struct block *block = &text->blocks[STEP_VARY][i];
-        if (block->kind == BLOCK_REASON && block->index < GOALS_MAX &&
+        if (block->kind == BLOCK_REASON && block->index < LESSON_GOALS &&
             !flow->goals[block->index].met)
             return block->words;
     }
@@ -398,7 +398,7 @@ void flow_see_failure(struct model *model)
     }
     flow->looking = true;
     flow->goals[goal].failed_ns = session_now(model->session);
-    for (uint32_t i = 0; i < flow_text(model)->goal_count && i < GOALS_MAX; i++)
+    for (uint32_t i = 0; i < flow_text(model)->goal_count && i < LESSON_GOALS; i++)
         goal_now(model, i);
     look_at_all(model);
     model_look(model);

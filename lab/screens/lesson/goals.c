@@ -30,7 +30,8 @@ struct widths {
 
 static uint32_t goal_count(const struct model *model)
 {
-    return flow_text(model)->goal_count < GOALS_MAX ? flow_text(model)->goal_count : GOALS_MAX;
+    return flow_text(model)->goal_count < LESSON_GOALS ? flow_text(model)->goal_count
+                                                       : LESSON_GOALS;
 }
 
 static struct phrase state_of(struct stage *stage, const struct goal_state *goal)
@@ -115,7 +116,7 @@ static void cases_take(struct stage *stage, const struct goal_state *goal, struc
 static void row_take(struct stage *stage, uint32_t at, struct row *row)
 {
     const struct model *model = stage->model;
-    const struct goal *goal = &flow_text(model)->goals[at];
+    const struct lesson_goal *goal = &flow_text(model)->goals[at];
     const struct goal_state *state = &flow_of(model)->goals[at];
     bool many = flow_goal_of_many(goal->condition); /* it says in how many it holds */
     bool silent = !state->known && flow_of(model)->tried && strstr(goal->condition, "latency");
@@ -153,7 +154,7 @@ static int wider(int width, const char *words)
     return canvas_width(words) > width ? canvas_width(words) : width;
 }
 
-static struct widths rows_take(struct stage *stage, struct row rows[GOALS_MAX])
+static struct widths rows_take(struct stage *stage, struct row rows[LESSON_GOALS])
 {
     struct widths widths = {0, NOW_COLUMNS, 0};
     for (uint32_t i = 0; i < goal_count(stage->model); i++) {
@@ -222,7 +223,7 @@ static void goal_draw(struct canvas *canvas, const void *what)
 
 int goals_rows(struct stage *stage, int columns)
 {
-    struct row rows[GOALS_MAX];
+    struct row rows[LESSON_GOALS];
     struct widths widths = rows_take(stage, rows);
     int all = 0;
     for (uint32_t i = 0; i < goal_count(stage->model); i++)
@@ -233,11 +234,11 @@ int goals_rows(struct stage *stage, int columns)
 void goals_draw(struct canvas *canvas, const void *what)
 {
     struct stage *stage = *(struct stage *const *)what;
-    struct row rows[GOALS_MAX];
-    struct line_of_goal lines[GOALS_MAX];
+    struct row rows[LESSON_GOALS];
+    struct line_of_goal lines[LESSON_GOALS];
     struct widths widths = rows_take(stage, rows);
     int count = (int)goal_count(stage->model), used = count - 1;
-    struct box boxes[1 + GOALS_MAX] = {{0}};
+    struct box boxes[1 + LESSON_GOALS] = {{0}};
     for (int i = 0; i < count; i++) {
         lines[i] = (struct line_of_goal){&rows[i], widths};
         boxes[1 + i] = (struct box){.rows = {line_rows(&lines[i], canvas->columns), 0, 0},

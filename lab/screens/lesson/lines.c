@@ -277,7 +277,7 @@ static void explain(struct model *model)
 static void say_goals(const struct model *model)
 {
     const struct lesson_text *text = flow_text(model);
-    for (uint32_t i = 0; i < text->goal_count && i < GOALS_MAX; i++) {
+    for (uint32_t i = 0; i < text->goal_count && i < LESSON_GOALS; i++) {
         const struct goal_state *goal = &flow_of(model)->goals[i];
         bool met = flow_of(model)->tried && goal->met;
         char when[32];

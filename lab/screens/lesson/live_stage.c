@@ -75,7 +75,7 @@ static void take_worst(struct stage *stage)
     const struct model *model = stage->model;
     uint32_t shown = twins_focus(model);
     for (uint32_t i = VARIANTS_MAX; flow_of(model)->tried && i-- > 0;)
-        for (uint32_t k = 0; k < GOALS_MAX; k++)
+        for (uint32_t k = 0; k < LESSON_GOALS; k++)
             if (flow_of(model)->goals[k].cases[i].now[0] && !flow_of(model)->goals[k].cases[i].met)
                 shown = i;
     if (model->twins.looks[shown].now_ns != model->look.now_ns)

@@ -7,7 +7,7 @@
 #define PEOPLE_MAX      4
 #define QUESTIONS_MAX   8
 #define CHANGES_MAX     16 /* words.def says so */
-#define GOALS_MAX       8
+#define LESSON_GOALS    8
 #define PRICES_MAX      4
 #define NAMED_MAX       32
 #define LIFE_BYTES      1024
@@ -117,7 +117,7 @@ struct flow {
     bool cheaper;                          /* what is revealed costs less than what passed */
     struct price_state prices[PRICES_MAX]; /* of what is revealed, in the order of the text */
     struct price_state at_first[PRICES_MAX]; /* before anything was changed or run */
-    struct goal_state goals[GOALS_MAX];
+    struct goal_state goals[LESSON_GOALS];
     struct ours ours;
     struct saved_attempt attempt; /* as it was kept last */
 };
