@@ -150,7 +150,10 @@ static void chosen_draw(const struct drawing *drawing, const struct map_item *it
 static void machine_draw(struct canvas *box, const struct node *node)
 {
     int at = node->machine ? box->columns - canvas_width(node->machine) - 4 : 0;
-    if (at > canvas_width(node->name) + FRAME_CELLS)
+    int priced_at = node->price ? at - canvas_width(node->price) - 1 : 0;
+    if (priced_at > canvas_width(node->name) + FRAME_CELLS)
+        canvas_print(box, 0, priced_at, 0, STYLE_DIM, " %s %s ", node->machine, node->price);
+    else if (at > canvas_width(node->name) + FRAME_CELLS)
         canvas_print(box, 0, at, 0, STYLE_DIM, " %s ", node->machine);
 }
 

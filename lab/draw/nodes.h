@@ -14,6 +14,7 @@
 struct node {
     const char *name, *kind;
     const char *machine;           /* stands in its frame where it has room; NULL: none */
+    const char *price;             /* of its machine: behind it, where it has room; NULL: none */
     const char *state;             /* "DEAD": it is the cause, a red box; NULL: it runs */
     struct phrase says[NODE_SAYS]; /* the most telling first; NULL: no more */
     const char *several; /* "%u replicas", of a box of its like; NULL: that all are well */

@@ -28,6 +28,7 @@ struct prices {
     uint32_t count;                 /* 0: the table cannot be used, and `trouble` says why */
     struct price rows[PRICES_MOST]; /* the cheapest first */
     char path[PLACE_BYTES];
+    bool is_users;                              /* it is not the program's own */
     char source[LANGUAGES][512];                /* with its date; "" the file names none */
     char trouble[LANGUAGES][PLACE_BYTES + 512]; /* "FILE:LINE:COLUMN: what; what would be right" */
 };

@@ -197,30 +197,31 @@ static bool is_in(const char *folder, const char *below, struct text *path)
     return access(path->at, F_OK) == 0;
 }
 
-/* Where none is, the place of the program's own. */
-static void table_find(struct text *path)
+/* The user's table, if there is one. */
+static bool users_find(struct text *path)
 {
     char folder[PLACE_BYTES];
     const char *told = getenv("OUTAGE_PRICES");
     if (told && told[0]) {
         text_clear(path);
         text_add(path, strcmp(told, "-") == 0 ? "./-" : told);
-        return;
+        return true;
     }
-    if (is_in(getenv("OUTAGE_BRIEFS"), "/prices.lab", path) ||
-        is_in("briefs", "/prices.lab", path) ||
-        (places_user_data(folder) && is_in(folder, "/briefs/prices.lab", path)) ||
-        is_in(getenv("OUTAGE_DATA"), "/briefs/prices.lab", path))
-        return;
-    is_in(places_home(SHELF_LESSONS, folder) ? folder : "lessons", "/../briefs/prices.lab", path);
+    return is_in(getenv("OUTAGE_BRIEFS"), "/prices.lab", path) ||
+           is_in("briefs", "/prices.lab", path) ||
+           (places_user_data(folder) && is_in(folder, "/briefs/prices.lab", path));
 }
 
 bool prices_load(struct prices *prices)
 {
-    char path[PLACE_BYTES];
+    char path[PLACE_BYTES], home[PLACE_BYTES], real[PLACE_BYTES];
     struct error error = {0};
     size_t bytes = 0;
-    table_find(&TEXT(path));
+    bool has_home = places_home(SHELF_BRIEFS, home), is_users = users_find(&TEXT(path));
+    if (!is_users)
+        is_in(has_home ? home : "briefs", "/prices.lab", &TEXT(path));
+    else if (has_home && realpath(path, real) && strncmp(real, home, strlen(home)) == 0)
+        is_users = strcmp(real + strlen(home), "/prices.lab") != 0; /* ./briefs of the checkout */
     char *text = text_file_read(path, &bytes, &error);
     if (!text) {
         memset(prices, 0, sizeof *prices);
@@ -228,6 +229,7 @@ bool prices_load(struct prices *prices)
         return failed(prices, NULL, &error);
     }
     bool good = prices_read(prices, path, text);
+    prices->is_users = is_users;
     free(text);
     return good;
 }

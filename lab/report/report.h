@@ -16,6 +16,7 @@ bool act_branch_compare(struct session *session, struct call *call);
 
 void reports_visit(enum language language, command_word_visitor *visitor, void *user);
 bool report_variants(struct session *session, struct call *call);
+void cost_say(struct session *session, uint32_t variant);
 void spof_say(struct session *session, uint32_t variant);
 void availability_say(struct session *session, uint32_t variant);
 void requests_say(struct session *session, uint32_t variant);

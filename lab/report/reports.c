@@ -182,6 +182,8 @@ static const struct row {
      "앱이 쓴 키와 그 키가 어떻게 됐는지", app_say, NULL, always_hidden},
     {"machines", "CPU, memory and disk of each machine", "서버마다 CPU, 메모리, 디스크",
      machines_say, NULL, NULL},
+    {"cost", "what each machine costs a month, and where the prices come from",
+     "서버마다 한 달 비용과 요금의 출처", cost_say, NULL, NULL},
     {"spof", "takes each part away in turn, and names those without which nothing works",
      "부품을 하나씩 빼 보고 SPOF를 찾습니다", spof_say, NULL, spof_hidden},
     {"availability", "how many requests were answered, beside the uptime of the parts",

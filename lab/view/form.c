@@ -1,6 +1,7 @@
 /* The form of every screen that shows a world, as a table of boxes. */
 #include "lab/view/form.h"
 
+#include "lab/view/cost.h"
 #include "lab/view/draw.h"
 #include "lab/view/rows.h"
 #include "lab/view/title.h"
@@ -12,6 +13,7 @@
 #define LOG_WISH      38
 #define BLOCKS_MOST   3
 #define BLOCKS_APART  3
+#define COST_APART    2
 
 struct half {
     struct stage *stage;
@@ -69,10 +71,35 @@ static struct box box_of(const struct form_box *own, struct box usual)
     return usual;
 }
 
-static int question_rows(const struct form *form, int columns)
+/* The question, and at the right end what the machines cost. */
+struct top {
+    struct phrase question, cost;
+    int cost_columns, rows;
+};
+
+static struct top top_take(struct stage *stage, const struct form *form, int columns)
 {
+    struct top top = {.question = {form->question, STYLE_STRONG}};
+    int asked = form->question ? canvas_width(form->question) : 0;
+    if (!form->asked.draw)
+        top.cost = cost_sum_words(stage, columns - asked - COST_APART);
+    if (top.cost.words) {
+        top.cost_columns = canvas_width(top.cost.words);
+        columns -= top.cost_columns + COST_APART;
+    }
     int lines = form->question ? canvas_wrap(form->question, columns, NULL, NULL) : 0;
-    return lines < QUESTION_ROWS ? lines : QUESTION_ROWS;
+    top.rows = lines > QUESTION_ROWS ? QUESTION_ROWS : lines ? lines : top.cost.words != NULL;
+    return top;
+}
+
+static void top_draw(struct canvas *canvas, const void *what)
+{
+    const struct top *top = what;
+    const struct box boxes[] = {
+        {.across = true, .gap = COST_APART},
+        {.columns = {1, 0, 1}, .draw = text_draw, .what = &top->question},
+        {.columns = {top->cost_columns, 0, 0}, .draw = text_draw, .what = &top->cost}};
+    boxes_draw(boxes, top->cost.words ? 3 : 2, canvas);
 }
 
 /* Actions side by side, in blocks of as many rows as there are. */
@@ -132,7 +159,7 @@ static void give_way(struct share *picture, struct share *answer, int rows)
 static void body_draw(struct stage *stage, const struct form *form, struct canvas *canvas)
 {
     bool large = canvas->large, bare = form->bare;
-    const struct phrase question = {form->question, STYLE_STRONG};
+    const struct top top = top_take(stage, form, canvas->columns);
     struct pair news_rows[ROWS_MOST], action_rows[ROWS_MOST];
     struct pairs news, actions;
     struct fact facts[FACTS_MOST];
@@ -148,10 +175,8 @@ static void body_draw(struct stage *stage, const struct form *form, struct canva
     struct box boxes[BOXES] = {
         [ALL] = {.gap = large},
         [TITLE] = {.rows = {2 - large, 0, 0}},
-        [QUESTION] =
-            box_of(&form->asked, (struct box){.rows = {question_rows(form, canvas->columns), 0, 0},
-                                              .draw = text_draw,
-                                              .what = &question}),
+        [QUESTION] = box_of(&form->asked,
+                            (struct box){.rows = {top.rows, 0, 0}, .draw = top_draw, .what = &top}),
         [PICTURE] = box_of(
             &form->picture,
             (struct box){.rows = {5, large ? 10 : 7, 2}, .draw = picture_draw, .what = &stage}),

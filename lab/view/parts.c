@@ -6,6 +6,7 @@
 #include "lab/look/tracks.h"
 #include "lab/look/writes.h"
 #include "lab/draw/nodes.h"
+#include "lab/view/cost.h"
 #include "lab/view/draw.h"
 #include "lab/view/needs.h"
 #include "lab/view/picture.h"
@@ -328,6 +329,18 @@ static const char *chosen_words(struct stage *stage, unsigned side)
                : word;
 }
 
+/* Only the first part of a machine has its price, so that the prices on the map add up. */
+static const char *price_words(struct stage *stage, unsigned side, uint32_t at)
+{
+    const struct part *part = system.parts[at];
+    if (!stage->prices || part_is_user(part))
+        return NULL;
+    for (uint32_t i = 0; i < at; i++)
+        if (system.parts[i]->machine == part->machine && !part_is_user(system.parts[i]))
+            return NULL;
+    return cost_machine_words(stage, side, look_part_id(stage->looks[side], part->machine));
+}
+
 void parts_draw(struct stage *stage, unsigned side, struct canvas *canvas, bool machines)
 {
     static struct node nodes[MAP_PARTS];
@@ -337,6 +350,7 @@ void parts_draw(struct stage *stage, unsigned side, struct canvas *canvas, bool 
     for (uint32_t i = 0; i < system.graph.part_count; i++) {
         nodes[i] = node_of(stage, side, system.parts[i], &needs);
         nodes[i].machine = machines ? stage_machine(stage, side, system.parts[i]) : NULL;
+        nodes[i].price = price_words(stage, side, i);
     }
     graph_take(stage, side, &system, nodes);
     nodes_draw(canvas, &(struct nodes){.graph = &system.graph,

@@ -24,6 +24,7 @@ void stage_take(struct stage *stage, const struct model *model)
         &model->before, twins_exist(model) && stage->variants[0] == twins_variant(model, 1));
     stage->beat = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
     stage->picture = &picture_parts;
+    stage->prices = NULL;
     stage->unit = figures_unit(model);
 }
 

@@ -24,6 +24,7 @@ struct asked {
 };
 
 struct picture;
+struct prices;
 struct stage {
     const struct model *model;
     const struct look *looks[STAGE_SIDES];
@@ -36,9 +37,10 @@ struct stage {
     bool open;                      /* one of this part of the lesson is */
     unsigned beat;                  /* dots move with it; 0 while the clock stands */
     const struct picture *picture;
-    const char *unit; /* what is counted: "orders" */
-    bool unit_told;   /* by the screen: LOST says it also without a question */
-    bool failures;    /* the question counts requests that fail, and so does LOST */
+    const char *unit;            /* what is counted: "orders" */
+    bool unit_told;              /* by the screen: LOST says it also without a question */
+    bool failures;               /* the question counts requests that fail, and so does LOST */
+    const struct prices *prices; /* NULL: no cost is shown (cost.h) */
     size_t used;
     char words[STAGE_BYTES];
 };

@@ -7,6 +7,7 @@
 #include "lab/screens/world/screen.h"
 #include "lab/screens/world/why.h"
 #include "lab/view/compare.h"
+#include "lab/view/cost.h"
 #include "lab/view/curves.h"
 #include "lab/view/draw.h"
 #include "lab/view/measure.h"
@@ -61,7 +62,11 @@ static void empty_draw(struct canvas *canvas, const void *what)
         const char *name = stage_print(stage, "%s%s", chosen ? ">" : "", machine->name);
         const char *state = machine->up ? stage_in(stage, "empty machine", "빈 서버")
                                         : stage_in(stage, "NO POWER", "전원 없음");
+        const char *price = cost_machine_words(stage, 0, machine);
+        if (price && machine->up)
+            state = stage_print(stage, stage_in(stage, "empty, %s", "빈 서버 %s"), price);
         int width = canvas_width(name) + 6;
+        width = width > canvas_width(state) + 4 ? width : canvas_width(state) + 4;
         names[i + 1] = (struct phrase){stage_print(stage, "%s  ", name), style};
         tanks[i] = (struct tank){.title = name, .frame = style, .lines = {{state, STYLE_DIM}}};
         boxes[i + 1] = (struct box){.rank = 1,
@@ -69,7 +74,7 @@ static void empty_draw(struct canvas *canvas, const void *what)
                                     .draw = tank_draw,
                                     .what = &tanks[i]};
     }
-    if (canvas->rows >= 3 && seen->empty_count * 19 <= canvas->columns)
+    if (canvas->rows >= 3 && seen->empty_count * 23 <= canvas->columns)
         boxes_draw(boxes, 1 + seen->empty_count, canvas);
     else
         strip_draw(canvas, &(struct strip){.phrases = names, .count = 1 + seen->empty_count});
@@ -209,6 +214,8 @@ void view_world(const struct model *model, struct canvas *canvas)
     struct pair rows[ROWS_MOST];
     struct pairs actions;
     stage_take(&stage, model);
+    if (!model->guide)
+        cost_show(&stage);
     seen_take(&seen, &stage);
     rows_actions_all(&stage, rows, &actions);
     if (look_part(&model->look, model->selected))

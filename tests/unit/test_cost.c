@@ -1,0 +1,176 @@
+/* Prices: the table and its errors, what a world costs, and where the lab says it. */
+#include "tests/unit/lab_fixture.h"
+#include "tests/unit/progress_fixture.h"
+
+#include "lab/price/price.h"
+
+#define GIB (UINT64_C(1) << 30)
+
+static struct prices prices;
+static char said[1 << 16];
+
+static void assert_has(const char *all, const char *words)
+{
+    if (!strstr(all, words))
+        fail_msg("not said: %s\n%s", words, all);
+}
+
+/* --- the table -------------------------------------------------------------------------------- */
+
+static void a_machine_costs_the_cheapest_row_that_holds_it(void **state)
+{
+    (void)state;
+    assert_true(prices_read(&prices, "p.lab",
+                            "# Source: our cloud, 2027-01-02\r\n"
+                            "price cores=8 ram=4GiB 50 USD 70,000 KRW\r\n"
+                            "price 3.5 USD 5000 KRW ram=1GiB cores=1 # the smallest\n"
+                            "price cores=2 ram=16GiB 40.25 USD 56,000 KRW"));
+    assert_string_equal(prices.source[LANGUAGE_KO], "our cloud, 2027-01-02");
+    assert_int_equal(price_of(&prices, 1, GIB)->month.cents, 350);
+    assert_int_equal(price_of(&prices, 1, GIB + 1)->month.cents, 4025);
+    assert_int_equal(price_of(&prices, 3, GIB)->month.won, 70000);
+    assert_null(price_of(&prices, 3, 5 * GIB));
+}
+
+static void a_wrong_table_says_where_and_has_no_price(void **state)
+{
+    (void)state;
+    static const char *const wrong[][2] = {
+        {"# nothing\n", "p.lab:1:1: the table has no price"},
+        {"price cores=2 ram=1GiB 7 USD 9 KRW\n prize", "p.lab:2:2: `prize` begins no price"},
+        {"price cores=2 ram=1GiB 7 USD", "p.lab:1:1: this price has no KRW"},
+        {"price cores=2 cores=4", "p.lab:1:15: this price has cores= twice"},
+        {"price cores=2 ram=much 7 USD 9 KRW", "p.lab:1:19: "},
+        {"price cores=2 ram=1GiB 7 EUR", "p.lab:1:24: `7` is no part of a price"},
+        {"price cores=2 ram=1GiB 3,50 USD 9 KRW", "p.lab:1:24: `3,50` is no amount"},
+        {"price cores=2 ram=1GiB 7 USD -9 KRW", "p.lab:1:30: `-9` is no amount"},
+        {"price 99999999999999999999 USD", "p.lab:1:7: `99999999999999999999` is no amount"},
+        {"price \"cores=2", "p.lab:1:7: "}};
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+        assert_false(prices_read(&prices, "p.lab", wrong[i][0]));
+        assert_has(prices.trouble[LANGUAGE_EN], wrong[i][1]);
+        assert_memory_equal(prices.trouble[LANGUAGE_KO], wrong[i][1], 9);
+        assert_null(price_of(&prices, 1, 1));
+    }
+    struct text many = TEXT(said);
+    for (int i = 0; i <= PRICES_MOST; i++)
+        text_add(&many, "price cores=2 ram=1GiB 7 USD 9 KRW\n");
+    assert_false(prices_read(&prices, "p.lab", said));
+    assert_has(prices.trouble[LANGUAGE_EN], "p.lab:257:1: a table has at most 256 prices");
+}
+
+/* --- report cost ------------------------------------------------------------------------------ */
+
+static void file_write(const struct where *place, const char *name, const char *words)
+{
+    char path[PATH_OF + 64];
+    snprintf(path, sizeof path, "%s/%s", place->folder, name);
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    fputs(words, file);
+    fclose(file);
+}
+
+static const char *report(const struct where *place)
+{
+    assert_int_equal(place_outage(place, "run w.lab --until 1ms --lang en", said, sizeof said), 0);
+    return said;
+}
+
+static void the_report_names_each_machine_and_the_source(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    file_write(&place, "w.lab",
+               "machine both ram=1GiB\nmachine empty ram=3GiB\nmachine huge cores=64\n"
+               "machine phones\nadd store s on both\nadd client near on both to=s\n"
+               "add client far on phones to=s\nreport cost\n");
+    assert_has(report(&place), "3 machines: over $31 (44,000 won) a month\nhuge is larger than");
+    assert_has(said, "phones          2 cores, 4GiB      only clients: not counted\n");
+    assert_has(said, "$24 (34,000 won)  as 2 cores, 4GiB\n");
+    assert_has(said, "list of 2026-09-17");
+    file_write(&place, "prices.lab", "# Source: ours\nprice cores=64 ram=4GiB 0.5 USD 700 KRW\n");
+    assert_int_equal(setenv("OUTAGE_BRIEFS", place.folder, 1), 0);
+    assert_has(report(&place), "3 machines: $1.50 (2,100 won) a month\nSource: ours\n");
+    assert_int_equal(setenv("OUTAGE_PRICES", "w.lab", 1), 0);
+    assert_has(report(&place), "w.lab:1:1: `machine` begins no price");
+    unsetenv("OUTAGE_PRICES");
+    unsetenv("OUTAGE_BRIEFS");
+    place_remove(&place);
+}
+
+/* --- the map ---------------------------------------------------------------------------------- */
+
+static void command(struct lab *lab, const char *line)
+{
+    type(lab, ":");
+    type(lab, line);
+    press(lab, KEY_CODE_ENTER);
+}
+
+static struct lab *open_empty(enum language language)
+{
+    struct lab *lab = open_lab(language);
+    type(lab, "s");
+    press(lab, KEY_CODE_ENTER);
+    assert_hides(lab, "$");
+    command(lab, "machine m ram=1GiB");
+    command(lab, "add store cache on m");
+    return lab;
+}
+
+static void the_map_follows_what_is_built(void **state)
+{
+    (void)state;
+    struct lab *lab = open_empty(LANGUAGE_EN);
+    assert_shows(lab, "$7 (10,000 won) a month");
+    assert_shows(lab, " m $7 ");
+    command(lab, "set m ram=2GiB");
+    assert_shows(lab, " m $12 ");
+    command(lab, "machine n ram=512MiB");
+    assert_shows(lab, "$17");
+    command(lab, "add client users on n to=cache");
+    assert_hides(lab, "$17");
+    command(lab, "set m cores=64");
+    assert_shows(lab, " m no price ");
+    assert_shows(lab, "cost unknown");
+    type(lab, "0");
+    assert_shows(lab, " m $12 ");
+    select_part(lab, "cache");
+    type(lab, "5"); /* a replica, on a machine of its own */
+    assert_int_equal(cost_of_look(prices_used(), &lab->model.look).machines, 2);
+    assert_hides(lab, "$12 (17,000 won) a month");
+    type(lab, "x");
+    assert_int_equal(cost_of_look(prices_used(), &lab->model.look).month.won,
+                     cost_of_world(prices_used(), model_world(&lab->model)).month.won);
+    close_lab(lab);
+    lab = open_empty(LANGUAGE_KO);
+    assert_shows(lab, "월 10,000원 ($7)");
+    assert_shows(lab, " m 10,000원 ");
+    close_lab(lab);
+}
+
+static void without_a_table_nothing_looks_free(void **state)
+{
+    (void)state;
+    assert_int_equal(setenv("OUTAGE_PRICES", "/dev/null", 1), 0);
+    prices_forget();
+    struct lab *lab = open_empty(LANGUAGE_EN);
+    assert_shows(lab, "no prices: report cost");
+    assert_hides(lab, "$");
+    close_lab(lab);
+    unsetenv("OUTAGE_PRICES");
+    prices_forget();
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_machine_costs_the_cheapest_row_that_holds_it),
+        cmocka_unit_test(a_wrong_table_says_where_and_has_no_price),
+        cmocka_unit_test(the_report_names_each_machine_and_the_source),
+        cmocka_unit_test(the_map_follows_what_is_built),
+        cmocka_unit_test(without_a_table_nothing_looks_free),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
