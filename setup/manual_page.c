@@ -13,21 +13,25 @@ struct entry {
 };
 
 static const struct entry files[] = {
-    {"./lessons, ./on-call, ./worlds",
-     "Your own lessons, incidents and worlds: those of the current folder are shown beside the "
+    {"./lessons, ./on-call, ./worlds, ./briefs",
+     "Your own lessons, incidents, worlds and briefs: those of the current folder are shown beside "
+     "the "
      "program's.",
-     "내가 만든 강의, 온콜 장애, 세계입니다. 현재 폴더에 있는 것이 프로그램에 든 것과 함께 "
+     "내가 만든 강의, 온콜 장애, 세계, 설계 과제입니다. 현재 폴더에 있는 것이 프로그램에 든 것과 "
+     "함께 "
      "보입니다."},
-    {"~/.local/share/outage/lessons, on-call, worlds", "The same, shown in every folder.",
-     "어느 폴더에서나 보이는 내 강의, 온콜 장애, 세계입니다."},
+    {"~/.local/share/outage/lessons, on-call, worlds, briefs", "The same, shown in every folder.",
+     "어느 폴더에서나 보이는 내 강의, 온콜 장애, 세계, 설계 과제입니다."},
     {"~/.local/share/outage/progress.db", "What you have done. $XDG_DATA_HOME moves the folder.",
      "진도입니다. $XDG_DATA_HOME으로 폴더를 옮길 수 있습니다."},
     {NULL, NULL, NULL}};
 
 static const struct entry variables[] = {
-    {"OUTAGE_LESSONS, OUTAGE_ONCALL, OUTAGE_WORLDS",
-     "Folders with more lessons, incidents and worlds.",
-     "강의, 온콜 장애, 세계가 더 있는 폴더입니다."},
+    {"OUTAGE_LESSONS, OUTAGE_ONCALL, OUTAGE_WORLDS, OUTAGE_BRIEFS",
+     "Folders with more lessons, incidents, worlds and briefs.",
+     "강의, 온콜 장애, 세계, 설계 과제가 더 있는 폴더입니다."},
+    {"OUTAGE_PRICES", "The table of what machines cost, in place of briefs/prices.lab.",
+     "briefs/prices.lab 대신 쓸 서버 요금표입니다."},
     {"OUTAGE_PROGRESS", "The file of your progress; empty: nothing is kept.",
      "진도를 남길 파일입니다. 비어 있으면 남기지 않습니다."},
     {"OUTAGE_PAGE", "The URL of the lab as a page: share also prints a link to the run.",

@@ -1,4 +1,4 @@
-/* outage new lesson|incident NAME: a copy of its skeleton under the next number. */
+/* outage new lesson|incident|brief NAME: a copy of its skeleton, under the next number. */
 #include "lab/lesson/authoring.h"
 
 #include <errno.h>
@@ -14,8 +14,9 @@
 #define PATH_BYTES  4096
 #define NAME_LENGTH 31
 
-static const char *const files[] = {"world.lab", "ko.md", "en.md"};
-#define FILES (sizeof files / sizeof files[0])
+static const char *const files[] = {"world.lab", "ko.md", "en.md", "pass-1.lab", "fail-1.lab"};
+#define FILES       (sizeof files / sizeof files[0])
+#define KNOWN_FILES 2 /* the last ones: only a brief has known designs */
 
 struct making {
     enum language language;
@@ -26,6 +27,11 @@ struct making {
     char folder[PATH_BYTES]; /* of the new one */
     unsigned made;           /* files so far: taken away again when one fails */
 };
+
+static unsigned file_count(const struct making *making)
+{
+    return making->kind->shelf == SHELF_BRIEFS ? FILES : FILES - KNOWN_FILES;
+}
 
 static bool fail(const struct making *making, const char *path, enum error_id id, const char *a,
                  const char *b)
@@ -149,7 +155,7 @@ static bool folder_make(struct making *making)
 {
     if (mkdir(making->folder, 0777) != 0)
         return fail_system(making, making->folder, errno);
-    for (unsigned i = 0; i < FILES; i++) {
+    for (unsigned i = 0; i < file_count(making); i++) {
         if (!file_make(making, files[i])) {
             folder_unmake(making);
             return false;
@@ -174,7 +180,8 @@ static void look_through(const struct making *making, struct content *places, ui
     for (uint32_t i = 0; i < count; i++) {
         const char *folder = strrchr(places[i].path, '/') + 1;
         long number = strtol(folder, NULL, 10);
-        if (strcmp(strchr(folder, '-') + 1, making->name) == 0 && !there[0])
+        const char *name = making->kind->shelf == SHELF_BRIEFS ? folder : strchr(folder, '-') + 1;
+        if (strcmp(name, making->name) == 0 && !there[0])
             snprintf(there, PATH_BYTES, "%s", folder);
         *last = number > *last ? number : *last;
     }
@@ -194,10 +201,16 @@ static bool folder_choose(struct making *making, bool elsewhere)
         places = places_list(making->kind->shelf, &count);
         look_through(making, places, count, &last, there);
     }
+    bool numbered = making->kind->shelf != SHELF_BRIEFS;
+    if (!numbered && strcmp(making->name, "skeleton") == 0) /* no list has it */
+        strcpy(there, "skeleton");
     if (there[0])
         return fail(making, making->parent, ERROR_NEW_TAKEN, making->name, there);
-    int length = snprintf(making->folder, sizeof making->folder, "%s/%02ld-%s", making->parent,
-                          last + 1, making->name);
+    char number[24] = "";
+    if (numbered)
+        snprintf(number, sizeof number, "%02ld-", last + 1);
+    int length = snprintf(making->folder, sizeof making->folder, "%s/%s%s", making->parent, number,
+                          making->name);
     return length < (int)sizeof making->folder || fail_system(making, making->parent, ENAMETOOLONG);
 }
 
@@ -243,11 +256,11 @@ static void put_line(const char *subcommand, const char *folder)
 /* What was made, and what to type next. */
 static void report(const struct making *making)
 {
-    for (unsigned i = 0; i < FILES; i++)
+    for (unsigned i = 0; i < file_count(making); i++)
         printf("%s/%s\n", making->folder, files[i]);
     printf("%s\n", making->language == LANGUAGE_KO ? "다음에 칠 줄:" : "Next:");
     put_line("check ", making->folder);
-    put_line("", making->folder);
+    put_line(making->kind->shelf == SHELF_BRIEFS ? "brief " : "", making->folder);
 }
 
 int authoring_new(int argc, char **argv, enum language language)

@@ -113,7 +113,7 @@ static int worlds(const struct dirent *entry)
 
 static int shown(const struct dirent *entry)
 {
-    return entry->d_name[0] != '.';
+    return entry->d_name[0] != '.' && strcmp(entry->d_name, "skeleton") != 0;
 }
 
 static int by_number(const struct dirent **a, const struct dirent **b)
