@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/machine/cpu_use.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/way.h"
@@ -117,12 +118,7 @@ static void free_rows(const struct ram *ram, const char *option, struct text *te
 /* Of one core, over the last whole second, in tenths of a percent. */
 static uint64_t cpu_tenths(const struct world *world, uint32_t id)
 {
-    const struct component *process = component_at(world, id);
-    uint64_t second = world->now_ns / SECOND_NS;
-    uint64_t got_ns = process->cpu_second == second       ? process->cpu_before_ns
-                      : process->cpu_second + 1 == second ? process->cpu_now_ns
-                                                          : 0;
-    return got_ns / MS_NS;
+    return process_cpu(world, id) / (PERCENT_ONE / 10);
 }
 
 static bool runs_on(const struct world *world, uint32_t id, uint32_t machine)

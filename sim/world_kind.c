@@ -1,4 +1,5 @@
 /* The kind `world`: the world as a component, with its totals over all clients. */
+#include "sim/walls.h"
 #include "sim/fault/fault.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
@@ -123,6 +124,7 @@ const struct kind world_kind = {
     .metrics = metrics,
     .metric_count = sizeof metrics / sizeof metrics[0],
     .event = world_event,
+    .report = &walls_report,
 };
 
 /* Each message's deliveries: made, missed, or somewhere between. */

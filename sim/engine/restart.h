@@ -24,7 +24,7 @@ enum restart_parameter {
     RESTART_MOST,
     RESTART_PARAMETERS
 };
-#define RESTART_METRICS 2
+#define RESTART_METRICS 3 /* with the CPU of the process */
 
 /* clang-format off */
 #define RESTART_PARAMETER_ROWS(first)                                                              \
@@ -56,11 +56,16 @@ enum restart_parameter {
         "restart= 설정으로 프로세스를 다시 켠 횟수"},                                              \
     {"restart_wait", UNIT_DURATION, METRIC_GAUGE, 0, restart_read_wait,                            \
         "the wait that it is in before it is started again (CrashLoopBackOff)",                    \
-        "다시 켜기 전에 지금 두고 있는 대기 시간 (CrashLoopBackOff)"}
+        "다시 켜기 전에 지금 두고 있는 대기 시간 (CrashLoopBackOff)"},                                 \
+    {"cpu", UNIT_PERCENT, METRIC_GAUGE, 0, process_read_cpu,                                       \
+        "CPU of its process and its children in the last whole second; 100 % is one core",         \
+        "직전 1초 동안 이 프로세스와 자식 프로세스가 쓴 CPU; 100 %가 코어 하나입니다"}
 /* clang-format on */
 
 bool restart_read_count(struct world *world, uint32_t id, struct value *value);
 bool restart_read_wait(struct world *world, uint32_t id, struct value *value);
+/* No value in the first second (sim/machine/cpu_use.c). */
+bool process_read_cpu(struct world *world, uint32_t id, struct value *value);
 
 /* Of each component. */
 struct restart {

@@ -101,7 +101,7 @@ static uint64_t wall_ns(const struct cpu *cpu, uint64_t cpu_ns)
 }
 
 /* CPU time that a piece of work got since it runs. */
-static uint64_t got_ns(const struct world *world, const struct cpu *cpu, const struct work *work)
+uint64_t work_got_ns(const struct world *world, const struct cpu *cpu, const struct work *work)
 {
     const uint64_t passed_ns = world->now_ns - work->since_ns;
     const uint64_t got =
@@ -152,27 +152,32 @@ static void work_schedule(struct world *world, uint32_t machine, uint32_t id)
     work->event = world_at(world, due_ns, machine, MACHINE_WORK_DUE, &payload);
 }
 
-/* For top(1): in all, in this second and in the one before. */
-static void process_got(struct world *world, uint32_t component, uint64_t ns)
+/* For top(1): in all, in this second and in the one before.  Work that ran since an earlier second
+ * is shared out among them. */
+static void process_got(struct world *world, const struct work *work, uint64_t ns)
 {
-    struct component *process = component_at(world, component);
-    const uint64_t second = world->now_ns / SECOND_NS;
+    struct component *process = component_at(world, work->component);
+    const uint64_t second = world->now_ns / SECOND_NS, begin_ns = second * SECOND_NS;
 
     if (process->cpu_second != second) {
         process->cpu_before_ns = process->cpu_second + 1 == second ? process->cpu_now_ns : 0;
         process->cpu_now_ns = 0;
         process->cpu_second = second;
     }
-    process->cpu_now_ns += ns;
     process->cpu_ns += ns;
+    if (work->since_ns < begin_ns) {
+        process->cpu_before_ns += got_in_last_second(world, work, ns);
+        ns = scale(ns, world->now_ns - begin_ns, world->now_ns - work->since_ns);
+    }
+    process->cpu_now_ns += ns;
 }
 
 /* Books what a running piece of work got so far, as if it started anew now. */
 static void work_account(struct world *world, struct cpu *cpu, struct work *work)
 {
-    const uint64_t ran_ns = turn_ns(world, work), got = got_ns(world, cpu, work);
+    const uint64_t ran_ns = turn_ns(world, work), got = work_got_ns(world, cpu, work);
 
-    process_got(world, work->component, got);
+    process_got(world, work, got);
     work->left_ns -= got;
     work->ran_ns = ran_ns;
     work->since_ns = world->now_ns;

@@ -84,7 +84,8 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     if (!sample_value(kind, metric, &value, &number))
         return 0;
     *values = (struct exported){.metric = (uint16_t)metric, .value = number};
-    *body_bytes += line_bytes(kind, row, value.number);
+    if (row->read != process_read_cpu) /* like the exporter's other lines about its process */
+        *body_bytes += line_bytes(kind, row, value.number);
     return 1;
 }
 

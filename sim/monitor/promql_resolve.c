@@ -86,6 +86,9 @@ static unsigned rows_find(const struct expression *expression, struct selector *
         int row = strcmp(metric, "up") == 0 ? (int)SERIES_UP : metric_find(catalog[kind], metric);
         if (row < 0)
             continue;
+        /* Without a part, `cpu` is that of machines: a process counts in cores, not in machines. */
+        if (!only && row != (int)SERIES_UP && catalog[kind]->metrics[row].read == process_read_cpu)
+            continue;
         selector->row[kind] = (uint16_t)row;
         found++;
     }

@@ -304,15 +304,6 @@ static uint64_t server_payloads(const struct world *world, uint32_t id)
 }
 
 /* The tables' rows are server_rows.c. */
-static const char *const walls_metrics[] = {"connections", "accepted",  "threads_busy", "queued",
-                                            "heap_live",   "heap_used", "gc_count",     NULL};
-static const struct kind_report walls = {"walls",
-                                         "how near each server is to its limits",
-                                         "서버마다 한계에 얼마나 가까운지",
-                                         server_walls_report,
-                                         walls_metrics,
-                                         NULL};
-
 static unsigned server_asks(const struct world *world, uint32_t id)
 {
     return calls_write(world, id) ? ASKS_WRITES : 0;
@@ -387,7 +378,6 @@ const struct kind server_kind = {
     .takes_list = calls_take_list,
     .metrics = server_metrics,
     .presets = server_presets,
-    .report = &walls,
     .check = server_values,
     .init = server_init,
     .signal = server_signal,

@@ -136,10 +136,11 @@ struct server_walls {
     } of[WALLS];
 };
 void server_walls_take(const struct world *world, struct server_walls *walls);
+void server_walls_of(const struct world *world, uint32_t id, struct server_walls *walls);
 
-/* A table for people: of each server what it uses of its walls, and which was hit first and when,
- * as the run counted it. */
-void server_walls_report(const struct world *world, struct text *text, enum language language);
+/* A table for people: what it uses of its walls, and which was hit first and when. */
+void server_walls_add(const struct world *world, uint32_t id, struct text *text,
+                      enum language language);
 
 /* Its running totals agree with the full sums; what does not is added to `why`. */
 bool server_check(const struct world *world, uint32_t server, struct text *why);

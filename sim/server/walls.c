@@ -104,7 +104,11 @@ static bool is_met(struct use use, enum server_wall wall)
 
 void server_walls_take(const struct world *world, struct server_walls *walls)
 {
-    uint32_t id = component_next(world, 0, KIND_SERVER);
+    server_walls_of(world, component_next(world, 0, KIND_SERVER), walls);
+}
+
+void server_walls_of(const struct world *world, uint32_t id, struct server_walls *walls)
+{
     *walls = (struct server_walls){.server = id};
     if (id == 0)
         return;
@@ -184,8 +188,10 @@ static const char *wall_name(const struct world *world, uint32_t id, enum server
                                                                          : names[wall][ko];
 }
 
-static void server_add(const struct world *world, uint32_t id, struct text *text, unsigned ko)
+void server_walls_add(const struct world *world, uint32_t id, struct text *text,
+                      enum language language)
 {
+    const unsigned ko = language == LANGUAGE_KO;
     static const char *const none[2] = {"  no wall was hit so far\n",
                                         "  아직 부딪힌 벽이 없습니다\n"};
     static const char *const first_was[2] = {"  hit first: ", "  처음 부딪힌 벽: "};
@@ -214,13 +220,4 @@ static void server_add(const struct world *world, uint32_t id, struct text *text
     text_add(text, ", ");
     clock_add(text, v->wall_ns[first], 3);
     text_add_char(text, '\n');
-}
-
-void server_walls_report(const struct world *world, struct text *text, enum language language)
-{
-    bool any = false;
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0; any = true)
-        server_add(world, id, text, language == LANGUAGE_KO);
-    if (!any)
-        text_add(text, language == LANGUAGE_KO ? "server가 없습니다\n" : "there is no server\n");
 }

@@ -3,6 +3,7 @@
  */
 #include <string.h>
 
+#include "sim/machine/cpu_use.h"
 #include "sim/net/protocol.h"
 #include "sim/net/way.h"
 #include "sim/store/query/query.h"
@@ -217,8 +218,18 @@ static bool is_cut_off(const struct world *world, uint32_t id, uint32_t master)
 }
 
 /* How far a replica is behind says more than what a fault would take. */
+/* Commands run on one core; a child that saves has another. */
+bool store_core_is_full(const struct world *world, uint32_t id)
+{
+    uint64_t of_child = child_active(world, id) ? CORE_FULL : 0;
+    return component_at(world, id)->up && process_cpu(world, id) >= CORE_FULL + of_child &&
+           process_works(world, id);
+}
+
 static const struct map_rows *store_on_map(struct world *world, uint32_t id)
 {
+    static const struct map_rows busy = {
+        {"CPU {cpu}: full", "CPU {cpu}: 가득 참"}, {"at risk", "위험"}, {"{at_risk}", "{at_risk}"}};
     static const struct map_rows running = {
         {"{keys} keys", "키 {keys}개"}, {"at risk", "위험"}, {"{at_risk}", "{at_risk}"}};
     static const struct map_rows down = {{"{keys} keys", "키 {keys}개"},
@@ -238,6 +249,8 @@ static const struct map_rows *store_on_map(struct world *world, uint32_t id)
     uint32_t master = store_at(world, id)->repl.master;
     if (!component_at(world, id)->up)
         return &down;
+    if (store_core_is_full(world, id))
+        return &busy;
     if (!metric_read(world, id, (unsigned)metric_find(&store_kind, "replica_lag"), &lag))
         return &running;
     return &replica[is_cut_off(world, id, master) ? CUT_OFF : lag.number == 0 ? LEVEL : BEHIND];
@@ -257,6 +270,7 @@ const struct kind store_kind = {.name = "store",
                                 .copy_of = store_copy_of,
                                 .file = store_file,
                                 .on_map = store_on_map,
+                                .is_full = store_core_is_full,
                                 .over_time = store_over_time,
                                 .en = "Redis 7.0 as a process: snapshots, append only log, memory.",
                                 .ko =

@@ -150,6 +150,8 @@ void store_key_value(struct text *text, struct world *world, uint32_t store, uin
 
 /* Has it as many clients as `maxclients` allows?  Then it refuses the next. */
 bool store_is_full(const struct world *world, uint32_t store);
+/* The one core that its commands run on had no rest in the last second. */
+bool store_core_is_full(const struct world *world, uint32_t store);
 
 extern const struct kind store_kind;
 

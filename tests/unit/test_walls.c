@@ -1,6 +1,7 @@
 /*
  * What a server says of itself: jstack, jcmd GC.heap_info, -Xlog:gc, and the report of its walls.
  */
+#include "sim/walls.h"
 #include "tests/unit/server_fixture.h"
 
 static char said[65536];
@@ -20,7 +21,7 @@ static const char *walls(struct world *world)
 {
     struct text text = TEXT(said);
     text_clear(&text);
-    server_walls_report(world, &text, LANGUAGE_EN);
+    walls_report.add(world, &text, LANGUAGE_EN);
     return said;
 }
 
@@ -157,6 +158,73 @@ static void the_kernel_s_killer_is_a_wall(void **unused)
     plain_close(world);
 }
 
+static void a_full_redis_reads_as_full(void **unused)
+{
+    (void)unused;
+    struct world *world = plain_open();
+    plain_say(world, "machine redis-1 cores=4");
+    plain_say(world, "machine app-1");
+    plain_say(world, "network latency=0.01ms");
+    plain_say(world, "add store cache on redis-1 maxclients=20");
+    plain_say(world, "add client c on app-1 to=cache op=get rate=1000/s connections=20");
+    plain_run_ms(world, 1500);
+    uint32_t cache = component_find(world, "cache");
+    assert_in_range(plain_metric(world, "cache.cpu"), 1, 5 * PERCENT_ONE);
+    assert_false(component_kind(world, cache)->is_full(world, cache));
+    plain_say(world, "set c rate=max");
+    plain_run_ms(world, 3000);
+    assert_in_range(plain_metric(world, "cache.cpu"), 99 * PERCENT_ONE, 100 * PERCENT_ONE);
+    assert_in_range(plain_metric(world, "redis-1.cpu"), 24 * PERCENT_ONE, 26 * PERCENT_ONE);
+    assert_true(component_kind(world, cache)->is_full(world, cache));
+    has(walls(world), "  full  the one core that a Redis uses\n");
+    has(said, "          20          20  full  clients (maxclients)\n");
+    plain_close(world);
+}
+
+static void long_work_counts_in_each_of_its_seconds(void **unused)
+{
+    (void)unused;
+    struct world *world = web_world("service=3s accept_cost=0ms alloc=0B",
+                                    "rate=max connections=2 think=1h timeout=1min start=500ms");
+    static const int64_t percents[] = {100, 200, 200, 100, 0};
+    for (unsigned i = 0; i < sizeof percents / sizeof *percents; i++) {
+        plain_run_ms(world, 1700 + 1000 * i);
+        assert_int_equal((plain_metric(world, "web.cpu") + 10000) / 20000 * 20, percents[i]);
+    }
+    plain_close(world);
+}
+
+static void pools_ports_and_cards_are_in_the_report(void **unused)
+{
+    (void)unused;
+    struct world *world = plain_open();
+    static const char *const lines[] = {
+        "machine a",
+        "machine b bandwidth=1Mbit",
+        "machine c ip_local_port_range=\"5000 5099\"",
+        "machine d",
+        "add postgres db on a max_connections=9",
+        "add server api on a calls=db maximumPoolSize=3 query_time=10s",
+        "add server web on a calls=api calls_connections=5 calls_timeout=1min",
+        "add balancer lb on c to=web maxconn=30 check=no",
+        "add client u on d to=lb op=http rate=100/s connections=40 timeout=1min",
+        "add server files on b response=100KB",
+        "add client v on d to=files op=http rate=20/s timeout=1min"};
+    for (unsigned i = 0; i < sizeof lines / sizeof *lines; i++)
+        plain_say(world, lines[i]);
+    plain_run_ms(world, 4000);
+    has(walls(world),
+        "           3           3  full  db: pool in use (maximumPoolSize); waiting: 2\n");
+    has(said, "           5           5  full  api: connections in use (calls_connections); "
+              "waiting: 25\n");
+    has(said, "           3           9        connections (max_connections)\n");
+    has(said, "          30          30  full  connections (maxconn)\n");
+    has(said, "          30         100        ports of its machine");
+    has(said, "          10       4,097        accept queue\n");
+    has(said, "  full  network card, out (bandwidth)");
+    plain_close(world);
+}
+
 static void without_a_server_there_are_no_walls(void **unused)
 {
     (void)unused;
@@ -176,6 +244,9 @@ int main(void)
         cmocka_unit_test(the_first_wall_is_said_with_its_time),
         cmocka_unit_test(the_heap_and_the_collector_are_walls),
         cmocka_unit_test(the_kernel_s_killer_is_a_wall),
+        cmocka_unit_test(a_full_redis_reads_as_full),
+        cmocka_unit_test(long_work_counts_in_each_of_its_seconds),
+        cmocka_unit_test(pools_ports_and_cards_are_in_the_report),
         cmocka_unit_test(without_a_server_there_are_no_walls),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,9 +1,11 @@
-/* Connections, threads, heap and CPU of a server, against what it has of them. */
+/* Connections, threads, heap and CPU of a server, and the core of a Redis, against what there is.
+ */
 #include "lab/screens/world/limits.h"
 
 #include <string.h>
 
 #define UNLIMITED 1000000000 /* and more */
+#define BUSY      50         /* percent of a core, from which on a Redis shows it */
 
 static void limit_add(struct stage *stage, struct limits *limits, const char *name, enum unit unit,
                       int64_t now, int64_t most)
@@ -31,7 +33,14 @@ void limits_take(struct stage *stage, const struct part *part, struct limits *li
         (struct table){.columns = {{0}, {.share = {4, 0, 1}}, {.right = true, .share = {0, 17, 0}}},
                        .rows = limits->rows,
                        .quiet = true};
-    if (!part || part->kind != KIND_SERVER || !part->rows || stage_is_dead(stage, 0, part))
+    if (!part || !part->rows || stage_is_dead(stage, 0, part))
+        return;
+    int64_t own =
+        part->kind == KIND_STORE ? look_number(look, part, "cpu") / (int64_t)PERCENT_ONE : 0;
+    if (own >= BUSY)
+        limit_add(stage, limits, stage_in(stage, "its one core", "코어 하나"), UNIT_PERCENT,
+                  own * (int64_t)PERCENT_ONE, 100 * (int64_t)PERCENT_ONE);
+    if (part->kind != KIND_SERVER)
         return;
     const char *wall = part->rows->second[LANGUAGE_EN];
     const char *threads = strstr(wall, "{loops}")        ? "loops"

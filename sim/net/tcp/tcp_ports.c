@@ -292,6 +292,13 @@ void tcp_port_forget(struct world *world, uint32_t index)
         port_note(world, set, port, 0);
 }
 
+uint32_t tcp_ports_all(const struct world *world, uint32_t machine)
+{
+    uint32_t range[2];
+    range_read(world, machine, range);
+    return range[1] - range[0] + 1;
+}
+
 uint32_t tcp_ports_free(const struct world *world, uint32_t machine)
 {
     uint32_t range[2], most = 0;

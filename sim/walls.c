@@ -1,0 +1,344 @@
+/* The walls of all kinds, and the table of `report walls`.  A server keeps more about its own:
+ * sim/server/walls.c. */
+#include "sim/walls.h"
+
+#include "sim/machine/cpu_use.h"
+#include "sim/machine/machine.h"
+#include "sim/net/tcp/tcp_inside.h"
+#include "sim/pool/view.h"
+#include "sim/server/server_state.h"
+#include "sim/store/store.h"
+
+#define ALL  (100 * PERCENT_ONE)
+#define NONE UINT64_MAX
+
+/* A wall that a kind's metrics and one of its parameters tell all about. */
+static const struct row {
+    enum kind_id kind; /* of databases: KIND_POSTGRES */
+    const char *used;
+    const char *setting; /* its limit, unless `used` is a share of time */
+    const char *waiting, *refused;
+    const char *words[LANGUAGES];
+} rows[] = {
+    /* clang-format off */
+    {KIND_MACHINE, "cpu", "cores", NULL, NULL, {"all its cores over the last second", "지난 1초 동안의 전체 코어"}},
+    {KIND_MACHINE, "ram_used", "ram", NULL, "oom_kills", {"memory (ram)", "메모리(ram)"}},
+    {KIND_MACHINE, "disk_busy", WALL_DISK, NULL, NULL, {"disk at work", "디스크 사용률"}},
+    {KIND_MACHINE, "disk_used", "disk-size", NULL, NULL, {"disk space (disk-size)", "디스크 공간(disk-size)"}},
+    {KIND_MACHINE, "network_transmit_busy", "bandwidth", NULL, "network_transmit_drop", {"network card, out (bandwidth)", "네트워크 카드 송신(bandwidth)"}},
+    {KIND_MACHINE, "network_receive_busy", "bandwidth", NULL, "network_receive_drop", {"network card, in (bandwidth)", "네트워크 카드 수신(bandwidth)"}},
+    {KIND_STORE, "connected_clients", "maxclients", NULL, "rejected_connections", {"clients (maxclients)", "클라이언트(maxclients)"}},
+    {KIND_STORE, "used_memory", "maxmemory", NULL, NULL, {"memory (maxmemory)", "메모리(maxmemory)"}},
+    {KIND_BALANCER, "connections", "maxconn", NULL, NULL, {"connections (maxconn)", "연결 수(maxconn)"}},
+    {KIND_WORKER, "busy", "threads", "lag", NULL, {"threads busy (threads)", "일하는 스레드(threads)"}},
+    {KIND_RABBITMQ, "ready", "max-length", NULL, "dropped", {"messages in its queue (max-length)", "큐의 메시지(max-length)"}},
+    {KIND_POSTGRES, "connections", "max_connections", NULL, "rejected_connections", {"connections (max_connections)", "커넥션(max_connections)"}},
+    {KIND_PGBOUNCER, "connections", "max_client_conn", NULL, "rejected_connections", {"clients (max_client_conn)", "클라이언트(max_client_conn)"}},
+    {KIND_PGBOUNCER, "sv_active", "default_pool_size", "cl_waiting", "query_wait_timeouts", {"connections in use (default_pool_size)", "사용 중인 커넥션(default_pool_size)"}},
+    /* clang-format on */
+};
+
+struct list {
+    const struct world *world;
+    uint32_t id;
+    struct wall_sight *at;
+    unsigned count;
+};
+
+static bool has_metric(const struct list *list, const char *name, struct value *value)
+{
+    int row = name ? metric_find(component_kind(list->world, list->id), name) : -1;
+    /* Reading a metric changes nothing. */
+    return row >= 0 &&
+           metric_read((struct world *)(uintptr_t)list->world, list->id, (unsigned)row, value);
+}
+
+static uint64_t number_of(const struct list *list, const char *metric)
+{
+    struct value value;
+    return has_metric(list, metric, &value) ? (uint64_t)value.number : 0;
+}
+
+/* 0: the kind has no such parameter. */
+static uint64_t setting_of(const struct list *list, const char *name)
+{
+    int row = parameter_find(component_kind(list->world, list->id), name);
+    return row < 0 ? 0 : parameter_get(list->world, list->id, (unsigned)row);
+}
+
+static struct wall_sight *add(struct list *list, struct wall_sight sight)
+{
+    struct wall_sight *to =
+        &list->at[list->count < WALL_SIGHTS_MOST ? list->count++ : list->count - 1];
+    *to = sight;
+    to->of = sight.of ? sight.of : "";
+    to->full = sight.used >= (sight.unit == UNIT_PERCENT ? CORE_FULL : sight.limit);
+    return to;
+}
+
+static bool is_database(unsigned kind)
+{
+    return kind == KIND_POSTGRES || kind == KIND_MYSQL || kind == KIND_MARIADB;
+}
+
+static void table_take(struct list *list)
+{
+    unsigned kind = component_at(list->world, list->id)->kind;
+    for (const struct row *row = rows; row < rows + sizeof rows / sizeof *rows; row++) {
+        struct value used;
+        if (row->kind != (is_database(kind) ? KIND_POSTGRES : kind) ||
+            !has_metric(list, row->used, &used))
+            continue;
+        uint64_t limit = used.unit == UNIT_PERCENT ? ALL : setting_of(list, row->setting);
+        if (limit == 0) /* none is set */
+            continue;
+        struct wall_sight *sight =
+            add(list, (struct wall_sight){.words = row->words,
+                                          .setting = row->setting,
+                                          .used = (uint64_t)used.number,
+                                          .limit = limit,
+                                          .unit = used.unit,
+                                          .waiting = number_of(list, row->waiting),
+                                          .refused = number_of(list, row->refused)});
+        if (row->waiting)
+            sight->full = sight->full && sight->waiting != 0;
+        else if (is_database(kind))
+            sight->full = sight->used + setting_of(list, "superuser_reserved_connections") >= limit;
+    }
+}
+
+static void locks_take(struct list *list)
+{
+    static const char *const words[] = {"sessions at work; those that wait want a lock",
+                                        "실행 중인 세션; 대기는 락을 기다리는 수"};
+    add(list, (struct wall_sight){.words = words,
+                                  .setting = WALL_LOCKS,
+                                  .used = number_of(list, "active"),
+                                  .limit = NONE,
+                                  .waiting = number_of(list, "waiting"),
+                                  .refused = number_of(list, "lock_timeouts")})
+        ->full = number_of(list, "waiting") > 1;
+}
+
+static void core_take(struct list *list)
+{
+    static const char *const words[] = {"the one core that a Redis uses", "Redis가 쓰는 코어 하나"};
+    struct value used;
+    if (has_metric(list, "cpu", &used))
+        add(list, (struct wall_sight){.words = words,
+                                      .setting = WALL_ONE_CORE,
+                                      .used = (uint64_t)used.number,
+                                      .limit = ALL,
+                                      .unit = UNIT_PERCENT})
+            ->full = store_core_is_full(list->world, list->id);
+}
+
+static void ports_take(struct list *list)
+{
+    static const char *const words[] = {"ports of its machine to one server (ip_local_port_range)",
+                                        "서버 하나로 나가는 포트(ip_local_port_range)"};
+    uint32_t machine = component_at(list->world, list->id)->machine;
+    uint32_t all = tcp_ports_all(list->world, machine);
+    add(list, (struct wall_sight){.words = words,
+                                  .setting = "ip_local_port_range",
+                                  .used = all - tcp_ports_free(list->world, machine),
+                                  .limit = all});
+}
+
+static void accept_queue_take(struct list *list)
+{
+    static const char *const words[] = {"accept queue", "accept 큐"};
+    if (tcp_listening(list->world, list->id)) /* one more than the backlog fits */
+        add(list, (struct wall_sight){.words = words,
+                                      .setting = "acceptCount",
+                                      .used = tcp_accept_queue(list->world, list->id),
+                                      .limit = tcp_backlog(list->world, list->id) + 1ull});
+}
+
+static void server_take(struct list *list)
+{
+    static const char *const settings[WALLS] = {[WALL_CONNECTIONS] = "maxConnections",
+                                                [WALL_FILES] = "nofile",
+                                                [WALL_THREADS] = "maxThreads",
+                                                [WALL_GC] = "heap",
+                                                [WALL_HEAP] = "heap"};
+    struct server_walls walls;
+    server_walls_of(list->world, list->id, &walls);
+    for (unsigned i = 0; i < WALLS; i++)
+        if (settings[i])
+            add(list, (struct wall_sight){.setting = i == WALL_THREADS && walls.loops ? "loops"
+                                                                                      : settings[i],
+                                          .used = walls.of[i].used,
+                                          .limit = walls.of[i].limit,
+                                          .unit = walls.of[i].unit})
+                ->full = walls.of[i].full;
+}
+
+static void calls_take(struct list *list)
+{
+    static const char *const words[] = {"connections in use (calls_connections)",
+                                        "사용 중인 연결(calls_connections)"};
+    const struct call *calls = server_of(list->world, list->id)->calls;
+    for (const struct call *call = calls; call < calls + POOLS; call++) {
+        if (call->as.sql || (call->line_count == 0 && call->calling.count == 0))
+            continue;
+        const char *of = call == calls + POOL_BUS        ? "bus"
+                         : call == calls + POOL_SESSIONS ? "sessions"
+                         : call == calls + POOL_CACHE    ? "cache"
+                                                         : call->as.name;
+        struct wall_sight *sight =
+            add(list, (struct wall_sight){.words = words,
+                                          .setting = "calls_connections",
+                                          .of = of,
+                                          .used = call->line_count - call->line_idle,
+                                          .limit = call->as.connections,
+                                          .waiting = call->calling.count});
+        sight->full = sight->full && sight->waiting != 0;
+    }
+}
+
+static void pools_take(struct list *list)
+{
+    static const char *const words[] = {"pool in use (maximumPoolSize)",
+                                        "사용 중인 커넥션 풀(maximumPoolSize)"};
+    struct pool_sight pool;
+    for (uint32_t i = 0; pool_sight(list->world, list->id, i, &pool); i++) {
+        if (pool.database == 0)
+            continue;
+        struct wall_sight *sight =
+            add(list, (struct wall_sight){.words = words,
+                                          .setting = "maximumPoolSize",
+                                          .of = component_at(list->world, pool.database)->name,
+                                          .used = pool.active,
+                                          .limit = pool.size != 0 ? pool.size : NONE,
+                                          .waiting = pool.waiting});
+        sight->full = sight->full && sight->waiting != 0;
+    }
+}
+
+unsigned walls_of_part(const struct world *world, uint32_t id,
+                       struct wall_sight sights[WALL_SIGHTS_MOST])
+{
+    struct list list = {world, id, sights, 0};
+    unsigned kind = component_at(world, id)->kind;
+    if (!component_at(world, id)->up)
+        return 0;
+    if (kind == KIND_STORE)
+        core_take(&list);
+    table_take(&list);
+    if (is_database(kind))
+        locks_take(&list);
+    if (kind == KIND_BALANCER || kind == KIND_CLIENT)
+        ports_take(&list);
+    if (kind == KIND_SERVER) {
+        server_take(&list);
+        calls_take(&list);
+    }
+    if (pools_are_in(world, id))
+        pools_take(&list);
+    accept_queue_take(&list);
+    return list.count;
+}
+
+/* --- the table -------------------------------------------------------------------------------- */
+
+#define CELLS 12
+
+static void cell_add(struct text *text, uint64_t number, uint32_t unit, const char *none)
+{
+    char words[40];
+    struct text said = TEXT(words);
+    text_clear(&said);
+    if (none)
+        text_add(&said, none);
+    else
+        value_add_screen(&said, &(struct value){.unit = unit, .number = (int64_t)number});
+    for (size_t used = said.used; used < CELLS; used++)
+        text_add_char(text, ' ');
+    text_add(text, words);
+}
+
+static void sight_add(struct text *text, const struct wall_sight *sight, enum language language)
+{
+    bool ko = language == LANGUAGE_KO;
+    cell_add(text, sight->used, sight->unit, NULL);
+    cell_add(text, sight->limit, sight->unit, sight->limit == NONE ? "unlimited" : NULL);
+    text_add(text, !sight->full ? "        " : ko ? "  가득  " : "  full  ");
+    text_add(text, sight->of);
+    text_add(text, sight->of[0] ? ": " : "");
+    text_add(text, sight->words[language]);
+    if (sight->waiting != 0) {
+        text_add(text, ko ? "; 대기 " : "; waiting: ");
+        text_add_grouped(text, sight->waiting);
+    }
+    if (sight->refused != 0) {
+        text_add(text, ko ? "; 지금까지 실패 " : "; failed so far: ");
+        text_add_grouped(text, sight->refused);
+    }
+    text_add_char(text, '\n');
+}
+
+static void part_add(const struct world *world, uint32_t id, struct text *text,
+                     enum language language)
+{
+    struct wall_sight sights[WALL_SIGHTS_MOST];
+    unsigned count = walls_of_part(world, id, sights);
+    if (component_at(world, id)->kind == KIND_SERVER) {
+        server_walls_add(world, id, text, language);
+    } else if (count != 0) {
+        text_add(text, component_at(world, id)->name);
+        text_add_char(text, '\n');
+    }
+    if (count != 0)
+        text_add(text, language == LANGUAGE_KO ? "        사용        한도\n"
+                                               : "        used       limit\n");
+    for (unsigned i = 0; i < count; i++)
+        if (sights[i].words)
+            sight_add(text, &sights[i], language);
+}
+
+static void walls_add(const struct world *world, struct text *text, enum language language)
+{
+    static const enum role order[] = {ROLE_SERVICE, ROLE_USER, ROLE_GROUND};
+    size_t before = text->used;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        part_add(world, id, text, language);
+    for (unsigned i = 0; i < sizeof order / sizeof *order; i++)
+        for (uint32_t id = 0; (id = component_next_in(world, id, order[i])) != 0;)
+            if (component_at(world, id)->kind != KIND_SERVER)
+                part_add(world, id, text, language);
+    if (text->used == before)
+        text_add(text, language == LANGUAGE_KO ? "server가 없습니다\n" : "there is no server\n");
+}
+
+static const char *const given_away[] = {"connections",
+                                         "accepted",
+                                         "threads_busy",
+                                         "queued",
+                                         "heap_live",
+                                         "heap_used",
+                                         "gc_count",
+                                         "cpu",
+                                         "ram_used",
+                                         "disk_busy",
+                                         "connected_clients",
+                                         "used_memory",
+                                         "pool_active",
+                                         "pool_pending",
+                                         "busy",
+                                         "lag",
+                                         "waiting",
+                                         "active",
+                                         "sv_active",
+                                         "cl_waiting",
+                                         "ready",
+                                         "free_ports",
+                                         "rejected_connections",
+                                         NULL};
+
+const struct kind_report walls_report = {"walls",
+                                         "how near each part and machine is to its limits",
+                                         "부품과 머신마다 한계에 얼마나 가까운지",
+                                         walls_add,
+                                         given_away,
+                                         NULL};
