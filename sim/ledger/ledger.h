@@ -74,6 +74,8 @@ struct ledger_keeper {
     bool (*takes_writes)(const struct world *world, uint32_t id); /* would it take one now? */
     /* Full sums of its own books (tests): false and a word of what differs. */
     bool (*check)(const struct world *world, uint32_t member, struct text *why);
+    /* It says at a crash what is gone, not at the next start. */
+    bool loses_at_crash;
 };
 
 /* --- for who writes ------------------------------------------------------------------------- */

@@ -116,7 +116,7 @@ static void totals_add(const struct world *world, const struct ledger_account *a
     totals->losses.lost += lost;
     totals->unacked_kept += sums.unacked_kept;
     totals->duplicated += sums.duplicated;
-    if (authority != 0 && member_at(world, authority)->answers == 0)
+    if (authority != 0 && ledger_is_out_of_reach(world, account, authority))
         totals->losses.unreachable += account->acked - lost - sums.done;
     else
         totals->losses.unreachable += sums.away;

@@ -175,17 +175,20 @@ void ledger_left(struct world *world, uint32_t id)
     }
 }
 
-/* A member that is down and has lost its disk will not answer for the writes: until its client
- * goes elsewhere, the copy that runs and has most of them does. */
+/* A member that is down and has lost its disk, or the end of its log: until it is back or its
+ * client goes elsewhere, the copy that runs and has most of the writes answers for them. */
 static uint32_t member_or_heir(const struct world *world, const struct ledger_account *account)
 {
     uint32_t from = account->member, heir = from;
     if (from == 0 || member_at(world, from)->answers != 0)
         return from;
     const struct ledger_sums own = account_sums(world, account, from);
-    if (own.there != 0 || own.lost[LOST_DISK] == 0)
+    bool burnt = own.there == 0 && own.lost[LOST_DISK] != 0;
+    bool crashed = member_keeper(world, from)->loses_at_crash &&
+                   own.lost[LOST_POWER] + own.lost[LOST_KILL] != 0;
+    if (!burnt && !crashed)
         return from;
-    uint64_t most = 0;
+    uint64_t most = own.there;
     for (uint32_t i = member_at(world, from)->next; i != from; i = member_at(world, i)->next) {
         uint64_t there = account_sums(world, account, i).there;
         if (member_at(world, i)->answers != 0 && there > most) {
@@ -209,4 +212,14 @@ uint32_t ledger_authority(const struct world *world, const struct ledger_account
         account->left != 0 && is_master(world, from) &&
         account_sums(world, account, from).there > account_sums(world, account, reached).there;
     return kept ? from : reached;
+}
+
+bool ledger_is_out_of_reach(const struct world *world, const struct ledger_account *account,
+                            uint32_t authority)
+{
+    if (member_at(world, authority)->answers == 0)
+        return true;
+    return authority != account->member && account->member != 0 &&
+           member_keeper(world, account->member)->loses_at_crash &&
+           member_reached(world, account) != authority;
 }

@@ -236,4 +236,5 @@ const struct ledger_keeper sql_keeper = {.fate = fate,
                                          .place = place,
                                          .taker = taker,
                                          .takes_writes = takes_writes,
-                                         .check = check};
+                                         .check = check,
+                                         .loses_at_crash = true};
