@@ -402,7 +402,7 @@ static void wrong_clients_are_errors(void **unused)
         enum error_id id;
         unsigned word;
     } wrong[] = {
-        {"add client c on app-1 op=http via=cache", ERROR_CLIENT_NOWHERE, 4},
+        {"add client c on app-1 op=http via=cache", ERROR_CLIENT_NOWHERE, 6},
         {"add client c on app-1 rate=5/s to=nobody", ERROR_NOTHING_NAMED, 6},
         {"add client c on app-1 to=redis-1", ERROR_CLIENT_NO_STORE, 5},
         {"add client c on app-1 to=cache connections=0", ERROR_OUT_OF_RANGE, 6},
