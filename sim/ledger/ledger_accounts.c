@@ -162,6 +162,9 @@ struct ledger_kept ledger_kept_by(const struct world *world, uint32_t id)
         kept.acked += account->acked;
     }
     kept.losses = totals.losses;
+    if (member != 0 && member_at(world, member)->answers != 0 &&
+        member_keeper(world, member)->loses_at_crash)
+        kept.losses.unreachable = 0; /* a copy knows what it has, also before clients go there */
     kept.kin = member == 0 ? 0 : member_at(world, member)->kin;
     return kept;
 }
