@@ -1,7 +1,9 @@
-/* The table of what authors write: lessons, and incidents to be on call for. */
+/* The table of what authors write: lessons, incidents to be on call for, and briefs. */
+#include "lab/brief/brief.h"
 #include "lab/incident/authoring.h"
 #include "lab/lesson/authoring.h"
 
 const struct authored authored[] = {{"incident", SHELF_ON_CALL, incident_is_folder, incident_check},
+                                    {"brief", SHELF_BRIEFS, brief_is_folder, brief_check},
                                     {"lesson", SHELF_LESSONS, NULL, lesson_check},
                                     {.name = NULL}};

@@ -33,6 +33,11 @@ int lab_serve_command(int argc, char **argv, enum language language);
 /* Lessons, worlds and incidents, a line each: its kind, its name, its title. */
 int list_command(int argc, char **argv, enum language language);
 
+void list_briefs(enum language language); /* the same of the briefs alone */
+
+/* A design brief: on the screen, as lines, or with a design in its trials. */
+int brief_command(int argc, char **argv, enum language language);
+
 /* Adds where lessons, settings, metrics and errors speak of these words, in this language or else
  * in the other one.  False: nowhere. */
 bool look_up(const char *words, struct text *to, enum language language);

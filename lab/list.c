@@ -7,6 +7,7 @@
 
 #include "lab/screens/sandbox/worlds.h"
 #include "lab/batch/batch.h"
+#include "lab/brief/brief.h"
 #include "lab/canvas/canvas.h"
 #include "lab/oncall/shelf.h"
 #include "lab/places/places.h"
@@ -18,6 +19,7 @@
 static const char *const kinds[SHELVES][LANGUAGES] = {
     [SHELF_LESSONS] = {[LANGUAGE_EN] = "lesson", [LANGUAGE_KO] = "강의"},
     [SHELF_ON_CALL] = {[LANGUAGE_EN] = "incident", [LANGUAGE_KO] = "장애"},
+    [SHELF_BRIEFS] = {[LANGUAGE_EN] = "brief", [LANGUAGE_KO] = "설계"},
     [SHELF_WORLDS] = {[LANGUAGE_EN] = "world", [LANGUAGE_KO] = "세계"}};
 
 static void put_column(const char *words, int cells)
@@ -95,6 +97,23 @@ static void put_incidents(enum language language)
         put(SHELF_ON_CALL, offers[i].id, offers[i].sentence[language], offers[i].own, language);
 }
 
+void list_briefs(enum language language)
+{
+    uint32_t count;
+    struct content *briefs = places_list(SHELF_BRIEFS, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        char words[1024];
+        struct text why = TEXT(words);
+        struct brief *brief = brief_open(briefs[i].path, language, &why);
+        if (brief)
+            put(SHELF_BRIEFS, brief->id, brief->text[language].title, briefs[i].own, language);
+        else
+            fprintf(stderr, "%s\n", words);
+        brief_close(brief);
+    }
+    places_free(briefs, count);
+}
+
 int list_command(int argc, char **argv, enum language language)
 {
     if (argc > 1)
@@ -102,5 +121,6 @@ int list_command(int argc, char **argv, enum language language)
     put_lessons(language);
     put_worlds(language);
     put_incidents(language);
+    list_briefs(language);
     return batch_flush(STATUS_HELD, language);
 }

@@ -28,7 +28,7 @@ enum brief_section {
     SECTIONS
 };
 
-enum brief_each { EACH_ONCE, EACH_MACHINE, EACH_SERVER };
+enum brief_each { EACH_ONCE, EACH_MACHINE, EACH_SERVER, EACH_KIND };
 
 struct brief_need {
     char *words[LANGUAGES];
@@ -44,7 +44,8 @@ struct brief_need {
 struct brief_trial {
     char *title[LANGUAGES];
     enum brief_each each;
-    char *lines; /* without need and miss, with EACH */
+    char kind[16]; /* the word behind each=: server, worker, database */
+    char *lines;   /* without need and miss, with EACH */
     uint32_t line;
     uint64_t end_ns;
 };
@@ -54,16 +55,22 @@ struct brief {
     char *folder;
     char *world; /* the text of world.lab */
     uint32_t minutes;
-    uint64_t budget;  /* a month, in won or in dollars */
+    uint64_t budget;  /* a month, in won or in cents */
     char currency[4]; /* "KRW" or "USD" */
     char *yours;      /* settings of the given clients that a design may change, with blanks */
-    char *given;      /* further settings that it may not; "" none */
+    char *given;      /* further parts and settings that it may not; "" none */
+    char *gives;      /* the names of all given parts and of their machines */
     char *cheaper;    /* the file of a known design, in `folder`; NULL: none */
     struct lesson_text text[LANGUAGES]; /* title, asks, blocks */
     struct brief_trial trials[BRIEF_TRIALS];
     struct brief_need needs[BRIEF_NEEDS];
     uint32_t trial_count, need_count;
 };
+
+static inline bool brief_is_in_won(const struct brief *brief)
+{
+    return brief->currency[0] == 'K';
+}
 
 bool brief_is_folder(const char *path);
 /* The folder that a word names: a path, or a name.  The caller frees; NULL: none. */
@@ -88,7 +95,9 @@ bool brief_allows(const struct brief *brief, const char *design, enum language l
 /* A trial with one part in the place of EACH. */
 struct brief_run {
     uint32_t trial;
-    char part[NAME_BYTES]; /* "" of EACH_ONCE */
+    char part[NAME_BYTES];              /* "" of EACH_ONCE */
+    char fault[24], broken[NAME_BYTES]; /* its last fault so far: power-cut, redis-1; "" none */
+    uint64_t fault_ns;                  /* of its first */
     uint64_t now_ns, end_ns;
     bool done;
     uint64_t broke_ns; /* the first second from which a need did not hold; TIME_NEVER: none so far.
@@ -108,11 +117,13 @@ struct brief_result {
     bool done, passed;
     uint64_t cost; /* a month, in the brief's currency */
     uint32_t machines;
+    char too_large[NAME_BYTES]; /* a machine that has no price; "" none */
     bool within_budget;
     uint32_t held, of;                                 /* the budget is one of them */
     struct brief_finding needs[BRIEF_NEEDS];           /* as brief->needs */
     struct brief_run runs[BRIEF_TRIALS * BRIEF_PARTS]; /* trial by trial */
     uint32_t run_count;
+    uint32_t left_out; /* the first line of the design with a fault of its own; 0: none */
 };
 
 struct brief_options {
@@ -138,6 +149,10 @@ void brief_trying_close(struct brief_trying *trying);
 
 /* The script of a world that goes as this run does.  The caller frees; NULL: refused. */
 char *brief_replay(const struct brief *brief, const char *design, const struct brief_run *run);
+
+/* `outage check`: lines "FILE:LINE:COLUMN: ..." to `say`; how many failed. */
+uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
+                     void (*say)(void *user, const char *line), void *user);
 
 /* --- in words --------------------------------------------------------------------------------- */
 

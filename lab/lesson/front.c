@@ -19,23 +19,33 @@ static enum error_id front_error(const struct reading *reading)
     return reading->form ? reading->form->front : ERROR_LESSON_FRONT;
 }
 
+/* NULL: this form has no such key. */
+static struct front_line *line_of_key(struct reading *reading, const char *name)
+{
+    const struct reading_more *more = reading->more;
+    unsigned keys = more ? FRONT_VIEW : reading->form ? FRONT_MINUTES : FRONT_KEYS;
+    for (unsigned i = 0; i < keys; i++)
+        if (strcmp(lesson_front_keys[i], name) == 0)
+            return &reading->to->front[i];
+    for (unsigned i = 0; more && more->keys[i]; i++)
+        if (strcmp(more->keys[i], name) == 0)
+            return &more->lines[i];
+    return NULL;
+}
+
 static bool line_read(struct reading *reading, const char *line, size_t bytes, uint32_t number)
 {
     const char *colon = memchr(line, ':', bytes);
     char name[32];
     struct text key = TEXT(name);
-    unsigned i = 0;
     text_clear(&key);
     text_add_bytes(&key, line, colon ? (size_t)(colon - line) : bytes);
     if (strspn(name, " \t") == strlen(name) || name[0] == '#')
         return true;
-    while (i < FRONT_KEYS && strcmp(lesson_front_keys[i], name) != 0)
-        i++;
-    bool other = reading->form && i != FRONT_ID && i != FRONT_TITLE;
-    if (!colon || i == FRONT_KEYS || other)
+    struct front_line *to = colon ? line_of_key(reading, name) : NULL;
+    if (!to)
         return reading_fail(reading, number, 1,
                             reading->form ? reading->form->front : ERROR_LESSON_KEY, name, NULL);
-    struct front_line *to = &reading->to->front[i];
     if (to->words)
         return reading_fail(reading, number, 1, ERROR_LESSON_TWICE, name, NULL);
     const char *value = colon + 1, *end = line + bytes;

@@ -52,7 +52,11 @@ bool reading_fail(struct reading *reading, uint32_t line, uint32_t column, enum 
     text_add_char(reading->why, ':');
     text_add_u64(reading->why, column);
     text_add(reading->why, ": ");
-    error_add(reading->why, &error, reading->language);
+    const char *own = reading->more ? reading->more->sentence(id, reading->language) : NULL;
+    if (own)
+        text_add_template(reading->why, own, (const char *const[4]){a, b});
+    else
+        error_add(reading->why, &error, reading->language);
     return false;
 }
 
@@ -179,24 +183,26 @@ static bool text_read(struct lesson *lesson, const char *folder, enum language w
     return true;
 }
 
+bool reading_text(struct reading *reading, const char *source)
+{
+    struct lesson_text *to = reading->to;
+    to->path = strdup(reading->path);
+    reading->source = to->source = strdup(source);
+    for (unsigned step = 0; step < STEP_COUNT; step++)
+        to->part_count[step] = 1;
+    if (!to->path || !to->source)
+        return reading_fail(reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
+    plain_lines(to->source);
+    const char *body = reading_front(reading);
+    return body && reading_markdown(reading, body);
+}
+
 bool lesson_text_read(struct lesson_text *to, const char *path, const char *source,
                       const struct lesson_form *form, enum language language, struct text *why)
 {
-    to->path = strdup(path);
-    to->source = strdup(source);
-    for (unsigned step = 0; step < STEP_COUNT; step++)
-        to->part_count[step] = 1;
-    struct reading reading = {.path = path,
-                              .source = to->source,
-                              .language = language,
-                              .form = form,
-                              .to = to,
-                              .why = why};
-    if (!to->path || !to->source)
-        return reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
-    plain_lines(to->source);
-    const char *body = reading_front(&reading);
-    return body && reading_markdown(&reading, body);
+    struct reading reading = {
+        .path = path, .language = language, .form = form, .to = to, .why = why};
+    return reading_text(&reading, source);
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */

@@ -6,13 +6,28 @@
 
 #include "lab/lesson/lesson.h"
 
+struct reading;
+
+/* What a form has beyond its headings. */
+struct reading_more {
+    const char *const *keys;  /* further ones of the front matter; ends with NULL */
+    struct front_line *lines; /* one for each of them */
+    /* Takes a `lab` fence, which begins in `line` with `info`.  False: it has failed. */
+    bool (*fence)(struct reading *reading, unsigned heading, const char *info, char *lines,
+                  uint32_t line);
+    /* Its own sentence for an error, with {0}; NULL: the usual one. */
+    const char *(*sentence)(enum error_id id, enum language language);
+    void *user;
+};
+
 /* One file that is being read.  `why` gets "FILE:LINE:COLUMN: ..." once. */
 struct reading {
     const char *path;
     const char *source; /* all of the file, NUL-ended */
     enum language language;
-    struct lesson *lesson;          /* front matter goes there; NULL: it is no lesson's */
-    const struct lesson_form *form; /* NULL: a lesson's */
+    struct lesson *lesson;           /* front matter goes there; NULL: it is no lesson's */
+    const struct lesson_form *form;  /* NULL: a lesson's */
+    const struct reading_more *more; /* may be NULL */
     struct lesson_text *to;
     struct text *why;
     bool failed;
@@ -22,6 +37,9 @@ struct reading {
 /* Writes the place and the sentence of an error once; returns false. */
 bool reading_fail(struct reading *reading, uint32_t line, uint32_t column, enum error_id id,
                   const char *a, const char *b);
+
+/* All of a text out of memory, into reading->to, which keeps a copy of it and of the path. */
+bool reading_text(struct reading *reading, const char *source);
 
 /* The front matter: where the body begins, NULL with the error (front.c). */
 const char *reading_front(struct reading *reading);

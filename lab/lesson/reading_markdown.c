@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum fence { FENCE_NONE, FENCE_CODE, FENCE_LAB, FENCE_WORLD };
+enum fence { FENCE_NONE, FENCE_CODE, FENCE_LAB, FENCE_WORLD, FENCE_OF_FORM };
 
 struct walk {
     struct reading *reading;
@@ -102,9 +102,9 @@ static int enter_block(MD_BLOCKTYPE type, void *detail, void *user)
                    (info->size == 3 || info->text[3] == ' ');
         bool world = lab && info->size == strlen("lab world") &&
                      memcmp(info->text, "lab world", info->size) == 0;
-        if (walk->reading->form)
-            world = lab = false;
         walk->fence = world ? FENCE_WORLD : lab ? FENCE_LAB : FENCE_CODE;
+        if (walk->reading->form)
+            walk->fence = lab && walk->reading->more ? FENCE_OF_FORM : FENCE_CODE;
         words_clear(walk);
         break;
     }
@@ -157,6 +157,18 @@ static bool fence_lines(struct walk *walk)
     return true;
 }
 
+static bool fence_hand_over(struct walk *walk, const MD_ATTRIBUTE *info)
+{
+    uint32_t line = line_of(walk, info->text);
+    char *words = strndup(info->text, info->size);
+    if (!line) /* it has an escape */
+        line = walk->line ? walk->line - 1 : walk->place_line;
+    bool ok = words && words_add(walk, "", 0) &&
+              walk->reading->more->fence(walk->reading, walk->step, words, walk->words, line);
+    free(words);
+    return ok;
+}
+
 /* A heading of the second level is a step, one of the third a part of it; there are no others. */
 static bool heading_end(struct walk *walk)
 {
@@ -195,7 +207,6 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
 {
     struct walk *walk = user;
     bool ok = true;
-    (void)detail;
     switch (type) {
     case MD_BLOCK_H:
         ok = heading_end(walk);
@@ -208,6 +219,8 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
         line_ends_trim(walk);
         if (walk->fence == FENCE_LAB && walk->used)
             ok = fence_lines(walk);
+        else if (walk->fence == FENCE_OF_FORM)
+            ok = fence_hand_over(walk, &((MD_BLOCK_CODE_DETAIL *)detail)->info);
         else if (walk->fence == FENCE_WORLD)
             ok = block_end(walk, BLOCK_WORLD);
         else

@@ -1,0 +1,329 @@
+/* outage brief [NAME] [DESIGN]: the list of briefs, one of them, or a design in its trials. */
+#include "lab/lab.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/batch/batch.h"
+#include "lab/batch/manual.h"
+#include "lab/brief/brief.h"
+#include "lab/export/json.h"
+#include "lab/places/places.h"
+#include "sim/engine/need.h"
+
+#define LINE_BYTES 8192
+
+struct asked {
+    struct brief_options options;
+    bool json, plain, replay;
+};
+
+static bool option_take(void *user, const struct manual_row *option, const char *value)
+{
+    struct asked *asked = user;
+    struct error error;
+    uint64_t number = 0;
+    if (value && !value_parse(value, UNIT_COUNT, NULL, &number, &error)) {
+        char name[32];
+        snprintf(name, sizeof name, "--%s", option->name);
+        batch_error(name, NULL, &error, asked->options.language);
+        return false;
+    }
+    asked->json = asked->json || option->letter == 'j';
+    asked->plain = asked->plain || option->letter == 'l';
+    if (option->letter == 's')
+        asked->options.seed = number;
+    if (option->letter == 'n')
+        asked->options.jobs = number > UINT16_MAX ? UINT16_MAX : (unsigned)number;
+    asked->replay = asked->replay || option->letter == 'r';
+    return true;
+}
+
+/* --- the brief -------------------------------------------------------------------------------- */
+
+static void line_put(const char *before, const char *words)
+{
+    char line[LINE_BYTES] = "";
+    struct text text = TEXT(line);
+    lesson_plain(&text, words, words + strlen(words));
+    language_clean(&text, 0);
+    printf("%s%s\n", before, line);
+}
+
+static void section_put(const struct brief *brief, enum brief_section section,
+                        enum language language)
+{
+    const struct lesson_text *text = &brief->text[language];
+    for (uint32_t i = 0; i < text->block_count[section]; i++) {
+        const struct block *block = &text->blocks[section][i];
+        bool item = block->kind == BLOCK_ITEM;
+        if (!item || i == 0)
+            putchar('\n');
+        line_put(item ? "- " : "", block->words);
+    }
+}
+
+static void brief_put(const struct brief *brief, const char *word, enum language language)
+{
+    char line[200] = "";
+    struct text budget = TEXT(line);
+    bool ko = language == LANGUAGE_KO;
+    line_put("", brief->text[language].title);
+    section_put(brief, SECTION_BRIEF, language);
+    brief_budget_add(&budget, brief, language);
+    printf("\n%s\n", line);
+    for (uint32_t i = 0; i < brief->need_count; i++) {
+        const struct brief_trial *trial = &brief->trials[brief->needs[i].trial];
+        if (i == 0 || brief->needs[i].trial != brief->needs[i - 1].trial)
+            line_put("", trial->title[language]);
+        line_put("  - ", brief->needs[i].words[language]);
+    }
+    if (brief->yours[0])
+        line_put(ko ? "\n주어진 클라이언트에서 바꿔도 되는 것: "
+                    : "\nOf the given clients you may change: ",
+                 brief->yours);
+    printf(ko ? "\n이 파일에서 시작하세요:  cp %s/world.lab my.lab\n시험하기:  outage brief %s "
+                "my.lab\n"
+              : "\nBegin with:  cp %s/world.lab my.lab\nTry it with: outage brief %s my.lab\n",
+           brief->folder, word);
+}
+
+/* --- what the trials found -------------------------------------------------------------------- */
+
+static void needs_put(const struct brief *brief, const struct brief_result *result,
+                      enum language language)
+{
+    const char *held = language == LANGUAGE_KO ? "  지킴   " : "  held   ";
+    const char *broke = language == LANGUAGE_KO ? "  깨짐   " : "  BROKE  ";
+    char line[LINE_BYTES] = "";
+    struct text text = TEXT(line);
+    brief_budget_add(&text, brief, language);
+    line_put(result->within_budget ? held : broke, line);
+    for (uint32_t i = 0; i < brief->need_count; i++) {
+        text_clear(&text);
+        text_add(&text, brief->needs[i].words[language]);
+        if (!result->needs[i].held) {
+            text_add(&text, ": ");
+            brief_finding_add(&text, brief, result, i, language);
+        }
+        line_put(result->needs[i].held ? held : broke, line);
+        if (!result->needs[i].held && brief->needs[i].miss[language])
+            line_put("         ", brief->needs[i].miss[language]);
+    }
+}
+
+/* What the known design costs; 0: there is none that is cheaper. */
+static uint64_t cheaper_cost(const struct brief *brief, uint64_t cost)
+{
+    static struct brief_result known;
+    char nothing[1];
+    struct text why = TEXT(nothing);
+    char *design = brief_known(brief, brief->cheaper);
+    if (!design)
+        return 0;
+    brief_trying_close(brief_trying_open(brief, design, &(struct brief_options){0}, &known, &why));
+    free(design);
+    return known.cost < cost ? known.cost : 0;
+}
+
+static void result_put(const struct brief *brief, const struct brief_result *result,
+                       enum language language)
+{
+    char line[LINE_BYTES] = "";
+    struct text text = TEXT(line);
+    brief_sum_add(&text, brief, result, language);
+    puts(line);
+    needs_put(brief, result, language);
+    if (!result->passed)
+        return;
+    puts(language == LANGUAGE_KO ? "통과했습니다." : "It passes.");
+    bool cheaper = cheaper_cost(brief, result->cost) != 0;
+    if (cheaper || !brief->cheaper)
+        section_put(brief, SECTION_PASSED, language);
+    if (cheaper)
+        printf("  %s/%s\n", brief->folder, brief->cheaper);
+    section_put(brief, SECTION_TALK, language);
+}
+
+/* Dollars are kept as cents. */
+static void money_write(struct json *json, const char *name, const struct brief *brief,
+                        uint64_t amount)
+{
+    if (brief_is_in_won(brief))
+        json_u64(json, name, amount);
+    else
+        json_value(json, name,
+                   &(struct value){.unit = UNIT_FACTOR, .number = (int64_t)amount * 10});
+}
+
+static void words_write(struct json *json, const char *name, const char *words)
+{
+    if (words && words[0])
+        json_string(json, name, words);
+    else
+        json_null(json, name);
+}
+
+static void need_write(struct json *json, const struct brief *brief,
+                       const struct brief_result *result, uint32_t i, enum language language)
+{
+    const struct brief_finding *finding = &result->needs[i];
+    const struct brief_run *run = &result->runs[finding->run];
+    bool broke = finding->since_ns != TIME_NEVER;
+    json_open(json, NULL, '{');
+    json_string(json, "text", brief->needs[i].words[language]);
+    json_bool(json, "held", finding->held);
+    if (finding->known)
+        json_value(json, "found", &finding->found);
+    else
+        json_null(json, "found");
+    if (broke)
+        json_u64(json, "since_ns", finding->since_ns);
+    else
+        json_null(json, "since_ns");
+    words_write(json, "broken_part", !broke ? NULL : run->part[0] ? run->part : run->broken);
+    json_string(json, "trial", brief->trials[brief->needs[i].trial].title[language]);
+    words_write(json, "miss", finding->held ? NULL : brief->needs[i].miss[language]);
+    json_close(json, '}');
+}
+
+static void result_write(const struct brief *brief, const struct brief_result *result,
+                         enum language language)
+{
+    char line[200] = "";
+    struct text budget = TEXT(line);
+    struct json json = {.file = stdout};
+    brief_budget_add(&budget, brief, language);
+    json_open(&json, NULL, '{');
+    json_string(&json, "schema", "outage.brief/1");
+    json_string(&json, "brief", brief->id);
+    json_bool(&json, "passed", result->passed);
+    money_write(&json, "cost", brief, result->cost);
+    money_write(&json, "budget", brief, brief->budget);
+    json_string(&json, "currency", brief->currency);
+    json_u64(&json, "machines", result->machines);
+    words_write(&json, "too_large", result->too_large);
+    json_open(&json, "needs", '[');
+    json_open(&json, NULL, '{');
+    json_string(&json, "text", line);
+    json_bool(&json, "held", result->within_budget);
+    money_write(&json, "found", brief, result->cost);
+    for (const char *const *key =
+             (const char *const[]){"since_ns", "broken_part", "trial", "miss", NULL};
+         *key; key++)
+        json_null(&json, *key);
+    json_close(&json, '}');
+    for (uint32_t i = 0; i < brief->need_count; i++)
+        need_write(&json, brief, result, i, language);
+    json_close(&json, ']');
+    json_close(&json, '}');
+}
+
+/* The run of the first need that broke, or else the first run. */
+static void replay_put(const struct brief *brief, const char *design,
+                       const struct brief_result *result)
+{
+    uint32_t i = 0;
+    while (i < brief->need_count && result->needs[i].since_ns == TIME_NEVER)
+        i++;
+    const struct brief_run *run = &result->runs[i < brief->need_count ? result->needs[i].run : 0];
+    char *script = result->run_count ? brief_replay(brief, design, run) : NULL;
+    fputs(script ? script : "", stdout);
+    free(script);
+}
+
+static int design_try(const struct brief *brief, const char *file, struct asked *asked)
+{
+    static struct brief_result result;
+    char line[LINE_BYTES] = "";
+    struct text why = TEXT(line);
+    enum language language = asked->options.language;
+    size_t bytes = 0;
+    char *design = batch_read_file(file, &bytes, language);
+    if (!design)
+        return STATUS_WRONG;
+    asked->options.file = file;
+    if (strlen(design) != bytes) {
+        batch_error(file, NULL, &(struct error){.id = ERROR_ZERO_BYTE}, language);
+    } else if (!brief_try(brief, design, &asked->options, &result, &why)) {
+        fprintf(stderr, "%s\n", line);
+    } else if (asked->replay) {
+        replay_put(brief, design, &result);
+    } else {
+        (asked->json ? result_write : result_put)(brief, &result, language);
+    }
+    free(design);
+    int status = batch_flush(!result.done    ? STATUS_WRONG
+                             : result.passed ? STATUS_HELD
+                                             : STATUS_FAILED,
+                             language);
+    if (result.done && result.left_out)
+        fprintf(stderr,
+                language == LANGUAGE_KO
+                    ? "%s:%u: 설계에 적힌 장애는 빼고 시험했습니다. 장애는 과제가 일으킵니다\n"
+                    : "%s:%u: faults of the design's own were left out; the trials bring theirs\n",
+                file, result.left_out);
+    return status;
+}
+
+static int not_found(const char *word, enum language language)
+{
+    const char *best = NULL;
+    unsigned distance = 99;
+    uint32_t count;
+    char line[LINE_BYTES] = "";
+    struct text text = TEXT(line);
+    bool ko = language == LANGUAGE_KO;
+    struct content *places = places_list(SHELF_BRIEFS, &count);
+    for (uint32_t i = 0; i < count; i++)
+        nearest_try(word, strrchr(places[i].path, '/') + 1, &best, &distance);
+    text_add_template(&text,
+                      ko ? "`{0}` 설계 과제가 없습니다; " : "there is no brief named `{0}`; ",
+                      (const char *const[4]){word});
+    text_add_template(&text,
+                      best ? (ko ? "{0}인가요?" : "did you mean {0}?")
+                           : (ko ? "outage brief로 목록을 보세요" : "outage brief lists them"),
+                      (const char *const[4]){best});
+    language_clean(&text, 0);
+    fprintf(stderr, "outage: %s\n", line);
+    places_free(places, count);
+    return STATUS_WRONG;
+}
+
+int brief_command(int argc, char **argv, enum language language)
+{
+    char line[LINE_BYTES] = "";
+    struct text why = TEXT(line);
+    struct asked asked = {.options = {.language = language}};
+    int first =
+        batch_options("brief", argc, argv, &(struct option_taker){language, option_take, &asked});
+    if (!first)
+        return STATUS_WRONG;
+    if (first + 2 > argc && (asked.json || asked.replay))
+        return batch_usage("", "brief", language);
+    if (first == argc) {
+        list_briefs(language);
+        return batch_flush(STATUS_HELD, language);
+    }
+    char *folder = brief_find(argv[first]);
+    if (!folder)
+        return not_found(argv[first], language);
+    struct brief *brief = brief_open(folder, language, &why);
+    int status = STATUS_WRONG;
+    if (!brief) {
+        fprintf(stderr, "%s\n", line);
+    } else if (first + 1 < argc) {
+        batch_guard();
+        status = design_try(brief, argv[first + 1], &asked);
+    } else if (asked.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) {
+        brief_put(brief, argv[first], language);
+        status = batch_flush(STATUS_HELD, language);
+    } else {
+        status = lab_main(
+            &(struct lab_options){.file = folder, .language = language, .language_told = true});
+    }
+    brief_close(brief);
+    free(folder);
+    return status;
+}
