@@ -16,6 +16,7 @@
 #include "lab/incident/seal.h"
 #include "lab/language/commands.h"
 #include "lab/language/help.h"
+#include "lab/limit/report.h"
 #include "lab/places/address.h"
 #include "lab/progress/commands.h"
 #include "lab/serve/serve.h"

@@ -76,6 +76,15 @@ void goals_judge(const struct goals_count *count, struct session *session,
                  struct goals_judged *judged);
 void goals_end(struct goals_count *count);
 
+/* What the usual goals look at, as it is now.  A metric that a part has not, or not yet, is 0. */
+int64_t goals_figure(struct world *world, uint32_t id, const char *metric);
+bool goals_is_crowd(const struct world *world, uint32_t client); /* its connections are people */
+int64_t goals_asked(struct world *world, uint32_t client);       /* requests, deliveries, moves */
+int64_t goals_failed(struct world *world, uint32_t client);
+int64_t goals_left_out(struct world *world, uint32_t client); /* people who are not connected */
+int64_t goals_waiting(struct world *world, uint32_t id);      /* messages, for a worker */
+int64_t goals_slowest_ns(const struct world *world, uint32_t client); /* that its p99 may be */
+
 /* "p99 is 340 ms, not 200 ms" */
 void goals_broken_add(struct text *text, const struct goals *goals,
                       const struct goal_broken *broken, enum language language);

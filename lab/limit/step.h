@@ -63,6 +63,7 @@ struct limit_verdict {
     struct goals_judged judged;
     uint64_t counted_ns;    /* less than planned when it ended early */
     uint64_t well_after_ns; /* of a wave: since the load went down; TIME_NEVER: not within 30 s */
+    uint64_t free_ports;    /* the fewest that the client had */
     _Alignas(8) unsigned char notes[LIMIT_NOTES_BYTES];
 };
 
@@ -82,6 +83,7 @@ struct limit_raised {
     enum limit_unit unit;
     enum unit kept_as;    /* of the setting */
     uint64_t one;         /* what a load of 1 is kept as: RATE_ONE of a rate */
+    bool with_people;     /* the client's `people` rise with its connections */
     uint64_t start, most; /* loads: the file's own, and the largest that is tried */
 };
 
