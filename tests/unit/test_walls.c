@@ -185,7 +185,7 @@ static void long_work_counts_in_each_of_its_seconds(void **unused)
 {
     (void)unused;
     struct world *world = web_world("service=3s accept_cost=0ms alloc=0B",
-                                    "rate=max connections=2 think=1h timeout=1min start=500ms");
+                                    "rate=max connections=2 think=1h timeout=1min start=350ms");
     static const int64_t percents[] = {100, 200, 200, 100, 0};
     for (unsigned i = 0; i < sizeof percents / sizeof *percents; i++) {
         plain_run_ms(world, 1700 + 1000 * i);
