@@ -18,7 +18,7 @@ static void people_are_named_once_and_questions_chosen_by_number(void **state)
     assert_int_equal(meeting_of(&lab->model)->choosing.people, 2);
     type(lab, "+++");
     assert_int_equal(meeting_of(&lab->model)->choosing.people, PEOPLE_MAX);
-    for (int i = 0; i < 20; i++)
+    for (int i = 0; i < 40; i++)
         press(lab, KEY_CODE_UP);
     press(lab, KEY_CODE_ENTER);
     type_words(lab, "김민수입니다"); /* beside a bar there are eight cells */
@@ -31,7 +31,7 @@ static void people_are_named_once_and_questions_chosen_by_number(void **state)
     assert_int_equal(meeting_of(&lab->model)->choosing.lessons[2], 1); /* the last one now */
     type(lab, "123");
     press(lab, KEY_CODE_END);
-    for (int i = 0; i < 20; i++)
+    for (int i = 0; i < 40; i++)
         press(lab, KEY_CODE_DOWN);
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "Choose a question first");

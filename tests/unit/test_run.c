@@ -223,7 +223,7 @@ static void what_is_no_file_is_said(void **unused)
 {
     (void)unused;
     static const char *const said[][2] = {{"worlds", "`worlds`: this is a folder"},
-                                          {"/dev/zero", "UTF-8"},
+                                          {"/dev/zero", "zero byte"},
                                           {"/dev/urandom", "/dev/urandom:"}};
     for (size_t i = 0; i < sizeof said / sizeof *said; i++) {
         assert_int_equal(sh("$O run %s 2>&1", said[i][0]), 2);
