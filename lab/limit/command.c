@@ -117,7 +117,7 @@ static void answer_put(struct asking *asking, const struct limit_result *result)
         return;
     asking->answered = true;
     text_clear(&text);
-    limit_answer_add(&text, result, asking->options.language);
+    limit_head_add(&text, result, &asking->options);
     fputs(asking->tells ? WIPE : "", stderr);
     puts(words);
     fflush(stdout);

@@ -133,16 +133,12 @@ static void set_add(struct text *text, const char *part, const char *key, const 
     word_add(text, word);
 }
 
-static void run_row(struct rows *rows, const struct limit_options *options)
+static void run_add(struct rows *rows, const struct limit_options *options)
 {
     const struct limit_result *result = rows->result;
     const struct limit_raised *raised = &result->raised;
     char value[48];
     struct text words = TEXT(value);
-    if (result->outcome == LIMIT_FOUND)
-        row_begin(rows, "see it break", "무너지는 것 보기");
-    else
-        row_begin(rows, "Look at it with", "직접 보기");
     text_add(rows->text, "outage run");
     word_add(rows->text, options->file);
     for (const char *const *set = options->sets; set && *set; set++) {
@@ -178,6 +174,17 @@ static void helped_rows(struct rows *rows)
     }
 }
 
+void limit_head_add(struct text *text, const struct limit_result *result,
+                    const struct limit_options *options)
+{
+    struct rows rows = {text, result, options->language, 0};
+    limit_answer_add(text, result, options->language);
+    if (result->outcome != LIMIT_NEVER_HOLDS)
+        return;
+    say(&rows, " Look at it with ", " 직접 보세요: ");
+    run_add(&rows, options);
+}
+
 void limit_rows_add(struct text *text, const struct limit_result *result,
                     const struct limit_options *options, uint64_t took_ns)
 {
@@ -192,8 +199,10 @@ void limit_rows_add(struct text *text, const struct limit_result *result,
         limit_back_add(text, result, rows.language);
     }
     helped_rows(&rows);
-    if (result->outcome == LIMIT_FOUND || result->outcome == LIMIT_NEVER_HOLDS)
-        run_row(&rows, options);
+    if (result->outcome == LIMIT_FOUND) {
+        row_begin(&rows, "see it break", "무너지는 것 보기");
+        run_add(&rows, options);
+    }
     row_begin(&rows, "", "");
     say(&rows, "goals: ", "목표: ");
     goals_add(text, &result->goals, rows.language);

@@ -6,6 +6,9 @@
 
 #include "lab/limit/limit.h"
 
+/* The answer; where nothing holds, with the command that shows it. */
+void limit_head_add(struct text *text, const struct limit_result *result,
+                    const struct limit_options *options);
 /* The rows under the answer, as far as they are known. */
 void limit_rows_add(struct text *text, const struct limit_result *result,
                     const struct limit_options *options, uint64_t took_ns);

@@ -16,7 +16,7 @@ static const char *const load_words[][3] = {
 
 /* {0} the load, {1} why, {2} the generator's machine */
 static const char *const answer_words[][LANGUAGES] = {
-    [LIMIT_FOUND] = {"About {0}.", "한계는 약 {0}입니다."},
+    [LIMIT_FOUND] = {"About {0}.", "한계는 {0}입니다."},
     [LIMIT_NEVER_HOLDS] = {"Even {0} breaks a goal: {1}.", "{0}에서도 목표가 깨집니다: {1}."},
     [LIMIT_NEVER_BREAKS] = {"No limit up to {0}.", "{0}까지는 한계가 없습니다."},
     [LIMIT_NO_PORTS] =
@@ -34,18 +34,25 @@ uint64_t limit_about(uint64_t load)
     return (load + unit / 2) / unit * unit;
 }
 
-void limit_load_add(struct text *text, const struct limit_raised *raised, uint64_t load,
-                    enum language language)
+static void load_add(struct text *text, const struct limit_raised *raised, const char *before,
+                     uint64_t load, enum language language)
 {
     char number[48];
     struct text words = TEXT(number);
     text_clear(&words);
+    text_add(raised->unit == LIMIT_OTHER ? text : &words, before);
     if (raised->unit == LIMIT_OTHER && raised->kept_as != UNIT_COUNT)
         value_add_exact(&words, load * raised->one, raised->kept_as, NULL);
     else
         text_add_grouped(&words, load);
     text_add_template(text, load_words[raised->unit][language == LANGUAGE_KO ? 2 : load != 1],
                       (const char *const[4]){number, raised->part, raised->key});
+}
+
+void limit_load_add(struct text *text, const struct limit_raised *raised, uint64_t load,
+                    enum language language)
+{
+    load_add(text, raised, "", load, language);
 }
 
 void limit_answer_add(struct text *text, const struct limit_result *result, enum language language)
@@ -55,11 +62,11 @@ void limit_answer_add(struct text *text, const struct limit_result *result, enum
     bool found = result->outcome == LIMIT_FOUND;
     text_clear(&words);
     text_clear(&why);
-    limit_load_add(&words, &result->raised,
-                   found           ? limit_about(result->limit)
-                   : result->limit ? result->limit
-                                   : 1,
-                   language);
+    load_add(&words, &result->raised, found && language == LANGUAGE_KO ? "약 " : "",
+             found           ? limit_about(result->limit)
+             : result->limit ? result->limit
+                             : 1,
+             language);
     if (result->outcome == LIMIT_FAILED)
         error_add(&why, &result->error, language);
     else if (found && result->wall_count && result->walls[0].words[language][0])
