@@ -19,6 +19,7 @@ struct tally {
     unsigned passed, failed;
     unsigned missing; /* files that are not there */
     unsigned seeds;
+    bool seeds_told;
 };
 
 static void report_line(void *user, const char *line)
@@ -47,7 +48,9 @@ static void folder_checked(struct tally *tally, const char *folder)
     const struct authored *row = authored;
     while (row->is_folder && !row->is_folder(folder))
         row++;
-    note(tally, folder, row->check(folder, tally->seeds, tally->language, report_line, NULL) == 0);
+    /* One seed of a brief is many runs of large worlds. */
+    unsigned seeds = row->shelf == SHELF_BRIEFS && !tally->seeds_told ? 1 : tally->seeds;
+    note(tally, folder, row->check(folder, seeds, tally->language, report_line, NULL) == 0);
 }
 
 /* A folder is a lesson or an incident; its text stands for it; anything else is a world. */
@@ -112,6 +115,7 @@ static bool option_take(void *user, const struct manual_row *option, const char 
         return false;
     }
     tally->seeds = (unsigned)seeds;
+    tally->seeds_told = true;
     return true;
 }
 

@@ -30,6 +30,7 @@ _outage()
         case $command in
         "") words="$(awk '!/^--/ { print $1 }' <<<"$options" | uniq) $(_outage_names "$word")" ;;
         on-call | seal) words=$(_outage_names "$word" incident) ;;
+        brief) words=$(_outage_names "$word" brief) ;;
         import) ;; # files only: lessons and worlds are no settings
         help) words=$(outage help --options 2>/dev/null | awk '!/^--/ { print $1 }' | uniq) files="" ;;
         list | kinds | version) files="" ;;

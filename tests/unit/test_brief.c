@@ -1,0 +1,234 @@
+/* Briefs: how one is read, what a design may not change, and what the trials find. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "lab/brief/brief.h"
+
+#define FRONT "---\nid: small\ntitle: Small\nbudget: 30,000 KRW\nyours: to retry\n---\n"
+#define PROSE "## brief\n\nKeep 20 logins for 30,000 won.\n\n## trials\n\n"
+#define TRIALS                                                                                     \
+    "```lab trial \"Quiet\"\nrun 2s\nneed \"Some\" people.acked.since > 0\nmark\nrun 2s\n"         \
+    "need \"Sum\" people.acked.since+people.acked.since < 1000\n"                                  \
+    "need \"Quick\" people.last_latency_p99.peak <= 200ms\n```\n"                                  \
+    "```lab trial each=machine \"Dark\"\nat 3s power-cut EACH\nat 4s power-on EACH\nrun 15s\n"     \
+    "need \"Logins\" *.sessions_unknown == 0\nmiss \"In memory.\"\n```\n"
+#define GROUND "network latency=5ms\nmachine phones\nmachine web ram=1GiB\n"
+#define SERVER "stack=tomcat heap=512m service=2ms startup=1s"
+#define PEOPLE "add client people on phones to=shop op=http people=20 rate=100/s\n"
+#define WORLD  "seed 3\n" GROUND "add server shop on web " SERVER " sessions=memory\n" PEOPLE
+#define GOOD                                                                                       \
+    GROUND "add store hub on web appendonly=yes appendfsync=always\n"                              \
+           "add server shop on web " SERVER " sessions=hub\n" PEOPLE
+
+static char top[] = "/tmp/outage-brief-XXXXXX", folder[64], said[4096];
+static struct brief *brief;
+static struct brief_result result;
+
+static void put(const char *name, const char *words)
+{
+    char path[128];
+    snprintf(path, sizeof path, "%s/%s", folder, name);
+    unlink(path);
+    FILE *file = words ? fopen(path, "w") : NULL;
+    if (!file)
+        return;
+    fputs(words, file);
+    fclose(file);
+}
+
+static void whole_put(void)
+{
+    put("en.md", FRONT PROSE TRIALS);
+    put("ko.md", FRONT PROSE TRIALS);
+    put("world.lab", WORLD);
+    put("pass-1.lab", GOOD);
+    put("fail-1.lab", NULL);
+}
+
+static int begin(void **state)
+{
+    (void)state;
+    if (!mkdtemp(top))
+        return 1;
+    snprintf(folder, sizeof folder, "%s/small", top);
+    mkdir(folder, 0700);
+    whole_put();
+    brief = brief_open(folder, LANGUAGE_EN, &TEXT(said));
+    return brief == NULL;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    static const char *const files[] = {"en.md", "ko.md", "world.lab", "pass-1.lab", "fail-1.lab"};
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        put(files[i], NULL);
+    brief_close(brief);
+    return rmdir(folder) || rmdir(top);
+}
+
+static bool tried(const char *design, unsigned jobs)
+{
+    said[0] = 0;
+    return brief_try(brief, design, &(struct brief_options){.jobs = jobs}, &result, &TEXT(said));
+}
+
+static void says(const char *words)
+{
+    if (!strstr(said, words))
+        fail_msg("\"%s\" is not in \"%s\"", words, said);
+}
+
+static void a_need_says_since_when_and_which_part(void **state)
+{
+    (void)state;
+    assert_true(tried(WORLD, 1));
+    assert_false(result.passed);
+    assert_int_equal(result.cost, 10000);
+    assert_in_range(result.needs[0].found.number, 150, 250); /* before the mark that follows it */
+    assert_in_range(result.needs[1].found.number, 300, 500);
+    assert_int_equal(result.needs[3].found.number, 20);
+    assert_in_range(result.needs[3].since_ns, 5 * SECOND_NS, 9 * SECOND_NS);
+    brief_finding_add(&TEXT(said), brief, &result, 3, LANGUAGE_EN);
+    says(" s on, when web had no power");
+    brief_sum_add(&TEXT(said), brief, &result, LANGUAGE_EN);
+    assert_string_equal(said, "Four of five held. 10,000 won a month, 1 machine.");
+}
+
+static void threads_slices_and_the_replay_agree(void **state)
+{
+    (void)state;
+    static struct brief_result sliced;
+    static const char design[] = WORLD "machine spare ram=1GiB\n";
+    struct text why = TEXT(said);
+    struct error error;
+    struct value value;
+    assert_true(tried(design, 3));
+    assert_int_equal(result.run_count, 3);
+    struct brief_trying *trying =
+        brief_trying_open(brief, design, &(struct brief_options){0}, &sliced, &why);
+    while (brief_trying_step(trying, 100, &why) == BRIEF_MORE)
+        assert_false(sliced.passed);
+    brief_trying_close(trying);
+    for (uint32_t i = 0; i < brief->need_count; i++) {
+        assert_int_equal(sliced.needs[i].found.number, result.needs[i].found.number);
+        assert_int_equal(sliced.needs[i].since_ns, result.needs[i].since_ns);
+    }
+    char *script = brief_replay(brief, design, &result.runs[0]);
+    struct session *session =
+        session_open(script, strlen(script), &(struct session_options){0}, &error);
+    session_finish(session, 2 * SECOND_NS);
+    assert_true(session_figure(session, "people.acked", &value));
+    assert_int_equal(value.number, result.needs[0].found.number);
+    session_close(session);
+    free(script);
+}
+
+static void honest_designs_pass_whatever_their_names(void **state)
+{
+    (void)state;
+    assert_true(tried("network latency=5ms\nmachine town\nmachine a ram=1GiB\n"
+                      "add store b on a\nset b appendonly=yes appendfsync=always\n"
+                      "add server c on a " SERVER " sessions=b maxThreads=50\n"
+                      "add client people on town to=c op=http people=20 rate=100/s retry=1\n"
+                      "at 1s kill c\nrun 1000h\nexpect c.requests > 1\nshare /no/such/file\n",
+                      0));
+    assert_true(result.passed);
+    assert_int_equal(result.left_out, 8);
+}
+
+static void too_much_hardware_does_not_pass(void **state)
+{
+    (void)state;
+    assert_true(tried(GOOD "set web ram=4GiB\n", 0));
+    assert_int_equal(result.held, result.of - 1);
+    assert_false(result.within_budget);
+    assert_true(tried(GOOD "set web cores=64\n", 0));
+    assert_false(result.passed);
+}
+
+static void what_is_given_stays(void **state)
+{
+    (void)state;
+    static const char *const cheats[][2] = {
+        {GOOD "set people rate=1/s", "people.rate is given: 100/s, not 1/s"},
+        {GOOD "at 1s set people rate=1/s", "people is given"},
+        {GOOD "every 1s after 1s kill people", "people is given"},
+        {GOOD "ramp people.rate 100/s 1/s over 1s", "people is given"},
+        {GOOD "power-cut phones", "phones is given"},
+        {GOOD "remove people", "people is gone"},
+        {GOOD "add client more on web to=shop", "clients are given"},
+        {GOOD "add store free on phones", "a machine that you pay for"},
+        {GOOD "set phones cores=8", "phones.cores is given"},
+        {GOOD "set shop service=1ms", "shop.service is given: 2ms, not 1ms"},
+        {GOOD "set shop conn_memory=1B", "shop.conn_memory is given"},
+        {GOOD "set shop sessions=no", "shop.sessions is given"},
+        {GOOD "set shop gc=none", "shop.gc is given"},
+        {GOOD "add server two on web stack=netty sessions=hub", "two.service is given"},
+        {GOOD "add balancer lb on web to=shop request_cost=1us", "lb.request_cost is given"},
+        {GOOD "set web fsync=1us", "web.fsync is given"},
+        {GOOD "network latency=1ms", "network.latency is given: 5ms, not 1ms"},
+        {GOOD "link phones web latency=1us", "network is given"},
+        {"seed 4\n" GOOD, "seed is given: 3, not 4"},
+        {GOOD "at 1s set web ram=64GiB", "does not change while it runs"},
+        {GOOD "run 1s\nmachine late", "does not change while it runs"},
+        {GOOD "variant other set people rate=1/s", "one world"},
+        {GOOD "ad store x on web", "did you mean"}};
+    for (size_t i = 0; i < sizeof cheats / sizeof *cheats; i++) {
+        said[0] = 0;
+        if (brief_allows(brief, cheats[i][0], LANGUAGE_EN, &TEXT(said)))
+            fail_msg("allowed: %s", cheats[i][0]);
+        says(cheats[i][1]);
+    }
+}
+
+static void note(void *user, const char *line)
+{
+    text_add(user, line);
+}
+
+static void check_says_what_is_wrong(void **state)
+{
+    (void)state;
+    static const char *const slips[][3] = {
+        {"fail-1.lab", GOOD, "it is to fail"},
+        {"pass-1.lab", WORLD, "it is to pass"},
+        {"pass-1.lab", NULL, "no design is known to pass"},
+        {"ko.md", NULL, "cannot be read"},
+        {"ko.md", FRONT PROSE, "`trials` is missing"},
+        {"ko.md", FRONT PROSE TRIALS "## talk\n\nFor 31,000 won?\n", "31,000 is neither"},
+        {"ko.md", FRONT PROSE TRIALS "## hint\n\n- 77\n", "77 is in one language only"},
+        {"ko.md", FRONT PROSE "```lab trial \"Q\"\nrun 3s\nneed \"S\" people.acked > 0\n```\n",
+         "ko.md:15:1: `people.acked` is in one language only"},
+        {"en.md", FRONT PROSE "```lab trial \"Q\"\nshare x.lab\n```\n", "cannot stand here"},
+        {"en.md", FRONT "## predict\n", "no heading of a brief"}};
+    said[0] = 0;
+    if (brief_check(folder, 2, LANGUAGE_EN, note, &TEXT(said)) != 0)
+        fail_msg("%s", said);
+    for (size_t i = 0; i < sizeof slips / sizeof *slips; i++) {
+        put(slips[i][0], slips[i][1]);
+        assert_int_not_equal(brief_check(folder, 1, LANGUAGE_EN, note, &TEXT(said)), 0);
+        says(slips[i][2]);
+        whole_put();
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(a_need_says_since_when_and_which_part),
+                                       cmocka_unit_test(threads_slices_and_the_replay_agree),
+                                       cmocka_unit_test(honest_designs_pass_whatever_their_names),
+                                       cmocka_unit_test(too_much_hardware_does_not_pass),
+                                       cmocka_unit_test(what_is_given_stays),
+                                       cmocka_unit_test(check_says_what_is_wrong)};
+    return cmocka_run_group_tests(tests, begin, end);
+}
