@@ -49,8 +49,12 @@ const char *design_setting(char to[SETTING_BYTES], const struct world *world, ui
 {
     struct text text = {to, SETTING_BYTES, 0, false};
     text_clear(&text);
-    parameter_add(&text, world, &component_kind(world, id)->parameters[parameter],
-                  parameter_get(world, id, parameter));
+    const struct component *part = component_at(world, id);
+    const struct kind *kind = component_kind(world, id);
+    /* A running client has a number in the place of connections=auto, by its op. */
+    const uint64_t *values =
+        arena_at(&world->region, kind->role == ROLE_USER ? part->file : part->running);
+    parameter_add(&text, world, &kind->parameters[parameter], values[parameter]);
     return to;
 }
 
