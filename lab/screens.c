@@ -11,7 +11,7 @@ const struct screen *const screens[] = {
     /* on call */
     &calls_screen, &phone_screen, &call_screen, &retro_screen,
     /* a closer look */
-    &copies_screen, &ladder_screen, &life_screen, &singles_screen,
+    &copies_screen, &ladder_screen, &life_screen, &singles_screen, &limit_screen,
     /* a lesson */
     &plug_screen, &brief_screen, &try_screen, &predict_screen, &watch_screen, &explain_screen,
     &vary_screen, &work_screen, &ours_screen, &review_screen, &meeting_screen, &sentence_screen,

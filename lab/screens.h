@@ -9,6 +9,7 @@
 #include "lab/screens/ladder/screen.h"
 #include "lab/screens/lesson/screen.h"
 #include "lab/screens/life/screen.h"
+#include "lab/screens/limit/screen.h"
 #include "lab/screens/on_call/screen.h"
 #include "lab/screens/part/screen.h"
 #include "lab/screens/partitions/screen.h"

@@ -1,7 +1,6 @@
 /* A logarithmic axis of loads.  See scale.h. */
 #include "lab/draw/scale.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "sim/engine/text.h"
@@ -43,13 +42,31 @@ static void ends_take(struct axis *axis)
         axis->high *= 10;
 }
 
+/* To the base 2, bit by bit: each squaring doubles it.  The ratio is 1 at least. */
+static double logarithm(double ratio)
+{
+    double sum = 0;
+    while (ratio >= 2) {
+        ratio /= 2;
+        sum++;
+    }
+    for (int bit = 1; bit <= 16; bit++) {
+        ratio *= ratio;
+        if (ratio >= 2) {
+            ratio /= 2;
+            sum += 1.0 / (1 << bit);
+        }
+    }
+    return sum;
+}
+
 static int column_of(const struct axis *axis, int64_t number)
 {
     int last = axis->canvas->columns - 1;
     if (number <= axis->low || number >= axis->high)
         return number <= axis->low ? 0 : last;
-    return (int)(0.5 + last * log((double)number / (double)axis->low) /
-                           log((double)axis->high / (double)axis->low));
+    return (int)(0.5 + last * logarithm((double)number / (double)axis->low) /
+                           logarithm((double)axis->high / (double)axis->low));
 }
 
 static bool is_free(const struct canvas *canvas, int row, int from, int to)

@@ -12,6 +12,9 @@ void plain_say(const struct model *model, const struct words *word)
 
 /* --- what can be typed ------------------------------------------------------------------------ */
 
+OWN_WORD(PLAIN_LIMIT, "how much can it take? With guesses: limit 4k, 60k",
+         "한계 찾기. 예측과 함께: limit 4천, 6만");
+
 static const struct {
     unsigned offers;
     const char *keys;
@@ -29,6 +32,7 @@ static const struct {
     {PLAIN_AT_COMMANDS, "& COMMAND", WORD_PLAIN_FORK},
     {PLAIN_AT_COMMANDS, "&", WORD_PLAIN_TWINS},
     {PLAIN_AT_COMMANDS, "report spof", WORD_SINGLES},
+    {PLAIN_AT_COMMANDS, "limit", WORD_PLAIN_LIMIT},
     {PLAIN_AT_GUESS | PLAIN_AT_VARY, "h, hint", WORD_HINT},
     {PLAIN_AT_VARY, "v", WORD_REVEAL},
     {PLAIN_AT_VARY, "0, undo", WORD_UNDO},

@@ -1,0 +1,13 @@
+/* How much the open world can take: guesses, the steps of the search, the wall. */
+#ifndef LAB_SCREENS_LIMIT_SCREEN_H
+#define LAB_SCREENS_LIMIT_SCREEN_H
+
+#include "lab/app/screens.h"
+
+extern const struct screen limit_screen, limit_guess_field;
+#define PLACE_LIMIT (&limit_screen)
+#define FIELD_LOAD  (&limit_guess_field)
+
+void view_limit(const struct model *model, struct canvas *canvas);
+
+#endif

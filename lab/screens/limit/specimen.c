@@ -1,0 +1,116 @@
+/* The world in the picture of the search.  See specimen.h. */
+#include "lab/screens/limit/specimen.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/task.h"
+#include "lab/look/tracks.h"
+
+#define SCRIPT_BYTES (1u << 20)
+#define WARM_NS      (2 * SECOND_NS)  /* rates count the last second */
+#define RUNS_NS      (60 * SECOND_NS) /* a world that is overloaded grows without end */
+
+static bool hides_nothing(void *user, const char *metric)
+{
+    (void)user;
+    (void)metric;
+    return false;
+}
+
+static void look_now(struct specimen *specimen)
+{
+    look_take(&specimen->look, session_variant(specimen->session, 0)->world, hides_nothing, NULL);
+    specimen->looked_load = specimen->load;
+}
+
+static struct session *session_at(const struct limit_search *search, uint64_t load)
+{
+    struct error error;
+    struct text script = {malloc(SCRIPT_BYTES), SCRIPT_BYTES, 0, false};
+    if (!script.at)
+        return NULL;
+    text_clear(&script);
+    limit_script_add(&script, search, load, 0);
+    struct session *session =
+        script.cut ? NULL
+                   : session_open(script.at, script.used, &(struct session_options){0}, &error);
+    free(script.at);
+    if (session && session_build(session) == SESSION_FAILED) {
+        session_close(session);
+        return NULL;
+    }
+    return session;
+}
+
+/* How long the people of the client take to connect. */
+static uint64_t connecting_ns(struct session *session, const char *client)
+{
+    struct look *look = calloc(1, sizeof *look);
+    if (!look)
+        return 0;
+    look_take(look, session_variant(session, 0)->world, hides_nothing, NULL);
+    const struct part *part = look_part(look, client);
+    uint64_t rate = part && part->stays ? look_setting(look, part, "connect_rate") / RATE_ONE : 0;
+    uint64_t seconds = rate ? look_setting(look, part, "connections") / rate : 0;
+    look_release(look);
+    free(look);
+    return seconds * SECOND_NS;
+}
+
+void specimen_open(struct specimen *specimen, const struct limit_search *search, uint64_t load)
+{
+    if (!load || load == specimen->load)
+        return;
+    if (specimen->session)
+        session_close(specimen->session);
+    specimen->load = load;
+    specimen->session = session_at(search, load);
+    if (!specimen->session)
+        return;
+    specimen->goal_ns =
+        WARM_NS + connecting_ns(specimen->session, limit_result(search)->raised.part);
+    specimen->end_ns = specimen->goal_ns + RUNS_NS;
+}
+
+void specimen_close(struct specimen *specimen)
+{
+    if (specimen->session)
+        session_close(specimen->session);
+    look_release(&specimen->look);
+    memset(specimen, 0, sizeof *specimen);
+}
+
+bool specimen_runs(const struct specimen *specimen)
+{
+    return specimen->session && session_now(specimen->session) < specimen->end_ns;
+}
+
+bool specimen_time(struct specimen *specimen, uint64_t elapsed_ns)
+{
+    if (!specimen_runs(specimen))
+        return false;
+    uint64_t now_ns = session_now(specimen->session), next_ns = now_ns + elapsed_ns;
+    if (next_ns > specimen->goal_ns)
+        specimen->goal_ns = next_ns < specimen->end_ns ? next_ns : specimen->end_ns;
+    specimen->since_ns += elapsed_ns;
+    if (specimen->since_ns < SECOND_NS / BEATS_PER_SECOND)
+        return false;
+    specimen->since_ns = 0;
+    if (++specimen->beat % (BEATS_PER_SECOND / DRAWS_PER_SECOND) == 0 && now_ns > SECOND_NS)
+        look_now(specimen);
+    return true;
+}
+
+bool specimen_work(struct specimen *specimen)
+{
+    if (!specimen_runs(specimen) || session_now(specimen->session) >= specimen->goal_ns)
+        return false;
+    session_advance(specimen->session, specimen->goal_ns, TASK_EVENTS);
+    if (session_state(specimen->session) == SESSION_FAILED) /* it is full */
+        specimen->end_ns = 0;
+    bool warm = session_now(specimen->session) >= specimen->goal_ns;
+    if (!specimen_runs(specimen) || (warm && specimen->looked_load != specimen->load))
+        look_now(specimen);
+    return true;
+}

@@ -1,0 +1,26 @@
+/* A world of its own that runs at one load, for the picture: the open world stays as it is. */
+#ifndef LAB_SCREENS_LIMIT_SPECIMEN_H
+#define LAB_SCREENS_LIMIT_SPECIMEN_H
+
+#include "lab/limit/limit.h"
+#include "lab/look/look.h"
+
+struct specimen {
+    struct session *session; /* NULL: none runs */
+    uint64_t load;
+    uint64_t goal_ns, end_ns; /* it hurries until all are connected; then it follows the wall */
+    uint64_t since_ns;        /* of the wall's time, since the last beat */
+    unsigned beat;
+    struct look look;
+    uint64_t looked_load; /* of the look, which stays until the next world has numbers; 0: none */
+};
+
+/* Nothing changes when it has this load already. */
+void specimen_open(struct specimen *specimen, const struct limit_search *search, uint64_t load);
+void specimen_close(struct specimen *specimen);
+bool specimen_runs(const struct specimen *specimen);
+bool specimen_time(struct specimen *specimen,
+                   uint64_t elapsed_ns);       /* true: the picture is another one */
+bool specimen_work(struct specimen *specimen); /* one slice; false: nothing was due */
+
+#endif

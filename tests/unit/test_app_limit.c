@@ -1,0 +1,218 @@
+/* The key m: guesses, the steps one by one, the wall and the walk to the next one. */
+#include "tests/unit/lab_fixture.h"
+
+#include "lab/app/answer.h"
+#include "lab/app/mouse.h"
+#include "lab/screens/limit/walk.h"
+
+/* Two threads that wait 100 ms each can do 20 requests a second. */
+static const char shop[] = "machine web-1\n"
+                           "machine app-1\n"
+                           "add server web on web-1 maxThreads=2 external=100ms\n"
+                           "add client users on app-1 to=web op=http rate=6/s arrival=constant "
+                           "connections=50\n";
+
+static struct lab *open_world(enum language language, const char *script)
+{
+    struct lab *lab = open_lab(language);
+    lab->model.slices = true;
+    assert_true(model_open_script(&lab->model, "shop.lab", script, strlen(script)));
+    model_show_first(&lab->model, PLACE_WORLD);
+    return lab;
+}
+
+static void frame(struct lab *lab)
+{
+    update_time(&lab->model, 5 * FRAME_NS);
+    for (int i = 0; i < 20 && update_work(&lab->model); i++)
+        ;
+}
+
+static const struct limit_result *result_of(const struct lab *lab)
+{
+    return limit_result(walk_of(&lab->model)->search);
+}
+
+static void search_out(struct lab *lab)
+{
+    while (!walk_is_answered(walk_of(&lab->model)) || result_of(lab)->stage != LIMIT_DONE) {
+        assert_true(update_wants_frames(&lab->model));
+        frame(lab);
+    }
+    for (int i = 0; i < 4; i++) /* the picture follows */
+        frame(lab);
+}
+
+static uint64_t limit_of(struct lab *lab)
+{
+    press(lab, KEY_CODE_ENTER);
+    search_out(lab);
+    return walk_limit(walk_of(&lab->model));
+}
+
+static void assert_whole(struct lab *lab)
+{
+    static const int sizes[][2] = {{60, 200}, {40, 120}, {30, 100}, {24, 80}};
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        assert_true(canvas_resize(&lab->canvas, sizes[i][0], sizes[i][1]));
+        update_size(&lab->model, sizes[i][0], sizes[i][1]);
+        assert_shows(lab, model_in(&lab->model, "CAPACITY", "처리량"));
+        assert_shows(lab, "└");
+        assert_hides(lab, " ...");
+        for (int at = 0; at < sizes[i][0] * sizes[i][1]; at++)
+            if (lab->canvas.cells[at].flaw)
+                assert_shows(lab, "a screen on which nothing is cut");
+    }
+}
+
+static void steps_come_one_by_one_and_the_nearest_is_named(void **state)
+{
+    (void)state;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_world(language, shop);
+        const struct walk *walk = walk_of(&lab->model);
+        type(lab, "mAnn 40k");
+        press(lab, KEY_CODE_TAB);
+        type(lab, "30");
+        press(lab, KEY_CODE_TAB);
+        type(lab, "1");
+        type_hangul(lab, "만", 0);
+        assert_shows(lab, "C 10,000");
+        assert_whole(lab);
+        for (int i = 0; i < 10; i++) /* it searches already, and shows nothing of it */
+            frame(lab);
+        assert_int_equal(walk->seen, 0);
+        assert_hides(lab, "maxThreads");
+        press(lab, KEY_CODE_ENTER);
+        for (uint32_t seen = 0; !walk_is_answered(walk); seen = walk->seen) {
+            assert_hides(lab, "maxThreads");
+            frame(lab);
+            assert_in_range(walk->seen, seen, seen + 1);
+            if (walk->seen != seen)
+                assert_whole(lab);
+        }
+        search_out(lab);
+        assert_in_range(walk_limit(walk), 18, 20);
+        assert_shows(lab, model_in(&lab->model, "Nearest: B", "가장 가까운 사람: B"));
+        assert_shows(lab, "Ann 40,000");
+        assert_shows(lab, "set web maxThreads=4");
+        assert_whole(lab);
+        press(lab, KEY_CODE_ENTER);
+        search_out(lab);
+        assert_int_equal(walk->specimen.looked_load, result_of(lab)->breaks_at);
+        assert_whole(lab);
+        type(lab, "1"); /* who guessed is asked again */
+        assert_ptr_equal(lab->model.asking, FIELD_LOAD);
+        assert_whole(lab);
+        close_lab(lab);
+    }
+}
+
+static void a_moved_wall_is_kept_only_when_people_say_so(void **state)
+{
+    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    const struct look *look = &lab->model.look;
+    (void)state;
+    type(lab, "m");
+    assert_in_range(limit_of(lab), 18, 20);
+    assert_shows(lab, "going back");
+    for (int row = 0; row < lab->canvas.rows - 1; row++)
+        if (spot_is(canvas_spot_at(&lab->canvas, row, 5), spot_key("1")))
+            mouse_or_key(&lab->model, &lab->canvas,
+                         &(struct key){.code = KEY_CODE_CLICK, .row = row, .column = 5});
+    assert_shows(lab, "And with web maxThreads=4?");
+    search_out(lab);
+    assert_in_range(walk_limit(walk_of(&lab->model)), 37, 40);
+    assert_int_equal(look_setting(look, look_part(look, "web"), "maxThreads"), 2);
+    type(lab, "2");
+    assert_ptr_equal(lab->model.screen, PLACE_WORLD);
+    assert_int_equal(look_setting(look, look_part(look, "web"), "maxThreads"), 4);
+    type(lab, "m");
+    assert_in_range(limit_of(lab), 37, 40);
+    close_lab(lab);
+}
+
+static void escape_returns_to_the_world_as_it_was(void **state)
+{
+    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    (void)state;
+    type(lab, " ");
+    pass(lab, 2 * SECOND_NS);
+    uint64_t digest = session_digest(lab->model.session), was_ns = now_ns(lab);
+    type(lab, ":limit 25");
+    press(lab, KEY_CODE_ENTER);
+    for (int i = 0; i < 5; i++)
+        frame(lab);
+    assert_shows(lab, "you 25");
+    assert_shows(lab, "does it hold?");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_ptr_equal(lab->model.screen, PLACE_WORLD);
+    assert_true(lab->model.drive.playing);
+    assert_int_equal(now_ns(lab), was_ns);
+    assert_int_equal(session_digest(lab->model.session), digest);
+    close_lab(lab);
+}
+
+static void the_goals_of_the_file_count(void **state)
+{
+    char script[sizeof shop + 80];
+    (void)state;
+    snprintf(script, sizeof script, "%srun 1s\ngoal \"Quick\" users.latency_p99 < 50ms\n", shop);
+    struct lab *lab = open_world(LANGUAGE_EN, script);
+    type(lab, "m");
+    assert_int_equal(limit_of(lab), 0);
+    assert_shows(lab, "Even 1 request");
+    assert_hides(lab, "move the wall");
+    close_lab(lab);
+}
+
+static void what_cannot_be_searched_gets_a_sentence(void **state)
+{
+    struct lab *lab = open_world(LANGUAGE_EN, "machine a\nadd store cache on a\n");
+    (void)state;
+    type(lab, "m");
+    assert_shows(lab, "has no client");
+    assert_ptr_equal(lab->model.screen, PLACE_WORLD);
+    close_lab(lab);
+
+    lab = open_world(LANGUAGE_EN, shop);
+    type(lab, "mmany");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Write a number above 0");
+    assert_false(walk_of(&lab->model)->begun);
+    close_lab(lab);
+
+    lab = open_lab(LANGUAGE_EN);
+    screen_enter(&lab->model, "lesson", lesson_numbered(lab, 9));
+    model_command(&lab->model, "limit");
+    assert_shows(lab, "give an answer away");
+    assert_ptr_not_equal(lab->model.screen, PLACE_LIMIT);
+    close_lab(lab);
+}
+
+static void plain_says_all_at_once(void **state)
+{
+    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    struct app_answer answer;
+    char words[ANSWER_BYTES] = "";
+    (void)state;
+    lab->model.slices = false;
+    app_answer(&lab->model, "limit Ann 5, Bo 25", &answer);
+    lab->model.screen->tell(&lab->model, &TEXT(words));
+    assert_non_null(strstr(words, "Nearest: Bo"));
+    assert_non_null(strstr(words, "set web maxThreads=4"));
+    assert_null(strstr(words, "counting"));
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(steps_come_one_by_one_and_the_nearest_is_named),
+        cmocka_unit_test(a_moved_wall_is_kept_only_when_people_say_so),
+        cmocka_unit_test(escape_returns_to_the_world_as_it_was),
+        cmocka_unit_test(the_goals_of_the_file_count),
+        cmocka_unit_test(what_cannot_be_searched_gets_a_sentence),
+        cmocka_unit_test(plain_says_all_at_once)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
