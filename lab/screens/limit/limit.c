@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/draw/scale.h"
+#include "lab/draw/table.h"
 #include "lab/screens/limit/findings.h"
 #include "lab/view/draw.h"
 #include "lab/view/form.h"
