@@ -201,6 +201,12 @@ add_test(NAME waits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/spof/waits $<TARGET_FILE
          ${CMAKE_CURRENT_SOURCE_DIR}/spof/waits.tsv)
 set_tests_properties(waits PROPERTIES LABELS lesson TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 
+# The limits of worlds that were measured.
+add_test(NAME limits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/limit/measured $<TARGET_FILE:outage> quick)
+set_tests_properties(limits PROPERTIES LABELS large TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
+add_test(NAME all_limits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/limit/measured $<TARGET_FILE:outage> all)
+set_tests_properties(all_limits PROPERTIES LABELS "all;large" COST 20 TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
+
 # What a learner may change in Vary: what meets the lesson's goals, and what is tempting and does not.
 add_test(NAME ways COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/ways/try $<TARGET_FILE:outage>
          ${CMAKE_CURRENT_SOURCE_DIR}/ways/ways.tsv)

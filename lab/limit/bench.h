@@ -37,7 +37,6 @@ struct limit_setup {
     struct limit_lines start; /* that follow them: --set, the ports, --with */
     struct limit_lines later; /* of --with: what is scheduled, counted from the first request */
     bool has_faults;
-    uint64_t seed;
     struct world_limits limits;
     uint64_t arena_bytes;
     struct limit_raised raised;

@@ -142,7 +142,8 @@ bool goals_begin(struct goals_count *count, const struct goals *goals, struct se
     struct metric_ref p99;
     struct error error;
     uint32_t which;
-    *count = (struct goals_count){goals, calloc(world->components + 1, sizeof *count->parts), 0};
+    *count = (struct goals_count){goals, calloc(world->components + 1, sizeof *count->parts), 0,
+                                  world->now_ns};
     if (!count->parts)
         return false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));) {
@@ -233,6 +234,16 @@ static void client_judge(struct world *world, const struct goals_part *part, boo
         part_breaks(judged, client, GOAL_LOST, lost, asked);
 }
 
+/* A queue that grows slowly shows by its length: more than half a second's worth. */
+static void queue_judge(struct world *world, const struct goals_part *part, int64_t a_second,
+                        struct goals_judged *judged)
+{
+    int64_t waiting = goals_waiting(world, part->id), grown = waiting - part->waiting;
+    bool fast = grown > GROWN_LEAST && grown * 10 > part->waiting * 3;
+    if (fast || (grown > 0 && waiting > GROWN_LEAST && waiting > a_second / 2))
+        part_breaks(judged, component_at(world, part->id), GOAL_GROWS, waiting, part->waiting);
+}
+
 static void own_judge(const struct goal *goal, uint32_t own, struct session *session,
                       struct goals_judged *judged)
 {
@@ -255,17 +266,13 @@ void goals_judge(const struct goals_count *count, struct session *session,
     struct world *world = session_variant(session, 0)->world;
     bool usual = count->goals->count == 0;
     *judged = (struct goals_judged){.p99_ns = -1};
-    for (uint32_t i = 0; i < count->part_count; i++) {
-        const struct goals_part *part = &count->parts[i];
-        if (!component_is_process(world, part->id))
-            continue;
-        int64_t waiting = goals_waiting(world, part->id);
-        if (component_at(world, part->id)->kind == KIND_CLIENT)
-            client_judge(world, part, usual, judged);
-        else if (usual && waiting - part->waiting > GROWN_LEAST &&
-                 waiting * 10 > part->waiting * 13)
-            part_breaks(judged, component_at(world, part->id), GOAL_GROWS, waiting, part->waiting);
-    }
+    for (uint32_t i = 0; i < count->part_count; i++)
+        if (component_at(world, count->parts[i].id)->kind == KIND_CLIENT)
+            client_judge(world, &count->parts[i], usual, judged);
+    int64_t counted_ms = (int64_t)((world->now_ns - count->began_ns) / MS_NS);
+    for (uint32_t i = 0; usual && counted_ms && i < count->part_count; i++)
+        if (component_is_process(world, count->parts[i].id))
+            queue_judge(world, &count->parts[i], judged->asked * 1000 / counted_ms, judged);
     for (uint32_t i = 0; i < count->goals->count; i++)
         own_judge(&count->goals->own[i], i, session, judged);
 }

@@ -59,6 +59,7 @@ struct goals_count {
     const struct goals *goals;
     struct goals_part *parts;
     uint32_t part_count;
+    uint64_t began_ns;
 };
 
 /* Takes `goal "TEXT" METRIC OP VALUE`, or the words of --until.  False: it is no condition, or

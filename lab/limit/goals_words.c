@@ -11,7 +11,7 @@ static const char *const broken_words[][LANGUAGES] = {
     [GOAL_LEFT_OUT] = {"only {1} of {2} are connected", "{2}명 중 {1}명만 연결됩니다"},
     [GOAL_UNANSWERED] = {"{1} of {2} have no answer", "{2}건 중 {1}건이 응답을 받지 못합니다"},
     [GOAL_LOST] = {"{1} acked writes are lost", "OK를 받은 쓰기 {1}건이 유실됩니다"},
-    [GOAL_GROWS] = {"{1} wait for {0}, and more each second",
+    [GOAL_GROWS] = {"{0} has {1} waiting, and more each second",
                     "{0}에 {1}건이 밀려 있고 계속 늘어납니다"}};
 
 static void number_put(char *to, size_t bytes, enum unit unit, int64_t number)

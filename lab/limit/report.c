@@ -68,7 +68,7 @@ static void held_row(struct rows *rows)
     if (result->seeds > 1)
         say_numbers(rows, ", {0} of {1} seeds", ", seed {1}개 중 {0}개", result->seeds_held,
                     result->seeds);
-    if (result->held.p99_ns >= 0) {
+    if (result->held.p99_ns > 0) {
         column(rows, LOAD_CELLS);
         text_add(rows->text, "p99 ");
         value_add_screen(rows->text,

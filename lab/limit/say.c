@@ -88,7 +88,9 @@ void limit_changes_add(struct text *text, const struct limit_changes *changes)
             text_add(text, i ? "; set " : "set ");
             text_add(text, change->part);
         }
-        text_add_template(text, strchr(change->value, ' ') ? " {0}=\"{1}\"" : " {0}={1}",
-                          (const char *const[4]){change->key, change->value});
+        const char *quote = strchr(change->value, ' ') && change->value[0] != '"' ? "\"" : "";
+        const char *const words[] = {" ", change->key, "=", quote, change->value, quote};
+        for (size_t k = 0; k < sizeof words / sizeof *words; k++)
+            text_add(text, words[k]);
     }
 }

@@ -24,7 +24,7 @@ struct opening {
 static bool wrong(struct opening *opening, const char *place, const struct command *command,
                   const struct error *error)
 {
-    if (command) {
+    if (command || (place == opening->options->file && error->line)) {
         language_error(&opening->trouble, place, command, error, opening->options->language);
     } else {
         text_add(&opening->trouble, place ? place : "");
@@ -60,9 +60,10 @@ static void lines_close(struct limit_lines *lines)
 
 void limit_set_add(struct text *text, const char *part, const char *key, const char *value)
 {
-    bool blank = strchr(value, ' ') && value[0] != '"';
-    text_add_template(text, blank ? "set {0} {1}=\"{2}\"" : "set {0} {1}={2}",
-                      (const char *const[4]){part, key, value});
+    const char *quote = strchr(value, ' ') && value[0] != '"' ? "\"" : "";
+    const char *const words[] = {"set ", part, " ", key, "=", quote, value, quote};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        text_add(text, words[i]);
 }
 
 /* --- the file --------------------------------------------------------------------------------- */
@@ -102,7 +103,7 @@ static bool script_take(struct opening *opening, char *rest)
 static struct session *session_of(const struct limit_setup *setup, uint32_t seed,
                                   struct error *error)
 {
-    const struct session_options options = {.seed = seed ? setup->seed + seed : 0,
+    const struct session_options options = {.seed = seed + 1u,
                                             .limits = &setup->limits,
                                             .arena_bytes = setup->arena_bytes,
                                             .alone = true};
@@ -135,7 +136,6 @@ static bool world_build(struct opening *opening)
     if (session_build(built) == SESSION_FAILED)
         return wrong(opening, opening->options->file, session_failed_command(built),
                      session_error(built));
-    opening->setup->seed = limit_bench_world(opening->bench)->seed;
     return true;
 }
 

@@ -1,0 +1,181 @@
+/* The search for a limit: its goals, what rises, its refusals, and that cores change nothing. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "lab/limit/limit.h"
+
+#define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})
+/* One thread, 50 ms a request: 20 a second at the very most. */
+#define WEB                                                                                        \
+    "machine a\nmachine b\nadd server web on a maxThreads=1 external=50ms\n"                       \
+    "add client users on b to=web op=http rate=4/s\n"
+#define CHAT                                                                                       \
+    "machine a\nmachine b\nadd server chat on a websocket=yes maxConnections=50\n"                 \
+    "add client crowd on b to=chat op=ws connections=10 send=0.5/s\n"
+
+static struct limit_search *search;
+static char words[4096];
+
+static const struct limit_result *opened(const char *script, struct limit_options options)
+{
+    struct limit_trouble trouble;
+    limit_close(search);
+    options.file = "my.lab";
+    if (!(search = limit_open(script, strlen(script), &options, &trouble)))
+        fail_msg("%s", trouble.words);
+    return limit_result(search);
+}
+
+static const struct limit_result *found(const char *script, struct limit_options options)
+{
+    struct text text = TEXT(words);
+    options.no_way_back = true;
+    const struct limit_result *result = opened(script, options);
+    while (limit_work(search, 2000))
+        continue;
+    assert_int_equal(result->stage, LIMIT_DONE);
+    text_clear(&text);
+    limit_answer_add(&text, result, LANGUAGE_EN);
+    return result;
+}
+
+static void says(const char *said, const char *part)
+{
+    if (!strstr(said, part))
+        fail_msg("`%s` is not in `%s`", part, said);
+}
+
+static void slices_and_cores_find_the_same(void **state)
+{
+    static struct limit_result sliced;
+    const struct limit_options options = {.walls = 2, .seeds = 3};
+    (void)state;
+    opened(WEB, options);
+    while (limit_work(search, 7))
+        continue;
+    sliced = *limit_result(search);
+    assert_in_range(sliced.limit, 5, 19);
+    assert_int_equal(sliced.breaks_at, sliced.limit + 1);
+    assert_true(sliced.walls[0].limit > sliced.limit && sliced.went_back);
+    for (unsigned jobs = 1; jobs <= 5; jobs += 4) {
+        const struct limit_result *result = opened(WEB, options);
+        assert_true(limit_work_all(search, jobs, NULL, NULL));
+        assert_int_equal(result->limit, sliced.limit);
+        assert_int_equal(result->held.p99_ns, sliced.held.p99_ns);
+        assert_int_equal(result->lowest, sliced.lowest);
+        assert_int_equal(result->highest, sliced.highest);
+        assert_int_equal(result->walls[0].limit, sliced.walls[0].limit);
+        assert_int_equal(result->recovers_after_ns, sliced.recovers_after_ns);
+        assert_int_equal(result->runs, sliced.runs);
+    }
+}
+
+static void only_what_builds_the_world_counts(void **state)
+{
+    const struct limit_options plain = {0};
+    (void)state;
+    uint64_t usual = found(WEB, plain)->limit;
+    assert_int_equal(
+        found(WEB "at 6s kill web\nrun 9s\nkill web\nexpect users.acked == 1\n", plain)->limit,
+        usual);
+}
+
+static void own_goals_replace_the_usual_ones(void **state)
+{
+    (void)state;
+    uint64_t usual = found(WEB, (struct limit_options){0})->limit;
+    uint64_t patient =
+        found(WEB "run 1s\ngoal \"Soon\" users.latency_p99 < 900ms\n", (struct limit_options){0})
+            ->limit;
+    assert_true(patient > usual);
+    assert_int_equal(found(WEB "goal \"Never\" users.latency_p99 < 1ms\n",
+                           (struct limit_options){.untils = LIST("users.latency_p99 >= 900ms")})
+                         ->limit,
+                     patient);
+}
+
+static void people_who_stay_outside_end_it(void **state)
+{
+    (void)state;
+    const struct limit_result *result = found(CHAT, (struct limit_options){0});
+    assert_in_range(result->limit, 49, 50);
+    assert_int_equal(result->broke.broken[0].kind, GOAL_LEFT_OUT);
+    assert_int_equal(result->broke.broken[0].found, 50);
+    says(words, " people.");
+}
+
+static void a_growing_queue_ends_it(void **state)
+{
+    (void)state;
+    const struct limit_result *result =
+        found("machine a\nadd rabbitmq mq on a\nadd worker mail on a from=mq work=20ms\n"
+              "add client shop on a to=mq op=publish rate=20/s arrival=constant\n",
+              (struct limit_options){0});
+    assert_in_range(result->limit, 48, 53);
+    assert_int_equal(result->broke.broken[0].kind, GOAL_GROWS);
+}
+
+static void a_lost_write_ends_it(void **state)
+{
+    (void)state;
+    const struct limit_result *result =
+        found("machine a\nmachine b\nadd store cache on a\n"
+              "add client shop on b to=cache rate=2/s retry=unlimited\n",
+              (struct limit_options){.withs = LIST("at 10s kill cache", "at 10.01s start cache")});
+    assert_int_equal(result->outcome, LIMIT_NEVER_HOLDS);
+    says(words, "acked writes are lost");
+}
+
+static void there_may_be_no_limit(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        found(WEB, (struct limit_options){.sets = LIST("web.external=300ms")})->outcome,
+        LIMIT_NEVER_HOLDS);
+    says(words, "Even 1 request a second breaks a goal: ");
+    assert_int_equal(found(WEB, (struct limit_options){.raise = "users.tcp_keepcnt"})->outcome,
+                     LIMIT_NEVER_BREAKS);
+    says(words, "No limit up to users.tcp_keepcnt=127.");
+}
+
+static void what_is_wrong_is_refused_at_once(void **state)
+{
+    const struct {
+        const char *script;
+        struct limit_options options;
+        const char *said;
+    } rows[] = {{"machine a\n", {.file = "my.lab"}, "my.lab has no client, so nothing can rise"},
+                {WEB "machin c\n", {.file = "my.lab"}, "my.lab:5:1: "},
+                {WEB "goal \"x\" users.p99 < 1s\n", {.file = "my.lab"}, "my.lab:5: "},
+                {WEB, {.untils = LIST("p99 high")}, "\"p99 high\" is no condition"},
+                {WEB, {.raise = "userz.rate"}, "did you mean `users`?"},
+                {WEB, {.raise = "users.op"}, "cannot rise"},
+                {WEB, {.withs = LIST("run 1s")}, "breaks nothing"},
+                {WEB, {.sets = LIST("web.maxThreads=many")}, "--set: "}};
+    struct limit_trouble trouble;
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        assert_null(limit_open(rows[i].script, strlen(rows[i].script), &rows[i].options, &trouble));
+        says(trouble.words, rows[i].said);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(slices_and_cores_find_the_same),
+                                       cmocka_unit_test(only_what_builds_the_world_counts),
+                                       cmocka_unit_test(own_goals_replace_the_usual_ones),
+                                       cmocka_unit_test(people_who_stay_outside_end_it),
+                                       cmocka_unit_test(a_growing_queue_ends_it),
+                                       cmocka_unit_test(a_lost_write_ends_it),
+                                       cmocka_unit_test(there_may_be_no_limit),
+                                       cmocka_unit_test(what_is_wrong_is_refused_at_once)};
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    limit_close(search);
+    return failed;
+}
