@@ -26,14 +26,19 @@ static bool has_threads(const struct world *world, uint32_t id)
     return !has_loops(world, id);
 }
 
+static bool is_database(const struct world *world, uint32_t id)
+{
+    unsigned kind = component_at(world, id)->kind;
+    return kind == KIND_POSTGRES || kind == KIND_MYSQL || kind == KIND_MARIADB;
+}
+
 static bool asks(const struct world *world, uint32_t id, bool a_database)
 {
     const struct kind *kind = component_kind(world, id);
     uint32_t to;
     for (uint32_t i = 0; kind->leads_to && (to = kind->leads_to(world, id, i)) != 0; i++) {
-        unsigned of = component_at(world, to)->kind;
         if (a_database ==
-            (of == KIND_POSTGRES || of == KIND_MYSQL || of == KIND_MARIADB || of == KIND_PGBOUNCER))
+            (is_database(world, to) || component_at(world, to)->kind == KIND_PGBOUNCER))
             return true;
     }
     return false;
@@ -86,7 +91,7 @@ const struct wall_row wall_rows[] = {
      .words = {"{0} has no ports left for more connections to one server", "{0}에서 서버 하나로 나가는 포트가 바닥납니다"}},
     {KIND_STORE, "maxclients", 4, 1, .hint = HINT_HARD,
      .words = {"{0} has all {1} clients that maxclients allows", "{0}의 클라이언트가 maxclients인 {1}개에 이릅니다"}},
-    {KIND_NONE, "max_connections", 4, 1, .hint = HINT_HARD,
+    {KIND_NONE, "max_connections", 4, 1, .hint = HINT_HARD, .counts = is_database,
      .words = {"{0} has all {1} connections that max_connections allows", "{0}의 커넥션이 max_connections인 {1}개에 이릅니다"}},
     {KIND_PGBOUNCER, "max_client_conn", 4, 1, .hint = HINT_HARD,
      .words = {"{0} has all {1} clients that max_client_conn allows", "{0}의 클라이언트가 max_client_conn인 {1}개에 이릅니다"}},

@@ -73,7 +73,8 @@ static void clause_add(struct limit_wall *wall, const struct world *world,
         const char *template = template_of(row, was, language);
         text_clear(&of);
         text_clear(&shown);
-        if (language == LANGUAGE_EN && some->count > 1 && template[0] == '{')
+        if (language == LANGUAGE_EN && some->count > 1 &&
+            (template[0] == '{' || template == row->one[language]))
             text_add(&of, "each of ");
         names_add(&of, world, some, language);
         was_add(&shown, world, some->first[0], row->key, was);
