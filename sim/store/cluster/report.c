@@ -101,6 +101,8 @@ static void node_add(struct text *text, const struct world *world, uint32_t id, 
     number_add(text, cluster->per_second);
     memory_add(text, world, id);
     figure_add(text, machine_cpu(world, component_at(world, id)->machine), UNIT_PERCENT);
+    if (store_core_is_full(world, id))
+        text_add(text, korean ? "  Redis의 코어 하나는 가득 참" : "  its one core is full");
     text_add_char(text, '\n');
 }
 
