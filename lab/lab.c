@@ -16,6 +16,7 @@
 #include "lab/app/drive.h"
 #include "lab/screens/lesson/save.h"
 #include "lab/screens/on_call/on_call.h"
+#include "lab/brief/brief.h"
 #include "lab/places/places.h"
 #include "lab/plain/plain.h"
 #include "lab/serve/serve.h"
@@ -217,16 +218,18 @@ static void on_busy(void *user)
     loop_drop_keys(app->loop);
 }
 
-/* An incident as lines has a program of its own.  False: the word names none. */
+/* An incident or a brief as lines has a program of its own.  False: the word names none. */
 static bool call_as_lines(const struct lab_options *options, int *status)
 {
     char *path = options->plain && options->file ? open_path_of(options->file) : NULL;
     char *words[] = {"on-call", path, "--plain", NULL};
-    bool incident = path && incident_is_folder(path);
+    bool incident = path && incident_is_folder(path), brief = path && brief_is_folder(path);
     if (incident)
         *status = on_call_command(3, words, options->language);
+    else if (brief)
+        *status = brief_command(3, words, options->language);
     free(path);
-    return incident;
+    return incident || brief;
 }
 
 static bool is_set(const char *variable)

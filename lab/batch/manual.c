@@ -272,7 +272,6 @@ void manual_front(struct text *text, enum language language)
     }
     text_add_char(text, '\n');
     commands_add(text, language);
-    text_add_char(text, '\n');
     for (const struct manual_row *row = manual; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
             option_add(text, row, language);

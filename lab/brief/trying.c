@@ -97,31 +97,31 @@ static void result_sum(const struct brief_trying *trying)
     result->passed = result->held == result->of;
 }
 
-struct brief_trying *brief_trying_open(const struct brief *brief, const char *text,
+struct brief_trying *brief_trying_open(const struct brief *brief, const char *design,
                                        const struct brief_options *options,
                                        struct brief_result *result, struct text *why)
 {
     const struct saying saying = {why, options->language, options->file};
-    struct design design;
+    struct design built;
     memset(result, 0, sizeof *result);
-    if (!design_admit(&design, brief, text, &saying) ||
-        !design_cost(brief, design.world, result, &saying)) {
-        design_close(&design);
+    if (!design_admit(&built, brief, design, &saying) ||
+        !design_cost(brief, built.world, result, &saying)) {
+        design_close(&built);
         return NULL;
     }
-    result->left_out = design.left_out;
-    runs_plan(result, brief, design.world);
+    result->left_out = built.left_out;
+    runs_plan(result, brief, built.world);
     struct brief_trying *trying = calloc(1, sizeof *trying);
     if (!trying || !(trying->outcomes = calloc(result->run_count + 1, sizeof *trying->outcomes)))
         abort();
     trying->brief = brief;
     trying->result = result;
     trying->language = options->language;
-    trying->seed = options->seed ? options->seed : design.seed;
-    trying->script = brief_copy(design.script);
+    trying->seed = options->seed ? options->seed : built.seed;
+    trying->script = brief_copy(built.script);
     atomic_init(&trying->next, 0);
     atomic_init(&trying->refused, result->run_count);
-    design_close(&design);
+    design_close(&built);
     result_sum(trying);
     return trying;
 }
@@ -202,21 +202,21 @@ bool brief_try(const struct brief *brief, const char *design, const struct brief
     return whole;
 }
 
-char *brief_replay(const struct brief *brief, const char *text, const struct brief_run *run)
+char *brief_replay(const struct brief *brief, const char *design, const struct brief_run *run)
 {
     char nothing[1], seed[32];
     struct text why = TEXT(nothing);
-    struct design design;
+    struct design built;
     char *whole = NULL;
-    if (design_admit(&design, brief, text, &(struct saying){&why, LANGUAGE_EN, NULL})) {
-        char *script = run_script(brief, design.script, run);
+    if (design_admit(&built, brief, design, &(struct saying){&why, LANGUAGE_EN, NULL})) {
+        char *script = run_script(brief, built.script, run);
         size_t bytes = strlen(script) + sizeof seed;
-        snprintf(seed, sizeof seed, "seed %llu\n", (unsigned long long)design.seed);
+        snprintf(seed, sizeof seed, "seed %llu\n", (unsigned long long)built.seed);
         if (!(whole = malloc(bytes)))
             abort();
-        snprintf(whole, bytes, "%s%s", design.seeded ? "" : seed, script);
+        snprintf(whole, bytes, "%s%s", built.seeded ? "" : seed, script);
         free(script);
     }
-    design_close(&design);
+    design_close(&built);
     return whole;
 }
