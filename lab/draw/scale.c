@@ -6,7 +6,7 @@
 #include "sim/engine/text.h"
 
 #define HIGHEST    INT64_C(1000000000000000)
-#define SPAN_LEAST 100 /* from its left end to its right end */
+#define SPAN_LEAST 100 /* from its left end to its right end, until something broke */
 #define TICKS_FROM 32  /* columns of a power of ten: 2 and 5 get a tick, too */
 
 struct axis {
@@ -38,7 +38,7 @@ static void ends_take(struct axis *axis)
         reach(axis, scale->guesses[i].at);
     if (axis->low > axis->high)
         axis->low = 1;
-    while (axis->high / axis->low < SPAN_LEAST)
+    while (axis->high / axis->low < (scale->broke ? 10 : SPAN_LEAST))
         axis->high *= 10;
 }
 
@@ -187,4 +187,40 @@ void scale_draw(struct canvas *canvas, const void *what)
     bar_draw(&axis);
     ticks_draw(&axis);
     guesses_draw(&axis);
+}
+
+/* The first row is for what they measure, the second for the words of the highest. */
+static int top_of(const struct axis *axis, const struct scale_try *try, int64_t most)
+{
+    int rows = axis->canvas->rows;
+    return try->height == SCALE_ENDLESS ? 2 : rows - fill_cells(try->height, most, rows - 3);
+}
+
+void scale_heights_draw(struct canvas *canvas, const void *what)
+{
+    const struct scale *scale = what;
+    struct axis axis = {.canvas = canvas, .scale = scale};
+    int64_t most = 0;
+    ends_take(&axis);
+    for (int i = 0; i < scale->try_count; i++) {
+        int64_t height = scale->tries[i].height * (scale->tries[i].fill == FILL_SAFE ? 2 : 1);
+        most = height > most ? height : most;
+    }
+    for (int i = scale->try_count; i-- > 0;) {
+        const struct scale_try *try = &scale->tries[i];
+        int column = column_of(&axis, try->at), top = top_of(&axis, try, most);
+        for (int row = top; row < canvas->rows; row++)
+            fill_row(canvas, row, column, 1, 1, try->fill);
+        if (try->height == SCALE_ENDLESS)
+            canvas_write(canvas, top - 1, column, 0, fill_style(try->fill), "^");
+    }
+    for (int i = 0; i < scale->try_count; i++) {
+        const struct scale_try *try = &scale->tries[i];
+        if (try->height > 0)
+            put(canvas, top_of(&axis, try, most) - 1,
+                column_of(&axis, try->at) - canvas_width(try->height_words),
+                &(struct phrase){try->height_words, fill_style(try->fill)});
+    }
+    if (scale->heights)
+        canvas_write(canvas, 0, 0, 0, STYLE_DIM, scale->heights);
 }

@@ -6,10 +6,14 @@
 
 #define SCALE_ROWS_LEAST 5 /* tries, their signs, the bar, its ticks, the guesses */
 
+#define SCALE_ENDLESS (-1) /* it grows out of the picture */
+
 struct scale_try {
     int64_t at;
     enum fill fill;    /* FILL_SAFE: it held; FILL_MOVES: it is under way; else it broke */
     const char *words; /* NULL: only its sign */
+    int64_t height;    /* of its column; 0: it has none; SCALE_ENDLESS */
+    const char *height_words;
 };
 
 struct scale {
@@ -19,9 +23,12 @@ struct scale {
     int try_count;
     const struct guess_mark *guesses; /* the smallest first */
     int guess_count;
+    const char *heights; /* what the columns measure */
 };
 
 /* It reaches from the power of ten below all its numbers to the one above them. */
 void scale_draw(struct canvas *canvas, const void *what);
+/* A column for each try, to stand above a scale that is as wide. */
+void scale_heights_draw(struct canvas *canvas, const void *what);
 
 #endif

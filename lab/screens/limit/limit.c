@@ -8,7 +8,8 @@
 #include "lab/view/draw.h"
 #include "lab/view/form.h"
 
-#define TRIES_MOST (LIMIT_TRIED_MAX + 3)
+#define HEIGHTS_ROWS 6 /* with fewer there are no columns */
+#define TRIES_MOST   (LIMIT_TRIED_MAX + 3)
 
 struct limit_seen {
     struct stage *stage;
@@ -30,8 +31,27 @@ static void try_add(struct limit_seen *seen, uint64_t load, enum fill fill)
         if (seen->tries[i].at == (int64_t)load)
             return;
     if (load)
-        seen->tries[seen->scale.try_count++] =
-            (struct scale_try){(int64_t)load, fill, stage_count(seen->stage, (int64_t)load)};
+        seen->tries[seen->scale.try_count++] = (struct scale_try){
+            .at = (int64_t)load, .fill = fill, .words = stage_count(seen->stage, (int64_t)load)};
+}
+
+/* A step that ended early, since requests piled up, has no p99 that would last. */
+static void heights_take(struct limit_seen *seen)
+{
+    for (uint32_t i = 0; i < seen->walk->seen; i++) {
+        const struct limit_tried *step = &seen->result->tried[i];
+        bool endless = step->judged.count && step->judged.broken[0].kind == GOAL_PILES_UP;
+        for (int k = 0; k < seen->scale.try_count; k++) {
+            struct scale_try *try = &seen->tries[k];
+            if (try->at != (int64_t)step->load || (!endless && step->judged.p99_ns <= 0))
+                continue;
+            try->height = endless ? SCALE_ENDLESS : step->judged.p99_ns;
+            try->height_words = stage_value(seen->stage, UNIT_DURATION, step->judged.p99_ns);
+            seen->scale.heights =
+                stage_in(seen->stage, "p99 of each step;  ^ more comes than it can do",
+                         "시도별 p99 지연.  ^ 처리보다 많이 들어옴");
+        }
+    }
 }
 
 static void tries_take(struct limit_seen *seen)
@@ -173,13 +193,17 @@ static struct answer answer_of(const struct limit_seen *seen)
 static void answer_box_draw(struct canvas *canvas, const void *what)
 {
     const struct limit_seen *seen = what;
-    enum { ALL, NUMBER, AXIS, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.gap = canvas->large},
-        [NUMBER] = {.rows = {canvas_digits_rows(canvas), 0, 0},
-                    .draw = answer_draw,
-                    .what = &seen->answer},
-        [AXIS] = {.rows = {SCALE_ROWS_LEAST, 0, 1}, .draw = scale_draw, .what = &seen->scale}};
+    enum { ALL, NUMBER, CHART, HEIGHTS, AXIS, BOXES };
+    int bar = canvas->large ? canvas->rows / 10 : 0;
+    const struct box boxes[BOXES] = {[ALL] = {.gap = canvas->large},
+                                     [NUMBER] = {.rows = {canvas_digits_rows(canvas), 0, 0},
+                                                 .draw = answer_draw,
+                                                 .what = &seen->answer},
+                                     [CHART] = {.rows = {SCALE_ROWS_LEAST + bar, 0, 1}},
+                                     [HEIGHTS] = {CHART, .rank = 1, .rows = {HEIGHTS_ROWS, 0, 9},
+                                                  .draw = scale_heights_draw, .what = &seen->scale},
+                                     [AXIS] = {CHART, .rows = {SCALE_ROWS_LEAST + bar, 0, 1},
+                                               .draw = scale_draw, .what = &seen->scale}};
     boxes_draw(boxes, BOXES, canvas);
 }
 
@@ -286,6 +310,7 @@ static void seen_take(struct limit_seen *seen, struct stage *stage, const struct
         STYLE_DIM};
     seen->answer = answer_of(seen);
     tries_take(seen);
+    heights_take(seen);
     guesses_take(seen);
     findings_take(stage, walk, &seen->findings);
 }
@@ -296,16 +321,16 @@ void view_limit(const struct model *model, struct canvas *canvas)
     static struct limit_seen seen;
     stage_take(&stage, model);
     seen_take(&seen, &stage, walk_of(model));
-    int least = canvas_digits_rows(canvas) + canvas->large + SCALE_ROWS_LEAST;
-    const struct form form = {
-        .title = stage_in(&stage, "Find the limit", "한계 찾기"),
-        .step = trail_words(&seen),
-        .clock = clock_words(&seen),
-        .asked = {asked_draw, &seen, {2, 0, 0}},
-        .picture = {parts_box_draw, &seen, {1, canvas->large ? canvas->rows / 4 : 7, 2}},
-        .answer = {answer_box_draw, &seen, {least, canvas->large ? least + 2 : 0, 1}},
-        .log = {.draw = findings_draw, .what = &seen.findings},
-        .actions = &(struct pairs){0},
-        .leads = true};
+    int least =
+        canvas_digits_rows(canvas) + SCALE_ROWS_LEAST + (canvas->large ? 1 + canvas->rows / 20 : 0);
+    const struct form form = {.title = stage_in(&stage, "Find the limit", "한계 찾기"),
+                              .step = trail_words(&seen),
+                              .clock = clock_words(&seen),
+                              .asked = {asked_draw, &seen, {2, 0, 0}},
+                              .picture = {parts_box_draw, &seen, {1, parts_rows(&stage), 0}},
+                              .answer = {answer_box_draw, &seen, {least, 0, 1}},
+                              .log = {.draw = findings_draw, .what = &seen.findings},
+                              .actions = &(struct pairs){0},
+                              .leads = true};
     form_draw(&stage, &form, canvas);
 }
