@@ -314,27 +314,57 @@ static void session_fold(struct recipe *recipe, struct session *session, const c
     typed_release(&typed);
 }
 
-char *recipe_write(struct session *session, uint32_t variant, bool own)
+/* Frees its entries.  `session` may be NULL. */
+static char *recipe_text(struct recipe *recipe, const struct session *session)
 {
     char *text = NULL, *late = NULL;
     size_t bytes, late_bytes;
-    struct recipe recipe = {.out = open_memstream(&text, &bytes),
-                            .late = open_memstream(&late, &late_bytes)};
-    if (!recipe.out || !recipe.late)
+    recipe->out = open_memstream(&text, &bytes);
+    recipe->late = open_memstream(&late, &late_bytes);
+    if (!recipe->out || !recipe->late)
         abort();
-    session_fold(&recipe, session, session_variant(session, variant)->name, own);
-    entries_write(&recipe, "seed,network");
-    entries_write(&recipe, "machine");
-    entries_write(&recipe, NULL);
-    fclose(recipe.late);
-    fputs(late, recipe.out);
-    gone_write(&recipe, "add");
-    gone_write(&recipe, "machine");
-    watched_write(&recipe, session);
-    fclose(recipe.out);
+    entries_write(recipe, "seed,network");
+    entries_write(recipe, "machine");
+    entries_write(recipe, NULL);
+    fclose(recipe->late);
+    fputs(late, recipe->out);
+    gone_write(recipe, "add");
+    gone_write(recipe, "machine");
+    if (session)
+        watched_write(recipe, session);
+    fclose(recipe->out);
     free(late);
-    free(recipe.entries);
+    free(recipe->entries);
     return text;
+}
+
+char *recipe_write(struct session *session, uint32_t variant, bool own)
+{
+    struct recipe recipe = {0};
+    session_fold(&recipe, session, session_variant(session, variant)->name, own);
+    return recipe_text(&recipe, session);
+}
+
+static void lines_fold(struct recipe *recipe, const char *lines)
+{
+    for (const char *at = lines; *at; at += *at != 0) {
+        char line[2 * COMMAND_BYTES];
+        struct command command;
+        struct error error;
+        size_t bytes = strcspn(at, "\n");
+        snprintf(line, sizeof line, "%.*s", (int)bytes, at);
+        if (language_split(&command, line, 0, &error) && command.count && command_builds(&command))
+            fold(recipe, &command);
+        at += bytes;
+    }
+}
+
+char *recipe_fold(const char *script, const char *more)
+{
+    struct recipe recipe = {0};
+    lines_fold(&recipe, script);
+    lines_fold(&recipe, more);
+    return recipe_text(&recipe, NULL);
 }
 
 /* --- from the start again --------------------------------------------------------------------- */

@@ -14,6 +14,10 @@ bool command_builds(const struct command *command);
  * the file and a shared run in it did.  The caller frees it. */
 char *recipe_write(struct session *session, uint32_t variant, bool own);
 
+/* The same of a script and more lines, which need not be able to run one after the other: a `set`
+ * goes into the line that makes its part.  The caller frees it. */
+char *recipe_fold(const char *script, const char *more);
+
 /* A session that was put back to its start gets the commands again that built and set its parts.
  * `variant`: whose, when the fork is gone.  False: one of them needs a later moment. */
 bool recipe_again(struct session *session, const struct typed *typed, const char *variant);

@@ -3,10 +3,12 @@
 
 #include <string.h>
 
+#include "lab/draw/table.h"
 #include "lab/view/form.h"
 #include "lab/view/measure.h"
 
 #define COMMANDS_MOST 40
+#define HALVES_FROM   8 /* rows */
 
 struct seen {
     struct pair rows[MENU_ROWS], lines[COMMANDS_MOST];
@@ -14,6 +16,7 @@ struct seen {
     struct pairs commands;
     struct phrase about; /* of the row at the cursor, where the row has no room for it */
     struct stage *stage;
+    const struct menu *menu;
 };
 
 static void commands_take(struct seen *seen, const struct plan *plan)
@@ -45,7 +48,7 @@ static void seen_take(struct seen *seen, struct stage *stage, const struct menu 
     enum language language = stage->model->language;
     int width = 0, longest = 0;
     *seen =
-        (struct seen){.stage = stage, .list = {seen->rows, (int)menu->count, (int)menu->cursor}};
+        (struct seen){.stage = stage, .menu = menu, .list = {seen->rows, (int)menu->count, (int)menu->cursor}};
     for (uint32_t i = 0; i < menu->count; i++) {
         const struct menu_row *row = &menu->rows[i];
         if (canvas_width(row->words[language]) > width)
@@ -66,9 +69,42 @@ static void seen_take(struct seen *seen, struct stage *stage, const struct menu 
     commands_take(seen, &menu->plan);
 }
 
+/* A list that is longer than its box, in two columns: no row is out of sight. */
+static void halves_draw(struct canvas *canvas, const struct seen *seen)
+{
+    const struct menu *menu = seen->menu;
+    struct table_row rows[MENU_ROWS];
+    int count = seen->list.count, half = (count + 1) / 2;
+    for (int i = 0; i < count; i++) {
+        bool chosen = i == seen->list.chosen;
+        rows[i] = (struct table_row){
+            {{chosen ? ">" : " ", .style = STYLE_ACTION},
+             {seen->rows[i].first.words, .style = chosen ? STYLE_SELECTED : seen->rows[i].first.style}},
+            spot_row(i - seen->list.chosen)};
+    }
+    const struct table left = {.rows = rows, .count = half, .tight = true};
+    const struct table right = {.rows = rows + half, .count = count - half, .tight = true};
+    const struct phrase about = {menu->rows[menu->cursor].about[seen->stage->model->language],
+                                 STYLE_PLAIN};
+    enum { ALL, LIST, LEFT, RIGHT, ABOUT, COMMANDS, BOXES };
+    const struct box boxes[BOXES] = {
+        [LIST] = {.across = true, .rows = {half, 0, 0}},
+        [LEFT] = {LIST, .columns = {0, 0, 1}, .draw = table_draw, .what = &left},
+        [RIGHT] = {LIST, .columns = {0, 0, 1}, .draw = table_draw, .what = &right},
+        [ABOUT] = {.rows = {canvas_wrap(about.words, canvas->columns, NULL, NULL), 0, 0},
+                   .draw = text_draw, .what = &about},
+        [COMMANDS] = {.rows = {0, 0, 1}, .draw = commands_draw, .what = seen},
+    };
+    boxes_draw(boxes, BOXES, canvas);
+}
+
 static void list_box_draw(struct canvas *canvas, const void *what)
 {
     const struct seen *seen = what;
+    if (seen->list.count > HALVES_FROM && seen->list.count + 3 > canvas->rows) {
+        halves_draw(canvas, seen);
+        return;
+    }
     int about = seen->about.words ? canvas_wrap(seen->about.words, canvas->columns, NULL, NULL) : 0;
     enum { ALL, LIST, MORE, ABOUT, COMMANDS, BOXES };
     const struct box boxes[BOXES] = {

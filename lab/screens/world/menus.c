@@ -9,8 +9,6 @@
 #include "lab/build/wiring.h"
 #include "lab/screens/world/menu.h"
 
-#define BOTH(en, ko) ((const char *const[LANGUAGES]){[LANGUAGE_EN] = (en), [LANGUAGE_KO] = (ko)})
-
 static uint32_t part_of(const struct model *model)
 {
     return component_find(model_world(model), model->building.menu->part);
