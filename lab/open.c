@@ -8,6 +8,7 @@
 
 #include "lab/app/home.h"
 #include "lab/app/linked.h"
+#include "lab/brief/brief.h"
 #include "lab/screens.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/on_call/on_call.h"
@@ -49,6 +50,8 @@ static bool open_path(struct model *model, const char *path)
     struct text why = TEXT(model->message);
     if (incident_is_folder(path))
         return on_call_open(model, path);
+    if (brief_is_folder(path))
+        return designing_open(model, path);
     if (is_lesson(path))
         return open_lesson(model, path);
     char *world = places_world(path, &error);

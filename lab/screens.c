@@ -7,7 +7,11 @@
  * takes any, comes after the others.  Keys that screens offer elsewhere are listed in this order.
  */
 const struct screen *const screens[] = {
-    &home_screen, &language_screen, &sandbox_screen, &world_screen, &menu_screen, &found_screen,
+    &home_screen, &language_screen, &sandbox_screen,
+    /* a brief: it gets a line that builds before the world does */
+    &briefs_screen, &design_screen, &reading_screen,
+    /* any world */
+    &world_screen, &menu_screen, &found_screen,
     /* on call */
     &calls_screen, &phone_screen, &call_screen, &retro_screen,
     /* a closer look */

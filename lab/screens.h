@@ -2,6 +2,7 @@
 #ifndef LAB_SCREENS_H
 #define LAB_SCREENS_H
 
+#include "lab/screens/brief/screen.h"
 #include "lab/screens/copies/screen.h"
 #include "lab/screens/embed/screen.h"
 #include "lab/screens/found/screen.h"

@@ -17,7 +17,7 @@ set(LONG_TESTS test_numbers test_meeting_script test_meeting_kept test_cluster_f
     test_app_asked test_lesson_check test_app_lesson test_app_given_away test_progress_lab test_spof test_app_plain
     test_app_twins test_app_truth test_app_flow test_app_newcomer test_meeting test_promtool
     test_incident_check test_quorum_limits test_everysec test_referees test_app_large test_app_screens
-    test_nothing_cut test_live_databases)
+    test_nothing_cut test_app_design test_live_databases)
 
 # Does this test include something of lab/, itself or through a fixture?
 function(knows_lab answer file)
@@ -99,6 +99,8 @@ add_test(NAME many_commits COMMAND test_sql_copies_random 60 7)
 add_test(NAME many_buses COMMAND test_bus_random 8 3)
 add_test(NAME many_at_risk COMMAND test_at_risk 150)
 add_test(NAME many_hidden COMMAND test_app_hidden 99)
+add_test(NAME briefs_by_keys COMMAND test_app_design all)
+set_tests_properties(briefs_by_keys PROPERTIES LABELS "all;large" COST 20 TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 set_tests_properties(messages_of_seed_1130 messages_of_seed_1171 PROPERTIES LABELS large)
 set_tests_properties(many_random_worlds many_messages many_records many_commits many_buses many_at_risk many_hidden PROPERTIES LABELS "all;large")
 set_tests_properties(many_random_worlds many_messages messages_of_seed_1130 messages_of_seed_1171 many_records many_commits many_buses

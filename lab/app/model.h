@@ -40,7 +40,7 @@ enum overlay { OVERLAY_NONE, OVERLAY_HELP, OVERLAY_SITUATION, OVERLAY_ANSWER, OV
 #define BEATS_PER_SECOND 8
 
 /* What the home screen offers after its lessons. */
-enum { HOME_ON_CALL, HOME_SANDBOX, HOME_FILE, HOME_SEARCH, HOME_ENTRIES };
+enum { HOME_ON_CALL, HOME_BRIEFS, HOME_SANDBOX, HOME_FILE, HOME_SEARCH, HOME_ENTRIES };
 
 /* Something that a person would look up for. */
 struct news {

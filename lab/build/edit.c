@@ -121,3 +121,16 @@ void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const 
     plan_begin(plan, world);
     plan_set(plan, name_of(world, edit_owner(world, id)), key, value);
 }
+
+bool edit_has_value(const struct world *world, uint32_t id, const char *key, const char *value)
+{
+    int at = parameter_find(component_kind(world, id), key);
+    const struct parameter *row = &component_kind(world, id)->parameters[at];
+    char same[100] = "";
+    uint64_t number;
+    struct error error;
+    if (row->unit == UNIT_TEXT || !value_parse(value, row->unit, row->named, &number, &error))
+        return setting_is(world, id, key, value);
+    parameter_add(&TEXT(same), world, row, number); /* 2mb is 2097152 */
+    return setting_is(world, id, key, same);
+}

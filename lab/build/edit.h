@@ -18,6 +18,8 @@ struct edit {
 unsigned edits_of(const struct world *world, uint32_t id, const struct edit **edits);
 /* Whose settings count: the brokers of a cluster have one queue or topic, the first one's. */
 uint32_t edit_owner(const struct world *world, uint32_t id);
+/* However it is written: 2mb is 2097152. */
+bool edit_has_value(const struct world *world, uint32_t id, const char *key, const char *value);
 void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const char *key,
                const char *value);
 

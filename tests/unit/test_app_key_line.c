@@ -138,6 +138,14 @@ static void in_the_sandbox(void **state)
     every_screen_close(all);
 }
 
+static void in_a_brief(void **state)
+{
+    (void)state;
+    struct every_screen *all = every_screen_open();
+    walk(all, LANGUAGE_KO, 23, 80, "d");
+    every_screen_close(all);
+}
+
 static void in_a_meeting(void **state)
 {
     (void)state;
@@ -153,6 +161,7 @@ int main(int argc, char **argv)
     every_size = argc > 1;
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(in_the_sandbox),
+        cmocka_unit_test(in_a_brief),
         cmocka_unit_test(in_a_meeting),
         cmocka_unit_test(in_every_lesson),
     };

@@ -63,6 +63,9 @@ static const char *status_words(struct stage *stage)
     if (home->cursor == HOME_MEETING)
         return stage_print(stage, "%s: %s", stage_say(stage, WORD_THREE_ON_ONE_SCREEN),
                            stage_say(stage, WORD_EIGHT_MINUTES));
+    if (home->cursor == home->lesson_count + HOME_BRIEFS)
+        return stage_in(stage, "Design a system that meets its requirements within a budget.",
+                        "예산 안에서 요구 사항을 지키는 시스템을 설계합니다.");
     if (!lesson)
         return stage_say(stage, WORD_LESSON_TAKES);
     const struct lesson_text *text = &lesson->text[model->language];

@@ -18,6 +18,7 @@ static void say_home(const struct model *model)
                home->lessons[home->review - 1]->text[model->language].title);
     for (uint32_t i = 0; i < home->lesson_count; i++)
         printf("%u  %s\n", home->lessons[i]->number, home->lessons[i]->text[model->language].title);
+    printf("d  %s\n", model_say(model, WORD_BRIEFS));
     printf("s  %s\n", model_say(model, WORD_SANDBOX));
 }
 
@@ -29,6 +30,8 @@ static void open_line(struct model *model, const char *line)
     bool numbered = lesson_guess_number(line, &number);
     if (strcmp(line, "s") == 0)
         screen_enter(model, "sandbox", 0);
+    else if (strcmp(line, "d") == 0)
+        screen_enter(model, "briefs", 0);
     else if (strcmp(line, "r") == 0 && model->home.review)
         screen_enter(model, "review", model->home.review - 1);
     else if (strcmp(line, "r") == 0)

@@ -1,6 +1,7 @@
 /* Home's rows: the other lessons; below the vitals what is due, and what else there is. */
 #include "lab/screens/home/offer.h"
 
+#include "lab/app/screens.h"
 #include "lab/draw/table.h"
 #include "lab/screens/home/cursor.h"
 #include "lab/screens/home/words.h"
@@ -172,10 +173,11 @@ static void entries_draw(struct canvas *canvas, const void *what)
         uint32_t row;
     } entries[] = {{"g", WORD_MEETING, model->home.half_done ? UINT32_MAX : HOME_MEETING},
                    {"c", WORD_ON_CALL, first + HOME_ON_CALL},
+                   {"d", WORD_BRIEFS, first + HOME_BRIEFS},
                    {"s", WORD_SANDBOX, first + HOME_SANDBOX},
-                   {"o", WORD_OPEN_FILE, first + HOME_FILE},
+                   {"o", canvas->large ? WORD_OPEN_FILE : WORD_FILE_SHORT, first + HOME_FILE},
                    {"/", WORD_SEARCH, first + HOME_SEARCH}};
-    int column = 1;
+    int column = canvas->large;
     for (size_t i = 0; i < sizeof entries / sizeof *entries; i++) {
         const struct entry title =
             title_of(model, entries[i].row, model_say(model, entries[i].words));
@@ -185,6 +187,15 @@ static void entries_draw(struct canvas *canvas, const void *what)
         canvas_spot(canvas, 0, column, 1, end - column, spot_key(entries[i].key));
         column = end + 1 + 3 * canvas->large;
     }
+}
+
+static const char *designs_passed(struct stage *stage)
+{
+    char words[1024] = "";
+    const struct screen *briefs = screen_named(stage->model, "briefs");
+    if (briefs)
+        briefs->tell(stage->model, &TEXT(words));
+    return *words ? stage_print(stage, "  %s", words) : "";
 }
 
 void due_draw(struct canvas *canvas, const void *what)
@@ -198,9 +209,14 @@ void due_draw(struct canvas *canvas, const void *what)
         .tight = true};
     if (stage->model->home.guessed && due.count + 1 < canvas->rows)
         rows[due.count++] = guess_row(stage);
-    enum { ALL, DUE, APART, ENTRIES, BOXES };
+    const struct phrase passed = {designs_passed(stage), STYLE_SAFE};
+    enum { ALL, DUE, PASSED, APART, ENTRIES, BOXES };
     const struct box boxes[BOXES] = {
         [DUE] = {.rows = {due.count, 0, 0}, .draw = table_draw, .what = &due},
+        [PASSED] = {.rank = 1,
+                    .rows = {*passed.words != 0, 0, 0},
+                    .draw = shortened_draw,
+                    .what = &passed},
         [APART] = {.rows = {0, 1, 0}},
         [ENTRIES] = {.rows = {1, 0, 0}, .draw = entries_draw, .what = stage->model},
     };

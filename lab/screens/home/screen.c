@@ -66,6 +66,8 @@ static void press_open(struct model *model)
         screen_enter(model, "lesson", home->cursor);
     else if (home->cursor == home->lesson_count + HOME_ON_CALL)
         screen_enter(model, "calls", 0);
+    else if (home->cursor == home->lesson_count + HOME_BRIEFS)
+        screen_enter(model, "briefs", 0);
     else if (home->cursor == home->lesson_count + HOME_SANDBOX)
         screen_enter(model, "sandbox", 0);
     else if (home->cursor == home->lesson_count + HOME_FILE)

@@ -5,6 +5,8 @@
 #include "lab/words/words.h"
 
 OWN_WORD(OPEN_FILE, "open a file", "파일 열기");
+OWN_WORD(FILE_SHORT, "file", "파일 열기");
+OWN_WORD(BRIEFS, "design", "설계");
 OWN_WORD(SEARCH, "look it up", "찾아보기");
 OWN_WORD(PROGRAM, "break it, see why", "장애 연습실");
 OWN_WORD(CHOOSE_LANGUAGE, "Which language?", "어떤 언어로 볼까요?");

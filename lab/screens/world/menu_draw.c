@@ -47,8 +47,8 @@ static void seen_take(struct seen *seen, struct stage *stage, const struct menu 
 {
     enum language language = stage->model->language;
     int width = 0, longest = 0;
-    *seen =
-        (struct seen){.stage = stage, .menu = menu, .list = {seen->rows, (int)menu->count, (int)menu->cursor}};
+    *seen = (struct seen){
+        .stage = stage, .menu = menu, .list = {seen->rows, (int)menu->count, (int)menu->cursor}};
     for (uint32_t i = 0; i < menu->count; i++) {
         const struct menu_row *row = &menu->rows[i];
         if (canvas_width(row->words[language]) > width)
@@ -77,10 +77,11 @@ static void halves_draw(struct canvas *canvas, const struct seen *seen)
     int count = seen->list.count, half = (count + 1) / 2;
     for (int i = 0; i < count; i++) {
         bool chosen = i == seen->list.chosen;
-        rows[i] = (struct table_row){
-            {{chosen ? ">" : " ", .style = STYLE_ACTION},
-             {seen->rows[i].first.words, .style = chosen ? STYLE_SELECTED : seen->rows[i].first.style}},
-            spot_row(i - seen->list.chosen)};
+        rows[i] =
+            (struct table_row){{{chosen ? ">" : " ", .style = STYLE_ACTION},
+                                {seen->rows[i].first.words,
+                                 .style = chosen ? STYLE_SELECTED : seen->rows[i].first.style}},
+                               spot_row(i - seen->list.chosen)};
     }
     const struct table left = {.rows = rows, .count = half, .tight = true};
     const struct table right = {.rows = rows + half, .count = count - half, .tight = true};
@@ -92,7 +93,8 @@ static void halves_draw(struct canvas *canvas, const struct seen *seen)
         [LEFT] = {LIST, .columns = {0, 0, 1}, .draw = table_draw, .what = &left},
         [RIGHT] = {LIST, .columns = {0, 0, 1}, .draw = table_draw, .what = &right},
         [ABOUT] = {.rows = {canvas_wrap(about.words, canvas->columns, NULL, NULL), 0, 0},
-                   .draw = text_draw, .what = &about},
+                   .draw = text_draw,
+                   .what = &about},
         [COMMANDS] = {.rows = {0, 0, 1}, .draw = commands_draw, .what = seen},
     };
     boxes_draw(boxes, BOXES, canvas);

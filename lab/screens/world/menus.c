@@ -79,19 +79,6 @@ static void value_choose(struct model *model, const struct menu_row *row)
         building_do(model, &model->building.menu->plan);
 }
 
-static bool has_value(struct world *world, uint32_t id, const char *key, const char *value)
-{
-    int at = parameter_find(component_kind(world, id), key);
-    const struct parameter *row = &component_kind(world, id)->parameters[at];
-    char same[100] = "";
-    uint64_t number;
-    struct error error;
-    if (row->unit == UNIT_TEXT || !value_parse(value, row->unit, row->named, &number, &error))
-        return setting_is(world, id, key, value);
-    parameter_add(&TEXT(same), world, row, number); /* 2mb is 2097152 */
-    return setting_is(world, id, key, same);
-}
-
 static void setting_choose(struct model *model, const struct menu_row *row)
 {
     struct world *world = model_world(model);
@@ -109,7 +96,8 @@ static void setting_choose(struct model *model, const struct menu_row *row)
     menu->choose = value_choose;
     for (int i = 0; edit->values[i]; i++) {
         const char *value = *edit->values[i] ? edit->values[i] : "\"\"";
-        bool now = has_value(world, edit_owner(world, part_of(model)), edit->key, edit->values[i]);
+        bool now =
+            edit_has_value(world, edit_owner(world, part_of(model)), edit->key, edit->values[i]);
         menu_add(menu, 0, BOTH(value, value), NULL, i)->marked = now;
         if (now) /* of two values the other one is meant */
             menu->cursor = (uint32_t)(edit->values[2] || !edit->values[1] ? i : 1 - i);

@@ -1,0 +1,345 @@
+/* The additions and settings of a design.  Most plans are the sandbox's, without their clients. */
+#include "lab/build/design.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/build/add_plans.h"
+#include "lab/build/calls.h"
+#include "lab/build/wiring.h"
+
+#define NEW_MACHINE "ram=1GiB"
+
+static bool keeps_logins(const struct world *world, uint32_t server)
+{
+    return setting_is(world, server, "sessions", "memory");
+}
+
+static bool needs_bus(const struct world *world, uint32_t server)
+{
+    return setting_is(world, server, "websocket", "yes") && !*setting_text(world, server, "bus");
+}
+
+static void one_more_server(struct plan *plan, uint32_t chosen)
+{
+    static const char *const none[LANGUAGES] = {"This design has no server to copy.",
+                                                "이 설계에는 복사할 서버가 없습니다."};
+    if (nearest_of(plan->world, chosen, KIND_SERVER))
+        add_second(plan, chosen);
+    else
+        plan->refusal = none;
+}
+
+static void redis_for_servers(struct plan *plan, uint32_t chosen)
+{
+    static const char *const no_use[LANGUAGES] = {"No server here needs one more Redis.",
+                                                  "Redis가 더 필요한 서버가 없습니다."};
+    const struct world *world = plan->world;
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    bool shares = server && (keeps_logins(world, server) || needs_bus(world, server));
+    const char *redis = put_part(plan, "store", shares ? "hub" : "cache", "redis-1", "");
+    plan_choose(plan, redis);
+    if (!shares && !put_in_front(plan, database_near(world, server ? server : chosen), redis))
+        plan->refusal = no_use;
+    for (uint32_t id = 0; shares && (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (is_peer(world, server, id))
+            plan_set(plan, name_of(world, id), keeps_logins(world, id) ? "sessions" : "bus", redis);
+}
+
+static void one_more_replica(struct plan *plan, uint32_t chosen)
+{
+    static const char *const none[LANGUAGES] = {"There is no Redis or database to copy.",
+                                                "복제할 Redis나 DB가 없습니다."};
+    const struct world *world = plan->world;
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    if (is_kind(world, chosen, KIND_STORE) || database_near(world, chosen))
+        add_replica(plan, chosen);
+    else if (database_near(world, server))
+        add_replica(plan, server);
+    else if (component_next(world, 0, KIND_STORE))
+        add_replica(plan, component_next(world, 0, KIND_STORE));
+    else
+        plan->refusal = none;
+}
+
+static void needs_server(struct plan *plan, uint32_t chosen)
+{
+    static const char *const none[LANGUAGES] = {"There is no server to put it before.",
+                                                "뒤에 둘 서버가 없습니다."};
+    if (nearest_of(plan->world, chosen, KIND_SERVER))
+        add_balancer(plan, chosen);
+    else
+        plan->refusal = none;
+}
+
+/* The clients that write, and the workers, use the new brokers from now on. */
+static void writers_move(struct plan *plan, const char *brokers, const char *op)
+{
+    static const char *const nobody[LANGUAGES] = {"No client here sends writes or messages.",
+                                                  "쓰기나 메시지를 보내는 클라이언트가 없습니다."};
+    const struct world *world = plan->world;
+    bool moved = false;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        char now[32] = "";
+        setting_add(&TEXT(now), world, id, "op");
+        if (!list_has("set,insert,publish,produce", now))
+            continue;
+        char connections[32] = ""; /* they are given, and another op would bring its own */
+        setting_add(&TEXT(connections), world, id, "connections");
+        plan_line(plan, "set %s to=%s op=%s connections=%s%s", name_of(world, id), brokers, op,
+                  connections, *setting_text(world, id, "via") ? " via=\"\"" : "");
+        moved = true;
+    }
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
+        plan_set(plan, name_of(world, id), "from", brokers);
+    if (!moved)
+        plan->refusal = nobody;
+}
+
+static void one_queue(struct plan *plan, uint32_t chosen)
+{
+    (void)chosen;
+    plan_choose(plan, put_part(plan, "rabbitmq", "mq", "rabbit-1", ""));
+    writers_move(plan, plan->chosen, "publish");
+}
+
+static void three_brokers(struct plan *plan, const char *kind, const char *like, const char *on,
+                          const char *settings, const char *op)
+{
+    char list[3 * NAME_BYTES];
+    const char *first = put_part(plan, kind, like, on, settings);
+    const char *second = put_with(plan, kind, like, on, "join", first, "");
+    const char *third = put_with(plan, kind, like, on, "join", first, "");
+    snprintf(list, sizeof list, "%s,%s,%s", first, second, third);
+    writers_move(plan, list, op);
+    plan_choose(plan, first);
+}
+
+static void quorum_queue(struct plan *plan, uint32_t chosen)
+{
+    (void)chosen;
+    three_brokers(plan, "rabbitmq", "q1", "rabbit-1", "type=quorum", "publish");
+}
+
+static void one_log(struct plan *plan, uint32_t chosen)
+{
+    (void)chosen;
+    three_brokers(plan, "kafka", "k1", "kafka-1", "replication.factor=3", "produce");
+}
+
+static void one_more_worker(struct plan *plan, uint32_t chosen)
+{
+    static const char *const none[LANGUAGES] = {"A worker needs a queue. Add one first.",
+                                                "워커에는 큐가 필요합니다. 먼저 추가하세요."};
+    if (component_next(plan->world, 0, KIND_RABBITMQ) || component_next(plan->world, 0, KIND_KAFKA))
+        add_worker(plan, chosen);
+    else
+        plan->refusal = none;
+}
+
+static void one_database(struct plan *plan, uint32_t chosen, void (*add)(struct plan *, uint32_t))
+{
+    static const char *const none[LANGUAGES] = {"There is no server that would call it.",
+                                                "DB를 호출할 서버가 없습니다."};
+    uint32_t server = nearest_of(plan->world, chosen, KIND_SERVER);
+    if (server)
+        add(plan, server);
+    else
+        plan->refusal = none;
+}
+
+static void one_mysql(struct plan *plan, uint32_t chosen)
+{
+    one_database(plan, chosen, add_mysql);
+}
+
+static void one_postgres(struct plan *plan, uint32_t chosen)
+{
+    one_database(plan, chosen, add_postgres);
+}
+
+/* clang-format off */
+const struct addition design_additions[DESIGN_ADDITIONS] = {
+    {'1', one_more_server, {"one more server", "서버 한 대 더"},
+        {"The same again, with a balancer before them.", "같은 서버를 하나 더 두고 밸런서로 나눕니다."}},
+    {'2', redis_for_servers, {"Redis", "Redis"},
+        {"For logins, for Pub/Sub, or before a database.", "세션이나 Pub/Sub을 맡거나 DB 앞의 캐시가 됩니다."}},
+    {'3', one_more_replica, {"a replica", "레플리카"},
+        {"It copies a Redis or a database. It does not take over.", "Redis나 DB를 복제합니다. 스스로 승격하지는 않습니다."}},
+    {'4', add_sentinels, {"three Sentinels", "Sentinel 세 대"},
+        {"They promote a replica, and the callers follow.", "레플리카를 승격하고, 앱이 새 마스터를 따라갑니다."}},
+    {'5', needs_server, {"a balancer", "로드 밸런서"},
+        {"It checks servers. A second one is its standby.", "헬스 체크를 합니다. 두 번째는 대기용입니다."}},
+    {'6', one_queue, {"a queue", "큐"},
+        {"The clients publish to one RabbitMQ.", "클라이언트가 RabbitMQ 한 대에 발행합니다."}},
+    {'7', quorum_queue, {"a quorum queue", "쿼럼 큐"},
+        {"Three RabbitMQs keep one queue together.", "RabbitMQ 세 대가 큐 하나를 함께 보관합니다."}},
+    {'8', one_log, {"Kafka", "Kafka"},
+        {"The clients write to three brokers.", "클라이언트가 브로커 세 대에 씁니다."}},
+    {'9', one_more_worker, {"a worker", "워커"},
+        {"One more takes messages from the queue.", "큐의 메시지를 처리할 워커를 하나 더 둡니다."}},
+    {'m', one_mysql, {"MySQL", "MySQL"},
+        {"The server writes a row to it for each request.", "서버가 요청마다 여기에 한 행을 씁니다."}},
+    {'p', one_postgres, {"PostgreSQL", "PostgreSQL"},
+        {"The server writes a row to it for each request.", "서버가 요청마다 여기에 한 행을 씁니다."}},
+    {'g', add_bouncer, {"PgBouncer", "PgBouncer"},
+        {"Callers share 20 connections to PostgreSQL.", "앱이 PostgreSQL 커넥션 20개를 나눠 씁니다."}},
+};
+/* clang-format on */
+
+/* --- machines --------------------------------------------------------------------------------- */
+
+/* Behind `add KIND NAME on MACHINE`. */
+static const char *settings_of(const char *line)
+{
+    for (unsigned i = 0; i < 5; i++) {
+        line += strspn(line, " ");
+        line += strcspn(line, " \n");
+    }
+    return line;
+}
+
+/* The settings in the design's line of a part, up to a newline. */
+static const char *written_for(const char *design, const char *part)
+{
+    for (const char *at = design; *at; at += *at != 0) {
+        char name[NAME_BYTES];
+        if (strncmp(at, "add ", 4) == 0 && sscanf(at, "add %*s %31s", name) == 1 &&
+            strcmp(name, part) == 0)
+            return settings_of(at);
+        at += strcspn(at, "\n");
+    }
+    return "";
+}
+
+void design_add(struct plan *plan, const struct world *world, const char *design, unsigned what,
+                const char *chosen, const char *on)
+{
+    static struct plan own; /* large, and keys come one at a time */
+    char line[COMMAND_BYTES], kind[NAME_BYTES], name[NAME_BYTES], machine[NAME_BYTES];
+    uint32_t id = component_find(world, chosen);
+    id = is_kind(world, id, KIND_MACHINE) ? 0 : id;
+    plan_begin(&own, world);
+    design_additions[what].plan(&own, id);
+    plan_begin(plan, world);
+    plan->refusal = own.refusal;
+    plan_choose(plan, own.chosen);
+    for (size_t at = 0; plan_next(&own, &at, line);) {
+        if (sscanf(line, "add %31s %31s on %31s", kind, name, machine) == 3 &&
+            !component_find(world, name)) {
+            uint32_t like = strcmp(kind, "server") == 0 ? nearest_of(world, id, KIND_SERVER) : 0;
+            const char *settings =
+                like ? written_for(design, name_of(world, like)) : settings_of(line);
+            plan_line(plan, "add %s %s on %s%.*s", kind, name, on ? on : machine,
+                      (int)strcspn(settings, "\n"), settings);
+        } else if (strncmp(line, "machine ", 8) != 0) {
+            plan_line(plan, "%s", line);
+        } else if (!on) {
+            plan_line(plan, "%s%s", line, strchr(line + 8, ' ') ? "" : " " NEW_MACHINE);
+        }
+    }
+}
+
+void design_move(struct plan *plan, const struct world *world, const char *design, uint32_t id,
+                 const char *to)
+{
+    const char *part = name_of(world, id), *settings = written_for(design, part);
+    uint32_t from = component_at(world, id)->machine;
+    bool alone = true;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;)
+        alone =
+            alone && (other == id || other == from || component_at(world, other)->machine != from);
+    plan_begin(plan, world);
+    if (!to) {
+        to = plan_new_name(plan, "box-1");
+        plan_line(plan, "machine %s " NEW_MACHINE, to);
+    }
+    plan_line(plan, "remove %s", part);
+    plan_line(plan, "add %s %s on %s%.*s", component_kind(world, id)->name, part, to,
+              (int)strcspn(settings, "\n"), settings);
+    if (alone)
+        plan_line(plan, "remove %s", name_of(world, from));
+    plan_choose(plan, part);
+}
+
+/* --- settings --------------------------------------------------------------------------------- */
+
+/* clang-format off */
+static const struct edit deciding[KIND_COUNT][DESIGN_EDITS] = {
+    [KIND_CLIENT] = {{"retry", {"no", "1", "3", "unlimited"}},
+                     {"retry_delay", {"100ms", "500ms", "1s", "5s"}},
+                     {"backoff", {"none", "exponential"}}, {"jitter", {"none", "full"}},
+                     {"timeout", {"500ms", "1s", "2s", "5s", "30s"}}},
+    [KIND_SERVER] = {{"stack", {"tomcat", "netty", "node"}},
+                     {"heap", {"200m", "512m", "1g", "3g", "6g"}},
+                     {"maxThreads", {"10", "50", "200", "1000"}},
+                     {"maxConnections", {"8192", "30000", "60000", "unlimited"}}},
+    [KIND_WORKER] = {{"threads", {"10", "25", "50", "100", "200"}}},
+    [KIND_BALANCER] = {{"on_marked_down", {"none", "shutdown-sessions"}}},
+    [KIND_MACHINE] = {{"ip_local_port_range", {"32768 60999", "1024 65535"}}},
+};
+/* clang-format on */
+
+/* What can name the replica of a database, once there is one; no key: nothing can. */
+static struct edit edit_for_replica(const struct world *world, uint32_t id)
+{
+    static char both[2 * NAME_BYTES];
+    uint32_t primary = database_near(world, id), replica = 0;
+    while (primary && (replica = component_next(world, replica, KIND_NONE)) != 0 &&
+           (replica == primary || master_of(world, replica) != primary))
+        ;
+    if (replica && id == primary && is_kind(world, id, KIND_POSTGRES))
+        return (struct edit){"synchronous_standby_names", {"", name_of(world, replica)}};
+    if (!replica || !is_kind(world, id, KIND_SERVER))
+        return (struct edit){0};
+    snprintf(both, sizeof both, "%s,%s", name_of(world, primary), name_of(world, replica));
+    return (struct edit){"read_from", {"", name_of(world, replica), both}};
+}
+
+/* It takes the place of one with its key; returns the count. */
+static unsigned edit_put(struct edit edits[DESIGN_EDITS], unsigned count, struct edit edit)
+{
+    unsigned at = 0;
+    while (edit.key && at < count && strcmp(edits[at].key, edit.key) != 0)
+        at++;
+    if (!edit.key || at == DESIGN_EDITS)
+        return count;
+    edits[at] = edit;
+    return at == count ? count + 1 : count;
+}
+
+unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[DESIGN_EDITS])
+{
+    static const char given[] = /* the load, the speeds, and what has a list of its own */
+        "service,external,query_time,work,calls_optional,rate,connections,send,room,update,cores,"
+        "ram,disk,disk-speed";
+    const struct edit *usual;
+    unsigned usual_count = edits_of(world, id, &usual), count = 0;
+    for (unsigned i = 0; i < usual_count; i++)
+        if (!list_has(given, usual[i].key))
+            count = edit_put(edits, count, usual[i]);
+    for (unsigned i = 0; i < DESIGN_EDITS; i++)
+        count = edit_put(edits, count, deciding[component_at(world, id)->kind][i]);
+    return edit_put(edits, count, edit_for_replica(world, id));
+}
+
+static bool changes_with(const struct world *world, uint32_t id, uint32_t other)
+{
+    if (is_kind(world, id, KIND_SERVER))
+        return is_peer(world, id, other);
+    if (is_kind(world, id, KIND_STORE))
+        return master_of(world, id) == master_of(world, other);
+    if (is_kind(world, id, KIND_SENTINEL) || is_kind(world, id, KIND_WORKER))
+        return asked_by(world, id) == asked_by(world, other);
+    return other == edit_owner(world, id);
+}
+
+void design_set(struct plan *plan, const struct world *world, uint32_t id, const char *key,
+                const char *value)
+{
+    enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
+    plan_begin(plan, world);
+    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
+        if (changes_with(world, id, other))
+            plan_set(plan, name_of(world, other), key, value);
+}

@@ -1,0 +1,29 @@
+/*
+ * Building a design: its clients are given, so an addition brings none, and each machine has a
+ * price.  A design is a text, and these plans are folded into it (recipe_fold).
+ */
+#ifndef LAB_BUILD_DESIGN_H
+#define LAB_BUILD_DESIGN_H
+
+#include "lab/build/add.h"
+#include "lab/build/edit.h"
+
+/* A key of the list means the same whichever part is chosen. */
+#define DESIGN_ADDITIONS 12
+extern const struct addition design_additions[DESIGN_ADDITIONS];
+
+/* `on`: the machine for all that it adds; NULL: each part gets one of its own. */
+void design_add(struct plan *plan, const struct world *world, const char *design, unsigned what,
+                const char *chosen, const char *on);
+/* The part goes to another machine (NULL: a new one); one that is left empty goes. */
+void design_move(struct plan *plan, const struct world *world, const char *design, uint32_t id,
+                 const char *to);
+
+/* The settings of a part that decide a design; returns how many. */
+#define DESIGN_EDITS 12
+unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[DESIGN_EDITS]);
+/* Servers behind one balancer, and a Redis and its replicas, change together. */
+void design_set(struct plan *plan, const struct world *world, uint32_t id, const char *key,
+                const char *value);
+
+#endif

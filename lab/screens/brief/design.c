@@ -1,0 +1,258 @@
+/* The design of the open brief: opening it, changing it, taking a change back, saving it. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/prompt.h"
+#include "lab/build/recipe.h"
+#include "lab/screens/brief/state.h"
+#include "lab/term/host.h"
+
+static char *copy_of(const char *text)
+{
+    char *copy = strdup(text);
+    if (!copy)
+        abort();
+    return copy;
+}
+
+static void release(struct model *model)
+{
+    struct design *design = design_of(model);
+    if (design->reopens || !design->brief)
+        return;
+    while (design->before_count)
+        free(design->before[--design->before_count]);
+    free(design->text);
+    free(design->known);
+    free(design->saved);
+    brief_close(design->brief);
+    memset(design, 0, sizeof *design);
+    briefs_of(model)->read = false;
+}
+
+bool design_show(struct model *model, const char *script)
+{
+    struct design *design = design_of(model);
+    char selected[NAME_BYTES];
+    memcpy(selected, model->selected, sizeof selected);
+    design->reopens = true;
+    bool opened = model_open_script(model, design->brief->id, script, strlen(script));
+    design->reopens = false;
+    if (look_part(&model->look, selected))
+        memcpy(model->selected, selected, sizeof selected);
+    return opened;
+}
+
+void design_restart(struct model *model)
+{
+    struct design *design = design_of(model);
+    design->replays = false;
+    design_show(model, design->text);
+    drive_play(model, true);
+}
+
+bool designing_open(struct model *model, const char *folder)
+{
+    struct design *design = design_of(model);
+    char words[LINE_BYTES] = "";
+    struct text why = TEXT(words);
+    struct brief *brief = brief_open(folder, model->language, &why);
+    if (!brief) {
+        model_tell(model, "%s", words);
+        return false;
+    }
+    model_home(model);
+    design->brief = brief;
+    design->text = kept_design(model, brief);
+    bool resumed = design->text && brief_allows(brief, design->text, model->language, &why);
+    if (!resumed) {
+        free(design->text);
+        design->text = recipe_fold(brief->world, "");
+    } else {
+        design->before[design->before_count++] = recipe_fold(brief->world, "");
+    }
+    design_restart(model);
+    if (!model->session) {
+        release(model);
+        return false;
+    }
+    model_show_first(model, PLACE_DESIGN);
+    if (resumed)
+        model_tell(model, "%s",
+                   model_in(model, "This is your design of last time. 0 begins anew.",
+                            "지난번 설계입니다. 0을 누르면 처음부터 시작합니다."));
+    else
+        model_show(model, PLACE_READING);
+    if (*words)
+        model_tell(model,
+                   model_in(model, "Your kept design no longer fits: %s",
+                            "저장한 설계가 더는 맞지 않습니다: %s"),
+                   words);
+    return true;
+}
+
+/* --- changes ---------------------------------------------------------------------------------- */
+
+bool design_is_known(const struct design *design)
+{
+    return design->known && strcmp(design->known, design->text) == 0;
+}
+
+static void begin_with(struct model *model, char *text)
+{
+    struct design *design = design_of(model);
+    design->text = text;
+    design->tried = false;
+    design_restart(model);
+    if (!design_is_known(design))
+        kept_change(model);
+}
+
+/* Takes `text` over.  False with the reason in model->message: the design stays. */
+static bool change_to(struct model *model, char *text)
+{
+    struct design *design = design_of(model);
+    char words[LINE_BYTES] = "";
+    if (!brief_allows(design->brief, text, model->language, &TEXT(words))) {
+        model_tell(model, "%s", words);
+        free(text);
+        return false;
+    }
+    if (design->before_count == UNDO_MOST) { /* the first one is the brief's own */
+        free(design->before[1]);
+        memmove(design->before + 1, design->before + 2, (UNDO_MOST - 2) * sizeof *design->before);
+        design->before_count--;
+    }
+    design->before[design->before_count++] = design->text;
+    begin_with(model, text);
+    return true;
+}
+
+bool design_do(struct model *model, const struct plan *from)
+{
+    static struct plan plan; /* a menu's goes with the world */
+    char line[COMMAND_BYTES], chosen[NAME_BYTES + 8], said[LINE_BYTES] = "";
+    plan = *from;
+    if (plan.refusal) {
+        model_tell(model, "%s", plan.refusal[model->language]);
+        return false;
+    }
+    if (!change_to(model, recipe_fold(design_of(model)->text, plan.lines)))
+        return false;
+    snprintf(chosen, sizeof chosen, " %s on ", plan.chosen);
+    for (size_t at = 0; plan_next(&plan, &at, line);) {
+        if (strlen(line) < LINE_BYTES)
+            prompt_keep(model, line);
+        if (!*said || strstr(line, chosen))
+            snprintf(said, sizeof said, "%.*s", LINE_BYTES - 1, line);
+    }
+    memcpy(model->last_command, said, sizeof said);
+    if (look_part(&model->look, plan.chosen))
+        memcpy(model->selected, plan.chosen, sizeof model->selected);
+    model_look(model);
+    return true;
+}
+
+void design_undo(struct model *model)
+{
+    struct design *design = design_of(model);
+    if (design->replays) {
+        design_restart(model);
+    } else if (typed_count(model->session) || !design->before_count) { /* a fault, or nothing */
+        building_undo(model);
+    } else {
+        free(design->text);
+        begin_with(model, design->before[--design->before_count]);
+        model_tell(model, "%s",
+                   model_in(model, "The last change is undone.", "마지막 변경을 취소했습니다."));
+    }
+}
+
+void design_take_known(struct model *model)
+{
+    struct design *design = design_of(model);
+    char *file = brief_known(design->brief, design->brief->cheaper);
+    if (!file) {
+        model_tell(model, "%s: %s", design->brief->cheaper, model_say(model, WORD_NO_FILE));
+        return;
+    }
+    free(design->known);
+    design->known = recipe_fold(file, "");
+    free(file);
+    if (!change_to(model, copy_of(design->known)))
+        return;
+    model_show_first(model, PLACE_DESIGN);
+    model_tell(model, "%s",
+               model_in(model, "This is the known design. y checks it, 0 brings yours back.",
+                        "알려진 설계입니다. y는 검사, 0은 내 설계로 돌아갑니다."));
+}
+
+void design_save(struct model *model)
+{
+    struct design *design = design_of(model);
+    char name[KEEP_NAME_BYTES], path[PLACE_BYTES], id[sizeof design->brief->id];
+    const char *saved = design->saved ? design->saved : "";
+    struct text why = TEXT(model->message);
+    snprintf(id, sizeof id, "%s", design->brief->id);
+    id[strcspn(id, "@")] = 0;
+    snprintf(path, sizeof path, "my-%s", id);
+    keep_name(name, design->saved ? design->saved_path : path, saved);
+    text_clear(&why);
+    if (!keep_write(name, design->text, saved, path, &why, model->language))
+        return;
+    free(design->saved);
+    design->saved = copy_of(design->text);
+    memcpy(design->saved_path, path, sizeof path);
+    host_file_written(path);
+    model_tell(model,
+               model_in(model, "Saved. In a shell: outage brief %s %s",
+                        "저장했습니다. 셸에서: outage brief %s %s"),
+               id, path);
+}
+
+/* --- typed lines ------------------------------------------------------------------------------ */
+
+/* Folding passes over what it does not understand, so the language has its say first. */
+static bool names_nothing(struct model *model, const struct command *command)
+{
+    char name[NAME_BYTES];
+    const char *word = command_word(command, 1);
+    snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "."), word);
+    return list_has("set,remove", command_word(command, 0)) &&
+           !component_find(model_world(model), name) && !strchr(name, '~');
+}
+
+/* A line that builds changes the design.  It is done here, so that the prompt stays open with the
+ * reason of a refusal. */
+static bool guards(struct model *model, const char *line)
+{
+    static struct plan plan;
+    struct design *design = design_of(model);
+    struct command command;
+    struct error error;
+    design->changed = false;
+    if (!design->brief || !language_split(&command, line, 0, &error) || command.count < 2 ||
+        !command_builds(&command) || names_nothing(model, &command))
+        return false;
+    bool adds = strcmp(command_word(&command, 0), "add") == 0 && command.count >= 5;
+    if (adds && component_find(model_world(model), command_word(&command, 2)))
+        return false; /* the world says that the name is taken */
+    plan_begin(&plan, model_world(model));
+    if (adds && !component_find(model_world(model), command_word(&command, 4)))
+        plan_line(&plan, "machine %s ram=1GiB", command_word(&command, 4));
+    plan_line(&plan, "%s", line);
+    design->changed = !plan.refusal && change_to(model, recipe_fold(design->text, plan.lines));
+    return !design->changed;
+}
+
+static bool takes(struct model *model, const char *line)
+{
+    (void)line;
+    bool changed = design_of(model)->changed;
+    design_of(model)->changed = false;
+    return changed;
+}
+
+const struct listener design_listener = {.closed = release, .guards = guards, .takes = takes};

@@ -1,0 +1,293 @@
+/* Design briefs in the lab, by keys alone and from the home screen. */
+#include "tests/unit/lab_fixture.h"
+#include "tests/unit/progress_fixture.h"
+
+#include "lab/app/task.h"
+#include "lab/language/text_file.h"
+#include "lab/screens/brief/state.h"
+#include "lab/screens/lesson/save.h"
+
+static bool tries_all; /* with any word behind the program */
+
+static uint64_t clock_ms(void)
+{
+    static uint64_t now_ms = NOW;
+    return now_ms += 1000;
+}
+
+static void enter(struct lab *lab)
+{
+    press(lab, KEY_CODE_ENTER);
+}
+
+/* From home to the design, past its text. */
+static void open_brief(struct lab *lab, const char *name)
+{
+    type(lab, "d");
+    const struct briefs *briefs = briefs_of(&lab->model);
+    for (uint32_t i = 0; i < briefs->count && !strstr(briefs->at[briefs->cursor].folder, name); i++)
+        press(lab, KEY_CODE_DOWN);
+    enter(lab);
+    if (lab->model.screen == PLACE_READING)
+        enter(lab);
+    assert_int_equal(lab->model.screen, PLACE_DESIGN);
+    assert_string_equal(design_of(&lab->model)->brief->id, name);
+}
+
+/* The key of the row that begins so. */
+static void choose(struct lab *lab, const char *words)
+{
+    const struct menu *menu = lab->model.building.menu;
+    assert_shows(lab, words);
+    for (uint32_t i = 0; i < menu->count; i++)
+        if (strncmp(menu->rows[i].words[LANGUAGE_EN], words, strlen(words)) == 0) {
+            type(lab, (char[]){menu->rows[i].key, 0});
+            assert_string_equal(lab->model.message, "");
+            return;
+        }
+    fail_msg("no row: %s", words);
+}
+
+static void add(struct lab *lab, const char *what, const char *where)
+{
+    type(lab, "a");
+    choose(lab, what);
+    choose(lab, where);
+}
+
+static void change(struct lab *lab, const char *part, const char *what, const char *to)
+{
+    for (unsigned i = 0; i < 60 && strcmp(lab->model.selected, part) != 0; i++)
+        press(lab, i < 30 ? KEY_CODE_DOWN : KEY_CODE_UP);
+    assert_string_equal(lab->model.selected, part);
+    type(lab, "e");
+    choose(lab, what);
+    choose(lab, to);
+}
+
+static void assert_passes(struct lab *lab)
+{
+    type(lab, "y");
+    if (!design_of(&lab->model)->result.passed)
+        print_message("%s", design_of(&lab->model)->text);
+    assert_shows(lab, "PASSED");
+}
+
+static void the_file_is_checked_alike(struct lab *lab)
+{
+    static struct brief_result result;
+    const struct design *design = design_of(&lab->model);
+    char why[LINE_BYTES] = "";
+    struct error error;
+    size_t bytes;
+    type(lab, "s");
+    assert_shows(lab, "outage brief shop-sessions");
+    char *file = text_file_read(design->saved_path, &bytes, &error);
+    assert_non_null(file);
+    assert_true(
+        brief_try(design->brief, file, &(struct brief_options){.jobs = 1}, &result, &TEXT(why)));
+    assert_true(result.passed);
+    assert_int_equal(result.cost, design->result.cost);
+    free(file);
+}
+
+static void a_newcomer_keeps_everybody_logged_in(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_int_equal(setenv("XDG_DATA_HOME", place.folder, 1), 0);
+    save_open(&lab->model, progress, clock_ms);
+    assert_shows(lab, "d design");
+    open_brief(lab, "shop-sessions");
+    assert_true(lab->model.drive.playing);
+    assert_shows(lab, "A deploy logs nobody out");
+    type(lab, "h");
+    assert_shows(lab, "Hint 1: Which part");
+    type(lab, "a1");
+    assert_shows(lab, "+20,000 won, in all 30,000 won");
+    enter(lab);
+    add(lab, "Redis", "on a machine of its own");
+    type(lab, "y");
+    assert_shows(lab, "when redis-1 had no power");
+    assert_shows(lab, "The logins were only in memory");
+    type(lab, ",");
+    const struct design *design = design_of(&lab->model);
+    assert_int_equal(now_ns(lab), design->result.needs[design->broken].since_ns);
+    assert_true(now_ns(lab) >= 30 * SECOND_NS);
+    change(lab, "hub", "appendonly", "yes");
+    assert_passes(lab);
+    assert_shows(lab, "40,000 won");
+    the_file_is_checked_alike(lab);
+    enter(lab);
+    assert_shows(lab, "20,000 won");
+    enter(lab);
+    assert_shows(lab, "sticky session");
+    enter(lab);
+    enter(lab);
+    type(lab, "o");
+    assert_shows(lab, "20,000 won");
+    close_lab(lab); /* as a kill does: no `q` */
+
+    lab = open_lab(LANGUAGE_EN);
+    save_open(&lab->model, progress, clock_ms);
+    update_time(&lab->model, 0);
+    assert_shows(lab, "Nobody is logged out, 40,000 won");
+    open_brief(lab, "shop-sessions");
+    assert_non_null(
+        strstr(design_of(&lab->model)->text, "add store hub on redis-1 appendonly=yes"));
+    close_lab(lab);
+    progress_close(progress);
+    char line[PATH_OF + 32], said[80];
+    snprintf(line, sizeof line, "rm -r '%s'", place.folder);
+    assert_int_equal(shell_run(line, said, sizeof said), 0);
+}
+
+static void what_is_given_stays_and_a_change_can_be_undone(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    open_brief(lab, "shop-sessions");
+    const struct design *design = design_of(&lab->model);
+    char *first = strdup(design->text);
+    type(lab, "x:set people connections=100");
+    enter(lab);
+    assert_shows(lab, "is given");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_string_equal(design->text, first);
+    add(lab, "Redis", "on web-1");
+    change(lab, "hub", "where it runs", "on a machine of its own");
+    change(lab, "hub", "the size", "2 cores, 8");
+    assert_shows(lab, "72,000 won");
+    type(lab, ":add store more on new-1");
+    enter(lab);
+    assert_shows(lab, "82,000 won");
+    pass(lab, SECOND_NS);
+    type(lab, "9");
+    assert_int_equal(now_ns(lab), 0);
+    assert_non_null(look_part(&lab->model.look, "more"));
+    type(lab, "0000");
+    assert_string_equal(design->text, first);
+    free(first);
+    close_lab(lab);
+}
+
+static void the_check_goes_in_slices_and_can_be_stopped(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    lab->model.slices = true;
+    open_brief(lab, "shop-sessions");
+    type(lab, "y");
+    assert_true(update_work(&lab->model));
+    assert_true(task_is_on(&lab->model));
+    assert_hides(lab, "held");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "not checked");
+    close_lab(lab);
+}
+
+/* Each brief, in both languages, on the smallest screen. */
+static void all_requirements_are_in_sight(void **state)
+{
+    (void)state;
+    for (int language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_lab((enum language)language);
+        type(lab, "d");
+        uint32_t count = briefs_of(&lab->model)->count;
+        assert_true(count >= 6);
+        for (uint32_t i = 0; i < count; i++) {
+            type(lab, (char[]){(char)('1' + i), 0});
+            enter(lab);
+            const struct brief *brief = design_of(&lab->model)->brief;
+            for (uint32_t k = 0; k < brief->need_count; k++)
+                assert_shows(lab, brief->needs[k].words[language]);
+            type(lab, "a");
+            assert_shows(lab, "PgBouncer");
+            type(lab, "qqd");
+        }
+        close_lab(lab);
+    }
+}
+
+/* --- the other briefs ------------------------------------------------------------------------- */
+
+static void orders_by_keys(struct lab *lab)
+{
+    open_brief(lab, "orders-never-lost");
+    add(lab, "Kafka", "each part");
+    change(lab, "k1", "min.insync.replicas", "2");
+    change(lab, "orders", "retry=", "unlimited");
+    change(lab, "orders", "timeout", "2s");
+}
+
+static void taxis_by_keys(struct lab *lab)
+{
+    open_brief(lab, "live-taxis");
+    add(lab, "one more server", "each part");
+    change(lab, "riders", "mode", "ws");
+    change(lab, "riders", "retry=", "unlimited");
+    change(lab, "riders", "jitter", "full");
+}
+
+static void notifications_by_keys(struct lab *lab)
+{
+    open_brief(lab, "notifications");
+    change(lab, "sender", "threads", "100");
+    change(lab, "sender", "ack", "after");
+    change(lab, "events", "confirms", "yes");
+    change(lab, "events", "retry=", "unlimited");
+    change(lab, "events", "retry_delay", "1s");
+}
+
+static void sale_by_keys(struct lab *lab)
+{
+    open_brief(lab, "sale-database");
+    add(lab, "a replica", "on a machine");
+    add(lab, "Redis", "on a machine");
+    change(lab, "db", "synchronous_standby_names", "db-2");
+}
+
+static void chat_by_keys(struct lab *lab)
+{
+    open_brief(lab, "chat-50000");
+    change(lab, "chat", "stack", "netty");
+    change(lab, "chat", "heap", "1g");
+    change(lab, "chat", "the size", "2 cores, 2");
+    add(lab, "one more server", "each part");
+    add(lab, "Redis", "on edge-1");
+    change(lab, "lb", "the size", "2 cores, 2");
+    change(lab, "lb", "ip_local_port_range", "1024");
+    change(lab, "lb", "on_marked_down", "shutdown");
+    change(lab, "people", "backoff", "exponential");
+    change(lab, "people", "jitter", "full");
+}
+
+static void the_other_briefs_are_solved_by_keys(void **state)
+{
+    void (*const walks[])(struct lab *) = {orders_by_keys, notifications_by_keys, sale_by_keys,
+                                           taxis_by_keys, chat_by_keys};
+    (void)state;
+    for (size_t i = 0; i < sizeof walks / sizeof *walks; i++) {
+        struct lab *lab = open_lab(LANGUAGE_EN);
+        walks[i](lab);
+        if (tries_all) /* their trials take half a minute */
+            assert_passes(lab);
+        close_lab(lab);
+    }
+}
+
+int main(int argc, char **argv)
+{
+    (void)argv;
+    tries_all = argc > 1;
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_newcomer_keeps_everybody_logged_in),
+        cmocka_unit_test(what_is_given_stays_and_a_change_can_be_undone),
+        cmocka_unit_test(the_check_goes_in_slices_and_can_be_stopped),
+        cmocka_unit_test(all_requirements_are_in_sight),
+        cmocka_unit_test(the_other_briefs_are_solved_by_keys),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
