@@ -229,7 +229,7 @@ bool store_core_is_full(const struct world *world, uint32_t id)
 static const struct map_rows *store_on_map(struct world *world, uint32_t id)
 {
     static const struct map_rows busy = {
-        {"CPU {cpu}: full", "CPU {cpu}: 가득 참"}, {"at risk", "위험"}, {"{at_risk}", "{at_risk}"}};
+        {"CPU full", "CPU 가득 참"}, {"at risk", "위험"}, {"{at_risk}", "{at_risk}"}};
     static const struct map_rows running = {
         {"{keys} keys", "키 {keys}개"}, {"at risk", "위험"}, {"{at_risk}", "{at_risk}"}};
     static const struct map_rows down = {{"{keys} keys", "키 {keys}개"},
@@ -249,7 +249,10 @@ static const struct map_rows *store_on_map(struct world *world, uint32_t id)
     uint32_t master = store_at(world, id)->repl.master;
     if (!component_at(world, id)->up)
         return &down;
-    if (store_core_is_full(world, id))
+    struct value loading = {0}; /* then its keys tell more */
+    if (store_core_is_full(world, id) &&
+        metric_read(world, id, (unsigned)metric_find(&store_kind, "loading"), &loading) &&
+        loading.number == 0)
         return &busy;
     if (!metric_read(world, id, (unsigned)metric_find(&store_kind, "replica_lag"), &lag))
         return &running;
