@@ -5,9 +5,10 @@
 #include <stdlib.h>
 
 #define TERMS_MOST 64 /* of one sum */
-/* A design that asks in a loop without a pause is refused: in a second, and in a whole run. */
-#define EVENTS_A_SECOND 8000000
-#define EVENTS_A_RUN    200000000
+/* A design that asks in a loop without a pause is refused: in a second, and in a whole run.  A run
+ * of the chat for 50,000 has about 8 million. */
+#define EVENTS_A_SECOND 2000000
+#define EVENTS_A_RUN    50000000
 
 struct watch {
     struct metric_ref terms[TERMS_MOST];
