@@ -84,10 +84,8 @@ static void writers_move(struct plan *plan, const char *brokers, const char *op)
         setting_add(&TEXT(now), world, id, "op");
         if (!list_has("set,insert,publish,produce", now))
             continue;
-        char connections[32] = ""; /* they are given, and another op would bring its own */
-        setting_add(&TEXT(connections), world, id, "connections");
-        plan_line(plan, "set %s to=%s op=%s connections=%s%s", name_of(world, id), brokers, op,
-                  connections, *setting_text(world, id, "via") ? " via=\"\"" : "");
+        plan_line(plan, "set %s to=%s op=%s%s", name_of(world, id), brokers, op,
+                  *setting_text(world, id, "via") ? " via=\"\"" : "");
         moved = true;
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
@@ -232,6 +230,12 @@ void design_add(struct plan *plan, const struct world *world, const char *design
                 like ? written_for(design, name_of(world, like)) : settings_of(line);
             plan_line(plan, "add %s %s on %s%.*s", kind, name, on ? on : machine,
                       (int)strcspn(settings, "\n"), settings);
+        } else if (sscanf(line, "add client %31s", name) == 1) { /* it begins anew anyway */
+            const char *towards = settings_of(line) + 1;
+            plan_line(plan, "set %s %.*s", name, (int)strcspn(towards, " "), towards);
+        } else if (sscanf(line, "remove %31s", name) == 1 &&
+                   is_kind(world, component_find(world, name), KIND_CLIENT)) {
+            continue;
         } else if (strncmp(line, "machine ", 8) != 0) {
             plan_line(plan, "%s", line);
         } else if (!on) {

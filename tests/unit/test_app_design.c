@@ -50,6 +50,7 @@ static void choose(struct lab *lab, const char *words)
 
 static void add(struct lab *lab, const char *what, const char *where)
 {
+    pass(lab, FRAME_NS); /* people press it while the clock runs */
     type(lab, "a");
     choose(lab, what);
     choose(lab, where);

@@ -6,6 +6,7 @@
 #include "lab/screens/brief/state.h"
 
 static char refusal[LINE_BYTES]; /* one check runs at a time */
+static bool again;               /* this design was checked before */
 
 /* The first from `from` on that broke, going round; need_count: none did. */
 static uint32_t next_broken(const struct design *design, uint32_t from)
@@ -35,6 +36,10 @@ static void trying_end(struct model *model, void *trying, enum task_outcome how)
     if (how == TASK_DROPPED)
         return;
     design->tried = design->result.done || trials_broke(model);
+    if (how == TASK_DONE && again)
+        model_tell(model, "%s",
+                   model_in(model, "The same design gives the same result.",
+                            "설계가 같으면 결과도 같습니다."));
     if (*refusal)
         model_tell(model, "%s", refusal);
     if (design->result.done && design->result.passed && !design_is_known(design))
@@ -50,6 +55,7 @@ void trials_begin(struct model *model)
     if (design->replays)
         design_restart(model);
     refusal[0] = 0;
+    again = design->tried && design->result.done;
     struct brief_trying *trying =
         brief_trying_open(design->brief, design->text, &options, &design->result, &TEXT(refusal));
     design->tried = trying != NULL;
