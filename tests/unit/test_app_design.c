@@ -290,5 +290,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(all_requirements_are_in_sight),
         cmocka_unit_test(the_other_briefs_are_solved_by_keys),
     };
+    if (tries_all)
+        cmocka_set_test_filter("the_other_*");
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -142,7 +142,7 @@ static void in_a_brief(void **state)
 {
     (void)state;
     struct every_screen *all = every_screen_open();
-    walk(all, LANGUAGE_KO, 23, 80, "d");
+    walk(all, LANGUAGE_KO, 23, 80, "dj");
     every_screen_close(all);
 }
 

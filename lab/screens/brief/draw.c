@@ -209,11 +209,28 @@ static int note_rows(const struct seen *seen, int at, int columns)
     return seen->notes[at].words ? canvas_wrap(seen->notes[at].words, columns, NULL, NULL) : 0;
 }
 
+/* The brief's text, where all of it has room. */
+static void brief_box_draw(struct canvas *canvas, const void *what)
+{
+    const struct model *model = ((const struct seen *)what)->stage->model;
+    const struct lesson_text *text = &design_of(model)->brief->text[model->language];
+    struct sheet sheet = {.canvas = canvas,
+                          .width = canvas->columns < TEXT_WIDTH ? canvas->columns : TEXT_WIDTH};
+    sheet_part(&sheet, text, SECTION_BRIEF); /* nothing is seen: it counts */
+    if (sheet.line >= canvas->rows)
+        return;
+    sheet.top = canvas->rows - sheet.line;
+    sheet.end = canvas->rows;
+    sheet.line = 0;
+    sheet_part(&sheet, text, SECTION_BRIEF);
+}
+
 static void answer_box_draw(struct canvas *canvas, const void *what)
 {
     const struct seen *seen = what;
-    enum { ALL, NEEDS, APART, FIRST, SECOND, BOXES };
+    enum { ALL, NEEDS, APART, FIRST, SECOND, BRIEF, BOXES };
     const struct box boxes[BOXES] = {
+        [BRIEF] = {.rows = {0, 0, 1}, .draw = brief_box_draw, .what = seen},
         [NEEDS] = {.rows = {3, seen->table.count, 0}, .draw = table_draw, .what = &seen->table},
         [APART] = {.rows = {0, canvas->large, 0}},
         [FIRST] = {.rows = {note_rows(seen, 0, canvas->columns), 0, 0},
@@ -259,8 +276,8 @@ void view_design(const struct model *model, struct canvas *canvas)
               &(struct form){.title = design_of(model)->brief->text[model->language].title,
                              .step = stage_in(&stage, "design", "설계"),
                              .question = question_of(&stage),
-                             .picture = {parts_box_draw, &seen, {5, parts_rows(&stage), 1}},
-                             .answer = {answer_box_draw, &seen, {rows, 0, 0}},
+                             .picture = {parts_box_draw, &seen, {5, parts_rows(&stage), 0}},
+                             .answer = {answer_box_draw, &seen, {rows, 0, 1}},
                              .bare = !canvas->large},
               canvas);
 }
