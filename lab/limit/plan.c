@@ -130,7 +130,7 @@ static enum found wall_reach(struct limit_search *search, uint64_t start, uint32
             return FOUND_NOTHING;
         if (!moved)
             limit_put(search, gap);
-        if (outcome_of(&search->bench.setup, gap) != LIMIT_FOUND || moved >= search->walls)
+        if (outcome_of(&search->bench.setup, gap) != LIMIT_FOUND)
             return FOUND_WALL;
         memset(wall, 0, sizeof *wall);
         wall->limit = LIMIT_UNKNOWN;
@@ -138,7 +138,8 @@ static enum found wall_reach(struct limit_search *search, uint64_t start, uint32
                              &of_generator))
             return FOUND_GAP;
         if (!of_generator || helps == HELPS_MOST) {
-            result->wall_count = moved + 1;
+            /* Without walls this was only to see whether it is the load generator. */
+            result->wall_count = search->walls ? moved + 1 : 0;
             return FOUND_WALL;
         }
         changes_join(&search->changes, &wall->moved);
