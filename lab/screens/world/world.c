@@ -221,6 +221,9 @@ void view_world(const struct model *model, struct canvas *canvas)
     if (look_part(&model->look, model->selected))
         rows[actions.count++] = (struct pair){
             {"b", STYLE_ACTION}, {stage_in(&stage, "more faults", "다른 장애"), STYLE_PLAIN}};
+    if (look_user(&model->look) && !model->guide && !model->ports_open)
+        rows[actions.count++] = (struct pair){
+            {"m", STYLE_ACTION}, {stage_in(&stage, "how much?", "한계 찾기"), STYLE_PLAIN}};
     int digits = canvas_digits_rows(canvas), large = canvas->large;
     int rows_wanted = parts_rows(&stage) + (seen.empty_count ? 3 : 0) + 2;
     struct form form = {.title = compare_alone(&stage),
