@@ -190,6 +190,21 @@ static void what_cannot_be_searched_gets_a_sentence(void **state)
     close_lab(lab);
 }
 
+static void a_lesson_offers_it_when_its_questions_are_over(void **state)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    (void)state;
+    screen_enter(&lab->model, "lesson", lesson_numbered(lab, 9));
+    for (uint32_t i = 0; i < QUESTIONS_MAX; i++)
+        flow_of(&lab->model)->locked[i] = true;
+    flow_step(&lab->model, STEP_VARY);
+    type(lab, "m");
+    assert_shows(lab, "How much can it take?");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_ptr_equal(lab->model.screen, PLACE_VARY);
+    close_lab(lab);
+}
+
 static void plain_says_all_at_once(void **state)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop);
@@ -213,6 +228,7 @@ int main(void)
         cmocka_unit_test(escape_returns_to_the_world_as_it_was),
         cmocka_unit_test(the_goals_of_the_file_count),
         cmocka_unit_test(what_cannot_be_searched_gets_a_sentence),
+        cmocka_unit_test(a_lesson_offers_it_when_its_questions_are_over),
         cmocka_unit_test(plain_says_all_at_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
