@@ -220,7 +220,10 @@ static void orders_by_keys(struct lab *lab)
     add(lab, "Kafka", "each part");
     change(lab, "k1", "min.insync.replicas", "2");
     change(lab, "orders", "retry=", "unlimited");
-    change(lab, "orders", "timeout", "2s");
+    change(lab, "orders", "retry_delay", "500ms");
+    change(lab, "db", "appendonly", "yes"); /* so it is the chosen part */
+    type(lab, "x");
+    assert_null(look_part(&lab->model.look, "db"));
 }
 
 static void taxis_by_keys(struct lab *lab)
