@@ -25,7 +25,14 @@ struct screen; /* or a field that is open on one: screens.h */
 struct guide;
 #define FIELD_NONE NULL
 
-enum overlay { OVERLAY_NONE, OVERLAY_HELP, OVERLAY_SITUATION, OVERLAY_ANSWER, OVERLAY_PACKET };
+enum overlay {
+    OVERLAY_NONE,
+    OVERLAY_HELP,
+    OVERLAY_SITUATION,
+    OVERLAY_ANSWER,
+    OVERLAY_PACKET,
+    OVERLAY_CHAT
+};
 
 #define SPEED_SLOWEST    0 /* x0.01 */
 #define SPEED_ONE        6 /* x1 in the table of speeds */
@@ -170,6 +177,8 @@ struct paste {
     const struct screen *into; /* the field that was open when it began */
     char lines[PASTE_BYTES];   /* for the prompt: what was not carried out yet */
     uint32_t used;
+    const struct chat_reader *reader; /* it is gathered whole, for this one; else NULL */
+    struct chats *chats;              /* what is kept of pasted chats; NULL: none came yet */
 };
 
 /* Long work that is under way (task.h). */

@@ -26,6 +26,7 @@ enum key_code {
     KEY_CODE_PAGE_UP,
     KEY_CODE_PAGE_DOWN,
     KEY_CODE_PASTE, /* a paste begins: what comes of it is `pasted` */
+    KEY_CODE_PASTE_END,
     /* The mouse, at `row` and `column`; never in a paste. */
     KEY_CODE_CLICK, /* the left button went down there, and up again */
     KEY_CODE_DRAG,  /* it went up somewhere else */
@@ -54,7 +55,11 @@ struct keys {
     unsigned char held[32];
     size_t count;
     bool pasting;
-    bool down; /* the left button, since it was there: */
+    /* Set by a reader of a terminal, which may pass on an end mark inside a paste, or mark no paste
+     * at all: a paste then lasts until nothing more comes (keys_flush). */
+    bool wary;
+    bool ending; /* the paste is over when nothing more comes */
+    bool down;   /* the left button, since it was there: */
     int down_row, down_column;
 };
 
