@@ -36,6 +36,22 @@ static void login_begins(struct job *job)
     job->login = http_login(job->number);
 }
 
+/* A 401 that nobody waits for any more logs nobody out. */
+static uint32_t status_of(struct world *world, uint32_t id, const struct job *job, bool known)
+{
+    struct server *v = server_of(world, id);
+    if (known)
+        return 200;
+    const struct channel *s = channel_at(world, v, job->channel);
+    v->sessions_unknown += s->socket != 0 && (s->flags & CHANNEL_ENDED) == 0;
+    return 401;
+}
+
+/* A first request that its visitor gave up may be served after the one that took its place, and the
+ * server cannot tell whose cookie arrived.  So a visitor has two words: the login that was asked
+ * for last, and the one that was begun last. */
+enum { ASKED_LAST, BEGUN_LAST, LOGINS };
+
 uint32_t sessions_look(struct world *world, uint32_t id, struct job *job)
 {
     struct server *v = server_of(world, id);
@@ -44,16 +60,22 @@ uint32_t sessions_look(struct world *world, uint32_t id, struct job *job)
         login_begins(job);
     if (!text_same_key(place_of(world, id), "memory"))
         return 0;
-    uint32_t row = begins ? audience_need(world, &v->visitors, job->visitor)
-                          : audience_find(world, &v->visitors, job->visitor.client);
-    uint32_t *login = audience_word(world, &v->visitors, row, job->visitor.number);
-    if (begins && login != NULL) {
-        v->sessions += *login == 0;
-        *login = job->login;
+    const struct ws_who last = {job->visitor.client, job->visitor.number * LOGINS};
+    uint32_t row = begins ? audience_need(world, &v->visitors, last)
+                          : audience_find(world, &v->visitors, last.client);
+    uint32_t *logins = audience_word(world, &v->visitors, row, last.number);
+    if (logins == NULL)
+        return status_of(world, id, job, false);
+    logins -= BEGUN_LAST;
+    if (begins) {
+        v->sessions += logins[BEGUN_LAST] == 0;
+        if (logins[BEGUN_LAST] == 0 || job->login - logins[ASKED_LAST] <= INT32_MAX)
+            logins[ASKED_LAST] = job->login;
+        logins[BEGUN_LAST] = job->login;
+        return 200;
     }
-    bool known = login != NULL && *login == job->login;
-    v->sessions_unknown += !known;
-    return known ? 200 : 401;
+    bool known = logins[ASKED_LAST] == job->login || logins[BEGUN_LAST] == job->login;
+    return status_of(world, id, job, known);
 }
 
 /* Its key in the store: as long as a real one. */
@@ -76,9 +98,7 @@ void sessions_ask(struct world *world, uint32_t id, const struct line *line, con
 
 void sessions_told(struct world *world, uint32_t id, struct job *job, const struct message *answer)
 {
-    bool known = answer->type != RESP_NIL;
-    server_of(world, id)->sessions_unknown += !known;
-    job->status = known ? 200 : 401;
+    job->status = (uint16_t)status_of(world, id, job, answer->type != RESP_NIL);
 }
 
 bool sessions_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
