@@ -16,10 +16,7 @@ void producing_unfit(struct world *world, uint32_t id)
 {
     component_log_often(
         world, id, "org.apache.kafka.common.KafkaException: Failed to construct kafka producer");
-    component_log_often(world, id,
-                        "Caused by: org.apache.kafka.common.config.ConfigException: "
-                        "delivery.timeout.ms should be equal to or larger than linger.ms + "
-                        "request.timeout.ms");
+    component_log_often(world, id, "Caused by: org.apache.kafka.common.config." PRODUCING_UNFIT);
 }
 
 /* Of a length, as a varint of which the lowest bit is the sign. */

@@ -10,6 +10,10 @@
 #define PRODUCING_REQUEST_BYTES (1u << 20)        /* max.request.size */
 #define PRODUCING_DELIVERY_NS   (120 * SECOND_NS) /* delivery.timeout.ms */
 
+#define PRODUCING_UNFIT                                                                            \
+    "ConfigException: delivery.timeout.ms should be equal to or larger than linger.ms + "          \
+    "request.timeout.ms"
+
 /* Can a producer be made with these settings? */
 bool producing_fits(uint64_t delivery_ns, uint64_t linger_ns);
 void producing_unfit(struct world *world, uint32_t id); /* no: the log of `id` says why */

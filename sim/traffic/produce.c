@@ -80,7 +80,7 @@ void produce_take(struct world *world, uint32_t id, uint32_t request)
     struct producer *p = producer_of(world, id);
     if (!settings_fit(world, id)) {
         producing_unfit(world, id);
-        request_throw(world, id, request);
+        request_throw_for_good(world, id, request);
         return;
     }
     produce_begin(world, id);

@@ -311,6 +311,15 @@ void request_throw(struct world *world, uint32_t id, uint32_t request)
         request_think(world, id, users, THROW_NS + parameter_get(world, id, CLIENT_THINK));
 }
 
+void request_throw_for_good(struct world *world, uint32_t id, uint32_t request)
+{
+    uint32_t users = request_at(world, request)->user;
+    row_list_take_out(list_links(world), &client_of(world, id)->open, request);
+    request_end(world, id, request, REQUEST_ERROR);
+    if (users != 0)
+        request_think(world, id, users, THROW_NS + parameter_get(world, id, CLIENT_THINK));
+}
+
 /* --- deadlines --------------------------------------------------------------------------- */
 
 /* One timer for all: attempts stand in the order in which they began, and `timeout` is the same for
