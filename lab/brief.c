@@ -108,8 +108,8 @@ static void needs_put(const struct brief *brief, const struct brief_result *resu
             brief_finding_add(&text, brief, result, i, language);
         }
         line_put(result->needs[i].held ? held : broke, line);
-        if (!result->needs[i].held && brief->needs[i].miss[language])
-            line_put("         ", brief->needs[i].miss[language]);
+        if (!result->needs[i].held && brief_miss(brief, result, i, language))
+            line_put("         ", brief_miss(brief, result, i, language));
     }
 }
 
@@ -184,7 +184,7 @@ static void need_write(struct json *json, const struct brief *brief,
         json_null(json, "since_ns");
     words_write(json, "broken_part", !broke ? NULL : run->part[0] ? run->part : run->broken);
     json_string(json, "trial", brief->trials[brief->needs[i].trial].title[language]);
-    words_write(json, "miss", finding->held ? NULL : brief->needs[i].miss[language]);
+    words_write(json, "miss", finding->held ? NULL : brief_miss(brief, result, i, language));
     json_close(json, '}');
 }
 

@@ -123,7 +123,8 @@ struct brief_result {
     struct brief_finding needs[BRIEF_NEEDS];           /* as brief->needs */
     struct brief_run runs[BRIEF_TRIALS * BRIEF_PARTS]; /* trial by trial */
     uint32_t run_count;
-    uint32_t left_out; /* the first line of the design with a fault of its own; 0: none */
+    char unfit[LANGUAGES][400]; /* why a client cannot start, and what to change; "" all can */
+    uint32_t left_out;          /* the first line of the design with a fault of its own; 0: none */
 };
 
 struct brief_options {
@@ -164,5 +165,8 @@ void brief_budget_add(struct text *to, const struct brief *brief, enum language 
 /* Of a need that broke: "800 from 31 s on, when redis-1 had no power" */
 void brief_finding_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, uint32_t need, enum language language);
+/* Why it broke: the brief's `miss`, unless a client could not even start.  NULL: not said. */
+const char *brief_miss(const struct brief *brief, const struct brief_result *result, uint32_t need,
+                       enum language language);
 
 #endif

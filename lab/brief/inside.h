@@ -64,6 +64,9 @@ bool design_admit(struct design *design, const struct brief *brief, const char *
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
                  const struct saying *saying);
 
+/* Fills result->unfit (words.c). */
+void design_unfit(const struct world *world, struct brief_result *result);
+
 /* The two worlds that are compared. */
 struct comparing {
     const struct brief *brief;

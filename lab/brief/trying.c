@@ -110,6 +110,7 @@ struct brief_trying *brief_trying_open(const struct brief *brief, const char *de
         return NULL;
     }
     result->left_out = built.left_out;
+    design_unfit(built.world, result);
     runs_plan(result, brief, built.world);
     struct brief_trying *trying = calloc(1, sizeof *trying);
     if (!trying || !(trying->outcomes = calloc(result->run_count + 1, sizeof *trying->outcomes)))

@@ -4,6 +4,8 @@
 #include <stdio.h>
 
 #include "lab/price/price.h"
+#include "sim/log/producing.h"
+#include "sim/traffic/client.h"
 
 bool brief_say(const struct saying *saying, const char *en, const char *ko,
                const char *const arguments[4])
@@ -87,6 +89,46 @@ static void fault_add(struct text *to, const struct brief_run *run, enum languag
         run->fault);
 }
 
+void design_unfit(const struct world *world, struct brief_result *result)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        if (!produce_is_wanted(world, id) ||
+            producing_fits(parameter_get(world, id, CLIENT_TIMEOUT),
+                           parameter_get(world, id, CLIENT_LINGER)))
+            continue;
+        for (unsigned i = 0; i < LANGUAGES; i++)
+            SAY(&((struct saying){&TEXT(result->unfit[i]), (enum language)i, NULL}),
+                "Set {0}.timeout to 2min, its default. Kafka: \"{1}\" (30 s).",
+                "{0}.timeout 값을 기본값 2min으로 바꾸세요. Kafka: \"{1}\" (30초).",
+                component_at(world, id)->name, PRODUCING_UNFIT);
+        return;
+    }
+}
+
+const char *brief_miss(const struct brief *brief, const struct brief_result *result, uint32_t need,
+                       enum language language)
+{
+    return result->unfit[language][0] ? result->unfit[language] : brief->needs[need].miss[language];
+}
+
+/* With every digit, where rounding would make what broke look like what is asked for. */
+static void unrounded_add(struct text *to, const struct brief_need *need,
+                          const struct brief_finding *finding)
+{
+    char rounded[80] = "", asked[80] = "";
+    struct value limit = finding->found;
+    struct error error;
+    value_add_screen(&TEXT(rounded), &finding->found);
+    if (!finding->held &&
+        language_number(need->value, (enum unit)limit.unit, &limit.number, &error) &&
+        limit.number != finding->found.number)
+        value_add_screen(&TEXT(asked), &limit);
+    if (strcmp(rounded, asked) == 0)
+        value_add_whole(to, &finding->found);
+    else
+        text_add(to, rounded);
+}
+
 void brief_finding_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, uint32_t need, enum language language)
 {
@@ -96,7 +138,7 @@ void brief_finding_add(struct text *to, const struct brief *brief,
     char found[80] = "", since[32] = "", fault[2 * NAME_BYTES] = "";
     struct text value = TEXT(found), second = TEXT(since), what = TEXT(fault);
     if (finding->known)
-        value_add_screen(&value, &finding->found);
+        unrounded_add(&value, &brief->needs[need], finding);
     else
         text_add(&value, language == LANGUAGE_KO ? "값 없음" : "no value");
     if (finding->held) {

@@ -104,6 +104,60 @@ static void a_need_says_since_when_and_which_part(void **state)
     assert_string_equal(said, "Four of five held. 10,000 won a month, 1 machine.");
 }
 
+static void what_broke_is_not_rounded_until_it_holds(void **state)
+{
+    (void)state;
+    assert_true(tried(GOOD, 1));
+    result.needs[2] = (struct brief_finding){.known = true, .found = {.unit = UNIT_DURATION}};
+    result.needs[2].found.number = 200 * MS_NS + 40 * US_NS;
+    brief_finding_add(&TEXT(said), brief, &result, 2, LANGUAGE_EN);
+    says("200.04");
+    result.needs[2].found.number = 300 * MS_NS + 40 * US_NS;
+    brief_finding_add(&TEXT(said), brief, &result, 2, LANGUAGE_EN);
+    says("300 ms from");
+}
+
+static struct brief *ours_open(const char *name)
+{
+    char *path = brief_find(name);
+    assert_non_null(path);
+    struct brief *ours = brief_open(path, LANGUAGE_EN, &TEXT(said));
+    assert_non_null(ours);
+    free(path);
+    return ours;
+}
+
+static void a_producer_that_cannot_start_says_why(void **state)
+{
+    (void)state;
+    struct brief *orders = ours_open("orders-never-lost");
+    char *design = brief_known(orders, "fail-5.lab");
+    assert_true(
+        brief_try(orders, design, &(struct brief_options){.jobs = 1}, &result, &TEXT(said)));
+    assert_false(result.needs[0].held);
+    for (unsigned i = 0; i < LANGUAGES; i++) {
+        snprintf(said, sizeof said, "%s", brief_miss(orders, &result, 0, (enum language)i));
+        says("ConfigException: delivery.timeout.ms should be");
+        says("orders.timeout");
+    }
+    free(design);
+    brief_close(orders);
+}
+
+static void what_a_trial_of_ours_kills_stays_away(void **state)
+{
+    (void)state;
+    static const char *const names[] = {"chat-50000",        "live-taxis",    "notifications",
+                                        "orders-never-lost", "sale-database", "shop-sessions"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        struct brief *ours = ours_open(names[i]);
+        for (uint32_t k = 0; k < ours->trial_count; k++)
+            if (strstr(ours->trials[k].lines, "kill "))
+                assert_non_null(strstr(ours->trials[k].lines, "set EACH restart=no"));
+        brief_close(ours);
+    }
+}
+
 static void threads_slices_and_the_replay_agree(void **state)
 {
     (void)state;
@@ -225,6 +279,9 @@ static void check_says_what_is_wrong(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_need_says_since_when_and_which_part),
+                                       cmocka_unit_test(what_broke_is_not_rounded_until_it_holds),
+                                       cmocka_unit_test(a_producer_that_cannot_start_says_why),
+                                       cmocka_unit_test(what_a_trial_of_ours_kills_stays_away),
                                        cmocka_unit_test(threads_slices_and_the_replay_agree),
                                        cmocka_unit_test(honest_designs_pass_whatever_their_names),
                                        cmocka_unit_test(too_much_hardware_does_not_pass),

@@ -167,7 +167,8 @@ static void broken_take(struct seen *seen)
     brief_finding_add(&TEXT(found), design->brief, &design->result, design->broken, language);
     seen->notes[0] =
         (struct phrase){stage_print(stage, "%s: %s", need->words[language], found), STYLE_GONE};
-    seen->notes[1] = (struct phrase){need->miss[language], STYLE_STRONG};
+    seen->notes[1] = (struct phrase){
+        brief_miss(design->brief, &design->result, design->broken, language), STYLE_STRONG};
 }
 
 static void notes_take(struct seen *seen)

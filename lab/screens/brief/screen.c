@@ -144,8 +144,9 @@ static void say_result(const struct model *model)
         text_clear(&found);
         brief_finding_add(&found, design->brief, &design->result, i, model->language);
         printf("  %s: %s\n", need->words[model->language], words);
-        if (need->miss[model->language])
-            printf("    %s\n", need->miss[model->language]);
+        const char *miss = brief_miss(design->brief, &design->result, i, model->language);
+        if (miss)
+            printf("    %s\n", miss);
     }
     if (!design->result.passed)
         return;
