@@ -29,8 +29,10 @@ struct menu {
     void (*choose)(struct model *model, const struct menu_row *row);
     struct plan plan; /* of the row at the cursor */
     char part[NAME_BYTES];
-    int setting;  /* of the part's four, whose values are listed */
-    bool leaving; /* a world that is saved now is left */
+    int setting;                  /* of the part's four, whose values are listed */
+    bool leaving;                 /* a world that is saved now is left */
+    bool priced;                  /* its rows change what the world costs */
+    const char *title[LANGUAGES]; /* in the place of the world's; NULL: none */
 };
 
 /* An empty list about the chosen part; {0} in the question is its name. */

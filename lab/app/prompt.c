@@ -129,6 +129,8 @@ void prompt_complete(struct model *model, prompt_source *source)
 static void commands(struct model *model, const char *line, prompt_candidate *found, void *user)
 {
     session_complete(model->session, line, found, user);
+    if (!model->guide && strncmp("limit", line, strlen(line)) == 0) /* a screen takes this line */
+        found(user, "limit", "");
 }
 
 static void complete(struct model *model)

@@ -206,8 +206,23 @@ static void all_requirements_are_in_sight(void **state)
                 assert_shows(lab, brief->needs[k].words[language]);
             type(lab, "a");
             assert_shows(lab, "PgBouncer");
+            assert_shows(lab, brief->text[language].title);
+            assert_hides(lab, brief->id);
             type(lab, "qqd");
         }
+        close_lab(lab);
+    }
+}
+
+static void the_menus_of_the_sandbox_say_what_it_costs(void **state)
+{
+    (void)state;
+    for (const char *key = "ae"; *key; key++) {
+        struct lab *lab = open_lab(LANGUAGE_EN);
+        open_sandbox(lab);
+        type(lab, (char[]){*key, 0});
+        assert_shows(lab, "What do you");
+        assert_shows(lab, " a month");
         close_lab(lab);
     }
 }
@@ -290,6 +305,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_newcomer_keeps_everybody_logged_in),
         cmocka_unit_test(what_is_given_stays_and_a_change_can_be_undone),
         cmocka_unit_test(the_check_goes_in_slices_and_can_be_stopped),
+        cmocka_unit_test(the_menus_of_the_sandbox_say_what_it_costs),
         cmocka_unit_test(all_requirements_are_in_sight),
         cmocka_unit_test(the_other_briefs_are_solved_by_keys),
     };

@@ -220,12 +220,29 @@ static void plain_says_all_at_once(void **state)
     close_lab(lab);
 }
 
+static void tab_completes_it_and_q_goes_back(void **state)
+{
+    (void)state;
+    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    const struct screen *world = lab->model.screen;
+    type(lab, ":lim");
+    press(lab, KEY_CODE_TAB);
+    assert_string_equal(lab->model.field.text, "limit ");
+    type(lab, "20");
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(lab->model.screen->name, "limit");
+    type(lab, "q");
+    assert_ptr_equal(lab->model.screen, world);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(steps_come_one_by_one_and_the_nearest_is_named),
         cmocka_unit_test(a_moved_wall_is_kept_only_when_people_say_so),
         cmocka_unit_test(escape_returns_to_the_world_as_it_was),
+        cmocka_unit_test(tab_completes_it_and_q_goes_back),
         cmocka_unit_test(the_goals_of_the_file_count),
         cmocka_unit_test(what_cannot_be_searched_gets_a_sentence),
         cmocka_unit_test(a_lesson_offers_it_when_its_questions_are_over),

@@ -26,6 +26,14 @@ static uint32_t machine_of(const struct model *model)
                : component_at(model_world(model), id)->machine;
 }
 
+static struct menu *titled_begin(struct model *model, const char *en, const char *ko)
+{
+    struct menu *menu = menu_begin(model, en, ko);
+    for (unsigned i = 0; i < LANGUAGES; i++)
+        menu->title[i] = design_of(model)->brief->text[i].title;
+    return menu;
+}
+
 static void do_it(struct model *model, const struct menu_row *row)
 {
     (void)row;
@@ -119,7 +127,7 @@ static void addition_choose(struct model *model, const struct menu_row *row)
     bool several = strstr(lines + 1, "\nmachine ") != NULL;
     snprintf(en, sizeof en, "Where do you put %s?", row->words[LANGUAGE_EN]);
     snprintf(ko, sizeof ko, "%s: 어디에 둘까요?", row->words[LANGUAGE_KO]);
-    struct menu *menu = menu_begin(model, en, ko);
+    struct menu *menu = titled_begin(model, en, ko);
     design_of(model)->addition = (unsigned)row->what;
     menu->plan_of = place_plan;
     menu->choose = do_it;
@@ -133,7 +141,7 @@ void design_menu_of_additions(struct model *model)
 {
     if (design_of(model)->replays)
         design_restart(model);
-    struct menu *menu = menu_begin(model, "What do you add?", "무엇을 추가할까요?");
+    struct menu *menu = titled_begin(model, "What do you add?", "무엇을 추가할까요?");
     menu->plan_of = addition_plan;
     menu->choose = addition_choose;
     for (unsigned i = 0; i < DESIGN_ADDITIONS; i++) {
@@ -164,7 +172,7 @@ static void menu_of_sizes(struct model *model)
 {
     const struct prices *prices = prices_used();
     struct menu *menu =
-        menu_begin(model, "How large is the machine of {0}?", "{0}의 머신 크기를 고르세요.");
+        titled_begin(model, "How large is the machine of {0}?", "{0}의 머신 크기를 고르세요.");
     const struct price *now = cost_of_machine(prices, model_world(model), machine_of(model)).price;
     menu->plan_of = size_plan;
     menu->choose = do_it;
@@ -192,7 +200,7 @@ static void move_plan(struct model *model, const struct menu_row *row, struct pl
 
 static void menu_of_places(struct model *model)
 {
-    struct menu *menu = menu_begin(model, "Where does {0} run?", "{0}: 어디로 옮길까요?");
+    struct menu *menu = titled_begin(model, "Where does {0} run?", "{0}: 어디로 옮길까요?");
     menu->plan_of = move_plan;
     menu->choose = do_it;
     priced_add(model, "on a machine of its own", "새 머신에", OWN_MACHINE);
@@ -242,7 +250,7 @@ static void menu_of_values(struct model *model, int setting)
     const struct edit edit = edit_at(model, setting, &id);
     snprintf(en, sizeof en, "Which value for %s of {0}?", edit.key);
     snprintf(ko, sizeof ko, "{0}의 %s 값을 무엇으로 바꿀까요?", edit.key);
-    struct menu *menu = menu_begin(model, en, ko);
+    struct menu *menu = titled_begin(model, en, ko);
     menu->setting = setting;
     menu->plan_of = value_plan;
     menu->choose = value_choose;
@@ -310,7 +318,7 @@ void design_menu_of_settings(struct model *model)
 {
     if (design_of(model)->replays)
         design_restart(model);
-    struct menu *menu = menu_begin(model, "What do you change in {0}?", "{0}의 무엇을 바꿀까요?");
+    struct menu *menu = titled_begin(model, "What do you change in {0}?", "{0}의 무엇을 바꿀까요?");
     const struct world *world = model_world(model);
     uint32_t id = part_of(model);
     if (!id)

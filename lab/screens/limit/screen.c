@@ -206,6 +206,14 @@ static void tell(const struct model *model, struct text *to)
     findings_tell(&stage, walk_of(model), to);
 }
 
+/* It takes q before the row of all screens does, which would not end the search. */
+static bool press_back(struct model *model, const struct key *key)
+{
+    (void)key;
+    leave(model);
+    return true;
+}
+
 static const struct action keys[] = {
     {"1", ON_LINE, {"move the wall", "병목 풀기"}, .call = move_wall, .here = has_wall},
     {"2", ON_LINE, {"keep it", "내 세계에 적용"}, .call = keep, .here = has_moved},
@@ -215,7 +223,7 @@ static const struct action keys[] = {
      .call = show_other,
      .here = has_broken,
      .says = other_words},
-    {"Esc", ON_LINE, {"back", "돌아가기"}, .call = leave, .second = 'q'},
+    {"Esc", ON_LINE, {"back", "돌아가기"}, .act = press_back, .second = 'q'},
     {0}};
 static const struct action offers[] = {{"m",
                                         IF_ROOM,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/draw/table.h"
+#include "lab/view/cost.h"
 #include "lab/view/form.h"
 #include "lab/view/measure.h"
 
@@ -125,10 +126,13 @@ void menu_draw(const struct model *model, struct canvas *canvas)
     static struct seen seen;
     const struct menu *menu = model->building.menu;
     stage_take(&stage, model);
+    if (menu->priced && !model->guide)
+        cost_show(&stage);
     measure_choose(&stage); /* LOST counts what it counts on the screen below */
     seen_take(&seen, &stage, menu, canvas->columns - 2);
     int wanted = (int)menu->count + 4, most = canvas->rows / 2; /* the picture keeps the rest */
     struct form form = {
+        .title = menu->title[model->language],
         .question = menu->question[model->language],
         .picture = {.rows = {5, parts_rows(&stage), 0}},
         .answer = {list_box_draw, &seen, {wanted < most ? wanted : most, wanted + 3, 1}},

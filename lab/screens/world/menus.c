@@ -28,6 +28,7 @@ void menu_of_additions(struct model *model)
         behind ? menu_begin(model, "What do you add behind {0}?", "{0} 뒤에 무엇을 추가할까요?")
                : menu_begin(model, "What do you begin with?", "무엇부터 추가할까요?");
     menu->plan_of = addition_plan;
+    menu->priced = true;
     for (int i = 0; i < ADDITIONS; i++) {
         plan_add(&menu->plan, model_world(model), (enum addition_id)i, menu->part);
         const char *const *why = menu->plan.refusal;
@@ -91,6 +92,7 @@ static void setting_choose(struct model *model, const struct menu_row *row)
     snprintf(en, sizeof en, "Which value for %s of {0}?", edit->key);
     snprintf(ko, sizeof ko, "{0}의 %s 값을 무엇으로 바꿀까요?", edit->key);
     struct menu *menu = menu_begin(model, en, ko);
+    menu->priced = true;
     menu->setting = row->what;
     menu->plan_of = value_plan;
     menu->choose = value_choose;
@@ -113,6 +115,7 @@ void menu_of_settings(struct model *model)
     const struct edit *edits;
     struct menu *menu =
         menu_begin(model, "What do you change in {0}?", "{0}의 어느 설정을 바꿀까요?");
+    menu->priced = true;
     uint32_t id = part_of(model);
     unsigned count = edits_of(world, id, &edits);
     if (!count) {
