@@ -9,9 +9,12 @@
 #include "lab/app/twins.h"
 #include "lab/app/twins_words.h"
 #include "lab/language/commands.h"
+#include "lab/session/shell.h"
 
 enum meaning app_answer_word(struct model *model, const char *line)
 {
+    if (model->session && shell_leaves(session_shell(model->session), line))
+        return MEANS_OTHER;
     if (lab_word_leaves(line))
         return MEANS_LEAVE;
     if (strcmp(line, "home") == 0 || strcmp(line, "처음 화면") == 0)
@@ -72,6 +75,53 @@ static bool fork_world(struct model *model, const char *command)
     return done;
 }
 
+/* What the shell has to say stands around the answer. */
+static void answer_frame(struct model *model, struct shell *shell)
+{
+    char words[sizeof model->answer];
+    struct text text = TEXT(words);
+    if (!shell->said[0] && !shell->login[0])
+        return;
+    text_clear(&text);
+    text_add(&text, shell->said);
+    text_add(&text, text.used && words[text.used - 1] != '\n' ? "\n" : "");
+    text_add(&text, model->answer);
+    shell_enter(shell, &text, model->language);
+    memcpy(model->answer, words, text.used + 1);
+    size_t first = strcspn(words, "\n");
+    if (first + 1 < text.used)
+        model->overlay = OVERLAY_ANSWER;
+    else
+        model_tell(model, "%.*s", (int)first, words);
+}
+
+/* A line of the language, or one of a shell. */
+static bool command_do(struct model *model, const char *line)
+{
+    struct session *session = model->session;
+    struct shell shell = *session_shell(session); /* the command may open another session */
+    shell_read(&shell, session_variant(session, 0)->world, line, model->language);
+    *session_shell(session) = shell;
+    if (shell.end == SHELL_REFUSES) {
+        model_tell(model, "%s", shell.said);
+        return false;
+    }
+    if (shell.end == SHELL_RUNS) {
+        session_pipe(session, true);
+        bool done = twins_fork(model, shell.line);
+        if (model->session)
+            session_pipe(model->session, false);
+        if (!done && strncmp(shell.line, line, strlen(shell.line)) != 0)
+            model->wrong = 0; /* it counts in a line that was not typed */
+        if (!done)
+            return false;
+        guide_changed(model, shell.line);
+    }
+    if (model->session == session)
+        answer_frame(model, session_shell(session));
+    return true;
+}
+
 static bool carry_out(struct model *model, const char *line, struct app_answer *answer)
 {
     if (line[0] >= '0' && line[0] <= '9' && !line[1])
@@ -80,10 +130,7 @@ static bool carry_out(struct model *model, const char *line, struct app_answer *
         const char *command = line + 1 + strspn(line + 1, " ");
         return *command ? fork_world(model, command) : say_twins(model);
     }
-    if (!twins_fork(model, line))
-        return false;
-    guide_changed(model, line);
-    return true;
+    return command_do(model, line);
 }
 
 void app_answer(struct model *model, const char *line, struct app_answer *answer)

@@ -117,6 +117,7 @@ uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, 
  * to what is asked.  All that it says is in oncall_said.  False: the prompt is busy, or there is
  * none; the line was not taken. */
 bool oncall_type(struct oncall *oncall, const char *line);
+const char *oncall_host(const struct oncall *oncall); /* after `ssh HOST`; else "" */
 /* The command before is not back yet; oncall_cancel is Ctrl-C. */
 bool oncall_busy(const struct oncall *oncall);
 void oncall_cancel(struct oncall *oncall);

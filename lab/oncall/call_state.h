@@ -227,6 +227,7 @@ bool rules_secret_metric(const char *metric); /* only the lab can know it */
 /* --- inquiry.c: looks that cost time -----------------------------------------------------------
  */
 void inquiry_begin(struct oncall *oncall, const struct command *command, enum act act);
+void inquiry_wait(struct oncall *oncall, uint64_t waits_ns); /* for what the shell says itself */
 void inquiry_end(struct oncall *oncall);
 /* Nobody answers there now: why, and how long it takes to be told. */
 bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,

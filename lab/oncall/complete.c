@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/language/commands.h"
+#include "lab/session/shell.h"
 
 static bool hides(void *user, const char *metric)
 {
@@ -56,6 +57,8 @@ void oncall_complete(struct oncall *oncall, const char *line, language_candidate
     struct filter filter = {oncall, candidate, user};
     bool first = !strchr(line + strspn(line, " "), ' ');
     if (oncall->stage != ONCALL_WORKING || oncall->asks != ONCALL_ASKS_COMMAND)
+        return;
+    if (shell_complete(session_shell(oncall->session), &names, line, candidate, user))
         return;
     if (!first) {
         language_complete(&names, line, candidate, user);

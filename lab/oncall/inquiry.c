@@ -1,10 +1,13 @@
 /* Looks: each costs time, and what does not answer costs its time-out. */
 #include "lab/oncall/call_state.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/query.h"
+#include "lab/session/shell.h"
 #include "sim/engine/need.h"
 #include "sim/reach.h"
 
@@ -64,8 +67,55 @@ static bool may_print(struct oncall *oncall, const char *name)
     return false;
 }
 
+/* However an expression spells them: NAME.METRIC, *.METRIC, METRIC{name="NAME"}. */
+static bool may_query(struct oncall *oncall, const struct query_words *query)
+{
+    static const char letters[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-0123456789";
+    struct error error;
+    for (const char *at = query->words; *at && !query->alert; at++) {
+        char metric[NAME_BYTES];
+        size_t bytes = strspn(at, letters);
+        snprintf(metric, sizeof metric, ".%.*s", (int)bytes, at);
+        for (char *c = metric; (c = strchr(c, '-')) != NULL;)
+            *c = '_';
+        for (char *c = metric; *c; c++)
+            *c = (char)tolower((unsigned char)*c);
+        if (at[bytes] != '.' && rules_secret_metric(metric)) {
+            call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, metric + 1);
+            return false;
+        }
+    }
+    if (monitor_query_check(call_world(oncall), query, &error))
+        return true;
+    call_say_error(oncall, ONCALL_REFUSED, &error);
+    return false;
+}
+
+static bool may_print_all(struct oncall *oncall, const struct command *command)
+{
+    struct query_words query;
+    struct error error;
+    if (!need_count(command, 2, COMMAND_WORDS, "print NAME.METRIC | ALERT | EXPRESSION", &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    if (monitor_query_read(call_world(oncall), command, &query))
+        return may_query(oncall, &query);
+    for (unsigned i = 1; i < command->count; i++)
+        if (!may_print(oncall, command_word(command, i)))
+            return false;
+    return true;
+}
+
 static void print_answer(struct oncall *oncall, const struct command *command, struct text *text)
 {
+    struct query_words query;
+    if (monitor_query_read(call_world(oncall), command, &query)) {
+        if (may_query(oncall, &query))
+            monitor_query_add(text, call_world(oncall), &query, oncall->options.language);
+        return;
+    }
     for (unsigned i = 1; i < command->count; i++)
         metric_add(oncall, text, command_word(command, i));
 }
@@ -107,8 +157,18 @@ static void show_answer(struct oncall *oncall, const struct command *command, st
 {
     const struct world *world = call_world(oncall);
     uint32_t id = component_find(world, command_word(command, 1));
-    if (!id)
+    struct error error;
+    if (!id) {
+        if (need_count(command, 2, 3, "show NAME [log]", &error))
+            need_component(call_world(oncall), command, 1, &error);
+        call_say_error(oncall, ONCALL_REFUSED, &error);
         return;
+    }
+    if (text_same_key(command_word(command, 2), "log")) {
+        component_log_add(world, id, text, COMPONENT_LOG_LINES);
+        text_add(text, text->used ? "" : "-- No entries --\n");
+        return;
+    }
     const struct component *part = component_at(world, id);
     text_add(text, part->name);
     text_add(text, "  ");
@@ -149,7 +209,10 @@ static uint32_t reaches(const struct oncall *oncall, const struct command *comma
     static const char *const outside[] = {"isolate", "heal", "power-on",
                                           "machine", "add",  "silence"};
     const struct world *world = call_world(oncall);
+    struct query_words query;
     uint32_t id = rules_part(world, command);
+    if (act == ACT_PRINT && monitor_query_read(world, command, &query))
+        return component_next(world, 0, KIND_MONITOR);
     if (!id || act == ACT_PRINT)
         return 0;
     for (size_t i = 0; i < sizeof outside / sizeof *outside; i++)
@@ -172,14 +235,19 @@ void inquiry_begin(struct oncall *oncall, const struct command *command, enum ac
 {
     struct reach reach;
     uint64_t takes_ns = act == ACT_TELL ? TELL_NS : act == ACT_PRINT ? PRINT_NS : SHOW_NS;
-    for (unsigned i = 1; act == ACT_PRINT && i < command->count; i++)
-        if (!may_print(oncall, command_word(command, i)))
-            return;
+    if (act == ACT_PRINT && !may_print_all(oncall, command))
+        return;
     if (inquiry_unreached(oncall, command, act, &reach))
         takes_ns = reach.waits_ns == TIME_NEVER ? GIVES_UP_NS : reach.waits_ns + SECOND_NS;
     oncall->hand =
         (struct hand){.busy = true, .act = act, .until_ns = oncall_now(oncall) + takes_ns};
     oncall->hand.command = *command;
+}
+
+void inquiry_wait(struct oncall *oncall, uint64_t waits_ns)
+{
+    oncall->hand = (struct hand){
+        .busy = true, .act = ACT_CLOSED, .until_ns = oncall_now(oncall) + waits_ns + SECOND_NS};
 }
 
 /* The client program says why nobody answers, or says nothing. */
@@ -202,7 +270,11 @@ void inquiry_end(struct oncall *oncall)
         abort();
     text_clear(&text);
     oncall->hand.busy = false;
-    if (is_unanswered(oncall, &hand, &text))
+    struct shell *shell = session_shell(oncall->session);
+    bool unanswered = hand.act == ACT_CLOSED || is_unanswered(oncall, &hand, &text);
+    if (hand.act == ACT_CLOSED)
+        text_add(&text, shell->said);
+    else if (unanswered)
         bet_void(oncall); /* what nobody got changed nothing */
     else if (hand.act == ACT_TELL)
         tell_answer(oncall, &hand.command, &text);
@@ -212,6 +284,10 @@ void inquiry_end(struct oncall *oncall)
         show_answer(oncall, &hand.command, &text);
     else
         change_now(oncall, &hand.command);
+    if (!unanswered) {
+        shell_filter(shell, &text);
+        shell_enter(shell, &text, oncall->options.language);
+    }
     said_typed(oncall)->acts = said_typed(oncall)->changes;
     if (text.used)
         call_say(oncall, ONCALL_ANSWER, text.at);

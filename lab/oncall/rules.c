@@ -14,6 +14,7 @@
 #include "lab/language/commands.h"
 #include "sim/engine/need.h"
 #include "sim/net/sql.h"
+#include "sim/store/query/query.h"
 
 static const struct {
     const char *name;
@@ -68,16 +69,18 @@ bool rules_read(const struct oncall *oncall, const struct command *command, enum
 
 /* Words of the admin tools that change how a system runs: a word, and the one after it. */
 static const char *const changing[][2] = {
-    {"CONFIG", "SET"},        {"CONFIG", "REWRITE"},     {"REPLICAOF", NULL},
-    {"SLAVEOF", NULL},        {"SHUTDOWN", NULL},        {"FLUSHALL", NULL},
-    {"FLUSHDB", NULL},        {"FAILOVER", NULL},        {"DEBUG", NULL},
-    {"CLIENT", "KILL"},       {"CLIENT", "PAUSE"},       {"CLIENT", "UNPAUSE"},
-    {"CLUSTER", "FAILOVER"},  {"CLUSTER", "RESET"},      {"CLUSTER", "SETSLOT"},
-    {"SENTINEL", "FAILOVER"}, {"SENTINEL", "SET"},       {"SENTINEL", "RESET"},
-    {"SENTINEL", "REMOVE"},   {"SENTINEL", "MONITOR"},   {"set", "server"},
-    {"set", "weight"},        {"set", "maxconn"},        {"enable", NULL},
-    {"disable", NULL},        {"shutdown", NULL},        {"purge_queue", NULL},
-    {"delete_queue", NULL},   {"close_connection", NULL}};
+    {"CONFIG", "SET"},        {"CONFIG", "REWRITE"},      {"REPLICAOF", NULL},
+    {"SLAVEOF", NULL},        {"SHUTDOWN", NULL},         {"FLUSHALL", NULL},
+    {"FLUSHDB", NULL},        {"FAILOVER", NULL},         {"DEBUG", NULL},
+    {"CLIENT", "KILL"},       {"CLIENT", "PAUSE"},        {"CLIENT", "UNPAUSE"},
+    {"CLUSTER", "FAILOVER"},  {"CLUSTER", "RESET"},       {"CLUSTER", "SETSLOT"},
+    {"SENTINEL", "FAILOVER"}, {"SENTINEL", "SET"},        {"SENTINEL", "RESET"},
+    {"SENTINEL", "REMOVE"},   {"SENTINEL", "MONITOR"},    {"set", "server"},
+    {"set", "weight"},        {"set", "maxconn"},         {"enable", NULL},
+    {"disable", NULL},        {"shutdown", NULL},         {"purge_queue", NULL},
+    {"delete_queue", NULL},   {"close_connection", NULL}, {"stop_app", NULL},
+    {"start_app", NULL},      {"force_boot", NULL},       {"BGSAVE", NULL},
+    {"SAVE", NULL},           {"BGREWRITEAOF", NULL}};
 
 static bool is_among(const char *word, size_t bytes, const char *list)
 {
@@ -126,11 +129,15 @@ bool rules_tell_changes(const struct world *world, const struct command *command
 {
     if (rules_is_sql(world, command))
         return sql_changes(command);
+    unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
     for (size_t i = 0; i < sizeof changing / sizeof *changing; i++)
-        if (text_same_key(command_word(command, 2), changing[i][0]) &&
-            (!changing[i][1] || text_same_key(command_word(command, 3), changing[i][1])))
+        if (text_same_key(command_word(command, at), changing[i][0]) &&
+            (!changing[i][1] || text_same_key(command_word(command, at + 1), changing[i][1])))
             return true;
-    return false;
+    uint32_t id = component_find(world, command_word(command, 1));
+    const struct redis_command *redis = command_find(string_of(command_word(command, 2)));
+    return id && component_at(world, id)->kind == KIND_STORE && redis &&
+           (redis->flags & COMMAND_WRITES);
 }
 
 void rules_kind(const struct command *command, struct text *to)

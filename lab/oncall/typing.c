@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/language/help.h"
+#include "lab/session/shell.h"
 #include "sim/engine/need.h"
 
 #define HELP_BYTES 65536
@@ -123,7 +124,13 @@ static void commands_say(struct oncall *oncall)
     static const char *const of_databases[LANGUAGES] = {
         "A database: tell NAME and SQL, promote NAME, dump NAME, restore NAME from=dump on=MACHINE",
         "DB: tell NAME 뒤에 SQL, promote NAME, dump NAME, restore NAME from=dump on=MACHINE"};
+    static const char *const of_shells[LANGUAGES] = {
+        "As at work: ssh HOST, ping, curl, redis-cli -h NAME, logs NAME, systemctl, | grep. "
+        "print takes an alert or its expression, too",
+        "평소처럼: ssh HOST, ping, curl, redis-cli -h NAME, logs NAME, systemctl, | grep. "
+        "print에는 경보 이름이나 식도 쓸 수 있습니다"};
     call_say_word(oncall, ONCALL_TOLD, WORD_CALL_HELP);
+    call_say(oncall, ONCALL_TOLD, of_shells[oncall->options.language]);
     if (rules_has_database(oncall))
         call_say(oncall, ONCALL_TOLD, of_databases[oncall->options.language]);
 }
@@ -305,6 +312,28 @@ static void command_type(struct oncall *oncall, const char *line)
         inquiry_begin(oncall, &command, act);
 }
 
+/* As engineers type it: the shell makes a command of it, or answers itself. */
+static void shell_type(struct oncall *oncall, const char *line)
+{
+    struct shell *shell = session_shell(oncall->session);
+    shell_read(shell, call_world(oncall), line, oncall->options.language);
+    if (shell->end == SHELL_REFUSES)
+        call_say(oncall, ONCALL_REFUSED, shell->said);
+    else if (shell->end == SHELL_SAYS)
+        inquiry_wait(oncall, shell->waits_ns);
+    if (shell->end != SHELL_RUNS)
+        return;
+    uint32_t typed = oncall->said_count - 1;
+    command_type(oncall, shell->line);
+    if (shell->said[0] && (oncall->hand.busy || oncall->said[typed].changes))
+        call_say(oncall, ONCALL_TOLD, shell->said);
+}
+
+const char *oncall_host(const struct oncall *oncall)
+{
+    return session_host(oncall->session);
+}
+
 bool oncall_busy(const struct oncall *oncall)
 {
     return oncall->hand.busy;
@@ -332,7 +361,7 @@ bool oncall_type(struct oncall *oncall, const char *line)
         return true;
     call_say(oncall, ONCALL_TYPED, line);
     if (!word_act(oncall, line))
-        command_type(oncall, line);
+        shell_type(oncall, line);
     return true;
 }
 

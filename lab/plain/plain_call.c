@@ -183,9 +183,12 @@ static bool prompt(struct telling *telling)
     struct oncall *oncall = telling->oncall;
     if (oncall_asks(oncall) == ONCALL_ASKS_BET)
         figures_say(telling, true); /* their numbers are the answer */
-    if (!plain_call_read(oncall_question(oncall), line, sizeof line))
-        return false;
     bool command = oncall_asks(oncall) == ONCALL_ASKS_COMMAND;
+    line[0] = 0;
+    if (!plain_call_read(command ? oncall_host(oncall) : oncall_question(oncall), line,
+                         sizeof line) &&
+        !(oncall_host(oncall)[0] && strcmp(line, "exit") == 0)) /* that one only logs out */
+        return false;
     if (command && is(line, "page", "호출")) {
         page_say(telling);
     } else if (command && !line[0]) {

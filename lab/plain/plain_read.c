@@ -4,6 +4,7 @@
 
 #include "lab/app/guide.h"
 #include "lab/plain/plain_say.h"
+#include "lab/session/shell.h"
 
 void plain_say(const struct model *model, const struct words *word)
 {
@@ -59,7 +60,7 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
 {
     bool commands = (offers & PLAIN_AT_COMMANDS) != 0;
     for (;;) {
-        printf("> ");
+        printf("%s> ", commands ? session_host(model->session) : "");
         fflush(stdout);
         model->message[0] = 0;
         if (!fgets(line, (int)bytes, stdin)) {

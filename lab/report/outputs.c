@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/report/report.h"
+#include "lab/session/query.h"
 #include "sim/engine/need.h"
 
 /* One metric in one variant, as a person reads it. */
@@ -45,12 +46,45 @@ static bool metric_say(struct session *session, struct call *call, unsigned word
     return true;
 }
 
+/* Each variant has its own monitor. */
+static bool query_say(struct session *session, struct call *call)
+{
+    struct query_words query;
+    if (session_hides(session)) /* an expression can tell any metric */
+        return error_set(call->error, ERROR_HIDDEN, 1, command_word(call->command, 1), NULL, NULL,
+                         NULL);
+    for (uint32_t i = 0; i < session->variant_count; i++) {
+        struct text text = {session->answer, sizeof session->answer, 0, false};
+        struct world *world = session->variants[i].world;
+        if (!(call->mask & 1u << i) || !monitor_query_read(world, call->command, &query))
+            continue;
+        if (!monitor_query_check(world, &query, call->error))
+            return false;
+        text_clear(&text);
+        monitor_query_add(&text, world, &query, session->options.language);
+        session_say(session, (int32_t)i, session->answer);
+    }
+    return true;
+}
+
+static bool is_query(const struct session *session, const struct call *call)
+{
+    struct query_words query;
+    for (uint32_t i = 0; i < session->variant_count; i++)
+        if (call->mask & 1u << i &&
+            monitor_query_read(session->variants[i].world, call->command, &query))
+            return true;
+    return false;
+}
+
 bool act_print(struct session *session, struct call *call)
 {
     struct text text = {session->answer, sizeof session->answer, 0, false};
     const struct command *command = call->command;
     if (!need_count(command, 2, COMMAND_WORDS, lab_command_find("print")->usage, call->error))
         return false;
+    if (is_query(session, call))
+        return query_say(session, call);
     text_clear(&text);
     for (unsigned i = 1; i < command->count; i++) {
         if (command->words[i].quoted) {

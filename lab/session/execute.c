@@ -83,6 +83,14 @@ bool command_check(const struct command *command, unsigned from, bool scheduled,
 void session_say(struct session *session, int32_t variant, const char *words)
 {
     const struct session_output *output = &session->options.output;
+    if (session->piped && session->shell.filter_count) {
+        struct text text = {session->answer, sizeof session->answer, strlen(words), false};
+        text.used = text.used < text.bytes ? text.used : text.bytes - 1;
+        memmove(text.at, words, text.used);
+        text.at[text.used] = 0;
+        shell_filter(&session->shell, &text);
+        words = text.at;
+    }
     if (output->text)
         output->text(output->user, session->forked ? variant : -1, words);
 }

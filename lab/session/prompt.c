@@ -1,5 +1,5 @@
 /*
- * What the prompt asks for: help, and the words that may come next.
+ * What the prompt asks for: help, the words that may come next, and its shell.
  */
 #include "lab/language/help.h"
 #include "lab/session/session_state.h"
@@ -48,5 +48,21 @@ void session_complete(struct session *session, const char *line, language_candid
                                          .hidden = hidden,
                                          .variant = variant_name,
                                          .mark = mark_name};
-    language_complete(&names, line, candidate, user);
+    if (!shell_complete(&session->shell, &names, line, candidate, user))
+        language_complete(&names, line, candidate, user);
+}
+
+struct shell *session_shell(struct session *session)
+{
+    return &session->shell;
+}
+
+void session_pipe(struct session *session, bool on)
+{
+    session->piped = on;
+}
+
+const char *session_host(const struct session *session)
+{
+    return session ? session->shell.host : "";
 }

@@ -7,7 +7,7 @@
 #include "lab/files/grow.h"
 #include "lab/history/tape.h"
 #include "lab/language/commands.h"
-#include "lab/session/session.h"
+#include "lab/session/shell.h"
 #include "lab/words/words.h"
 
 #define ANSWER_BYTES    262144
@@ -158,6 +158,8 @@ struct app {
 struct session {
     struct session_options options;
     struct app app;
+    struct shell shell;
+    bool piped; /* session_pipe */
     char *script;
     struct command_packed **lines; /* of the file */
     uint32_t line_count, cursor;

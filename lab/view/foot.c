@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "lab/app/prompt.h"
+#include "lab/session/shell.h"
 
 /* The keys of this place in the order of the table, and which of them have room. */
 struct key_line {
@@ -143,6 +144,8 @@ static void draw_prompt(const struct model *model, struct canvas *canvas, int ro
     int column = MARGIN;
     if (label)
         column = canvas_write(canvas, row, column, 0, STYLE_DIM, label) + 1;
+    else if (model->asking == FIELD_COMMAND)
+        column = canvas_write(canvas, row, column, 0, STYLE_ACTION, session_host(model->session));
     column = canvas_write(canvas, row, column, 0, STYLE_ACTION, label ? ">" : ":") + 1;
     draw_field(canvas, row, column, &model->field);
     draw_wrong_word(model, canvas, row, column);

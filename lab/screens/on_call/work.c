@@ -127,8 +127,9 @@ static void call_draw(struct canvas *canvas, const void *what)
     const struct oncall *oncall = on_call_of(model)->oncall;
     const struct scrolled said = {write_said, model, (int)model->scroll, true, .low = true};
     const struct phrase rule = {0}, question = {oncall_question(oncall), STYLE_RISK};
-    const struct typed typed = {oncall_busy(oncall) ? "..." : ">", model->field.text,
-                                model->field.cursor};
+    const struct typed typed = {oncall_busy(oncall) ? "..."
+                                                    : inside_print("%s>", oncall_host(oncall)),
+                                model->field.text, model->field.cursor};
     int asked = canvas_wrap(question.words, canvas->columns, NULL, NULL);
     int monitor = canvas->large ? canvas->rows * 5 / 8 : canvas->rows > 20 ? 12 : 10;
     bool paused = on_call_of(model)->stage == ONCALL_PAUSED;

@@ -1,0 +1,73 @@
+/* What the files of the shell share. */
+#ifndef LAB_LANGUAGE_SHELL_INSIDE_H
+#define LAB_LANGUAGE_SHELL_INSIDE_H
+
+#include "lab/language/shell/shell.h"
+
+/* A program with its words, and where it runs. */
+struct job {
+    struct shell *shell;
+    const struct world *world;
+    enum language language;
+    uint32_t machine; /* 0: at the desk */
+    struct command words;
+};
+
+static inline const char *job_word(const struct job *job, unsigned i)
+{
+    return command_word(&job->words, i);
+}
+static inline const char *job_name(const struct job *job, uint32_t id)
+{
+    return component_at(job->world, id)->name;
+}
+
+/* --- words.c ---------------------------------------------------------------------------------- */
+
+/* As sh splits them, up to a `|`, `;` or `&` outside of quotes.  Returns that place or the line's
+ * end; NULL: a quote is open, or they are too many. */
+const char *shell_split(struct command *words, const char *line);
+bool word_among(const char *word, const char *list); /* a list with blanks */
+bool word_number(const char *word, uint32_t *number);
+void job_skip(struct job *job, unsigned count);
+/* The value of the option at *at: `-p 1`, `-p1`, `--port 1`, `--port=1`; *at moves to its last
+ * word.  NULL: it is another option. */
+const char *job_option(const struct job *job, unsigned *at, const char *letter, const char *name);
+
+/* How a job ends.  {0} and {1} in the words stand for `a` and `b`. */
+void job_says(struct job *job, const char *words, const char *a, const char *b);
+void job_remarks(struct job *job, const char *en, const char *ko, const char *a, const char *b);
+void job_refuses(struct job *job, const char *en, const char *ko, const char *a, const char *b);
+void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from); /* its words from */
+
+/* A part or a machine by its name or address; localhost is the job's machine.  0: none. */
+uint32_t job_find(const struct job *job, const char *name);
+
+/* --- filters.c -------------------------------------------------------------------------------- */
+
+bool filter_is_known(const char *program);
+bool filter_read(struct job *job); /* false: the job has ended, and says why */
+
+/* --- clients.c: programs that talk to a part -------------------------------------------------- */
+
+void run_redis_cli(struct job *job);
+void run_sql(struct job *job);
+void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */
+void run_socat(struct job *job); /* the words: what echo sends to HAProxy */
+
+/* --- services.c: programs that start and end processes, and read their logs ------------------- */
+
+void run_systemctl(struct job *job);
+void run_service(struct job *job);
+void run_journalctl(struct job *job);
+void run_kill(struct job *job);
+void run_logs(struct job *job);
+void run_containers(struct job *job);
+/* The running process with this number on the job's machine; 0: none. */
+uint32_t job_process(const struct job *job, const char *pid);
+
+/* --- shell.c ---------------------------------------------------------------------------------- */
+
+void run_tool(struct job *job); /* one of the machine's own */
+
+#endif

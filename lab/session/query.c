@@ -1,0 +1,186 @@
+/* `print` of an expression of PromQL, or of an alert: what the monitor answers now. */
+#include "lab/session/query.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/monitor/monitor.h"
+#include "sim/monitor/promql.h"
+
+#define ALERTS_MAX  256
+#define LABEL_CELLS 32
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* The language has taken the quotes of name="cache" away. */
+static void word_add(struct text *text, const char *word, bool *in_braces)
+{
+    bool open = false;
+    for (; *word; word++) {
+        if (*word == '\'')
+            continue;
+        if (open && strchr(",} ", *word)) {
+            text_add_char(text, '"');
+            open = false;
+        }
+        if (*in_braces && !open && !strchr(" =~\"", *word) && text->used) {
+            size_t end = text->used;
+            while (end > 1 && text->at[end - 1] == ' ')
+                end--;
+            open = text->at[end - 1] == '=' || text->at[end - 1] == '~';
+            text_add(text, open ? "\"" : "");
+        }
+        *in_braces = *word == '{' || (*in_braces && *word != '}');
+        text_add_char(text, *word);
+    }
+    text_add(text, open ? "\"" : "");
+}
+
+/* A sign that no metric has in its name. */
+static bool has_sign(const char *word)
+{
+    const char *greater = strchr(word, '>');
+    return strpbrk(word, "()[]{}<=*/+'") || (greater && (greater == word || greater[-1] != '-'));
+}
+
+static uint32_t alert_named(const struct world *world, const struct command *command)
+{
+    uint32_t id = component_find(world, command_word(command, 1));
+    bool alone = command->count == 2 && !command->words[1].quoted;
+    return id && alone && component_at(world, id)->kind == KIND_ALERT ? id : 0;
+}
+
+bool monitor_query_read(const struct world *world, const struct command *command,
+                        struct query_words *query)
+{
+    struct text text = TEXT(query->words);
+    struct error error;
+    bool in_braces = false, bare = false, signs = false;
+    text_clear(&text);
+    query->alert = alert_named(world, command);
+    if (query->alert) {
+        int row = parameter_find(component_kind(world, query->alert), "expr");
+        text_add(&text, parameter_text(world, query->alert, (unsigned)row));
+        return true;
+    }
+    for (unsigned i = 1; i < command->count; i++) {
+        const char *word = command_word(command, i);
+        text_add(&text, i > 1 ? " " : "");
+        word_add(&text, word, &in_braces);
+        signs = signs || has_sign(word);
+        bare = bare || (!command->words[i].quoted && (has_sign(word) || !strchr(word, '.')) &&
+                        (has_sign(word) || command->count > 2));
+    }
+    bool good = monitor_samples(world) && promql_check(world, query->words, &error);
+    if (bare && (signs || good))
+        return true;
+    if (command->count == 2 && !command->words[1].quoted) /* `up`, `cpu`: of all parts */
+        return good && !strchr(query->words, '.');
+    /* In quotes it is a text, unless it names a metric and can only be meant as an expression. */
+    bool names = strpbrk(query->words, "abcdefghijklmnopqrstuvwxyz") != NULL;
+    bool window = strstr(query->words, "])") != NULL || strstr(query->words, "{name") != NULL;
+    return signs && names && (good || (window && command->line == 0));
+}
+
+bool monitor_query_check(const struct world *world, const struct query_words *query,
+                         struct error *error)
+{
+    if (!monitor_samples(world))
+        return error_set(error, ERROR_PRINT_NO_MONITOR, 1, NULL, NULL, NULL, NULL);
+    if (query->alert || promql_check(world, query->words, error))
+        return true;
+    error->word = 1;
+    error->byte = 0;
+    return false;
+}
+
+/* --- answering -------------------------------------------------------------------------------- */
+
+static void number_add(struct text *text, double number)
+{
+    char words[40];
+    if (isnan(number) || isinf(number)) {
+        text_add(text, isnan(number) ? "NaN" : number > 0 ? "+Inf" : "-Inf");
+        return;
+    }
+    bool whole = fabs(number) >= 1e5 && fabs(number) < 1e18;
+    snprintf(words, sizeof words, whole ? "%.0f" : "%.6g", number);
+    text_add(text, words);
+}
+
+struct rows {
+    struct text *text;
+    const struct world *world;
+};
+
+static void row_add(void *user, const struct promql_row *row)
+{
+    const struct rows *rows = user;
+    struct text *text = rows->text;
+    size_t from = text->used;
+    text_add_char(text, '{');
+    if (row->bucket) {
+        text_add(text, "le=\"");
+        text_add(text, bucket_bound(row->bucket));
+        text_add(text, row->target ? "\", " : "\"");
+    }
+    if (row->target) {
+        text_add(text, "name=\"");
+        text_add(text, samples_target_name(rows->world, monitor_samples(rows->world), row->target));
+        text_add_char(text, '"');
+    }
+    text_add_char(text, '}');
+    do
+        text_add_char(text, ' ');
+    while (text->used - from < LABEL_CELLS && !text->cut);
+    number_add(text, row->value);
+    text_add_char(text, '\n');
+}
+
+static void alert_add(struct text *text, struct world *world, const struct query_words *query,
+                      bool ko)
+{
+    static const char *const states[][2] = {{"inactive", "inactive (울리지 않음)"},
+                                            {"pending", "pending (for 시간을 채우는 중)"},
+                                            {"firing", "firing (울리는 중)"}};
+    struct alert_view views[ALERTS_MAX];
+    uint32_t count = monitor_alerts(world, views, ALERTS_MAX);
+    for (const struct alert_view *view = views; view < views + count; view++) {
+        if (view->alert != query->alert)
+            continue;
+        text_add(text, component_at(world, view->alert)->name);
+        text_add(text, "  ");
+        text_add(text, states[view->state][ko]);
+        if (view->since_ns != TIME_NEVER) {
+            text_add(text, ko ? ", " : " for ");
+            text_add_u64(text, (world->now_ns - view->since_ns) / SECOND_NS);
+            text_add(text, ko ? "초째" : " s");
+        }
+        text_add_char(text, '\n');
+    }
+    text_add(text, query->words);
+    text_add_char(text, '\n');
+}
+
+void monitor_query_add(struct text *text, struct world *world, const struct query_words *query,
+                       enum language language)
+{
+    const struct samples *samples = monitor_samples(world);
+    struct rows rows = {text, world};
+    bool ko = language == LANGUAGE_KO;
+    double compared;
+    if (query->alert)
+        alert_add(text, world, query, ko);
+    if (promql_ask(world, samples, query->words, world->now_ns, row_add, &rows))
+        return;
+    text_add(text, "Empty query result");
+    if (promql_compared(world, samples, query->words, world->now_ns, &compared)) {
+        text_add(text, ko ? ": 조건에 맞지 않습니다. 비교하는 값: "
+                          : ": the condition does not hold. The value that it compares: ");
+        number_add(text, compared);
+    } else {
+        text_add(text, ko ? ": 수집된 값이 없습니다" : ": the monitor has no samples for it");
+    }
+    text_add_char(text, '\n');
+}

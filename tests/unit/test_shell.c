@@ -1,0 +1,182 @@
+/* Lines as engineers type them: what they become, and that a change stays a change on call. */
+#include "tests/unit/oncall_fixture.h"
+
+#include "lab/session/shell.h"
+
+static struct oncall *working(void)
+{
+    struct oncall *oncall = night_open();
+    oncall_answer(oncall);
+    return oncall;
+}
+
+static void hears(struct oncall *oncall, const char *line, const char *part)
+{
+    const char *answer = night_type(oncall, line);
+    if (!strstr(answer, part))
+        fail_msg("`%s` said, without `%s`:\n%s", line, part, answer);
+}
+
+static struct session *built(const char *script)
+{
+    struct error error;
+    struct session *session =
+        session_open(script, strlen(script), &(struct session_options){0}, &error);
+    assert_non_null(session);
+    assert_int_not_equal(session_build(session), SESSION_FAILED);
+    return session;
+}
+
+static const char parts[] = "machine a\nmachine b\nmachine c\nmachine d\n"
+                            "add store cache on a\nadd store other on a port=6380\n"
+                            "add postgres db on b\nadd mysql my on b\nadd rabbitmq mq on c\n"
+                            "add server api on c\nadd balancer lb on c to=api\n"
+                            "add store far on d\ncut a d\n";
+
+static void lines_become_commands(void **state)
+{
+    static const char *const rows[][2] = {
+        {"redis-cli -h cache INFO replication", "tell cache INFO replication"},
+        {"redis-cli -h a -p 6380 set k 'a b'", "tell other set k \"a b\""},
+        {"redis-cli -h 10.0.0.1 PING", "tell cache PING"},
+        {"ssh root@a sudo redis-cli CONFIG SET save ''", "tell cache CONFIG SET save \"\""},
+        {"tell b redis-cli -h cache FLUSHALL", "tell cache FLUSHALL"},
+        {"psql -U app -h db -c \"SELECT 'a' || 'b';\"", "tell db \"SELECT 'a' || 'b';\""},
+        {"mysql -uroot -hb -e 'SHOW PROCESSLIST'", "tell my \"SHOW PROCESSLIST\""},
+        {"rabbitmqctl -n rabbit@c list_queues", "tell mq rabbitmqctl list_queues"},
+        {"ssh c \"echo 'show stat' | sudo socat stdio /run/haproxy.sock\"", "tell lb show stat"},
+        {"ssh b 'df -h | grep vda'", "tell b df -h"},
+        {"docker logs --tail 5 api", "show api log"},
+        {"kubectl logs -f deployment/api", "show api log"},
+        {"sudo systemctl restart haproxy.service", "restart lb"},
+        {"tell c service api stop", "stop api"},
+        {"ssh b pkill -9 postgres", "kill db"},
+        {"kill cache", "kill cache"},
+        {"tell db SELECT 1 | 2", "tell db SELECT 1 | 2"},
+        {"tell cache SET a|b it's", "tell cache SET a|b it's"},
+        {"ssh a redis-cli -h far PING",
+         "=Could not connect to Redis at far:6379: Connection timed"},
+        {"redis-cli -h b PING", "=Could not connect to Redis at b:6379: Connection refused"},
+        {"ssh nowhere", "=ssh: Could not resolve hostname nowhere"},
+        {"ssh a systemctl stop api", "=Failed to stop api.service: Unit api.service not found."},
+        {"ssh a htop", "=bash: htop: command not found"},
+        {"ssh a kill 7", "=bash: kill: (7) - No such process"},
+        {"redis-cli PING", "!Which of cache, other, far?"},
+        {"systemctl restart redis", "!More than one"},
+        {"ssh a top; kill cache", "!One command a line"},
+        {"logs api | grep 'a{200}{200}' -E", "!The lab cannot run this `grep`"},
+        {"ssh a 'top", "!A quote is not closed"}};
+    struct session *session = built(parts);
+    struct shell shell = {0};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        const char *wanted = rows[i][1];
+        enum shell_end end = *wanted == '='   ? SHELL_SAYS
+                             : *wanted == '!' ? SHELL_REFUSES
+                                              : SHELL_RUNS;
+        shell_read(&shell, session_variant(session, 0)->world, rows[i][0], LANGUAGE_EN);
+        bool same = end == SHELL_RUNS ? strcmp(shell.line, wanted) == 0
+                                      : strncmp(shell.said, wanted + 1, strlen(wanted + 1)) == 0;
+        if (shell.end != end || !same)
+            fail_msg("`%s` became `%s`, and said `%s`", rows[i][0], shell.line, shell.said);
+    }
+    session_close(session);
+}
+
+static void pipes_filter_as_the_real_programs(void **state)
+{
+    static const char *const rows[][2] = {{"grep e", "one\nthree\nfive\n"},
+                                          {"grep -iv T", "one\nfour\nfive\n"},
+                                          {"grep -c '^f'", "2\n"},
+                                          {"grep -E 'one|four' -A1", "one\nTwo\n--\nfour\nfive\n"},
+                                          {"grep -F .", ""},
+                                          {"head -n 4 | tail -2", "three\nfour\n"},
+                                          {"tail -n +5", "five\n"},
+                                          {"grep o | wc -l", "3\n"}};
+    struct session *session = built(parts);
+    struct shell shell = {0};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char line[100], words[100];
+        struct text text = TEXT(words);
+        snprintf(line, sizeof line, "show api log | %s", rows[i][0]);
+        shell_read(&shell, session_variant(session, 0)->world, line, LANGUAGE_EN);
+        assert_string_equal(shell.line, "show api log ");
+        text_clear(&text);
+        text_add(&text, "one\nTwo\nthree\nfour\nfive");
+        shell_filter(&shell, &text);
+        assert_string_equal(words, rows[i][1]);
+    }
+    session_close(session);
+}
+
+static void print_asks_the_monitor(void **state)
+{
+    struct oncall *oncall = working();
+    (void)state;
+    hears(oncall, "print errors-high", "errors-high  firing for ");
+    hears(oncall, "print users.throughput < 20", "{name=\"users\"}                  0\n");
+    hears(oncall, "print \"users.throughput > 20\"", "The value that it compares: 0\n");
+    hears(oncall, "print up{name=\"api-1\"}", "{name=\"api-1\"}                  0\n");
+    hears(oncall, "print 'count(up == 0) * 3'", "{}                              3\n");
+    hears(oncall, "print up | grep -c host-", "3\n");
+    hears(oncall, "print rate(users.faild[1m])", "failed");
+    hears(oncall, "print sum(acked_lost)", "retrospective");
+    hears(oncall, "print max_over_time(redis-1.at_risk[1m])", "retrospective");
+    oncall_close(oncall);
+}
+
+static void ssh_stays_until_exit(void **state)
+{
+    struct oncall *oncall = working();
+    (void)state;
+    hears(oncall, "top", "On which machine?");
+    hears(oncall, "ssh api-2", "host-2  machine");
+    assert_string_equal(oncall_host(oncall), "host-2");
+    hears(oncall, "top | grep -c redis-server", "1\n");
+    hears(oncall, "redis-cli INFO replication | grep role", "role:master");
+    hears(oncall, "exit", "Connection to host-2 closed.");
+    night_type(oncall, "isolate host-2");
+    night_type(oncall, "0");
+    uint64_t before_ns = oncall_now(oncall);
+    hears(oncall, "ssh host-2", "ssh: connect to host host-2 port 22: Connection timed out");
+    assert_true(oncall_now(oncall) - before_ns >= 127 * SECOND_NS);
+    assert_string_equal(oncall_host(oncall), "");
+    oncall_close(oncall);
+}
+
+static void a_change_stays_a_change(void **state)
+{
+    static const struct {
+        const char *line;
+        bool changes;
+    } rows[] = {{"logs lb-1", false},
+                {"tell host-2 redis-cli CONFIG GET save", false},
+                {"tell host-2 redis-cli CONFIG SET maxmemory 1gb", true},
+                {"redis-cli -h redis-1 del k", true},
+                {"ssh host-2 kill -STOP api-2", false}, /* nobody on call may pause */
+                {"tell host-1 sudo systemctl start api-1", true},
+                {"docker kill api-2", true}};
+    struct oncall *oncall = working();
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        uint32_t typed = oncall_said_count(oncall);
+        night_type(oncall, rows[i].line);
+        if (oncall_said(oncall, typed).changes != rows[i].changes)
+            fail_msg("`%s`: %s", rows[i].line, night_said(oncall, typed));
+        if (oncall_asks(oncall) == ONCALL_ASKS_BET)
+            night_type(oncall, "0");
+    }
+    hears(oncall, "ssh host-1 top", "api-1");
+    oncall_close(oncall);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(lines_become_commands),
+                                       cmocka_unit_test(pipes_filter_as_the_real_programs),
+                                       cmocka_unit_test(print_asks_the_monitor),
+                                       cmocka_unit_test(ssh_stays_until_exit),
+                                       cmocka_unit_test(a_change_stays_a_change)};
+    return cmocka_run_group_tests(tests, night_setup, night_teardown);
+}
