@@ -75,6 +75,7 @@ void call_clear(struct oncall *oncall)
     free(oncall->said);
     free(oncall->moments);
     free(oncall->tallies);
+    free(oncall->heard);
 }
 
 /* All that a run begins with; the incident, the options and the run before stay. */
@@ -83,10 +84,12 @@ bool call_fresh(struct oncall *oncall, struct error *error)
     struct incident *incident = oncall->incident;
     struct oncall_options options = oncall->options;
     struct before before = oncall->before;
+    struct oncall_group group = oncall->group;
     memset(oncall, 0, sizeof *oncall);
     *oncall = (struct oncall){.incident = incident,
                               .options = options,
                               .before = before,
+                              .group = group,
                               .script_end_ns = TIME_NEVER,
                               .paged_ns = TIME_NEVER,
                               .answered_ns = TIME_NEVER,

@@ -161,6 +161,8 @@ struct oncall_said {
     bool changes;      /* a command that changes something: a mark in the graphs */
     uint32_t bet;      /* of such a command: 1 to 4; 0 none */
     const char *words; /* lives until the call is closed */
+    const char *who;   /* of a command or a note from the chat; else "".  Until more is said */
+    bool pasted;       /* a command that was not typed here */
 };
 uint32_t oncall_said_count(const struct oncall *oncall);
 struct oncall_said oncall_said(const struct oncall *oncall, uint32_t i);

@@ -4,6 +4,7 @@
 #ifndef LAB_ONCALL_CALL_STATE_H
 #define LAB_ONCALL_CALL_STATE_H
 
+#include "lab/oncall/group.h"
 #include "lab/oncall/retro.h"
 #include "lab/words/words.h"
 #include "sim/reach.h"
@@ -11,9 +12,10 @@
 #define LINE_MAX_BYTES 1024
 #define ALERTS_MAX     32
 #define ORDERS_MAX     8
-#define BETS_MAX       8
+#define BETS_MAX       64
 #define ASKED_MAX      32
 #define PAUSES_MAX     64
+#define TICKETS_MAX    4
 #define PRICES_MAX     12
 #define NIGHT_NS       (120 * SECOND_NS) /* `bed`: at least so long */
 #define BET_NS         (60 * SECOND_NS)  /* until the graph is looked at again */
@@ -26,6 +28,9 @@
 
 void page_add(struct oncall *oncall, struct text *text); /* all that the phone says */
 
+/* Says a command's help, and how long the command takes on call. */
+void page_help_say(struct oncall *oncall, struct text *help, const char *topic);
+
 /* --- said.c ----------------------------------------------------------------------------------- */
 
 struct said {
@@ -35,6 +40,8 @@ struct said {
     bool acts;    /* here it did: what was ordered does so when it arrives */
     uint32_t bet;
     char *words;
+    char who[ONCALL_NAME_BYTES];
+    bool pasted, left_out;
 };
 struct said *said_typed(struct oncall *oncall); /* the last command, NULL none */
 void call_say(struct oncall *oncall, enum oncall_kind kind, const char *words);
@@ -43,6 +50,8 @@ void call_say_word(struct oncall *oncall, enum oncall_kind kind, const struct wo
 void call_say_with(struct oncall *oncall, enum oncall_kind kind, const struct words *word,
                    const char *with);
 void call_say_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error);
+void call_say_closed(struct oncall *oncall, const char *verb); /* it is no command for the night */
+const char *call_in(const struct oncall *oncall, const char *en, const char *ko);
 const char *call_words(const struct oncall *oncall, const struct words *word);
 
 /* --- the call --------------------------------------------------------------------------------- */
@@ -87,6 +96,13 @@ struct wager {
     char turn[80]; /* "45 -> 78 %"; "" not yet */
 };
 
+/* A line of the chat that waits for its turn. */
+struct heard_line {
+    char who[ONCALL_NAME_BYTES], text[LINE_MAX_BYTES];
+    enum oncall_line kind;
+    uint32_t not_for; /* a bet that is not about this command, from 1 */
+};
+
 /* An alert as it was seen last. */
 struct seen {
     uint32_t alert;
@@ -124,6 +140,7 @@ struct tally {
 struct moment {
     uint64_t at_ns;
     const char *words;
+    const char *who;
     bool secret;
     uint32_t order; /* among those of one instant */
     char found[80];
@@ -149,7 +166,6 @@ struct oncall {
     struct text *capture; /* who takes what the session prints; NULL: nobody */
 
     uint64_t script_end_ns; /* of the learner's file; TIME_NEVER: it goes on */
-    uint64_t fault_ns;
     struct happened happened[16];
     uint32_t happened_count;
 
@@ -173,6 +189,19 @@ struct oncall {
     uint32_t asked_count;
     struct wager wagers[BETS_MAX];
     uint32_t wager_count;
+    uint32_t held_said;
+    char held_word[LINE_MAX_BYTES]; /* in place of `held`: a word of the call */
+    bool holds;                     /* only Enter runs it */
+    unsigned bet_graphs;            /* a bit for each that can be bet on */
+    char question[400];
+    struct oncall_bet bets[BETS_MAX]; /* from `bets_made` on they are about what is held */
+    uint32_t bet_count, bets_made;
+
+    struct oncall_group group;
+    struct heard_line *heard;
+    uint32_t heard_count;
+    char speaker[ONCALL_NAME_BYTES]; /* of the line that runs */
+    bool pasted;
 
     uint64_t hint_ns, changed_ns; /* when the colleague answers; when something was changed last */
     uint32_t hints, changes, woken;
@@ -193,11 +222,14 @@ struct oncall {
     char prices[PRICES_MAX][200];
     char headings[ONCALL_GRAPHS][2 * NAME_BYTES];
     char answers[ONCALL_QUESTIONS][LINE_MAX_BYTES];
+    char writers[ONCALL_QUESTIONS][ONCALL_NAME_BYTES];
     uint32_t answered;
     struct before before;
 
     struct lost_then lost[LOSSES_SEEN];
     uint32_t lost_count;
+    char tickets[TICKETS_MAX][NAME_BYTES]; /* that were open before the fault */
+    uint32_t ticket_count;
 };
 
 struct world *call_world(const struct oncall *oncall);
@@ -246,8 +278,18 @@ void change_due(struct oncall *oncall);
  */
 bool bet_asks(struct oncall *oncall, const struct command *command); /* true: it waits for it */
 void bet_take(struct oncall *oncall, const char *line);
+void bet_hold(struct oncall *oncall, unsigned graphs); /* asks about the last command */
+void bet_place(struct oncall *oncall, const char *who, uint32_t graph);
 void bet_due(struct oncall *oncall);
 void bet_void(struct oncall *oncall); /* the command that was typed last could not act */
+
+/* --- credit.c --------------------------------------------------------------------------------- */
+void credit_tickets_find(struct oncall *oncall); /* when the phone rings first */
+
+/* --- graphs.c --------------------------------------------------------------------------------- */
+uint64_t graphs_fault_ns(const struct oncall *oncall); /* 0: the file marks none */
+/* A bit for each graph that is not as it was before the fault. */
+unsigned graphs_unusual(struct oncall *oncall);
 
 /* --- isolation.c: a machine that the player cut off comes back as it was ------------------------
  */
@@ -263,7 +305,8 @@ bool alerts_ring_late(struct oncall *oncall); /* a world without alerts: its fil
 /* --- typing.c --------------------------------------------------------------------------------- */
 void typing_due(struct oncall *oncall); /* hints that come, or are offered */
 uint64_t typing_next(const struct oncall *oncall);
-bool typing_is_word(const char *line); /* `wait`, `hint` ...: no command */
+bool typing_word_act(struct oncall *oncall, const char *line); /* false: it is none */
+bool typing_is_word(const char *line);                         /* `wait`, `hint` ...: no command */
 /* The words of the call that begin so. */
 void typing_complete(const struct oncall *oncall, const char *line, language_candidate *candidate,
                      void *user);

@@ -50,7 +50,7 @@ static bool later_take(struct oncall *oncall, const struct command *command, str
         act == ACT_CHANGE || (act == ACT_TELL && rules_tell_changes(call_world(oncall), inner));
     if (changes && strcmp(command_word(inner, 0), "after") != 0)
         return true;
-    call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, command_word(inner, 0));
+    call_say_closed(oncall, command_word(inner, 0));
     return false;
 }
 

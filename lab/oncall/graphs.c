@@ -112,3 +112,41 @@ void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_
     if (graph->rate)
         text_add(to, "/s");
 }
+
+/* --- what is normal --------------------------------------------------------------------------- */
+
+#define USUAL_NS (90 * SECOND_NS)
+
+uint64_t graphs_fault_ns(const struct oncall *oncall)
+{
+    return oncall->happened_count ? oncall->happened[0].at_ns : 0;
+}
+
+/* Normal is what the scrapes before the fault had, and a margin around it for chance. */
+static bool is_usual(struct oncall *oncall, const struct oncall_graph *graph)
+{
+    struct scraped points[LAST_POINTS];
+    uint64_t to_ns = graphs_fault_ns(oncall), from_ns = to_ns > USUAL_NS ? to_ns - USUAL_NS : 0;
+    uint32_t count =
+        monitor_graph(call_world(oncall), graph->metric, from_ns, to_ns, points, LAST_POINTS);
+    int64_t low = INT64_MAX, high = INT64_MIN;
+    for (uint32_t i = 0; i < count; i++) {
+        if (!points[i].known)
+            continue;
+        low = points[i].number < low ? points[i].number : low;
+        high = points[i].number > high ? points[i].number : high;
+    }
+    if (low > high || !graph->known)
+        return low > high && !graph->known;
+    return graph->number >= low - low / 4 && graph->number <= high + high / 2;
+}
+
+unsigned graphs_unusual(struct oncall *oncall)
+{
+    struct oncall_graph graphs[ONCALL_GRAPHS];
+    uint32_t count = oncall_graphs(oncall, graphs);
+    unsigned unusual = 0;
+    for (uint32_t i = 0; i < count; i++)
+        unusual |= (unsigned)!is_usual(oncall, &graphs[i]) << i;
+    return unusual;
+}

@@ -109,7 +109,10 @@ static void timeline_add(struct oncall *oncall, struct text *to)
         oncall_since_add(&text, moments[i].from_page_ns);
         text_add(to, "|");
         cell_add(to, when);
-        cell_add(to, moments[i].words);
+        char words[LINE_MAX_BYTES + ONCALL_NAME_BYTES];
+        snprintf(words, sizeof words, "%s%s%s", moments[i].who, moments[i].who[0] ? ": " : "",
+                 moments[i].words);
+        cell_add(to, words);
         cell_add(to, moments[i].found);
         text_add(to, "\n");
     }
@@ -135,22 +138,48 @@ static void ways_add(struct oncall *oncall, struct text *to)
     }
 }
 
+/* Each line that `add` gives is an item. */
+static void list_add(struct oncall *oncall, struct text *to,
+                     void (*add)(struct oncall *oncall, struct text *to))
+{
+    char words[4096];
+    struct text lines = TEXT(words);
+    text_clear(&lines);
+    add(oncall, &lines);
+    for (const char *line = words; *line;) {
+        size_t bytes = strcspn(line, "\n");
+        text_add(to, line == words ? "\n- " : "- ");
+        text_add_bytes(to, line, bytes);
+        text_add_char(to, '\n');
+        line += bytes + (line[bytes] != 0);
+    }
+}
+
 void oncall_markdown(struct oncall *oncall, struct text *to)
 {
     text_add(to, "# ");
     text_add(to, oncall->incident->text[oncall->options.language].title);
     text_add(to, "\n");
+    if (oncall->counted && retro_is_open(oncall)) {
+        text_add(to, "\n");
+        oncall_verdict_add(oncall, to);
+        text_add(to, "\n");
+        list_add(oncall, to, oncall_credits_add);
+    }
     timeline_add(oncall, to);
     for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++) {
         text_add(to, "\n**");
         text_add(to, oncall_retro_question(oncall, i));
         text_add(to, "** ");
+        text_add(to, oncall->writers[i]);
+        text_add(to, oncall->writers[i][0] ? ": " : "");
         text_add(to, oncall_retro_answer(oncall, i));
         text_add(to, "\n");
     }
     if (!retro_is_open(oncall))
         return;
     ways_add(oncall, to);
+    list_add(oncall, to, oncall_remarks_add);
     part_add(oncall, to, INCIDENT_CAUSE, WORD_CALL_CAUSE);
     part_add(oncall, to, INCIDENT_CHANGED, WORD_CALL_CHANGED);
     part_add(oncall, to, INCIDENT_SOURCES, WORD_CALL_SOURCES);
@@ -187,14 +216,14 @@ const struct oncall_opened oncall_opened[ONCALL_OPENED] = {{INCIDENT_CAUSE, WORD
                                                            {INCIDENT_SOURCES, WORD_CALL_SOURCES}};
 
 /* The first name that is free: a night may be played again. */
-static FILE *new_file(const char *id, char name[ONCALL_FILE_BYTES])
+static FILE *new_file(const char *id, const char *end, char name[ONCALL_FILE_BYTES])
 {
     FILE *file = NULL;
     for (unsigned i = 1; !file && i <= NAMES_TRIED; i++) {
         char number[16] = "";
         if (i > 1)
             snprintf(number, sizeof number, "-%u", i);
-        snprintf(name, ONCALL_FILE_BYTES, "on-call-%s%s.md", id[0] ? id : "retro", number);
+        snprintf(name, ONCALL_FILE_BYTES, "on-call-%s%s.%s", id[0] ? id : "retro", number, end);
         file = fopen(name, "wx");
         if (!file && errno != EEXIST)
             break;
@@ -209,7 +238,7 @@ bool oncall_save(struct oncall *oncall, char name[ONCALL_FILE_BYTES])
         abort();
     text_clear(&text);
     oncall_markdown(oncall, &text);
-    FILE *file = new_file(oncall_incident(oncall)->id, name);
+    FILE *file = new_file(oncall_incident(oncall)->id, "md", name);
     bool written = file && fputs(text.at, file) >= 0;
     written = file && fclose(file) == 0 && written;
     if (file && !written)
@@ -217,5 +246,18 @@ bool oncall_save(struct oncall *oncall, char name[ONCALL_FILE_BYTES])
     if (written)
         host_file_written(name);
     free(text.at);
+    return written;
+}
+
+bool oncall_share(struct oncall *oncall, char name[ONCALL_FILE_BYTES], struct error *error)
+{
+    FILE *file = new_file(oncall->incident->id, "lab", name); /* only to hold the name */
+    if (file)
+        fclose(file);
+    else if (errno == EEXIST)
+        name[0] = 0;
+    bool written = session_share_file(oncall->session, name, false, error);
+    if (file && !written)
+        remove(name);
     return written;
 }

@@ -103,7 +103,53 @@ uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint3
     return count;
 }
 
+static void takes_add(struct oncall *oncall, struct text *to, const char *verb)
+{
+    struct command command;
+    struct error error;
+    if (!language_split(&command, verb, 0, &error) || command.count != 1)
+        return;
+    const struct oncall_price price = {
+        incident_takes(oncall->incident, call_world(oncall), &command), verb};
+    if (!price.time_ns)
+        return;
+    text_add(to, call_in(oncall, "On call it is an order. It acts after: ",
+                         "온콜에서는 요청한 뒤 기다려야 합니다. 걸리는 시간: "));
+    oncall_price_add(oncall, to, &price);
+    text_add_char(to, '\n');
+}
+
+void page_help_say(struct oncall *oncall, struct text *help, const char *topic)
+{
+    takes_add(oncall, help, topic);
+    call_say(oncall, ONCALL_ANSWER, help->at);
+}
+
 /* --- three people ----------------------------------------------------------------------------- */
+
+struct oncall_group *oncall_group(struct oncall *oncall)
+{
+    return &oncall->group;
+}
+
+void oncall_group_join(struct oncall_group *group, const char *name)
+{
+    uint32_t at = 0;
+    if (!name[0])
+        return;
+    group->there = true;
+    while (at < group->count && strcmp(group->names[at], name) != 0)
+        at++;
+    if (at == group->count && at < ONCALL_GROUP_MOST)
+        snprintf(group->names[group->count++], ONCALL_NAME_BYTES, "%s", name);
+}
+
+const char *oncall_role_person(const struct oncall *oncall, enum oncall_role role)
+{
+    const struct oncall_group *group = &oncall->group;
+    return group->there && group->count > 1 ? group->names[(role + group->turn) % group->count]
+                                            : "";
+}
 
 const char *oncall_role_name(const struct oncall *oncall, enum oncall_role role)
 {
@@ -128,6 +174,10 @@ const char *oncall_role_words(const struct oncall *oncall, enum oncall_role role
         row++;
     if (row == 1 && oncall->changes)
         row = 2; /* four minutes without a change are what the row is about */
+    bool runs = role == ONCALL_HANDS && row >= 2 && oncall->answered_ns != TIME_NEVER;
+    if (runs)
+        return call_in(oncall, "pastes the chat, and runs what it says",
+                       "채팅을 붙여 넣고 실행합니다");
     return call_words(oncall, rows[row].words[role]);
 }
 

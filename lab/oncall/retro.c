@@ -13,6 +13,7 @@ void call_end(struct oncall *oncall)
     oncall->stage = ONCALL_OVER;
     oncall->hand.busy = false;
     oncall->asks = ONCALL_ASKS_COMMAND;
+    oncall->heard_count = 0;
     if (oncall->ended_ns == TIME_NEVER)
         oncall->ended_ns = oncall_now(oncall);
 }
@@ -37,12 +38,22 @@ uint32_t oncall_retro_asked(const struct oncall *oncall)
     return oncall->answered;
 }
 
+void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *who,
+                           const char *words)
+{
+    if (oncall->stage != ONCALL_OVER || question < oncall->answered || question >= ONCALL_QUESTIONS)
+        return;
+    snprintf(oncall->answers[question], sizeof oncall->answers[0], "%s", words);
+    snprintf(oncall->writers[question], sizeof oncall->writers[0], "%s", *words ? who : "");
+    oncall->answered += question == oncall->answered;
+    while (oncall->answered < ONCALL_QUESTIONS && oncall->answers[oncall->answered][0])
+        oncall->answered++;
+}
+
 void oncall_retro_write(struct oncall *oncall, const char *words)
 {
-    if (oncall->stage != ONCALL_OVER || oncall->answered == ONCALL_QUESTIONS)
-        return;
-    char *answer = oncall->answers[oncall->answered++];
-    snprintf(answer, sizeof oncall->answers[0], "%s", words);
+    oncall_retro_write_as(oncall, oncall->answered, oncall_retro_writer(oncall, oncall->answered),
+                          words);
 }
 
 bool retro_is_open(const struct oncall *oncall)
@@ -178,9 +189,13 @@ static uint32_t moments_make(struct oncall *oncall)
         const struct said *said = &oncall->said[i];
         if (!is_moment(said))
             continue;
-        moments[count] = (struct moment){.at_ns = said->at_ns, .words = said->words};
-        if (said->kind == ONCALL_TYPED || said->kind == ONCALL_PAGED ||
-            said->kind == ONCALL_ARRIVED)
+        moments[count] =
+            (struct moment){.at_ns = said->at_ns, .words = said->words, .who = said->who};
+        if (said->left_out)
+            snprintf(moments[count].found, sizeof moments[count].found, "%s",
+                     call_in(oncall, "(left out)", "(실행하지 않음)"));
+        else if (said->kind == ONCALL_TYPED || said->kind == ONCALL_PAGED ||
+                 said->kind == ONCALL_ARRIVED)
             found_add_turn(oncall, said, &moments[count]);
         count++;
     }
@@ -205,7 +220,8 @@ uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, ui
             .from_page_ns = (int64_t)moment->at_ns - (int64_t)oncall->paged_ns,
             .fault = moment->secret,
             .words = moment->secret && !retro_is_open(oncall) ? "" : moment->words,
-            .found = moment->found};
+            .found = moment->found,
+            .who = moment->who ? moment->who : ""};
     }
     return count;
 }
@@ -226,6 +242,7 @@ bool oncall_again(struct oncall *oncall, int64_t failed, struct error *error)
     }
     oncall->before.known = true;
     oncall->before.bet = failed;
+    oncall->group.turn++;
     call_clear(oncall);
     return call_fresh(oncall, error);
 }

@@ -34,6 +34,7 @@ struct oncall_moment {
     bool fault;        /* the world's own: a fault, or power that comes back */
     const char *words; /* "": a fault, blank until the questions are through */
     const char *found; /* what graph 1, or the graph of the bet, did: "45 -> 84 %"; "" nothing */
+    const char *who;   /* wrote it into the chat; "" nobody */
 };
 uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, uint32_t most);
 
@@ -85,6 +86,9 @@ void oncall_markdown(struct oncall *oncall, struct text *to);
 #define ONCALL_FILE_BYTES 96
 /* Writes it into the present folder, never over another file.  False: it cannot (errno). */
 bool oncall_save(struct oncall *oncall, char name[ONCALL_FILE_BYTES]);
+
+/* The night with all that was typed, as a world file that repeats it; beside the page. */
+bool oncall_share(struct oncall *oncall, char name[ONCALL_FILE_BYTES], struct error *error);
 
 /* The author's parts that open with the retrospective, under their headings. */
 struct oncall_opened {

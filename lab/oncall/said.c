@@ -12,6 +12,11 @@ const char *call_words(const struct oncall *oncall, const struct words *word)
     return word_in(oncall->options.language, word);
 }
 
+const char *call_in(const struct oncall *oncall, const char *en, const char *ko)
+{
+    return oncall->options.language == LANGUAGE_KO ? ko : en;
+}
+
 void call_say(struct oncall *oncall, enum oncall_kind kind, const char *words)
 {
     if (oncall->said_count == oncall->said_limit) {
@@ -24,6 +29,9 @@ void call_say(struct oncall *oncall, enum oncall_kind kind, const char *words)
     *said = (struct said){.kind = kind, .at_ns = oncall_now(oncall), .words = strdup(words)};
     if (!said->words)
         abort();
+    if (kind == ONCALL_TYPED || kind == ONCALL_NOTE)
+        memcpy(said->who, oncall->speaker, sizeof said->who);
+    said->pasted = oncall->pasted;
     size_t bytes = strlen(said->words);
     while (bytes > 0 && said->words[bytes - 1] == '\n')
         said->words[--bytes] = 0;
@@ -40,6 +48,24 @@ void call_say_with(struct oncall *oncall, enum oncall_kind kind, const struct wo
     char words[2 * LINE_MAX_BYTES];
     snprintf(words, sizeof words, call_words(oncall, word), with);
     call_say(oncall, kind, words);
+}
+
+void call_say_closed(struct oncall *oncall, const char *verb)
+{
+    char words[LINE_MAX_BYTES];
+    if (strcmp(verb, "share") == 0) {
+        call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, verb);
+        return;
+    }
+    snprintf(
+        words, sizeof words,
+        call_in(
+            oncall,
+            "Nobody on call has `%s`. You have: tell print show, set start stop restart isolate",
+            "온콜에서는 `%s` 명령을 쓸 수 없습니다. tell print show, set start stop restart "
+            "isolate를 쓰세요"),
+        verb);
+    call_say(oncall, ONCALL_REFUSED, words);
 }
 
 void call_say_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error)
@@ -59,13 +85,15 @@ uint32_t oncall_said_count(const struct oncall *oncall)
 struct oncall_said oncall_said(const struct oncall *oncall, uint32_t i)
 {
     if (i >= oncall->said_count)
-        return (struct oncall_said){.words = ""};
+        return (struct oncall_said){.words = "", .who = ""};
     const struct said *said = &oncall->said[i];
     return (struct oncall_said){.kind = said->kind,
                                 .at_ns = said->at_ns,
                                 .changes = said->changes,
                                 .bet = said->bet,
-                                .words = said->words};
+                                .words = said->words,
+                                .who = said->who,
+                                .pasted = said->pasted};
 }
 
 struct said *said_typed(struct oncall *oncall)

@@ -152,7 +152,7 @@ static void help_say(struct oncall *oncall, const char *rest)
     if (!*rest)
         commands_say(oncall);
     else if (help_add(&text, rest, oncall->options.language, &error))
-        call_say(oncall, ONCALL_ANSWER, text.at);
+        page_help_say(oncall, &text, rest);
     else
         call_say_error(oncall, ONCALL_REFUSED, &error);
     free(text.at);
@@ -207,7 +207,7 @@ bool typing_is_word(const char *line)
     return false;
 }
 
-static bool word_act(struct oncall *oncall, const char *line)
+bool typing_word_act(struct oncall *oncall, const char *line)
 {
     for (size_t i = 0; i < sizeof call_rows / sizeof *call_rows; i++) {
         const char *rest = after_word(line, call_rows[i].en);
@@ -254,7 +254,7 @@ enum oncall_asks oncall_asks(const struct oncall *oncall)
 const char *oncall_question(const struct oncall *oncall)
 {
     return oncall->asks == ONCALL_ASKS_COMMAND ? ""
-           : oncall->asks == ONCALL_ASKS_BET   ? call_words(oncall, WORD_CALL_BET)
+           : oncall->asks == ONCALL_ASKS_BET   ? oncall->question
                                                : call_words(oncall, note_questions[oncall->asks]);
 }
 
@@ -304,7 +304,7 @@ static void command_type(struct oncall *oncall, const char *line)
         (command.count == 2 || !has_tool(call_world(oncall), part)))
         tells_say(oncall, part);
     else if (act == ACT_CLOSED)
-        call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, command_word(&command, 0));
+        call_say_closed(oncall, command_word(&command, 0));
     else if (act == ACT_CHANGE ||
              (act == ACT_TELL && rules_tell_changes(call_world(oncall), &command)))
         change_type(oncall, &command);
@@ -360,7 +360,7 @@ bool oncall_type(struct oncall *oncall, const char *line)
     if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1])) /* a bet that nobody asked for */
         return true;
     call_say(oncall, ONCALL_TYPED, line);
-    if (!word_act(oncall, line))
+    if (!typing_word_act(oncall, line))
         shell_type(oncall, line);
     return true;
 }

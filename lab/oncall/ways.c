@@ -16,6 +16,7 @@ void ways_from_page(struct oncall *oncall)
     oncall->from = keep_copy(oncall);
     incident_count_from(oncall->incident, oncall->session, &oncall->page_losses);
     oncall->from_losses = oncall->page_losses;
+    credit_tickets_find(oncall);
 }
 
 void ways_from_repair(struct oncall *oncall)

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/oncall/group.h"
 #include "lab/words/words.h"
 
 #define LINE_BYTES   1024
@@ -86,6 +87,16 @@ static void ways_say(struct oncall *oncall, enum language language)
     }
 }
 
+static void remarks_say(struct oncall *oncall)
+{
+    char words[4096];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    oncall_remarks_add(oncall, &text);
+    oncall_credits_add(oncall, &text);
+    printf("%s", words);
+}
+
 static void cause_say(const struct oncall *oncall, enum language language)
 {
     for (size_t i = 0; i < ONCALL_OPENED; i++) {
@@ -132,6 +143,7 @@ bool plain_call_retro(struct oncall *oncall, const struct plain_player *player, 
     moments_say(oncall, language, true);
     printf("\n");
     ways_say(oncall, language);
+    remarks_say(oncall);
     cause_say(oncall, language);
     for (;;) {
         printf("\n%s\n", say(language, WORD_CALL_AFTERWARDS));

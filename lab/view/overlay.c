@@ -74,6 +74,16 @@ static void draw_answer(const struct model *model, struct canvas *canvas)
         link ? draw_link(model, canvas, link, end)
              : draw_lines(canvas, BODY_TOP - (int)model->scroll, BODY_TOP, end, model->answer);
     canvas_scrolls(canvas, lines, end - BODY_TOP);
+    if (lines <= end - BODY_TOP)
+        return;
+    int below = lines - (end - BODY_TOP) - (int)model->scroll;
+    char words[160];
+    snprintf(words, sizeof words,
+             model_in(model, "Up Down PgUp PgDn scroll (lines below: %d)   another key closes",
+                      "Up Down PgUp PgDn 스크롤 (아래에 %d줄)   다른 키를 누르면 닫힙니다"),
+             below > 0 ? below : 0);
+    draw_blank(canvas, canvas->rows - 1, 1);
+    canvas_write(canvas, canvas->rows - 1, MARGIN, 0, STYLE_DIM, words);
 }
 
 void view_overlay(const struct model *model, struct canvas *canvas, uint32_t scroll_most)

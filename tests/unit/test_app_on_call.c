@@ -82,6 +82,9 @@ static void a_night_by_keys(void **state)
     line_type(lab, "");
     live(lab, 10);
     assert_shows(lab, "Start it again");
+    assert_shows(lab, "Your way m");
+    assert_hides(lab, "A plug."); /* one sentence and one table come first */
+    press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "A plug.");
     assert_true(canvas_resize(&lab->canvas, 40, 120)); /* a large screen has the true picture */
     assert_shows(lab, "How it really was");
@@ -170,12 +173,42 @@ static void the_list_has_sentences_only(void **state)
     close_lab(lab);
 }
 
+static void two_digits_choose_an_incident(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    type(lab, "c11");
+    assert_int_equal(oncall_incident(on_call_of(&lab->model)->oncall)->number, 11);
+    press(lab, KEY_CODE_ESCAPE);
+    type(lab, "1");
+    assert_int_equal(lab->model.screen, PLACE_CALLS);
+    on_call_time(&lab->model, 2 * SECOND_NS); /* no second digit */
+    assert_int_equal(oncall_incident(on_call_of(&lab->model)->oncall)->number, 1);
+    close_lab(lab);
+}
+
+static void escape_ends_the_three_questions(void **state)
+{
+    (void)state;
+    struct lab *lab = answered();
+    line_type(lab, "#");
+    assert_shows(lab, "Enter next");
+    assert_shows(lab, "Esc stop");
+    press(lab, KEY_CODE_ESCAPE);
+    line_type(lab, "help add");
+    assert_shows(lab, "PgDn scroll");
+    assert_non_null(strstr(lab->model.answer, "It acts after: 3 min"));
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_night_by_keys),
         cmocka_unit_test(a_pause_covers_all_but_the_notes),
         cmocka_unit_test(the_screen_knows_only_what_was_told),
+        cmocka_unit_test(two_digits_choose_an_incident),
+        cmocka_unit_test(escape_ends_the_three_questions),
         cmocka_unit_test(leaving_is_asked_once),
         cmocka_unit_test(the_list_has_sentences_only),
     };

@@ -116,10 +116,17 @@ static void write_roles(const struct model *model, struct sheet *sheet)
 {
     const struct on_call *call = on_call_of(model);
     sheet_write(sheet, 0, STYLE_STRONG, model_say(model, WORD_CALL_THREE));
-    for (int role = 0; role < ONCALL_PEOPLE; role++)
-        sheet_pair(sheet, 2, role == (int)call->role ? STYLE_SELECTED : STYLE_ACTION,
+    for (int role = 0; role < ONCALL_PEOPLE; role++) {
+        const char *who = oncall_role_person(call->oncall, (enum oncall_role)role);
+        sheet_pair(sheet, 2, role == (int)call->role && !*who ? STYLE_SELECTED : STYLE_ACTION,
                    oncall_role_name(call->oncall, (enum oncall_role)role), NAME_AT,
-                   oncall_role_words(call->oncall, (enum oncall_role)role));
+                   inside_print("%s%s%s", who, *who ? ": " : "",
+                                oncall_role_words(call->oncall, (enum oncall_role)role)));
+    }
+    sheet_write(sheet, 2, STYLE_DIM,
+                model_in(model,
+                         "Write commands, bets and notes into the call's chat, and paste it here.",
+                         "명령과 예측, 메모를 통화의 채팅에 쓰고 여기에 붙여 넣으세요."));
 }
 
 static void write_about(struct sheet *sheet, const struct model *model)

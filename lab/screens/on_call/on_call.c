@@ -35,6 +35,7 @@ static void offers_read(struct model *model)
 void on_call_list(struct model *model)
 {
     model->message[0] = 0;
+    on_call_of(model)->number = 0;
     offers_read(model);
     model_show(model, PLACE_CALLS);
 }
@@ -42,6 +43,7 @@ void on_call_list(struct model *model)
 void on_call_step(struct model *model, int by)
 {
     struct on_call *call = on_call_of(model);
+    call->number = 0;
     call->cursor = step_within(call->cursor, by, call->offer_count ? call->offer_count - 1 : 0);
 }
 
@@ -64,9 +66,14 @@ void on_call_close(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     truth_forget(call);
+    if (call->oncall) {
+        call->group = *oncall_group(call->oncall);
+        call->group.turn += call->stage == ONCALL_OVER; /* everybody moves one chair on */
+    }
     oncall_close(call->oncall);
     free(call->offers);
-    *call = (struct on_call){.cursor = call->cursor};
+    *call = (struct on_call){
+        .cursor = call->cursor, .group = call->group, .of_meeting = call->of_meeting};
 }
 
 bool on_call_open(struct model *model, const char *name)
@@ -91,11 +98,37 @@ bool on_call_open(struct model *model, const char *name)
         model_tell(model, "%s", why);
         return false;
     }
+    on_call_group_find(model);
+    *oncall_group(on_call_of(model)->oncall) = on_call_of(model)->group;
     on_call_of(model)->role = ONCALL_HANDS;
     on_call_of(model)->stage = ONCALL_QUIET;
     on_call_of(model)->started_ms = now_ms(model);
     model_show(model, PLACE_PHONE);
     return true;
+}
+
+bool on_call_open_at(struct model *model, uint32_t at)
+{
+    struct on_call *call = on_call_of(model);
+    char name[sizeof call->offers->id];
+    call->number = 0;
+    if (at >= call->offer_count)
+        return false;
+    call->cursor = at;
+    memcpy(name, call->offers[at].id, sizeof name);
+    on_call_open(model, name);
+    return true;
+}
+
+void on_call_again(struct model *model, int64_t failed)
+{
+    struct on_call *call = on_call_of(model);
+    struct error error = {0};
+    model->asking = FIELD_NONE;
+    call->betting = call->counted = call->opened = false;
+    call->said = 0;
+    oncall_again(call->oncall, failed, &error);
+    on_call_follow(model);
 }
 
 void on_call_language(struct model *model)
@@ -167,16 +200,18 @@ static void answer_open(struct model *model, uint32_t said)
     int lines = 0;
     for (const char *c = answer.words; answer.kind == ONCALL_ANSWER && *c; c++)
         lines += *c == '\n';
-    if (lines <= model->rows - LINES_ABOVE)
+    if (lines <= model->rows - LINES_ABOVE || model->overlay == OVERLAY_CHAT)
         return;
-    snprintf(model->answer, sizeof model->answer, "%s", answer.words);
     for (uint32_t i = said; i > 0; i--) {
         const struct oncall_said typed = oncall_said(oncall, i - 1);
         if (typed.kind != ONCALL_TYPED)
             continue;
+        if (typed.pasted) /* the chat's next line is not to run behind it */
+            return;
         snprintf(model->last_command, sizeof model->last_command, "%s", typed.words);
         break;
     }
+    snprintf(model->answer, sizeof model->answer, "%s", answer.words);
     model->overlay = OVERLAY_ANSWER;
 }
 
@@ -185,6 +220,7 @@ void on_call_follow(struct model *model)
     struct on_call *call = on_call_of(model);
     if (!call->oncall)
         return;
+    oncall_heard_go_on(call->oncall);
     stage_follow(model);
     uint32_t said = call->oncall ? oncall_said_count(call->oncall) : 0;
     if (said == call->said)
@@ -208,16 +244,25 @@ static bool is_counting(const struct on_call *call)
 bool on_call_moves(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
+    if (call->number && model->screen == PLACE_CALLS)
+        return true;
     return call->oncall && (call->stage < ONCALL_PAUSED || is_counting(call));
 }
 
 void on_call_time(struct model *model, uint64_t elapsed_ns)
 {
     struct on_call *call = on_call_of(model);
+    if (call->number && model->screen == PLACE_CALLS) { /* no second digit came */
+        call->number_ns -= elapsed_ns < call->number_ns ? elapsed_ns : call->number_ns;
+        if (!call->number_ns)
+            on_call_open_at(model, call->number - 1);
+        model->redraw = true;
+        return;
+    }
     if (!call->oncall || call->stage >= ONCALL_PAUSED)
         return;
     oncall_pass(call->oncall, elapsed_ns, SLICE_EVENTS);
-    if (call->ahead[0] && !oncall_busy(call->oncall) &&
+    if (call->ahead[0] && !oncall_busy(call->oncall) && !oncall_heard_waiting(call->oncall) &&
         oncall_type(call->oncall, call->ahead)) /* its turn */
         call->ahead[0] = 0;
     on_call_follow(model);

@@ -28,11 +28,16 @@ static void write_moments(const struct model *model, struct sheet *sheet)
         struct text text = TEXT(when);
         text_clear(&text);
         oncall_since_add(&text, moments[i].from_page_ns);
-        snprintf(words, sizeof words, "%s%s%s",
+        snprintf(words, sizeof words, "%s%s%s%s%s", moments[i].who, moments[i].who[0] ? ": " : "",
                  moments[i].words[0] ? moments[i].words : model_say(model, WORD_CALL_LATER),
                  moments[i].found[0] ? "   " : "", moments[i].found);
         sheet_pair(sheet, 0, STYLE_ACTION, when, WHEN_WIDTH, words);
     }
+}
+
+static const char *named(const char *who, const char *words)
+{
+    return inside_print("%s%s%s", who, who[0] ? ": " : "", words);
 }
 
 /* The three questions, the open one with the field. */
@@ -42,14 +47,16 @@ static void write_questions(const struct model *model, struct sheet *sheet)
     uint32_t asked = oncall_retro_asked(oncall);
     if (asked < ONCALL_QUESTIONS)
         sheet_write(sheet, 0, STYLE_DIM, model_say(model, WORD_CALL_THREE_LINES));
-    for (uint32_t i = 0; i < ONCALL_QUESTIONS && i <= asked; i++) {
+    bool group = oncall_role_person(oncall, ONCALL_HANDS)[0]; /* all write at the same time */
+    for (uint32_t i = 0; i < ONCALL_QUESTIONS && (group || i <= asked); i++) {
+        const char *who = oncall_retro_writer(oncall, i);
         const char *question = oncall_retro_question(oncall, i);
         const char *answer = oncall_retro_answer(oncall, i);
         if (i < asked && !answer[0] && asked == ONCALL_QUESTIONS)
             continue; /* left out */
-        sheet_write(sheet, 0, STYLE_STRONG, question);
-        if (i < asked && answer[0])
-            sheet_write(sheet, 2, STYLE_PLAIN, answer);
+        sheet_write(sheet, 0, STYLE_STRONG, answer[0] ? question : named(who, question));
+        if (answer[0])
+            sheet_write(sheet, 2, STYLE_PLAIN, named(who, answer));
     }
 }
 
@@ -116,13 +123,48 @@ static void write_bet(const struct model *model, struct sheet *sheet)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     struct oncall_result result;
+    const struct on_call *call = on_call_of(model);
+    oncall_result(oncall, &result);
+    for (uint32_t i = 0; i < call->guess_count; i++)
+        sheet_write(sheet, 0, STYLE_PLAIN,
+                    named(call->guesses[i].who,
+                          inside_print(model_say(model, WORD_CALL_BET_RESULT),
+                                       inside_exact((uint64_t)call->guesses[i].failed),
+                                       inside_exact((uint64_t)result.all.of[INCIDENT_FAILED]))));
     if (!oncall_knows(oncall) || oncall_again_bet(oncall) < 0)
         return;
-    oncall_result(oncall, &result);
     sheet_write(sheet, 0, STYLE_STRONG,
                 inside_print(model_say(model, WORD_CALL_BET_RESULT),
                              inside_exact((uint64_t)oncall_again_bet(oncall)),
                              inside_exact((uint64_t)result.all.of[INCIDENT_FAILED])));
+}
+
+/* Each line that `add` gives. */
+static void write_lines(const struct model *model, struct sheet *sheet, enum style style,
+                        void (*add)(struct oncall *oncall, struct text *to))
+{
+    char words[4096];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    add(on_call_of(model)->oncall, &text);
+    if (text.used && words[text.used - 1] == '\n')
+        words[text.used - 1] = 0;
+    if (words[0])
+        sheet_write(sheet, 0, style, words);
+}
+
+/* The ways have their names before they have their numbers: that is the time to guess. */
+static void write_meanwhile(const struct model *model, struct sheet *sheet)
+{
+    const struct incident *incident = oncall_incident(on_call_of(model)->oncall);
+    sheet_write(sheet, 0, STYLE_STRONG,
+                model_in(model, "Meanwhile: which of these costs most? Which did you nearly type?",
+                         "기다리는 동안: 어느 방법이 가장 손해일까요? 칠 뻔했던 것은 무엇인가요?"));
+    for (uint32_t i = 0; i < incident->way_count; i++) {
+        const char *words = incident->ways[i].words[model->language];
+        sheet_pair(sheet, 2, STYLE_ACTION, inside_print("%u", i + 1), 3,
+                   words ? words : incident->ways[i].name);
+    }
 }
 
 static void write_ways(const struct model *model, struct sheet *sheet)
@@ -134,6 +176,8 @@ static void write_ways(const struct model *model, struct sheet *sheet)
         snprintf(words, sizeof words, "%s  %u %%", model_say(model, WORD_CALL_COUNTING),
                  oncall_retro_percent(oncall));
         sheet_write(sheet, 0, STYLE_PLAIN, words);
+        sheet_blank(sheet);
+        write_meanwhile(model, sheet);
         return;
     }
     uint32_t count = oncall_ways(oncall, ways, WAYS_MOST);
@@ -156,10 +200,12 @@ static void write_ways(const struct model *model, struct sheet *sheet)
 static void write_cause(const struct model *model, struct sheet *sheet)
 {
     for (size_t i = 0; i < ONCALL_OPENED; i++) {
-        sheet_blank(sheet);
         sheet_write(sheet, 0, STYLE_STRONG, model_say(model, oncall_opened[i].heading));
         sheet_part(sheet, &oncall_incident(on_call_of(model)->oncall)->text[model->language],
                    oncall_opened[i].part);
+        if (i == 0)
+            write_lines(model, sheet, STYLE_ACTION, oncall_credits_add);
+        sheet_blank(sheet);
     }
 }
 
@@ -177,20 +223,28 @@ static void write_told(struct sheet *sheet, const struct model *model)
     write_questions(model, sheet);
 }
 
+/* The first page: one sentence and one table. */
+static void write_first(struct sheet *sheet, const struct model *model)
+{
+    if (on_call_of(model)->counted) {
+        write_lines(model, sheet, STYLE_STRONG, oncall_verdict_add);
+        sheet_blank(sheet);
+    }
+    write_ways(model, sheet);
+}
+
 static void write_opened(struct sheet *sheet, const struct model *model)
 {
-    if (is_through(model))
-        write_ways(model, sheet);
-    if (on_call_of(model)->counted)
-        write_cause(model, sheet);
+    write_cause(model, sheet);
+    write_ways(model, sheet);
+    write_lines(model, sheet, STYLE_DIM, oncall_remarks_add);
 }
 
 /* What was just read stands behind what is new. */
 static void write_all(struct sheet *sheet, const struct model *model)
 {
     write_opened(sheet, model);
-    if (is_through(model))
-        sheet_blank(sheet);
+    sheet_blank(sheet);
     write_told(sheet, model);
 }
 
@@ -198,9 +252,13 @@ static void write_all(struct sheet *sheet, const struct model *model)
 static void texts_draw(struct canvas *canvas, const void *what)
 {
     const struct model *model = what;
-    bool wide = canvas->columns + 2 * MARGIN >= TWO_COLUMNS;
-    const struct scrolled left = {wide ? write_told : write_all, model, (int)model->scroll,
-                                  !is_through(model), .width = draw_width(canvas) + 2 * MARGIN};
+    bool opened = on_call_of(model)->opened;
+    bool wide = opened && canvas->columns + 2 * MARGIN >= TWO_COLUMNS;
+    const struct scrolled left = {wide || !is_through(model) ? write_told
+                                  : opened                   ? write_all
+                                                             : write_first,
+                                  model, (int)model->scroll, !is_through(model),
+                                  .width = draw_width(canvas) + 2 * MARGIN};
     const struct scrolled right = {write_opened, model, .scroll = (int)model->scroll};
     const struct box boxes[] = {{.across = true, .gap = 3},
                                 {.columns = {1, 0, 1}, .draw = scrolled_draw, .what = &left},
@@ -213,10 +271,12 @@ static void asking_draw(struct canvas *canvas, const void *what)
 {
     const struct model *model = what;
     const struct oncall *oncall = on_call_of(model)->oncall;
-    const struct phrase question = {on_call_of(model)->betting
-                                        ? model_say(model, WORD_CALL_HOW_MANY)
-                                        : oncall_retro_question(oncall, oncall_retro_asked(oncall)),
-                                    STYLE_RISK};
+    const struct phrase question = {
+        on_call_of(model)->betting
+            ? model_say(model, WORD_CALL_HOW_MANY)
+            : named(oncall_retro_writer(oncall, oncall_retro_asked(oncall)),
+                    oncall_retro_question(oncall, oncall_retro_asked(oncall))),
+        STYLE_RISK};
     const struct typed typed = {">", model->field.text, model->field.cursor};
     const struct box boxes[] = {{0},
                                 {.rows = {1, 0, 1}, .draw = texts_draw, .what = model},
@@ -258,6 +318,6 @@ void view_retro(const struct model *model, struct canvas *canvas)
     bool asking = model->asking == FIELD_RETRO;
     inside_take(model);
     draw_call_frame(model, canvas);
-    bool shown = on_call_of(model)->counted && on_call_of(model)->truth;
+    bool shown = on_call_of(model)->opened && on_call_of(model)->truth;
     sheet_body(canvas, asking, asking ? asking_draw : shown ? opened_draw : texts_draw, model);
 }

@@ -12,26 +12,24 @@
 
 /* --- the list and the phone ------------------------------------------------------------------- */
 
-static bool open_at(struct model *model, uint32_t at)
-{
-    struct on_call *call = on_call_of(model);
-    char name[sizeof call->offers->id];
-    if (at >= call->offer_count)
-        return false;
-    call->cursor = at;
-    memcpy(name, call->offers[at].id, sizeof name);
-    on_call_open(model, name);
-    return true;
-}
+#define SECOND_DIGIT_NS (1200 * MS_NS)
 
 static void press_call_open(struct model *model)
 {
-    open_at(model, on_call_of(model)->cursor);
+    on_call_open_at(model, on_call_of(model)->cursor);
 }
 
+/* A digit that a longer number begins with chooses its row, and waits a moment for the next. */
 static bool press_call_number(struct model *model, const struct key *key)
 {
-    return open_at(model, key->letter - '1');
+    struct on_call *call = on_call_of(model);
+    uint32_t number = call->number * 10 + (uint32_t)(key->letter - '0');
+    if (!number || number * 10 > call->offer_count)
+        return on_call_open_at(model, number - 1);
+    call->number = number;
+    call->number_ns = SECOND_DIGIT_NS;
+    call->cursor = number - 1;
+    return true;
 }
 
 static void press_call_take(struct model *model)
@@ -43,6 +41,7 @@ static void press_call_take(struct model *model)
 
 static void press_call_role(struct model *model)
 {
+    oncall_group(on_call_of(model)->oncall)->turn++;
     on_call_of(model)->role = (enum oncall_role)((on_call_of(model)->role + 1) % ONCALL_PEOPLE);
 }
 
@@ -72,18 +71,14 @@ static bool take(struct model *model, const char *line)
 static void press_call_line(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    struct error error = {0};
     int64_t failed = -1;
     if (call->betting) {
         if (model->field.used && !lesson_guess_number(model->field.text, &failed)) {
             model_tell(model, "%s", model_say(model, WORD_WRITE_NUMBER));
             return;
         }
-        model->asking = FIELD_NONE;
-        call->betting = call->counted = false;
-        call->said = 0;
-        oncall_again(call->oncall, failed, &error);
-        on_call_follow(model);
+        call->guess_count = 0;
+        on_call_again(model, failed);
         return;
     }
     oncall_retro_write(call->oncall, model->field.text);
@@ -145,6 +140,7 @@ static void press_call_stop(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     call->ahead[0] = 0;
+    oncall_heard_drop(call->oncall);
     if (oncall_busy(call->oncall))
         oncall_cancel(call->oncall);
     else
@@ -160,6 +156,10 @@ static void press_call_leave(struct model *model)
     bool sure = call->leaving && call->leaving_said == oncall_said_count(call->oncall);
     if (model->field.used) {
         field_clear(&model->field);
+        return;
+    }
+    if (working && oncall_leave_out(call->oncall)) {
+        on_call_follow(model);
         return;
     }
     if (call->betting) {
@@ -199,6 +199,11 @@ static void press_call_on(struct model *model)
         scroll_step(model, model->rows - 6);
         return;
     }
+    if (!on_call_of(model)->opened) {
+        on_call_of(model)->opened = true;
+        model->scroll = 0;
+        return;
+    }
     model_home(model);
     on_call_list(model);
 }
@@ -216,6 +221,23 @@ static bool press_call_write(struct model *model, const struct key *key)
     return true;
 }
 
+static bool press_call_share(struct model *model, const struct key *key)
+{
+    (void)key;
+    char name[ONCALL_FILE_BYTES], words[LINE_BYTES];
+    struct text text = TEXT(words);
+    struct error error = {0};
+    if (!on_call_of(model)->counted)
+        return false;
+    text_clear(&text);
+    if (oncall_share(on_call_of(model)->oncall, name, &error))
+        snprintf(words, sizeof words, model_say(model, WORD_CALL_WRITTEN), name);
+    else
+        error_add(&text, &error, model->language);
+    model_tell(model, "%s", words);
+    return true;
+}
+
 /* --- the rows --------------------------------------------------------------------------------- */
 
 static bool is_ringing(const struct model *model)
@@ -226,6 +248,48 @@ static bool is_ringing(const struct model *model)
 static bool is_counted(const struct model *model)
 {
     return on_call_of(model)->counted;
+}
+
+static enum oncall_asks asks(const struct model *model)
+{
+    return oncall_asks(on_call_of(model)->oncall);
+}
+
+static bool is_asked(const struct model *model)
+{
+    return asks(model) != ONCALL_ASKS_COMMAND;
+}
+
+static bool is_not_asked(const struct model *model)
+{
+    return !is_asked(model);
+}
+
+static bool is_group(const struct model *model)
+{
+    return oncall_role_person(on_call_of(model)->oncall, ONCALL_HANDS)[0] != 0;
+}
+
+static const char *enter_words(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    return asks(model) > ONCALL_ASKS_BET ? model_in(model, "next", "다음")
+           : is_asked(model)             ? model_in(model, "run it", "실행")
+                                         : NULL;
+}
+
+static const char *escape_words(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    return asks(model) > ONCALL_ASKS_BET ? model_in(model, "stop", "그만") : NULL;
+}
+
+static const char *more_words(const struct model *model, uint32_t scroll_most)
+{
+    if (model->scroll < scroll_most)
+        return NULL;
+    return on_call_of(model)->opened ? model_in(model, "next call", "다음 장애")
+                                     : model_in(model, "the cause", "원인 보기");
 }
 
 static uint64_t cursor(const struct model *model)
@@ -258,13 +322,20 @@ static const struct action leave_keys[] = {
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = press_call_leave}, {0}};
 
 static const struct action call_keys[] = {
-    {"Enter", ON_LINE, {"do it", "실행"}, .call = press_call_type},
+    {"Enter", ON_LINE, {"do it", "실행"}, .call = press_call_type, .says = enter_words},
+    {"Esc",
+     ON_LINE,
+     {"leave it out", "빼기"},
+     .call = press_call_leave,
+     .here = is_asked,
+     .says = escape_words},
     {"0-4",
      IN_HELP,
      {"the graph that will be normal again", "정상으로 돌아올 그래프"},
      .act = press_call_bet},
-    {"Space", ON_LINE, {"pause", "멈춤"}, .act = press_call_pause},
+    {"Space", ON_LINE, {"pause", "멈춤"}, .act = press_call_pause, .useful = is_not_asked},
     {"Tab", IF_ROOM, {"complete", "완성"}, .call = press_complete},
+    {"Shift Tab", IF_ROOM, {"next role", "역할 바꾸기"}, .call = press_call_role, .here = is_group},
     {.also = history_keys, .line = IF_ROOM},
     {.also = earlier_keys},
     {"Ctrl-C", IN_HELP, {"stop this command", "명령 멈추기"}, .call = press_call_stop},
@@ -278,12 +349,13 @@ static const struct action line_keys[] = {
     {0}};
 
 const struct screen call_field = {
-    .shows = SHOWS_SHELL, .keys = call_keys, .stands = FIELD_IN_ANSWER_LINE};
-const struct screen retro_field = {.keys = line_keys, .stands = FIELD_IN_ANSWER_LINE};
+    .shows = SHOWS_SHELL, .keys = call_keys, .chat = &call_chat, .stands = FIELD_IN_ANSWER_LINE};
+const struct screen retro_field = {
+    .keys = line_keys, .chat = &retro_chat, .stands = FIELD_IN_ANSWER_LINE};
 
 static const struct action calls_keys[] = {
     {"Enter", ON_LINE, {"go on call", "온콜 시작"}, .call = press_call_open},
-    {"1-9", ON_LINE, {"open it", "번호로 열기"}, .act = press_call_number},
+    {"0-9", ON_LINE, {"open it", "번호로 열기"}, .act = press_call_number},
     {.also = escape_keys},
     {.also = list_keys},
     {.also = page_keys},
@@ -328,6 +400,7 @@ const struct screen phone_screen = {.name = "phone",
                                     .back = TO_HOME,
                                     .draw = view_phone,
                                     .keys = phone_keys,
+                                    .chat = &call_chat,
                                     .step = scroll_step};
 
 const struct screen call_screen = {.name = "call",
@@ -339,7 +412,12 @@ const struct screen call_screen = {.name = "call",
                                    .step = scroll_step};
 
 static const struct action retro_keys[] = {
-    {"Enter", ON_LINE, {"more", "더 보기"}, .call = press_call_on, .useful = is_counted},
+    {"Enter",
+     ON_LINE,
+     {"more", "더 보기"},
+     .call = press_call_on,
+     .useful = is_counted,
+     .says = more_words},
     {"1",
      ON_LINE,
      {"again, knowing the cause", "알고 다시 하기"},
@@ -350,6 +428,7 @@ static const struct action retro_keys[] = {
      {"save as Markdown", "Markdown으로 저장"},
      .act = press_call_write,
      .useful = is_counted},
+    {"s", IF_ROOM, {"share", "공유"}, .act = press_call_share, .useful = is_counted},
     {.also = leave_keys},
     {.also = list_keys},
     {.also = page_keys},

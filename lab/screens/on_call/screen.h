@@ -13,6 +13,8 @@ extern const struct screen call_field, retro_field; /* the prompt; a line of the
 #define PLACE_CALL  (&call_screen)
 #define PLACE_RETRO (&retro_screen)
 
+extern const struct chat_reader call_chat, retro_chat;
+
 void view_calls(const struct model *model, struct canvas *canvas);
 void view_phone(const struct model *model, struct canvas *canvas);
 void view_call(const struct model *model, struct canvas *canvas);

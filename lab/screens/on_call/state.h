@@ -3,6 +3,7 @@
 #define LAB_SCREENS_ON_CALL_STATE_H
 
 #include "lab/app/screens.h"
+#include "lab/oncall/group.h"
 #include "lab/oncall/retro.h"
 #include "lab/oncall/shelf.h"
 
@@ -22,8 +23,18 @@ struct on_call {
     bool counted;       /* the ways */
     struct look *truth; /* all parts as they were before the first repair; NULL: not shown yet */
     uint64_t started_ms;
-    bool betting;           /* on the number of the second run */
-    char ahead[LINE_BYTES]; /* typed while a command was under way; "" nothing */
+    bool betting;              /* on the number of the second run */
+    char ahead[LINE_BYTES];    /* typed while a command was under way; "" nothing */
+    struct oncall_group group; /* between two calls */
+    bool of_meeting;           /* its names are those of the last meeting */
+    struct {
+        char who[ONCALL_NAME_BYTES];
+        int64_t failed;
+    } guesses[ONCALL_GROUP_MOST]; /* everybody's bet on the second run */
+    uint32_t guess_count;
+    bool opened;        /* of the retrospective: more than its first page */
+    uint32_t number;    /* of an incident: its first digit, while a second may follow */
+    uint64_t number_ns; /* so long it waits for that */
 };
 
 extern const struct screen calls_screen;

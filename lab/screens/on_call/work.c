@@ -85,10 +85,53 @@ static void write_said(struct sheet *sheet, const struct model *model)
         const char *sign = said.kind == ONCALL_TYPED  ? "> "
                            : said.kind == ONCALL_NOTE ? "# "
                                                       : NULL;
-        if (call->stage != ONCALL_PAUSED || said.kind == ONCALL_NOTE)
-            sheet_write(sheet, 0, style_of(&said),
-                        sign ? inside_print("%s%s", sign, said.words) : said.words);
+        char words[LINE_BYTES + 1024];
+        if (call->stage == ONCALL_PAUSED && said.kind != ONCALL_NOTE)
+            continue;
+        if (sign)
+            snprintf(words, sizeof words, "%s%s%s%s", said.who, said.who[0] ? " " : "", sign,
+                     said.words);
+        sheet_write(sheet, 0, style_of(&said), sign ? words : said.words);
     }
+}
+
+/* --- the group -------------------------------------------------------------------------------- */
+
+/* Who does what in this minute; "": somebody plays alone. */
+static const char *roles_words(const struct model *model)
+{
+    const struct oncall *oncall = on_call_of(model)->oncall;
+    const char *words = "";
+    for (int role = 0; role < ONCALL_PEOPLE && *oncall_role_person(oncall, ONCALL_READS); role++)
+        words = inside_print("%s%s%s: %s", words, role ? "  |  " : "",
+                             oncall_role_person(oncall, (enum oncall_role)role),
+                             oncall_role_words(oncall, (enum oncall_role)role));
+    return words;
+}
+
+/* The bets on the change that waits, and how many lines wait behind it. */
+static const char *waiting_words(const struct model *model)
+{
+    const struct oncall *oncall = on_call_of(model)->oncall;
+    const struct oncall_bet *bets;
+    uint32_t count = oncall_bets_open(oncall, &bets), lines = oncall_heard_waiting(oncall);
+    const char *words = "";
+    for (uint32_t i = 0; i < count; i++)
+        words = inside_print("%s%s %u    ", words,
+                             bets[i].who[0] ? bets[i].who : model_in(model, "keyboard", "키보드"),
+                             bets[i].graph);
+    if (!count && oncall_bet_graphs(oncall) && *oncall_role_person(oncall, ONCALL_READS))
+        words = model_in(model, "Write your number into the chat, and paste it here.    ",
+                         "번호를 채팅에 쓰고 여기에 붙여 넣으세요.    ");
+    if (!lines)
+        return words;
+    return inside_print(model_in(model, "%spasted lines that wait: %u", "%s기다리는 줄 %u개"),
+                        words, lines);
+}
+
+static int rows_of(const struct phrase *phrase, const struct canvas *canvas)
+{
+    return phrase->words[0] ? canvas_wrap(phrase->words, canvas->columns, NULL, NULL) : 0;
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */
@@ -132,15 +175,23 @@ static void call_draw(struct canvas *canvas, const void *what)
                                 model->field.text, model->field.cursor};
     int asked = canvas_wrap(question.words, canvas->columns, NULL, NULL);
     int monitor = canvas->large ? canvas->rows * 5 / 8 : canvas->rows > 20 ? 12 : 10;
+    /* A small terminal has the question in place of the roles. */
+    bool room = canvas->large || !question.words[0];
+    const struct phrase roles = {room ? roles_words(model) : "", STYLE_ACTION};
+    const struct phrase waiting = {waiting_words(model), STYLE_ACTION};
+    if (canvas->large)
+        monitor -= rows_of(&roles, canvas);
     bool paused = on_call_of(model)->stage == ONCALL_PAUSED;
     const struct box boxes[] = {
         {0},
+        {.rows = {rows_of(&roles, canvas), 0, 0}, .draw = text_draw, .what = &roles},
         {.rows = {paused ? 2 : monitor, 0, 0},
          .draw = paused ? covered_draw : monitor_draw,
          .what = seen},
         {.rows = {1, 0, 0}, .draw = heading_draw, .what = &rule},
         {.rows = {1, 0, 1}, .draw = scrolled_draw, .what = &said},
         {.rows = {asked, 0, 0}, .draw = text_draw, .what = &question},
+        {.rows = {rows_of(&waiting, canvas), 0, 0}, .draw = text_draw, .what = &waiting},
         {.rows = {1, 0, 0}, .draw = typed_draw, .what = &typed},
     };
     boxes_draw(boxes, sizeof boxes / sizeof *boxes, canvas);

@@ -1,0 +1,160 @@
+/* The call's chat at the prompt and in the retrospective, and who is in the group. */
+#include "lab/screens/on_call/on_call.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/chat_step.h"
+#include "lab/screens/on_call/screen.h"
+
+#define SAME_EVENING_MS (UINT64_C(6) * 60 * 60 * 1000)
+
+_Static_assert(CHAT_PEOPLE == ONCALL_GROUP_MOST, "all who write have a place");
+
+void on_call_group_find(struct model *model)
+{
+    struct on_call *call = on_call_of(model);
+    struct saved_meeting meeting;
+    struct saved_agenda agenda;
+    if (call->group.count || !model->progress || !model->wall_ms ||
+        !progress_meeting_find(model->progress, 0, &meeting) ||
+        !progress_agenda_find(model->progress, meeting.started_ms, &agenda))
+        return;
+    for (uint32_t i = 0; i < agenda.people && i < SAVED_PEOPLE_MAX; i++)
+        oncall_group_join(&call->group, agenda.names[i]);
+    call->of_meeting = call->group.count > 0;
+    call->group.there =
+        call->of_meeting &&
+        model->wall_ms() <
+            progress_meeting_touched(model->progress, meeting.started_ms) + SAME_EVENING_MS;
+}
+
+static uint32_t people(const struct model *model, const char *names[CHAT_PEOPLE])
+{
+    const struct oncall_group *group = oncall_group(on_call_of(model)->oncall);
+    for (uint32_t i = 0; i < group->count; i++)
+        names[i] = group->names[i];
+    return group->count;
+}
+
+static bool is_open(const struct model *model)
+{
+    return !on_call_of(model)->of_meeting;
+}
+
+static bool shown_as(struct chat_said *said, const char *words, bool taken)
+{
+    snprintf(said->shown, sizeof said->shown, "%s", words);
+    return taken;
+}
+
+/* --- at the prompt ---------------------------------------------------------------------------- */
+
+static bool call_understands(const struct model *model, struct chat_said *said)
+{
+    static const char *const kinds[][LANGUAGES] = {[ONCALL_LINE_TALK] = {"small talk", "잡담"},
+                                                   [ONCALL_LINE_NOTE] = {"a note", "메모"},
+                                                   [ONCALL_LINE_BET] = {"a bet", "예측"},
+                                                   [ONCALL_LINE_COMMAND] = {"a command", "명령"}};
+    enum oncall_line kind = oncall_line_is(on_call_of(model)->oncall, said->name, said->text);
+    return shown_as(said, kinds[kind][model->language], kind != ONCALL_LINE_TALK);
+}
+
+/* The call itself holds each change until Enter. */
+static bool call_at_once(const struct model *model, const struct chat_said *said, uint32_t count)
+{
+    (void)model, (void)said, (void)count;
+    return true;
+}
+
+static void call_take(struct model *model, const struct chat_said *said, uint32_t count)
+{
+    struct oncall *oncall = on_call_of(model)->oncall;
+    uint32_t heard = 0;
+    while (heard < count && oncall_hear(oncall, said[heard].name, said[heard].text))
+        heard++;
+    oncall_answer(oncall);
+    on_call_follow(model);
+    if (heard < count)
+        model_tell(model,
+                   model_in(model, "Too many lines wait: the last %u are left out",
+                            "기다리는 줄이 너무 많아서 마지막 %u줄은 뺐습니다"),
+                   count - heard);
+}
+
+const struct chat_reader call_chat = {.people = people,
+                                      .open = is_open,
+                                      .understands = call_understands,
+                                      .at_once = call_at_once,
+                                      .take = call_take,
+                                      .every = true,
+                                      .nameless = true,
+                                      .talk = true};
+
+/* --- the three lines, and the bet on the second run ------------------------------------------- */
+
+static bool reads_as_number(void *user, const char *words)
+{
+    int64_t number;
+    (void)user;
+    return lesson_guess_number(words, &number);
+}
+
+static bool retro_understands(const struct model *model, struct chat_said *said)
+{
+    const struct on_call *call = on_call_of(model);
+    if (call->betting)
+        return reads_as_number(NULL, said->value)
+                   ? shown_as(said, said->value, true)
+                   : shown_as(said, model_in(model, "no number", "숫자가 없습니다"), false);
+    enum oncall_line kind = oncall_line_is(call->oncall, "somebody", said->text);
+    if (kind == ONCALL_LINE_BET || kind == ONCALL_LINE_COMMAND)
+        return shown_as(said, model_in(model, "the call is over", "온콜이 끝났습니다"), false);
+    const char *words = said->text;
+    uint32_t question = oncall_retro_place(call->oncall, said->name, &words);
+    bool own =
+        words != said->text ||
+        (said->name[0] && strcmp(oncall_retro_writer(call->oncall, question), said->name) == 0);
+    return shown_as(said,
+                    own ? oncall_retro_question(call->oncall, question)
+                        : model_in(model, "the next open line", "비어 있는 다음 줄"),
+                    true);
+}
+
+static void guesses_take(struct model *model, const struct chat_said *said, uint32_t count)
+{
+    struct on_call *call = on_call_of(model);
+    call->guess_count = 0;
+    for (uint32_t i = 0; i < count && call->guess_count < ONCALL_GROUP_MOST; i++) {
+        snprintf(call->guesses[call->guess_count].who, ONCALL_NAME_BYTES, "%s", said[i].name);
+        call->guess_count +=
+            lesson_guess_number(said[i].value, &call->guesses[call->guess_count].failed);
+    }
+    on_call_again(model, -1);
+}
+
+static void retro_take(struct model *model, const struct chat_said *said, uint32_t count)
+{
+    struct oncall *oncall = on_call_of(model)->oncall;
+    if (on_call_of(model)->betting) {
+        guesses_take(model, said, count);
+        return;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        const char *words = said[i].text;
+        uint32_t question = oncall_retro_place(oncall, said[i].name, &words);
+        oncall_retro_write_as(oncall, question, said[i].name, words);
+    }
+    for (uint32_t i = 0; i < count; i++)
+        oncall_group_join(oncall_group(oncall), said[i].name);
+    if (oncall_retro_asked(oncall) == ONCALL_QUESTIONS)
+        model->asking = FIELD_NONE;
+    model->scroll = 0;
+}
+
+const struct chat_reader retro_chat = {.people = people,
+                                       .open = is_open,
+                                       .understands = retro_understands,
+                                       .take = retro_take,
+                                       .nameless = true};
