@@ -28,6 +28,16 @@ static void pad(struct text *text, size_t from)
     while (text->used - from < NAME_CELLS && !text->cut);
 }
 
+/* Nobody scrapes an alert: the monitor has its figures itself. */
+static bool alert_read(struct world *world, const char *name, struct value *value)
+{
+    struct metric_ref metric;
+    struct error error;
+    return world_metric(world, name, &metric, &error) &&
+           component_at(world, metric.component)->kind == KIND_ALERT &&
+           world_read(world, metric, value);
+}
+
 static void metric_add(struct oncall *oncall, struct text *text, const char *name)
 {
     struct value value;
@@ -36,6 +46,11 @@ static void metric_add(struct oncall *oncall, struct text *text, const char *nam
     size_t from = text->used;
     text_add(text, name);
     pad(text, from);
+    if (alert_read(call_world(oncall), name, &value)) {
+        value_add_screen(text, &value);
+        text_add_char(text, '\n');
+        return;
+    }
     if (!monitor_scraped(call_world(oncall), name, &value, &at_ns)) {
         text_add(text, call_words(oncall, WORD_CALL_NO_VALUE));
         text_add_char(text, '\n');

@@ -44,11 +44,11 @@ static bool has_sign(const char *word)
     return strpbrk(word, "()[]{}<=*/+'") || (greater && (greater == word || greater[-1] != '-'));
 }
 
+/* Its whole line may have been copied from the screen. */
 static uint32_t alert_named(const struct world *world, const struct command *command)
 {
     uint32_t id = component_find(world, command_word(command, 1));
-    bool alone = command->count == 2 && !command->words[1].quoted;
-    return id && alone && component_at(world, id)->kind == KIND_ALERT ? id : 0;
+    return id && !command->words[1].quoted && component_at(world, id)->kind == KIND_ALERT ? id : 0;
 }
 
 bool monitor_query_read(const struct world *world, const struct command *command,

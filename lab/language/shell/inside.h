@@ -66,8 +66,14 @@ void run_containers(struct job *job);
 /* The running process with this number on the job's machine; 0: none. */
 uint32_t job_process(const struct job *job, const char *pid);
 
+/* --- basics.c --------------------------------------------------------------------------------- */
+
+bool basic_is_known(const char *program);
+void run_basic(struct job *job); /* on a machine */
+
 /* --- shell.c ---------------------------------------------------------------------------------- */
 
-void run_tool(struct job *job); /* one of the machine's own */
+void programs_add(struct text *text, enum language language); /* what a machine has */
+void run_tool(struct job *job);                               /* one of the machine's own */
 
 #endif

@@ -125,14 +125,6 @@ static void ssh(struct job *job, unsigned hops)
     }
 }
 
-static void run_hostname(struct job *job)
-{
-    if (job->machine)
-        job_says(job, "{0}", job_name(job, job->machine), NULL);
-    else
-        run_tool(job);
-}
-
 /* --- programs --------------------------------------------------------------------------------- */
 
 static const struct program {
@@ -166,8 +158,7 @@ static const struct program {
     {"kubectl", run_containers, NULL, NULL},
     {"kill", run_kill, NULL, NULL},
     {"pkill", run_kill, NULL, NULL},
-    {"killall", run_kill, NULL, NULL},
-    {"hostname", run_hostname, NULL, NULL}};
+    {"killall", run_kill, NULL, NULL}};
 
 static const struct program *program_find(const char *name)
 {
@@ -177,7 +168,7 @@ static const struct program *program_find(const char *name)
     return NULL;
 }
 
-static void programs_add(struct text *text, enum language language)
+void programs_add(struct text *text, enum language language)
 {
     text_add(text,
              language == LANGUAGE_KO ? "이 머신에서 쓸 수 있는 명령: " : "This machine has: ");
@@ -216,6 +207,8 @@ static void job_run(struct job *job, unsigned hops)
         program->run(job);
     } else if (is_tool(name)) {
         run_tool(job);
+    } else if (job->machine && basic_is_known(name)) {
+        run_basic(job);
     } else {
         not_found(job);
     }
