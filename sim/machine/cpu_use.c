@@ -16,6 +16,8 @@ uint64_t got_in_last_second(const struct world *world, const struct work *work, 
 uint64_t process_cpu(const struct world *world, uint32_t id)
 {
     const struct component *process = component_at(world, id);
+    if (process->machine == 0)
+        return 0;
     const struct cpu *cpu = &machine_at(world, process->machine)->cpu;
     const uint64_t second = world->now_ns / SECOND_NS;
     uint64_t got_ns = process->cpu_second == second       ? process->cpu_before_ns
