@@ -9,7 +9,8 @@
 
 static void test_numbers_of_a_text(void **state)
 {
-    static const char words[] = "42,300건, 3만9천, 1.6 s, redis-1 p99 HTTP/2 lesson 16 17강, 10분, 7";
+    static const char words[] =
+        "42,300건, 3만9천, 1.6 s, redis-1 p99 HTTP/2 lesson 16 17강, 10분, 7";
     static const struct {
         const char *plain;
         uint64_t time_ns;

@@ -192,7 +192,7 @@ static const char *way_back(const struct limit_result *result)
 
 #define SHOP                                                                                       \
     MACHINES "add server web on m1 stack=tomcat service=20ms\n" USERS "to=web rate=80/s "          \
-                                                                      "timeout=1s"
+             "timeout=1s"
 
 static void without_retries_going_back_cures_it(void **unused)
 {
