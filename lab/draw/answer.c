@@ -1,4 +1,6 @@
 /* The answer, read from afar, and the bar that runs towards everybody's guess. */
+#include "lab/draw/answer.h"
+
 #include "lab/draw/widgets.h"
 
 struct beside {
@@ -15,13 +17,10 @@ static void write_beside(void *user, const char *line)
 }
 
 /* What it counts stands beside the number, who is nearest below that: each wraps where it must. */
-void answer_draw(struct canvas *canvas, const void *what)
+static void words_draw(struct canvas *canvas, const struct answer *answer, int digits, int after)
 {
-    const struct answer *answer = what;
-    int digits = canvas_digits_rows(canvas), rows = digits < canvas->rows ? digits : canvas->rows;
-    struct beside beside = {canvas, 0, 0, rows, answer->unit.style};
-    if (answer->number)
-        beside.column = canvas_digits(canvas, 0, 0, answer->unit.style, answer->number) + 2;
+    int rows = digits < canvas->rows ? digits : canvas->rows;
+    struct beside beside = {canvas, 0, answer->number ? after + 2 : 0, rows, answer->unit.style};
     int width = canvas->columns - beside.column;
     int unit = answer->unit.words ? canvas_wrap(answer->unit.words, width, NULL, NULL) : 0;
     int who = answer->who.words ? canvas_wrap(answer->who.words, width, NULL, NULL) : 0;
@@ -33,6 +32,21 @@ void answer_draw(struct canvas *canvas, const void *what)
     beside.style = answer->who.style;
     if (who)
         canvas_wrap(answer->who.words, width, write_beside, &beside);
+}
+
+void answer_draw(struct canvas *canvas, const void *what)
+{
+    const struct answer *answer = what;
+    int after =
+        answer->number ? canvas_digits(canvas, 0, 0, answer->unit.style, answer->number) : 0;
+    words_draw(canvas, answer, canvas_digits_rows(canvas), after);
+}
+
+void answer_afar_draw(struct canvas *canvas, const void *what)
+{
+    const struct answer *answer = what;
+    int after = answer->number ? canvas_digits_afar(canvas, answer->unit.style, answer->number) : 0;
+    words_draw(canvas, answer, DIGITS_AFAR_ROWS, after);
 }
 
 /* --- the bar ---------------------------------------------------------------------------------- */

@@ -153,6 +153,10 @@ void title_draw(struct stage *stage, const struct form *form, struct canvas *can
     if (column + canvas_width(step) + 1 < at)
         column = canvas_write(canvas, 0, column, 0, STYLE_DIM, step) + 3;
     const char *seed = stage_print(stage, "seed %llu", (unsigned long long)model->look.seed);
+    const char *told = stage_print(stage, "%s: %s", seed,
+                                   stage_in(stage, "same seed, same run", "같으면 결과도 같음"));
+    if (canvas->large && column + canvas_width(told) + 2 < at)
+        seed = told;
     if (!form->title && !form->step && column + canvas_width(seed) + 2 < at)
         canvas_write(canvas, 0, column, 0, STYLE_DIM, seed);
     canvas_write(canvas, 0, at, 0, STYLE_PLAIN, clock);

@@ -9,7 +9,7 @@ export async function guess(tab, words) {
   await tab.shows('skip to guess');
   await tab.press('3', 'Enter lock');
   await tab.page.keyboard.type(words);
-  await tab.press('Enter', /Enter (to its end|go on)|question 2 of/);
+  await tab.press('Enter', /Enter (run to the end|go on)|question 2 of/);
 }
 
 export default {
@@ -23,7 +23,7 @@ export default {
     await tab.press('Enter', 'Enter vary');
     await tab.press('Enter', 'Enter work');
     await tab.command('set cache appendonly=yes');
-    await tab.shows('Enter to its end');
+    await tab.shows('Enter run to the end');
     await tab.press('Space', /paused +00:44[^]*Enter work/);
     await tab.press('Enter', 'Enter done');
     await tab.press('Enter', AT_HOME);

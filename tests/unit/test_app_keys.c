@@ -101,7 +101,7 @@ static void in_vary_enter_runs_what_was_changed(void **state)
     assert_int_equal(flow_of(&lab->model)->change_count, 2);
     press(lab, KEY_CODE_BACKSPACE);
     assert_int_equal(flow_of(&lab->model)->change_count, 1);
-    assert_shows(lab, "Enter to its end");
+    assert_shows(lab, "Enter run to the end");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER); /* it still runs: this is the same wish */
     assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
@@ -198,9 +198,43 @@ static void what_was_typed_is_seen_after_tab(void **state)
     close_lab(lab);
 }
 
+static int rows_with(struct lab *lab, const char *text)
+{
+    int rows = 0;
+    char row[1024];
+    view_render(&lab->model, &lab->canvas);
+    for (int i = 0; i < lab->canvas.rows; i++) {
+        canvas_row(&lab->canvas, i, row, sizeof row);
+        rows += strstr(row, text) != NULL;
+    }
+    return rows;
+}
+
+/* The 0 of lesson 1: its sides are four cells wide, and it has a dot inside. */
+static void p_draws_larger_on_a_large_screen(void **state)
+{
+    static const char dot[] = "████  ████  ████";
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    (void)state;
+    assert_true(canvas_resize(&lab->canvas, 60, 200));
+    open_lesson(lab, "1");
+    to_guess(lab, 0);
+    type(lab, "100");
+    for (int i = 0; i < 6 && lab->model.screen != PLACE_EXPLAIN; i++) {
+        press(lab, KEY_CODE_ENTER);
+        pass_all(lab);
+    }
+    assert_int_equal(lab->model.screen, PLACE_EXPLAIN);
+    assert_int_equal(rows_with(lab, dot), 0);
+    type(lab, "P");
+    assert_int_equal(rows_with(lab, dot), 2);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(p_draws_larger_on_a_large_screen),
         cmocka_unit_test(a_report_gives_way_to_the_prompt),
         cmocka_unit_test(a_key_without_a_meaning_says_so),
         cmocka_unit_test(each_question_has_its_own_hint),

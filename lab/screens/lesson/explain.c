@@ -115,19 +115,21 @@ static void world_draw(struct canvas *canvas, const void *what)
 static void page_show(struct stage *stage, const struct page *page, struct canvas *canvas)
 {
     int counted = page->counted ? guesses_told_rows(stage, canvas) : 0;
+    bool grows = lessons_of(stage->model)->present && canvas->large; /* into the room of the text */
     enum { ALL, QUESTION, WORLD, COUNTED, ABOVE, CURVE, BELOW, BOXES };
     struct box boxes[BOXES] = {
         [ALL] = {.gap = 1},
         [QUESTION] = page_prose(&page->question, canvas->columns, 0),
         [WORLD] = {.rank = 1,
-                   .rows = {PICTURE_ROWS, canvas->large ? 16 : 10, 0},
+                   .rows = {PICTURE_ROWS, canvas->large ? 16 : 10, grows},
                    .draw = world_draw,
                    .what = &stage},
-        [COUNTED] = {.rows = {counted, counted ? counted + 1 : 0, 0},
+        [COUNTED] = {.rows = {counted, counted ? counted + 1 : 0, grows && counted ? 9 : 0},
                      .draw = guesses_told_draw,
                      .what = &stage},
         [ABOVE] = page_prose(&page->above, canvas->columns, 0),
-        [CURVE] = {.rows = {page->curve ? curve_rows(canvas) : 0, page->curve ? 12 : 0, 0},
+        [CURVE] = {.rows = {page->curve ? curve_rows(canvas) : 0, page->curve ? 12 : 0,
+                            grows && page->curve},
                    .draw = over_time_draw,
                    .what = &stage},
         [BELOW] = page_prose(&page->below, canvas->columns, 0),

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/screens/lesson/flow.h"
+#include "lab/draw/answer.h"
 #include "lab/draw/boxes.h"
 #include "lab/screens/lesson/words.h"
 #include "lab/view/draw.h"
@@ -372,7 +373,11 @@ static void counted_draw(struct stage *stage, struct canvas *canvas)
 {
     struct counted sides[STAGE_SIDES];
     bool two = stage->sides == STAGE_SIDES;
-    int rows = canvas_digits_rows(canvas) + canvas->large, gap = STAGE_GAP(canvas->columns);
+    bool afar = lessons_of(stage->model)->present && canvas->large &&
+                canvas->rows >= DIGITS_AFAR_ROWS + 2 + RACE_ROWS_LARGE;
+    void (*number)(struct canvas *, const void *) = afar ? answer_afar_draw : answer_draw;
+    int rows = (afar ? DIGITS_AFAR_ROWS : canvas_digits_rows(canvas)) + canvas->large;
+    int gap = STAGE_GAP(canvas->columns);
     for (unsigned side = 0; side < stage->sides; side++)
         side_take(stage, side, &sides[side]);
     if (two) /* on one scale */
@@ -383,8 +388,8 @@ static void counted_draw(struct stage *stage, struct canvas *canvas)
     const struct box boxes[BOXES] = {
         [ALL] = {.gap = 1},
         [NUMBERS] = {.across = true, .gap = gap, .rows = {rows, 0, 0}},
-        [LEFT] = {NUMBERS, .columns = {1, 0, 1}, .draw = answer_draw, .what = &sides[0].answer},
-        [RIGHT] = {NUMBERS, .columns = {two, 0, two}, .draw = two ? answer_draw : NULL,
+        [LEFT] = {NUMBERS, .columns = {1, 0, 1}, .draw = number, .what = &sides[0].answer},
+        [RIGHT] = {NUMBERS, .columns = {two, 0, two}, .draw = two ? number : NULL,
                    .what = &sides[1].answer},
         [GUESSED] = {.across = true, .gap = gap, .rank = 1, .rows = {RACE_ROWS_SMALL, 0, 1}},
         [LEFT_BAR] = {GUESSED, .columns = {1, 0, 1}, .draw = guessed_draw, .what = &sides[0]},

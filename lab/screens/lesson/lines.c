@@ -235,16 +235,6 @@ static void say_apart(const struct model *model, uint32_t at)
                    model_say(model, guess >> i & 1 ? WORD_FOUND : WORD_MISSED));
 }
 
-static void say_sources(const struct model *model)
-{
-    const struct lesson_text *text = flow_text(model);
-    for (uint32_t i = 0; i < text->block_count[STEP_EXPLAIN]; i++) {
-        const struct block *block = &text->blocks[STEP_EXPLAIN][i];
-        if (block->kind == BLOCK_SOURCE && flow_shows(model, STEP_EXPLAIN, block))
-            printf("%s %s\n", model_say(model, WORD_SOURCES), block->words);
-    }
-}
-
 static void explain(struct model *model)
 {
     const struct lesson_text *text = flow_text(model);
@@ -268,7 +258,6 @@ static void explain(struct model *model)
         printf("\n%s", ended_of(model)->life[model->language]);
     printf("\n");
     plain_blocks(model, STEP_EXPLAIN);
-    say_sources(model);
     plain_offer_ours(model);
 }
 

@@ -118,7 +118,7 @@ void view_live(const struct model *model, struct canvas *canvas)
         .answer = {told_draw, &live, {3, 8, 1}},
         .log = {below_draw, &live, {0, is_second_round(model) ? 3 : 0, 0}},
         .actions = &actions,
-        .bare = brief || (lessons_of(model)->present && !large && !told && !is_second_round(model)),
+        .bare = brief || (lessons_of(model)->present && !told && !is_second_round(model)),
         .leads = true};
     if (!told)
         form.answer =

@@ -4,7 +4,7 @@
 
 #include "lab/words/words.h"
 
-OWN_WORD(TO_THE_END, "to its end", "끝까지");
+OWN_WORD(TO_THE_END, "run to the end", "끝까지");
 OWN_WORD(TO_HOME, "done, back home", "마치고 처음 화면으로");
 OWN_WORD(LOCK_AND_PULL, "lock, then do it", "잠그고 실행");
 OWN_WORD(ADD_PERSON, "add a person", "사람 더하기");
@@ -128,7 +128,6 @@ OWN_WORD(SEE_MOMENT, "Enter shows that moment.", "Enter로 그때를 봅니다."
 OWN_WORD(HERE_FAILED, "Here it failed first. Look around; Enter goes back to change something.",
          "여기서 처음 어긋났습니다. 둘러보세요. Enter로 돌아가 하나를 바꿉니다.");
 OWN_WORD(CHEAPER, "There is a way with %s. See it? (v)", "더 싼 방법: %s. 볼까요? (v)");
-OWN_WORD(SOURCES, "measured:", "근거:");
 OWN_WORD(PAGE_OF, "%u/%u  more: Enter", "%u/%u  더 보기: Enter");
 OWN_WORD(MARKED, "marked", "표시");
 OWN_WORD(WRITE_MARKS, "mark the parts: a digit, or Space on the line",
