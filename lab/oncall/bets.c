@@ -63,7 +63,7 @@ bool bet_asks(struct oncall *oncall, const struct command *command)
     rules_kind(command, &text);
     bool bets = (oncall->pasted || !was_asked(oncall, kind)) && strcmp(kind, "silence") != 0 &&
                 oncall->bet_count < BETS_MAX;
-    unsigned graphs = bets ? graphs_unusual(oncall) : 0;
+    unsigned graphs = bets ? graphs_to_bet_on(oncall) : 0;
     if (!graphs && !oncall->pasted)
         return false;
     oncall->held = *command;

@@ -290,6 +290,8 @@ void credit_tickets_find(struct oncall *oncall); /* when the phone rings first *
 uint64_t graphs_fault_ns(const struct oncall *oncall); /* 0: the file marks none */
 /* A bit for each graph that is not as it was before the fault. */
 unsigned graphs_unusual(struct oncall *oncall);
+/* The same, but none when only a CPU differs: that does not show what users have lost. */
+unsigned graphs_to_bet_on(struct oncall *oncall);
 
 /* --- isolation.c: a machine that the player cut off comes back as it was ------------------------
  */

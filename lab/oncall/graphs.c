@@ -150,3 +150,14 @@ unsigned graphs_unusual(struct oncall *oncall)
         unusual |= (unsigned)!is_usual(oncall, &graphs[i]) << i;
     return unusual;
 }
+
+unsigned graphs_to_bet_on(struct oncall *oncall)
+{
+    struct oncall_graph graphs[ONCALL_GRAPHS];
+    uint32_t count = oncall_graphs(oncall, graphs);
+    unsigned unusual = graphs_unusual(oncall);
+    for (uint32_t i = 0; i < count; i++)
+        if (unusual >> i & 1 && !is_of_machine(&graphs[i]))
+            return unusual;
+    return 0;
+}

@@ -114,6 +114,19 @@ static void page_write(struct oncall *oncall, enum language language)
     printf("%s%s\n", written ? "" : ": ", written ? "" : strerror(errno));
 }
 
+static void night_share(struct oncall *oncall, enum language language)
+{
+    char name[ONCALL_FILE_BYTES], words[LINE_BYTES];
+    struct text text = TEXT(words);
+    struct error error = {0};
+    text_clear(&text);
+    if (oncall_share(oncall, name, &error))
+        snprintf(words, sizeof words, say(language, WORD_CALL_WRITTEN), name);
+    else
+        error_add(&text, &error, language);
+    printf("%s\n", words);
+}
+
 static bool begin_again(struct oncall *oncall, enum language language)
 {
     char line[LINE_BYTES];
@@ -146,12 +159,16 @@ bool plain_call_retro(struct oncall *oncall, const struct plain_player *player, 
     remarks_say(oncall);
     cause_say(oncall, language);
     for (;;) {
-        printf("\n%s\n", say(language, WORD_CALL_AFTERWARDS));
+        printf("\n%s\n%s\n", say(language, WORD_CALL_AFTERWARDS),
+               language == LANGUAGE_KO ? "share 이 밤을 되풀이하는 파일로 저장"
+                                       : "share writes this night as a file that repeats it");
         if (!plain_call_read("", line, sizeof line) || !line[0])
             return false;
         if (strcmp(line, "1") == 0)
             return begin_again(oncall, language);
         if (strcmp(line, "3") == 0)
             page_write(oncall, language);
+        if (strcmp(line, "share") == 0 || strcmp(line, "s") == 0)
+            night_share(oncall, language);
     }
 }
