@@ -94,8 +94,9 @@ void bet_place(struct oncall *oncall, const char *who, uint32_t graph)
     char words[300];
     if (!can_bet(oncall, graph)) {
         snprintf(words, sizeof words,
-                 call_in(oncall, "%s%sGraph %u has nothing to come back from: no bet on it",
-                         "%s%s%u번 그래프에는 돌아올 것이 없어서 예측할 수 없습니다"),
+                 call_in(oncall,
+                         "%s%sNo bet on graph %u: the question names those that are not normal",
+                         "%s%s%u번 그래프는 고를 수 없습니다. 질문에 나온 번호에서 고르세요"),
                  who, who[0] ? ": " : "", graph);
         call_say(oncall, ONCALL_REFUSED, words);
         return;

@@ -71,7 +71,7 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
         text_add(to, call_in(oncall, "Your way missed a goal", "달성하지 못한 목표가 있고"));
     print_add(to,
               call_in(oncall, ", and is number %u of %u by its cost.",
-                      ", 손실이 적은 순서로 %u번째입니다(모두 %u가지)."),
+                      ", 손실이 적은 순서로 %u위입니다(방법 %u가지)."),
               place + 1, count);
 }
 

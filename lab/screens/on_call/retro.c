@@ -162,7 +162,7 @@ static void write_meanwhile(const struct model *model, struct sheet *sheet)
                          "기다리는 동안: 어느 방법이 가장 손해일까요? 칠 뻔했던 것은 무엇인가요?"));
     for (uint32_t i = 0; i < incident->way_count; i++) {
         const char *words = incident->ways[i].words[model->language];
-        sheet_pair(sheet, 2, STYLE_ACTION, inside_print("%u", i + 1), 3,
+        sheet_pair(sheet, 2, STYLE_ACTION, inside_print("%u", i + 1), 5,
                    words ? words : incident->ways[i].name);
     }
 }
@@ -203,9 +203,12 @@ static void write_cause(const struct model *model, struct sheet *sheet)
         sheet_write(sheet, 0, STYLE_STRONG, model_say(model, oncall_opened[i].heading));
         sheet_part(sheet, &oncall_incident(on_call_of(model)->oncall)->text[model->language],
                    oncall_opened[i].part);
+        sheet_blank(sheet);
+        int line = sheet->line;
         if (i == 0)
             write_lines(model, sheet, STYLE_ACTION, oncall_credits_add);
-        sheet_blank(sheet);
+        if (sheet->line > line)
+            sheet_blank(sheet);
     }
 }
 

@@ -98,12 +98,12 @@ static void write_said(struct sheet *sheet, const struct model *model)
 /* --- the group -------------------------------------------------------------------------------- */
 
 /* Who does what in this minute; "": somebody plays alone. */
-static const char *roles_words(const struct model *model)
+static const char *roles_words(const struct model *model, const char *between)
 {
     const struct oncall *oncall = on_call_of(model)->oncall;
     const char *words = "";
     for (int role = 0; role < ONCALL_PEOPLE && *oncall_role_person(oncall, ONCALL_READS); role++)
-        words = inside_print("%s%s%s: %s", words, role ? "  |  " : "",
+        words = inside_print("%s%s%s: %s", words, role ? between : "",
                              oncall_role_person(oncall, (enum oncall_role)role),
                              oncall_role_words(oncall, (enum oncall_role)role));
     return words;
@@ -177,7 +177,8 @@ static void call_draw(struct canvas *canvas, const void *what)
     int monitor = canvas->large ? canvas->rows * 5 / 8 : canvas->rows > 20 ? 12 : 10;
     /* A small terminal has the question in place of the roles. */
     bool room = canvas->large || !question.words[0];
-    const struct phrase roles = {room ? roles_words(model) : "", STYLE_ACTION};
+    const struct phrase roles = {room ? roles_words(model, canvas->large ? "\n" : "  |  ") : "",
+                                 STYLE_ACTION};
     const struct phrase waiting = {waiting_words(model), STYLE_ACTION};
     if (canvas->large)
         monitor -= rows_of(&roles, canvas);
