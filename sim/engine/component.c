@@ -372,6 +372,7 @@ void component_exit(struct world *world, uint32_t id, uint64_t status)
 {
     stops(world, component_at(world, id));
     component_at(world, id)->up = 0;
+    component_at(world, id)->restart.exited = (uint16_t)(status + 1);
     trace(world, id, TRACE_EXITED, status, 0);
     restart_ended(world, id, status != 0);
 }

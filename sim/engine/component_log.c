@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#define LOG_BYTES  200
+#define LOG_BYTES  224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB */
 #define JOINED_NS  (10 * SECOND_NS)
 #define LOOKED_FOR 8u /* among so many lines is one looked for that comes again */
 

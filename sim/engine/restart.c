@@ -111,6 +111,7 @@ void restart_started(struct world *world, uint32_t id)
     restart->starts++;
     restart->started_ns = world->now_ns;
     restart->by_hand = restart->is_own = 0;
+    restart->exited = 0;
 }
 
 static uint64_t doubled(uint64_t last_ns, uint64_t first_ns, uint64_t most_ns)

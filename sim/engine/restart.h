@@ -78,7 +78,7 @@ struct restart {
     uint32_t count;
     uint8_t by_hand; /* it was told to stop */
     uint8_t is_own;  /* the start that is under way is a restart */
-    uint16_t unused;
+    uint16_t exited; /* how it ended last: its exit status + 1; 0 by a signal */
 };
 
 #define RESTART_EVENT 3 /* of the kind `world` */

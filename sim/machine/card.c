@@ -92,6 +92,14 @@ uint64_t card_done_ns(const struct world *world, uint32_t machine)
 
 /* --- what it says --------------------------------------------------------------------------- */
 
+uint64_t card_wait_ns(const struct world *world, uint32_t machine, enum card_line which)
+{
+    if (machine_at(world, machine)->card.lines == 0)
+        return 0;
+    uint64_t free_ns = line_at(world, machine, which)->free_ns;
+    return free_ns > world->now_ns ? free_ns - world->now_ns : 0;
+}
+
 struct card_use card_use(const struct world *world, uint32_t machine, enum card_line which)
 {
     if (machine_at(world, machine)->card.lines == 0)

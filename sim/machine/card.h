@@ -35,6 +35,9 @@ bool card_take(struct world *world, uint32_t machine, enum card_line which, uint
 /* When the line in has given all to the kernel. */
 uint64_t card_done_ns(const struct world *world, uint32_t machine);
 
+/* How long a packet that came now would wait for the line; 0 at a card without a limit. */
+uint64_t card_wait_ns(const struct world *world, uint32_t machine, enum card_line which);
+
 /* What only a card with a limit knows; all 0 for others. */
 struct card_use {
     uint64_t busy;   /* share of the last second with something to send, thousandths of a percent */

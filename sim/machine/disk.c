@@ -123,6 +123,13 @@ static void operation_start(struct world *world, uint32_t machine)
         alone_begin(world, machine);
     else
         disk->bytes_until_ns = world->now_ns + time_ns;
+    struct disk_tally *tally = disk_tally_now(world, machine);
+    struct disk_moves *moves = request->type == DISK_READ ? &tally->read : &tally->written;
+    moves->operations++;
+    moves->bytes += disk->operation_bytes;
+    moves->time_ns += time_ns;
+    tally->flushes +=
+        disk->operation_last && (request->type == DISK_FSYNC || request->type == DISK_NEIGHBOUR);
     request->begun = 1;
     disk->event = world_after(world, time_ns, machine, MACHINE_DISK_DUE, NULL);
 }

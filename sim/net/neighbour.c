@@ -25,26 +25,31 @@ enum neighbour_state {
 };
 
 /* If neither machine names a subnet, machines of one zone share one. */
-static bool same_subnet(const struct world *world, const struct way *way, bool *named)
+static bool same_subnet(const struct world *world, uint32_t from, uint32_t to, bool *named)
 {
-    const char *here = parameter_text(world, way->from, MACHINE_SUBNET);
-    const char *there = parameter_text(world, way->to, MACHINE_SUBNET);
+    const char *here = parameter_text(world, from, MACHINE_SUBNET);
+    const char *there = parameter_text(world, to, MACHINE_SUBNET);
     *named = here[0] != 0 || there[0] != 0;
     if (!*named) {
-        here = parameter_text(world, way->from, MACHINE_ZONE);
-        there = parameter_text(world, way->to, MACHINE_ZONE);
+        here = parameter_text(world, from, MACHINE_ZONE);
+        there = parameter_text(world, to, MACHINE_ZONE);
     }
     return strcmp(here, there) == 0;
 }
 
 /* A cut between machines that name no subnet is a firewall's: it lets ARP through. */
+bool neighbour_would_be_silent(const struct world *world, uint32_t from, uint32_t to, bool cut)
+{
+    bool dark = !component_at(world, to)->up;
+    bool named;
+    return (dark || cut) && same_subnet(world, from, to, &named) && (dark || named);
+}
+
 bool neighbour_is_silent(const struct world *world, uint32_t index, uint32_t back)
 {
     const struct way *way = way_at(world, index);
-    bool dark = !component_at(world, way->to)->up;
-    bool cut = way->cut != 0 || way_at(world, back)->cut != 0;
-    bool named;
-    return (dark || cut) && same_subnet(world, way, &named) && (dark || named);
+    return neighbour_would_be_silent(world, way->from, way->to,
+                                     way->cut != 0 || way_at(world, back)->cut != 0);
 }
 
 /* Linux neigh_rand_reach_time: half the base to three halves of it, so that not all machines ask at

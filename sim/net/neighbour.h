@@ -11,6 +11,8 @@
 
 /* True: the other end is in the same subnet and would not answer an ARP request. */
 bool neighbour_is_silent(const struct world *world, uint32_t way, uint32_t back);
+/* The same of two machines that need have no way yet; `cut`: one way at least. */
+bool neighbour_would_be_silent(const struct world *world, uint32_t from, uint32_t to, bool cut);
 
 /* A packet leaves by the way `index`; `back` is the way of answers.  When it waits for an address:
  * the time at which the kernel gives it up and connect() hears EHOSTUNREACH, if nobody answers

@@ -288,8 +288,7 @@ bool calls_wanted(const struct world *world, uint32_t id)
 
 /* --- whom it needs ---------------------------------------------------------------------------- */
 
-static uint32_t call_leads_to(const struct world *world, uint32_t id, const struct call *call,
-                              uint32_t i)
+uint32_t call_leads_to(const struct world *world, uint32_t id, const struct call *call, uint32_t i)
 {
     const char *via = parameter_text(world, id, SERVER_VIA);
     if (call->as.via && slots_are_asked(world, via))

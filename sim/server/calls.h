@@ -90,6 +90,7 @@ bool calls_wanted(const struct world *world, uint32_t id); /* by a request */
 bool call_writes(const struct call_settings *call);
 bool calls_write(const struct world *world, uint32_t id); /* to a part that keeps data */
 uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t i);
+uint32_t call_leads_to(const struct world *world, uint32_t id, const struct call *call, uint32_t i);
 void calls_depend(const struct world *world, uint32_t id, struct dependencies *on);
 uint16_t calls_next_need(const struct dependencies *on); /* after those that are listed */
 

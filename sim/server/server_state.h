@@ -168,6 +168,9 @@ struct server {
     uint64_t threads_busy;                     /* or loops */
     uint64_t queued;                           /* requests that wait for a thread or their loop */
     uint64_t accepted_before, requests_before; /* of earlier lives: stub_status counts this one */
+    struct last_answer {
+        uint64_t at_ns, took_ns, status; /* 0: there was none */
+    } last_answer;                       /* to a request for the usual page: curl is told of it */
     struct histogram latency;
     struct stream services;
     struct rows channels, jobs, audiences, kept, vehicles;

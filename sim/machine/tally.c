@@ -1,0 +1,35 @@
+/* What a disk did: in all, and in the last whole second. */
+#include "sim/machine/inside.h"
+
+/* As they stand once `second` has begun. */
+static void tallies_turn(struct disk_tallies *tallies, uint64_t second)
+{
+    if (second == tallies->second)
+        return;
+    tallies->at_second[1] = second == tallies->second + 1 ? tallies->at_second[0] : tallies->all;
+    tallies->at_second[0] = tallies->all;
+    tallies->second = second;
+}
+
+struct disk_tally *disk_tally_now(struct world *world, uint32_t machine)
+{
+    struct disk_tallies *tallies = &machine_at(world, machine)->disk.tallies;
+    tallies_turn(tallies, world->now_ns / SECOND_NS);
+    return &tallies->all;
+}
+
+static struct disk_moves moves_between(struct disk_moves from, struct disk_moves to)
+{
+    return (struct disk_moves){to.operations - from.operations, to.bytes - from.bytes,
+                               to.time_ns - from.time_ns};
+}
+
+struct disk_tally disk_last_second(const struct world *world, uint32_t machine)
+{
+    struct disk_tallies tallies = machine_at(world, machine)->disk.tallies;
+    tallies_turn(&tallies, world->now_ns / SECOND_NS);
+    const struct disk_tally *from = &tallies.at_second[1], *to = &tallies.at_second[0];
+    return (struct disk_tally){moves_between(from->read, to->read),
+                               moves_between(from->written, to->written),
+                               to->flushes - from->flushes};
+}
