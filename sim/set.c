@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/engine/need.h"
-#include "sim/machine_tools.h"
+#include "sim/tools/tools.h"
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
 #include "sim/net/sql.h"
@@ -159,15 +159,6 @@ bool act_remove(struct world *world, const struct command *command, struct text 
     return true;
 }
 
-/* A shell on the machine. */
-static bool machine_tell(struct world *world, uint32_t id, const struct command *words,
-                         struct text *answer, struct error *error)
-{
-    return store_tell_machine(world, id, words, answer) ||
-           machine_tools_tell(world, id, words, answer) ||
-           tcp_tell_machine(world, id, words, answer, error);
-}
-
 bool act_tell(struct world *world, const struct command *command, struct text *answer,
               struct error *error)
 {
@@ -180,7 +171,7 @@ bool act_tell(struct world *world, const struct command *command, struct text *a
     bool (*tell)(struct world *, uint32_t, const struct command *, struct text *, struct error *) =
         component_kind(world, id)->tell;
     if (component_at(world, id)->kind == KIND_MACHINE)
-        tell = machine_tell; /* it needs kinds that stand above the machine */
+        tell = tools_tell; /* it needs kinds that stand above the machine */
     if (!tell)
         return error_set(error, ERROR_NO_TELL, 1, command_word(command, 1), NULL, NULL, NULL);
     const struct component *told = component_at(world, id);

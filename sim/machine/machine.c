@@ -461,7 +461,9 @@ static const struct over_time over_time[] = {
     {NULL, {NULL, NULL}}};
 
 const struct kind machine_kind = {
-    .tells = "top|free -h|df -h|ls -l|dmesg|ip -s link|ss -s|ss -tan|nstat",
+    .tells = &machine_offers[1],
+    .tool = machine_tool,
+    .program = "shell", /* `help shell` lists its tools */
     .name = "machine",
     .role = ROLE_GROUND,
     .taken_by = "power-cut",

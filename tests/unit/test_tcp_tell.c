@@ -53,7 +53,7 @@ static void sockets_of_a_machine(void **unused)
          "TcpActiveOpens                  2                  0.0\n"
          "TcpInSegs                       7                  0.0\n"
          "TcpOutSegs                      10                 0.0\n");
-    assert_int_equal(plain_try(world, "tell app-1 netstat").id, ERROR_UNKNOWN_TOOL);
+    assert_int_equal(plain_try(world, "tell app-1 tcpdump").id, ERROR_UNKNOWN_TOOL);
     plain_close(world);
 }
 

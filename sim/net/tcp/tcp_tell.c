@@ -2,6 +2,8 @@
  * `tell MACHINE WORDS`: what ss(8), nstat(8) and sysctl(8) say of the machine's kernel, in their
  * own formats (iproute2 6.1 into a pipe, procps).
  */
+#include "sim/net/tcp/tcp_tell.h"
+
 #include <string.h>
 
 #include "sim/net/tcp/tcp_inside.h"
@@ -12,23 +14,8 @@
 
 /* --- rows of ss -tan -------------------------------------------------------------------- */
 
-enum ss_column {
-    SS_STATE,
-    SS_RECV,
-    SS_SEND,
-    SS_LOCAL,
-    SS_LOCAL_PORT,
-    SS_PEER,
-    SS_PEER_PORT,
-    SS_COLUMNS
-};
-
-struct ss_row {
-    char words[SS_COLUMNS][24];
-};
-
 static const struct ss_row ss_head = {
-    {"State", "Recv-Q", "Send-Q", "Local Address:", "Port", "Peer Address:", "Port"}};
+    {"State", "Recv-Q", "Send-Q", "Local Address:", "Port", "Peer Address:", "Port"}, 0};
 
 static void put_u64(char words[24], uint64_t number)
 {
@@ -55,6 +42,7 @@ static void put_words(char words[24], const char *from)
 static void row_of_listener(const struct world *world, uint32_t component, uint16_t port,
                             struct ss_row *row)
 {
+    row->owner = component;
     put_words(row->words[SS_STATE], "LISTEN");
     put_u64(row->words[SS_RECV], tcp_accept_queue(world, component));
     put_u64(row->words[SS_SEND], tcp_backlog(world, component));
@@ -70,6 +58,7 @@ static void row_of_end(const struct world *world, uint32_t index, unsigned e, st
     const struct tcp_end *end = &connection->ends[e];
     const struct tcp_end *peer = &connection->ends[1 - e];
     bool waits = end->state == TCP_TIME_WAIT;
+    row->owner = end->component;
     put_words(row->words[SS_STATE], wire_state_name(end->state));
     put_u64(row->words[SS_RECV], waits ? 0 : end->rcv_nxt - end->rcv_read);
     put_u64(row->words[SS_SEND],
@@ -94,8 +83,6 @@ static bool state_is(const struct ss_row *row, const char *filter)
     return text_same_key(filter, state);
 }
 
-typedef void row_taker(void *user, const struct ss_row *row);
-
 /* How many ports of this machine a component listens at. */
 static unsigned ports_open(const struct world *world, uint32_t component, uint32_t machine)
 {
@@ -118,7 +105,7 @@ static uint16_t port_open(const struct world *world, uint32_t component, unsigne
 }
 
 /* All sockets of a machine: who listens, then the connections in the order of their slots. */
-static void each_row(const struct world *world, uint32_t machine, const char *filter,
+void tcp_each_socket(const struct world *world, uint32_t machine, const char *filter,
                      row_taker *take, void *user)
 {
     struct ss_row row;
@@ -173,14 +160,14 @@ static void print(void *user, const struct ss_row *row)
     text_add_char(table->text, '\n');
 }
 
-static void ss_tan(const struct world *world, uint32_t machine, const char *filter,
-                   struct text *text)
+void tcp_ss_add(const struct world *world, uint32_t machine, const char *filter, bool states,
+                struct text *text)
 {
-    struct ss_table table = {.text = text, .first = filter == NULL ? SS_STATE : SS_RECV};
+    struct ss_table table = {.text = text, .first = states ? SS_STATE : SS_RECV};
     widen(&table, &ss_head);
-    each_row(world, machine, filter, widen, &table);
+    tcp_each_socket(world, machine, filter, widen, &table);
     print(&table, &ss_head);
-    each_row(world, machine, filter, print, &table);
+    tcp_each_socket(world, machine, filter, print, &table);
 }
 
 /* --- ss -s ------------------------------------------------------------------------------ */
@@ -222,7 +209,7 @@ static void summary_row(struct text *text, const char *name, uint64_t sockets)
     }
 }
 
-static void ss_summary(const struct world *world, uint32_t machine, struct text *text)
+void tcp_ss_summary_add(const struct world *world, uint32_t machine, struct text *text)
 {
     struct totals totals = {0};
     totals_of(world, machine, &totals);
@@ -248,7 +235,7 @@ static void ss_summary(const struct world *world, uint32_t machine, struct text 
 
 /* --- nstat ------------------------------------------------------------------------------ */
 
-static void nstat(const struct world *world, uint32_t machine, struct text *text)
+void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *text)
 {
     static const struct {
         const char *name;
@@ -283,28 +270,18 @@ static void nstat(const struct world *world, uint32_t machine, struct text *text
     }
 }
 
-/* --- words ------------------------------------------------------------------------------ */
+/* --- for who asks without a socket ------------------------------------------------------ */
 
-static bool words_are(const struct command *words, const char *a, const char *b)
+bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port)
 {
-    return words->count >= 2 && strcmp(command_word(words, 0), a) == 0 &&
-           strcmp(command_word(words, 1), b) == 0;
+    for (unsigned p = 0; p < ports_open(world, component, component_at(world, component)->machine);
+         p++)
+        if (port_open(world, component, p) == port)
+            return true;
+    return false;
 }
 
-bool tcp_tell_machine(struct world *world, uint32_t machine, const struct command *words,
-                      struct text *answer, struct error *error)
+bool tcp_accept_queue_is_full(const struct world *world, uint32_t component)
 {
-    if (words_are(words, "ss", "-tan") && words->count == 2) {
-        ss_tan(world, machine, NULL, answer);
-    } else if (words_are(words, "ss", "-tan") && words->count == 4 &&
-               strcmp(command_word(words, 2), "state") == 0) {
-        ss_tan(world, machine, command_word(words, 3), answer);
-    } else if (words_are(words, "ss", "-s") && words->count == 2) {
-        ss_summary(world, machine, answer);
-    } else if (words->count == 1 && strcmp(command_word(words, 0), "nstat") == 0) {
-        nstat(world, machine, answer);
-    } else {
-        return error_set(error, ERROR_UNKNOWN_TOOL, 0, command_word(words, 0), NULL, NULL, NULL);
-    }
-    return true;
+    return tcp_accept_queue(world, component) > tcp_backlog(world, component);
 }

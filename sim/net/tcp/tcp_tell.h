@@ -1,0 +1,37 @@
+/* The sockets of a machine, for its tools. */
+#ifndef SIM_NET_TCP_TCP_TELL_H
+#define SIM_NET_TCP_TCP_TELL_H
+
+#include "sim/engine/world.h"
+
+enum ss_column {
+    SS_STATE,
+    SS_RECV,
+    SS_SEND,
+    SS_LOCAL,
+    SS_LOCAL_PORT,
+    SS_PEER,
+    SS_PEER_PORT,
+    SS_COLUMNS
+};
+
+struct ss_row {
+    char words[SS_COLUMNS][24];
+    uint32_t owner; /* a component */
+};
+
+/* `filter`: a state as `ss state NAME` takes it, or NULL. */
+typedef void row_taker(void *user, const struct ss_row *row);
+void tcp_each_socket(const struct world *world, uint32_t machine, const char *filter,
+                     row_taker *take, void *user);
+
+/* What `ss -tan` (`states`: with that column), `ss -s` and `nstat` say. */
+void tcp_ss_add(const struct world *world, uint32_t machine, const char *filter, bool states,
+                struct text *text);
+void tcp_ss_summary_add(const struct world *world, uint32_t machine, struct text *text);
+void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *text);
+
+bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port);
+bool tcp_accept_queue_is_full(const struct world *world, uint32_t component); /* of who listens */
+
+#endif

@@ -1,0 +1,144 @@
+/*
+ * What an HTTP request would get now.  It is followed through balancers, servers and their calls
+ * by their state.  Where nothing is in its way it fares as the server's last request did, which
+ * knows of queues, pools and locks.
+ */
+#include "sim/tools/inside.h"
+
+#include "sim/balance/balancer_state.h"
+#include "sim/server/server_state.h"
+#include "sim/tools/redis.h"
+
+#define RECENT_NS (2 * SECOND_NS)
+#define HOPS_MOST 64u /* parts that one request visits: they may call each other in a circle */
+
+struct request {
+    struct probe *probe;
+    bool health;
+    unsigned hops;
+};
+
+static struct shell_answer ask(struct request *request, uint32_t from, uint32_t id);
+
+static uint64_t limit_ns(uint64_t setting_ns)
+{
+    return setting_ns != 0 ? setting_ns : TIME_NEVER;
+}
+
+/* To a part by its name; `to` becomes who answers there. */
+static enum probe_end reach(struct probe *probe, uint32_t from, uint32_t *to, uint64_t patience_ns)
+{
+    struct shell_host host;
+    if (*to == 0 ||
+        !probe_resolve(probe->world, from, component_at(probe->world, *to)->name, &host))
+        return PROBE_REFUSED;
+    return probe_connect(probe, from, &host, component_port(probe->world, *to), patience_ns, to);
+}
+
+/* True: who began to wait at `began_ns` gives up, and that is the time now. */
+static bool is_late(struct probe *probe, bool silent, uint64_t began_ns, uint64_t patience_ns)
+{
+    if (patience_ns == TIME_NEVER || (!silent && probe->took_ns - began_ns < patience_ns))
+        return false;
+    probe->took_ns = began_ns + patience_ns;
+    return true;
+}
+
+static uint32_t call_status(struct request *request, uint32_t id, const struct call *call)
+{
+    struct probe *probe = request->probe;
+    const struct world *world = probe->world;
+    uint32_t machine = component_at(world, id)->machine, to = call_leads_to(world, id, call, 0);
+    uint64_t began_ns = probe->took_ns, patience_ns = limit_ns(call->as.timeout_ns);
+    enum probe_end end = reach(probe, machine, &to, patience_ns);
+    uint32_t status = end == PROBE_TIMED_OUT ? 504 : 502;
+    if (end == PROBE_OPEN && to != 0 && call->as.op == SERVER_CALL_HTTP)
+        status = ask(request, machine, to).status;
+    else if (end == PROBE_OPEN && to != 0)
+        status = component_at(world, to)->paused                    ? STATUS_SILENT
+                 : redis_refuses(world, to, call_writes(&call->as)) ? 502
+                                                                    : 200;
+    if (is_late(probe, status == STATUS_SILENT, began_ns, patience_ns))
+        return 504;
+    return status == 200 || status == STATUS_SILENT || end != PROBE_OPEN ? status : 502;
+}
+
+static uint32_t server_status(struct request *request, uint32_t id)
+{
+    struct probe *probe = request->probe;
+    const struct world *world = probe->world;
+    const struct server *v = server_of(world, id);
+    const struct last_answer *last = &v->last_answer;
+    bool recent = last->status != 0 && world->now_ns - last->at_ns < RECENT_NS;
+    uint64_t began_ns = probe->took_ns;
+    if (v->heap.out || v->files_full ||
+        v->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS))
+        return STATUS_SILENT;
+    if (v->queued > 0 && v->queued >= parameter_get(world, id, SERVER_QUEUE))
+        return 503;
+    if (request->health)
+        return v->queued > 0 && !recent ? STATUS_SILENT : 200;
+    for (const struct call *call = v->calls + POOL_CALLS; call < v->calls + v->calls_end; call++) {
+        if (call->as.at_start || (call->as.cached && recent))
+            continue; /* whether the cache has it, the last request knows */
+        uint32_t status = call_status(request, id, call);
+        if (status != 200 && (!call->as.optional || status == STATUS_SILENT))
+            return status;
+    }
+    if (recent) {
+        probe->took_ns = began_ns + last->took_ns;
+        return (uint32_t)last->status;
+    }
+    probe->took_ns +=
+        parameter_get(world, id, SERVER_SERVICE) + parameter_get(world, id, SERVER_EXTERNAL);
+    return v->queued > 0 ? STATUS_SILENT : 200;
+}
+
+static struct shell_answer balancer_answer(struct request *request, uint32_t from, uint32_t id)
+{
+    struct probe *probe = request->probe;
+    const struct world *world = probe->world;
+    uint32_t machine = component_at(world, id)->machine, place = 0, to = 0;
+    struct front front = {.address = tcp_address(world, from)};
+    bool tcp = balancer_is_tcp(world, id), open = false;
+    for (uint64_t i = 0; !open && i <= parameter_get(world, id, BALANCER_RETRIES); i++) {
+        if (i == 0 || parameter_get(world, id, BALANCER_REDISPATCH))
+            place = backend_pick(world, id, &front, place);
+        if (place == 0)
+            break;
+        to = balancer_of(world, id)->backends[place - 1].component;
+        open = reach(probe, machine, &to,
+                     limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_CONNECT))) == PROBE_OPEN;
+    }
+    if (!open || to == 0) {
+        bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
+        return (struct shell_answer){tcp ? STATUS_CLOSED : nginx ? 502 : 503, id};
+    }
+    uint64_t began_ns = probe->took_ns;
+    struct shell_answer answer = ask(request, machine, to);
+    if (is_late(probe, answer.status == STATUS_SILENT, began_ns,
+                limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_SERVER))))
+        return (struct shell_answer){tcp ? STATUS_CLOSED : 504, id};
+    return answer.status == STATUS_CLOSED && !tcp ? (struct shell_answer){502, id} : answer;
+}
+
+static struct shell_answer ask(struct request *request, uint32_t from, uint32_t id)
+{
+    const struct component *part = component_at(request->probe->world, id);
+    uint64_t round_ns;
+    while (probe_echo(request->probe, from, part->machine, &round_ns) != PROBE_OPEN &&
+           request->hops++ < HOPS_MOST)
+        request->probe->took_ns += 200 * MS_NS; /* TCP_RTO_MIN */
+    request->probe->took_ns += round_ns;
+    if (part->paused || request->hops++ >= HOPS_MOST)
+        return (struct shell_answer){STATUS_SILENT, id};
+    if (part->kind == KIND_BALANCER)
+        return balancer_answer(request, from, id);
+    return (struct shell_answer){
+        part->kind == KIND_SERVER ? server_status(request, id) : STATUS_CLOSED, id};
+}
+
+struct shell_answer probe_request(struct probe *probe, uint32_t from, uint32_t id, bool health)
+{
+    return ask(&(struct request){probe, health, 0}, from, id);
+}
