@@ -30,6 +30,7 @@
 #include "lab/term/loop.h"
 #include "lab/term/screen.h"
 #include "lab/view/view.h"
+#include "lab/app/for_chat.h"
 
 #define FRAME_WORK_NS (20 * MS_NS) /* of a frame's 33 ms: keys never wait longer */
 
@@ -206,6 +207,7 @@ static void on_draw(void *user)
     if (app->model.clear)
         screen_redraw();
     app->model.clear = false;
+    host_mouse(for_chat_is_shown(&app->model));
     screen_show(&app->canvas);
 }
 
@@ -304,7 +306,8 @@ static bool open_first(struct model *model, const struct lab_options *options,
                        const struct address *address, bool language_told)
 {
     bool home = !options->on_call &&
-                (address ? !address->run && !address->name[0] && !address->embed : !options->file);
+                (address ? !address->run && !address->meets && !address->name[0] && !address->embed
+                         : !options->file);
     model->slices = !options->plain;
     if (home && !language_told && !options->plain)
         home_ask_language(model);

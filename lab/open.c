@@ -12,6 +12,8 @@
 #include "lab/screens.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/on_call/on_call.h"
+#include "lab/screens/lesson/meeting/guest.h"
+#include "lab/version.h"
 
 static bool open_lesson(struct model *model, const char *folder)
 {
@@ -36,7 +38,8 @@ char *open_path_of(const char *word)
     struct address address;
     if (address_is(word)) {
         address_read(word, &address);
-        return address.run || address.embed ? NULL : address_place(&address, &shelf);
+        return address.run || address.embed || address.meets ? NULL
+                                                             : address_place(&address, &shelf);
     }
     char *path = place_is_path(word) || strchr(word, '/') ? NULL : places_look_up(word, &shelf);
     if (!path && !(path = strdup(word)))
@@ -113,6 +116,19 @@ static bool open_embedded(struct model *model, const struct address *address)
     return model->session != NULL;
 }
 
+static void say_version(struct model *model, const struct address *address)
+{
+    struct text words = TEXT(model->message);
+    if (!address->version[0] || strcmp(address->version, OUTAGE_VERSION) == 0)
+        return;
+    text_clear(&words);
+    text_add_template(
+        &words,
+        model_in(model, "The link is of version {0}, this lab is {1}: your line will not be taken.",
+                 "링크는 버전 {0}, 여기는 {1}입니다. 여기서 만든 줄은 받아 주지 않습니다."),
+        (const char *const[4]){address->version, OUTAGE_VERSION});
+}
+
 bool open_address(struct model *model, const struct address *address)
 {
     enum shelf shelf;
@@ -125,8 +141,13 @@ bool open_address(struct model *model, const struct address *address)
         return opened;
     }
     char *path = address_place(address, &shelf);
-    bool opened = path ? open_path(model, path) : !address->name[0];
-    if (!path && !opened)
+    bool opened = address->meets           ? invited_open(model, address->lessons)
+                  : !path                  ? !address->name[0]
+                  : shelf == SHELF_ON_CALL ? on_call_open_night(model, path, address->seed)
+                                           : open_path(model, path);
+    if (opened)
+        say_version(model, address);
+    else if (!path && !address->meets)
         say_unknown(model, address->name);
     free(path);
     return opened;

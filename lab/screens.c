@@ -2,6 +2,7 @@
 #include "lab/screens.h"
 
 #include "lab/screens/lesson/check_cut.h"
+#include "lab/screens/lesson/meeting/guest.h"
 
 /* Home is the first.  Enter on a part opens the first screen that is made for it, so `part`, which
  * takes any, comes after the others.  Keys that screens offer elsewhere are listed in this order.
@@ -19,7 +20,7 @@ const struct screen *const screens[] = {
     /* a lesson */
     &plug_screen, &brief_screen, &try_screen, &predict_screen, &watch_screen, &explain_screen,
     &vary_screen, &work_screen, &ours_screen, &review_screen, &meeting_screen, &sentence_screen,
-    &closed_screen,
+    &closed_screen, &guest_screen,
     /* inside a part */
     &room_screen, &queue_screen, &partitions_screen, &served_screen, &server_screen, &part_screen,
     /* in a frame of another page */

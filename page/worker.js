@@ -5,6 +5,7 @@
 //           hangUp                                            the lab keeps an unsaved world, and ends
 //           read {id, path}   list {id, path}                 also after the exit
 // From it:  loading {done, of}   screen {text}   out {text}   err {text}   link {url}   download {name, bytes}
+//           copy {text}                                       for the clipboard
 //           changed                                           something below HOME was written
 //           unsaved {unsaved}                                 after each key: a world was changed and not saved
 //           reply {id, bytes}                                 null: there is no such file
@@ -107,6 +108,8 @@ const worker = {
   show: (text) => postMessage({ type: 'screen', text }),
   /** @param {string} url */
   link: (url) => postMessage({ type: 'link', url }),
+  /** @param {string} text */
+  copy: (text) => postMessage({ type: 'copy', text }),
   /** @param {string} path */
   download(path) {
     const bytes = read(path);

@@ -18,10 +18,10 @@ static const char *const titles[2][2] = {[LINK] = {"The link for the chat", "채
 
 const char *for_chat_copied(const struct model *model)
 {
-    return host_is_page() ? model_in(model, "Paste it into the chat.", "채팅창에 붙여 넣으세요.")
-                          : model_in(model,
-                                     "It is copied if your terminal allows that. Else select it.",
-                                     "터미널이 허용하면 복사됩니다. 안 되면 마우스로 선택하세요.");
+    return host_is_page()
+               ? model_in(model, "Paste it into the chat.", "채팅창에 붙여 넣으세요.")
+               : model_in(model, "It is copied if your terminal allows that. Else select it.",
+                          "터미널이 허용하면 복사됩니다. 안 되면 마우스로 선택하세요.");
 }
 
 static void row_add(void *user, const char *row)

@@ -8,6 +8,7 @@
 #include "lab/app/screens.h"
 #include "lab/app/task.h"
 #include "lab/session/link.h"
+#include "lab/app/for_chat.h"
 
 bool linked_open(struct model *model, const struct address *address)
 {
@@ -82,6 +83,8 @@ void linked_follow(struct model *model)
 
 const char *linked_in_answer(const struct model *model)
 {
+    if (for_chat_link_shown(model))
+        return for_chat_link_shown(model);
     const char *link = strstr(model->answer, "#run=");
     if (!link || strncmp(model->last_command, "share", 5) != 0)
         return NULL;

@@ -7,6 +7,7 @@
 #include "lab/oncall/group.h"
 #include "lab/oncall/retro.h"
 #include "lab/words/words.h"
+#include "lab/oncall/nights.h"
 #include "sim/reach.h"
 
 #define LINE_MAX_BYTES 1024
@@ -228,6 +229,7 @@ struct oncall {
 
     struct lost_then lost[LOSSES_SEEN];
     uint32_t lost_count;
+    struct nights nights;
     char tickets[TICKETS_MAX][NAME_BYTES]; /* that were open before the fault */
     uint32_t ticket_count;
 };

@@ -178,6 +178,7 @@ void oncall_markdown(struct oncall *oncall, struct text *to)
     }
     if (!retro_is_open(oncall))
         return;
+    nights_markdown(oncall, to);
     ways_add(oncall, to);
     list_add(oncall, to, oncall_remarks_add);
     part_add(oncall, to, INCIDENT_CAUSE, WORD_CALL_CAUSE);

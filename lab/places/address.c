@@ -1,6 +1,8 @@
 /* Reads an address.  See address.h. */
 #include "lab/places/address.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -53,6 +55,16 @@ static void part_read(const char *at, const char *end, struct address *address)
     if (ko || strcmp(words, "lang=en") == 0) {
         address->language = ko ? LANGUAGE_KO : LANGUAGE_EN;
         address->language_told = true;
+    } else if (strncmp(words, "meeting=", 8) == 0) {
+        address->meets = true;
+        snprintf(address->lessons, sizeof address->lessons, "%s", words + 8);
+    } else if (strncmp(words, "v=", 2) == 0) {
+        int digits = (int)strspn(words + 2, "0123456789.");
+        digits -= digits && words[1 + digits] == '.'; /* a sentence ends behind the link */
+        snprintf(address->version, sizeof address->version, "%.*s", digits < 20 ? digits : 20,
+                 words + 2);
+    } else if (strncmp(words, "seed=", 5) == 0) {
+        address->seed = strtoull(words + 5, NULL, 10);
     } else if (strcmp(words, "embed") == 0) {
         address->embed = true;
     } else if (!address->name[0] && !strchr(words, '=')) {

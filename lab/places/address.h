@@ -13,6 +13,10 @@ struct address {
     char name[ADDRESS_NAME_BYTES]; /* without percent signs, in small letters; "" none */
     const char *run;               /* its letters, within the word that was read; NULL none */
     size_t run_bytes;
+    bool meets;                       /* `meeting=`: a guest opens ... */
+    char lessons[ADDRESS_NAME_BYTES]; /* ... these, with commas */
+    char version[24];                 /* `v=` of the lab that made it; "" not told */
+    uint64_t seed;                    /* `seed=` of an incident; 0: its own */
     bool embed;
     bool language_told;
     enum language language;

@@ -172,24 +172,26 @@ bool link_line_fits(const struct link_line *line, enum line_kind kind, const cha
                     "{0}: 줄이 잘렸거나 바뀌었습니다. 끝까지 다시 복사하세요."},
         [VERSION] = {"{0}: the line is of version {1}, this lab is {2}. Numbers may differ.",
                      "{0}: 버전 {1}의 줄입니다. 여기는 버전 {2}입니다. 숫자가 다를 수 있습니다."},
-        [SUBJECT] = {"{0}: the line is of {1}, not of {2}.",
-                     "{0}: {2} 줄이 아니라 {1} 줄입니다."},
+        [SUBJECT] = {"{0}: the line is of {1}, not of {2}.", "{0}: {2} 줄이 아니라 {1} 줄입니다."},
         [SEED] = {"{0}: the line has seed {1}, this run has {2}. It is another run.",
                   "{0}: seed가 {1}인 줄입니다. 여기는 seed {2}입니다. 다른 실행입니다."}};
     char seeds[2][24];
-    int wrong = !line->whole                                 ? BROKEN
-                : strcmp(line->version, OUTAGE_VERSION) != 0 ? VERSION
-                : line->kind != kind || strcmp(line->subject, subject) != 0        ? SUBJECT
-                : line->seed != seed                         ? SEED
-                                                             : FITS;
+    int wrong = !line->whole                                                ? BROKEN
+                : strcmp(line->version, OUTAGE_VERSION) != 0                ? VERSION
+                : line->kind != kind || strcmp(line->subject, subject) != 0 ? SUBJECT
+                : line->seed != seed                                        ? SEED
+                                                                            : FITS;
     if (wrong == FITS)
         return true;
     snprintf(seeds[0], sizeof seeds[0], "%llu", (unsigned long long)line->seed);
     snprintf(seeds[1], sizeof seeds[1], "%llu", (unsigned long long)seed);
-    const char *const arguments[4] = {
-        line->name[0] ? line->name : "?",
-        wrong == SEED ? seeds[0] : wrong == VERSION ? line->version : line->subject,
-        wrong == SEED ? seeds[1] : wrong == VERSION ? OUTAGE_VERSION : subject};
+    const char *const arguments[4] = {line->name[0] ? line->name : "?",
+                                      wrong == SEED      ? seeds[0]
+                                      : wrong == VERSION ? line->version
+                                                         : line->subject,
+                                      wrong == SEED      ? seeds[1]
+                                      : wrong == VERSION ? OUTAGE_VERSION
+                                                         : subject};
     text_add(why, why->used ? " " : "");
     text_add_template(why, words[wrong][language == LANGUAGE_KO], arguments);
     return false;

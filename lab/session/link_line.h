@@ -31,7 +31,8 @@ struct link_line {
 
 /* With this lab's version.  A bar or a control character in a cell becomes a blank. */
 void link_line_add(struct text *to, const struct link_line *line, enum language language);
-/* The next line from *at on, which moves behind it.  Returns where it begins; NULL: none is left. */
+/* The next line from *at on, which moves behind it.  Returns where it begins; NULL: none is left.
+ */
 const char *link_line_next(const char **at, struct link_line *line);
 /* Is it a whole line of this version, kind, subject and seed?  Else adds the sentence that says
  * what is otherwise. */

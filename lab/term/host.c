@@ -1,6 +1,8 @@
 /* A terminal has no address, and its user reaches the files.  See host.h. */
 #include "lab/term/host.h"
 
+#include "lab/term/screen_host.h"
+
 bool host_is_page(void)
 {
     return false;
@@ -19,4 +21,14 @@ void host_file_written(const char *path)
 void host_unsaved(bool unsaved)
 {
     (void)unsaved;
+}
+
+void host_copy(const char *text)
+{
+    screen_copy(text);
+}
+
+void host_mouse(bool selects)
+{
+    screen_lend_mouse(selects);
 }

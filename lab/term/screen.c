@@ -1,6 +1,7 @@
 /* The terminal through ncurses, the only file that knows it: an own grid, and only what changed is
  * added. */
 #include "lab/term/screen.h"
+#include "lab/term/screen_host.h"
 
 #include <curses.h>
 #include <errno.h>
@@ -27,7 +28,7 @@ static struct {
     FILE *input, *output;
     struct termios before;
     struct canvas shown; /* what the terminal shows */
-    bool send_all, ascii, suspended, mouse;
+    bool send_all, ascii, suspended, mouse, lent;
     uint32_t wide;    /* signs that are not one cell wide here, as in grapheme_signs */
     char typed[4096]; /* while the terminal was asked; from typed_from on not read yet */
     size_t typed_count, typed_from;
@@ -93,7 +94,7 @@ static const char *mouse_reports(bool on)
 static void ask_for_reports(bool on)
 {
     fputs(paste_marks(on), screen.output);
-    fputs(mouse_reports(on), screen.output);
+    fputs(mouse_reports(on && !screen.lent), screen.output);
     fflush(screen.output);
 }
 
@@ -278,6 +279,32 @@ void screen_close(void)
 bool screen_is_ascii(void)
 {
     return screen.ascii;
+}
+
+void screen_lend_mouse(bool lent)
+{
+    if (!screen.output || lent == screen.lent)
+        return;
+    screen.lent = lent;
+    fputs(mouse_reports(!lent), screen.output);
+    fflush(screen.output);
+}
+
+void screen_copy(const char *text)
+{
+    static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    if (!screen.output)
+        return;
+    fputs("\033]52;c;", screen.output);
+    for (size_t at = 0, bytes = strlen(text); at < bytes; at += 3) {
+        unsigned three = 0;
+        for (size_t i = 0; i < 3; i++)
+            three = three << 8 | (at + i < bytes ? (unsigned char)text[at + i] : 0u);
+        for (size_t i = 0; i < 4; i++)
+            putc(at + i <= bytes ? base64[three >> (18 - 6 * i) & 63] : '=', screen.output);
+    }
+    fputs("\a", screen.output);
+    fflush(screen.output);
 }
 
 bool screen_has_mouse(void)

@@ -1,7 +1,7 @@
 // The lab on the screen: starts it for an address or a file, stores what it writes, says how it ended.
 import {freePath, Home, same} from './home.js';
 import {followField, takeKeys} from './keyboard.js';
-import {dialog, download, element, hideLoading, offerLink, showLoading, showNotice, showWarning} from './notice.js';
+import {copyText, dialog, download, element, hideLoading, offerLink, showLoading, showNotice, showWarning} from './notice.js';
 import {HOME, Program} from './program.js';
 import {rowText, terminal, useKoreanFont, useWebgl} from './terminal.js';
 import {chooseLanguage, language, languageOfKeyLine, say} from './words.js';
@@ -118,6 +118,8 @@ function onNews(news) {
     if (lab) lab.unsaved = news.unsaved;
   } else if (news.type === 'download') {
     download(news.name, news.bytes);
+  } else if (news.type === 'copy') {
+    copyText(news.text);
   } else if (news.type === 'link') {
     history.replaceState(null, '', new URL(news.url, location.href).hash);
     offerLink(location.href);

@@ -15,7 +15,7 @@ export const HOME = '/home/lab';
 /**
  * @typedef {{type: 'loading', done: number, of: number} | {type: 'screen', text: string} |
  *   {type: 'link', url: string} | {type: 'download', name: string, bytes: Uint8Array} |
- *   {type: 'changed'} | {type: 'unsaved', unsaved: boolean}} News
+ *   {type: 'copy', text: string} | {type: 'changed'} | {type: 'unsaved', unsaved: boolean}} News
  * @typedef {News | {type: 'out', text: string} | {type: 'err', text: string} |
  *   {type: 'reply', id: number, files?: Files} | {type: 'exit', status: number}} Message
  */

@@ -13,6 +13,9 @@ mergeInto(LibraryManager.library, {
   worker_link: function (url) {
     Module.worker.link(UTF8ToString(url >>> 0));
   },
+  worker_copy: function (text) {
+    Module.worker.copy(UTF8ToString(text >>> 0));
+  },
   worker_download: function (path) {
     Module.worker.download(UTF8ToString(path >>> 0));
   },

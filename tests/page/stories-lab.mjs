@@ -51,6 +51,42 @@ export default {
     await other.shows('00:08.0');
   },
 
+  async 'a guest guesses, and the line fills a field of the meeting'({open, profile}) {
+    const allowed = {permissions: ['clipboard-read', 'clipboard-write']};
+    const copied = (tab, words) => until(async () => {
+      const text = await tab.page.evaluate(() => navigator.clipboard.readText());
+      return text.includes(words) && text;
+    }, () => `${words} was not copied`);
+    const host = await open('', await profile(allowed));
+    await host.shows(AT_HOME);
+    await host.press('g', 'Who is there');
+    await host.press('u', '#meeting=');
+    const guest = await open(new URL(await copied(host, '#meeting=')).hash, await profile(allowed));
+    await guest.shows('What is your name?');
+    await guest.page.keyboard.type('A');
+    await guest.press('Enter', 'Enter lock');
+    await guest.page.keyboard.type('40000');
+    await guest.press('Enter', 'c copy');
+    await guest.press('c');
+    const line = await copied(guest, 'outage guess | A | 01-plug |');
+    await host.press('Escape', 'Who is there');
+    await host.press('Enter', 'skip to guess');
+    await host.press('3', 'Enter lock');
+    await host.page.evaluate((text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      document.querySelector('textarea').dispatchEvent(new ClipboardEvent('paste', {clipboardData}));
+    }, `[Phone] [3:25 PM] ${line}`);
+    await host.shows('40,000');
+  },
+
+  async 'a brief opens by its address'({open}) {
+    const tab = await open('#shop-sessions');
+    await tab.shows(/session/i);
+    await tab.shows(/y check|Enter /);
+    assert.doesNotMatch(await tab.shows(/\S/), new RegExp(`${AT_HOME}|has the address`));
+  },
+
   async 'a changed address opens anew: an incident, a lesson by number, a meeting'({open}) {
     const tab = await open('#error-pages');
     await tab.shows('Tab next role');

@@ -12,6 +12,7 @@
 #include "lab/screens/lesson/prose_words.h"
 #include "lab/screens/lesson/save.h"
 #include "lab/screens/lesson/words.h"
+#include "lab/screens/lesson/meeting/guest.h"
 
 static void press_watch_it(struct model *model)
 {
@@ -52,6 +53,8 @@ static void press_mark_down(struct model *model)
 
 static void press_not_yet(struct model *model)
 {
+    if (invited_left(model))
+        return;
     model->asking = FIELD_NONE;
     model->message[0] = 0;
     if (model->screen == PLACE_PREDICT && flow_of(model)->act)

@@ -10,6 +10,7 @@
 #include "lab/screens/lesson/save.h"
 #include "lab/lesson/run.h"
 #include "lab/screens/lesson/words.h"
+#include "lab/screens/lesson/meeting/guest.h"
 
 static uint32_t questions(const struct model *model)
 {
@@ -322,6 +323,8 @@ void flow_lock(struct model *model)
         return;
     }
     model->message[0] = 0;
+    if (!left && invited_locked(model))
+        return;
     guess->locked = !left;
     if (!left)
         save_guess(model, flow->person);

@@ -78,10 +78,15 @@ void on_call_close(struct model *model)
 
 bool on_call_open(struct model *model, const char *name)
 {
+    return on_call_open_night(model, name, 0);
+}
+
+bool on_call_open_night(struct model *model, const char *name, uint64_t seed)
+{
     char why[sizeof model->message];
     struct text text = TEXT(why);
     struct error error = {0};
-    const struct oncall_options options = {.language = model->language};
+    const struct oncall_options options = {.language = model->language, .seed = seed};
     text_clear(&text);
     struct incident *incident = oncall_find(name, model->language, &text);
     if (!incident) {

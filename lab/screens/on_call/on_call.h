@@ -15,6 +15,7 @@ bool on_call_open_at(struct model *model, uint32_t at); /* of the list; false: i
 void on_call_again(struct model *model, int64_t failed);
 /* The names of the last meeting, unless a group is known. */
 void on_call_group_find(struct model *model);
+bool on_call_open_night(struct model *model, const char *name, uint64_t seed); /* 0: its own */
 void on_call_list(struct model *model);  /* shows the incidents */
 void on_call_close(struct model *model); /* ends the open call; nothing of it is kept */
 void on_call_step(struct model *model, int by);

@@ -11,6 +11,7 @@
 #include "lab/view/picture.h"
 #include "lab/view/sheet.h"
 #include "lab/screens/on_call/screen.h"
+#include "lab/screens/on_call/nights.h"
 
 #define MOMENTS_MOST 256
 #define WAYS_MOST    32
@@ -182,6 +183,8 @@ static void write_ways(const struct model *model, struct sheet *sheet)
     }
     uint32_t count = oncall_ways(oncall, ways, WAYS_MOST);
     write_bet(model, sheet);
+    if (nights_write(model, sheet))
+        sheet_blank(sheet);
     write_heading(model, sheet);
     for (uint32_t i = 0; i < count; i++)
         write_way(model, sheet, &ways[i]);

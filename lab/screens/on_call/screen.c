@@ -9,6 +9,7 @@
 #include "lab/app/prompt.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/screens/on_call/words.h"
+#include "lab/screens/on_call/nights.h"
 
 /* --- the list and the phone ------------------------------------------------------------------- */
 
@@ -389,6 +390,7 @@ static const struct action phone_keys[] = {
      .call = press_call_take,
      .useful = is_ringing},
     {"Tab", ON_LINE, {"next role", "역할 바꾸기"}, .call = press_call_role},
+    {.also = night_link_keys},
     {.also = leave_keys},
     {.also = list_keys},
     {.also = page_keys},
@@ -425,6 +427,7 @@ static const struct action retro_keys[] = {
      .act = press_call_write,
      .useful = is_counted},
     {"s", ON_LINE, {"share", "공유"}, .act = press_call_share, .useful = is_counted},
+    {.also = night_line_keys},
     {.also = leave_keys},
     {.also = list_keys},
     {.also = page_keys},
@@ -437,4 +440,5 @@ const struct screen retro_screen = {.name = "retro",
                                     .back = TO_HOME,
                                     .draw = view_retro,
                                     .keys = retro_keys,
+                                    .chat = &night_reader,
                                     .step = scroll_step};

@@ -22,3 +22,14 @@ void host_unsaved(bool unsaved)
 {
     worker_unsaved(unsaved);
 }
+
+void host_copy(const char *text)
+{
+    worker_copy(text);
+}
+
+/* A click on the key line copies. */
+void host_mouse(bool selects)
+{
+    (void)selects;
+}

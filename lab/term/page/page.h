@@ -13,6 +13,7 @@ void worker_timer(enum page_timer timer, unsigned every_ms); /* begins anew; 0: 
 void worker_drop_keys(void); /* those that wait for the lab come as `dropped` */
 void worker_show(const char *text, size_t bytes);
 void worker_link(const char *url);
+void worker_copy(const char *text);
 void worker_download(const char *path);
 void worker_unsaved(bool unsaved);
 void worker_exit(int status);

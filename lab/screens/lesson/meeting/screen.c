@@ -5,6 +5,7 @@
 #include "lab/app/keys.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/words.h"
+#include "lab/screens/lesson/meeting/guest.h"
 
 static void press_tick(struct model *model)
 {
@@ -83,6 +84,7 @@ const struct action note_keys[] = {{"Ctrl-N",
                                     {"note it", "회고에 담기"},
                                     .call = notes_open,
                                     .here = meeting_is_half_done},
+                                   {.also = meeting_link_keys},
                                    {0}};
 const struct action other_person_keys[] = {
     {"Tab", ON_LINE, {"next person", "다음 사람"}, .call = meeting_other, .here = is_on}, {0}};
