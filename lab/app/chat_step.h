@@ -59,5 +59,8 @@ const struct chat_reader *chat_step_reader(const struct model *model); /* NULL: 
 bool chat_step_begin(struct model *model, const char *bytes, size_t count);
 const struct chat_step *chat_step_of(const struct model *model); /* while OVERLAY_CHAT is shown */
 bool chat_step_key(struct model *model, const struct key *key);  /* false: it may scroll */
+/* Within `take`: from now on this name of the chat is that person; "" ignores it. */
+void chat_step_remember(struct model *model, const char *name, const char *person);
+bool chat_step_remembers(const struct model *model, const char *name);
 
 #endif

@@ -3,12 +3,23 @@
 
 #include <string.h>
 
+#include "lab/app/chat_step.h"
 #include "lab/app/prompt.h"
 #include "lab/app/task.h"
 
 void paste_begin(struct model *model)
 {
     struct paste *paste = &model->paste;
+    if (paste->reader)
+        paste_drop(model);
+    if (paste->used == 0 && chat_step_reader(model)) {
+        model->overlay = OVERLAY_NONE;
+        paste->reader = chat_step_reader(model);
+        paste->into = model->asking;
+        return;
+    }
+    if (task_is_on(model))
+        return;
     if (paste->used == 0) /* else it goes on where the one before waits */
         paste->into = model->overlay == OVERLAY_NONE ? model->asking : FIELD_NONE;
     if (paste->into == FIELD_NONE && model->session)
@@ -19,12 +30,19 @@ void paste_drop(struct model *model)
 {
     model->paste.used = 0;
     model->paste.into = FIELD_NONE;
+    model->paste.reader = NULL;
 }
 
 static void leave_out_rest(struct model *model)
 {
+    if (model->paste.reader)
+        model_tell(model,
+                   model_in(model, "That is more than %d KiB. Copy only the last lines.",
+                            "%d KiB가 넘습니다. 마지막 몇 줄만 복사하세요."),
+                   PASTE_BYTES / 1024);
+    else
+        model_tell(model, "%s", model_say(model, WORD_PASTE_TOO_LONG));
     paste_drop(model);
-    model_tell(model, "%s", model_say(model, WORD_PASTE_TOO_LONG));
 }
 
 bool paste_line(struct model *model, const struct key *key)
@@ -35,7 +53,7 @@ bool paste_line(struct model *model, const struct key *key)
                        : key->code == KEY_CODE_TEXT ? key->utf8
                                                     : "";
     size_t bytes = strlen(text);
-    if (paste->into != FIELD_COMMAND)
+    if (paste->into != FIELD_COMMAND && !paste->reader)
         return false;
     if (paste->used + bytes > sizeof paste->lines) {
         leave_out_rest(model);
@@ -72,7 +90,8 @@ static bool take_line(struct model *model)
  * count on it.  So they are when a line asks for a guess. */
 void paste_go_on(struct model *model)
 {
-    while (model->paste.used && !model->drive.rushing && !task_is_on(model)) {
+    while (model->paste.used && !model->paste.reader && !model->drive.rushing &&
+           !task_is_on(model)) {
         if (model->asking == FIELD_NONE && model->paste.lines[0] != '\n') {
             model->overlay = OVERLAY_NONE;
             prompt_open(model, "");

@@ -1,6 +1,7 @@
 /*
  * Text that was pasted: at the prompt it is carried out line by line, in a text field it is text,
- * elsewhere it is nothing.  Never is it a row of keys.
+ * where a chat is read it is gathered for that (chat_step.h), elsewhere it is nothing.  Never is it
+ * a row of keys.
  */
 #ifndef LAB_APP_PASTE_H
 #define LAB_APP_PASTE_H

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lab/app/chat_step.h"
 #include "lab/app/drive.h"
 #include "lab/app/idle.h"
 #include "lab/app/paste.h"
@@ -28,6 +29,8 @@ static bool overlay_key(struct model *model, const struct key *key)
 {
     if (model->overlay == OVERLAY_NONE)
         return false;
+    if (model->overlay == OVERLAY_CHAT && chat_step_key(model, key))
+        return true;
     uint32_t most = model->scroll_most, *at = &model->scroll;
     uint32_t by = key->code == KEY_CODE_PAGE_DOWN || key->code == KEY_CODE_PAGE_UP ? 10 : 1;
     char letter = key->code == KEY_CODE_TEXT && !key->syllable ? (char)key->letter : 0;
@@ -65,10 +68,6 @@ static void paste(struct model *model, const struct key *key)
     static const struct key blank = {
         .code = KEY_CODE_TEXT, .letter = ' ', .utf8 = " ", .pasted = true};
     struct field *field = open_field(model);
-    if (key->code == KEY_CODE_PASTE) {
-        paste_begin(model);
-        return;
-    }
     if (update_is_too_small(model) || paste_line(model, key) || !field ||
         model->paste.into != model->asking)
         return;
@@ -76,6 +75,36 @@ static void paste(struct model *model, const struct key *key)
         key = &blank;
     if (key->code == KEY_CODE_TEXT)
         type(model, field, key);
+}
+
+static void paste_again(void *user, const struct key *key)
+{
+    paste(user, key);
+}
+
+/* What was gathered is a chat, or else text for the field after all. */
+static void paste_end(struct model *model)
+{
+    char text[PASTE_BYTES];
+    size_t bytes = model->paste.used;
+    bool reads = model->paste.reader == chat_step_reader(model) && !update_is_too_small(model);
+    memcpy(text, model->paste.lines, bytes);
+    model->paste.used = 0;
+    model->paste.reader = NULL;
+    if (reads && !chat_step_begin(model, text, bytes))
+        keys_feed(&(struct keys){.pasting = true}, text, bytes, paste_again, model);
+}
+
+static void pasted(struct model *model, const struct key *key)
+{
+    if (key->code == KEY_CODE_PASTE)
+        paste_begin(model);
+    else if (model->paste.reader && key->code == KEY_CODE_PASTE_END)
+        paste_end(model);
+    else if (model->paste.reader || task_is_on(model))
+        paste_line(model, key);
+    else
+        paste(model, key);
 }
 
 static void act(struct model *model, const struct key *key)
@@ -106,9 +135,7 @@ static void act(struct model *model, const struct key *key)
 static void key_meanwhile(struct model *model, const struct key *key)
 {
     struct busy *busy = &model->busy;
-    if (key->pasted)
-        paste_line(model, key);
-    else if (actions_press(model, key))
+    if (actions_press(model, key))
         paste_drop(model);
     else if (busy->task->keeps_keys && busy->ahead_count < KEYS_AHEAD)
         busy->ahead[busy->ahead_count++] = *key;
@@ -130,12 +157,12 @@ void update_key(struct model *model, const struct key *key)
     model->redraw = true;
     model->trouble[0] = 0;
     TELL_LISTENERS(model, tick, model);
-    if (task_is_on(model)) {
-        key_meanwhile(model, key);
+    if (key->pasted) {
+        pasted(model, key);
         return;
     }
-    if (key->pasted) {
-        paste(model, key);
+    if (task_is_on(model)) {
+        key_meanwhile(model, key);
         return;
     }
     paste_drop(model);

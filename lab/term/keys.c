@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/chat/chat.h"
+
 enum { ESCAPE = 0x1b };
 
 /* What xterm and others put around a paste where mode 2004 is on. */
@@ -164,8 +166,25 @@ static void read_parameters(const struct keys *keys, unsigned numbers[3])
 
 static void begin_paste(struct keys *keys, const struct output *output)
 {
+    if (keys->pasting)
+        return;
     keys->pasting = true;
     give_code(output, KEY_CODE_PASTE);
+}
+
+static void end_paste(struct keys *keys, const struct output *output)
+{
+    if (keys->pasting)
+        give_code(output, KEY_CODE_PASTE_END);
+    keys->pasting = keys->ending = keys->unmarked = false;
+}
+
+static void take_end_mark(struct keys *keys, const struct output *output)
+{
+    keys->ending = keys->pasting;
+    keys->unmarked = false;
+    if (!keys->wary)
+        end_paste(keys, output);
 }
 
 /* xterm's buttons; Shift, Alt and Ctrl are the bits of MOUSE_HELD. */
@@ -238,7 +257,7 @@ static enum progress take_csi(struct keys *keys, const struct output *output)
     if (final == '~' && numbers[0] == PASTE_BEGINS)
         begin_paste(keys, output);
     else if (final == '~' && numbers[0] == PASTE_ENDS)
-        keys->pasting = false;
+        take_end_mark(keys, output);
     bool known = final == '~' ? code_of_number(numbers[0], &key.code) : code_of_final(final, &key);
     if (!known)
         return PROGRESS_DONE;
@@ -290,12 +309,42 @@ static bool take(struct keys *keys, unsigned char byte, const struct output *out
     return progress != PROGRESS_INVALID || was_alone;
 }
 
+static void take_all(struct keys *keys, const char *bytes, size_t count,
+                     const struct output *output)
+{
+    for (size_t i = 0; i < count; i++)
+        if (!take(keys, (unsigned char)bytes[i], output))
+            take(keys, (unsigned char)bytes[i], output);
+}
+
+/* What follows an end mark at once was pasted too if another one follows, or if it is more than
+ * anybody types. */
+static void take_tail(struct keys *keys, char byte, const struct output *output)
+{
+    static const char mark[] = "\033[201~";
+    size_t count = ++keys->tail_count, bytes = sizeof mark - 1;
+    keys->tail[count - 1] = byte;
+    if (count < sizeof keys->tail &&
+        (count < bytes || memcmp(keys->tail + count - bytes, mark, bytes) != 0))
+        return;
+    keys->tail_count = 0;
+    keys->unmarked = true;
+    take_all(keys, keys->tail, count, output);
+}
+
 void keys_feed(struct keys *keys, const char *bytes, size_t count, keys_sink *sink, void *user)
 {
     struct output output = {sink, user, keys};
+    if (keys->wary && !keys->pasting && !keys->count && !memchr(bytes, ESCAPE, count) &&
+        chat_is_pasted(bytes, count)) {
+        begin_paste(keys, &output);
+        keys->ending = keys->unmarked = true;
+    }
     for (size_t i = 0; i < count; i++)
-        if (!take(keys, (unsigned char)bytes[i], &output))
-            take(keys, (unsigned char)bytes[i], &output);
+        if (keys->ending && !keys->unmarked)
+            take_tail(keys, bytes[i], &output);
+        else
+            take_all(keys, bytes + i, 1, &output);
 }
 
 /* In a paste an escape can only be the beginning of its end, however late the rest comes.
@@ -304,12 +353,18 @@ bool keys_waiting(const struct keys *keys)
 {
     bool mouse =
         keys->count > 2 && keys->held[1] == '[' && (keys->held[2] == '<' || keys->held[2] == 'M');
-    return keys->count > 0 && keys->held[0] == ESCAPE && !keys->pasting && !mouse;
+    return keys->ending || (keys->count > 0 && keys->held[0] == ESCAPE && !keys->pasting && !mouse);
 }
 
 void keys_flush(struct keys *keys, keys_sink *sink, void *user)
 {
     struct output output = {sink, user, keys};
+    if (keys->ending) {
+        size_t typed = keys->tail_count;
+        keys->count = keys->tail_count = 0;
+        end_paste(keys, &output);
+        take_all(keys, keys->tail, typed, &output);
+    }
     if (!keys_waiting(keys))
         return;
     size_t count = keys->count;

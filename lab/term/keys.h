@@ -58,8 +58,11 @@ struct keys {
     /* Set by a reader of a terminal, which may pass on an end mark inside a paste, or mark no paste
      * at all: a paste then lasts until nothing more comes (keys_flush). */
     bool wary;
-    bool ending; /* the paste is over when nothing more comes */
-    bool down;   /* the left button, since it was there: */
+    bool ending;   /* the paste is over when nothing more comes */
+    bool unmarked; /* and all until then is part of it; else only what another end mark follows: */
+    char tail[256];
+    size_t tail_count;
+    bool down; /* the left button, since it was there: */
     int down_row, down_column;
 };
 

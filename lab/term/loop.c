@@ -202,6 +202,7 @@ struct loop *loop_open(const struct loop_callbacks *callbacks)
         return NULL;
     }
     loop->callbacks = *callbacks;
+    loop->keys.wary = true;
     loop->draw_wanted = true;
     uv_prepare_init(&loop->uv, &loop->before_waiting);
     uv_timer_init(&loop->uv, &loop->frame);

@@ -15,6 +15,7 @@ void view_twins(const struct model *model, struct canvas *canvas); /* of several
 /* Help, the situation, a long answer.  Help says what the keys do on the screen under it, which can
  * be scrolled so far. */
 void view_overlay(const struct model *model, struct canvas *canvas, uint32_t scroll_most);
+void view_chat(const struct model *model, struct canvas *canvas);
 void draw_overlay_frame(const struct model *model, struct canvas *canvas, const char *title);
 
 #endif

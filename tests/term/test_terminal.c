@@ -269,7 +269,7 @@ static void pastes_are_marked_while_it_runs(void **state)
                     "fg >/dev/null; echo now over; read line; echo then $line");
     vt_wait_for(vt, "draws=");
     vt_paste(vt, "q!\r");
-    vt_wait_for(vt, "pasted=4"); /* that it begins is told, too */
+    vt_wait_for(vt, "pasted=5"); /* that it begins and ends is told, too */
     vt_send(vt, "\032");
     vt_wait_for(vt, "now stopped");
     vt_click(vt, 3, 3); /* nor is the mouse reported to the shell */
@@ -278,7 +278,7 @@ static void pastes_are_marked_while_it_runs(void **state)
     vt_send(vt, "\n");
     vt_wait_for_screen(vt, true);
     vt_paste(vt, "q");
-    vt_wait_for(vt, "pasted=6");
+    vt_wait_for(vt, "pasted=8");
     vt_send(vt, "q");
     vt_wait_for(vt, "now over");
     vt_click(vt, 3, 3); /* nor is the mouse reported to the shell */

@@ -274,11 +274,12 @@ static void what_is_pasted_is_no_key(void **state)
         keys_flush(&keys, keep, &got);
     }
     static const enum key_code codes[] = {KEY_CODE_TEXT,  KEY_CODE_PASTE, KEY_CODE_TEXT,
-                                          KEY_CODE_ENTER, KEY_CODE_UP,    KEY_CODE_TEXT};
-    assert_int_equal(got.count, 6);
+                                          KEY_CODE_ENTER, KEY_CODE_UP,    KEY_CODE_PASTE_END,
+                                          KEY_CODE_TEXT};
+    assert_int_equal(got.count, 7);
     for (size_t i = 0; i < got.count; i++) {
         assert_int_equal(got.keys[i].code, codes[i]);
-        assert_int_equal(got.keys[i].pasted, i > 0 && i < 5);
+        assert_int_equal(got.keys[i].pasted, i > 0 && i < 6);
     }
 }
 
