@@ -7,6 +7,7 @@
 #include "lab/app/home.h"
 #include "lab/app/drive.h"
 #include "lab/app/keys.h"
+#include "lab/screens/lesson/chat.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/prose_words.h"
@@ -158,8 +159,12 @@ static uint64_t marked(const struct model *model)
 
 static const char *lock_words(const struct model *model, uint32_t scroll_most)
 {
+    const struct flow *flow = flow_of(model);
     (void)scroll_most;
-    return flow_of(model)->by_hand ? model_say(model, WORD_LOCK_AND_PULL) : NULL;
+    for (uint32_t i = 0; i < flow->people; i++)
+        if (i != flow->person && !flow->guesses[flow->question][i].locked)
+            return model_in(model, "lock, next person", "잠그고 다음 사람");
+    return flow->by_hand ? model_say(model, WORD_LOCK_AND_PULL) : NULL;
 }
 
 static const char *person_words(const struct model *model, uint32_t scroll_most)
@@ -316,6 +321,7 @@ static const struct action people_keys[] = {
 
 static const struct action guess_keys[] = {{.also = lock_keys}, {.also = people_keys}, {0}};
 const struct screen guess_field = {.keys = guess_keys,
+                                   .chat = &guesses_reader,
                                    .stands = FIELD_IN_ANSWER_LINE,
                                    .field = open_guess,
                                    .type = type,
@@ -343,7 +349,8 @@ static const struct action differ_keys[] = {
     {.also = around_keys},
     {"Esc", ON_LINE, {"watch without it", "그대로 관찰하기"}, .call = flow_stay},
     {0}};
-const struct screen differ_field = {.keys = differ_keys, .stands = FIELD_WITHOUT_TEXT};
+const struct screen differ_field = {
+    .keys = differ_keys, .chat = &guesses_reader, .stands = FIELD_WITHOUT_TEXT};
 
 /* The guess is right: watch it, or skip to Vary. */
 static const struct action skip_keys[] = {
@@ -360,4 +367,5 @@ static const struct action saw_keys[] = {
     {.also = note_keys},
     {"Esc", ON_LINE, {"look again first", "더 보기"}, .call = press_saw_later},
     {0}};
-const struct screen saw_field = {.keys = saw_keys, .stands = FIELD_IN_ANSWER_LINE};
+const struct screen saw_field = {
+    .keys = saw_keys, .chat = &sentences_reader, .stands = FIELD_IN_ANSWER_LINE};

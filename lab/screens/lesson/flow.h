@@ -88,6 +88,10 @@ void flow_stay(struct model *model); /* no second guess: the question is locked 
  * yet. */
 bool flow_understood(const struct model *model, uint32_t question, uint32_t person,
                      struct text *to);
+bool flow_guess_read(const struct model *model, uint32_t question, const char *words,
+                     int64_t *number);
+bool flow_guess_words(const struct model *model, uint32_t question, const char *words,
+                      struct text *to);
 /* The hints for what is done now: of the question that is asked, or of vary. */
 uint32_t flow_hints(const struct model *model);
 const char *flow_hint(const struct model *model, uint32_t at);

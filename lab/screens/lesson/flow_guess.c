@@ -107,7 +107,7 @@ static void ask_by_hand(struct model *model, const char *line)
     snprintf(flow_of(model)->fault, sizeof flow_of(model)->fault, "%s", line);
     flow_of(model)->fault_ns = session_now(model->session);
     flow_ask(model);
-    if (flow_on_map(model)) /* it needs room */
+    if (flow_on_map(model) || meeting_of(model)->on) /* marks and the rule of the chat need room */
         flow_step(model, STEP_PREDICT);
 }
 
@@ -204,7 +204,7 @@ void flow_mark(struct model *model, uint32_t mark)
     field_set(field, words);
 }
 
-static bool read_guess(const struct model *model, uint32_t at, const char *words, int64_t *number)
+bool flow_guess_read(const struct model *model, uint32_t at, const char *words, int64_t *number)
 {
     const struct question *question = &flow_text(model)->questions[at];
     const char *names[LESSON_MARKS];
@@ -215,10 +215,14 @@ static bool read_guess(const struct model *model, uint32_t at, const char *words
 
 bool flow_understood(const struct model *model, uint32_t at, uint32_t person, struct text *to)
 {
+    return flow_guess_words(model, at, flow_of(model)->guesses[at][person].field.text, to);
+}
+
+bool flow_guess_words(const struct model *model, uint32_t at, const char *words, struct text *to)
+{
     const struct question *question = &flow_text(model)->questions[at];
-    const char *words = flow_of(model)->guesses[at][person].field.text;
     int64_t number;
-    if (!read_guess(model, at, words, &number))
+    if (!flow_guess_read(model, at, words, &number))
         return false;
     if (question->form == QUESTION_CHOICE)
         text_add(to, question->choices[number]);
@@ -296,7 +300,7 @@ static bool was_just_added(const struct model *model)
     for (uint32_t i = 0; i < QUESTIONS_MAX; i++)
         if (flow->guesses[i][flow->person].locked)
             return false;
-    return !meeting_of(model)->on && !flow->second[flow->question];
+    return !meeting_of(model)->on && !flow->second[flow->question] && !flow->names[flow->person][0];
 }
 
 /* Whoever was added last and says nothing is not there. */
@@ -317,7 +321,7 @@ void flow_lock(struct model *model)
     struct guess *guess = &flow->guesses[flow->question][flow->person];
     bool left = leaves(model);
     if (!left && !flow_keeps_first(model) &&
-        !read_guess(model, flow->question, guess->field.text, &guess->number)) {
+        !flow_guess_read(model, flow->question, guess->field.text, &guess->number)) {
         model_tell(model, "%s %s", model_say(model, WORD_NO_GUESS),
                    model_say(model, flow_how_to_write(question)));
         return;
@@ -348,6 +352,9 @@ void flow_person(struct model *model)
     model->redraw = true;
     if (leaves(model)) {
         to_unlocked(model);
+        model_tell(model, "%s",
+                   model_in(model, "The empty field is gone. Tab after a guess adds a person.",
+                            "빈 칸을 뺐습니다. 예측을 쓰고 Tab을 누르면 사람이 늘어납니다."));
         return;
     }
     if (flow->people == 1 && !guesses[0].field.used) {

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "lab/app/chat_step.h"
+#include "lab/chat/answers.h"
 #include "lab/app/drive.h"
 #include "lab/app/guide.h"
 #include "lab/app/keys.h"
@@ -126,8 +128,58 @@ static const struct action guess_keys[] = {
     {"Esc", ON_LINE, {"back", "돌아가기"}, .call = leave},
     {0}};
 
+static bool reads_load(void *user, const char *words)
+{
+    int64_t number;
+    (void)user;
+    return lesson_guess_number(words, &number) && number > 0;
+}
+
+static bool name_first(const struct model *model, struct chat_line *line, struct text *why)
+{
+    (void)model, (void)why;
+    chat_name_first(line, reads_load, NULL);
+    return true;
+}
+
+static bool understands(const struct model *model, struct chat_said *said)
+{
+    int64_t number;
+    bool read = chat_answer(said->text, reads_load, NULL, said->value) &&
+                lesson_guess_number(said->value, &number);
+    if (read)
+        word_amount(&TEXT(said->shown), model->language, number, "");
+    else
+        text_add(&TEXT(said->shown), model_in(model, "no guess", "예측이 아님"));
+    return read;
+}
+
+/* A name that has guessed before guesses anew. */
+static void take_chat(struct model *model, const struct chat_said *said, uint32_t count)
+{
+    struct bets *bets = &walk_of(model)->bets;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t who = 0;
+        while (who < bets->count && chat_names_alike(bets->at[who].name, said[i].name) != 2)
+            who++;
+        if (who == BETS_MOST) {
+            model_tell(model,
+                       model_in(model, "Up to %d people can guess.", "예측은 %d명까지 합니다."),
+                       BETS_MOST);
+            return;
+        }
+        bets->count += who == bets->count;
+        if (said[i].name[0])
+            text_add(&TEXT(bets->at[who].name), said[i].name);
+        lesson_guess_number(said[i].value, &bets->at[who].number);
+    }
+}
+
+static const struct chat_reader reader = {
+    .unwrap = name_first, .understands = understands, .take = take_chat};
+
 const struct screen limit_guess_field = {
-    .keys = guess_keys, .stands = FIELD_IN_PROMPT, .label = {"guess", "예측"}};
+    .chat = &reader, .keys = guess_keys, .stands = FIELD_IN_PROMPT, .label = {"guess", "예측"}};
 
 /* `limit`, or `limit 4k, 60k` with the guesses. */
 static bool takes_line(struct model *model, const char *line)

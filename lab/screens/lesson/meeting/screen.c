@@ -1,4 +1,5 @@
 /* A meeting's screens and their keys: choosing, sentences, notes. */
+#include "lab/screens/lesson/chat.h"
 #include "lab/screens/lesson/screen.h"
 
 #include "lab/app/home.h"
@@ -94,7 +95,7 @@ static const struct action name_keys[] = {
     {"Tab", IN_HELP, {"next person", "다음 사람"}, .call = meeting_named},
     {"Esc", ON_LINE, {"leave it", "그만두기"}, .call = keys_leave_field},
     {0}};
-const struct screen name_field = {.keys = name_keys, .type = type_name};
+const struct screen name_field = {.keys = name_keys, .chat = &names_reader, .type = type_name};
 
 static const struct action noting_keys[] = {
     {"Enter", ON_LINE, {"note it", "회고에 담기"}, .call = notes_take},
@@ -111,7 +112,7 @@ static const struct action saying_keys[] = {
     {.also = note_keys},
     {"Esc", ON_LINE, {"leave it", "그만두기"}, .call = leave_sentence},
     {0}};
-const struct screen sentence_field = {.keys = saying_keys};
+const struct screen sentence_field = {.keys = saying_keys, .chat = &sentences_reader};
 
 static const struct action meeting_keys[] = {
     {"Enter", ON_LINE, {"choose", "고르기"}, .call = meeting_enter, .says = pick_words},
@@ -146,6 +147,7 @@ const struct screen meeting_screen = {
     .back = TO_HOME,
     .draw = view_meeting,
     .keys = meeting_keys,
+    .chat = &names_reader,
     .offers = offers,
     .step = meeting_step,
     .cursor = cursor,

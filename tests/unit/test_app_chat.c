@@ -1,0 +1,146 @@
+/* Chats as call programs copy them, pasted at each field of a meeting. */
+#include "tests/unit/meeting_fixture.h"
+
+#include "lab/app/chat_step.h"
+
+static void give(void *user, const struct key *key)
+{
+    update_key(user, key);
+}
+
+/* As a terminal sends it, a byte at a time. */
+static void paste(struct lab *lab, const char *text)
+{
+    struct keys keys = {.wary = true};
+    keys_feed(&keys, "\033[200~", 6, give, &lab->model);
+    for (; *text; text++)
+        keys_feed(&keys, text, 1, give, &lab->model);
+    keys_feed(&keys, "\033[201~", 6, give, &lab->model);
+    keys_flush(&keys, give, &lab->model);
+}
+
+static const char *const forms[] = {"[%s] [오후 3:25] %s\r\n",
+                                    "[%s] [3:25\u202fPM] %s\n",
+                                    "2026년 2월 20일 오후 3:25, %s : %s\n",
+                                    "2026. 2. 20. 15:25, %s : %s\n",
+                                    "2026-02-20 15:25:01,\"%s\",\"%s\"\n",
+                                    "19:02:11 From  %s  to  Everyone : %s\n",
+                                    "19:02:11 From %s to Everyone:\r\n\t%s\r\n",
+                                    "19:02:11 시작 %s 수신자 모두:\n\t%s\n",
+                                    "%s — Today at 3:21 PM\nㅋㅋ\n%s\n",
+                                    "\u200b%s — 오늘 오후 3:21\n%s\n",
+                                    "%s\n — \nYesterday at 3:21 PM\n%s\n",
+                                    "%s [3:21 PM]\n%s\n",
+                                    "%s\n3:21 PM\n%s\n",
+                                    "%s: %s\n",
+                                    "%s\u00a0%s\n"};
+
+static void paste_three(struct lab *lab, size_t form, const char *a, const char *b, const char *c)
+{
+    const char *names[] = {"민수", "지연", "현우"}, *texts[] = {a, b, c};
+    char all[1000] =
+        "--------------- 2026년 2월 20일 금요일 ---------------\n영희님이 나갔습니다.\n";
+    struct text to = {all, sizeof all, strlen(all), false};
+    for (int i = 0; i < 3; i++) {
+        const char *parts[] = {names[i], texts[i]}, **part = parts;
+        for (const char *at = forms[form]; *at; at++)
+            if (*at == '%' && *++at)
+                text_add(&to, *part++);
+            else
+                text_add_char(&to, *at);
+    }
+    paste(lab, all);
+    assert_int_equal(lab->model.overlay, OVERLAY_CHAT);
+}
+
+static struct lab *at_the_guess(void)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    lab->model.wall_ms = meeting_wall_ms;
+    type(lab, "g");
+    paste(lab, "[민수] [오후 3:20] ㅎㅇ\n[지연] [오후 3:20] hi\n[현우] [오후 3:20] 네");
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(flow_of(&lab->model)->names[2], "현우");
+    while (lab->model.asking != FIELD_GUESS)
+        enter(lab);
+    return lab;
+}
+
+static void each_form_gives_guesses_and_sentences(void **state)
+{
+    (void)state;
+    struct lab *lab = at_the_guess();
+    const struct guess *guesses = flow_of(&lab->model)->guesses[0];
+    for (size_t form = 0; form < sizeof forms / sizeof *forms; form++) {
+        paste_three(lab, form, "4만2천", "한 3만?", "about 20k I think");
+        assert_shows(lab, "3 to take");
+        assert_shows(lab, "42,000");
+        press(lab, KEY_CODE_ESCAPE);
+        assert_false(guesses[0].locked);
+    }
+    paste(lab, "42,000건\n0\n2만이요");
+    press(lab, KEY_CODE_ENTER);
+    assert_true(guesses[0].number == 42000 && guesses[1].locked && guesses[2].number == 20000);
+    assert_ptr_equal(lab->model.asking, FIELD_DIFFER);
+    paste_three(lab, 0, "4만 아니 5만", "7", "9");
+    press(lab, KEY_CODE_ENTER);
+    assert_true(flow_of(&lab->model)->second[0] && guesses[0].number == 50000);
+    for (int i = 0; i < 9 && lab->model.asking != FIELD_SAW; i++)
+        enter(lab);
+    for (size_t form = 0; form < sizeof forms / sizeof *forms; form++) {
+        paste_three(lab, form, "다 사라졌다", "OK is no promise", "디스크가 비었다");
+        assert_shows(lab, "3 to take");
+    }
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(meeting_of(&lab->model)->sentences[1], "OK is no promise");
+    close_lab(lab);
+}
+
+static void a_name_is_asked_once_and_a_line_taken_once(void **state)
+{
+    (void)state;
+    static const char chat[] =
+        "[김민수] [오후 3:25] 1\n[김민수] [오후 3:25] 2\033[201~q\n[봇] [오후 3:25] 3\n"
+        "[김민수] [오후 3:26] 40k";
+    struct lab *lab = at_the_guess();
+    paste(lab, chat);
+    assert_shows(lab, "Enter 민수");
+    press(lab, KEY_CODE_ENTER);
+    type(lab, "0");
+    assert_shows(lab, "a later line replaces it");
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(flow_of(&lab->model)->guesses[0][0].number, 40000);
+    paste(lab, chat);
+    assert_shows(lab, "pasted before");
+    assert_hides(lab, "Who is");
+    press(lab, KEY_CODE_ESCAPE);
+    for (int i = 0; i < 6; i++)
+        press(lab, KEY_CODE_TAB);
+    assert_int_equal(flow_of(&lab->model)->people, 3);
+
+    static const char unmarked[] = "[\u110c\u1175\u110b\u1167\u11ab] [오후 3:27] 5\r";
+    struct keys keys = {.wary = true};
+    keys_feed(&keys, unmarked, strlen(unmarked), give, &lab->model);
+    keys_flush(&keys, give, &lab->model);
+    assert_shows(lab, "1 to take");
+    press(lab, KEY_CODE_ESCAPE);
+
+    static char huge[PASTE_BYTES + 2];
+    memset(huge, 'q', sizeof huge - 1);
+    paste(lab, huge);
+    assert_shows(lab, "more than 16 KiB");
+    assert_false(lab->model.quit);
+    assert_int_equal(chat_choice("2번이요", 3), 1);
+    assert_int_equal(chat_choice("(B)", 3), 1);
+    assert_int_equal(chat_choice("wait a second", 3), -1);
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_form_gives_guesses_and_sentences),
+        cmocka_unit_test(a_name_is_asked_once_and_a_line_taken_once)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
