@@ -8,6 +8,7 @@
 #include "lab/chat/answers.h"
 #include "lab/lesson/run.h"
 #include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/meeting/guest.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #define NAME_CELLS 8 /* beside a bar */
@@ -79,7 +80,8 @@ static bool reads(void *user, const char *words)
 
 static bool unwrap(const struct model *model, struct chat_line *line, struct text *why)
 {
-    (void)why;
+    if (!invited_unwrap(model, line, why))
+        return false;
     chat_name_first(line, reads, (void *)model);
     return true;
 }
