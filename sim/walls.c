@@ -49,8 +49,7 @@ static bool has_metric(const struct list *list, const char *name, struct value *
 {
     int row = name ? metric_find(component_kind(list->world, list->id), name) : -1;
     /* Reading a metric changes nothing. */
-    return row >= 0 &&
-           metric_read((struct world *)(uintptr_t)list->world, list->id, (unsigned)row, value);
+    return row >= 0 && metric_read((struct world *)list->world, list->id, (unsigned)row, value);
 }
 
 static uint64_t number_of(const struct list *list, const char *metric)

@@ -22,7 +22,8 @@ static const struct {
                 {"sent", WORD_CALL_GRAPH_REQUESTS},
                 {"connections", WORD_CALL_GRAPH_CONNECTIONS},
                 {"cpu", WORD_CALL_GRAPH_CPU},
-                {"connect_failures", WORD_CALL_GRAPH_NO_CONNECT}};
+                {"connect_failures", WORD_CALL_GRAPH_NO_CONNECT},
+                {"at_risk_disk", WORD_CALL_GRAPH_NOT_COPIED}};
 
 static const char *heading(const struct oncall *oncall, const char *metric)
 {
