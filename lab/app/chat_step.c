@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/app/screens.h"
+#include "lab/session/link_line.h"
 
 #define ALIASES_MOST 64
 #define MARKS_KEPT   1024
@@ -367,7 +368,10 @@ bool chat_step_begin(struct model *model, const char *bytes, size_t count)
         names[known++] = step->people[i];
     for (uint32_t i = 0; step->people_count && i < chats->alias_count && i < ALIASES_MOST; i++)
         names[known++] = chats->aliases[i].chat;
-    chat_read(&step->chat, bytes, count, names, known);
+    char *joined = link_lines_joined(bytes, count);
+    chat_read(&step->chat, joined ? joined : bytes, count, names, known);
+    bool printed = joined != NULL;
+    free(joined);
     if (step->chat.too_many) {
         model_tell(model,
                    model_in(model, "That is more than %d lines. Copy only the last ones.",
@@ -378,7 +382,7 @@ bool chat_step_begin(struct model *model, const char *bytes, size_t count)
     if (step->chat.count == 0)
         return step->chat.notices > 0;
     sift(model, chats);
-    if (is_plain(model, chats))
+    if (!printed && is_plain(model, chats))
         return false;
     show(model);
     return true;

@@ -163,6 +163,24 @@ const char *link_line_next(const char **at, struct link_line *line)
     return begin;
 }
 
+char *link_lines_joined(const char *bytes, size_t count)
+{
+    struct link_line line;
+    char *copy = calloc(count + 1, 1);
+    const char *at = copy;
+    if (!copy)
+        return NULL;
+    memcpy(copy, bytes, count);
+    for (const char *begin; (begin = link_line_next(&at, &line)) != NULL;)
+        for (char *c = copy + (begin - copy); line.whole && c < at; c++)
+            if (*c == '\r' || *c == '\n')
+                *c = ' ';
+    if (at != copy)
+        return copy;
+    free(copy);
+    return NULL;
+}
+
 bool link_line_fits(const struct link_line *line, enum line_kind kind, const char *subject,
                     uint64_t seed, enum language language, struct text *why)
 {

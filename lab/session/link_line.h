@@ -34,6 +34,9 @@ void link_line_add(struct text *to, const struct link_line *line, enum language 
 /* The next line from *at on, which moves behind it.  Returns where it begins; NULL: none is left.
  */
 const char *link_line_next(const char **at, struct link_line *line);
+/* A copy of pasted bytes in which such lines are not wrapped, as the mouse selects them.  The
+ * caller frees.  NULL: they hold no such line. */
+char *link_lines_joined(const char *bytes, size_t count);
 /* Is it a whole line of this version, kind, subject and seed?  Else adds the sentence that says
  * what is otherwise. */
 bool link_line_fits(const struct link_line *line, enum line_kind kind, const char *subject,

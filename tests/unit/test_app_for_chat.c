@@ -8,6 +8,7 @@
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/version.h"
+#include "lab/app/chat_step.h"
 
 static struct lab *open_link(const char *link)
 {
@@ -67,6 +68,7 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
         type(host, "g");
         meeting_of(&host->model)->choosing.lessons[0] =
             lesson_numbered(host, (uint32_t)(*lesson - '0'));
+        strcpy(meeting_of(&host->model)->choosing.names[0], "Minsu");
         type(host, "u");
         row_with(host, "#meeting=", row);
         struct lab *guest = open_link(row);
@@ -86,6 +88,13 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
         assert_true(invited_unwrap(&host->model, &line, &TEXT(why)));
         assert_string_equal(line.name, "Minsu");
         assert_string_equal(line.text, guess);
+        char chat[1100];
+        snprintf(chat, sizeof chat, "[Phone] [3:25 PM] %s", row);
+        strstr(chat, " seed")[0] = '\n';
+        assert_true(chat_step_begin(&host->model, chat, strlen(chat)));
+        press(host, KEY_CODE_ENTER);
+        assert_string_equal(
+            flow_of(&host->model)->guesses[flow_of(&host->model)->question][0].field.text, guess);
         type(guest, "2");
         type(guest, guess);
         press(guest, KEY_CODE_ENTER);
@@ -140,7 +149,8 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     strcpy(line.cells[2], "failed 1,234");
     link_line_add(&TEXT(other), &line, LANGUAGE_KO);
     assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_take(oncall, &night));
-    assert_true(night_read(oncall, other, &night, &TEXT(why)) && nights_take(oncall, &night));
+    assert_true(chat_step_begin(&lab->model, other, strlen(other)));
+    press(lab, KEY_CODE_ENTER);
     assert_int_equal(oncall_nights(oncall)->count, 1);
     assert_shows(lab, "<b>Jiyeon  +0:40 kill web-1");
     assert_shows(lab, "1,234");

@@ -177,7 +177,7 @@ static const char *person_words(const struct model *model, uint32_t scroll_most)
 static const char *not_yet_words(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return flow_of(model)->by_hand
+    return flow_of(model)->by_hand || flow_of(model)->shown
                ? NULL
                : model_say(model, flow_of(model)->act ? WORD_PREVIOUS_STEP : WORD_TO_TRY);
 }
@@ -189,7 +189,7 @@ static bool has_other_person(const struct model *model)
     uint32_t open = 0;
     for (uint32_t i = 0; i < flow->people; i++)
         open += !flow->guesses[flow->question][i].locked;
-    return !meeting_of(model)->on || open > 1;
+    return !flow->shown && (!meeting_of(model)->on || open > 1);
 }
 
 static bool has_hints(const struct model *model)

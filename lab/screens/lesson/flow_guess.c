@@ -340,7 +340,7 @@ void flow_lock(struct model *model)
 static uint32_t people_most(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
-    if (flow->second[flow->question])
+    if (flow->second[flow->question] || flow->shown)
         return flow->people;
     return meeting_of(model)->on ? meeting_of(model)->people : PEOPLE_MAX;
 }
