@@ -57,6 +57,7 @@ static void lines_become_commands(void **state)
         {"ssh a redis-cli -h far PING",
          "=Could not connect to Redis at far:6379: Connection timed"},
         {"redis-cli -h b PING", "=Could not connect to Redis at b:6379: Connection refused"},
+        {"ssh a ssh d", "=ssh: connect to host d port 22: Connection timed out"},
         {"ssh nowhere", "=ssh: Could not resolve hostname nowhere"},
         {"ssh a systemctl stop api", "=Failed to stop api.service: Unit api.service not found."},
         {"ssh a htop", "=bash: htop: command not found"},
@@ -171,12 +172,61 @@ static void a_change_stays_a_change(void **state)
     oncall_close(oncall);
 }
 
+/* What somebody typed who did not know the cause, and a piece of each answer. */
+static void three_nights_answer_a_new_user(void **state)
+{
+    static const char *const rows[][2] = {
+        {OUTAGE_SOURCE_DIR "/on-call/04-slow-checkout", NULL},
+        {"print histogram_quantile(0.99, rate(api-1.latency_bucket[1m])) > 0.1", "\"api-1\"}"},
+        {"print checkout-slow  histogram_quantile(0.99, rate(api", "checkout-slow  firing"},
+        {"print checkout-slow.state", "firing"},
+        {"logs api-1", "Timeout reading from host-1:6379"},
+        {"ping redis-1", "64 bytes from redis-1"},
+        {"curl redis-1:6379", "curl: (52)"},
+        {"ssh redis-1", "host-1  machine"},
+        {"redis-cli INFO stats | grep sync", "sync_full:"},
+        {"whoami", "root"},
+        {"date", "Thu Jan  1 00:0"},
+        {"ps aux | grep redis", "redis-server *:6379"},
+        {"netstat -tnp", "ESTABLISHED"},
+        {"grep -i bgsave /var/log/redis/redis-server.log", "Starting BGSAVE"},
+        {"grep -i error /var/log/syslog", "No such file or directory"},
+        {"cd /var/log", "does not simulate"},
+        {"iftop", "bash: iftop: command not found"},
+        {"exit", "logout"},
+        {"systemctl status redis-2", "active (running)"},
+        {OUTAGE_SOURCE_DIR "/on-call/07-no-messages", NULL},
+        {"print rate(api-2.failed[1m]) / rate(api-2.sent[1m]) > 0.5", "{name=\"api-2\"}"},
+        {"ssh redis-2", "host-4  machine"},
+        {"redis-cli info replication | grep link", "master_link_status:down"},
+        {"nc -zv redis-1 6379", "succeeded!"},
+        {"redis-cli -h redis-1 ping", "PONG"},
+        {OUTAGE_SOURCE_DIR "/on-call/08-no-notifications", NULL},
+        {"print redis-1.keys > 2000", "{name=\"redis-1\"}"},
+        {"redis-cli info memory | grep -i max", "maxmemory_policy:noeviction"},
+        {"systemctl status worker", "worker.service"},
+        {"ssh worker ps aux", "worker"}};
+    struct oncall *oncall = NULL;
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        if (rows[i][1]) {
+            hears(oncall, rows[i][0], rows[i][1]);
+            continue;
+        }
+        oncall_close(oncall);
+        oncall = night_open_at(rows[i][0]);
+        oncall_answer(oncall);
+    }
+    oncall_close(oncall);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(lines_become_commands),
                                        cmocka_unit_test(pipes_filter_as_the_real_programs),
                                        cmocka_unit_test(print_asks_the_monitor),
                                        cmocka_unit_test(ssh_stays_until_exit),
-                                       cmocka_unit_test(a_change_stays_a_change)};
+                                       cmocka_unit_test(a_change_stays_a_change),
+                                       cmocka_unit_test(three_nights_answer_a_new_user)};
     return cmocka_run_group_tests(tests, night_setup, night_teardown);
 }

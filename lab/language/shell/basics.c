@@ -6,7 +6,7 @@
 
 #include "sim/machine/machine.h"
 
-#define FIRST_DAY_S 1672531200 /* the world begins at midnight of January 1 */
+#define FIRST_DAY_S 1767225600 /* the tools begin a world at midnight of January 1, 2026 */
 
 static void date_add(struct text *text, uint64_t now_ns)
 {

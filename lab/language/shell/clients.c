@@ -76,6 +76,16 @@ static bool is_cut(const struct world *world, uint32_t from, uint32_t to)
     return way != 0 && way_at(world, way)->cut != 0;
 }
 
+struct reach job_reach(const struct job *job, uint32_t id)
+{
+    const struct reach reach = world_reach(job->world, id);
+    uint32_t machine = component_at(job->world, id)->machine;
+    if (job->machine && reach.end != REACH_NO_ROUTE &&
+        (is_cut(job->world, job->machine, machine) || is_cut(job->world, machine, job->machine)))
+        return (struct reach){REACH_TIMED_OUT, TIMED_OUT_NS};
+    return reach;
+}
+
 /* Who listens there.  A part's name is enough; of a machine the port tells which part it is. */
 static uint32_t listener(const struct job *job, const struct client *client, uint32_t named,
                          uint32_t port)
@@ -108,10 +118,7 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
         job_says(job, client->unknown, address, host);
         return 0;
     }
-    struct reach reach = named ? world_reach(job->world, id ? id : machine) : (struct reach){0};
-    if (job->machine && named && reach.end != REACH_NO_ROUTE &&
-        (is_cut(job->world, job->machine, machine) || is_cut(job->world, machine, job->machine)))
-        reach = (struct reach){REACH_TIMED_OUT, TIMED_OUT_NS};
+    struct reach reach = named ? job_reach(job, id ? id : machine) : (struct reach){0};
     if (id && (reach.end == REACH_ANSWERS || reach.end == REACH_SILENT))
         return id;
     static const char *const reasons[][2] = {{"Connection refused", "111"},

@@ -128,6 +128,32 @@ bool filter_read(struct job *job)
     return false;
 }
 
+bool filter_has_file(const struct job *job)
+{
+    const char *last = job_word(job, job->words.count - 1u);
+    bool grep = word_among(job_word(job, 0), "grep egrep");
+    return (grep ? job->words.count > 3 || job_word(job, 0)[0] == 'e'
+                 : word_among(job_word(job, 0), "head wc less more")) &&
+           (last[0] == '/' || strstr(last, ".log") || strstr(last, ".conf"));
+}
+
+void run_filter(struct job *job)
+{
+    struct shell *shell = job->shell;
+    const struct command words = job->words;
+    uint32_t behind = shell->filter_count;
+    job->words.count--;
+    if (!filter_read(job))
+        return;
+    if (shell->filter_count > behind) { /* it comes before the pipes */
+        const struct shell_filter first = shell->filters[behind];
+        memmove(shell->filters + 1, shell->filters, behind * sizeof first);
+        shell->filters[0] = first;
+    }
+    command_of(&job->words, "cat", command_word(&words, words.count - 1u), (const char *)NULL);
+    run_tool(job);
+}
+
 /* --- filtering -------------------------------------------------------------------------------- */
 
 struct line {
@@ -202,6 +228,9 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
 
 void shell_filter(const struct shell *shell, struct text *text)
 {
+    const char *missing = strstr(text->at, ": No such file or directory");
+    if (missing && strcspn(text->at, "\n") + 1 >= text->used)
+        return; /* that goes to stderr, past the pipes */
     for (uint32_t i = 0; i < shell->filter_count; i++)
         filter_apply(&shell->filters[i], text);
 }

@@ -3,6 +3,7 @@
 #define LAB_LANGUAGE_SHELL_INSIDE_H
 
 #include "lab/language/shell/shell.h"
+#include "sim/reach.h"
 
 /* A program with its words, and where it runs. */
 struct job {
@@ -45,11 +46,15 @@ uint32_t job_find(const struct job *job, const char *name);
 
 /* --- filters.c -------------------------------------------------------------------------------- */
 
+bool filter_has_file(const struct job *job); /* grep -i x FILE */
+void run_filter(struct job *job);            /* as cat FILE | grep -i x */
 bool filter_is_known(const char *program);
 bool filter_read(struct job *job); /* false: the job has ended, and says why */
 
 /* --- clients.c: programs that talk to a part -------------------------------------------------- */
 
+/* From the job's machine, or from the desk. */
+struct reach job_reach(const struct job *job, uint32_t id);
 void run_redis_cli(struct job *job);
 void run_sql(struct job *job);
 void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */

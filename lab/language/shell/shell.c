@@ -69,7 +69,7 @@ static void run_probe(struct job *job)
 /* False: ssh has said why not. */
 static bool job_reaches(struct job *job, uint32_t machine)
 {
-    const struct reach reach = world_reach(job->world, machine);
+    const struct reach reach = job_reach(job, machine);
     struct text text = TEXT(job->shell->said);
     job->machine = machine;
     if (reach.end == REACH_ANSWERS)
@@ -205,6 +205,8 @@ static void job_run(struct job *job, unsigned hops)
         job_run(job, hops + 1);
     } else if (program) {
         program->run(job);
+    } else if (job->machine && filter_has_file(job)) {
+        run_filter(job);
     } else if (is_tool(name)) {
         run_tool(job);
     } else if (job->machine && basic_is_known(name)) {
@@ -320,6 +322,7 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
         job_says(&job, "logout\nConnection to {0} closed.", shell->host, NULL);
         shell->host[0] = 0;
     } else if (is_remote(&job, told)) {
+        job.machine = 0; /* `tell` goes from the desk */
         if (job_read(&job, line) && job_reaches(&job, told)) {
             job_skip(&job, 2);
             remote_run(&job, 0);
