@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/chat/chat.h"
+
 #define HEARD_MOST 256
 
 /* --- what a line is --------------------------------------------------------------------------- */
@@ -22,9 +24,10 @@ static bool begins_among(const char *text, const char *list)
 /* "1", "2번", "3!"; -1: it is none. */
 static int graph_named(const char *text)
 {
+    int choice = chat_choice(text, ONCALL_GRAPHS);
     if (text[0] >= '0' && text[0] <= '0' + ONCALL_GRAPHS && !text[1])
         return text[0] - '0';
-    return -1;
+    return choice >= 0 && strpbrk(text, "1234") ? choice + 1 : -1;
 }
 
 static bool names_a_part(const struct oncall *oncall, const char *text)
@@ -77,7 +80,8 @@ static bool is_command(const struct oncall *oncall, const char *text)
         return true;
     if (is_spoken(text))
         return false;
-    if (begins_among(text, tools))
+    if (begins_among(text, tools) ||
+        (oncall_host(oncall)[0] && begins_among(text, "top free ls cat grep nstat jstack exit")))
         return true;
     size_t verb = strcspn(text, " ");
     const char *object = text + verb + strspn(text + verb, " ");
@@ -97,7 +101,7 @@ enum oncall_line oncall_line_is(const struct oncall *oncall, const char *who, co
         return ONCALL_LINE_BET;
     if (!who[0] || is_command(oncall, text))
         return ONCALL_LINE_COMMAND;
-    return ONCALL_LINE_NOTE;
+    return chat_is_small_talk(text) ? ONCALL_LINE_TALK : ONCALL_LINE_NOTE;
 }
 
 /* --- one after the other ---------------------------------------------------------------------- */

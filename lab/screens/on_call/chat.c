@@ -105,7 +105,7 @@ static bool retro_understands(const struct model *model, struct chat_said *said)
 {
     const struct on_call *call = on_call_of(model);
     if (call->betting)
-        return reads_as_number(NULL, said->value)
+        return chat_answer(said->text, reads_as_number, NULL, said->value)
                    ? shown_as(said, said->value, true)
                    : shown_as(said, model_in(model, "no number", "숫자가 없습니다"), false);
     enum oncall_line kind = oncall_line_is(call->oncall, "somebody", said->text);

@@ -1,0 +1,232 @@
+/* On call as a group: chats as call programs copy them, pasted at each field of a night. */
+#include "tests/unit/oncall_fixture.h"
+
+#include "lab/screens/on_call/on_call.h"
+#include "tests/unit/lab_fixture.h"
+
+enum form { KAKAO, ZOOM, DISCORD, NO_NAMES };
+
+static void paste(struct lab *lab, const char *text)
+{
+    send_key(lab, &(struct key){.code = KEY_CODE_PASTE, .pasted = true});
+    while (*text) {
+        struct key key = {.code = *text == '\n' ? KEY_CODE_ENTER : KEY_CODE_TEXT, .pasted = true};
+        size_t bytes = 0;
+        do
+            key.utf8[bytes++] = *text++;
+        while ((*text & 0xc0) == 0x80);
+        update_key(&lab->model, &key);
+    }
+    update_key(&lab->model, &(struct key){.code = KEY_CODE_PASTE_END, .pasted = true});
+}
+
+/* Writers and texts in turn, up to NULL.  Each paste is of a later minute. */
+static void chat(struct lab *lab, enum form form, const char *const *lines)
+{
+    static unsigned minute;
+    char words[4096] = "";
+    minute = (minute + 1) % 60;
+    for (; *lines; lines += 2) {
+        char *end = words + strlen(words);
+        size_t room = sizeof words - strlen(words);
+        if (form == KAKAO)
+            snprintf(end, room, "[%s] [오후 3:%02u] %s\n", lines[0], minute, lines[1]);
+        else if (form == ZOOM)
+            snprintf(end, room, "19:%02u:11 From  %s  to  Everyone : %s\n", minute, lines[0],
+                     lines[1]);
+        else if (form == DISCORD)
+            snprintf(end, room, "%s — Today at 3:%02u PM\n%s\n", lines[0], minute, lines[1]);
+        else
+            snprintf(end, room, "%s\n", lines[1]);
+    }
+    paste(lab, words);
+}
+#define CHAT(lab, form, ...) chat(lab, form, (const char *const[]){__VA_ARGS__, NULL})
+
+static void live(struct lab *lab, unsigned seconds)
+{
+    for (unsigned i = 0; i < 2 * seconds && on_call_moves(&lab->model); i++) {
+        on_call_time(&lab->model, SECOND_NS / 2);
+        while (on_call_work(&lab->model))
+            ;
+    }
+}
+
+static struct oncall *night(struct lab *lab)
+{
+    return on_call_of(&lab->model)->oncall;
+}
+
+static struct lab *ringing(void)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_true(canvas_resize(&lab->canvas, 40, 120));
+    update_size(&lab->model, 40, 120);
+    assert_true(on_call_open(&lab->model, night_folder));
+    live(lab, 1);
+    assert_shows(lab, "Your phone rings.");
+    return lab;
+}
+
+static uint32_t changes(struct lab *lab)
+{
+    struct oncall_result result;
+    oncall_result(night(lab), &result);
+    return result.changes;
+}
+
+static void assert_page_has(struct lab *lab, const char *words)
+{
+    static char page[65536];
+    struct text text = TEXT(page);
+    text_clear(&text);
+    oncall_markdown(night(lab), &text);
+    if (!strstr(page, words))
+        fail_msg("no `%s` in\n%s", words, page);
+}
+
+static void repair(struct lab *lab, enum form form)
+{
+    CHAT(lab, form, "minsu", "# here", "jiyeon", "show lb-1", "현우", "the balancer looks odd",
+         "minsu", "ㅋㅋ");
+    assert_shows(lab, "jiyeon > show lb-1");
+    assert_shows(lab, "minsu: reads the page aloud");
+    live(lab, 6);
+    assert_shows(lab, "현우 # the balancer looks odd");
+    assert_hides(lab, "ㅋㅋ");
+    CHAT(lab, form, "현우", "tell lb-1 show stat", "minsu", "restart lb-1", "minsu", "2", "jiyeon",
+         "set lb-1 to=api-2", "jiyeon", "2", "현우", "0");
+    live(lab, 10);
+    assert_shows(lab, "minsu 2");
+    assert_hides(lab, "jiyeon 2"); /* that is about the next change */
+    assert_shows(lab, "Esc leave it out");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "jiyeon 2    현우 0");
+    CHAT(lab, form, "현우", "2번", "minsu", "somebody pulled a plug");
+    assert_shows(lab, "jiyeon 2    현우 2");
+    assert_int_equal(changes(lab), 0);
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(changes(lab), 1);
+    live(lab, 62);
+    assert_shows(lab, "Right: jiyeon, 현우");
+    CHAT(lab, form, "minsu", "bed");
+    assert_int_equal(oncall_stage(night(lab)), ONCALL_WORKING);
+    press(lab, KEY_CODE_ENTER);
+    live(lab, 10);
+}
+
+static void look_back(struct lab *lab, enum form form)
+{
+    assert_shows(lab, "현우: What helped?");
+    CHAT(lab, form, "minsu", "an alert on the list", "현우", "the stats page", "jiyeon",
+         "one server was gone");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Meanwhile: which of these");
+    live(lab, 10);
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "First named the cause: minsu");
+    assert_page_has(lab, "First saw a sign of the cause: ");
+    assert_page_has(lab, "- jiyeon: looks 1, changes 1, notes 0, right bets 1 of 1\n");
+    assert_page_has(lab, "- minsu: looks 0, changes 0, notes 2\n");
+    assert_page_has(lab, "| minsu: restart lb-1 | (left out) |");
+    assert_page_has(lab, "**What helped?** 현우: the stats page");
+    assert_page_has(lab, "earlier?** minsu: an alert on the list");
+    assert_page_has(lab, "The ticket disk-host-2 had nothing to do with it");
+    type(lab, "1");
+    CHAT(lab, form, "minsu", "about 300", "jiyeon", "20");
+    press(lab, KEY_CODE_ENTER);
+    live(lab, 1);
+    assert_int_equal(on_call_of(&lab->model)->guess_count, 2);
+    assert_int_equal(on_call_of(&lab->model)->guesses[0].failed, 300);
+    assert_shows(lab, "jiyeon: reads the page aloud"); /* one chair on */
+}
+
+static void a_night_from_each_chat(void **state)
+{
+    (void)state;
+    for (int form = KAKAO; form <= DISCORD; form++) {
+        struct lab *lab = ringing();
+        repair(lab, (enum form)form);
+        look_back(lab, (enum form)form);
+        close_lab(lab);
+    }
+}
+
+static void two_pasted_commands_both_run(void **state)
+{
+    (void)state;
+    struct lab *lab = ringing();
+    press(lab, KEY_CODE_ENTER);
+    CHAT(lab, NO_NAMES, "", "show api-2", "", "tell redis-1 PING", "", "start api-1");
+    live(lab, 12);
+    assert_non_null(strstr(night_said(night(lab), 0), "host-2"));
+    assert_shows(lab, "PONG");
+    assert_hides(lab, "reads the page");
+    assert_int_equal(changes(lab), 0);
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(changes(lab), 1);
+    close_lab(lab);
+}
+
+static void talk_is_no_command(void **state)
+{
+    static const char *const notes[] = {"start with the balancer", "wait what is that",
+                                        "over there it is red",    "restart api-1?",
+                                        "restart api-1 할까요",    "show me the log"};
+    static const char *const commands[] = {"show api-9", "wait 2m", "ping host-2",
+                                           "add store r on host-1"};
+    (void)state;
+    struct oncall *oncall = night_open();
+    for (size_t i = 0; i < sizeof notes / sizeof *notes; i++)
+        assert_int_equal(oncall_line_is(oncall, "minsu", notes[i]), ONCALL_LINE_NOTE);
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+        assert_int_equal(oncall_line_is(oncall, "minsu", commands[i]), ONCALL_LINE_COMMAND);
+    oncall_close(oncall);
+}
+
+static void no_bet_is_asked_about_normal_graphs(void **state)
+{
+    (void)state;
+    struct oncall *oncall = night_open();
+    oncall_answer(oncall);
+    night_type(oncall, "start api-1");
+    assert_true(oncall_bet_graphs(oncall) & 2);
+    night_type(oncall, "");
+    oncall_pass(oncall, 30 * SECOND_NS, 0);
+    night_type(oncall, "stop api-2");
+    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_COMMAND);
+    oncall_close(oncall);
+}
+
+static void the_retrospective_shares_the_night(void **state)
+{
+    char folder[4096], name[ONCALL_FILE_BYTES], words[8192] = "";
+    struct error error;
+    (void)state;
+    struct oncall *oncall = night_open();
+    oncall_answer(oncall);
+    night_type(oncall, "set lb-1 to=api-2");
+    night_type(oncall, "");
+    night_type(oncall, "over");
+    assert_non_null(getcwd(folder, sizeof folder));
+    assert_int_equal(chdir(night_folder), 0);
+    assert_true(oncall_share(oncall, name, &error));
+    FILE *file = fopen(name, "r");
+    assert_non_null(file);
+    assert_true(fread(words, 1, sizeof words - 1, file) > 0);
+    assert_int_equal(fclose(file) | unlink(name) | chdir(folder), 0);
+    assert_non_null(strstr(words, "set lb-1 to=api-2"));
+    oncall_close(oncall);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_night_from_each_chat),
+        cmocka_unit_test(two_pasted_commands_both_run),
+        cmocka_unit_test(talk_is_no_command),
+        cmocka_unit_test(no_bet_is_asked_about_normal_graphs),
+        cmocka_unit_test(the_retrospective_shares_the_night),
+    };
+    return cmocka_run_group_tests(tests, night_setup, night_teardown);
+}
