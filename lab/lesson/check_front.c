@@ -65,13 +65,25 @@ static void check_minutes(struct check *check, const struct lesson_text *text)
         check_fail(check, spot, ERROR_OUT_OF_RANGE, minutes->words, "1", "120");
 }
 
-/* The one key that may be missing: what a screen shows in place of the map. */
+/* It may be missing: what a screen shows in place of the map. */
 static void check_view(struct check *check, const struct lesson_text *text)
 {
     const struct front_line *view = &text->front[FRONT_VIEW];
     if (view->words && !lesson_view_known(view->words))
         check_fail(check, spot_text(text, view->line, view->words), ERROR_NOT_A_CHOICE, view->words,
                    "ladder", NULL);
+}
+
+static void check_meeting(struct check *check, const struct lesson_text *text)
+{
+    const struct front_line *act = &text->front[FRONT_MEETING];
+    if (!act->words)
+        return;
+    const char *found =
+        text->parts[STEP_PREDICT][lesson_part_of(text, STEP_PREDICT, act->words)].name;
+    if (strcmp(found, act->words) != 0)
+        check_fail(check, spot_text(text, act->line, act->words), ERROR_NOT_A_CHOICE, act->words,
+                   found, NULL);
 }
 
 void check_front(struct check *check)
@@ -96,5 +108,6 @@ void check_front(struct check *check)
             check_minutes(check, text);
         check_needs(check, text);
         check_view(check, text);
+        check_meeting(check, text);
     }
 }

@@ -102,6 +102,7 @@ enum front_key {
     FRONT_NEEDS,
     FRONT_ASKS,
     FRONT_VIEW,
+    FRONT_MEETING, /* the act that a meeting plays; without it the first */
     FRONT_KEYS
 };
 extern const char *const lesson_front_keys[FRONT_KEYS]; /* their names */

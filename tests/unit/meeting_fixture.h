@@ -76,6 +76,8 @@ static inline void guess_of_three(struct lab *lab, const char *a, const char *b,
         press(lab, KEY_CODE_ENTER);
     }
     pass_all(lab);
+    if (meeting_waits_for_call(&lab->model))
+        enter(lab);
 }
 
 static inline void press_named_key(struct lab *lab, const char *name)

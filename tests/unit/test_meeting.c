@@ -91,38 +91,31 @@ static void the_clock_says_how_late_it_is_and_what_to_leave_out(void **state)
         uint32_t question, begun_s, now_s; /* since the meeting's beginning */
         enum lesson_step step;
         unsigned late_s;
-        const char *leaves;
+        enum meeting_advice advice;
     } rows[] = {
-        {0, 0, 59, STEP_TRY, 0, ""},
-        {0, 0, 75, STEP_TRY, 15, ""}, /* a little late is no reason to change anything */
-        {0, 0, 100, STEP_TRY, 40, "s"},
-        {0, 0, 150, STEP_TRY, 90, "se"},
-        {0, 0, 180, STEP_PREDICT, 60, "s"},
-        {0, 0, 299, STEP_WATCH, 0, ""},
-        {0, 0, 400, STEP_WATCH, 100, "e"},
-        {0, 0, 500, STEP_EXPLAIN, 80, "e"},
-        {0, 0, 900, STEP_EXPLAIN, 480, "eq"}, /* 15:00, two more: 31 minutes */
-        {1, 800, 900, STEP_TRY, 40, "s"},
-        {1, 900, 1000, STEP_TRY, 40, "sq"},
-        {2, 1200, 1300, STEP_TRY, 40, "s"},
-        {2, 3000, 3100, STEP_TRY, 40, "s"}, /* the last one is not left out */
+        {0, 0, 59, STEP_TRY, 0, ADVICE_NONE},
+        {0, 0, 75, STEP_TRY, 15, ADVICE_NONE}, /* a little late is no reason to change anything */
+        {0, 0, 150, STEP_TRY, 90, ADVICE_STILL_FITS},
+        {0, 0, 299, STEP_WATCH, 0, ADVICE_NONE},
+        {0, 0, 900, STEP_EXPLAIN, 480, ADVICE_NO_SECOND}, /* it would take 32 minutes */
+        {0, 0, 1000, STEP_EXPLAIN, 580, ADVICE_FEWER},
+        {1, 900, 1000, STEP_TRY, 40, ADVICE_NO_SECOND},
+        {2, 3000, 3100, STEP_TRY, 40, ADVICE_NO_SECOND}, /* the last one is not left out */
+        {2, 3000, 3100, STEP_WATCH, 0, ADVICE_RUSH},
+        {2, 3000, 3100, STEP_EXPLAIN, 0, ADVICE_FIRST_PAGE},
     };
     struct lab *lab = open_lab(LANGUAGE_EN);
     *meeting_of(&lab->model) =
         (struct meeting){.on = true, .started_ms = NOW, .people = 3, .lesson_count = 3};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct meeting_clock clock;
-        char leaves[4] = "";
         meeting_of(&lab->model)->at = rows[i].question;
         meeting_of(&lab->model)->now_ms = NOW + rows[i].now_s * UINT64_C(1000);
         flow_of(&lab->model)->attempt.started_ms = NOW + rows[i].begun_s * UINT64_C(1000);
         flow_of(&lab->model)->step = rows[i].step;
         meeting_clock(&lab->model, &clock);
-        strcat(leaves, clock.leave_second ? "s" : "");
-        strcat(leaves, clock.leave_explain ? "e" : "");
-        strcat(leaves, clock.leave_question ? "q" : "");
-        if (clock.late_ms != rows[i].late_s * UINT64_C(1000) || strcmp(leaves, rows[i].leaves) != 0)
-            fail_msg("row %d: late %d s, leaves %s", (int)i, (int)(clock.late_ms / 1000), leaves);
+        assert_int_equal(clock.late_ms, rows[i].late_s * UINT64_C(1000));
+        assert_int_equal(clock.advice, rows[i].advice);
     }
     close_lab(lab);
 }
@@ -148,10 +141,10 @@ static void a_second_that_goes_by_is_seen_and_cuts_nothing_off(void **state)
     meeting_clock_ms += 1000;
     meeting_tick(&lab->model);
     assert_true(lab->model.redraw);
-    assert_shows(lab, "situation 0:01/1:00");
+    assert_shows(lab, "situation until 1:00");
     meeting_clock_ms += 50 * MINUTE_MS;
     meeting_tick(&lab->model);
-    assert_shows(lab, "49:01 late");
+    assert_shows(lab, "in all 50:01/30:00");
     assert_int_equal(flow_of(&lab->model)->step, STEP_BRIEF);
     guess_of_three(lab, "0", "0", "0");
     assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
@@ -169,9 +162,9 @@ static void what_to_leave_out_has_its_room(void **state)
         model_set_language(&lab->model, (enum language)language);
         meeting_clock_ms += 22 * MINUTE_MS + 30000;
         meeting_tick(&lab->model);
-        assert_shows(lab, language == LANGUAGE_KO ? "21:30 늦음  뺄 것: 두 번째 예측, 설명, 질문 3"
-                                                  : "21:30 late  leave out: second guess, "
-                                                    "explanation, question 3");
+        assert_shows(lab, language == LANGUAGE_KO ? "질문 1까지만 하면 29:30에 끝"
+                                                  : "stop after question 1: ends 29:30");
+        assert_shows(lab, "22:30/30:00");
         meeting_stop(lab);
         place_remove(&place);
     }
@@ -184,7 +177,7 @@ static void who_comes_back_soon_finds_the_clock_gone_on_and_another_day_not(void
         uint64_t away_ms;
         const char *clock;
         uint32_t pauses;
-    } rows[] = {{3 * MINUTE_MS, "situation 4:00/1:00", 0}, {DAY, "situation 1:00/1:00", 1}};
+    } rows[] = {{3 * MINUTE_MS, "question 1/3: 4:00", 0}, {DAY, "question 1/3: 1:00", 1}};
     for (int i = 0; i < 2; i++) {
         struct where place = place_make();
         struct lab *lab = meeting_begun(&place);
@@ -366,7 +359,7 @@ static void the_homework_goes_on_from_the_meeting(void **state)
         press(lab, KEY_CODE_ENTER);
     for (int i = 0; i < 5 && lab->model.screen != PLACE_CLOSED; i++)
         press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "outage retro meeting-1.md");
+    assert_shows(lab, "3 saves this page");
     press(lab, KEY_CODE_ENTER);
     assert_hides(lab, "left half done");
     meeting_stop(lab);

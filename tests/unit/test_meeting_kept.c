@@ -303,10 +303,10 @@ static void in_a_page_a_key_downloads_the_meeting(void **state)
     type(lab, "g23");
     press(lab, KEY_CODE_ENTER);
     to_the_end(lab);
-    assert_shows(lab, "outage retro");
+    assert_shows(lab, "3 saves");
     assert_true(mkdtemp(folder) && chdir(folder) == 0);
     host.is_page = true;
-    assert_hides(lab, "outage retro");
+    assert_shows(lab, "3 downloads");
     type(lab, "w");
     host.is_page = false;
     assert_string_equal(host.file, "meeting-1.md");

@@ -1,5 +1,7 @@
 /* Explain, in pages that Enter turns: the counted number with everybody's guess, its curve, one
  * lost write's life, the prose; and the picture where there is room. */
+#include <string.h>
+
 #include "lab/screens/lesson/beliefs.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/guesses.h"
@@ -26,20 +28,62 @@ struct pages {
     struct prose all;
     int next;     /* paragraph */
     int curve_at; /* before this paragraph; -1: no curve is left to show */
+    int lead;     /* so many paragraphs have the first page to themselves; 0: it is filled */
 };
+
+/* Bytes of the first sentence.  A full stop in strong words or in code ends none. */
+static size_t sentence_bytes(const char *words)
+{
+    bool marked = false;
+    size_t at = 0;
+    for (; words[at]; at++) {
+        if (words[at] >= '\x01' && words[at] <= '\x04')
+            marked = words[at] == '\x01' || words[at] == '\x03';
+        if (!marked && words[at] == ' ' && at && strchr(".!?", words[at - 1]))
+            break;
+    }
+    return at;
+}
+
+/* A group reads one sentence and the table of its guesses, and talks; the rest comes after Enter.
+ */
+static void lead_put(struct pages *pages)
+{
+    struct prose text = {.model = pages->stage->model};
+    prose_put_step(&text, STEP_EXPLAIN);
+    struct phrase *first = &text.rows[0].text;
+    if (text.count && text.rows[0].kind == PARAGRAPH_MARKED) {
+        size_t bytes = sentence_bytes(first->words);
+        prose_put(&pages->all, (struct paragraph){.text = {stage_print(pages->stage, "%.*s",
+                                                                       (int)bytes, first->words),
+                                                           STYLE_STRONG}});
+        first->words = first->words[bytes] ? first->words + bytes + 1 : NULL;
+    }
+    beliefs_put(pages->stage, &pages->all);
+    pages->lead = pages->all.count;
+    for (int i = 0; i < text.count; i++)
+        prose_put(&pages->all, text.rows[i]);
+    if (over_time_exists(pages->stage))
+        pages->curve_at = pages->all.count;
+}
 
 static void pages_begin(struct pages *pages, struct stage *stage, const struct canvas *canvas)
 {
     const struct model *model = stage->model;
     const char *life = ended_of(model)->life[model->language];
-    *pages = (struct pages){stage, canvas, {.model = model}, 0, -1};
-    if (!lessons_of(model)->present)
-        beliefs_put(stage, &pages->all);
-    if (over_time_exists(stage))
-        pages->curve_at = pages->all.count;
-    if (lessons_of(model)->present) /* people explain it to each other */
-        return;
-    prose_put_step(&pages->all, STEP_EXPLAIN);
+    bool present = lessons_of(model)->present; /* people explain it to each other */
+    *pages = (struct pages){stage, canvas, {.model = model}, 0, -1, 0};
+    if (meeting_of(model)->on && !present) {
+        lead_put(pages);
+    } else {
+        if (!present)
+            beliefs_put(stage, &pages->all);
+        if (over_time_exists(stage))
+            pages->curve_at = pages->all.count;
+        if (present)
+            return;
+        prose_put_step(&pages->all, STEP_EXPLAIN);
+    }
     if (life[0])
         prose_put(&pages->all, (struct paragraph){.text.words = life, .kind = PARAGRAPH_LINES});
 }
@@ -92,6 +136,10 @@ static void page_take(struct pages *pages, struct page *page, bool first)
     int room = canvas->rows + 1 - rows_of(&page->question, canvas);
     room -= page->counted ? 1 + guesses_told_rows(pages->stage, canvas) : 0;
     room -= room - PICTURE_ROWS - 1 >= TEXT_ROWS ? PICTURE_ROWS + 1 : 0;
+    if (first && pages->lead) {
+        page_fill(pages, &page->above, pages->lead, room, true);
+        return;
+    }
     if (pages->curve_at >= 0) {
         room = page_fill(pages, &page->above, pages->curve_at, room, !page->counted);
         bool empty = !page->counted && !page->above.count;
@@ -158,7 +206,7 @@ void view_explain(const struct model *model, struct canvas *canvas)
     live_stage_take(&stage, model);
     const char *step = stage_say(&stage, WORDS_OF_STEP + STEP_EXPLAIN),
                *nearest = beliefs_nearest(&stage);
-    if (flow_acts(model) > 1)
+    if (flow_acts(model) > 1 && !meeting_of(model)->on)
         step = stage_print(&stage, "%s, %s", live_question_words(&stage), step);
     page_draw(&stage, (struct form){.step = step, .clock = ""}, body_draw, canvas);
     if (nearest)

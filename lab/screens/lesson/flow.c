@@ -333,6 +333,9 @@ static bool runs_at_first(const struct model *model, enum lesson_step step)
 void flow_step(struct model *model, enum lesson_step step)
 {
     struct flow *flow = flow_of(model);
+    bool called =
+        meeting_of(model)->on && flow->step == STEP_PREDICT && !flow->by_hand && !flow->ended;
+    flow_act_for(model, step);
     if ((step == STEP_EXPLAIN && flow_own_run(model)) ||
         (step != STEP_EXPLAIN && step != STEP_WORK && !flow_scene(model, step)))
         return;
@@ -359,6 +362,7 @@ void flow_step(struct model *model, enum lesson_step step)
         break;
     case STEP_WATCH:
         enter_watch(model);
+        flow->script.call = called ? CALL_AHEAD : CALL_NONE;
         break;
     case STEP_VARY:
         model->drive.speed = SPEED_FAST;
@@ -408,13 +412,15 @@ void flow_next(struct model *model)
         flow_ask(model);
     } else if (flow->step == STEP_WATCH && !flow->script.done) {
         flow_finish(model);
-    } else if (flow->step == STEP_EXPLAIN && flow->act + 1 < flow_acts(model)) {
-        flow->act++;
+    } else if (flow->step == STEP_EXPLAIN && flow_act_after(model) != UINT32_MAX) {
+        flow->act = flow_act_after(model);
         flow->ended = false;
         flow->saw[0] = 0;
         flow_step(model, STEP_PREDICT);
     } else if (flow->step == STEP_EXPLAIN && meeting_of(model)->on) { /* the rest is homework */
         meeting_sentence(model);
+    } else if (flow->step == STEP_BRIEF && meeting_of(model)->on && flow_meeting_act(model)) {
+        flow_step(model, STEP_PREDICT); /* Try prepares the first act */
     } else if (flow->step == STEP_WORK) {
         leave_done(model);
     } else {
@@ -439,8 +445,10 @@ void flow_previous(struct model *model)
         flow_step(model, STEP_WATCH);
     } else if (flow->step == STEP_VARY) {
         back_to_explain(model);
+    } else if (flow->step == STEP_PREDICT && flow->act && flow_act_before(model) == UINT32_MAX) {
+        flow_step(model, STEP_BRIEF);
     } else if (flow->step == STEP_PREDICT && flow->act) {
-        flow->act--;
+        flow->act = flow_act_before(model);
         flow->ended = false;
         back_to_explain(model);
     } else if (flow->step > STEP_BRIEF) {

@@ -35,6 +35,13 @@ const struct lesson *flow_after(const struct model *model); /* the lesson after 
 
 /* --- the acts of a lesson and their worlds (flow_scene.c) ------------------------------------- */
 uint32_t flow_acts(const struct model *model);
+/* Which acts are played (flow_acts.c): all of them alone, one in a meeting, the others as homework.
+ */
+uint32_t flow_act_after(const struct model *model);  /* UINT32_MAX: none follows */
+uint32_t flow_act_before(const struct model *model); /* that was guessed; UINT32_MAX: none */
+uint32_t flow_meeting_act(const struct model *model);
+void flow_act_for(struct model *model, enum lesson_step step); /* that step is about to open */
+uint32_t flow_acts_guessed(const struct model *model);         /* a bit for each */
 /* Which part of a step is shown in the present act; UINT32_MAX: it has none for it. */
 uint32_t flow_part(const struct model *model, enum lesson_step step);
 bool flow_shows(const struct model *model, enum lesson_step step, const struct block *block);

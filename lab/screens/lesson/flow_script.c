@@ -36,6 +36,8 @@ uint64_t flow_script_time(const struct model *model)
     const struct script *script = &flow_of(model)->script;
     if (!flow_script_runs(model))
         return TIME_NEVER;
+    if (script->call == CALL_AHEAD)
+        return meeting_call_ns(model);
     if (script->searches)
         return session_now(model->session);
     if (script->losses_known_by_ns)
@@ -196,6 +198,8 @@ bool flow_script_turn(struct model *model)
     if (!flow_script_runs(model))
         return false;
     uint64_t now_ns = session_now(model->session);
+    if (script->call == CALL_AHEAD)
+        return meeting_call(model);
     script->begun = script->begun || now_ns >= script->fault_ns;
     if (script->fault_pending && now_ns >= script->fault_ns) {
         script->fault_pending = false;

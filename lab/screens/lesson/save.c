@@ -257,6 +257,28 @@ static enum lesson_step step_of(const struct model *model)
     return step < STEP_REVIEW ? (enum lesson_step)step : STEP_WORK;
 }
 
+/* The acts that a meeting left out are an attempt of one person; the meeting's stays as it is.
+ * False: there are none. */
+static bool begin_homework(struct model *model, const struct saved_attempt *fresh)
+{
+    struct flow *flow = flow_of(model);
+    uint32_t played = flow_acts_guessed(model), act = 0;
+    while (act < flow_acts(model) && played >> act & 1)
+        act++;
+    if (meeting_of(model)->on || !flow->attempt.meeting_ms || flow->attempt.step > STEP_EXPLAIN ||
+        act == flow_acts(model) || flow_acts(model) == 1)
+        return false;
+    *flow = (struct flow){.lesson = flow->lesson,
+                          .people = 1,
+                          .act = act,
+                          .played = played,
+                          .fault_ns = TIME_NEVER,
+                          .attempt = *fresh};
+    flow_hide(model);
+    flow_step(model, STEP_PREDICT);
+    return true;
+}
+
 void save_begin(struct model *model)
 {
     struct flow *flow = flow_of(model);
@@ -265,6 +287,7 @@ void save_begin(struct model *model)
     snprintf(flow->attempt.lesson, sizeof flow->attempt.lesson, "%s", flow->lesson->id);
     flow->attempt.started_ms = wall_ms(model);
     flow->attempt.seed = model->look.seed;
+    const struct saved_attempt fresh = flow->attempt;
     if (meeting_of(model)->on) {
         if (!save_meeting_attempt(model)) {
             save_step(model);
@@ -278,7 +301,8 @@ void save_begin(struct model *model)
     }
     read_lines(flow);
     read_guesses(model);
-    flow_resume(model, step_of(model));
+    if (!begin_homework(model, &fresh))
+        flow_resume(model, step_of(model));
 }
 
 /* --- what is said in it ----------------------------------------------------------------------- */

@@ -9,6 +9,7 @@
 #include "lab/app/twins.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/live.h"
+#include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/ours_run.h"
 #include "lab/screens/lesson/words.h"
 
@@ -28,7 +29,9 @@ static bool press_next(struct model *model, const struct key *key)
     bool enter = key->code == KEY_CODE_ENTER;
     if (enter && !flow_of(model)->script.running && flow_over_meanwhile(model))
         return true;
-    if (enter && model->screen == PLACE_EXPLAIN && model->scroll < model->scroll_most)
+    if (enter && meeting_waits_for_call(model))
+        meeting_called(model);
+    else if (enter && model->screen == PLACE_EXPLAIN && model->scroll < model->scroll_most)
         model->scroll++;
     else if (enter && model->screen == PLACE_VARY && flow_of(model)->looking)
         flow_again(model, true);
@@ -72,6 +75,8 @@ static const char *next_words(const struct model *model, uint32_t scroll_most)
     (void)scroll_most;
     if (model->screen == PLACE_WORK)
         return model_say(model, WORD_TO_HOME);
+    if (model->screen == PLACE_BRIEF && meeting_of(model)->on && flow_meeting_act(model))
+        return model_say(model, WORDS_OF_STEP + STEP_PREDICT);
     if (model->screen == PLACE_WATCH && !flow_of(model)->script.done)
         return model_say(model, WORD_TO_THE_END);
     if (model->screen == PLACE_EXPLAIN && meeting_of(model)->on)
@@ -84,9 +89,11 @@ static const char *enter_words(const struct model *model, uint32_t scroll_most)
 {
     uint64_t failed_ns;
     const struct flow *flow = flow_of(model);
+    if (meeting_waits_for_call(model))
+        return model_say(model, WORD_NOW_CALLED);
     if (model->screen == PLACE_EXPLAIN && model->scroll < scroll_most)
         return model_say(model, WORD_MORE_PAGES);
-    if (model->screen == PLACE_EXPLAIN && flow->act + 1 < flow_acts(model))
+    if (model->screen == PLACE_EXPLAIN && flow_act_after(model) != UINT32_MAX)
         return model_say(model, WORDS_OF_STEP + STEP_PREDICT);
     if (model->screen == PLACE_VARY && flow->looking)
         return model_say(model, WORD_CHANGE_AGAIN);

@@ -29,6 +29,7 @@ struct script {
     bool fault_pending;          /* the fault is not in the file: it is carried out at fault_ns */
     bool broken;                 /* what the file waits for never came */
     bool running, begun, done;
+    enum { CALL_NONE, CALL_AHEAD, CALL_ASKED } call; /* in a meeting somebody calls the fault */
     bool searches; /* it is over but for the search of single points: the clock stays */
 };
 
@@ -80,6 +81,7 @@ struct flow {
     struct lesson *lesson; /* of the model's list; NULL: none */
     enum lesson_step step, furthest;
     uint32_t act;           /* the part of predict that is asked, watched and explained now */
+    uint32_t played;        /* a bit for each act that the homework leaves out */
     enum lesson_step scene; /* whose script is open: STEP_BRIEF world.lab, else of this step ... */
     uint32_t scene_part;    /* ... and this part of it */
     bool shown;             /* it only plays, in a frame: nothing is asked, counted or kept */
@@ -161,6 +163,7 @@ struct choosing {
     uint32_t people, lesson_count;
     char names[PEOPLE_MAX][SAVED_NAME_BYTES];
     uint32_t lessons[MEETING_LESSONS]; /* places in the list, in their order */
+    bool played[HOME_LESSONS];         /* in an earlier meeting */
 };
 
 /* What a lesson of a meeting came to. */
@@ -169,6 +172,8 @@ struct meeting_result {
     uint32_t question;
     int64_t number, guesses[PEOPLE_MAX];
     bool guessed[PEOPLE_MAX];
+    int64_t first[PEOPLE_MAX];              /* before the second guess */
+    char marks[PEOPLE_MAX + 1][LINE_BYTES]; /* of a map: each guess, and last what was counted */
     char sentences[PEOPLE_MAX][LINE_BYTES];
 };
 
@@ -191,6 +196,7 @@ struct meeting {
     struct field noting_over;
     struct choosing choosing;
     struct meeting_result results[MEETING_LESSONS]; /* when it is over */
+    char saved_as[64];                              /* its page; "" not saved yet */
 };
 
 struct lessons_state {

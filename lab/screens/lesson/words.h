@@ -51,8 +51,8 @@ OWN_WORD(WRITE_CHOICE, "the letter before an answer", "답 앞의 글자 하나�
 OWN_WORD(WHAT_DID_YOU_SEE, "What did you see? One sentence each.",
          "무엇을 보았나요? 한 사람씩 한 문장.");
 OWN_WORD(THEY_DIFFER, "The guesses differ.", "예측이 다릅니다.");
-OWN_WORD(THEY_AGREE, "All guessed the same: there is nothing to argue about.",
-         "모두 같은 예측입니다. 바로 이어 갑니다.");
+OWN_WORD(THEY_AGREE, "All guessed the same. One of you, take the other side.",
+         "모두 같은 답입니다. 한 사람은 반대편을 맡아 보세요.");
 OWN_WORD(CONVINCE,
          "Take one minute to convince each other. Then all guess again; Enter alone keeps one.",
          "1분 동안 서로 설득해 보세요. 그다음 다시 함께 씁니다. 그대로 두어도 됩니다.");
@@ -140,8 +140,9 @@ OWN_WORD(PLAIN_GUESS, "Your guess", "예측");
 OWN_WORD(PLAIN_MARKS, "numbers or names, with commas between", "번호나 이름을 쉼표로 이어 씁니다");
 OWN_WORD(WHO_IS_THERE, "Who is there (without a name: A, B, C)",
          "누가 함께하나요 (이름을 비우면 가, 나, 다입니다)");
-OWN_WORD(WHICH_QUESTIONS, "Up to three questions (say the number)",
-         "질문 세 개까지 (번호로 말해 주세요)");
+OWN_WORD(WHICH_QUESTIONS, "Up to three, one round of each (* played; minutes of the whole lesson)",
+         "세 개까지, 강의마다 한 라운드만 합니다 (* 이미 함, 분은 강의 전체 길이)");
+OWN_WORD(NO_SUCH_NUMBER, "No lesson has this number.", "그런 번호의 강의는 없습니다.");
 OWN_WORD(THREE_AT_MOST, "Three questions fill thirty minutes; take one out first.",
          "질문 세 개면 30분이 찹니다. 하나를 먼저 빼 주세요.");
 OWN_WORD(NO_QUESTION, "Choose a question first: its number, or Space.",
@@ -152,27 +153,27 @@ OWN_WORD(A_QUESTION_HAS,
 OWN_WORD(CUTS_NOTHING, "The clock cuts nothing off; when it is late it says what to leave out.",
          "시간이 넘어도 끊지 않습니다. 늦으면 무엇을 뺄지 알려 줍니다.");
 OWN_WORD(IN_ALL, "in all", "전체");
-OWN_WORD(LATE, "%s late", "%s 늦음");
-OWN_WORD(LEAVE_OUT, "leave out:", "뺄 것:");
-OWN_WORD(LEAVE_EXPLAIN, "explanation", "설명");
-OWN_WORD(LEAVE_QUESTION, "question %u", "질문 %u");
+OWN_WORD(UNTIL, "%s until %s", "%s, %s까지");
+OWN_WORD(CALLS_IT, "When {0} says \"now\", press Enter.",
+         "{0} 님이 '지금'이라고 하면 Enter를 누르세요.");
+OWN_WORD(OTHER_SIDE, "You all agree. {0}, take the other side. ",
+         "모두 같은 답입니다. {0} 님이 반대편을 맡아 보세요. ");
+OWN_WORD(NOW_CALLED, "now", "지금");
 static const struct words WORDS_OF_PHASE[] = {
     {{"situation", "상황"}}, {{"guess", "예측"}},   {{"second guess", "두 번째 예측"}},
     {{"watch", "관찰"}},     {{"explain", "설명"}}, {{"sentences", "한 문장"}},
 };
 OWN_WORD(WHAT_TO_TAKE, "One sentence each: what did you see, what will you remember?",
          "한 사람씩 한 문장. 무엇을 보았고, 무엇을 배웠나요?");
-OWN_WORD(HOMEWORK, "Homework: vary and the work commands (home, then Go on).",
-         "바꾸기와 실무는 각자 해 보세요. 처음 화면에서 이어서 합니다.");
+OWN_WORD(HOMEWORK, "Homework: the other rounds, changing the settings, the commands for work.",
+         "나머지는 각자 해 보세요. 남은 예측을 하고, 설정을 바꾸고, 실무 명령을 봅니다.");
 OWN_WORD(NEXT_IS, "Next: %u %s", "다음 질문: %u %s");
 OWN_WORD(NOTED, "Noted.", "회고에 담았습니다.");
 OWN_WORD(MEETING_OVER, "The meeting is over.", "모임이 끝났습니다.");
 OWN_WORD(TOOK, "It took %s.", "%s 걸렸습니다.");
-OWN_WORD(WRITE_PAGE, "A page ready to publish, with the runs to replay saved beside it:",
-         "그대로 올릴 수 있는 회고입니다. 다시 볼 파일도 함께 생깁니다.");
 OWN_WORD(NOT_KEPT, "There is no page: without a progress file, nothing was saved.",
          "기록 파일이 없어서 회고를 만들 수 없습니다.");
-OWN_WORD(PAGE_NAME, "meeting-%u.md", "모임-%u.md");
+OWN_WORD(PAGE_NAME, "meeting-%u", "모임-%u");
 OWN_WORD(BEGIN_HERE, "Begin", "시작하기");
 OWN_WORD(NUMBER_IN_ROW, "question %u", "질문 %u");
 

@@ -12,6 +12,7 @@
 #define NAME_COLUMNS 18
 #define NAME_CELLS   8
 #define PLACE_CELLS  12
+#define AROUND_LIST  9 /* rows of the screen that are no lesson */
 
 /* --- before it -------------------------------------------------------------------------------- */
 
@@ -91,7 +92,8 @@ static uint32_t place_in_row(const struct choosing *choosing, uint32_t lesson)
 }
 
 /* A lesson that is chosen says as which; the others, where there is room, what they ask. */
-static struct list lessons_take(struct stage *stage, struct pair rows[HOME_LESSONS], bool large)
+static struct list lessons_take(struct stage *stage, struct pair rows[HOME_LESSONS], bool large,
+                                bool narrow)
 {
     const struct model *model = stage->model;
     struct list list = {.rows = rows, .chosen = -1};
@@ -99,24 +101,47 @@ static struct list lessons_take(struct stage *stage, struct pair rows[HOME_LESSO
         const struct lesson *lesson = model->home.lessons[i];
         const struct lesson_text *text = &lesson->text[model->language];
         uint32_t place = place_in_row(&meeting_of(model)->choosing, i);
-        const char *as =
-            place ? stage_print(stage, stage_say(stage, WORD_NUMBER_IN_ROW), place) : "";
-        rows[list.count++] =
-            (struct pair){{stage_print(stage, "%2u  %s", lesson->number, text->title),
-                           place ? STYLE_STRONG : STYLE_PLAIN},
-                          {stage_print(stage, "%s%*s%s", as, PLACE_CELLS - canvas_width(as), "",
-                                       large && text->asks ? text->asks : ""),
-                           place ? STYLE_STRONG : STYLE_DIM}};
+        const char *as = meeting_of(model)->choosing.played[i] ? "*" : "";
+        if (place)
+            as = stage_print(stage, narrow ? "Q%u" : stage_say(stage, WORD_NUMBER_IN_ROW), place);
+        const char *minutes = stage_print(stage,
+                                          narrow ? stage_in(stage, "%2um", "%2u분")
+                                                 : stage_in(stage, "%2u min ", "%2u분 "),
+                                          lesson->minutes);
+        rows[list.count++] = (struct pair){
+            {stage_print(stage, "%2u %s%s", lesson->number, narrow ? "" : " ", text->title),
+             place   ? STYLE_STRONG
+             : as[0] ? STYLE_DIM
+                     : STYLE_PLAIN},
+            {stage_print(stage, "%s %s%*s%s", minutes, as,
+                         narrow ? 0 : PLACE_CELLS - canvas_width(as), "",
+                         large && !narrow && text->asks ? text->asks : ""),
+             place ? STYLE_STRONG : STYLE_DIM}};
         list.chosen = is_at(model, ROW_LESSON, i) ? (int)i : list.chosen;
     }
     return list;
+}
+
+/* Moves the second half of a list into one of its own. */
+static struct list list_split(struct list *list)
+{
+    int half = (list->count + 1) / 2;
+    struct list rest = {.rows = list->rows + half,
+                        .count = list->count - half,
+                        .chosen = list->chosen >= half ? list->chosen - half : -1};
+    list->count = half;
+    list->chosen = list->chosen < half ? list->chosen : -1;
+    return rest;
 }
 
 static void choosing_draw(struct stage *stage, struct canvas *canvas)
 {
     const struct model *model = stage->model;
     struct pair rows[HOME_LESSONS];
-    const struct list lessons = lessons_take(stage, rows, canvas->large);
+    bool two = (int)model->home.lesson_count + AROUND_LIST + 2 * meeting_is_half_done(model) >
+               canvas->rows;
+    struct list lessons = lessons_take(stage, rows, canvas->large, two);
+    const struct list rest = two ? list_split(&lessons) : (struct list){0};
     const struct pair half_done = half_done_row(stage),
                       begin = {{stage_say(stage, WORD_BEGIN_HERE), STYLE_STRONG}, {0}};
     const struct list going_on = {
@@ -129,11 +154,12 @@ static void choosing_draw(struct stage *stage, struct canvas *canvas)
     uint32_t last = meeting_rows(model) - 1;
     const struct shared_list lists[] = {{model, &going_on, 0},
                                         {model, &lessons, last - model->home.lesson_count},
-                                        {model, &beginning, last}};
+                                        {model, &beginning, last},
+                                        {model, &rest, last - (uint32_t)rest.count}};
     struct prose how = {.model = model};
     prose_put_note(&how, NULL, stage_say(stage, WORD_A_QUESTION_HAS), STYLE_DIM);
     prose_put_note(&how, NULL, stage_say(stage, WORD_CUTS_NOTHING), STYLE_DIM);
-    enum { ALL, GO_ON, PEOPLE, WHO, NAMES, LESSONS, WHICH, LIST, BEGIN, HOW, BOXES };
+    enum { ALL, GO_ON, PEOPLE, WHO, NAMES, LESSONS, WHICH, LIST, LEFT, RIGHT, BEGIN, HOW, BOXES };
     struct box boxes[BOXES] = {
         [ALL] = {.gap = 1},
         [GO_ON] = {.rows = {meeting_is_half_done(model), 0, 0},
@@ -142,9 +168,11 @@ static void choosing_draw(struct stage *stage, struct canvas *canvas)
         [PEOPLE] = {.rows = {2, 0, 0}},
         [WHO] = {PEOPLE, .rows = {1, 0, 0}, .draw = text_draw, .what = &who},
         [NAMES] = {PEOPLE, .rows = {1, 0, 0}, .draw = names_draw, .what = model},
-        [LESSONS] = {.rows = {4, 0, 0}},
+        [LESSONS] = {.rows = {lessons.count < 9 ? 4 : 10, 0, 0}},
         [WHICH] = {LESSONS, .rows = {1, 0, 0}, .draw = text_draw, .what = &questions},
-        [LIST] = {LESSONS, .rows = {3, lessons.count, 0}, .draw = shared_draw, .what = &lists[1]},
+        [LIST] = {LESSONS, .across = true, .rows = {3, lessons.count, 0}},
+        [LEFT] = {LIST, .columns = {1, 0, 1}, .draw = shared_draw, .what = &lists[1]},
+        [RIGHT] = {LIST, .columns = {two, 0, two}, .draw = shared_draw, .what = &lists[3]},
         [BEGIN] = {.rows = {1, 0, 0}, .draw = shared_draw, .what = &lists[2]},
         [HOW] = page_prose(&how, canvas->columns, 1),
     };

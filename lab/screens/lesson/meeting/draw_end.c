@@ -6,6 +6,7 @@
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/words.h"
+#include "lab/term/host.h"
 #include "lab/view/draw.h"
 #include "lab/screens/lesson/screen.h"
 
@@ -71,16 +72,49 @@ static void take_number(struct stage *stage, const struct meeting_result *result
             STYLE_GUESS};
 }
 
+/* A choice, or marks on a map.  `person` PEOPLE_MAX: what was counted. */
+static const char *words_of(struct stage *stage, const struct meeting_result *result,
+                            const struct question *question, uint32_t person)
+{
+    if (question->form == QUESTION_MAP)
+        return result->marks[person];
+    return guess_words(stage, question,
+                       person < PEOPLE_MAX ? result->guesses[person] : result->number);
+}
+
 static void take_choice(struct stage *stage, const struct meeting_result *result,
                         const struct question *question, struct outcome *outcome)
 {
     prose_put_note(&outcome->said, stage_say(stage, WORD_COUNTED),
-                   guess_words(stage, question, result->number), STYLE_STRONG);
+                   words_of(stage, result, question, PEOPLE_MAX), STYLE_STRONG);
     for (uint32_t i = 0; i < PEOPLE_MAX; i++)
         if (result->guessed[i])
-            prose_put_note(&outcome->said, name_of(stage->model, i),
-                           guess_words(stage, question, result->guesses[i]),
-                           apart(result, i) ? STYLE_GUESS_DIM : STYLE_GUESS);
+            prose_put_note(
+                &outcome->said, name_of(stage->model, i),
+                stage_print(stage, "%s%s", words_of(stage, result, question, i),
+                            apart(result, i) ? "" : stage_in(stage, "  (right)", "  (맞힘)")),
+                apart(result, i) ? STYLE_GUESS_DIM : STYLE_GUESS);
+}
+
+/* "B 42,300 -> 0, C a -> d" */
+static void take_changed(struct stage *stage, const struct meeting_result *result,
+                         const struct question *question, struct outcome *outcome)
+{
+    const char *all = "";
+    for (uint32_t i = 0; i < PEOPLE_MAX; i++) {
+        int64_t from = result->first[i], to = result->guesses[i];
+        const char *how = "";
+        if (!result->guessed[i] || from == to)
+            continue;
+        if (question->form == QUESTION_NUMBER)
+            how = stage_print(stage, " %s -> %s", stage_count(stage, from), stage_count(stage, to));
+        else if (question->form == QUESTION_CHOICE)
+            how = stage_print(stage, " %c -> %c", (char)('a' + from), (char)('a' + to));
+        all =
+            stage_print(stage, "%s%s%s%s", all, all[0] ? ", " : "", name_of(stage->model, i), how);
+    }
+    if (all[0])
+        prose_put_note(&outcome->said, stage_in(stage, "changed", "바꿈"), all, STYLE_GUESS);
 }
 
 /* The question, unless it is too long or has numbers of a world that is closed; else the title. */
@@ -116,6 +150,8 @@ static void outcome_take(struct stage *stage, uint32_t at, const struct canvas *
         take_number(stage, result, question, outcome);
     else if (question)
         take_choice(stage, result, question, outcome);
+    if (question)
+        take_changed(stage, result, question, outcome);
     for (uint32_t i = 0; i < PEOPLE_MAX; i++)
         if (result->sentences[i][0])
             prose_put_note(&outcome->said, name_of(model, i), result->sentences[i], STYLE_PLAIN);
@@ -158,43 +194,57 @@ static void put_page(struct stage *stage, struct prose *prose)
         prose_put_note(prose, NULL, stage_say(stage, WORD_NOT_KEPT), STYLE_RISK);
         return;
     }
-    if (meeting_downloads(stage->model)) {
-        prose_put_note(prose, NULL,
-                       stage_in(stage, "Press w to download this meeting as a page of Markdown.",
-                                "w를 누르면 이 모임의 회고를 Markdown으로 내려받습니다."),
-                       STYLE_ACTION);
-        return;
-    }
-    prose_put_note(prose, NULL, stage_say(stage, WORD_WRITE_PAGE), STYLE_PLAIN);
-    prose_put_note(prose, " ",
-                   stage_print(stage, "outage retro %s",
-                               stage_print(stage, word_in(meeting->language, WORD_PAGE_NAME),
-                                           meeting->number)),
-                   STYLE_ACTION);
+    prose_put_note(
+        prose, NULL,
+        host_is_page()
+            ? stage_in(stage, "3 downloads this page.", "3을 누르면 회고를 내려받습니다.")
+            : stage_in(stage, "3 saves this page and the runs to replay, and names the folder.",
+                       "3을 누르면 회고와 다시 볼 파일을 저장하고 폴더를 알려 줍니다."),
+        STYLE_ACTION);
 }
 
+/* Rows in which nothing of it is cut. */
+static int outcome_rows(const struct outcome *outcome, const struct canvas *canvas)
+{
+    int title = prose_rows(&outcome->title, canvas->columns) + canvas->large;
+    int beside = 3 + (outcome->number ? NUMBER_COLUMNS + LARGER_COLUMNS * canvas->large : 0);
+    int left = prose_rows(&outcome->said, canvas->columns - beside);
+    if (!outcome->number)
+        return title + left;
+    left += 3 + canvas->large;
+    return title + (left > canvas_digits_rows(canvas) ? left : canvas_digits_rows(canvas) + 1);
+}
+
+/* As many questions as fit; Enter shows the others. */
 static void body_draw(struct stage *stage, struct canvas *canvas)
 {
+    const struct model *model = stage->model;
     struct outcome outcomes[MEETING_LESSONS];
-    struct prose page = {.model = stage->model};
+    struct prose save = {.model = model};
     const struct phrase question = {
         stage_in(stage, "What did we guess, and what was true?", "우리의 예측과 실제"),
         STYLE_PLAIN};
     struct box boxes[MEETING_LESSONS + 3] = {
         {.gap = 1}, {.rank = 1, .rows = {1, 0, 0}, .draw = text_draw, .what = &question}};
-    int count = 2;
-    for (uint32_t i = 0; i < meeting_of(stage->model)->lesson_count && i < MEETING_LESSONS; i++) {
+    put_page(stage, &save);
+    int count = 2, room = canvas->rows - prose_rows(&save, canvas->columns), used = 0;
+    uint32_t page = 0;
+    for (uint32_t i = 0; i < meeting_of(model)->lesson_count && i < MEETING_LESSONS; i++) {
         outcome_take(stage, i, canvas, &outcomes[i]);
-        int title = prose_rows(&outcomes[i].title, canvas->columns) + canvas->large;
-        int said = prose_rows(&outcomes[i].said, canvas->columns / 2);
-        int least = title + (outcomes[i].number ? 1 + canvas_digits_rows(canvas) : 0);
-        int wish = title + said + (outcomes[i].number ? 3 + canvas->large : 0);
-        boxes[count++] =
-            (struct box){.rows = {least, wish, 0}, .draw = outcome_draw, .what = &outcomes[i]};
+        int rows = outcome_rows(&outcomes[i], canvas);
+        rows = rows < room ? rows : room - 1;
+        if (used && used + rows + 1 > room) {
+            used = 0;
+            count = ++page <= model->scroll ? 2 : count;
+        }
+        used += rows + 1;
+        if (page <= model->scroll)
+            boxes[count++] =
+                (struct box){.rows = {rows, 0, 0}, .draw = outcome_draw, .what = &outcomes[i]};
     }
-    put_page(stage, &page);
-    boxes[count++] = page_prose(&page, canvas->columns, 0);
+    boxes[count++] = page_prose(&save, canvas->columns, 0);
     page_boxes_draw(boxes, count, canvas);
+    canvas_scrolls(canvas, (int)page + 1, 1);
 }
 
 void view_closed(const struct model *model, struct canvas *canvas)

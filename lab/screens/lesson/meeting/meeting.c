@@ -106,6 +106,8 @@ void meeting_leave(struct model *model)
 void meeting_next(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
+    if (meeting_lesson(model, meeting->at))
+        meeting->choosing.played[place_of(model, meeting->lessons[meeting->at])] = true;
     if (meeting->at < meeting->lesson_count)
         meeting->at++;
     open_question(model);
@@ -120,6 +122,12 @@ void meeting_next(struct model *model)
     meeting->started_ms = 0;
     model_home(model);
     model_show(model, PLACE_CLOSED);
+}
+
+void meeting_end_here(struct model *model)
+{
+    meeting_of(model)->lesson_count = meeting_of(model)->at + 1;
+    meeting_next(model);
 }
 
 void meeting_join(struct model *model)

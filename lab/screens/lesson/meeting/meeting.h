@@ -29,14 +29,22 @@ void meeting_name_fits(struct model *model); /* a name has room for eight cells 
 /* --- going on (meeting.c) --------------------------------------------------------------------- */
 
 void meeting_begin(struct model *model);
-void meeting_go_on(struct model *model); /* with one that was left half done */
-void meeting_leave(struct model *model); /* home: it can be gone on with */
-void meeting_next(struct model *model);  /* the question is over */
+void meeting_go_on(struct model *model);    /* with one that was left half done */
+void meeting_leave(struct model *model);    /* home: it can be gone on with */
+void meeting_next(struct model *model);     /* the question is over */
+void meeting_end_here(struct model *model); /* and those after it are left out */
 /* A lesson of it was opened: its people guess. */
 void meeting_join(struct model *model);
 const struct lesson *meeting_lesson(const struct model *model, uint32_t place); /* NULL: not here */
 bool meeting_read(struct model *model, uint32_t at); /* all of that lesson; false: it cannot be */
 void meeting_take_results(struct model *model);      /* for its last screen (results.c) */
+
+/* --- who calls the fault (meeting_call.c) ----------------------------------------------------- */
+
+uint64_t meeting_call_ns(const struct model *model); /* the run waits there */
+bool meeting_call(struct model *model);              /* false: the run is not there yet */
+bool meeting_waits_for_call(const struct model *model);
+void meeting_called(struct model *model);
 
 /* --- the clock (meeting_clock.c) -------------------------------------------------------------- */
 
@@ -56,13 +64,25 @@ extern const unsigned meeting_minutes[PHASE_COUNT];
 #define MEETING_MINUTES  30
 #define MEETING_PAUSE_MS (30 * MINUTE_MS) /* nothing was kept for so long: another evening */
 
+/* The one thing that the clock says. */
+enum meeting_advice {
+    ADVICE_NONE,
+    ADVICE_STILL_FITS, /* the question is late, the meeting is not */
+    ADVICE_NO_SECOND,  /* the second guesses that are ahead make up for it */
+    ADVICE_FEWER,      /* end after the question `last` */
+    ADVICE_RUSH,       /* from here on: it is the last question, and this is its phase */
+    ADVICE_FIRST_PAGE,
+    ADVICE_ALOUD
+};
+
 struct meeting_clock {
     enum meeting_phase phase;
     uint64_t question_ms, meeting_ms; /* gone by, without pauses */
     uint64_t phase_end_ms;            /* planned, of the question's clock */
     uint64_t late_ms;                 /* past that; 0: in time */
-    /* What to leave out, so that it comes out even; nothing is cut off. */
-    bool leave_second, leave_explain, leave_question;
+    enum meeting_advice advice;       /* nothing is cut off */
+    uint32_t last;                    /* from 1: the last question, if the advice is taken */
+    uint64_t end_ms;                  /* of the meeting with that question */
 };
 void meeting_clock(const struct model *model, struct meeting_clock *clock);
 bool meeting_ticks(const struct model *model); /* a second that goes by is seen */
@@ -87,8 +107,7 @@ void notes_take(struct model *model); /* with the line that was typed */
 
 void meeting_step(struct model *model, int by); /* the cursor */
 
-/* In a page a key downloads what `outage retro` writes (download.c). */
-bool meeting_downloads(const struct model *model);
-void meeting_download(struct model *model);
+/* Writes what `outage retro` writes; a browser downloads it (download.c). */
+void meeting_save(struct model *model);
 
 #endif

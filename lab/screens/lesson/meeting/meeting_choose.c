@@ -36,14 +36,15 @@ enum meeting_row meeting_row(const struct model *model, uint32_t row, uint32_t *
     return *which < model->home.lesson_count ? ROW_LESSON : ROW_BEGIN;
 }
 
-/* The first three that nobody has done; then whatever comes. */
+/* The first three that the group has not played; then whatever comes. */
 static void propose(struct model *model)
 {
     struct choosing *choosing = &meeting_of(model)->choosing;
     choosing->lesson_count = 0;
-    for (int done = 0; done < 2; done++)
-        for (uint32_t i = 0; i < model->home.lesson_count && i < 64; i++)
-            if (model->home.done[i] == (done == 1) && choosing->lesson_count < MEETING_LESSONS)
+    save_meeting_played(model);
+    for (int played = 0; played < 2; played++)
+        for (uint32_t i = 0; i < model->home.lesson_count && i < HOME_LESSONS; i++)
+            if (choosing->played[i] == (played == 1) && choosing->lesson_count < MEETING_LESSONS)
                 choosing->lessons[choosing->lesson_count++] = i;
 }
 

@@ -46,28 +46,31 @@ static uint64_t gone_ms(const struct meeting *meeting, uint64_t from_ms)
     return gone;
 }
 
-/* Takes so much off what has to be made up for. */
-static bool leave_out(uint64_t *over_ms, uint64_t saves_ms)
-{
-    if (*over_ms < GRACE_MS)
-        return false;
-    *over_ms = *over_ms > saves_ms ? *over_ms - saves_ms : 0;
-    return true;
-}
-
+/* The explanation is why people came: a second guess goes first, then a whole question. */
 static void advise(const struct meeting *meeting, struct meeting_clock *clock)
 {
-    uint64_t over_ms = clock->late_ms, question_ms = QUESTION_MINUTES * MINUTE_MS;
+    const uint64_t question_ms = QUESTION_MINUTES * MINUTE_MS,
+                   most_ms = MEETING_MINUTES * MINUTE_MS + GRACE_MS;
     uint32_t left =
         meeting->at + 1 < meeting->lesson_count ? meeting->lesson_count - meeting->at - 1 : 0;
-    if (clock->phase < PHASE_SECOND)
-        clock->leave_second = leave_out(&over_ms, meeting_minutes[PHASE_SECOND] * MINUTE_MS);
-    if (clock->phase <= PHASE_EXPLAIN)
-        clock->leave_explain = leave_out(&over_ms, meeting_minutes[PHASE_EXPLAIN] * MINUTE_MS);
-    uint64_t rest_ms = question_ms > clock->question_ms ? question_ms - clock->question_ms : 0;
-    uint64_t end_ms = clock->meeting_ms + rest_ms + left * question_ms;
-    over_ms = end_ms > MEETING_MINUTES * MINUTE_MS ? end_ms - MEETING_MINUTES * MINUTE_MS : 0;
-    clock->leave_question = left && leave_out(&over_ms, question_ms);
+    uint64_t rest_ms = question_ms + clock->late_ms - clock->question_ms;
+    uint64_t seconds_ms =
+        MINUTE_MS * meeting_minutes[PHASE_SECOND] * (left + (clock->phase <= PHASE_SECOND));
+    clock->last = meeting->lesson_count;
+    clock->end_ms = clock->meeting_ms + rest_ms + left * question_ms;
+    if (clock->end_ms < most_ms) {
+        clock->advice = clock->late_ms >= GRACE_MS ? ADVICE_STILL_FITS : ADVICE_NONE;
+    } else if (clock->end_ms - seconds_ms < most_ms || (!left && seconds_ms)) {
+        clock->advice = ADVICE_NO_SECOND;
+    } else if (left) {
+        clock->advice = ADVICE_FEWER;
+        for (; left && clock->end_ms >= most_ms; left--, clock->last--)
+            clock->end_ms -= question_ms;
+    } else {
+        clock->advice = clock->phase == PHASE_WATCH     ? ADVICE_RUSH
+                        : clock->phase == PHASE_EXPLAIN ? ADVICE_FIRST_PAGE
+                                                        : ADVICE_ALOUD;
+    }
 }
 
 void meeting_clock(const struct model *model, struct meeting_clock *clock)

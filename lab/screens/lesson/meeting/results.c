@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/progress/retro.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #define ATTEMPTS_MOST 16
@@ -16,7 +17,7 @@ struct records {
     struct saved_sentence sentences[SAVED_PEOPLE_MAX];
 };
 
-/* The first question that asks for a number and was counted; else the first choice. */
+/* The first question that asks for a number and was counted; else the first of any form. */
 static void take_counted(struct meeting_result *result, const struct lesson_text *text,
                          const struct saved_counted *counts, uint32_t count)
 {
@@ -26,8 +27,7 @@ static void take_counted(struct meeting_result *result, const struct lesson_text
             bool better =
                 !result->known || (question->form == QUESTION_NUMBER &&
                                    text->questions[result->question].form != QUESTION_NUMBER);
-            if (better && question->form != QUESTION_MAP &&
-                strcmp(counts[k].question, question->name) == 0)
+            if (better && strcmp(counts[k].question, question->name) == 0)
                 *result = (struct meeting_result){
                     .known = true, .question = i, .number = counts[k].number};
         }
@@ -49,9 +49,16 @@ static void take_result(struct model *model, uint32_t at, const struct saved_att
         if (guess->person >= PEOPLE_MAX ||
             strcmp(guess->question, text->questions[result->question].name) != 0)
             continue;
+        if (!result->guessed[guess->person])
+            result->first[guess->person] = guess->number;
+        snprintf(result->marks[guess->person], LINE_BYTES, "%.399s", guess->words);
         result->guessed[guess->person] = true;
         result->guesses[guess->person] = guess->number;
     }
+    struct text marks = TEXT(result->marks[PEOPLE_MAX]);
+    if (result->known && text->questions[result->question].form == QUESTION_MAP)
+        retro_marks_add(meeting_lesson(model, at), &text->questions[result->question],
+                        result->number, &marks);
     count = progress_sentences(progress, attempt->lesson, attempt->started_ms, records->sentences,
                                SAVED_PEOPLE_MAX);
     for (uint32_t i = 0; i < count && i < SAVED_PEOPLE_MAX; i++)

@@ -99,6 +99,19 @@ void save_meeting_people(struct model *model)
         memcpy(choosing->names[i], agenda.names[i], sizeof choosing->names[i]);
 }
 
+void save_meeting_played(struct model *model)
+{
+    struct saved_meeting kept;
+    struct saved_agenda agenda;
+    for (uint32_t number = 1; progress_meeting_find(model->progress, number, &kept); number++) {
+        progress_agenda_find(model->progress, kept.started_ms, &agenda);
+        for (uint32_t at = 0; at < agenda.at && at < agenda.lesson_count; at++)
+            for (uint32_t i = 0; i < model->home.lesson_count && i < HOME_LESSONS; i++)
+                if (strcmp(model->home.lessons[i]->id, agenda.lessons[at]) == 0)
+                    meeting_of(model)->choosing.played[i] = true;
+    }
+}
+
 void save_meeting_pause(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);

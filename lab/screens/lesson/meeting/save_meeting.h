@@ -14,6 +14,7 @@ void save_meeting(struct model *model); /* who, which questions, where it stands
 void save_meeting_end(struct model *model);
 void save_meeting_find(struct model *model);   /* one that was left half done */
 void save_meeting_people(struct model *model); /* of the last meeting */
+void save_meeting_played(struct model *model); /* the lessons that any meeting has finished */
 /* It goes on: what lies between the last record and now is a pause when it is long. */
 void save_meeting_pause(struct model *model);
 /* Of the open lesson in this meeting: into flow.attempt, its sentences too; false: there is none.

@@ -2,6 +2,9 @@
 #include "lab/screens/lesson/chat.h"
 #include "lab/screens/lesson/screen.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "lab/app/home.h"
 #include "lab/app/keys.h"
 #include "lab/screens/lesson/meeting/meeting.h"
@@ -22,6 +25,56 @@ static bool press_question(struct model *model, const struct key *key)
         return false;
     meeting_toggle(model, place);
     return true;
+}
+
+static void press_numbered(struct model *model)
+{
+    const char *words = model->field.text;
+    uint32_t place;
+    bool number = model->field.used <= 6 && !words[strspn(words, "0123456789 ")];
+    model->asking = FIELD_NONE;
+    if (number && home_numbered(model, (uint32_t)strtoul(words, NULL, 10), &place))
+        meeting_toggle(model, place);
+    else
+        model_tell(model, "%s", model_say(model, WORD_NO_SUCH_NUMBER));
+}
+
+static const struct action numbering_keys[] = {
+    {"Enter", ON_LINE, {"in or out", "넣고 빼기"}, .call = press_numbered},
+    {"Esc", ON_LINE, {"leave it", "그만두기"}, .call = keys_leave_field},
+    {0}};
+static const struct screen number_field = {.keys = numbering_keys,
+                                           .stands = FIELD_IN_PROMPT,
+                                           .label = {"number of the lesson", "강의 번호"}};
+
+static void ask_number(struct model *model)
+{
+    model->asking = &number_field;
+    model->message[0] = 0;
+    field_clear(&model->field);
+}
+
+static bool has_more_questions(const struct model *model)
+{
+    return meeting_of(model)->at + 1 < meeting_of(model)->lesson_count;
+}
+
+static bool is_kept(const struct model *model)
+{
+    return meeting_of(model)->number != 0;
+}
+
+static void press_closed(struct model *model)
+{
+    if (model->scroll < model->scroll_most)
+        model->scroll++;
+    else
+        model_home(model);
+}
+
+static const char *closed_words(const struct model *model, uint32_t scroll_most)
+{
+    return model->scroll < scroll_most ? model_say(model, WORD_MORE_PAGES) : NULL;
 }
 
 static void press_said(struct model *model)
@@ -117,6 +170,7 @@ const struct screen sentence_field = {.keys = saying_keys, .chat = &sentences_re
 static const struct action meeting_keys[] = {
     {"Enter", ON_LINE, {"choose", "고르기"}, .call = meeting_enter, .says = pick_words},
     {"1-9", ON_LINE, {"in or out", "넣고 빼기"}, .act = press_question},
+    {"0", ON_LINE, {"10 and up", "10번 이상"}, .call = ask_number},
     {"Space", IN_HELP, {"in or out", "넣고 빼기"}, .call = press_tick},
     {"+", ON_LINE, {"one more", "한 사람 더"}, .step = meeting_people, .by = 1, .second = '='},
     {"-", ON_LINE, {"one fewer", "한 사람 덜"}, .step = meeting_people, .by = -1, .second = '_'},
@@ -157,6 +211,11 @@ const struct screen meeting_screen = {
 static const struct action sentence_keys[] = {
     {"Enter", ON_LINE, {"next question", "다음 질문"}, .call = meeting_next, .says = next_words},
     {"Tab", ON_LINE, {"write again", "고쳐 쓰기"}, .call = meeting_other, .here = is_on},
+    {"e",
+     ON_LINE,
+     {"end here", "여기서 끝내기"},
+     .call = meeting_end_here,
+     .here = has_more_questions},
     {0}};
 const struct screen sentence_screen = {
     .name = "sentence",
@@ -168,17 +227,23 @@ const struct screen sentence_screen = {
     .keys = sentence_keys,
     .step = scroll_step};
 
-static const struct action closed_keys[] = {
-    {"Enter", ON_LINE, {"done, back home", "마치고 처음 화면으로"}, .call = model_home},
-    {"w",
-     ON_LINE,
-     {"download the page", "회고 내려받기"},
-     .call = meeting_download,
-     .here = meeting_downloads},
-    {0}};
+static const struct action closed_keys[] = {{"Enter",
+                                             ON_LINE,
+                                             {"done, back home", "마치고 처음 화면으로"},
+                                             .call = press_closed,
+                                             .says = closed_words},
+                                            {"3",
+                                             ON_LINE,
+                                             {"save as Markdown", "Markdown으로 저장"},
+                                             .call = meeting_save,
+                                             .second = 'w',
+                                             .here = is_kept},
+                                            {.also = list_keys},
+                                            {0}};
 const struct screen closed_screen = {.name = "closed",
                                      .help = {"The meeting is over", "모임이 끝났습니다"},
                                      .back = TO_HOME,
+                                     .shows = SHOWS_PAGES,
                                      .draw = view_closed,
                                      .keys = closed_keys,
                                      .step = scroll_step};
