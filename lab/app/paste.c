@@ -12,7 +12,7 @@ void paste_begin(struct model *model)
     struct paste *paste = &model->paste;
     if (paste->reader)
         paste_drop(model);
-    if (paste->used == 0 && chat_step_reader(model)) {
+    if (paste->used == 0 && chat_step_reader(model) && model->overlay != OVERLAY_HELP) {
         model->overlay = OVERLAY_NONE;
         paste->reader = chat_step_reader(model);
         paste->into = model->asking;
