@@ -115,7 +115,8 @@ static int person_of(const struct model *model, const char *name)
     uint32_t seat = 0;
     while (seat < step->people_count && step->people[seat][0])
         seat++;
-    if (person_alike(step, name, 1) != NOBODY ||
+    bool is_new = alias && !alias->forgotten && chat_names_alike(alias->person, name) == 2;
+    if ((!is_new && person_alike(step, name, 1) != NOBODY) ||
         (seat == step->people_count && !has_room(model, step)))
         return UNKNOWN;
     step->people_count += seat == step->people_count;
@@ -395,7 +396,8 @@ static void answer_name(struct model *model, const struct key *key)
     uint32_t digit = key->code == KEY_CODE_TEXT ? key->letter - '0' : step->likely ? 1 : UINT32_MAX;
     if (digit > step->people_count)
         return;
-    chat_step_remember(model, step->unknown, digit ? step->people[step->offered[digit - 1]] : "");
+    const char *person = digit ? step->people[step->offered[digit - 1]] : "";
+    chat_step_remember(model, step->unknown, digit && !person[0] ? step->unknown : person);
     show(model);
 }
 

@@ -30,7 +30,9 @@ static void keys_take(const struct model *model, uint32_t taken, struct keys_sho
     const struct chat_step *step = chat_step_of(model);
     bool other_name = false;
     for (uint32_t i = 0; step->unknown[0] && i < step->people_count; i++)
-        key_add(keys, i == 0 && step->likely ? "Enter" : digits[i], step->people[step->offered[i]]);
+        key_add(keys, i == 0 && step->likely ? "Enter" : digits[i],
+                step->people[step->offered[i]][0] ? step->people[step->offered[i]]
+                                                  : model_in(model, "somebody else", "다른 사람"));
     for (uint32_t i = 0; i < step->chat.count; i++) {
         const char *name = step->chat.lines[i].name;
         other_name |= name[0] && chat_step_remembers(model, name);

@@ -137,10 +137,25 @@ static void a_name_is_asked_once_and_a_line_taken_once(void **state)
     close_lab(lab);
 }
 
+static void a_name_like_another_may_be_somebody_else(void **state)
+{
+    (void)state;
+    struct lab *lab = at_the_guess();
+    flow_of(&lab->model)->names[1][0] = 0;
+    paste(lab, "[김민수] [오후 3:25] 7");
+    assert_shows(lab, "2 somebody else");
+    type(lab, "2");
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(flow_of(&lab->model)->names[1], "김민수");
+    assert_int_equal(flow_of(&lab->model)->guesses[0][1].number, 7);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_form_gives_guesses_and_sentences),
+        cmocka_unit_test(a_name_like_another_may_be_somebody_else),
         cmocka_unit_test(a_name_is_asked_once_and_a_line_taken_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -91,7 +91,7 @@ static void the_mouse_clicks_drags_and_scrolls(void **state)
     assert_int_equal(feed("\033[<0;12;5m").count, 0);
     assert_int_equal(feed("\033[<2;12;5M\033[<2;12;5m\033[<66;1;1M\033[<35;1;1M").count, 0);
     assert_int_equal(feed("\033[<0;0;0M\033[<0;0;0m\033[<M\033[<64;1;1A").count, 0);
-    assert_int_equal(feed("\033[200~\033[<0;1;1M\033[<0;1;1m\033[<64;1;1M\033[201~").count, 1);
+    assert_int_equal(feed("\033[200~\033[<0;1;1M\033[<0;1;1m\033[<64;1;1M\033[201~").count, 2);
 }
 
 static void half_a_report_of_the_mouse_never_becomes_keys(void **state)

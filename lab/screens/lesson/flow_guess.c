@@ -107,8 +107,14 @@ static void ask_by_hand(struct model *model, const char *line)
     snprintf(flow_of(model)->fault, sizeof flow_of(model)->fault, "%s", line);
     flow_of(model)->fault_ns = session_now(model->session);
     flow_ask(model);
-    if (flow_on_map(model) || meeting_of(model)->on) /* marks and the rule of the chat need room */
+    if (flow_on_map(model)) /* it needs room */
         flow_step(model, STEP_PREDICT);
+    if (meeting_of(model)->on)
+        model_tell(
+            model, "%s",
+            model_in(model,
+                     "Write your guesses in the chat, send them together, and paste them here.",
+                     "채팅창에 답을 쓰고 함께 보낸 뒤 여기에 붙여넣으세요."));
 }
 
 /* `at 30s COMMAND`, `after 1s COMMAND`, `every 1s COMMAND`, `variant b COMMAND`, `b: COMMAND`: the
