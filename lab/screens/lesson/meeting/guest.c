@@ -53,7 +53,7 @@ static void question_open(struct model *model, uint32_t at)
     flow->shown = true;
     flow->people = 1;
     flow->fault_ns = TIME_NEVER;
-    flow->act = 0;
+    flow->act = flow_meeting_act(model);
     model->guide = &lesson_guide;
     flow_hide(model);
     model_look(model);
