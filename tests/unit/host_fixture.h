@@ -23,6 +23,16 @@ void host_unsaved(bool unsaved)
     (void)unsaved;
 }
 
+void host_copy(const char *text)
+{
+    (void)text;
+}
+
+void host_mouse(bool selects)
+{
+    (void)selects;
+}
+
 void host_link(const char *url)
 {
     snprintf(host.link, sizeof host.link, "%s", url);
