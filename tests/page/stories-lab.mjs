@@ -82,9 +82,8 @@ export default {
 
   async 'a brief opens by its address'({open}) {
     const tab = await open('#shop-sessions');
-    await tab.shows(/session/i);
-    await tab.shows(/y check|Enter /);
-    assert.doesNotMatch(await tab.shows(/\S/), new RegExp(`${AT_HOME}|has the address`));
+    assert.match(await tab.shows('Enter build'), /Where do logins live/);
+    await tab.press('Enter', 'y check');
   },
 
   async 'a changed address opens anew: an incident, a lesson by number, a meeting'({open}) {
