@@ -73,6 +73,16 @@ static bool to_unlocked(struct model *model)
     return false;
 }
 
+static void chat_rule_tell(struct model *model)
+{
+    if (meeting_of(model)->on && flow_of(model)->people > 1)
+        model_tell(
+            model, "%s",
+            model_in(model,
+                     "Write your guesses in the chat, send them together, and paste them here.",
+                     "채팅창에 답을 쓰고 함께 보낸 뒤 여기에 붙여넣으세요."));
+}
+
 void flow_ask(struct model *model)
 {
     struct flow *flow = flow_of(model);
@@ -80,7 +90,9 @@ void flow_ask(struct model *model)
     for (flow->question = 0; flow->question < questions(model); flow->question++) {
         if (!flow->locked[flow->question] && flow_asks(model, flow->question)) {
             model->asking = FIELD_GUESS;
-            if (!to_unlocked(model))
+            if (to_unlocked(model))
+                chat_rule_tell(model);
+            else
                 flow_offer_second(model);
             model->redraw = true;
             return;
@@ -109,12 +121,7 @@ static void ask_by_hand(struct model *model, const char *line)
     flow_ask(model);
     if (flow_on_map(model)) /* it needs room */
         flow_step(model, STEP_PREDICT);
-    if (meeting_of(model)->on)
-        model_tell(
-            model, "%s",
-            model_in(model,
-                     "Write your guesses in the chat, send them together, and paste them here.",
-                     "채팅창에 답을 쓰고 함께 보낸 뒤 여기에 붙여넣으세요."));
+    chat_rule_tell(model);
 }
 
 /* `at 30s COMMAND`, `after 1s COMMAND`, `every 1s COMMAND`, `variant b COMMAND`, `b: COMMAND`: the
