@@ -177,6 +177,8 @@ struct oncall {
     uint64_t looked_ns; /* at the alerts */
 
     struct hand hand;
+    struct heard_line
+        chain; /* who pasted the line that the shell works on; no text: it was typed */
     struct ordered orders[ORDERS_MAX];
     uint32_t order_count;
     struct isolation isolations[ORDERS_MAX];
@@ -263,6 +265,7 @@ bool rules_secret_metric(const char *metric); /* only the lab can know it */
 void inquiry_begin(struct oncall *oncall, const struct command *command, enum act act);
 void inquiry_wait(struct oncall *oncall, uint64_t waits_ns); /* for what the shell says itself */
 void inquiry_end(struct oncall *oncall);
+void typing_go_on(struct oncall *oncall); /* with what stands behind ; && || */
 /* Nobody answers there now: why, and how long it takes to be told. */
 bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
                        struct reach *reach);

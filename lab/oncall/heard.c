@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/chat/chat.h"
+#include "lab/session/shell.h"
 
 #define HEARD_MOST 256
 
@@ -67,11 +68,29 @@ static bool is_call_word(const char *text)
             ((last[1] >= '0' && last[1] <= '9') || begins_among(text, "help")));
 }
 
+/* Some programs are English words, too: "free memory is fine" has no option, path or part. */
+static bool is_for_shell(const struct oncall *oncall, const char *text)
+{
+    char name[NAME_BYTES];
+    size_t bytes = strcspn(text, " ;|");
+    snprintf(name, sizeof name, "%.*s", (int)bytes, text);
+    if (shell_leaves(session_shell(oncall->session), text) ||
+        (oncall_host(oncall)[0] && begins_among(name, "cd pwd whoami hostname uname")))
+        return true;
+    if (!shell_has_program(name))
+        return false;
+    if (begins_among(name, "service kill"))
+        return strstr(text, " -") || begins_among(strrchr(text, ' ') ? strrchr(text, ' ') + 1 : "",
+                                                  "status start stop restart");
+    if (!begins_among(name, "top free cat ip w"))
+        return true;
+    return !text[bytes] || strpbrk(text, "/|;") || strstr(text, " -") || strstr(text, ".log") ||
+           (name[0] == 'i' && begins_among(text + bytes + 1, "a addr link"));
+}
+
 /* Many commands are English words, too: "start with the balancer" names nothing behind its verb. */
 static bool is_command(const struct oncall *oncall, const char *text)
 {
-    static const char tools[] = "ssh ping curl redis-cli psql mysql logs tail ps netstat iostat "
-                                "vmstat systemctl journalctl dig uptime dmesg ss df sudo";
     char words[LINE_MAX_BYTES];
     struct command command;
     struct error error;
@@ -80,8 +99,7 @@ static bool is_command(const struct oncall *oncall, const char *text)
         return true;
     if (is_spoken(text))
         return false;
-    if (begins_among(text, tools) ||
-        (oncall_host(oncall)[0] && begins_among(text, "top free ls cat grep nstat jstack exit")))
+    if (is_for_shell(oncall, text))
         return true;
     size_t verb = strcspn(text, " ");
     const char *object = text + verb + strspn(text + verb, " ");
@@ -154,6 +172,7 @@ static void command_run(struct oncall *oncall, const char *text)
         oncall_type(oncall, text);
         return;
     }
+    session_shell(oncall->session)->rest[0] = 0;
     snprintf(oncall->held_word, sizeof oncall->held_word, "%s", text); /* it moves time on */
     call_say(oncall, ONCALL_TYPED, text);
     bet_hold(oncall, 0);

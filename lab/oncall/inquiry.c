@@ -301,10 +301,13 @@ void inquiry_end(struct oncall *oncall)
         change_now(oncall, &hand.command);
     if (!unanswered) {
         shell_filter(shell, &text);
+        shell->failed = shell_has_failed(shell, &text);
         shell_enter(shell, &text, oncall->options.language);
     }
+    shell->failed = shell->failed || (unanswered && hand.act != ACT_CLOSED);
     said_typed(oncall)->acts = said_typed(oncall)->changes;
     if (text.used)
         call_say(oncall, ONCALL_ANSWER, text.at);
     free(text.at);
+    typing_go_on(oncall);
 }

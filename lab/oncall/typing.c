@@ -316,17 +316,48 @@ static void command_type(struct oncall *oncall, const char *line)
 static void shell_type(struct oncall *oncall, const char *line)
 {
     struct shell *shell = session_shell(oncall->session);
+    shell->chains = true;
     shell_read(shell, call_world(oncall), line, oncall->options.language);
     if (shell->end == SHELL_REFUSES)
         call_say(oncall, ONCALL_REFUSED, shell->said);
     else if (shell->end == SHELL_SAYS)
         inquiry_wait(oncall, shell->waits_ns);
+    if (shell->end == SHELL_REFUSES)
+        shell->rest[0] = 0;
     if (shell->end != SHELL_RUNS)
         return;
     uint32_t typed = oncall->said_count - 1;
     command_type(oncall, shell->line);
+    shell->failed = !oncall->hand.busy && !oncall->said[typed].changes;
     if (shell->said[0] && (oncall->hand.busy || oncall->said[typed].changes))
         call_say(oncall, ONCALL_TOLD, shell->said);
+}
+
+static void line_type(struct oncall *oncall, const char *line)
+{
+    call_say(oncall, ONCALL_TYPED, line);
+    if (!typing_word_act(oncall, line))
+        shell_type(oncall, line);
+}
+
+/* Each command of a chain is a line of its own: a change counts, and a pasted one waits. */
+void typing_go_on(struct oncall *oncall)
+{
+    char line[LINE_MAX_BYTES], speaker[sizeof oncall->speaker];
+    const bool pasted = oncall->pasted;
+    memcpy(speaker, oncall->speaker, sizeof speaker);
+    while (oncall->stage == ONCALL_WORKING && !oncall->hand.busy &&
+           oncall->asks != ONCALL_ASKS_BET &&
+           shell_next(session_shell(oncall->session), &TEXT(line))) {
+        oncall->pasted = oncall->chain.text[0] != 0;
+        snprintf(oncall->speaker, sizeof oncall->speaker, "%s", oncall->chain.who);
+        if (oncall->pasted && typing_is_word(line))
+            oncall_hear(oncall, oncall->chain.who, line);
+        else
+            line_type(oncall, line);
+    }
+    oncall->pasted = pasted;
+    memcpy(oncall->speaker, speaker, sizeof speaker);
 }
 
 const char *oncall_host(const struct oncall *oncall)
@@ -355,13 +386,16 @@ bool oncall_type(struct oncall *oncall, const char *line)
         return false;
     if (oncall->asks == ONCALL_ASKS_BET) {
         bet_take(oncall, line);
+        typing_go_on(oncall);
         return true;
     }
     if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1])) /* a bet that nobody asked for */
         return true;
-    call_say(oncall, ONCALL_TYPED, line);
-    if (!typing_word_act(oncall, line))
-        shell_type(oncall, line);
+    session_shell(oncall->session)->rest[0] = 0;
+    snprintf(oncall->chain.who, sizeof oncall->chain.who, "%s", oncall->speaker);
+    snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");
+    line_type(oncall, line);
+    typing_go_on(oncall);
     return true;
 }
 
@@ -369,6 +403,7 @@ void oncall_cancel(struct oncall *oncall)
 {
     if (oncall->hand.busy)
         call_say(oncall, ONCALL_ANSWER, "^C");
+    session_shell(oncall->session)->rest[0] = 0;
     oncall->hand.busy = false;
 }
 

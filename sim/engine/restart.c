@@ -1,9 +1,10 @@
 /* A process that has ended is started again: the waits of systemd, Docker and Kubernetes. */
 #include <string.h>
 
-#include "sim/engine/world.h"
+#include "sim/engine/restart_job.h"
 
 enum { WHEN_NO, WHEN_ALWAYS, WHEN_ON_FAILURE, WHEN_UNLESS_STOPPED };
+enum { HAND_STOPS = 1, HAND_RESTARTS }; /* restart.by_hand */
 enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 
 /* moby, restartmanager.go */
@@ -14,7 +15,8 @@ enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 #define KUBELET_FIRST_NS (10 * SECOND_NS)
 #define KUBELET_MOST_NS  (300 * SECOND_NS)
 #define KUBELET_CALM_NS  (600 * SECOND_NS)
-#define START_NS         MS_NS /* no fork and exec is quicker */
+#define STOP_MOST_NS     (90 * SECOND_NS) /* systemd's DefaultTimeoutStopSec */
+#define START_NS         MS_NS            /* no fork and exec is quicker */
 
 unsigned restart_first_row(const struct kind *kind)
 {
@@ -71,7 +73,30 @@ static void wait_end(struct world *world, uint32_t id)
 void restart_by_hand(struct world *world, uint32_t id)
 {
     wait_end(world, id);
-    restart_of(world, id)->by_hand = 1;
+    restart_of(world, id)->by_hand = HAND_STOPS;
+}
+
+static void job_wait(struct world *world, uint32_t id)
+{
+    struct payload payload = {.u32 = {id}};
+    struct restart *restart = restart_of(world, id);
+    wait_end(world, id);
+    restart->by_hand = HAND_RESTARTS;
+    restart->wait_ns = 0;
+    restart->timer = world_after(world, component_at(world, id)->up ? STOP_MOST_NS : START_NS,
+                                 world->self, RESTART_EVENT, &payload);
+}
+
+void restart_cleanly(struct world *world, uint32_t id)
+{
+    if (component_at(world, id)->up)
+        component_signal(world, id, SIGNAL_TERM);
+    if (component_at(world, id)->paused)
+        component_signal(world, id, SIGNAL_CONT);
+    if (component_at(world, id)->up)
+        job_wait(world, id);
+    else
+        component_signal(world, id, SIGNAL_START);
 }
 
 /* A line of who looks after it: @ is the part's name, # a count, ~ the wait. */
@@ -142,6 +167,8 @@ void restart_ended(struct world *world, uint32_t id, bool failed)
     struct restart *restart = restart_of(world, id);
     uint64_t when = setting(world, id, RESTART_WHEN), by = setting(world, id, RESTART_BY);
     uint64_t most = setting(world, id, RESTART_MOST);
+    if (restart->by_hand == HAND_RESTARTS)
+        job_wait(world, id);
     if (when == WHEN_NO || restart->by_hand || restart->timer != 0 ||
         (when == WHEN_ON_FAILURE && !failed))
         return;
@@ -173,6 +200,10 @@ void restart_due(struct world *world, const struct event *event)
     uint32_t id = event->payload.u32[0];
     struct restart *restart = restart_of(world, id);
     restart->timer = 0;
+    if (restart->by_hand == HAND_RESTARTS) {
+        component_signal(world, id, component_at(world, id)->up ? SIGNAL_KILL : SIGNAL_START);
+        return;
+    }
     if (!restart_is_set(world, id) || component_at(world, id)->up ||
         !component_at(world, component_at(world, id)->machine)->up)
         return;

@@ -4,6 +4,7 @@
 #include "sim/fault/fault.h"
 
 #include "sim/sql/sql.h"
+#include "sim/engine/restart_job.h"
 
 #define STOP_WORDS "fast|smart|immediate" /* enum sql_stop */
 #define STOP_USAGE "stop NAME [smart|fast|immediate]"
@@ -107,15 +108,20 @@ bool fault_start(struct world *world, const struct command *command, struct text
 bool fault_restart(struct world *world, const struct command *command, struct text *answer,
                    struct error *error)
 {
-    uint64_t after_ns;
+    uint64_t after_ns = 0;
     struct command start;
+    bool clean = command->count == 3 && text_same_key(command_word(command, 2), "clean");
     (void)answer;
     if (!need_count(command, 2, 4, fault_usage(command), error) ||
-        !fault_duration(command, 2, "after", &after_ns, error))
+        (!clean && !fault_duration(command, 2, "after", &after_ns, error)))
         return false;
     uint32_t id = need_process(world, command, 1, error);
     if (id == 0 || !machine_has_power(world, id, error))
         return false;
+    if (clean) {
+        restart_cleanly(world, id);
+        return true;
+    }
     end_of(&start, "start", world, id);
     if (!fault_end_after(world, after_ns, &start, error))
         return false;

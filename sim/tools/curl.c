@@ -152,6 +152,28 @@ static void asks(const struct shell_run *run, struct transfer *t, uint32_t id)
     }
 }
 
+/* Of Prometheus's pages those that hold no figures: `print` asks for these. */
+static bool monitor_asks(const struct shell_run *run, struct transfer *t, uint32_t id)
+{
+    bool home = is_word(t->path, "/"), healthy = is_word(t->path, "/-/healthy");
+    const char *body = home      ? "<a href=\"/graph\">Found</a>.\n\n"
+                       : healthy ? "Prometheus Server is Healthy.\n"
+                                 : "Prometheus Server is Ready.\n";
+    if (!home && !healthy && !is_word(t->path, "/-/ready"))
+        return false;
+    t->connected_ns = t->probe.took_ns;
+    if (component_at(run->world, id)->paused) {
+        text_add(run->text, "^C\n");
+        return true;
+    }
+    t->status = home ? 302 : 200;
+    if (has(t, 'i') || has(t, 'I'))
+        SAY(run->text, "HTTP/1.1 {}\nContent-Length: {}\n\n",
+            W(home ? "302 Found\nLocation: /graph" : "200 OK"), N(strlen(body)));
+    text_add(run->text, has(t, 'I') || has(t, 'o') ? "" : body);
+    return true;
+}
+
 /* -w */
 static void write_out(struct text *text, const struct transfer *t, const char *format)
 {
@@ -187,7 +209,9 @@ bool shell_curl(const struct shell_run *run)
         return false;
     t.connect_ns = t.most_ns < t.connect_ns ? t.most_ns : t.connect_ns;
     uint32_t id = connects(run, &t, &simulated);
-    if (id != 0)
+    if (id != 0 && component_at(run->world, id)->kind == KIND_MONITOR)
+        simulated = monitor_asks(run, &t, id);
+    else if (id != 0)
         asks(run, &t, id);
     if (has(&t, 'w') && simulated)
         write_out(run->text, &t, t.options.of['w']);

@@ -57,16 +57,72 @@ static void long_list(const struct world *world, uint32_t machine, bool human, s
     }
 }
 
+static uint64_t log_bytes(const struct world *world, uint32_t id, uint64_t *modified_ns)
+{
+    struct log_line line;
+    uint64_t bytes = 0;
+    *modified_ns = 0;
+    for (uint32_t i = 0; component_log_line(world, id, i, &line); i++) {
+        bytes += (sizeof "00:00.000  " + strlen(line.words)) * (line.again + 1);
+        uint64_t at_ns = line.again ? line.last_ns : line.time_ns;
+        *modified_ns = at_ns > *modified_ns ? at_ns : *modified_ns;
+    }
+    return bytes;
+}
+
+/* In blocks of 4 KiB. */
+static uint64_t logs_room(const struct shell_run *run)
+{
+    uint64_t bytes = 0, modified_ns;
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;)
+        if (lives_on(run->world, id, run->machine))
+            bytes += (log_bytes(run->world, id, &modified_ns) + 4095) / 4096 * 4096;
+    return bytes;
+}
+
+static void logs_list(const struct shell_run *run, bool at_length, bool human)
+{
+    uint64_t modified_ns;
+    if (at_length) {
+        text_add(run->text, "total ");
+        size_add(run->text, 0, logs_room(run) / (human ? 1 : 1024), human);
+        text_add_char(run->text, '\n');
+    }
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
+        if (!lives_on(run->world, id, run->machine))
+            continue;
+        if (at_length) {
+            text_add(run->text, "-rw-r--r-- 1 root root ");
+            size_add(run->text, 5, log_bytes(run->world, id, &modified_ns), human);
+            shell_date(run->text, " %b %e %H:%M ", modified_ns);
+        }
+        SAY(run->text, "{}.log\n", W(component_at(run->world, id)->name));
+    }
+}
+
+bool shell_du(const struct shell_run *run)
+{
+    struct shell_options options;
+    if (!shell_options_read(run->words, "sh", "", &options) || options.count != 1 ||
+        strchr(options.rest[0], '*'))
+        return false;
+    bool logs = strncmp(options.rest[0], "/var/log", 8) == 0, human = options.of['h'] != NULL;
+    if (!logs && strncmp(options.rest[0], "/var/lib", 8) != 0)
+        return false;
+    uint64_t bytes = 4096 + (logs ? logs_room(run) : state_of(run->world, run->machine)->disk_used);
+    size_add(run->text, 0, human ? bytes : bytes / 1024, human);
+    SAY(run->text, "\t{}\n", W(options.rest[0]));
+    return true;
+}
+
 bool shell_ls(const struct shell_run *run)
 {
     const struct world *world = run->world;
     struct shell_options options;
-    if (!shell_options_read(run->words, "lha", "", &options) || options.count > 1)
+    if (!shell_options_read(run->words, "lhatr", "", &options) || options.count > 1)
         return false;
     if (options.count == 1 && strncmp(options.rest[0], "/var/log", 8) == 0) {
-        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-            if (lives_on(world, id, run->machine))
-                SAY(run->text, "{}.log\n", W(component_at(world, id)->name));
+        logs_list(run, options.of['l'] != NULL, options.of['h'] != NULL);
     } else if (options.count == 1 && strncmp(options.rest[0], "/var/lib", 8) != 0) {
         return false;
     } else if (options.of['l']) {
@@ -113,6 +169,17 @@ static bool content_add(const struct shell_run *run, const char *path)
     struct command cat;
     if (id != 0) {
         component_log_add(run->world, id, run->text, COMPONENT_LOG_LINES);
+        return true;
+    }
+    if (is_word(path, "/proc/loadavg")) {
+        shell_loadavg(run);
+        return true;
+    }
+    if (is_word(path, "/etc/os-release")) {
+        text_add(
+            run->text,
+            "PRETTY_NAME=\"Debian GNU/Linux 12 (bookworm)\"\nNAME=\"Debian GNU/Linux\"\n"
+            "VERSION_ID=\"12\"\nVERSION=\"12 (bookworm)\"\nVERSION_CODENAME=bookworm\nID=debian\n");
         return true;
     }
     command_of(&cat, "cat", path, NULL);

@@ -96,6 +96,10 @@ struct cpu_shares {
 };
 struct cpu_shares shell_cpu(const struct world *world, uint32_t machine);
 
+/* --- processes.c ------------------------------------------------------------------------------ */
+
+void shell_loadavg(const struct shell_run *run); /* /proc/loadavg */
+
 /* --- files.c ---------------------------------------------------------------------------------- */
 
 /* The part of this machine that `api-1`, `redis` or `haproxy.service` means; 0 none. */
@@ -111,6 +115,9 @@ struct shell_host {
 /* A machine's name, a part's, localhost or an address.  False: the name is not known. */
 bool probe_resolve(const struct world *world, uint32_t from, const char *name,
                    struct shell_host *host);
+
+#define MONITOR_PORT 9090
+bool probe_listens(const struct world *world, uint32_t id, uint64_t port);
 
 enum probe_end { PROBE_OPEN, PROBE_REFUSED, PROBE_NO_ROUTE, PROBE_TIMED_OUT };
 

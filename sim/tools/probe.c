@@ -3,6 +3,7 @@
 
 #include "sim/net/neighbour.h"
 #include "sim/net/tcp/tcp_tell.h"
+#include "sim/store/store_state.h"
 
 #define ARP_NS   (3 * SECOND_NS)
 #define LOOPBACK (127u << 24 | 1u)
@@ -109,12 +110,23 @@ enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint6
                : PROBE_TIMED_OUT;
 }
 
+bool probe_listens(const struct world *world, uint32_t id, uint64_t port)
+{
+    const struct component *part = component_at(world, id);
+    if (part->kind == KIND_MONITOR)
+        return part->up && port == MONITOR_PORT;
+    if (part->kind == KIND_STORE && port != component_port(world, id) &&
+        store_at(world, id)->cluster == 0)
+        return false; /* the port of the cluster bus */
+    return tcp_listens_at(world, id, port);
+}
+
 static uint32_t listener_at(const struct world *world, const struct shell_host *host, uint64_t port)
 {
-    if (host->part != 0 && tcp_listens_at(world, host->part, port))
+    if (host->part != 0 && probe_listens(world, host->part, port))
         return host->part;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lives_on(world, id, host->machine) && tcp_listens_at(world, id, port)) {
+        if (lives_on(world, id, host->machine) && probe_listens(world, id, port)) {
             /* Each of two parts of one kind on a machine has the port: a name means its own. */
             bool twin = host->part != 0 &&
                         component_at(world, id)->kind == component_at(world, host->part)->kind &&
@@ -135,7 +147,8 @@ enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct sh
     for (uint64_t i = 0; i <= retries + linear && end == PROBE_TIMED_OUT; i++) {
         uint64_t round_ns, doubled = i > linear ? i - linear : 0;
         end = probe_echo(probe, from, host->machine, &round_ns);
-        if (end == PROBE_OPEN && *listener != 0 && tcp_accept_queue_is_full(world, *listener))
+        if (end == PROBE_OPEN && *listener != 0 && tcp_listening(world, *listener) &&
+            tcp_accept_queue_is_full(world, *listener))
             end = PROBE_TIMED_OUT;
         else if (end == PROBE_OPEN && *listener == 0 && port != 22 && port != TCP_EXPORTER_PORT)
             end = PROBE_REFUSED;

@@ -50,6 +50,49 @@ bool shell_uptime(const struct shell_run *run)
     return true;
 }
 
+bool shell_w(const struct shell_run *run)
+{
+    if (!shell_uptime(run))
+        return false;
+    text_add(run->text, "USER     TTY      FROM             LOGIN@   IDLE   JCPU   PCPU WHAT\n");
+    return true;
+}
+
+void shell_loadavg(const struct shell_run *run)
+{
+    const struct load_average load = machine_load(run->world, run->machine);
+    uint64_t all = 1, running = 1, pid = 0; /* with who reads it */
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;)
+        if (runs_on(run->world, id, run->machine)) {
+            all++;
+            running += *process_state(run->world, id) == 'R';
+            pid = component_pid(run->world, id) > pid ? component_pid(run->world, id) : pid;
+        }
+    for (unsigned i = 0; i < 3; i++)
+        SAY(run->text, "{.2} ", N((load.average[i] * 100 + 1024) / 2048));
+    SAY(run->text, "{}/{} {}\n", N(running), N(all), N(pid + 1));
+}
+
+bool shell_pgrep(const struct shell_run *run)
+{
+    struct shell_options options;
+    if (!shell_options_read(run->words, "alf", "", &options) || options.count != 1)
+        return false;
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
+        if (!runs_on(run->world, id, run->machine) ||
+            !strstr(component_program(run->world, id), options.rest[0]))
+            continue;
+        unsigned kind = component_at(run->world, id)->kind;
+        SAY(run->text,
+            options.of['a'] && (kind == KIND_STORE || kind == KIND_SENTINEL) ? "{} {} *:{}\n"
+            : options.of['a'] || options.of['l']                             ? "{} {}\n"
+                                                                             : "{}\n",
+            N(component_pid(run->world, id)), W(component_program(run->world, id)),
+            N(component_port(run->world, id)));
+    }
+    return true;
+}
+
 /* In KiB; what is too long for its column in g. */
 static void top_size(struct text *text, bool wide, uint64_t bytes)
 {
@@ -116,12 +159,18 @@ bool shell_top(const struct shell_run *run)
 }
 
 /* Its %CPU is not that of top: it is over all the time that the process has run. */
+static uint64_t life_tenths(const struct world *world, uint32_t id)
+{
+    const struct component *process = component_at(world, id);
+    uint64_t ran_ms = (world->now_ns - process->began_ns - process->out_ns) / MS_NS;
+    return ran_ms == 0 ? 0 : process->cpu_ns / US_NS / ran_ms;
+}
+
 static void ps_row(const struct world *world, uint32_t id, bool full, struct text *text)
 {
     const struct component *process = component_at(world, id);
     uint64_t seconds = process->cpu_ns / SECOND_NS, kib = memory_of(world, id) >> 10;
-    uint64_t ran_ms = (world->now_ns - process->began_ns - process->out_ns) / MS_NS;
-    uint64_t tenths = ran_ms == 0 ? 0 : process->cpu_ns / US_NS / ran_ms;
+    uint64_t tenths = life_tenths(world, id);
     if (full)
         SAY(text, "root     {7}       1 {2} ", N(component_pid(world, id)), N(tenths / 10));
     else
@@ -137,10 +186,64 @@ static void ps_row(const struct world *world, uint32_t id, bool full, struct tex
         W(component_program(world, id)), N(component_port(world, id)));
 }
 
+/* One column of ps -o; of the head with id 0.  False: it is not known. */
+static bool ps_cell(const struct world *world, uint32_t id, const char *name, struct text *text)
+{
+    if (shell_among(name, "pid ppid")) {
+        bool own = name[1] == 'i';
+        SAY(text, "{7}",
+            {id    ? NULL
+             : own ? "PID"
+                   : "PPID",
+             id && own ? component_pid(world, id) : 1});
+    } else if (shell_among(name, "rss vsz")) {
+        SAY(text, "{6}",
+            {id               ? NULL
+             : name[0] == 'r' ? "RSS"
+                              : "VSZ",
+             id ? memory_of(world, id) >> 10 : 0});
+    } else if (shell_among(name, "%cpu pcpu")) {
+        SAY(text, "{4.1}", {id ? NULL : "%CPU", id ? life_tenths(world, id) : 0});
+    } else if (shell_among(name, "%mem pmem")) {
+        SAY(text, "{4.1}", {id ? NULL : "%MEM", id ? memory_tenths(world, id) : 0});
+    } else if (is_word(name, "stat")) {
+        SAY(text, id ? "{}l  " : "{}", W(id ? process_state(world, id) : "STAT"));
+    } else if (is_word(name, "user")) {
+        text_add(text, id ? "root    " : "USER    ");
+    } else if (shell_among(name, "cmd comm args command")) {
+        SAY(text, "{-15}",
+            W(id                     ? component_program(world, id)
+              : is_word(name, "cmd") ? "CMD"
+                                     : "COMMAND"));
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static bool ps_chosen(const struct shell_run *run, const char *list)
+{
+    uint32_t id = 0;
+    do {
+        for (const char *at = list; *at != 0; at += *at == ',') {
+            char name[16];
+            text_add_bytes(&TEXT(name), at, strcspn(at, ","));
+            text_add(run->text, at == list ? "" : " ");
+            if (!ps_cell(run->world, id, name, run->text))
+                return false;
+            at += strcspn(at, ",");
+        }
+        text_add_char(run->text, '\n');
+    } while ((id = next_process(run->world, run->machine, id)) != 0);
+    return true;
+}
+
 /* Who uses most CPU stands first, whatever --sort says. */
 bool shell_ps(const struct shell_run *run)
 {
     const char *how = command_word(run->words, 1);
+    if (shell_among(how, "-eo axo -axo"))
+        return ps_chosen(run, command_word(run->words, 2));
     bool full = how[0] == '-' && strchr(how, 'u') == NULL;
     if (how[strspn(how, "-auxwefA")] != 0 ||
         (run->words->count > 2 && strncmp(command_word(run->words, 2), "--sort", 6) != 0))

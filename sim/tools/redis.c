@@ -34,13 +34,35 @@ static bool refuses_change(const struct shell_run *run, uint32_t id, const struc
     return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line, NULL, NULL, NULL);
 }
 
+static bool command_send(const struct shell_run *run, uint32_t id, unsigned at)
+{
+    const struct component *part = component_at(run->world, id);
+    struct command words;
+    command_tail(&words, run->words, at);
+    if (!only_looks(&words))
+        return refuses_change(run, id, &words);
+    if (part->paused) { /* it would wait for ever */
+        text_add(run->text, "^C\n");
+        return true;
+    }
+    if (component_kind(run->world, id)->tell(run->world, id, &words, run->text, run->error))
+        return true;
+    run->error->word = (uint16_t)(run->error->word + at);
+    return false;
+}
+
 bool shell_redis_cli(const struct shell_run *run)
 {
-    const char *name = "127.0.0.1", *word;
+    const char *name = "127.0.0.1", *mode = NULL, *pattern = "*", *word;
     uint64_t port = 6379;
     unsigned at = 1;
-    for (; *(word = command_word(run->words, at)) == '-'; at += is_word(word, "-c") ? 1 : 2)
-        if (is_word(word, "-h"))
+    for (; *(word = command_word(run->words, at)) == '-';
+         at += is_word(word, "-c") || word == mode ? 1 : 2)
+        if (shell_among(word, "--latency --scan --bigkeys"))
+            mode = word;
+        else if (is_word(word, "--pattern"))
+            pattern = command_word(run->words, at + 1);
+        else if (is_word(word, "-h"))
             name = command_word(run->words, at + 1);
         else if (!is_word(word, "-c") &&
                  !(is_word(word, "-p") &&
@@ -58,18 +80,11 @@ bool shell_redis_cli(const struct shell_run *run)
         return true;
     }
     const struct component *part = component_at(run->world, id);
-    if (at >= run->words->count || (part->kind != KIND_STORE && part->kind != KIND_SENTINEL))
+    if ((!mode && at >= run->words->count) ||
+        (part->kind != KIND_STORE && part->kind != KIND_SENTINEL))
         return false;
-    struct command words;
-    command_tail(&words, run->words, at);
-    if (!only_looks(&words))
-        return refuses_change(run, id, &words);
-    if (part->paused) { /* it would wait for ever */
-        text_add(run->text, "^C\n");
-        return true;
-    }
-    if (component_kind(run->world, id)->tell(run->world, id, &words, run->text, run->error))
-        return true;
-    run->error->word = (uint16_t)(run->error->word + at);
-    return false;
+    if (!mode)
+        return command_send(run, id, at);
+    redis_mode_run(run, id, mode, pattern);
+    return true;
 }

@@ -54,8 +54,14 @@ static void entry_add(const struct shell_run *run, struct entry entry)
     SAY(run->text, "{}\n", W(line.words));
 }
 
+struct wanted {
+    uint64_t since_ns;
+    bool urgent; /* -p warning or worse: what a service prints is info, whatever it says */
+};
+
 /* The last lines of one part, or with 0 of all on the machine.  Returns how many. */
-static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t most)
+static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t most,
+                          struct wanted wanted)
 {
     struct entry last[JOURNAL_LINES + 1]; /* the newest first */
     struct log_line line;
@@ -66,6 +72,10 @@ static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t m
             continue;
         for (uint32_t i = 0; component_log_line(run->world, id, i, &line); i++) {
             const struct entry entry = {line.time_ns, id, i};
+            if ((line.again ? line.last_ns : line.time_ns) < wanted.since_ns ||
+                (wanted.urgent && id != run->machine &&
+                 !strstr(line.words, ".service: Start request")))
+                continue;
             size_t at = count;
             for (; at > 0 && is_before(last[at - 1], entry); at--)
                 last[at] = last[at - 1];
@@ -78,10 +88,47 @@ static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t m
     return count;
 }
 
+/* systemd.time(7): "10 min ago", "-1h", "today", "00:04", "2026-01-01 00:04:30". */
+static bool since_read(const char *words, uint64_t now_ns, uint64_t *since_ns)
+{
+    const uint64_t day_ns = 86400 * SECOND_NS;
+    const char *clock = strchr(words, ':') && strchr(words, ' ') ? strchr(words, ' ') + 1 : words;
+    char word[24];
+    uint64_t number;
+    *since_ns = is_word(words, "yesterday") ? 0 : now_ns / day_ns * day_ns;
+    if (shell_among(words, "today yesterday"))
+        return true;
+    for (uint64_t unit_s = 3600; strchr(words, ':') && unit_s != 0; unit_s /= 60) {
+        text_add_bytes(&TEXT(word), clock, strcspn(clock, ":"));
+        if (!shell_number(word, 59, &number))
+            return false;
+        *since_ns += number * unit_s * SECOND_NS;
+        if (*(clock += strcspn(clock, ":")) == 0)
+            return true;
+        clock++;
+    }
+    const char *at = words + (*words == '-');
+    size_t digits = strspn(at, "0123456789");
+    text_add_bytes(&TEXT(word), at, digits);
+    if (!shell_number(word, 100000, &number))
+        return false;
+    at += digits + (at[digits] == ' ');
+    text_add_bytes(&TEXT(word), at, strcspn(at, " "));
+    uint64_t unit_s = shell_among(word, "s sec second seconds")   ? 1
+                      : shell_among(word, "m min minute minutes") ? 60
+                      : shell_among(word, "h hr hour hours")      ? 3600
+                      : shell_among(word, "d day days")           ? 86400
+                                                                  : 0;
+    uint64_t back_ns = number * unit_s * SECOND_NS;
+    *since_ns = back_ns < now_ns ? now_ns - back_ns : 0;
+    return unit_s != 0 && is_word(at + strcspn(at, " "), *words == '-' ? "" : " ago");
+}
+
 bool shell_journalctl(const struct shell_run *run)
 {
     struct shell_options options;
-    if (!shell_options_read(run->words, "u:n:fexkblP", "unit=u lines=n follow=f no-pager=P dmesg=k",
+    if (!shell_options_read(run->words, "u:n:S:p:fexkblP",
+                            "since=S priority=p unit=u lines=n follow=f no-pager=P dmesg=k",
                             &options) ||
         options.count != 0)
         return false;
@@ -91,7 +138,10 @@ bool shell_journalctl(const struct shell_run *run)
                                       : 0;
     if (!shell_number(options.of['n'], UINT32_MAX, &lines))
         return false;
-    if ((options.of['u'] && only == 0) || journal_add(run, only, lines) == 0)
+    struct wanted wanted = {0, options.of['p'] && !shell_among(options.of['p'], "info debug 6 7")};
+    if (options.of['S'] && !since_read(options.of['S'], run->world->now_ns, &wanted.since_ns))
+        SAY(run->text, "Failed to parse timestamp: {}\n", W(options.of['S']));
+    else if ((options.of['u'] && only == 0) || journal_add(run, only, lines, wanted) == 0)
         text_add(run->text, "-- No entries --\n");
     return true;
 }
@@ -116,10 +166,11 @@ static enum unit_state unit_state(const struct world *world, uint32_t id)
                                                                 : SERVICE_FAILED;
 }
 
-static void since_add(struct text *text, uint64_t since_ns, uint64_t now_ns)
+static void since_add(struct text *text, const char *label, uint64_t since_ns, uint64_t now_ns)
 {
     uint64_t ms = (now_ns - since_ns) / MS_NS, seconds = ms / 1000;
-    shell_date(text, " since %a %Y-%m-%d %H:%M:%S UTC; ", since_ns);
+    text_add(text, label);
+    shell_date(text, " %a %Y-%m-%d %H:%M:%S UTC; ", since_ns);
     if (seconds >= 3600)
         SAY(text, seconds >= 6 * 3600ull ? "{}h" : "{}h {}min", N(seconds / 3600),
             N(seconds / 60 % 60));
@@ -144,7 +195,8 @@ static void status_add(const struct shell_run *run, uint32_t id)
         W(states[state].detail));
     if ((state == SERVICE_WAITS || state == SERVICE_FAILED) && exited != 1)
         SAY(run->text, " (Result: {})", W(exited != 0 ? "exit-code" : "signal"));
-    since_add(run->text, part->up ? part->restart.started_ns : part->stopped_ns, world->now_ns);
+    since_add(run->text, " since", part->up ? part->restart.started_ns : part->stopped_ns,
+              world->now_ns);
     SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
     if (part->up)
         SAY(run->text,
@@ -161,15 +213,73 @@ static void status_add(const struct shell_run *run, uint32_t id)
         SAY(run->text, "(code=killed, signal={})\n", W(state == SERVICE_DEAD ? "TERM" : "KILL"));
     if (component_log_line(world, id, 0, &line))
         text_add_char(run->text, '\n');
-    journal_add(run, id, 10);
+    journal_add(run, id, 10, (struct wanted){0});
+}
+
+static void machine_status_add(const struct shell_run *run)
+{
+    const struct world *world = run->world;
+    uint64_t all = 0, failed = 0, running = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lives_on(world, id, run->machine)) {
+            all++;
+            failed += unit_state(world, id) == SERVICE_FAILED;
+            running += component_at(world, id)->up;
+        }
+    SAY(run->text,
+        "● {}\n    State: {}\n    Units: {} loaded (incl. loaded aliases)\n     Jobs: 0 queued\n   "
+        "Failed: {} units\n",
+        W(component_at(world, run->machine)->name), W(failed ? "degraded" : "running"), N(all),
+        N(failed));
+    since_add(run->text, "    Since:", booted_ns(world, run->machine), world->now_ns);
+    text_add(run->text, "  systemd: 252\n   CGroup: /\n           └─system.slice\n");
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lives_on(world, id, run->machine) && component_at(world, id)->up) {
+            running--;
+            SAY(run->text, "             {}─{}.service\n             {} └─{} {}\n",
+                W(running ? "├" : "└"), W(component_at(world, id)->name), W(running ? "│" : " "),
+                N(component_pid(world, id)), W(component_program(world, id)));
+        }
+}
+
+/* `only`: a state, or NULL. */
+static void units_add(const struct shell_run *run, const char *only, bool all)
+{
+    static const char *const subs[] = {"running", "auto-restart", "failed", "dead"};
+    uint64_t count = 0;
+    SAY(run->text, "  {-24} LOAD   {-10} {-12} DESCRIPTION\n", W("UNIT"), W("ACTIVE"), W("SUB"));
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
+        char unit[NAME_BYTES + 8];
+        if (!lives_on(run->world, id, run->machine))
+            continue;
+        enum unit_state state = unit_state(run->world, id);
+        if (only ? !is_word(only, subs[state]) && !is_word(only, states[state].active)
+                 : state == SERVICE_DEAD && !all)
+            continue;
+        SAY(&TEXT(unit), "{}.service", W(component_at(run->world, id)->name));
+        SAY(run->text, "{} {-24} loaded {-10} {-12} {}\n", W(state == SERVICE_FAILED ? "●" : " "),
+            W(unit), W(states[state].active), W(subs[state]), W(unit));
+        count++;
+    }
+    SAY(run->text, "{}{} loaded units listed.\n", W(count ? "\n" : ""), N(count));
 }
 
 bool shell_systemctl(const struct shell_run *run)
 {
     struct shell_options options;
     char line[sizeof run->error->arguments[0]];
-    if (!shell_options_read(run->words, "lP", "full=l no-pager=P", &options) || options.count < 2)
+    if (!shell_options_read(
+            run->words, "lPFat:S:", "full=l no-pager=P failed=F all=a type=t state=S", &options))
         return false;
+    if (options.count == 0 || is_word(options.rest[0], "list-units")) {
+        units_add(run, options.of['F'] ? "failed" : options.of['S'], options.of['a'] != NULL);
+        return true;
+    }
+    if (options.count == 1) {
+        if (is_word(options.rest[0], "status"))
+            machine_status_add(run);
+        return is_word(options.rest[0], "status");
+    }
     const char *verb = options.rest[0];
     if (shell_among(verb, "start stop restart kill")) {
         uint32_t id = shell_service(run->world, run->machine, options.rest[1]);

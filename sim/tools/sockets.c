@@ -4,6 +4,35 @@
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/net/way.h"
 
+struct sockets {
+    const struct world *world;
+    row_taker *take;
+    void *user;
+};
+
+static void socket_pass(void *user, const struct ss_row *row)
+{
+    const struct sockets *sockets = user;
+    uint64_t port = 0;
+    shell_number(row->words[SS_LOCAL_PORT], 65535, &port);
+    if (!is_word(row->words[SS_STATE], "LISTEN") || probe_listens(sockets->world, row->owner, port))
+        sockets->take(sockets->user, row);
+}
+
+/* With the page of a monitor, which no part connects to. */
+static void sockets_each(const struct shell_run *run, const char *filter, row_taker *take,
+                         void *user)
+{
+    struct ss_row row = {{"LISTEN", "0", "4096", "0.0.0.0:", "9090", "0.0.0.0:", "*"}, 0};
+    while ((row.owner = component_next(run->world, row.owner, KIND_MONITOR)) != 0)
+        if (lives_on(run->world, row.owner, run->machine) &&
+            component_at(run->world, row.owner)->up &&
+            (!filter || shell_among(filter, "listening")))
+            take(user, &row);
+    tcp_each_socket(run->world, run->machine, filter, socket_pass,
+                    &(struct sockets){run->world, take, user});
+}
+
 struct netstat {
     const struct shell_run *run;
     struct shell_options options;
@@ -46,28 +75,79 @@ bool shell_netstat(const struct shell_run *run)
           : of['l'] ? "only servers"
                     : "w/o servers"),
         W(of['p'] ? " PID/Program name    " : ""));
-    tcp_each_socket(run->world, run->machine, NULL, netstat_row, &netstat);
+    sockets_each(run, NULL, netstat_row, &netstat);
     return true;
 }
 
-/* -p adds nothing: netstat -p names the processes. */
+static const struct ss_row ss_head = {
+    {"State", "Recv-Q", "Send-Q", "Local Address:", "Port", "Peer Address:", "Port"}, 0};
+
+struct ss_table {
+    const struct world *world;
+    struct text *text;
+    bool processes;
+    size_t width[SS_COLUMNS];
+    unsigned descriptor; /* the lab keeps none: they are counted as they are listed */
+    unsigned first;      /* a filter for one state leaves the column out */
+};
+
+static void widen(void *user, const struct ss_row *row)
+{
+    struct ss_table *table = user;
+    for (unsigned c = 0; c < SS_COLUMNS; c++)
+        if (strlen(row->words[c]) > table->width[c])
+            table->width[c] = strlen(row->words[c]);
+}
+
+static void print(void *user, const struct ss_row *row)
+{
+    struct ss_table *table = user;
+    for (unsigned c = table->first; c < SS_COLUMNS; c++) {
+        size_t missing = table->width[c] - strlen(row->words[c]);
+        bool right = c == SS_LOCAL || c == SS_PEER;
+        if (c > table->first && c != SS_LOCAL_PORT && c != SS_PEER_PORT)
+            text_add_char(table->text, ' ');
+        for (size_t i = 0; right && i < missing; i++)
+            text_add_char(table->text, ' ');
+        text_add(table->text, row->words[c]);
+        for (size_t i = 0; !right && i < missing && (c + 1 < SS_COLUMNS || table->processes); i++)
+            text_add_char(table->text, ' ');
+    }
+    if (table->processes && row == &ss_head)
+        text_add(table->text, "Process");
+    else if (table->processes && component_at(table->world, row->owner)->up &&
+             !is_word(row->words[SS_STATE], "TIME-WAIT"))
+        SAY(table->text, " users:((\"{}\",pid={},fd={}))",
+            W(component_program(table->world, row->owner)),
+            N(component_pid(table->world, row->owner)), N(table->descriptor++));
+    text_add_char(table->text, '\n');
+}
+
 bool shell_ss(const struct shell_run *run)
 {
     struct shell_options options;
     if (!shell_options_read(run->words, "santulp4", "", &options))
         return false;
-    if (options.count == 2 && is_word(options.rest[0], "state"))
-        tcp_ss_add(run->world, run->machine, options.rest[1], false, run->text);
-    else if (options.count != 0)
+    bool one = options.count == 2 && is_word(options.rest[0], "state");
+    if (!one && options.count != 0)
         return false;
-    else if (options.of['s'])
+    if (!one && options.of['s']) {
         tcp_ss_summary_add(run->world, run->machine, run->text);
-    else
-        tcp_ss_add(run->world, run->machine,
-                   options.of['a']   ? NULL
-                   : options.of['l'] ? "listening"
-                                     : "established",
-                   true, run->text);
+        return true;
+    }
+    const char *filter = one               ? options.rest[1]
+                         : options.of['a'] ? NULL
+                         : options.of['l'] ? "listening"
+                                           : "established";
+    struct ss_table table = {.world = run->world,
+                             .text = run->text,
+                             .processes = options.of['p'] != NULL,
+                             .descriptor = 6,
+                             .first = one ? SS_RECV : SS_STATE};
+    widen(&table, &ss_head);
+    sockets_each(run, filter, widen, &table);
+    print(&table, &ss_head);
+    sockets_each(run, filter, print, &table);
     return true;
 }
 
@@ -93,31 +173,46 @@ static void traffic_rows(struct text *text, const struct card_traffic *in,
     traffic_row(text, out);
 }
 
-static void ip_link(const struct world *world, uint32_t machine, struct text *text)
+static void link_add(const struct shell_run *run, bool card, bool addresses, bool traffic)
 {
-    const struct card_traffic *card = state_of(world, machine)->card.traffic;
+    const struct world *world = run->world;
+    const struct card_traffic *both = state_of(world, run->machine)->card.traffic;
     struct card_traffic loopback = {0};
-    uint32_t own = way_find(world, machine, machine);
+    uint32_t own = way_find(world, run->machine, run->machine);
+    uint32_t address = tcp_address(world, run->machine);
     if (own != 0)
         loopback = (struct card_traffic){way_at(world, own)->packets, way_at(world, own)->bytes, 0};
-    text_add(text,
-             "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN mode DEFAULT "
-             "group default qlen 1000\n    link/loopback 00:00:00:00:00:00 brd "
-             "00:00:00:00:00:00\n");
-    traffic_rows(text, &loopback, &loopback);
-    text_add(text,
-             "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP mode "
-             "DEFAULT group default qlen 1000\n    link/ether 02:00:0a:00:00:");
-    text_add_hex(text, tcp_address(world, machine) & 255, 2);
-    text_add(text, " brd ff:ff:ff:ff:ff:ff\n");
-    traffic_rows(text, &card[CARD_IN], &card[CARD_OUT]);
+    SAY(run->text, "{} {}group default qlen 1000\n    link/{}",
+        W(card ? "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP"
+               : "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN"),
+        W(addresses ? "" : "mode DEFAULT "),
+        W(card ? "ether 02:00:0a:00:00:" : "loopback 00:00:00:00:00:"));
+    text_add_hex(run->text, card ? address & 255 : 0, 2);
+    text_add(run->text, card ? " brd ff:ff:ff:ff:ff:ff\n" : " brd 00:00:00:00:00:00\n");
+    if (addresses)
+        SAY(run->text, "    inet {a}/8 scope {}\n       valid_lft forever preferred_lft forever\n",
+            N(card ? address : 0x7f000001), W(card ? "global eth0" : "host lo"));
+    if (traffic)
+        traffic_rows(run->text, card ? &both[CARD_IN] : &loopback,
+                     card ? &both[CARD_OUT] : &loopback);
 }
 
 bool shell_ip(const struct shell_run *run)
 {
-    bool known = run->words->count == 3 && is_word(command_word(run->words, 1), "-s") &&
-                 is_word(command_word(run->words, 2), "link");
-    if (known)
-        ip_link(run->world, run->machine, run->text);
-    return known;
+    struct shell_options options;
+    unsigned at = 1;
+    if (!shell_options_read(run->words, "s4", "", &options) || options.count == 0)
+        return false;
+    bool addresses = shell_among(options.rest[0], "a addr address");
+    while (at < options.count && shell_among(options.rest[at], "show s list dev"))
+        at++;
+    if (at + 1 < options.count || (!addresses && !shell_among(options.rest[0], "l link")))
+        return false;
+    const char *only = at < options.count ? options.rest[at] : NULL;
+    if (only && !shell_among(only, "lo eth0"))
+        SAY(run->text, "Device \"{}\" does not exist.\n", W(only));
+    for (unsigned card = 0; card < 2; card++)
+        if (!only || is_word(only, card ? "eth0" : "lo"))
+            link_add(run, card, addresses, options.of['s'] != NULL);
+    return true;
 }

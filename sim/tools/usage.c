@@ -59,12 +59,19 @@ bool shell_df(const struct shell_run *run)
     uint64_t used = state_of(run->world, run->machine)->disk_used;
     uint64_t left = size > used ? size - used : 0;
     struct shell_options options;
-    if (!shell_options_read(run->words, "h", "", &options) || !options.of['h'])
+    if (!shell_options_read(run->words, "hk", "", &options))
         return false;
-    text_add(run->text, "Filesystem      Size  Used Avail Use% Mounted on\n/dev/vda1     ");
-    shell_size(run->text, 6, size, true, "");
-    shell_size(run->text, 6, used, true, "");
-    shell_size(run->text, 6, left, true, "");
+    if (options.of['h']) {
+        text_add(run->text, "Filesystem      Size  Used Avail Use% Mounted on\n/dev/vda1     ");
+        shell_size(run->text, 6, size, true, "");
+        shell_size(run->text, 6, used, true, "");
+        shell_size(run->text, 6, left, true, "");
+    } else {
+        SAY(run->text,
+            "Filesystem      1K-blocks       Used  Available Use% Mounted on\n/dev/vda1      {10} "
+            "{10} {10}",
+            N(size >> 10), N((used + 1023) >> 10), N(left >> 10));
+    }
     SAY(run->text, "{4}% /\n",
         N(used + left == 0 ? 0
                            : (used / 1024 * 100 + (used + left) / 1024 - 1) /

@@ -1,6 +1,7 @@
 /* Lines as engineers type them: what they become, and that a change stays a change on call. */
 #include "tests/unit/oncall_fixture.h"
 
+#include "lab/oncall/group.h"
 #include "lab/session/shell.h"
 
 static struct oncall *working(void)
@@ -48,7 +49,7 @@ static void lines_become_commands(void **state)
         {"ssh b 'df -h | grep vda'", "tell b df -h"},
         {"docker logs --tail 5 api", "show api log"},
         {"kubectl logs -f deployment/api", "show api log"},
-        {"sudo systemctl restart haproxy.service", "restart lb"},
+        {"sudo systemctl restart haproxy.service", "restart lb clean"},
         {"tell c service api stop", "stop api"},
         {"ssh b pkill -9 postgres", "kill db"},
         {"kill cache", "kill cache"},
@@ -86,14 +87,19 @@ static void lines_become_commands(void **state)
 
 static void pipes_filter_as_the_real_programs(void **state)
 {
-    static const char *const rows[][2] = {{"grep e", "one\nthree\nfive\n"},
-                                          {"grep -iv T", "one\nfour\nfive\n"},
-                                          {"grep -c '^f'", "2\n"},
-                                          {"grep -E 'one|four' -A1", "one\nTwo\n--\nfour\nfive\n"},
-                                          {"grep -F .", ""},
-                                          {"head -n 4 | tail -2", "three\nfour\n"},
-                                          {"tail -n +5", "five\n"},
-                                          {"grep o | wc -l", "3\n"}};
+    static const char *const rows[][2] = {
+        {"grep e", "one\nthree\nfive\n"},
+        {"grep -iv T", "one\nfour\nfive\n"},
+        {"grep -c '^f'", "2\n"},
+        {"grep -E 'one|four' -A1", "one\nTwo\n--\nfour\nfive\n"},
+        {"grep -F .", ""},
+        {"head -n 4 | tail -2", "three\nfour\n"},
+        {"tail -n +5", "five\n"},
+        {"grep o | wc -l", "3\n"},
+        {"sort -r | head -2", "three\none\n"},
+        {"cut -d o -f 2", "ne\n\nthree\nur\nfive\n"},
+        {"awk -F e 'NR>2 {print $1, $NF}'", "thr \nfour four\nfiv \n"},
+        {"cut -d o -f 9 | sort | uniq -c | sort -n | tail -1", "      3 \n"}};
     struct session *session = built(parts);
     struct shell shell = {0};
     (void)state;
@@ -172,6 +178,41 @@ static void a_change_stays_a_change(void **state)
     oncall_close(oncall);
 }
 
+static void a_chain_runs_one_by_one(void **state)
+{
+    struct oncall *oncall = working();
+    (void)state;
+    hears(oncall, "ssh host-2 'hostname; df -h | wc -l' && echo done", "2\n");
+    assert_null(strstr(night_type(oncall, "ssh nowhere && ssh host-2 df"), "1K-blocks"));
+    uint32_t typed = oncall_said_count(oncall), changes = 0;
+    night_type(oncall, "ssh host-2 uptime; systemctl restart redis-1; logs redis-1");
+    if (oncall_asks(oncall) == ONCALL_ASKS_BET)
+        night_type(oncall, "0");
+    for (uint32_t i = typed; i < oncall_said_count(oncall); i++)
+        changes += oncall_said(oncall, i).changes;
+    assert_int_equal(changes, 1);
+    assert_non_null(strstr(night_said(oncall, typed), "SIGTERM"));
+    hears(oncall, "redis-cli -h redis-1 ping", "PONG");
+    oncall_close(oncall);
+}
+
+static void a_pasted_change_in_a_chain_waits(void **state)
+{
+    static const char *const commands[] = {
+        "docker logs api-1", "kubectl logs api-1", "nc -zv api-1 80",   "top",
+        "free -m",           "pkill redis",        "rabbitmqctl status"};
+    struct oncall *oncall = working();
+    (void)state;
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+        assert_int_equal(oncall_line_is(oncall, "Mina", commands[i]), ONCALL_LINE_COMMAND);
+    assert_int_equal(oncall_line_is(oncall, "Mina", "free memory is fine"), ONCALL_LINE_NOTE);
+    oncall_hear(oncall, "Mina", "ssh host-2 uptime && systemctl stop redis-1");
+    oncall_heard_go_on(oncall);
+    oncall_settle(oncall);
+    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
+    oncall_close(oncall);
+}
+
 /* What somebody typed who did not know the cause, and a piece of each answer. */
 static void three_nights_answer_a_new_user(void **state)
 {
@@ -191,7 +232,35 @@ static void three_nights_answer_a_new_user(void **state)
         {"netstat -tnp", "ESTABLISHED"},
         {"grep -i bgsave /var/log/redis/redis-server.log", "Starting BGSAVE"},
         {"grep -i error /var/log/syslog", "No such file or directory"},
-        {"cd /var/log", "does not simulate"},
+        {"cd /var/log && pwd", "/var/log\n"},
+        {"ls -lt", " redis-1.log"},
+        {"cd ../nope || echo no", "no\n"},
+        {"cd ..; pwd", "/var\n"},
+        {"du -sh /var/log", "K\t/var/log"},
+        {"w", "LOGIN@"},
+        {"free -m; df", "1K-blocks"},
+        {"ip a", "inet 10.0.0.1/"},
+        {"ip -s link show eth0 | grep -c RX", "1\n"},
+        {"ss -tnp | head -5", "users:((\"redis-server\",pid="},
+        {"ss -tln | grep -c 6379", "1\n"},
+        {"nc -zv redis-1 16379", "refused"},
+        {"curl -s ops-1:9090/-/healthy", "is Healthy."},
+        {"cat /proc/loadavg", "/2 "},
+        {"cat /etc/os-release", "bookworm"},
+        {"uname -a", "Linux host-1 "},
+        {"hostname -I", "10.0.0.1"},
+        {"which redis-cli", "/usr/bin/redis-cli"},
+        {"pgrep -a redis", " redis-server *:6379"},
+        {"ps -eo pid,stat,cmd", "PID STAT CMD"},
+        {"systemctl status", "State: running"},
+        {"systemctl --failed", "0 loaded units"},
+        {"systemctl list-units --type=service", "redis-1.service"},
+        {"journalctl -u redis-server --since \"10 min ago\" | tail -5", "host-1 redis-server["},
+        {"journalctl --since 23:00", "-- No entries --"},
+        {"journalctl -u redis-1 -p err -n 5", "-- No entries --"},
+        {"redis-cli -h redis-1 --latency", " samples)"},
+        {"redis-cli client list | awk '{print $2}' | cut -d: -f1 | sort | uniq -c | sort -rn",
+         " addr=10.0.0.2\n"},
         {"iftop", "bash: iftop: command not found"},
         {"exit", "logout"},
         {"systemctl status redis-2", "active (running)"},
@@ -205,6 +274,8 @@ static void three_nights_answer_a_new_user(void **state)
         {"print redis-1.keys > 2000", "{name=\"redis-1\"}"},
         {"redis-cli info memory | grep -i max", "maxmemory_policy:noeviction"},
         {"systemctl status worker", "worker.service"},
+        {"redis-cli -h redis-1 --bigkeys", "Biggest string found '"},
+        {"redis-cli -h redis-1 --scan | head -3", "\"k:"},
         {"ssh worker ps aux", "worker"}};
     struct oncall *oncall = NULL;
     (void)state;
@@ -227,6 +298,8 @@ int main(void)
                                        cmocka_unit_test(print_asks_the_monitor),
                                        cmocka_unit_test(ssh_stays_until_exit),
                                        cmocka_unit_test(a_change_stays_a_change),
+                                       cmocka_unit_test(a_chain_runs_one_by_one),
+                                       cmocka_unit_test(a_pasted_change_in_a_chain_waits),
                                        cmocka_unit_test(three_nights_answer_a_new_user)};
     return cmocka_run_group_tests(tests, night_setup, night_teardown);
 }

@@ -1,10 +1,12 @@
 /* The small programs that every machine has: who, where and when. */
 #include "lab/language/shell/inside.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
 #include "sim/machine/machine.h"
+#include "sim/net/tcp/tcp.h"
 
 #define FIRST_DAY_S 1767225600 /* the tools begin a world at midnight of January 1, 2026 */
 
@@ -15,6 +17,76 @@ static void date_add(struct text *text, uint64_t now_ns)
     time_t now_s = (time_t)(FIRST_DAY_S + now_ns / SECOND_NS);
     if (gmtime_r(&now_s, &parts) && strftime(words, sizeof words, "%a %b %e %T UTC %Y", &parts))
         text_add(text, words);
+}
+
+static const char *directory_of(const struct job *job)
+{
+    const struct shell *shell = job->shell;
+    bool here = strcmp(shell->host, job_name(job, job->machine)) == 0 || !shell->host[0];
+    return here && shell->directory[0] ? shell->directory : "/root";
+}
+
+static void run_cd(struct job *job)
+{
+    char path[sizeof job->shell->directory], name[NAME_BYTES];
+    struct text text = TEXT(path);
+    const char *to = job_word(job, 1), *at = to + (*to == '~');
+    text_clear(&text);
+    text_add(&text, *to == '/' ? "" : *to && *to != '~' ? directory_of(job) : "/root");
+    text.used -= text.used == 1;
+    for (size_t bytes; *(at += strspn(at, "/")); at += bytes) {
+        bytes = strcspn(at, "/");
+        snprintf(name, sizeof name, "/%.*s", (int)bytes, at);
+        if (strcmp(name, "/..") == 0 && text.used)
+            text.used = (size_t)(strrchr(path, '/') - path);
+        path[text.used] = 0;
+        text_add(&text, word_among(name, "/. /..") ? "" : name);
+    }
+    text_add(&text, text.used ? "" : "/");
+    if (text.cut ||
+        !word_among(path, "/ /root /home /tmp /opt /run /proc /usr /etc /etc/redis /var "
+                          "/var/log /var/log/redis /var/lib /var/lib/redis")) {
+        job_says(job, "bash: cd: {0}: No such file or directory", to, NULL);
+        return;
+    }
+    if (!job->shell->host[0] || strcmp(job->shell->host, job_name(job, job->machine)) == 0)
+        memcpy(job->shell->directory, path, sizeof path);
+    job_says(job, "", NULL, NULL);
+}
+
+void directory_name(struct job *job)
+{
+    struct command *words = &job->words;
+    if (!job->machine || !word_among(job_word(job, 0), "ls du") ||
+        (words->count > 1 && job_word(job, words->count - 1u)[0] != '-'))
+        return;
+    const char *path = directory_of(job);
+    size_t bytes = strlen(path) + 1;
+    if (strcmp(path, "/root") == 0 || words->count == COMMAND_WORDS ||
+        words->used + bytes > COMMAND_BYTES)
+        return;
+    words->words[words->count++] = (struct command_word){.start = words->used};
+    memcpy(words->bytes + words->used, path, bytes);
+    words->used = (uint16_t)(words->used + bytes);
+}
+
+/* Of those that take one word. */
+static bool asked_add(struct text *text, const struct job *job)
+{
+    const char *name = job_word(job, 0), *word = job_word(job, 1);
+    if (strcmp(name, "which") == 0) {
+        if (shell_has_program(word) || basic_is_known(word))
+            text_add_template(text, "/usr/bin/{0}", (const char *const[4]){word});
+        return true;
+    }
+    if (strcmp(name, "hostname") == 0 && word_among(word, "-I -i"))
+        text_add_ip(text, tcp_address(job->world, job->machine));
+    else if (strcmp(name, "uname") == 0 && word_among(word, "-a -r"))
+        text_add_template(
+            text,
+            word[1] == 'r' ? "6.1.0" : "Linux {0} 6.1.0 #1 SMP PREEMPT_DYNAMIC x86_64 GNU/Linux",
+            (const char *const[4]){job_name(job, job->machine)});
+    return text->used > 0;
 }
 
 static bool basic_add(struct text *text, const struct job *job)
@@ -32,7 +104,7 @@ static bool basic_add(struct text *text, const struct job *job)
         return !strpbrk(text->at, "$>");
     }
     if (job->words.count > 1)
-        return false;
+        return job->words.count == 2 && asked_add(text, job);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         if (strcmp(name, rows[i][0]) == 0) {
             text_add(text, rows[i][1]);
@@ -40,6 +112,8 @@ static bool basic_add(struct text *text, const struct job *job)
         }
     if (strcmp(name, "hostname") == 0)
         text_add(text, job_name(job, job->machine));
+    else if (strcmp(name, "pwd") == 0)
+        text_add(text, directory_of(job));
     else if (strcmp(name, "nproc") == 0)
         text_add_u64(text, parameter_get(job->world, job->machine, MACHINE_CORES));
     else if (strcmp(name, "date") == 0)
@@ -51,9 +125,9 @@ static bool basic_add(struct text *text, const struct job *job)
 bool basic_is_known(const char *program)
 {
     return word_among(program,
-                      "whoami id uname clear echo hostname nproc date cd pwd w who last du "
+                      "whoami id uname clear echo hostname nproc date cd pwd which who last "
                       "find head wc less more vi nano awk sed sort rm mv cp touch mount "
-                      "sysctl ulimit env history watch pgrep pidof lsblk lscpu sleep apt "
+                      "sysctl ulimit env history watch pidof lsblk lscpu sleep apt "
                       "reboot shutdown poweroff bash sh");
 }
 
@@ -62,8 +136,14 @@ void run_basic(struct job *job)
     char words[1024];
     struct text text = TEXT(words);
     text_clear(&text);
+    if (strcmp(job_word(job, 0), "cd") == 0) {
+        run_cd(job);
+        return;
+    }
     if (basic_add(&text, job)) {
+        shell_filter(job->shell, &text);
         job_says(job, "{0}", words, NULL);
+        job->shell->failed = !text.used && strcmp(job_word(job, 0), "which") == 0;
         return;
     }
     text_clear(&text);

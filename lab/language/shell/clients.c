@@ -137,14 +137,30 @@ static void session_refuse(struct job *job, const char *example)
                 example);
 }
 
+/* --latency, --bigkeys and --scan are the client's own work, so a machine does it. */
+static void mode_run(struct job *job, uint32_t id, const char *mode, const char *pattern)
+{
+    const struct command typed = job->words;
+    char port[12];
+    snprintf(port, sizeof port, "%u", (unsigned)component_port(job->world, id));
+    command_of(&job->words, "redis-cli", "-h", job_name(job, id), "-p", port,
+               typed.bytes + (mode - job->words.bytes), pattern ? "--pattern" : NULL,
+               pattern ? typed.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
+    run_probe(job);
+}
+
 void run_redis_cli(struct job *job)
 {
-    const char *host = NULL, *value;
+    const char *host = NULL, *mode = NULL, *pattern = NULL, *value;
     uint32_t port = 0;
     unsigned i = 1;
     for (; job_word(job, i)[0] == '-'; i++) {
         const char *word = job_word(job, i);
-        if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
+        if (word_among(word, "--latency --bigkeys --scan")) {
+            mode = word;
+        } else if (strcmp(word, "--pattern") == 0 && i + 1 < job->words.count) {
+            pattern = job_word(job, ++i);
+        } else if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
             host = value;
         } else if ((value = job_option(job, &i, "-p", "--port")) != NULL
                        ? !word_number(value, &port)
@@ -157,7 +173,9 @@ void run_redis_cli(struct job *job)
         }
     }
     uint32_t id = client_connect(job, &redis, host, port);
-    if (id && i >= job->words.count)
+    if (id && mode)
+        mode_run(job, id, mode, pattern);
+    else if (id && i >= job->words.count)
         session_refuse(job, redis.example);
     else if (id)
         job_runs(job, "tell", id, i);

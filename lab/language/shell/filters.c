@@ -1,4 +1,4 @@
-/* What stands behind a `|`: grep, head, tail and wc -l. */
+/* What stands behind a `|`: grep, head, tail and wc -l, and those of fields.c. */
 #include "lab/language/shell/inside.h"
 
 #include <regex.h>
@@ -113,7 +113,8 @@ bool filter_read(struct job *job)
                                                                                : FILTER_COUNT};
     if (word_among(program, "less more cat"))
         return true;
-    bool good = filter.program == FILTER_GREP ? grep_read(job, &filter)
+    bool good = word_among(program, "sort uniq cut awk") ? fields_read(job, &filter)
+                : filter.program == FILTER_GREP          ? grep_read(job, &filter)
                 : filter.program != FILTER_COUNT
                     ? lines_read(job, &filter)
                     : strcmp(program, "wc") == 0 && job->words.count == 2 &&
@@ -122,9 +123,11 @@ bool filter_read(struct job *job)
         shell->filters[shell->filter_count++] = filter;
         return true;
     }
-    job_refuses(job, "The lab cannot run this `{0}`. After a | it has, up to four times: {1}",
-                "이 `{0}` 명령은 실행할 수 없습니다. | 뒤에는 네 개까지 쓸 수 있습니다: {1}",
-                program, "grep [-ivcwEF] [-A|-B|-C N] PATTERN, head [-N], tail [-N], wc -l");
+    job_refuses(job, "The lab cannot run this `{0}`. After a | it has, up to eight times: {1}",
+                "이 `{0}` 명령은 실행할 수 없습니다. | 뒤에는 여덟 개까지 쓸 수 있습니다: {1}",
+                program,
+                "grep [-ivcwEF] [-A|-B|-C N] PATTERN, head [-N], tail [-N], wc -l, "
+                "sort [-nru] [-k N], uniq [-c], cut -d C -f N, awk [-F C] '{print $N}'");
     return false;
 }
 
@@ -155,11 +158,6 @@ void run_filter(struct job *job)
 }
 
 /* --- filtering -------------------------------------------------------------------------------- */
-
-struct line {
-    const char *words;
-    bool matches, kept;
-};
 
 /* Returns how many match. */
 static size_t grep_mark(const struct shell_filter *grep, struct line *lines, size_t count)
@@ -221,7 +219,10 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
             *at++ = 0;
     }
     text_clear(text);
-    lines_add(filter, lines, count, text);
+    if (filter->program >= FILTER_SORT)
+        fields_add(filter, lines, count, text);
+    else
+        lines_add(filter, lines, count, text);
     free(lines);
     free(copy);
 }

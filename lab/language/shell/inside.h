@@ -51,6 +51,23 @@ void run_filter(struct job *job);            /* as cat FILE | grep -i x */
 bool filter_is_known(const char *program);
 bool filter_read(struct job *job); /* false: the job has ended, and says why */
 
+/* --- fields.c: sort, uniq, cut, awk ----------------------------------------------------------- */
+
+struct line {
+    const char *words;
+    bool matches, kept;
+    const char *key; /* of sort; NULL: the number is */
+    double number;
+};
+bool fields_read(const struct job *job, struct shell_filter *filter);
+void fields_add(const struct shell_filter *filter, struct line *lines, size_t count,
+                struct text *text);
+
+/* --- chains.c --------------------------------------------------------------------------------- */
+
+/* Keeps what begins with ; && or || for later.  `remote`: it is for the job's machine. */
+bool chain_keep(struct job *job, const char *rest, bool remote);
+
 /* --- clients.c: programs that talk to a part -------------------------------------------------- */
 
 /* From the job's machine, or from the desk. */
@@ -73,12 +90,14 @@ uint32_t job_process(const struct job *job, const char *pid);
 
 /* --- basics.c --------------------------------------------------------------------------------- */
 
+void directory_name(struct job *job); /* ls and du without a path mean the one that cd chose */
 bool basic_is_known(const char *program);
 void run_basic(struct job *job); /* on a machine */
 
 /* --- shell.c ---------------------------------------------------------------------------------- */
 
 void programs_add(struct text *text, enum language language); /* what a machine has */
-void run_tool(struct job *job);                               /* one of the machine's own */
+void run_probe(struct job *job); /* the same; from the desk, on a machine that answers */
+void run_tool(struct job *job);  /* one of the machine's own */
 
 #endif

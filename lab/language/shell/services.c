@@ -75,10 +75,12 @@ static void change(struct job *job, const char *verb, uint32_t id)
         job_says(job, "", NULL, NULL); /* there is nothing to do, and that is no error */
         return;
     }
-    if (strcmp(verb, "restart") == 0)
-        job_remarks(job, "(restart {0}: in the lab that is SIGKILL, then a start)",
-                    "(restart {0}: 여기서는 SIGKILL로 끝낸 뒤 시작합니다)", part->name, NULL);
-    job_runs(job, verb, id, COMMAND_WORDS);
+    if (strcmp(verb, "restart") != 0) {
+        job_runs(job, verb, id, COMMAND_WORDS);
+        return;
+    }
+    command_of(&job->words, "clean", (const char *)NULL);
+    job_runs(job, "restart", id, 0);
 }
 
 static void one_refuse(struct job *job)

@@ -52,7 +52,7 @@ static bool answers(const struct job *job, uint32_t machine)
 
 /* The desk has no place in the network.  Its packets leave from the monitor's machine, as from a
  * bastion; else from a client's, or from any that answers. */
-static void run_probe(struct job *job)
+void run_probe(struct job *job)
 {
     static const enum kind_id kinds[] = {KIND_MONITOR, KIND_CLIENT, KIND_MACHINE};
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
@@ -77,11 +77,12 @@ static bool job_reaches(struct job *job, uint32_t machine)
     text_clear(&text);
     reach_add(&text, job->world, machine, reach.end);
     job->shell->end = SHELL_SAYS;
+    job->shell->failed = true;
     job->shell->waits_ns = reach.waits_ns;
     return false;
 }
 
-static bool job_read(struct job *job, const char *line);
+static bool pipes_read(struct job *job, const char *rest, bool remote);
 
 /* The words are a command for the job's machine; one word in quotes is a whole line. */
 static void remote_run(struct job *job, unsigned hops)
@@ -94,7 +95,7 @@ static void remote_run(struct job *job, unsigned hops)
         memcpy(outer, shell->filters, sizeof outer);
         snprintf(line, sizeof line, "%s", job_word(job, 0));
         shell->filter_count = 0;
-        if (!job_read(job, line))
+        if (!pipes_read(job, shell_split(&job->words, line), true))
             return;
         for (uint32_t i = 0; i < count && shell->filter_count < FILTERS_MAX; i++)
             shell->filters[shell->filter_count++] = outer[i];
@@ -168,6 +169,11 @@ static const struct program *program_find(const char *name)
     return NULL;
 }
 
+bool shell_has_program(const char *name)
+{
+    return program_find(name) || is_tool(name);
+}
+
 void programs_add(struct text *text, enum language language)
 {
     text_add(text,
@@ -208,8 +214,9 @@ static void job_run(struct job *job, unsigned hops)
     } else if (job->machine && filter_has_file(job)) {
         run_filter(job);
     } else if (is_tool(name)) {
+        directory_name(job);
         run_tool(job);
-    } else if (job->machine && basic_is_known(name)) {
+    } else if ((job->machine || strcmp(name, "echo") == 0) && basic_is_known(name)) {
         run_basic(job);
     } else {
         not_found(job);
@@ -218,7 +225,7 @@ static void job_run(struct job *job, unsigned hops)
 
 /* --- a line ----------------------------------------------------------------------------------- */
 
-static bool pipes_read(struct job *job, const char *rest)
+static bool pipes_read(struct job *job, const char *rest, bool remote)
 {
     struct job behind = *job;
     while (rest && rest[0] == '|' && rest[1] != '|') {
@@ -237,6 +244,8 @@ static bool pipes_read(struct job *job, const char *rest)
             return false;
         }
     }
+    if (rest && rest[strspn(rest, "; ")] && chain_keep(job, rest, remote))
+        return true;
     if (!rest)
         job_refuses(job, "A quote is not closed, or the line is too long",
                     "따옴표가 닫히지 않았거나 명령이 너무 깁니다", NULL, NULL);
@@ -249,7 +258,7 @@ static bool pipes_read(struct job *job, const char *rest)
 /* False: the job has ended. */
 static bool job_read(struct job *job, const char *line)
 {
-    return pipes_read(job, shell_split(&job->words, line));
+    return pipes_read(job, shell_split(&job->words, line), false);
 }
 
 /* A line of the language may have a | of its own, in SQL or a key: only one before a filter is a
@@ -260,9 +269,11 @@ static void own_read(struct job *job, const char *line)
     const char *rest = shell_split(&job->words, line);
     while (rest && *rest) {
         const char *next = shell_split(&behind, rest + 1 + (rest[0] == '|' && rest[1] == '|'));
-        if (rest[0] == '|' && rest[1] != '|' && filter_is_known(command_word(&behind, 0))) {
+        bool piped = rest[0] == '|' && rest[1] != '|';
+        if (piped ? filter_is_known(command_word(&behind, 0))
+                  : word_among(job_word(job, 0), "show start stop restart kill")) {
             snprintf(job->shell->line, COMMAND_BYTES, "%.*s", (int)(rest - line), line);
-            pipes_read(job, rest);
+            pipes_read(job, rest, false);
             return;
         }
         rest = next;
@@ -278,7 +289,7 @@ static bool is_of_shell(const struct job *job, const char *line)
     if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
         return false;
     return job->machine || program_find(name) || is_tool(name) ||
-           (strcmp(name, "echo") == 0 && strstr(line, "socat"));
+           (strcmp(name, "echo") == 0 && (job->shell->chains || strstr(line, "socat")));
 }
 
 /* `tell MACHINE WORDS` is ssh, but for the machine's own tools. */
@@ -311,7 +322,8 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
         shell->host[0] = 0;
     }
     shell->end = SHELL_RUNS;
-    shell->said[0] = shell->login[0] = 0;
+    shell->said[0] = shell->login[0] = shell->rest[0] = 0;
+    shell->failed = false;
     shell->waits_ns = shell->filter_count = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     if (!is_text(line))
@@ -321,6 +333,7 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
     if (job.words.count == 1 && shell_leaves(shell, job_word(&job, 0))) {
         job_says(&job, "logout\nConnection to {0} closed.", shell->host, NULL);
         shell->host[0] = 0;
+        shell->failed = false;
     } else if (is_remote(&job, told)) {
         job.machine = 0; /* `tell` goes from the desk */
         if (job_read(&job, line) && job_reaches(&job, told)) {
@@ -342,7 +355,7 @@ void shell_enter(struct shell *shell, struct text *text, enum language language)
     if (!shell->login[0])
         return;
     memcpy(shell->host, shell->login, sizeof shell->host);
-    shell->login[0] = 0;
+    shell->login[0] = shell->directory[0] = 0;
     programs_add(text, language);
     text_add(text, language == LANGUAGE_KO ? ". exit로 나갑니다.\n" : ". `exit` logs out.\n");
 }
@@ -390,7 +403,7 @@ bool shell_complete(const struct shell *shell, const struct language_names *name
     const char *name = command_word(&words, 0);
     unsigned before = *last && words.count ? words.count - 1u : words.count; /* whole words */
     if (pipe && pipe + 1 + strspn(pipe + 1, " ") == last) {
-        list_offer(last, "grep head tail wc", candidate, user);
+        list_offer(last, "grep head tail wc sort uniq cut awk", candidate, user);
         return true;
     }
     if (last == line) {

@@ -7,15 +7,28 @@
 
 #include "lab/language/language.h"
 
-#define FILTERS_MAX   4
+#define FILTERS_MAX   8
+#define FIELDS_MAX    8
 #define PATTERN_BYTES 200
 
 /* A program behind a `|`. */
 struct shell_filter {
-    enum { FILTER_GREP, FILTER_HEAD, FILTER_TAIL, FILTER_COUNT } program;
+    enum {
+        FILTER_GREP,
+        FILTER_HEAD,
+        FILTER_TAIL,
+        FILTER_COUNT,
+        FILTER_SORT,
+        FILTER_UNIQ,
+        FILTER_CUT,
+        FILTER_AWK
+    } program;
     bool any_case, inverts, counts, extended;
     bool from_start;               /* tail -n +2 */
     uint32_t lines, before, after; /* of head and tail; grep -B, -A */
+    bool numeric, unique;          /* sort */
+    char between;                  /* fields; 0: blanks */
+    uint32_t fields[FIELDS_MAX], field_count;
     char pattern[PATTERN_BYTES];
 };
 
@@ -27,6 +40,8 @@ enum shell_end {
 
 struct shell {
     char host[NAME_BYTES]; /* where the person is logged in; "": at the desk */
+    char directory[64];    /* there; "": /root */
+    bool chains;           /* its owner calls shell_next; else ; && || are refused */
 
     /* The line that was read last. */
     enum shell_end end;
@@ -36,6 +51,8 @@ struct shell {
     char login[NAME_BYTES]; /* `ssh HOST`: shell_enter, once the machine has answered */
     struct shell_filter filters[FILTERS_MAX];
     uint32_t filter_count;
+    char rest[COMMAND_BYTES]; /* from the first ; && || on */
+    bool failed;              /* its exit status is not 0 */
 };
 
 /* A line of the language stays as it is.  Changes nothing in the world. */
@@ -47,6 +64,12 @@ void shell_enter(struct shell *shell, struct text *text, enum language language)
 bool shell_leaves(const struct shell *shell, const char *line);
 /* Sends an answer through the pipes of the last line. */
 void shell_filter(const struct shell *shell, struct text *text);
+/* By the answer that came through the pipes. */
+bool shell_has_failed(const struct shell *shell, const struct text *answer);
+/* Takes what is left of the last line, from the command on that runs next.  False: none does. */
+bool shell_next(struct shell *shell, struct text *line);
+/* Does a machine have this program? */
+bool shell_has_program(const char *name);
 
 /* Offers the programs, and their words.  False: the line is none of a shell. */
 bool shell_complete(const struct shell *shell, const struct language_names *names, const char *line,

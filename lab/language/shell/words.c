@@ -147,6 +147,7 @@ void job_says(struct job *job, const char *words, const char *a, const char *b)
 {
     job_remarks(job, words, words, a, b);
     job->shell->end = SHELL_SAYS;
+    job->shell->failed = *words != 0;
 }
 
 void job_refuses(struct job *job, const char *en, const char *ko, const char *a, const char *b)

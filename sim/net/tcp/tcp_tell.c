@@ -14,9 +14,6 @@
 
 /* --- rows of ss -tan -------------------------------------------------------------------- */
 
-static const struct ss_row ss_head = {
-    {"State", "Recv-Q", "Send-Q", "Local Address:", "Port", "Peer Address:", "Port"}, 0};
-
 static void put_u64(char words[24], uint64_t number)
 {
     struct text text = {words, 24, 0, false};
@@ -127,47 +124,6 @@ void tcp_each_socket(const struct world *world, uint32_t machine, const char *fi
                 take(user, &row);
         }
     }
-}
-
-struct ss_table {
-    struct text *text;
-    size_t width[SS_COLUMNS];
-    unsigned first; /* a filter for one state leaves the column out */
-};
-
-static void widen(void *user, const struct ss_row *row)
-{
-    struct ss_table *table = user;
-    for (unsigned c = 0; c < SS_COLUMNS; c++)
-        if (strlen(row->words[c]) > table->width[c])
-            table->width[c] = strlen(row->words[c]);
-}
-
-static void print(void *user, const struct ss_row *row)
-{
-    const struct ss_table *table = user;
-    for (unsigned c = table->first; c < SS_COLUMNS; c++) {
-        size_t missing = table->width[c] - strlen(row->words[c]);
-        bool right = c == SS_LOCAL || c == SS_PEER;
-        if (c > table->first && c != SS_LOCAL_PORT && c != SS_PEER_PORT)
-            text_add_char(table->text, ' ');
-        for (size_t i = 0; right && i < missing; i++)
-            text_add_char(table->text, ' ');
-        text_add(table->text, row->words[c]);
-        for (size_t i = 0; !right && i < missing && c + 1 < SS_COLUMNS; i++)
-            text_add_char(table->text, ' ');
-    }
-    text_add_char(table->text, '\n');
-}
-
-void tcp_ss_add(const struct world *world, uint32_t machine, const char *filter, bool states,
-                struct text *text)
-{
-    struct ss_table table = {.text = text, .first = states ? SS_STATE : SS_RECV};
-    widen(&table, &ss_head);
-    tcp_each_socket(world, machine, filter, widen, &table);
-    print(&table, &ss_head);
-    tcp_each_socket(world, machine, filter, print, &table);
 }
 
 /* --- ss -s ------------------------------------------------------------------------------ */

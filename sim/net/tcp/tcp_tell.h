@@ -25,9 +25,7 @@ typedef void row_taker(void *user, const struct ss_row *row);
 void tcp_each_socket(const struct world *world, uint32_t machine, const char *filter,
                      row_taker *take, void *user);
 
-/* What `ss -tan` (`states`: with that column), `ss -s` and `nstat` say. */
-void tcp_ss_add(const struct world *world, uint32_t machine, const char *filter, bool states,
-                struct text *text);
+/* What `ss -s` and `nstat` say. */
 void tcp_ss_summary_add(const struct world *world, uint32_t machine, struct text *text);
 void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *text);
 
