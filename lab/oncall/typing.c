@@ -312,12 +312,25 @@ static void command_type(struct oncall *oncall, const char *line)
         inquiry_begin(oncall, &command, act);
 }
 
+/* What runs later gets its own line, and would stand twice in the timeline. */
+static void typed_cut(struct oncall *oncall, const char *rest)
+{
+    char *typed = oncall->said[oncall->said_count - 1].words;
+    size_t bytes = strlen(typed), later = strlen(rest);
+    if (later == 0 || later >= bytes || strcmp(typed + bytes - later, rest) != 0)
+        return;
+    for (bytes -= later; bytes && typed[bytes - 1] == ' ';)
+        bytes--;
+    typed[bytes] = 0;
+}
+
 /* As engineers type it: the shell makes a command of it, or answers itself. */
 static void shell_type(struct oncall *oncall, const char *line)
 {
     struct shell *shell = session_shell(oncall->session);
     shell->chains = true;
     shell_read(shell, call_world(oncall), line, oncall->options.language);
+    typed_cut(oncall, shell->rest);
     if (shell->end == SHELL_REFUSES)
         call_say(oncall, ONCALL_REFUSED, shell->said);
     else if (shell->end == SHELL_SAYS)
@@ -360,6 +373,19 @@ void typing_go_on(struct oncall *oncall)
     memcpy(oncall->speaker, speaker, sizeof speaker);
 }
 
+/* A command in place of a bet comes behind those that wait. */
+static bool chain_takes(struct oncall *oncall, const char *line)
+{
+    char *rest = session_shell(oncall->session)->rest;
+    size_t used = strlen(rest);
+    if (!used || oncall->holds || strlen(line) < 2 || used + strlen(line) + 2 >= LINE_MAX_BYTES)
+        return false;
+    struct text text = {rest, LINE_MAX_BYTES, used, false};
+    text_add(&text, "; ");
+    text_add(&text, line);
+    return true;
+}
+
 const char *oncall_host(const struct oncall *oncall)
 {
     return session_host(oncall->session);
@@ -385,7 +411,7 @@ bool oncall_type(struct oncall *oncall, const char *line)
     if (!open || oncall->hand.busy)
         return false;
     if (oncall->asks == ONCALL_ASKS_BET) {
-        bet_take(oncall, line);
+        bet_take(oncall, chain_takes(oncall, line) ? "" : line);
         typing_go_on(oncall);
         return true;
     }

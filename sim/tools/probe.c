@@ -147,7 +147,7 @@ enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct sh
     for (uint64_t i = 0; i <= retries + linear && end == PROBE_TIMED_OUT; i++) {
         uint64_t round_ns, doubled = i > linear ? i - linear : 0;
         end = probe_echo(probe, from, host->machine, &round_ns);
-        if (end == PROBE_OPEN && *listener != 0 && tcp_listening(world, *listener) &&
+        if (end == PROBE_OPEN && *listener != 0 && tcp_listens_at(world, *listener, port) &&
             tcp_accept_queue_is_full(world, *listener))
             end = PROBE_TIMED_OUT;
         else if (end == PROBE_OPEN && *listener == 0 && port != 22 && port != TCP_EXPORTER_PORT)

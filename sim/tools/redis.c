@@ -56,10 +56,13 @@ bool shell_redis_cli(const struct shell_run *run)
     const char *name = "127.0.0.1", *mode = NULL, *pattern = "*", *word;
     uint64_t port = 6379;
     unsigned at = 1;
+    bool raw = false;
     for (; *(word = command_word(run->words, at)) == '-';
-         at += is_word(word, "-c") || word == mode ? 1 : 2)
+         at += shell_among(word, "-c --raw") || word == mode ? 1 : 2)
         if (shell_among(word, "--latency --scan --bigkeys"))
             mode = word;
+        else if (is_word(word, "--raw"))
+            raw = true;
         else if (is_word(word, "--pattern"))
             pattern = command_word(run->words, at + 1);
         else if (is_word(word, "-h"))
@@ -84,7 +87,7 @@ bool shell_redis_cli(const struct shell_run *run)
         (part->kind != KIND_STORE && part->kind != KIND_SENTINEL))
         return false;
     if (!mode)
-        return command_send(run, id, at);
-    redis_mode_run(run, id, mode, pattern);
+        return !raw && command_send(run, id, at);
+    redis_mode_run(run, id, mode, pattern, raw);
     return true;
 }

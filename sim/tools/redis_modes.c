@@ -38,6 +38,7 @@ static const struct {
 struct scan {
     const struct shell_run *run;
     uint32_t id;
+    bool raw; /* as into a pipe */
     uint64_t all, seen, name_bytes;
     struct {
         uint64_t keys, sum, most;
@@ -69,7 +70,7 @@ static uint64_t number_ask(const struct scan *scan, const char *verb, const char
 
 static void key_print(struct scan *scan, const char *key)
 {
-    SAY(scan->run->text, "\"{}\"\n", W(key));
+    SAY(scan->run->text, scan->raw ? "{}\n" : "\"{}\"\n", W(key));
 }
 
 static void key_weigh(struct scan *scan, const char *key)
@@ -148,9 +149,10 @@ static void bigkeys_add(struct scan *scan)
             N(scan->of[t].keys ? scan->of[t].sum * 100 / scan->of[t].keys : 0));
 }
 
-void redis_mode_run(const struct shell_run *run, uint32_t id, const char *mode, const char *pattern)
+void redis_mode_run(const struct shell_run *run, uint32_t id, const char *mode, const char *pattern,
+                    bool raw)
 {
-    struct scan scan = {.run = run, .id = id};
+    struct scan scan = {.run = run, .id = id, .raw = raw};
     if (component_at(run->world, id)->paused) /* it would wait for ever */
         text_add(run->text, "^C\n");
     else if (is_word(mode, "--latency"))

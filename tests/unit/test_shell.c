@@ -191,8 +191,11 @@ static void a_chain_runs_one_by_one(void **state)
     for (uint32_t i = typed; i < oncall_said_count(oncall); i++)
         changes += oncall_said(oncall, i).changes;
     assert_int_equal(changes, 1);
-    assert_non_null(strstr(night_said(oncall, typed), "SIGTERM"));
+    night_type(oncall, "wait 20s"); /* so long it takes in this night */
+    hears(oncall, "logs redis-1", "Received SIGTERM");
     hears(oncall, "redis-cli -h redis-1 ping", "PONG");
+    night_type(oncall, "systemctl stop api-2 && systemctl stop lb-1");
+    hears(oncall, "systemctl is-active lb-1", "inactive"); /* in place of the bet */
     oncall_close(oncall);
 }
 
@@ -238,6 +241,7 @@ static void three_nights_answer_a_new_user(void **state)
         {"cd ..; pwd", "/var\n"},
         {"du -sh /var/log", "K\t/var/log"},
         {"w", "LOGIN@"},
+        {"docker ps", "CONTAINER ID"},
         {"free -m; df", "1K-blocks"},
         {"ip a", "inet 10.0.0.1/"},
         {"ip -s link show eth0 | grep -c RX", "1\n"},
@@ -275,7 +279,7 @@ static void three_nights_answer_a_new_user(void **state)
         {"redis-cli info memory | grep -i max", "maxmemory_policy:noeviction"},
         {"systemctl status worker", "worker.service"},
         {"redis-cli -h redis-1 --bigkeys", "Biggest string found '"},
-        {"redis-cli -h redis-1 --scan | head -3", "\"k:"},
+        {"redis-cli -h redis-1 --scan | head -3", "\nk:"},
         {"ssh worker ps aux", "worker"}};
     struct oncall *oncall = NULL;
     (void)state;

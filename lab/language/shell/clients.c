@@ -143,8 +143,9 @@ static void mode_run(struct job *job, uint32_t id, const char *mode, const char 
     const struct command typed = job->words;
     char port[12];
     snprintf(port, sizeof port, "%u", (unsigned)component_port(job->world, id));
-    command_of(&job->words, "redis-cli", "-h", job_name(job, id), "-p", port,
-               typed.bytes + (mode - job->words.bytes), pattern ? "--pattern" : NULL,
+    command_of(&job->words, "redis-cli", job->shell->filter_count ? "--raw" : "-c", "-h",
+               job_name(job, id), "-p", port, typed.bytes + (mode - job->words.bytes),
+               pattern ? "--pattern" : NULL,
                pattern ? typed.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
     run_probe(job);
 }

@@ -239,6 +239,16 @@ void run_logs(struct job *job)
                     "어느 로그인가요? logs 뒤에 부품이나 머신 이름을 써 주세요", NULL, NULL);
 }
 
+static bool has_containers(const struct job *job)
+{
+    for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
+        int by = parameter_find(component_kind(job->world, id), "restart_by");
+        if (is_here(job, id) && by >= 0 && parameter_get(job->world, id, (unsigned)by) != 0)
+            return true;
+    }
+    return false;
+}
+
 void run_containers(struct job *job)
 {
     bool docker = job_word(job, 0)[0] == 'd';
@@ -249,6 +259,12 @@ void run_containers(struct job *job)
     const char *name = operand(job, &at);
     if (word_among(name, "deployment deploy statefulset pod"))
         name = operand(job, &at);
+    if (docker && job->machine && strcmp(verb, "ps") == 0 && !has_containers(job)) {
+        job_says(job, "CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES",
+                 NULL, NULL);
+        job->shell->failed = false;
+        return;
+    }
     if (!word_among(verb, docker ? "logs restart start stop kill" : "logs restart")) {
         job_refuses(job, "Parts are processes here, not containers. These work: {0}",
                     "여기서 부품은 컨테이너가 아니라 프로세스입니다. 쓸 수 있는 명령: {0}",
