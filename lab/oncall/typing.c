@@ -418,6 +418,8 @@ bool oncall_type(struct oncall *oncall, const char *line)
     if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1])) /* a bet that nobody asked for */
         return true;
     session_shell(oncall->session)->rest[0] = 0;
+    if (!oncall_host(oncall)[0]) /* the cd of an ssh lasts for its line */
+        session_shell(oncall->session)->directory[0] = 0;
     snprintf(oncall->chain.who, sizeof oncall->chain.who, "%s", oncall->speaker);
     snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");
     line_type(oncall, line);

@@ -123,6 +123,12 @@ static void print(void *user, const struct ss_row *row)
     text_add_char(table->text, '\n');
 }
 
+static void tally(void *user, const struct ss_row *row)
+{
+    (void)row;
+    ++*(uint64_t *)user;
+}
+
 bool shell_ss(const struct shell_run *run)
 {
     struct shell_options options;
@@ -132,7 +138,9 @@ bool shell_ss(const struct shell_run *run)
     if (!one && options.count != 0)
         return false;
     if (!one && options.of['s']) {
-        tcp_ss_summary_add(run->world, run->machine, run->text);
+        uint64_t listeners = 0;
+        sockets_each(run, "listening", tally, &listeners);
+        tcp_ss_summary_add(run->world, run->machine, listeners, run->text);
         return true;
     }
     const char *filter = one               ? options.rest[1]

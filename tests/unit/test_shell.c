@@ -183,6 +183,8 @@ static void a_chain_runs_one_by_one(void **state)
     struct oncall *oncall = working();
     (void)state;
     hears(oncall, "ssh host-2 'hostname; df -h | wc -l' && echo done", "2\n");
+    hears(oncall, "ssh host-2 'cd /var/log && ls'", "redis-1.log");
+    hears(oncall, "ssh host-2 pwd", "/root");
     assert_null(strstr(night_type(oncall, "ssh nowhere && ssh host-2 df"), "1K-blocks"));
     uint32_t typed = oncall_said_count(oncall), changes = 0;
     night_type(oncall, "ssh host-2 uptime; systemctl restart redis-1; logs redis-1");

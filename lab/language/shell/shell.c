@@ -323,6 +323,8 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
     }
     shell->end = SHELL_RUNS;
     shell->said[0] = shell->login[0] = shell->rest[0] = 0;
+    if (!job.machine && !shell->chains)
+        shell->directory[0] = 0;
     shell->failed = false;
     shell->waits_ns = shell->filter_count = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);

@@ -134,8 +134,6 @@ struct totals {
 
 static void totals_of(const struct world *world, uint32_t machine, struct totals *totals)
 {
-    for (uint32_t i = 1; i < world->listeners.count; i++)
-        totals->all += ports_open(world, i, machine);
     for (uint32_t i = 1; i < world->region.slabs[SLAB_CONNECTION].used; i++)
         for (unsigned e = 0; tcp_at(world, i)->ends[0].component != 0 && e < 2; e++) {
             const struct tcp_end *end = &tcp_at(world, i)->ends[e];
@@ -165,9 +163,10 @@ static void summary_row(struct text *text, const char *name, uint64_t sockets)
     }
 }
 
-void tcp_ss_summary_add(const struct world *world, uint32_t machine, struct text *text)
+void tcp_ss_summary_add(const struct world *world, uint32_t machine, uint64_t listeners,
+                        struct text *text)
 {
-    struct totals totals = {0};
+    struct totals totals = {.all = listeners};
     totals_of(world, machine, &totals);
     text_add(text, "Total: ");
     text_add_u64(text, totals.all);

@@ -26,7 +26,8 @@ void tcp_each_socket(const struct world *world, uint32_t machine, const char *fi
                      row_taker *take, void *user);
 
 /* What `ss -s` and `nstat` say. */
-void tcp_ss_summary_add(const struct world *world, uint32_t machine, struct text *text);
+void tcp_ss_summary_add(const struct world *world, uint32_t machine, uint64_t listeners,
+                        struct text *text);
 void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *text);
 
 bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port);
