@@ -169,11 +169,11 @@ const struct screen sentence_field = {.keys = saying_keys, .chat = &sentences_re
 
 static const struct action meeting_keys[] = {
     {"Enter", ON_LINE, {"choose", "고르기"}, .call = meeting_enter, .says = pick_words},
-    {"1-9", ON_LINE, {"in or out", "넣고 빼기"}, .act = press_question},
-    {"0", ON_LINE, {"10 and up", "10번 이상"}, .call = ask_number},
+    {"1-9", ON_LINE, {"choose", "고르기"}, .act = press_question},
+    {"0", ON_LINE, {"10 and up", "10번부터"}, .call = ask_number},
     {"Space", IN_HELP, {"in or out", "넣고 빼기"}, .call = press_tick},
-    {"+", ON_LINE, {"one more", "한 사람 더"}, .step = meeting_people, .by = 1, .second = '='},
-    {"-", ON_LINE, {"one fewer", "한 사람 덜"}, .step = meeting_people, .by = -1, .second = '_'},
+    {"+", ON_LINE, {"person", "사람"}, .step = meeting_people, .by = 1, .second = '='},
+    {"-", ON_LINE, {"person", "사람"}, .step = meeting_people, .by = -1, .second = '_'},
     {.also = list_keys},
     {.also = page_keys},
     {.also = escape_keys},
