@@ -5,6 +5,7 @@
 #include "sim/net/link.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
+#include "sim/traffic/shape.h"
 
 void pairs_give(struct world *world, const struct kind *kind, struct pairs *pairs)
 {
@@ -289,6 +290,8 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
     }
     if (runs && kind->settled)
         kind->settled(world, id);
+    if (kind == catalog[KIND_CLIENT])
+        shape_was_set(world, id, pairs->given);
 }
 
 bool set_component(struct world *world, uint32_t id, const struct command *command, unsigned first,

@@ -6,6 +6,7 @@
 #include "sim/parts.h"
 #include "sim/server/server.h"
 #include "sim/traffic/client.h"
+#include "sim/traffic/shape.h"
 
 static bool total_of(struct world *world, enum kind_id kind, const char *metric, int64_t *total)
 {
@@ -110,6 +111,12 @@ static void world_event(struct world *world, uint32_t id, const struct event *ev
 {
     if (event_what(event) == FAULT_EVENT_LEAK)
         fault_leak_due(world, event);
+    else if (event_what(event) == RESTART_EVENT_CRASH)
+        restart_crash_due(world, event);
+    else if (event_what(event) == SHAPE_EVENT_STEP || event_what(event) == SHAPE_EVENT_RUSH)
+        shape_event(world, event);
+    else if (event_what(event) == RESTART_EVENT_PROBES)
+        return;
     else if (event_what(event) == RESTART_EVENT)
         restart_due(world, event);
     else

@@ -384,6 +384,12 @@ static void signal_tell(struct world *world, uint32_t id, enum signal signal)
         kind->signal(world, id, signal);
 }
 
+void component_crash(struct world *world, uint32_t id, uint64_t status)
+{
+    component_exit(world, id, status);
+    signal_tell(world, id, SIGNAL_KILL);
+}
+
 /* A SIGTERM that waited for it is delivered next. */
 static void signal_cont(struct world *world, uint32_t id)
 {

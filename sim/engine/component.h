@@ -321,6 +321,8 @@ void component_signal(struct world *world, uint32_t id, enum signal signal);
 
 /* The process ends by itself (exit(2) with this status): for a kind's own functions. */
 void component_exit(struct world *world, uint32_t id, uint64_t status);
+/* The same out of the blue: its kind clears up as after SIGKILL. */
+void component_crash(struct world *world, uint32_t id, uint64_t status);
 
 #define FIRST_PID   1000u
 #define PIDS_OF_ONE 1000u

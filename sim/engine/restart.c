@@ -1,10 +1,12 @@
 /* A process that has ended is started again: the waits of systemd, Docker and Kubernetes. */
 #include <string.h>
 
+#include "sim/engine/ready.h"
 #include "sim/engine/restart_job.h"
 
 enum { WHEN_NO, WHEN_ALWAYS, WHEN_ON_FAILURE, WHEN_UNLESS_STOPPED };
-enum { HAND_STOPS = 1, HAND_RESTARTS }; /* restart.by_hand */
+enum { HAND_STOPS = 1, HAND_RESTARTS };      /* restart.by_hand */
+enum { UNHEALTHY_TOLD = 1, UNHEALTHY_ENDS }; /* restart.unhealthy: its SIGTERM is sent, was sent */
 enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 
 /* moby, restartmanager.go */
@@ -16,7 +18,8 @@ enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 #define KUBELET_MOST_NS  (300 * SECOND_NS)
 #define KUBELET_CALM_NS  (600 * SECOND_NS)
 #define STOP_MOST_NS     (90 * SECOND_NS) /* systemd's DefaultTimeoutStopSec */
-#define START_NS         MS_NS            /* no fork and exec is quicker */
+#define PAUSED_NS        (100 * MS_NS) /* a paused process does not crash: so much later it may */
+#define START_NS         MS_NS         /* no fork and exec is quicker */
 
 unsigned restart_first_row(const struct kind *kind)
 {
@@ -27,12 +30,17 @@ unsigned restart_first_row(const struct kind *kind)
 }
 
 /* From the file: it may have been set while the process was down. */
-static uint64_t setting(const struct world *world, uint32_t id, enum restart_parameter which)
+static uint64_t setting(const struct world *world, uint32_t id, unsigned which)
 {
     const struct kind *kind = component_kind(world, id);
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     unsigned row = kind ? restart_first_row(kind) + which : 0;
-    return kind && row < kind->parameter_count ? file[row] : 0;
+    if (!kind || row >= kind->parameter_count)
+        return 0;
+    if (which <= RESTART_BY && component_at(world, id)->restart.unhealthy &&
+        !parameter_is_written(world, id, row))
+        return which == RESTART_WHEN ? WHEN_ALWAYS : BY_KUBERNETES;
+    return file[row];
 }
 
 static struct restart *restart_of(const struct world *world, uint32_t id)
@@ -62,6 +70,80 @@ bool restart_read_wait(struct world *world, uint32_t id, struct value *value)
     return true;
 }
 
+uint64_t restart_probe_setting(const struct world *world, uint32_t id, unsigned row)
+{
+    return setting(world, id, RESTART_PROBES + row);
+}
+
+const char *restart_probe(const struct world *world, uint32_t id, enum probe_type type)
+{
+    const char *page = string_at(world, (ref)restart_probe_setting(world, id, type));
+    return page[0] == 0 || strcmp(page, "no") == 0 ? NULL : page;
+}
+
+bool restart_is_probed(const struct world *world, uint32_t id)
+{
+    return restart_probe(world, id, PROBE_LIVENESS) || restart_probe(world, id, PROBE_READINESS) ||
+           restart_probe(world, id, PROBE_STARTUP);
+}
+
+bool restart_read_probe_failures(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = (int64_t)restart_of(world, id)->probe_failures;
+    return true;
+}
+
+bool restart_read_readiness(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = part_is_ready(world, id);
+    return true;
+}
+
+/* A process that has just started, or ended, has passed no probe. */
+static void probes_tell(struct world *world, uint32_t id)
+{
+    struct payload payload = {.u32 = {id}};
+    if (!restart_is_probed(world, id))
+        return;
+    restart_of(world, id)->unready =
+        restart_probe(world, id, PROBE_READINESS) || restart_probe(world, id, PROBE_STARTUP);
+    world_after(world, 0, world->self, RESTART_EVENT_PROBES, &payload);
+}
+
+void restart_unhealthy(struct world *world, uint32_t id)
+{
+    restart_of(world, id)->unhealthy = UNHEALTHY_TOLD;
+    component_signal(world, id, SIGNAL_TERM);
+}
+
+void restart_crash_after(struct world *world, uint32_t id, uint64_t run_ns)
+{
+    struct restart *restart = restart_of(world, id);
+    struct payload payload = {.u32 = {id}};
+    uint64_t due_ns = restart->started_ns + run_ns;
+    if (restart->crash != 0)
+        world_cancel(world, restart->crash);
+    restart->crash = 0;
+    restart->crash_ns = run_ns;
+    if (run_ns != 0 && component_at(world, id)->up)
+        restart->crash = world_at(world, due_ns > world->now_ns ? due_ns : world->now_ns,
+                                  world->self, RESTART_EVENT_CRASH, &payload);
+}
+
+void restart_crash_due(struct world *world, const struct event *event)
+{
+    struct payload payload = event->payload;
+    uint32_t id = payload.u32[0];
+    restart_of(world, id)->crash = 0;
+    if (!component_at(world, id)->up)
+        return;
+    if (component_at(world, id)->paused)
+        restart_of(world, id)->crash =
+            world_after(world, PAUSED_NS, world->self, RESTART_EVENT_CRASH, &payload);
+    else
+        component_crash(world, id, 1);
+}
+
 static void wait_end(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
@@ -72,8 +154,12 @@ static void wait_end(struct world *world, uint32_t id)
 
 void restart_by_hand(struct world *world, uint32_t id)
 {
+    struct restart *restart = restart_of(world, id);
+    restart->unhealthy = restart->unhealthy == UNHEALTHY_TOLD ? UNHEALTHY_ENDS : 0;
+    if (restart->unhealthy)
+        return;
     wait_end(world, id);
-    restart_of(world, id)->by_hand = HAND_STOPS;
+    restart->by_hand = HAND_STOPS;
 }
 
 static void job_wait(struct world *world, uint32_t id)
@@ -136,7 +222,9 @@ void restart_started(struct world *world, uint32_t id)
     restart->starts++;
     restart->started_ns = world->now_ns;
     restart->by_hand = restart->is_own = 0;
-    restart->exited = 0;
+    restart->exited = restart->unhealthy = 0;
+    restart_crash_after(world, id, restart->crash_ns);
+    probes_tell(world, id);
 }
 
 static uint64_t doubled(uint64_t last_ns, uint64_t first_ns, uint64_t most_ns)
@@ -167,6 +255,8 @@ void restart_ended(struct world *world, uint32_t id, bool failed)
     struct restart *restart = restart_of(world, id);
     uint64_t when = setting(world, id, RESTART_WHEN), by = setting(world, id, RESTART_BY);
     uint64_t most = setting(world, id, RESTART_MOST);
+    failed = failed || restart->unhealthy;
+    probes_tell(world, id);
     if (restart->by_hand == HAND_RESTARTS)
         job_wait(world, id);
     if (when == WHEN_NO || restart->by_hand || restart->timer != 0 ||

@@ -9,6 +9,7 @@
 #ifndef SIM_ENGINE_RESTART_H
 #define SIM_ENGINE_RESTART_H
 
+#include "sim/engine/probe_rows.h"
 #include "sim/engine/value.h"
 
 struct world;
@@ -22,9 +23,10 @@ enum restart_parameter {
     RESTART_BURST,
     RESTART_INTERVAL,
     RESTART_MOST,
-    RESTART_PARAMETERS
+    RESTART_PROBES, /* the first of probe_rows.h */
+    RESTART_PARAMETERS = RESTART_PROBES + PROBE_ROWS
 };
-#define RESTART_METRICS 3 /* with the CPU of the process */
+#define RESTART_METRICS 5 /* with the CPU of the process */
 
 /* clang-format off */
 #define RESTART_PARAMETER_ROWS(first)                                                              \
@@ -48,7 +50,8 @@ enum restart_parameter {
         "systemd: 켠 횟수를 세는 구간; 0이면 한도가 없습니다"},                                    \
     {"MaximumRetryCount", UNIT_COUNT, 0, 1000000, "0", NULL, true,                                 \
         "docker: the N of restart=on-failure:N, after which it gives up; 0: never",                \
-        "docker: restart=on-failure:N의 N. 이만큼 다시 켠 뒤 포기합니다; 0이면 끝없이 켭니다"}
+        "docker: restart=on-failure:N의 N. 이만큼 다시 켠 뒤 포기합니다; 0이면 끝없이 켭니다"},  \
+    PROBE_PARAMETER_ROWS
 
 #define RESTART_METRIC_ROWS                                                                        \
     {"restarts", UNIT_COUNT, METRIC_COUNTER, 0, restart_read_count,                                \
@@ -59,11 +62,14 @@ enum restart_parameter {
         "다시 켜기 전에 지금 두고 있는 대기 시간 (CrashLoopBackOff)"},                                 \
     {"cpu", UNIT_PERCENT, METRIC_GAUGE, 0, process_read_cpu,                                       \
         "CPU of its process and its children in the last whole second; 100 % is one core",         \
-        "직전 1초 동안 이 프로세스와 자식 프로세스가 쓴 CPU; 100 %가 코어 하나입니다"}
+        "직전 1초 동안 이 프로세스와 자식 프로세스가 쓴 CPU; 100 %가 코어 하나입니다"},      \
+    PROBE_METRIC_ROWS
 /* clang-format on */
 
 bool restart_read_count(struct world *world, uint32_t id, struct value *value);
 bool restart_read_wait(struct world *world, uint32_t id, struct value *value);
+bool restart_read_probe_failures(struct world *world, uint32_t id, struct value *value);
+bool restart_read_readiness(struct world *world, uint32_t id, struct value *value);
 /* No value in the first second (sim/machine/cpu_use.c). */
 bool process_read_cpu(struct world *world, uint32_t id, struct value *value);
 
@@ -76,12 +82,20 @@ struct restart {
     uint32_t starts;     /* ... so many */
     uint32_t in_a_row;   /* restarts since somebody else started it, or it ran for long */
     uint32_t count;
-    uint8_t by_hand; /* it was told to stop */
-    uint8_t is_own;  /* the start that is under way is a restart */
-    uint16_t exited; /* how it ended last: its exit status + 1; 0 by a signal */
+    uint8_t by_hand;   /* it was told to stop */
+    uint8_t is_own;    /* the start that is under way is a restart */
+    uint16_t exited;   /* how it ended last: its exit status + 1; 0 by a signal */
+    uint64_t crash_ns; /* crash-after: it exits whenever it has run for so long; 0: it does not */
+    uint64_t crash;    /* the event of that */
+    uint64_t probe_failures;
+    uint32_t probes;    /* place + 1 of what the kubelet keeps of it (sim/probe); 0: nothing */
+    uint16_t unready;   /* sim/engine/ready.h */
+    uint16_t unhealthy; /* it is ended because a probe failed */
 };
 
-#define RESTART_EVENT 3 /* of the kind `world` */
+#define RESTART_EVENT        3 /* of the kind `world` */
+#define RESTART_EVENT_CRASH  20
+#define RESTART_EVENT_PROBES 21 /* u32[0] has started or ended: for sim/probe */
 
 /* How many of a kind's parameters are its own: those before the rows above. */
 unsigned restart_first_row(const struct kind *kind);
@@ -91,6 +105,18 @@ bool restart_is_waiting(const struct world *world, uint32_t id);
 
 /* A person stops it: the end that follows, or the wait that it is in, leads to no start. */
 void restart_by_hand(struct world *world, uint32_t id);
+
+/* A row of probe_rows.h. */
+uint64_t restart_probe_setting(const struct world *world, uint32_t id, unsigned row);
+/* The page of one of its probes, or "tcp"; NULL: it has none of this type. */
+const char *restart_probe(const struct world *world, uint32_t id, enum probe_type type);
+bool restart_is_probed(const struct world *world, uint32_t id);
+/* The kubelet's SIGTERM.  The end counts as a failure; where nobody wrote `restart` and
+ * `restart_by`, they are a pod's. */
+void restart_unhealthy(struct world *world, uint32_t id);
+/* It exits with status 1 whenever it has run for so long; 0: no more. */
+void restart_crash_after(struct world *world, uint32_t id, uint64_t run_ns);
+void restart_crash_due(struct world *world, const struct event *event);
 
 /* For component.c and the world's kind. */
 void restart_started(struct world *world, uint32_t id);

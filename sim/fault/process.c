@@ -178,3 +178,35 @@ bool fault_resume(struct world *world, const struct command *command, struct tex
     component_signal(world, id, SIGNAL_CONT);
     return true;
 }
+
+bool fault_crash_after(struct world *world, const struct command *command, struct text *answer,
+                       struct error *error)
+{
+    uint64_t run_ns;
+    (void)answer;
+    if (!need_count(command, 3, 3, fault_usage(command), error))
+        return false;
+    uint32_t id = need_process(world, command, 1, error);
+    if (id == 0 || !need_value(command, 2, UNIT_DURATION, NULL, &run_ns, error))
+        return false;
+    if (run_ns == 0)
+        return error_set(error, ERROR_OUT_OF_RANGE, 2, command_word(command, 2), "1ns", "365d",
+                         NULL);
+    restart_crash_after(world, id, run_ns);
+    return true;
+}
+
+bool fault_mend(struct world *world, const struct command *command, struct text *answer,
+                struct error *error)
+{
+    (void)answer;
+    if (!need_count(command, 2, 2, fault_usage(command), error))
+        return false;
+    uint32_t id = need_process(world, command, 1, error);
+    if (id == 0)
+        return false;
+    if (component_at(world, id)->restart.crash_ns == 0)
+        return error_set(error, ERROR_NO_CRASH, 1, component_at(world, id)->name, NULL, NULL, NULL);
+    restart_crash_after(world, id, 0);
+    return true;
+}

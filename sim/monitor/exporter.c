@@ -79,7 +79,11 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     bool is_of_restarts = row->read == restart_read_count || row->read == restart_read_wait;
     if (is_of_restarts && !restart_is_set(world, part))
         return 0;
-    if (row->type == METRIC_COUNTER && !is_of_restarts)
+    bool is_of_probes =
+        row->read == restart_read_probe_failures || row->read == restart_read_readiness;
+    if (is_of_probes && !restart_is_probed(world, part))
+        return 0;
+    if (row->type == METRIC_COUNTER && !is_of_restarts && !is_of_probes)
         value.number -= counted_before(world, part, metric, 0);
     if (!sample_value(kind, metric, &value, &number))
         return 0;

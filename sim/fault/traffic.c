@@ -1,0 +1,169 @@
+/* The words of spike, day and rush. */
+#include "sim/fault/fault.h"
+
+#include <string.h>
+
+#include "sim/traffic/client.h"
+#include "sim/traffic/shape.h"
+
+#define FACTOR_MOST (1000 * FACTOR_ONE)
+#define RUSH_MOST   1000000
+
+/* A time that follows the first words: `key D` or `key=D`. */
+struct option {
+    const char *key;
+    uint64_t *value_ns;
+    uint64_t least_ns, most_ns;
+};
+
+static bool in_range(uint64_t value, uint64_t least, uint64_t most, enum unit unit,
+                     const struct command *command, unsigned word, struct error *error)
+{
+    char from[40], to[40];
+    struct text low = TEXT(from), high = TEXT(to);
+    if (value >= least && value <= most)
+        return true;
+    text_clear(&low);
+    text_clear(&high);
+    value_add_exact(&low, least, unit, NULL);
+    value_add_exact(&high, most, unit, NULL);
+    return error_set(error, ERROR_OUT_OF_RANGE, (uint16_t)word, command_word(command, word), from,
+                     to, NULL);
+}
+
+/* The options end with a NULL key. */
+static bool options_read(const struct command *command, unsigned word, const struct option *options,
+                         struct error *error)
+{
+    for (; word < command->count; word++) {
+        const char *words = command_word(command, word);
+        size_t bytes = strcspn(words, "=");
+        const struct option *option = options;
+        while (option->key &&
+               (strlen(option->key) != bytes || strncmp(option->key, words, bytes) != 0))
+            option++;
+        if (option->key == NULL)
+            return error_set(error, ERROR_EXTRA_WORD, (uint16_t)word, words, fault_usage(command),
+                             NULL, NULL);
+        if (words[bytes] == 0 &&
+            !need_count(command, word + 2, COMMAND_WORDS, fault_usage(command), error))
+            return false;
+        word += words[bytes] == 0;
+        words = words[bytes] == 0 ? command_word(command, word) : words + bytes + 1;
+        if (!value_parse(words, UNIT_DURATION, NULL, option->value_ns, error)) {
+            error->word = (uint16_t)word;
+            return false;
+        }
+        if (!in_range(*option->value_ns, option->least_ns, option->most_ns, UNIT_DURATION, command,
+                      word, error))
+            return false;
+    }
+    return true;
+}
+
+static uint32_t need_client(struct world *world, const struct command *command, unsigned least,
+                            struct error *error)
+{
+    if (!need_count(command, least, least + 4, fault_usage(command), error))
+        return 0;
+    uint32_t id = need_component(world, command, 1, error);
+    if (id == 0 || component_at(world, id)->kind == KIND_CLIENT)
+        return id;
+    error_set(error, ERROR_SHAPE_NO_CLIENT, 1, component_at(world, id)->name,
+              component_kind(world, id)->name, NULL, NULL);
+    return 0;
+}
+
+static bool need_factor(const struct world *world, uint32_t id, const struct command *command,
+                        uint64_t *factor, struct error *error)
+{
+    const char *words = command_word(command, 2);
+    char most[40];
+    struct text text = TEXT(most);
+    uint64_t usual;
+    const struct parameter *row = &client_parameters[shape_spiked(world, id, &usual)];
+    if (words[0] != 'x' || !value_parse(words + 1, UNIT_FACTOR, NULL, factor, error) ||
+        *factor > FACTOR_MOST)
+        return error_set(error, ERROR_SHAPE_NO_FACTOR, 2, words, NULL, NULL, NULL);
+    if (*factor <= FACTOR_ONE || usual <= row->maximum * FACTOR_ONE / *factor)
+        return true;
+    text_clear(&text);
+    value_add_exact(&text, row->maximum, row->unit, NULL);
+    return error_set(error, ERROR_SHAPE_TOO_MUCH, 2, words, row->name, most, NULL);
+}
+
+bool fault_spike(struct world *world, const struct command *command, struct text *answer,
+                 struct error *error)
+{
+    struct spike spike = {0};
+    const struct option options[] = {{"for", &spike.for_ns, 1, 365 * SHAPE_DAY_NS},
+                                     {"rise", &spike.rise_ns, 0, 365 * SHAPE_DAY_NS},
+                                     {NULL, NULL, 0, 0}};
+    struct command end;
+    (void)answer;
+    if (fault_if_needed(command)) {
+        uint32_t spiked = component_find(world, command_word(command, 1));
+        if (spiked != 0)
+            shape_spike_end(world, spiked);
+        return true;
+    }
+    uint32_t id = need_client(world, command, 3, error);
+    if (id == 0 || !need_factor(world, id, command, &spike.factor, error) ||
+        !options_read(command, 3, options, error))
+        return false;
+    uint64_t end_ns = spike.for_ns == 0 ? 0 : spike.for_ns + 2 * spike.rise_ns;
+    command_of(&end, "spike", component_at(world, id)->name, "x1", "if-needed", (const char *)NULL);
+    if (!fault_end_after(world, spike.factor == FACTOR_ONE ? spike.rise_ns : end_ns, &end, error))
+        return false;
+    if (spike.factor != FACTOR_ONE || spike.rise_ns != 0)
+        return shape_spike(world, id, &spike) || need_room(world, error);
+    shape_spike_end(world, id);
+    return true;
+}
+
+bool fault_day(struct world *world, const struct command *command, struct text *answer,
+               struct error *error)
+{
+    struct day day = {.over_ns = SHAPE_DAY_NS, .peak_ns = SHAPE_DAY_NS / 24 * 21};
+    const struct option options[] = {{"over", &day.over_ns, SECOND_NS, 365 * SHAPE_DAY_NS},
+                                     {"peak", &day.peak_ns, 0, SHAPE_DAY_NS},
+                                     {NULL, NULL, 0, 0}};
+    (void)answer;
+    uint32_t id = need_client(world, command, 4, error);
+    if (id == 0)
+        return false;
+    uint64_t op = parameter_get(world, id, CLIENT_OP);
+    if (op == CLIENT_OP_LOCATION)
+        return error_set(error, ERROR_SHAPE_CROWD, 1, command_word(command, 1), NULL, NULL, NULL);
+    unsigned parameter = op == CLIENT_OP_WS ? CLIENT_SEND : CLIENT_RATE;
+    uint64_t most = client_parameters[parameter].maximum;
+    return need_value(command, 2, UNIT_RATE, NULL, &day.low, error) &&
+           need_value(command, 3, UNIT_RATE, NULL, &day.high, error) &&
+           in_range(day.low, 0, most, UNIT_RATE, command, 2, error) &&
+           in_range(day.high, day.low, most, UNIT_RATE, command, 3, error) &&
+           options_read(command, 4, options, error) &&
+           (shape_day(world, id, parameter, &day) || need_room(world, error));
+}
+
+bool fault_rush(struct world *world, const struct command *command, struct text *answer,
+                struct error *error)
+{
+    uint64_t count, within_ns = SECOND_NS;
+    const struct option options[] = {{"within", &within_ns, 0, 365 * SHAPE_DAY_NS},
+                                     {NULL, NULL, 0, 0}};
+    (void)answer;
+    uint32_t id = need_client(world, command, 3, error);
+    if (id == 0 || !need_value(command, 2, UNIT_COUNT, NULL, &count, error) ||
+        !in_range(count, 1, RUSH_MOST, UNIT_COUNT, command, 2, error) ||
+        !options_read(command, 3, options, error))
+        return false;
+    const struct client *client = client_of(world, id);
+    enum error_id why = !component_at(world, id)->up ? ERROR_NOT_UP
+                        : client->nowhere            ? ERROR_SHAPE_NOWHERE
+                        : client->is_crowd           ? ERROR_SHAPE_CROWD
+                                                     : ERROR_NONE;
+    if (why != ERROR_NONE)
+        return error_set(error, why, 1, command_word(command, 1), NULL, NULL, NULL);
+    shape_rush(world, id, (uint32_t)count, within_ns);
+    return true;
+}
