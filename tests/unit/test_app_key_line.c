@@ -62,8 +62,10 @@ static void a_paste_does_no_harm(struct tour *tour, struct lab *lab)
     if (place == FIELD_COMMAND)
         return;
     paste_message(lab);
-    if (model->overlay == OVERLAY_CHAT) /* it only shows what it would take */
+    if (model->overlay == OVERLAY_CHAT) { /* it only shows what it would take, in place of a text */
         press(lab, KEY_CODE_ESCAPE);
+        overlay = OVERLAY_NONE;
+    }
     if (model->quit || model_place(model) != place || model->screen != screen ||
         model->overlay != overlay || model->language != language || flow_of(model)->step != step ||
         model->home.cursor != cursor || flow_of(model)->change_count != changes ||
