@@ -7,12 +7,12 @@
 
 /* A meeting with one question, as keys; each line is a moment at which it may end. */
 static const char *const lines[] = {
-    "key g",        "key 2",        "key 3",     "key Enter",   "key Space", "key Enter",
-    "key Enter",    "type 40000",   "key Enter", "type 0",      "key Enter", "type 500",
-    "key Enter",    "key Enter",    "type 7",    "key Enter",   "key Enter", "key Enter",
-    "wait How did", "type silence", "key Enter", "key Enter",   "key n",     "type gone",
-    "key Enter",    "key Enter",    "key ]",     "type memory", "key Enter", "type no file",
-    "key Enter"};
+    "key g",        "key 2",        "key 3",        "key Enter", "key Space",   "key Enter",
+    "key Enter",    "type 40000",   "key Enter",    "type 0",    "key Enter",   "type 500",
+    "key Enter",    "key Enter",    "type 7",       "key Enter", "key Enter",   "key Enter",
+    "key Enter",    "wait How did", "type silence", "key Enter", "key Enter",   "key n",
+    "type gone",    "key Enter",    "key Enter",    "key ]",     "type memory", "key Enter",
+    "type no file", "key Enter"};
 #define LINES ((int)(sizeof lines / sizeof *lines))
 
 /* The last one is not waited for: a run that it began is left in its middle. */
@@ -109,6 +109,7 @@ static int child_on_failing_disk(const struct where *place, int change, bool wit
     assert_int_equal(pipe(ends), 0);
     pid_t child = fork();
     if (child == 0) {
+        setenv("CMOCKA_TEST_ABORT", "1", 1); /* else a child that fails runs the other tests */
         meeting_clock_ms = NOW;
         struct lab *lab = meeting_start(place, LANGUAGE_EN);
         bool told = false;

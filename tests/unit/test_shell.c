@@ -78,7 +78,7 @@ static void lines_become_commands(void **state)
                                               : SHELL_RUNS;
         shell_read(&shell, session_variant(session, 0)->world, rows[i][0], LANGUAGE_EN);
         bool same = end == SHELL_RUNS ? strcmp(shell.line, wanted) == 0
-                                      : strncmp(shell.said, wanted + 1, strlen(wanted + 1)) == 0;
+                                      : strstr(shell.said, wanted + 1) == shell.said;
         if (shell.end != end || !same)
             fail_msg("`%s` became `%s`, and said `%s`", rows[i][0], shell.line, shell.said);
     }
