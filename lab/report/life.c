@@ -137,6 +137,10 @@ static const char *const refusals[][2] = {
     [REFUSED_MASTERDOWN] = {"MASTERDOWN", "MASTERDOWN"},
     [REFUSED_MOVED] = {"MOVED", "MOVED"},
     [REFUSED_CLUSTERDOWN] = {"CLUSTERDOWN", "CLUSTERDOWN"},
+    [REFUSED_BREAKER] = {"circuit breaker", "서킷 브레이커"},
+    [REFUSED_RATE_LIMITER] = {"rate limiter", "레이트 리미터"},
+    [REFUSED_BULKHEAD] = {"bulkhead", "벌크헤드"},
+    [REFUSED_BUDGET] = {"retry budget", "재시도 예산"},
 };
 
 static const struct sentence *sentence_of(uint32_t what)

@@ -84,6 +84,10 @@ static const char *const refusals[] = {
     [REFUSED_STATUS] = "an error status",   [REFUSED_NOREPLICAS] = "NOREPLICAS",
     [REFUSED_MASTERDOWN] = "MASTERDOWN",    [REFUSED_MOVED] = "MOVED",
     [REFUSED_CLUSTERDOWN] = "CLUSTERDOWN",
+    [REFUSED_BREAKER] = "circuit breaker",
+    [REFUSED_RATE_LIMITER] = "rate limiter",
+    [REFUSED_BULKHEAD] = "bulkhead",
+    [REFUSED_BUDGET] = "retry budget",
 };
 
 static const char *const causes[TRACE_CAUSES] = {

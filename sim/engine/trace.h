@@ -32,7 +32,11 @@ enum refusal {
     REFUSED_NOREPLICAS,
     REFUSED_MASTERDOWN,
     REFUSED_MOVED,
-    REFUSED_CLUSTERDOWN
+    REFUSED_CLUSTERDOWN,
+    REFUSED_BREAKER, /* from here on by the caller itself (sim/cure) */
+    REFUSED_RATE_LIMITER,
+    REFUSED_BULKHEAD,
+    REFUSED_BUDGET
 };
 
 /* b of LOST: the last position, why, as {b:cause} says it (enum ledger_cause of the store), and

@@ -15,6 +15,7 @@
 #ifndef SIM_POOL_POOL_H
 #define SIM_POOL_POOL_H
 
+#include "sim/cure/cure.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/engine/world.h"
@@ -51,6 +52,7 @@ enum pool_op { POOL_SELECT, POOL_INSERT, POOL_UPDATE, POOL_TRANSFER };
 
 /* All pools of a part.  The counters outlive its process. */
 struct pools {
+    struct cures cures; /* first: cures_of */
     uint64_t active, idle, pending;
     uint64_t timeouts, sql_errors, deadlocks, lock_timeouts, stale;
     uint64_t connected, connects, connect_failures;

@@ -1,0 +1,256 @@
+/* The circuit breaker: a window of results, and three states (CircuitBreakerStateMachine.java). */
+#include "sim/cure/cure_rows.h"
+#include "sim/cure/gate.h"
+
+static const char *const state_names[] = {"CLOSED", "HALF_OPEN", "OPEN"};
+
+/* --- the window ------------------------------------------------------------------------------- */
+
+static void window_empty(struct world *world, struct breaker *b)
+{
+    if (b->ring != 0)
+        arena_give(&world->region, b->ring, b->size * sizeof(struct results));
+    b->ring = 0;
+    b->size = 0;
+    b->sum = (struct results){0, 0, 0, 0};
+}
+
+/* As the state and the settings want it; one of another shape begins empty. */
+static bool window_fit(struct world *world, uint32_t id, struct breaker *b)
+{
+    bool half = b->state == BREAKER_HALF_OPEN;
+    uint32_t size = (uint32_t)cure_get(world, id, half ? CURE_HALF_OPEN_CALLS : CURE_WINDOW_SIZE);
+    uint32_t by_time = !half && cure_get(world, id, CURE_WINDOW_TYPE) != 0;
+    b->minimum = cure_get(world, id, CURE_MINIMUM_CALLS);
+    if (!by_time && b->minimum > size)
+        b->minimum = size;
+    if (b->size == size && b->by_time == by_time)
+        return true;
+    window_empty(world, b);
+    b->ring = arena_take(&world->region, size * sizeof(struct results));
+    b->size = b->ring != 0 ? size : 0;
+    b->by_time = by_time;
+    b->head = world->now_ns / SECOND_NS;
+    return b->ring != 0;
+}
+
+static void results_add(struct results *to, bool failed, bool slow)
+{
+    to->calls++;
+    to->failed += failed;
+    to->slow += slow;
+    to->slow_failed += slow && failed;
+}
+
+static void results_take(struct results *from, struct results old)
+{
+    from->calls -= old.calls;
+    from->failed -= old.failed;
+    from->slow -= old.slow;
+    from->slow_failed -= old.slow_failed;
+}
+
+static void window_add(struct world *world, struct breaker *b, bool failed, bool slow)
+{
+    struct results *ring = arena_at(&world->region, b->ring);
+    uint64_t head = b->by_time ? world->now_ns / SECOND_NS : b->head + 1;
+    for (uint64_t i = b->head + 1; i <= head && b->sum.calls != 0; i++) {
+        results_take(&b->sum, ring[i % b->size]);
+        ring[i % b->size] = (struct results){0, 0, 0, 0};
+    }
+    b->head = head;
+    results_add(&ring[head % b->size], failed, slow);
+    results_add(&b->sum, failed, slow);
+}
+
+/* --- the states ------------------------------------------------------------------------------- */
+
+static uint64_t open_until(const struct world *world, uint32_t id, const struct breaker *b)
+{
+    return b->since_ns + cure_get(world, id, CURE_OPEN_WAIT) * MS_NS;
+}
+
+static void breaker_arm(struct world *world, uint32_t id, uint32_t gate)
+{
+    struct breaker *b = &gate_at(world, id, gate)->breaker;
+    const struct payload payload = {.u32 = {0, gate}};
+    if (b->timer != 0)
+        world_cancel(world, b->timer);
+    b->timer = 0;
+    if (b->state != BREAKER_OPEN || cure_get(world, id, CURE_AUTOMATIC) == 0)
+        return;
+    uint64_t at_ns = open_until(world, id, b);
+    b->timer = world_at(world, at_ns > world->now_ns ? at_ns : world->now_ns, id,
+                        cures_of(world, id)->event, &payload);
+}
+
+/* An open one keeps the results that opened it. */
+static void breaker_enter(struct world *world, uint32_t id, uint32_t gate, enum breaker_state state)
+{
+    struct breaker *b = &gate_at(world, id, gate)->breaker;
+    if (b->state == BREAKER_OPEN)
+        cures_of(world, id)->open_ns += world->now_ns - b->since_ns;
+    if (state == BREAKER_OPEN) {
+        cures_of(world, id)->opened++;
+    } else {
+        window_empty(world, b);
+        b->not_permitted = 0;
+    }
+    b->state = state;
+    b->since_ns = world->now_ns;
+    b->permits = 0;
+    breaker_arm(world, id, gate);
+}
+
+static void breaker_turn(struct world *world, uint32_t id, uint32_t gate, enum breaker_state state)
+{
+    static const enum trace_id traces[] = {TRACE_BREAKER_CLOSED, TRACE_BREAKER_HALF_OPEN,
+                                           TRACE_BREAKER_OPEN};
+    const struct gate *g = gate_at(world, id, gate);
+    const char *const arguments[4] = {g->name, state_names[g->breaker.state], state_names[state]};
+    struct text line = TEXT((char[160]){0});
+    text_add_template(&line, "CircuitBreaker '{0}' changed state from {1} to {2}", arguments);
+    component_log(world, id, line.at);
+    trace(world, id, traces[state], component_find(world, g->name), 0);
+    breaker_enter(world, id, gate, state);
+}
+
+bool breaker_permits(struct world *world, uint32_t id, uint32_t gate)
+{
+    struct breaker *b = &gate_at(world, id, gate)->breaker;
+    if (b->state == BREAKER_OPEN && world->now_ns >= open_until(world, id, b))
+        breaker_turn(world, id, gate, BREAKER_HALF_OPEN);
+    if (b->state == BREAKER_CLOSED)
+        return true;
+    if (b->state == BREAKER_HALF_OPEN && b->permits < cure_get(world, id, CURE_HALF_OPEN_CALLS)) {
+        b->permits++;
+        return true;
+    }
+    b->not_permitted++;
+    return false;
+}
+
+static bool reaches(uint64_t count, uint64_t of, uint64_t share)
+{
+    return count * CURE_ALL >= of * share;
+}
+
+/* A result counts in the state that it finds, whenever its call began. */
+void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed, uint64_t took_ns)
+{
+    struct breaker *b = &gate_at(world, id, gate)->breaker;
+    if (cure_get(world, id, CURE_BREAKER) == 0 ||
+        (b->state == BREAKER_OPEN ? b->size == 0 : !window_fit(world, id, b)))
+        return;
+    window_add(world, b, failed, took_ns > cure_get(world, id, CURE_SLOW_DURATION) * MS_NS);
+    if (b->state == BREAKER_OPEN || b->sum.calls < b->minimum)
+        return;
+    if (reaches(b->sum.failed, b->sum.calls, cure_get(world, id, CURE_FAILURE_RATE)) ||
+        reaches(b->sum.slow, b->sum.calls, cure_get(world, id, CURE_SLOW_RATE)))
+        breaker_turn(world, id, gate, BREAKER_OPEN);
+    else if (b->state == BREAKER_HALF_OPEN)
+        breaker_turn(world, id, gate, BREAKER_CLOSED);
+}
+
+void breaker_timer(struct world *world, uint32_t id, uint32_t gate)
+{
+    gate_at(world, id, gate)->breaker.timer = 0;
+    if (!component_at(world, id)->paused) /* else the next call does it */
+        breaker_turn(world, id, gate, BREAKER_HALF_OPEN);
+}
+
+void breaker_changed(struct world *world, uint32_t id, uint32_t gate)
+{
+    struct breaker *b = &gate_at(world, id, gate)->breaker;
+    if (cure_get(world, id, CURE_BREAKER) == 0)
+        breaker_forget(world, id, gate);
+    else if (b->state == BREAKER_HALF_OPEN && b->size != 0 &&
+             b->size != cure_get(world, id, CURE_HALF_OPEN_CALLS))
+        breaker_enter(world, id, gate, BREAKER_HALF_OPEN); /* an empty window needs its permits */
+    else
+        breaker_arm(world, id, gate);
+}
+
+void breaker_forget(struct world *world, uint32_t id, uint32_t gate)
+{
+    breaker_enter(world, id, gate, BREAKER_CLOSED);
+}
+
+/* --- what people see -------------------------------------------------------------------------- */
+
+enum breaker_state cures_breaker_state(const struct world *world, uint32_t id)
+{
+    uint32_t worst = BREAKER_CLOSED;
+    for (uint32_t gate = 1; gate <= cures_of(world, id)->gates.count; gate++)
+        if (gate_at(world, id, gate)->breaker.state > worst)
+            worst = gate_at(world, id, gate)->breaker.state;
+    return (enum breaker_state)worst;
+}
+
+bool cure_read_state(struct world *world, uint32_t id, struct value *value)
+{
+    struct text words = TEXT(value->words);
+    value->number = cures_breaker_state(world, id);
+    text_add_lower(&words, state_names[value->number]);
+    return true;
+}
+
+bool cure_read_open_time(struct world *world, uint32_t id, struct value *value)
+{
+    uint64_t open_ns = cures_of(world, id)->open_ns;
+    for (uint32_t gate = 1; gate <= cures_of(world, id)->gates.count; gate++)
+        if (gate_at(world, id, gate)->breaker.state == BREAKER_OPEN)
+            open_ns += world->now_ns - gate_at(world, id, gate)->breaker.since_ns;
+    value->number = (int64_t)open_ns;
+    return true;
+}
+
+/* Thousandths of a percent, with a decimal at least, as Java prints them. */
+static void rate_add(struct text *text, const char *name, int64_t rate)
+{
+    text_add(text, name);
+    text_add_decimal(text, rate, 3);
+    text_add(text, rate % (int64_t)PERCENT_ONE == 0 ? ".0%\"," : "%\",");
+}
+
+/* -1 % until there are results enough. */
+static int64_t rate_of(const struct breaker *b, uint64_t count)
+{
+    if (b->sum.calls == 0 || b->sum.calls < b->minimum)
+        return -(int64_t)PERCENT_ONE;
+    return (int64_t)(count * CURE_ALL / b->sum.calls);
+}
+
+static void details_add(struct text *text, const struct world *world, uint32_t id,
+                        const struct breaker *b)
+{
+    static const char *const names[] = {
+        "\"bufferedCalls\":", ",\"failedCalls\":", ",\"slowCalls\":", ",\"slowFailedCalls\":",
+        ",\"notPermittedCalls\":"};
+    const uint64_t counts[] = {b->sum.calls, b->sum.failed, b->sum.slow, b->sum.slow_failed,
+                               b->not_permitted};
+    rate_add(text, "{\"failureRate\":\"", rate_of(b, b->sum.failed));
+    rate_add(text, "\"slowCallRate\":\"", rate_of(b, b->sum.slow));
+    rate_add(text, "\"failureRateThreshold\":\"", (int64_t)cure_get(world, id, CURE_FAILURE_RATE));
+    rate_add(text, "\"slowCallRateThreshold\":\"", (int64_t)cure_get(world, id, CURE_SLOW_RATE));
+    for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {
+        text_add(text, names[i]);
+        text_add_u64(text, counts[i]);
+    }
+    text_add(text, ",\"state\":\"");
+    text_add(text, state_names[b->state]);
+    text_add(text, "\"}");
+}
+
+void cures_add_actuator(struct text *text, const struct world *world, uint32_t id)
+{
+    uint32_t count = cure_get(world, id, CURE_BREAKER) != 0 ? cures_of(world, id)->gates.count : 0;
+    text_add(text, "{\"circuitBreakers\":{");
+    for (uint32_t gate = 1; gate <= count; gate++) {
+        text_add(text, gate == 1 ? "\"" : ",\"");
+        text_add(text, gate_at(world, id, gate)->name);
+        text_add(text, "\":");
+        details_add(text, world, id, &gate_at(world, id, gate)->breaker);
+    }
+    text_add(text, "}}\n");
+}

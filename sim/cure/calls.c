@@ -1,0 +1,300 @@
+/* The way of a call through breaker, rate limiter and bulkhead, and from one attempt to the next.
+ */
+#include <string.h>
+
+#include "sim/cure/gate.h"
+
+#define THROW_NS (100 * US_NS) /* until an app that gets an exception at once calls again */
+
+/* What comes next for it. */
+enum phase {
+    PHASE_DUE,     /* the breaker is asked */
+    PHASE_LIMITED, /* the rate limiter refuses it */
+    PHASE_PASSED,  /* its time-out begins */
+    PHASE_TIMED,   /* the bulkhead is asked */
+    PHASE_QUEUED,  /* it waits for a place there, ... */
+    PHASE_FULL,    /* ... has got none, ... */
+    PHASE_INSIDE   /* ... or has one */
+};
+
+struct call {
+    uint32_t before, after; /* among the ready, the free, or in its gate's queue */
+    uint32_t gate, tries;
+    uint8_t phase;    /* enum phase */
+    uint8_t is_ready; /* 1: it stands among the ready */
+    uint8_t is_retry; /* 1: it counts in its gate's `retrying` */
+    uint8_t is_trial; /* 1: it has a permit of a half-open breaker */
+    uint32_t unused;
+    uint64_t caller;
+    uint64_t begun_ns; /* this attempt */
+    event_id timer;
+};
+
+static struct call *call_at(const struct world *world, uint32_t id, uint32_t call)
+{
+    return vector_at_sized(&world->region, &cures_of(world, id)->calls, call - 1,
+                           sizeof(struct call));
+}
+
+static struct row_links links(const struct world *world, uint32_t id)
+{
+    return ROW_LINKS(struct call, before, call_at(world, id, 1));
+}
+
+/* --- waiting ---------------------------------------------------------------------------------- */
+
+/* It goes on with this phase, after the wait. */
+static void call_go(struct world *world, uint32_t id, uint32_t call, enum phase phase,
+                    uint64_t wait_ns)
+{
+    struct call *c = call_at(world, id, call);
+    const struct payload payload = {.u32 = {call}};
+    c->phase = (uint8_t)phase;
+    c->is_ready = wait_ns == 0;
+    if (wait_ns != 0)
+        c->timer = world_after(world, wait_ns, id, cures_of(world, id)->event, &payload);
+    else if (phase == PHASE_DUE) /* an attempt that has begun comes before the next one */
+        row_list_put_last(links(world, id), &cures_of(world, id)->ready, call);
+    else
+        row_list_put_first(links(world, id), &cures_of(world, id)->ready, call);
+}
+
+static void call_stop_waiting(struct world *world, uint32_t id, uint32_t call)
+{
+    struct call *c = call_at(world, id, call);
+    if (c->timer != 0)
+        world_cancel(world, c->timer);
+    if (c->is_ready)
+        row_list_take_out(links(world, id), &cures_of(world, id)->ready, call);
+    else if (c->phase == PHASE_QUEUED)
+        row_list_take_out(links(world, id), &gate_at(world, id, c->gate)->queue, call);
+    c->timer = 0;
+    c->is_ready = 0;
+}
+
+void cures_event(struct world *world, uint32_t id, const struct event *event)
+{
+    uint32_t call = event->payload.u32[0];
+    if (call == 0) {
+        breaker_timer(world, id, event->payload.u32[1]);
+        return;
+    }
+    struct call *c = call_at(world, id, call);
+    c->timer = 0;
+    call_stop_waiting(world, id, call);
+    call_go(world, id, call, c->phase == PHASE_QUEUED ? PHASE_FULL : (enum phase)c->phase, 0);
+}
+
+void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate)
+{
+    struct gate *g = gate_at(world, id, gate);
+    while (g->queue.first != 0 && g->inside < cures_of(world, id)->rules.concurrent) {
+        uint32_t call = g->queue.first;
+        call_stop_waiting(world, id, call);
+        g->inside++;
+        call_go(world, id, call, PHASE_INSIDE, 0);
+    }
+}
+
+/* --- beginning and end ------------------------------------------------------------------------ */
+
+uint32_t cure_gate(struct world *world, uint32_t id, const char *name)
+{
+    struct cures *all = cures_of(world, id);
+    for (uint32_t gate = 1; gate <= all->gates.count; gate++)
+        if (strncmp(gate_at(world, id, gate)->name, name, NAME_BYTES - 1) == 0)
+            return gate;
+    struct gate *made = vector_push(&world->region, &all->gates, sizeof *made);
+    if (made == NULL)
+        return 0;
+    struct text text = TEXT(made->name);
+    text_add(&text, name);
+    return all->gates.count;
+}
+
+uint32_t cure_call(struct world *world, uint32_t id, uint32_t gate, uint64_t caller, uint32_t tries)
+{
+    struct cures *all = cures_of(world, id);
+    uint32_t call = all->free.first;
+    if (gate == 0)
+        return 0;
+    if (call != 0)
+        row_list_take_out(links(world, id), &all->free, call);
+    else if (vector_push(&world->region, &all->calls, sizeof(struct call)) != NULL)
+        call = all->calls.count;
+    else
+        return 0;
+    *call_at(world, id, call) = (struct call){.gate = gate, .caller = caller, .tries = tries};
+    budget_deposit(world, id, gate_at(world, id, gate));
+    call_go(world, id, call, PHASE_DUE, 0);
+    return call;
+}
+
+/* Gives back all that its attempt holds. */
+static void attempt_leave(struct world *world, uint32_t id, uint32_t call)
+{
+    struct call *c = call_at(world, id, call);
+    struct gate *g = gate_at(world, id, c->gate);
+    call_stop_waiting(world, id, call);
+    g->timed -= c->phase >= PHASE_TIMED;
+    g->inside -= c->phase == PHASE_INSIDE;
+    g->retrying -= c->is_retry;
+    c->phase = PHASE_DUE;
+    c->is_retry = c->is_trial = 0;
+    bulkhead_admit(world, id, c->gate);
+}
+
+void cure_drop(struct world *world, uint32_t id, uint32_t call)
+{
+    const struct call *c = call_at(world, id, call);
+    struct breaker *breaker = &gate_at(world, id, c->gate)->breaker;
+    if (c->is_trial && breaker->permits != 0 && c->begun_ns >= breaker->since_ns)
+        breaker->permits--;
+    attempt_leave(world, id, call);
+    row_list_put_first(links(world, id), &cures_of(world, id)->free, call);
+}
+
+/* The Retry around it all. */
+static enum cure_end call_failed(struct world *world, uint32_t id, uint32_t call, unsigned why)
+{
+    struct cures *all = cures_of(world, id);
+    struct call *c = call_at(world, id, call);
+    struct gate *g = gate_at(world, id, c->gate);
+    bool wanted = c->tries <= all->rules.retries && (all->rules.ignored >> why & 1) == 0;
+    if (wanted && budget_withdraw(world, id, g)) {
+        uint64_t delay_ns = cure_retry_delay(world, id, &all->jitter, c->tries);
+        c->is_retry = 1;
+        g->retrying++;
+        call_go(world, id, call, PHASE_DUE,
+                c->begun_ns == world->now_ns && delay_ns < THROW_NS ? THROW_NS : delay_ns);
+        return CURE_RETRIED;
+    }
+    bool half_open = why == REFUSED_BREAKER && g->breaker.state == BREAKER_HALF_OPEN;
+    unsigned error = half_open ? GATE_HALF_OPEN_ERROR : why;
+    all->withheld += wanted;
+    g->errors[error]++;
+    if (why >= REFUSED_BREAKER || why == REFUSED_TIMED_OUT) /* the owner logs the others */
+        gate_log_error(world, id, c->gate, error);
+    cure_drop(world, id, call);
+    return wanted ? CURE_WITHHELD : CURE_OVER;
+}
+
+/* Every exception from inside the breaker counts in it, those of rate limiter and bulkhead too. */
+enum cure_end cure_answered(struct world *world, uint32_t id, uint32_t call, unsigned why)
+{
+    const struct call *c = call_at(world, id, call);
+    attempt_leave(world, id, call);
+    if (why != REFUSED_BREAKER)
+        breaker_record(world, id, c->gate, why != 0, world->now_ns - c->begun_ns);
+    budget_record(gate_at(world, id, c->gate), why != 0);
+    if (why != 0)
+        return call_failed(world, id, call, why);
+    cure_drop(world, id, call);
+    return CURE_OVER;
+}
+
+/* --- steps: each is true when it has something to tell the owner ------------------------------ */
+
+static bool step_refuse(struct world *world, uint32_t id, struct cure_turn *turn, enum refusal why,
+                        uint64_t *counter)
+{
+    ++*counter;
+    turn->why = why;
+    turn->step =
+        cure_answered(world, id, turn->call, why) == CURE_RETRIED ? CURE_AGAIN : CURE_FAILED;
+    return true;
+}
+
+static bool step_begin(struct world *world, uint32_t id, struct cure_turn *turn)
+{
+    struct call *c = call_at(world, id, turn->call);
+    struct gate *g = gate_at(world, id, c->gate);
+    uint64_t wait_ns;
+    turn->tries = ++c->tries;
+    c->begun_ns = world->now_ns;
+    if (!breaker_permits(world, id, c->gate))
+        return step_refuse(world, id, turn, REFUSED_BREAKER, &cures_of(world, id)->not_permitted);
+    c->is_trial = g->breaker.state == BREAKER_HALF_OPEN;
+    bool passes = limiter_reserve(world, id, g, &wait_ns);
+    call_go(world, id, turn->call, passes ? PHASE_PASSED : PHASE_LIMITED, wait_ns);
+    return false;
+}
+
+static void step_enter(struct world *world, uint32_t id, uint32_t call)
+{
+    struct gate *g = gate_at(world, id, call_at(world, id, call)->gate);
+    uint64_t wait_ns = cure_get(world, id, CURE_BULKHEAD_WAIT) * MS_NS;
+    if (g->inside < cures_of(world, id)->rules.concurrent) {
+        g->inside++;
+        call_go(world, id, call, PHASE_INSIDE, 0);
+        return;
+    }
+    call_go(world, id, call, wait_ns != 0 ? PHASE_QUEUED : PHASE_FULL, wait_ns);
+    if (wait_ns != 0)
+        row_list_put_last(links(world, id), &g->queue, call);
+}
+
+static bool step(struct world *world, uint32_t id, struct cure_turn *turn)
+{
+    struct cures *all = cures_of(world, id);
+    const struct call *c = call_at(world, id, turn->call);
+    switch ((enum phase)c->phase) {
+    case PHASE_DUE:
+        return step_begin(world, id, turn);
+    case PHASE_LIMITED:
+        return step_refuse(world, id, turn, REFUSED_RATE_LIMITER, &all->rate_limited);
+    case PHASE_PASSED:
+        gate_at(world, id, c->gate)->timed++;
+        call_go(world, id, turn->call, PHASE_TIMED, 0);
+        turn->step = CURE_TIMED;
+        return true;
+    case PHASE_TIMED:
+        step_enter(world, id, turn->call);
+        return false;
+    case PHASE_QUEUED:
+    case PHASE_FULL:
+        return step_refuse(world, id, turn, REFUSED_BULKHEAD, &all->bulkhead_full);
+    case PHASE_INSIDE:
+        break;
+    }
+    all->attempts++;
+    turn->step = CURE_SEND;
+    return true;
+}
+
+bool cure_next(struct world *world, uint32_t id, struct cure_turn *turn)
+{
+    while (cure_has_next(world, id)) {
+        uint32_t call = cures_of(world, id)->ready.first;
+        const struct call *c = call_at(world, id, call);
+        call_stop_waiting(world, id, call);
+        *turn = (struct cure_turn){.caller = c->caller, .call = call, .tries = c->tries};
+        if (step(world, id, turn))
+            return true;
+    }
+    return false;
+}
+
+/* --- all at once ------------------------------------------------------------------------------ */
+
+/* What was counted is the lab's, and stays. */
+void cures_gone(struct world *world, uint32_t id)
+{
+    struct cures *all = cures_of(world, id);
+    for (uint32_t call = 1; call <= all->calls.count; call++)
+        if (call_at(world, id, call)->timer != 0)
+            world_cancel(world, call_at(world, id, call)->timer);
+    vector_clear(&world->region, &all->calls);
+    all->ready = all->free = (struct row_list){0, 0};
+    for (uint32_t gate = 1; gate <= all->gates.count; gate++) {
+        const size_t from = offsetof(struct gate, breaker), to = offsetof(struct gate, errors);
+        breaker_forget(world, id, gate);
+        memset((char *)gate_at(world, id, gate) + from, 0, to - from);
+    }
+}
+
+void cures_removed(struct world *world, uint32_t id)
+{
+    cures_gone(world, id);
+    vector_clear(&world->region, &cures_of(world, id)->gates);
+}

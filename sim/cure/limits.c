@@ -1,0 +1,79 @@
+/* The rate limiter (AtomicRateLimiter.java), and the retry budgets of Finagle, Envoy and gRPC. */
+#include "sim/cure/cure_rows.h"
+#include "sim/cure/gate.h"
+
+#define FINAGLE_FREE  10 /* retries a second */
+#define ENVOY_PERCENT 20
+#define ENVOY_LEAST   3
+#define GRPC_TOKEN    1000u
+#define GRPC_TOKENS   (10 * GRPC_TOKEN)
+#define GRPC_RATIO    100u
+
+bool limiter_reserve(const struct world *world, uint32_t id, struct gate *gate, uint64_t *wait_ns)
+{
+    const struct cures *all = cures_of(world, id);
+    const struct cure_rules *rules = &all->rules;
+    *wait_ns = 0;
+    if (rules->limit == 0)
+        return true;
+    uint64_t age_ns = world->now_ns - all->period_ns, cycle = age_ns / rules->period_ns;
+    uint64_t passed = cycle - gate->cycle;
+    gate->taken = passed > gate->taken / rules->limit ? 0 : gate->taken - passed * rules->limit;
+    gate->cycle = cycle;
+    uint64_t ahead = gate->taken / rules->limit; /* periods until one has a permit left */
+    if (ahead != 0)
+        *wait_ns = ahead * rules->period_ns - age_ns % rules->period_ns;
+    if (*wait_ns > rules->limit_wait_ns) {
+        *wait_ns = rules->limit_wait_ns;
+        return false;
+    }
+    gate->taken++;
+    return true;
+}
+
+/* This second's entry; what is older than BUDGET_SECONDS has expired. */
+static int64_t *balance_now(const struct world *world, struct gate *gate)
+{
+    uint64_t second = world->now_ns / SECOND_NS;
+    for (uint64_t i = 1; i <= second - gate->second && i <= BUDGET_SECONDS; i++)
+        gate->balance[(gate->second + i) % BUDGET_SECONDS] = 0;
+    gate->second = second;
+    return &gate->balance[second % BUDGET_SECONDS];
+}
+
+void budget_deposit(const struct world *world, uint32_t id, struct gate *gate)
+{
+    uint64_t budget = cure_get(world, id, CURE_BUDGET);
+    if (budget < BUDGET_ENVOY)
+        *balance_now(world, gate) += (int64_t)budget;
+}
+
+void budget_record(struct gate *gate, bool failed)
+{
+    if (failed)
+        gate->tokens_gone += GRPC_TOKEN;
+    else
+        gate->tokens_gone -= gate->tokens_gone < GRPC_RATIO ? gate->tokens_gone : GRPC_RATIO;
+    if (gate->tokens_gone > GRPC_TOKENS)
+        gate->tokens_gone = GRPC_TOKENS;
+}
+
+bool budget_withdraw(const struct world *world, uint32_t id, struct gate *gate)
+{
+    const int64_t retry = (int64_t)CURE_ALL;
+    uint64_t budget = cure_get(world, id, CURE_BUDGET);
+    if (budget == BUDGET_NONE)
+        return true;
+    if (budget == BUDGET_GRPC)
+        return gate->tokens_gone < GRPC_TOKENS / 2;
+    if (budget == BUDGET_ENVOY)
+        return gate->retrying < ENVOY_LEAST ||
+               gate->retrying < (uint64_t)gate->timed * ENVOY_PERCENT / 100;
+    int64_t *now = balance_now(world, gate), sum = retry * FINAGLE_FREE * BUDGET_SECONDS;
+    for (unsigned i = 0; i < BUDGET_SECONDS; i++)
+        sum += gate->balance[i];
+    if (sum < retry)
+        return false;
+    *now -= retry;
+    return true;
+}

@@ -1,0 +1,187 @@
+/*
+ * From the settings to the rules.  Most have two spellings, Resilience4j's and a short one
+ * (maxAttempts=3, retry=2).  Resilience4j's counts when it is given, until the short one is set.
+ */
+#include "sim/cure/cure_rows.h"
+#include "sim/cure/gate.h"
+
+#define YES         UINT64_MAX /* of rate_limit and bulkhead: as the long words say */
+#define JITTER_FULL UINT64_MAX
+#define WORD_BYTES  128
+
+static bool is_given(const struct world *world, uint32_t id, enum cure_parameter which)
+{
+    const struct cures *all = cures_of(world, id);
+    return parameter_is_written(world, id, all->first + (unsigned)which) &&
+           (all->overruled >> which & 1) == 0;
+}
+
+static uint64_t retry_get(const struct world *world, uint32_t id, enum cure_retry_parameter which)
+{
+    return parameter_get(world, id, cures_of(world, id)->first_retry + (unsigned)which);
+}
+
+static bool retry_is_given(const struct world *world, uint32_t id, enum cure_retry_parameter which)
+{
+    return parameter_is_written(world, id, cures_of(world, id)->first_retry + (unsigned)which);
+}
+
+/* True: a word of Resilience4j's Retry is given. */
+static bool retry_read(const struct world *world, uint32_t id, struct cure_rules *rules)
+{
+    bool any = false;
+    for (unsigned i = CURE_ATTEMPTS; i <= CURE_RANDOMIZED; i++)
+        any = any || is_given(world, id, (enum cure_parameter)i);
+    bool theirs =
+        is_given(world, id, CURE_ATTEMPTS) || (any && !retry_is_given(world, id, CURE_RETRY));
+    rules->retries =
+        theirs ? cure_get(world, id, CURE_ATTEMPTS) - 1 : retry_get(world, id, CURE_RETRY);
+    rules->delay_ns = retry_get(world, id, CURE_RETRY_DELAY);
+    if (is_given(world, id, CURE_WAIT) || (theirs && !retry_is_given(world, id, CURE_RETRY_DELAY)))
+        rules->delay_ns = cure_get(world, id, CURE_WAIT) * MS_NS;
+    rules->multiplier = retry_get(world, id, CURE_BACKOFF) != 0 ? 2 * FACTOR_ONE : 0;
+    if (is_given(world, id, CURE_MULTIPLIER))
+        rules->multiplier = cure_get(world, id, CURE_MULTIPLIER);
+    rules->jitter = retry_get(world, id, CURE_JITTER);
+    if (is_given(world, id, CURE_RANDOMIZED))
+        rules->jitter = cure_get(world, id, CURE_RANDOMIZED) * (CURE_ALL / FACTOR_ONE);
+    return any;
+}
+
+/* The period of a rate is a second, a minute or an hour: the first in which it is whole. */
+static void limiter_read(const struct world *world, uint32_t id, struct cure_rules *rules)
+{
+    uint64_t rate = cure_get(world, id, CURE_RATE_LIMIT);
+    bool is_short = rate != 0 && rate != YES;
+    bool limit = is_given(world, id, CURE_LIMIT_FOR_PERIOD);
+    bool period = is_given(world, id, CURE_LIMIT_PERIOD);
+    uint64_t seconds = rate % RATE_ONE == 0 ? 1 : rate % (RATE_ONE / 60) == 0 ? 60 : 3600;
+    rules->limit = is_short && !limit ? rate / (RATE_ONE / seconds)
+                                      : cure_get(world, id, CURE_LIMIT_FOR_PERIOD);
+    rules->period_ns =
+        is_short && !period ? seconds * SECOND_NS : cure_get(world, id, CURE_LIMIT_PERIOD);
+    rules->limit_wait_ns = is_short && !is_given(world, id, CURE_LIMIT_WAIT)
+                               ? 0
+                               : cure_get(world, id, CURE_LIMIT_WAIT) * MS_NS;
+    if (rate == 0 && !limit && !period)
+        rules->limit = 0;
+}
+
+static uint64_t bulkhead_read(const struct world *world, uint32_t id)
+{
+    uint64_t places = cure_get(world, id, CURE_BULKHEAD);
+    if (places == YES || is_given(world, id, CURE_CONCURRENT) ||
+        (places == 0 && !is_given(world, id, CURE_BULKHEAD) &&
+         is_given(world, id, CURE_BULKHEAD_WAIT)))
+        return cure_get(world, id, CURE_CONCURRENT);
+    return places != 0 ? places : UINT64_MAX;
+}
+
+static void rules_read(struct world *world, uint32_t id)
+{
+    struct cures *all = cures_of(world, id);
+    struct cure_rules *rules = &all->rules;
+    char word[WORD_BYTES];
+    bool retries = retry_read(world, id, rules) ||
+                   (rules->retries != 0 && component_at(world, id)->kind != KIND_CLIENT);
+    limiter_read(world, id, rules);
+    rules->concurrent = bulkhead_read(world, id);
+    exceptions_read(parameter_text(world, id, all->first + (unsigned)CURE_IGNORE), &rules->ignored,
+                    word, sizeof word);
+    all->on = retries || rules->limit != 0 || rules->concurrent != UINT64_MAX ||
+              rules->ignored != 0 || cure_get(world, id, CURE_BREAKER) != 0 ||
+              cure_get(world, id, CURE_BUDGET) != BUDGET_NONE;
+}
+
+void cures_init(struct world *world, uint32_t id, unsigned first, unsigned first_retry,
+                unsigned event)
+{
+    struct cures *all = cures_of(world, id);
+    all->first = (uint16_t)first;
+    all->first_retry = (uint16_t)first_retry;
+    all->event = (uint8_t)event;
+    all->jitter = stream_of(world->seed, component_at(world, id)->name, "retries");
+    cures_start(world, id);
+}
+
+bool cures_check(const struct world *world, const uint64_t *values, unsigned first,
+                 struct error *error)
+{
+    char word[WORD_BYTES];
+    uint64_t bits;
+    unsigned row = first + CURE_IGNORE;
+    return exceptions_read(string_at(world, (ref)values[row]), &bits, word, sizeof word) ||
+           error_set(error, ERROR_CURE_EXCEPTION, (uint16_t)row, word, NULL, NULL, NULL);
+}
+
+static void periods_begin(struct world *world, uint32_t id)
+{
+    cures_of(world, id)->period_ns = world->now_ns;
+    for (uint32_t gate = 1; gate <= cures_of(world, id)->gates.count; gate++)
+        gate_at(world, id, gate)->cycle = gate_at(world, id, gate)->taken = 0;
+}
+
+void cures_start(struct world *world, uint32_t id)
+{
+    rules_read(world, id);
+    periods_begin(world, id);
+}
+
+/* The long words that this one stands for. */
+static uint32_t overrules(const struct world *world, uint32_t id, unsigned parameter)
+{
+    static const uint32_t of_retry[CURE_RETRY_PARAMETERS] = {[CURE_RETRY] = 1u << CURE_ATTEMPTS,
+                                                             [CURE_RETRY_DELAY] = 1u << CURE_WAIT,
+                                                             [CURE_BACKOFF] = 1u << CURE_MULTIPLIER,
+                                                             [CURE_JITTER] = 1u << CURE_RANDOMIZED};
+    const struct cures *all = cures_of(world, id);
+    if (parameter == all->first_retry + (unsigned)CURE_BACKOFF &&
+        retry_get(world, id, CURE_BACKOFF) != 0)
+        return 0; /* exponential goes with any multiplier */
+    if (parameter - all->first_retry < CURE_RETRY_PARAMETERS)
+        return of_retry[parameter - all->first_retry];
+    if (parameter - all->first == CURE_RATE_LIMIT)
+        return 1u << CURE_LIMIT_FOR_PERIOD | 1u << CURE_LIMIT_PERIOD;
+    return parameter - all->first == CURE_BULKHEAD ? 1u << CURE_CONCURRENT : 0;
+}
+
+void cures_changed(struct world *world, uint32_t id, unsigned parameter)
+{
+    struct cures *all = cures_of(world, id);
+    const struct cure_rules before = all->rules;
+    all->overruled |= overrules(world, id, parameter);
+    if (parameter - all->first < CURE_PARAMETERS)
+        all->overruled &= ~(1u << (parameter - all->first));
+    rules_read(world, id);
+    if (before.limit == 0 || before.period_ns != all->rules.period_ns)
+        periods_begin(world, id);
+    for (uint32_t gate = 1; gate <= all->gates.count; gate++) {
+        breaker_changed(world, id, gate);
+        bulkhead_admit(world, id, gate);
+    }
+}
+
+/* Full jitter: anything from nothing up to the delay; a share: up to so much less or more. */
+static uint64_t delay_jittered(struct stream *jitter, uint64_t share, uint64_t delay_ns)
+{
+    if (share == 0)
+        return delay_ns;
+    if (share == JITTER_FULL)
+        return stream_below(jitter, delay_ns + 1);
+    uint64_t most_ns = delay_ns / CURE_ALL * share + delay_ns % CURE_ALL * share / CURE_ALL;
+    return delay_ns - most_ns + stream_below(jitter, 2 * most_ns + 1);
+}
+
+uint64_t cure_retry_delay(const struct world *world, uint32_t id, struct stream *jitter,
+                          uint64_t tries)
+{
+    const struct cure_rules *rules = &cures_of(world, id)->rules;
+    uint64_t delay_ns = rules->delay_ns, before_ns = 0, by = rules->multiplier;
+    uint64_t most_ns = retry_get(world, id, CURE_RETRY_DELAY_MAX);
+    for (uint64_t i = 1; by != 0 && i < tries && delay_ns > before_ns && delay_ns < most_ns; i++) {
+        before_ns = delay_ns;
+        delay_ns = delay_ns / FACTOR_ONE * by + delay_ns % FACTOR_ONE * by / FACTOR_ONE;
+    }
+    return delay_jittered(jitter, rules->jitter,
+                          by != 0 && delay_ns > most_ns ? most_ns : delay_ns);
+}

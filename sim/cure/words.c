@@ -1,0 +1,87 @@
+/* The exceptions that callers get, in the words of the real libraries. */
+#include <string.h>
+
+#include "sim/cure/gate.h"
+
+#define NO_MORE "does not permit further calls"
+
+static const char *error_words(unsigned error)
+{
+    switch (error) {
+    case REFUSED_BREAKER:
+        return "CallNotPermittedException: CircuitBreaker '{0}' is OPEN and " NO_MORE;
+    case GATE_HALF_OPEN_ERROR:
+        return "CallNotPermittedException: CircuitBreaker '{0}' is HALF_OPEN and " NO_MORE;
+    case REFUSED_RATE_LIMITER:
+        return "RequestNotPermitted: RateLimiter '{0}' " NO_MORE;
+    case REFUSED_BULKHEAD:
+        return "BulkheadFullException: Bulkhead '{0}' is full and " NO_MORE;
+    case REFUSED_TIMED_OUT:
+        return "TimeoutException: TimeLimiter '{0}' recorded a timeout exception.";
+    case REFUSED_CONNECT:
+        return "ConnectException: no connection to '{0}'";
+    case REFUSED_BROKEN:
+        return "SocketException: the connection to '{0}' broke";
+    case REFUSED_STATUS:
+        return "HttpStatusCodeException: '{0}' answered with an error status";
+    default:
+        return "'{0}' answered with an error";
+    }
+}
+
+static void error_words_add(struct text *text, const struct gate *gate, unsigned error)
+{
+    const char *const arguments[4] = {gate->name};
+    text_add_template(text, error_words(error), arguments);
+}
+
+void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned error)
+{
+    struct text line = TEXT((char[192]){0});
+    error_words_add(&line, gate_at(world, id, gate), error);
+    component_log_often(world, id, line.at);
+}
+
+bool cures_add_errors(struct text *text, const struct world *world, uint32_t id, const char *only,
+                      const char *heading)
+{
+    bool any = false;
+    for (uint32_t i = 1; i <= cures_of(world, id)->gates.count; i++) {
+        const struct gate *gate = gate_at(world, id, i);
+        for (unsigned error = 1; error < GATE_ERRORS; error++) {
+            if (gate->errors[error] == 0 || (only != NULL && strcmp(only, gate->name) != 0))
+                continue;
+            struct text line = TEXT((char[192]){0});
+            error_words_add(&line, gate, error);
+            text_add(text, any ? "" : heading);
+            text_add_count(text, gate->errors[error], line.at);
+            any = true;
+        }
+    }
+    return any;
+}
+
+bool exceptions_read(const char *list, uint64_t *bits, char *word, size_t room)
+{
+    static const struct {
+        const char *name;
+        enum refusal why;
+    } rows[] = {{"CallNotPermittedException", REFUSED_BREAKER},
+                {"RequestNotPermitted", REFUSED_RATE_LIMITER},
+                {"BulkheadFullException", REFUSED_BULKHEAD},
+                {"TimeoutException", REFUSED_TIMED_OUT},
+                {"ConnectException", REFUSED_CONNECT},
+                {"SocketException", REFUSED_BROKEN},
+                {"HttpStatusCodeException", REFUSED_STATUS}};
+    const size_t count = sizeof rows / sizeof rows[0];
+    for (*bits = 0; text_list_next(&list, word, room);) {
+        const char *dot = strrchr(word, '.'); /* its package may stand before it */
+        size_t i = 0;
+        while (i < count && strcmp(dot != NULL ? dot + 1 : word, rows[i].name) != 0)
+            i++;
+        if (i == count)
+            return false;
+        *bits |= 1ull << rows[i].why;
+    }
+    return true;
+}
