@@ -5,6 +5,7 @@
 #include "sim/net/link.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
+#include "sim/probe/probe.h"
 #include "sim/traffic/shape.h"
 
 void pairs_give(struct world *world, const struct kind *kind, struct pairs *pairs)
@@ -112,6 +113,10 @@ static bool value_read(struct world *world, const struct kind *kind, unsigned ro
             return false;
         words = "on-failure";
     }
+    unsigned probes = restart_first_row(kind) + RESTART_PROBES;
+    if (row >= probes && row < probes + PROBE_TYPES && words[0] != '/' &&
+        strcmp(words, "tcp") != 0 && strcmp(words, "no") != 0)
+        return error_set(error, ERROR_NO_PROBE, 0, words, NULL, NULL, NULL);
     words = as_in_database(&kind->parameters[row], words);
     if (kind->takes_list && kind->takes_list(row))
         return parameter_parse_list(world, &kind->parameters[row], words, &pairs->values[row],
@@ -292,6 +297,7 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
         kind->settled(world, id);
     if (kind == catalog[KIND_CLIENT])
         shape_was_set(world, id, pairs->given);
+    probe_was_set(world, id, pairs->given);
 }
 
 bool set_component(struct world *world, uint32_t id, const struct command *command, unsigned first,

@@ -4,6 +4,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 #include "sim/parts.h"
+#include "sim/probe/probe.h"
 #include "sim/server/server.h"
 #include "sim/traffic/client.h"
 #include "sim/traffic/shape.h"
@@ -115,8 +116,8 @@ static void world_event(struct world *world, uint32_t id, const struct event *ev
         restart_crash_due(world, event);
     else if (event_what(event) == SHAPE_EVENT_STEP || event_what(event) == SHAPE_EVENT_RUSH)
         shape_event(world, event);
-    else if (event_what(event) == RESTART_EVENT_PROBES)
-        return;
+    else if (probe_is_event(event))
+        probe_event(world, event);
     else if (event_what(event) == RESTART_EVENT)
         restart_due(world, event);
     else
@@ -131,6 +132,7 @@ const struct kind world_kind = {
     .metrics = metrics,
     .metric_count = sizeof metrics / sizeof metrics[0],
     .event = world_event,
+    .socket = probe_socket,
     .report = &walls_report,
 };
 

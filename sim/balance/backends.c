@@ -9,6 +9,7 @@
  */
 #include <string.h>
 
+#include "sim/engine/ready.h"
 #include "sim/balance/balancer_state.h"
 
 #define HASH_TRIES 20u                 /* then nginx lets them take turns */
@@ -222,7 +223,7 @@ static bool backends_panic(const struct world *world, uint32_t id)
 
 static bool backend_ready(const struct world *world, uint32_t id, const struct backend *backend)
 {
-    return backend_offered(backend) &&
+    return backend_offered(backend) && !part_is_unready(world, backend->component) &&
            ((backend->up && !backend_rests(world, id, backend)) || backends_panic(world, id));
 }
 
@@ -248,7 +249,7 @@ bool backend_usable(const struct world *world, uint32_t id, const struct backend
 bool backend_out(const struct world *world, uint32_t id, const struct backend *backend)
 {
     return backend->component == 0 || !backend->up || backend->admin == BACKEND_MAINT ||
-           backend_rests(world, id, backend);
+           backend_rests(world, id, backend) || part_is_unready(world, backend->component);
 }
 
 uint32_t backends_active(const struct world *world, uint32_t id)
@@ -260,6 +261,7 @@ uint32_t backends_active(const struct world *world, uint32_t id)
     for (uint32_t i = 0; i < b->backend_count; i++) {
         const struct backend *backend = &b->backends[i];
         count += backend_offered(backend) && (backend->up || panic) &&
+                 !part_is_unready(world, backend->component) &&
                  (nginx || !backend->backup || !backup_waits(world, id, backend));
     }
     return count;
@@ -416,6 +418,7 @@ static uint32_t pick_cookie(const struct world *world, uint32_t id, const struct
     const struct backend *backend = &b->backends[place - 1];
     bool well = backend->up && !backend_rests(world, id, backend);
     return backend->component != 0 && backend->admin != BACKEND_MAINT &&
+                   !part_is_unready(world, backend->component) &&
                    (well || backends_panic(world, id))
                ? place
                : 0;

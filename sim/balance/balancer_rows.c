@@ -1,6 +1,7 @@
 /*
  * The tables of the kind `balancer`: its parameters and its metrics.
  */
+#include "sim/engine/ready.h"
 #include "sim/balance/balancer_state.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
@@ -139,7 +140,11 @@ static bool read_up(struct world *world, uint32_t id, struct value *value)
 
 static bool read_backends_up(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = (int64_t)backends_up(balancer_of(world, id));
+    const struct balancer *b = balancer_of(world, id);
+    value->number = (int64_t)backends_up(b);
+    for (const struct backend *one = b->backends; one < b->backends + b->backend_count; one++)
+        value->number -= one->component != 0 && one->up && one->admin == BACKEND_READY &&
+                         part_is_unready(world, one->component);
     return true;
 }
 

@@ -91,6 +91,7 @@ static void machine_changed(struct world *world, uint32_t id, unsigned parameter
 void machine_power_off(struct world *world, uint32_t machine)
 {
     component_at(world, machine)->up = 0;
+    component_at(world, machine)->stopped_ns = world->now_ns;
     cpu_lost(world, machine);
     memory_lost(world, machine);
     disk_lost(world, machine);

@@ -1,0 +1,342 @@
+/* The kubelet's workers: one for each probe of a part. */
+#include "sim/probe/probe.h"
+
+#include "sim/engine/ready.h"
+#include "sim/net/http.h"
+
+#define FIRST_NS     MS_NS            /* no probe is there sooner after a start */
+#define NODE_LOST_NS (50 * SECOND_NS) /* node-monitor-grace-period */
+#define PROBE_COOKIE 0x6b756265ull    /* the upper half; below it the part and the type */
+
+struct worker {
+    event_id event; /* the next probe, or the time-out of this one; 0: it rests */
+    uint64_t began_ns;
+    uint32_t socket;
+    uint32_t asking;
+    uint32_t in_a_row; /* results like the last */
+    uint32_t passed;
+};
+
+struct probes {
+    struct worker workers[PROBE_TYPES];
+    uint32_t life;    /* of the process that they ask */
+    uint16_t started; /* its startupProbe has passed, or it has none */
+    uint16_t killed;
+};
+
+static const char *const type_words[] = {"Liveness", "Readiness", "Startup"};
+
+static struct restart *restart_of(const struct world *world, uint32_t id)
+{
+    return &component_at(world, id)->restart;
+}
+
+static struct probes *probes_of(const struct world *world, uint32_t id)
+{
+    return vector_at(&world->region, &world->probes, restart_of(world, id)->probes - 1);
+}
+
+static uint32_t machine_of(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->machine;
+}
+
+static uint64_t setting(const struct world *world, uint32_t id, enum probe_type type,
+                        enum probe_setting which)
+{
+    uint64_t own = restart_probe_setting(world, id, PROBE_ROW_OF(type, which));
+    return own != PROBE_SAME ? own : restart_probe_setting(world, id, PROBE_ROW_OF_ALL(which));
+}
+
+static bool asks_page(const struct world *world, uint32_t id, enum probe_type type)
+{
+    return component_at(world, id)->kind == KIND_SERVER && restart_probe(world, id, type)[0] == '/';
+}
+
+static void event_set(struct world *world, uint32_t id, enum probe_type type, uint64_t time_ns)
+{
+    struct worker *worker = &probes_of(world, id)->workers[type];
+    struct payload payload = {.u32 = {id, type}};
+    if (worker->event != 0)
+        world_cancel(world, worker->event);
+    worker->event = world_at(world, time_ns > world->now_ns ? time_ns : world->now_ns, world->self,
+                             PROBE_EVENT_DUE, &payload);
+}
+
+/* A socket of before a power cut is gone, and its place may be another's. */
+static void rest(struct world *world, uint32_t id, enum probe_type type)
+{
+    struct worker *worker = &probes_of(world, id)->workers[type];
+    const struct component *machine = component_at(world, machine_of(world, id));
+    if (worker->event != 0)
+        world_cancel(world, worker->event);
+    if (worker->socket != 0 && machine->up && machine->stopped_ns < worker->began_ns)
+        tcp_close(world, worker->socket, machine_of(world, id));
+    worker->event = 0;
+    worker->socket = worker->asking = 0;
+}
+
+static void ready_set(struct world *world, uint32_t id, bool ready)
+{
+    if (ready == !part_is_unready(world, id))
+        return;
+    restart_of(world, id)->unready = !ready;
+    trace(world, id, ready ? TRACE_PROBE_READY : TRACE_PROBE_UNREADY, 0, 0);
+}
+
+/* Those that have to ask now do, the others rest. */
+static void workers_settle(struct world *world, uint32_t id)
+{
+    struct probes *probes = probes_of(world, id);
+    bool up = component_at(world, id)->up;
+    probes->started |= restart_probe(world, id, PROBE_STARTUP) == NULL;
+    for (enum probe_type type = 0; type < PROBE_TYPES; type++) {
+        bool asks = up && restart_probe(world, id, type) &&
+                    (type == PROBE_STARTUP) != probes->started &&
+                    (type == PROBE_READINESS || !probes->killed);
+        if (!asks) {
+            rest(world, id, type);
+            probes->workers[type].in_a_row = 0;
+        } else if (probes->workers[type].event == 0) {
+            uint64_t delay_ns = setting(world, id, type, PROBE_DELAY);
+            event_set(world, id, type,
+                      restart_of(world, id)->started_ns + (delay_ns ? delay_ns : FIRST_NS));
+        }
+    }
+    if (probes->started && !restart_probe(world, id, PROBE_READINESS) &&
+        (up || !restart_probe(world, id, PROBE_STARTUP)))
+        ready_set(world, id, true);
+}
+
+/* Its process has started or ended, or has other probes. */
+static void follow(struct world *world, uint32_t id)
+{
+    struct restart *restart = restart_of(world, id);
+    if (restart->probes == 0) {
+        if (!vector_push(&world->region, &world->probes, sizeof(struct probes)))
+            return;
+        restart->probes = world->probes.count;
+    }
+    if (probes_of(world, id)->life != component_at(world, id)->life) {
+        for (enum probe_type type = 0; type < PROBE_TYPES; type++)
+            rest(world, id, type);
+        *probes_of(world, id) = (struct probes){.life = component_at(world, id)->life};
+    }
+    workers_settle(world, id);
+}
+
+void probe_was_set(struct world *world, uint32_t id, const bool *given)
+{
+    const struct kind *kind = component_kind(world, id);
+    unsigned first = restart_first_row(kind) + RESTART_PROBES;
+    bool any = false;
+    for (unsigned row = first; row < kind->parameter_count; row++)
+        any = any || given[row];
+    if (!any || (!restart_is_probed(world, id) && restart_of(world, id)->probes == 0))
+        return;
+    follow(world, id);
+    for (enum probe_type type = 0; type < PROBE_TYPES && restart_of(world, id)->probes; type++) {
+        const struct worker *worker = &probes_of(world, id)->workers[type];
+        if (worker->event != 0 && !worker->asking && worker->began_ns != 0)
+            event_set(world, id, type, worker->began_ns + setting(world, id, type, PROBE_PERIOD));
+    }
+}
+
+/* --- what a probe says ---------------------------------------------------------------------- */
+
+static void address_add(struct text *text, const struct world *world, uint32_t id)
+{
+    uint32_t address = tcp_address(world, machine_of(world, id));
+    for (int shift = 24; shift >= 0; shift -= 8) {
+        text_add_u64(text, address >> shift & 255);
+        text_add_char(text, shift != 0 ? '.' : ':');
+    }
+    text_add_u64(text, component_port(world, id));
+}
+
+/* In the words, @ is the part's address. */
+static void say_failed(struct world *world, uint32_t id, enum probe_type type, const char *why,
+                       uint32_t status)
+{
+    char line[240];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    text_add(&text, "kubelet: ");
+    text_add(&text, type_words[type]);
+    text_add(&text, " probe failed: ");
+    if (status == 0 && asks_page(world, id, type)) {
+        text_add(&text, "Get \"http://");
+        address_add(&text, world, id);
+        text_add(&text, restart_probe(world, id, type));
+        text_add(&text, "\": ");
+    }
+    for (; *why; why++)
+        if (*why == '@')
+            address_add(&text, world, id);
+        else
+            text_add_char(&text, *why);
+    if (status != 0)
+        text_add_u64(&text, status);
+    component_log_often(world, id, line);
+}
+
+static void unhealthy(struct world *world, uint32_t id, enum probe_type type)
+{
+    struct payload payload = {.u32 = {id, component_at(world, id)->life}};
+    char line[160];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    text_add(&text, "kubelet: Container ");
+    text_add(&text, component_at(world, id)->name);
+    text_add(&text, type == PROBE_STARTUP ? " failed startup" : " failed liveness");
+    text_add(&text, " probe, will be restarted");
+    component_log(world, id, line);
+    trace(world, id, TRACE_PROBE_KILLS, probes_of(world, id)->workers[type].in_a_row, type);
+    probes_of(world, id)->killed = 1;
+    workers_settle(world, id);
+    world_after(world, restart_probe_setting(world, id, PROBE_ROW_GRACE), world->self,
+                PROBE_EVENT_GRACE, &payload);
+    restart_unhealthy(world, id);
+}
+
+/* why: NULL when it has passed. */
+static void result(struct world *world, uint32_t id, enum probe_type type, const char *why,
+                   uint32_t status)
+{
+    struct worker *worker = &probes_of(world, id)->workers[type];
+    bool passed = why == NULL;
+    rest(world, id, type);
+    event_set(world, id, type, worker->began_ns + setting(world, id, type, PROBE_PERIOD));
+    worker->in_a_row = worker->passed == passed ? worker->in_a_row + 1 : 1;
+    worker->passed = passed;
+    if (!passed) {
+        restart_of(world, id)->probe_failures++;
+        say_failed(world, id, type, why, status);
+    }
+    if (passed && type == PROBE_STARTUP) {
+        probes_of(world, id)->started = 1;
+        workers_settle(world, id);
+    }
+    if (worker->in_a_row < setting(world, id, type, passed ? PROBE_SUCCESSES : PROBE_FAILURES))
+        return;
+    if (type == PROBE_READINESS)
+        ready_set(world, id, passed);
+    else if (!passed && !restart_of(world, id)->by_hand) /* who is stopped is not probed to death */
+        unhealthy(world, id, type);
+}
+
+/* --- asking --------------------------------------------------------------------------------- */
+
+static void begin(struct world *world, uint32_t id, enum probe_type type)
+{
+    static const struct tcp_options options = {.nodelay = true};
+    struct worker *worker = &probes_of(world, id)->workers[type];
+    worker->began_ns = world->now_ns;
+    worker->asking = 1;
+    event_set(world, id, type, world->now_ns + setting(world, id, type, PROBE_TIMEOUT));
+    if (component_port(world, id) == 0) {
+        if (!component_at(world, id)->paused)
+            result(world, id, type, NULL, 0);
+        return;
+    }
+    worker->socket = tcp_connect(world, machine_of(world, id), id, &options);
+    if (worker->socket != 0)
+        tcp_set_cookie(world, worker->socket, machine_of(world, id),
+                       PROBE_COOKIE << 32 | (id * PROBE_TYPES + type));
+}
+
+static void ask(struct world *world, uint32_t id, enum probe_type type, uint32_t connection)
+{
+    bool own = restart_probe(world, id, type)[1] != 0;
+    const struct message request = {.bytes = http_request_bytes(HTTP_1_1, HTTP_CLOSE, true) + own,
+                                    .type = HTTP_REQUEST,
+                                    .flags = HTTP_FLAG_CLOSE | (own ? HTTP_FLAG_HEALTH : 0)};
+    tcp_send(world, connection, machine_of(world, id), &request);
+}
+
+static void hear(struct world *world, uint32_t id, enum probe_type type, uint32_t connection)
+{
+    struct message answer;
+    while (tcp_receive(world, connection, machine_of(world, id), &answer))
+        if (answer.type == HTTP_RESPONSE) {
+            result(world, id, type,
+                   answer.http.status < 400 ? NULL : "HTTP probe failed with statuscode: ",
+                   answer.http.status);
+            return;
+        }
+}
+
+void probe_socket(struct world *world, uint32_t machine, uint32_t connection,
+                  enum socket_event what)
+{
+    uint64_t cookie = tcp_cookie(world, connection, machine);
+    uint32_t id = (uint32_t)cookie / PROBE_TYPES;
+    enum probe_type type = (uint32_t)cookie % PROBE_TYPES;
+    if (cookie >> 32 != PROBE_COOKIE || !component_at(world, id)->up ||
+        probes_of(world, id)->workers[type].socket != connection)
+        return;
+    if (what == SOCKET_FAILED || what == SOCKET_RESET)
+        probes_of(world, id)->workers[type].socket = 0;
+    if (what == SOCKET_CONNECTED && asks_page(world, id, type))
+        ask(world, id, type, connection);
+    else if (what == SOCKET_CONNECTED)
+        result(world, id, type, NULL, 0);
+    else if (what == SOCKET_READABLE)
+        hear(world, id, type, connection);
+    else if (what == SOCKET_CLOSED)
+        result(world, id, type, "EOF", 0);
+    else if (what == SOCKET_RESET)
+        result(world, id, type, "read tcp @: read: connection reset by peer", 0);
+    else if (what == SOCKET_FAILED)
+        result(world, id, type, "dial tcp @: connect: connection refused", 0);
+}
+
+static const char *timed_out_words(const struct world *world, uint32_t id, enum probe_type type)
+{
+    if (asks_page(world, id, type))
+        return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
+    return component_port(world, id) != 0 ? "dial tcp @: i/o timeout" : "command timed out";
+}
+
+/* A process that is gone without a word has lost its machine, and the kubelet with it: the control
+ * plane takes a while to notice. */
+static void due(struct world *world, uint32_t id, enum probe_type type)
+{
+    const struct component *part = component_at(world, id);
+    struct worker *worker = &probes_of(world, id)->workers[type];
+    struct payload payload = {.u32 = {id, part->life}};
+    uint64_t lost_ns = part->stopped_ns + NODE_LOST_NS;
+    worker->event = 0;
+    if (!part->up) {
+        rest(world, id, type);
+        world_at(world, lost_ns > world->now_ns ? lost_ns : world->now_ns, world->self,
+                 PROBE_EVENT_NODE_LOST, &payload);
+    } else if (worker->asking) {
+        result(world, id, type, timed_out_words(world, id, type), 0);
+    } else {
+        begin(world, id, type);
+    }
+}
+
+void probe_event(struct world *world, const struct event *event)
+{
+    uint32_t id = event->payload.u32[0];
+    const struct component *part = component_at(world, id);
+    bool same_life = part->kind != KIND_NONE && part->life == event->payload.u32[1];
+    switch (event_what(event)) {
+    case PROBE_EVENT_DUE:
+        due(world, id, (enum probe_type)event->payload.u32[1]);
+        break;
+    case PROBE_EVENT_GRACE:
+        if (same_life)
+            component_signal(world, id, SIGNAL_KILL);
+        break;
+    case PROBE_EVENT_NODE_LOST:
+        if (same_life && restart_probe(world, id, PROBE_READINESS))
+            ready_set(world, id, false);
+        break;
+    default:
+        if (part->kind != KIND_NONE)
+            follow(world, id);
+    }
+}
