@@ -40,6 +40,8 @@ static const struct {
     {"sync-every", {"sync the disk often", "디스크에 자주 fsync"}},
     {"burn", {"burn the CPU", "CPU 부하 주기"}},
     {"leak", {"leak memory", "메모리 새게 하기"}},
+    {"fail-answers", {"answer with errors", "오류로 응답하기"}},
+    {"slow-answers", {"answer slowly", "느리게 응답하기"}},
     {"stall", {"stop reading", "읽기 멈추기"}},
     {"spike", {"a spike of traffic", "트래픽 급증"}},
     {"day", {"a day of traffic", "하루치 트래픽"}},

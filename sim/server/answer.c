@@ -65,6 +65,7 @@ void answer_begin(struct world *world, uint32_t id, uint32_t job, uint32_t statu
                               : http_response_bytes(version, status, j->body, open);
     if (sets_session(j))
         j->left += HTTP_SET_SESSION_BYTES;
+    v->admission.useless += j->worked && (s->socket == 0 || (s->flags & CHANNEL_ENDED) != 0);
     if (s->socket == 0) {
         work_answered(world, id, job);
         return;

@@ -112,6 +112,8 @@ static void server_init(struct world *world, uint32_t id)
     const char *name = component_at(world, id)->name;
     server_of(world, id)->services = stream_of(world->seed, name, "services");
     server_of(world, id)->keys = stream_of(world->seed, name, "keys");
+    server_of(world, id)->spoiled.draws = stream_of(world->seed, name, "spoiled");
+    admit_begin(world, id);
     pools_init(world, id, SERVER_POOL, SERVER_CONNECT_TIMEOUT, SERVER_EVENT_POOL);
 }
 
@@ -120,6 +122,7 @@ static void server_start(struct world *world, uint32_t id)
     struct server *v = server_of(world, id);
     v->accepted_before = v->accepted;
     v->requests_before = v->requests;
+    admit_begin(world, id);
     heap_start(world, id);
     work_begin(world, id);
     calls_read(world, id);
@@ -133,6 +136,7 @@ void server_gone(struct world *world, uint32_t id)
         world_cancel(world, v->timer);
     v->timer = 0;
     v->timer_ns = 0;
+    admit_end(world, id);
     lifetime_forget(world, id);
     subscription_end(world, id);
     bus_topic_end(world, id);
@@ -224,6 +228,9 @@ static void server_event(struct world *world, uint32_t id, const struct event *e
         break;
     case SERVER_EVENT_TOPIC:
         bus_topic_due(world, id);
+        break;
+    case SERVER_EVENT_QUEUE:
+        server_of(world, id)->admission.timer = 0;
         break;
     case SERVER_EVENT_POOL:
         pools_event(world, id, event);

@@ -65,6 +65,10 @@ enum server_parameter {
     SERVER_CACHE_TTL,
     SERVER_SINGLE_FLIGHT,
     SERVER_COLD,
+    SERVER_QUEUE_FULL,
+    SERVER_QUEUE_TIMEOUT,
+    SERVER_CONCURRENCY_LIMIT,
+    SERVER_WARMUP,
     SERVER_CONNECT_TIMEOUT,
     SERVER_POOL /* the first of enum pool_parameter */
 };
@@ -88,8 +92,16 @@ enum server_call {
     SERVER_CALL_HTTP
 };
 enum server_slow { SERVER_SLOW_BLOCK, SERVER_SLOW_DROP, SERVER_SLOW_CLOSE, SERVER_SLOW_GROW };
+enum server_queue_full { SERVER_FULL_503, SERVER_FULL_CLOSE };
 enum server_shutdown { SERVER_IMMEDIATE, SERVER_GRACEFUL };
 enum server_distribution { SERVER_CONSTANT, SERVER_EXPONENTIAL };
+
+/* From now on this share of its answers has this status, or takes so much longer. */
+void server_fail_answers(struct world *world, uint32_t id, uint64_t share, uint64_t status);
+void server_slow_answers(struct world *world, uint32_t id, uint64_t share, uint64_t by_ns);
+
+/* A metric about overload, of a server that has no setting for it: a monitor is not told. */
+bool server_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row);
 
 /* Deliveries of a client's messages that the server's process holds. */
 uint64_t server_deliveries(const struct world *world, uint32_t server, uint32_t client);

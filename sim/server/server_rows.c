@@ -254,6 +254,26 @@ const struct parameter server_parameters[] = {
     [SERVER_COLD] = {"cold", UNIT_PERCENT, 0, 100 * PERCENT_ONE, "0%", NULL, true,
                      "with cache=: share of reads that are for a key which nobody read before",
                      "cache=가 있을 때, 아무도 읽은 적 없는 키를 찾는 읽기의 비율"},
+    [SERVER_QUEUE_FULL] =
+        {"queue_full", UNIT_CHOICE, 0, 0, "503", "503|close", true,
+         "what a request gets when the queue is full: 503, or its connection is closed without an "
+         "answer, as Tomcat does",
+         "대기 줄이 가득 찼을 때: 503으로 답하거나, Tomcat처럼 응답 없이 연결을 닫습니다"},
+    [SERVER_QUEUE_TIMEOUT] =
+        {"queue_timeout", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
+         "a request that has waited this long for a thread gets 503 and costs no work; 0s: never",
+         "스레드를 이만큼 기다린 요청은 처리하지 않고 503으로 답합니다; 0s면 끝까지 기다립니다"},
+    [SERVER_CONCURRENCY_LIMIT] =
+        {"concurrency_limit", UNIT_COUNT, 1, 100000000, "no", "no=0|gradient2=max", true,
+         "requests under way at most; one more gets 503 at once. gradient2 (Netflix): 20 to 200, "
+         "lower when answers take 1.5 times as long as usual",
+         "동시에 받는 요청 수의 한도; 넘으면 바로 503입니다. gradient2(Netflix)는 20~200 사이에서, "
+         "응답이 평소의 1.5배보다 느려지면 한도를 낮춥니다"},
+    [SERVER_WARMUP] = {"warmup", UNIT_CHOICE, 0, 0, "no", "no|jvm", true,
+                       "jvm: after a start the first request takes 300 times the CPU, the first "
+                       "100 about 10 times, the first 1,000 four times; warm after 10,000",
+                       "jvm이면 시작 후 첫 요청은 CPU를 300배, 100번째까지는 약 10배, "
+                       "1,000번째까지는 4배 씁니다; 10,000번이면 워밍업이 끝납니다"},
     [SERVER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
     POOL_PARAMETER_ROWS(SERVER_POOL),
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
@@ -337,6 +357,23 @@ static bool read_misses(struct world *world, uint32_t id, struct value *value)
     return has_had_cache(world, id);
 }
 
+static bool read_limit(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = (int64_t)admit_limit(world, id);
+    return value->number != 0;
+}
+
+bool server_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row)
+{
+    if (row->offset != offsetof(struct server, admission.useless) &&
+        row->offset != offsetof(struct server, admission.shed))
+        return false;
+    for (unsigned i = SERVER_QUEUE_FULL; i <= SERVER_CONCURRENCY_LIMIT; i++)
+        if (parameter_is_written(world, id, i))
+            return false;
+    return true;
+}
+
 #define COUNTED(member) METRIC_COUNTER, offsetof(struct server, member), NULL
 #define GAUGED(member)  METRIC_GAUGE, offsetof(struct server, member), NULL
 
@@ -349,8 +386,8 @@ const struct metric server_metrics[] = {
      "accept하고 열려 있는 연결"},
     {"accepted", UNIT_COUNT, COUNTED(accepted), "connections accepted so far",
      "지금까지 accept한 연결"},
-    {"refused", UNIT_COUNT, COUNTED(refused), "requests answered 503: the queue was full",
-     "대기 줄이 가득 차서 503을 받은 요청"},
+    {"refused", UNIT_COUNT, COUNTED(refused), "requests turned away: the queue was full",
+     "대기 줄이 가득 차서 거절한 요청"},
     {"threads_busy", UNIT_COUNT, GAUGED(threads_busy), "threads or loops that a request holds",
      "요청이 붙잡고 있는 스레드나 루프"},
     {"queued", UNIT_COUNT, GAUGED(queued), "requests that wait for a thread or their loop",
@@ -421,6 +458,14 @@ const struct metric server_metrics[] = {
      "reads for which cache= had no value, or no answer",
      "캐시 미스: 값이 없거나 캐시가 응답하지 않은 읽기"},
     POOL_METRIC_ROWS,
+    {"useless", UNIT_COUNT, COUNTED(admission.useless),
+     "answers that it worked for after the caller had closed the connection",
+     "호출한 쪽이 포기하고 연결을 닫았는데도 끝까지 처리한 요청"},
+    {"shed", UNIT_COUNT, COUNTED(admission.shed),
+     "requests answered 503 by queue_timeout or concurrency_limit",
+     "queue_timeout이나 concurrency_limit 때문에 503을 받은 요청"},
+    {"limit_now", UNIT_COUNT, METRIC_GAUGE, 0, read_limit, "what concurrency_limit allows now",
+     "concurrency_limit의 현재 한도"},
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof server_metrics / sizeof server_metrics[0] == SERVER_METRICS + RESTART_METRICS,

@@ -18,6 +18,7 @@
 #include "sim/net/slot_map.h"
 #include "sim/net/socket.h"
 #include "sim/net/tls.h"
+#include "sim/server/admit.h"
 #include "sim/server/audience.h"
 #include "sim/server/bus.h"
 #include "sim/server/calls.h"
@@ -134,7 +135,10 @@ struct job {
     struct ws_who visitor; /* of an HTTP request */
     uint32_t login;        /* that it has, or that it begins; 0 none */
     uint8_t call, step;    /* its place among the calls, and enum call_step there */
-    uint8_t marks, unused;
+    uint8_t marks;
+    uint8_t worked;     /* 1: a thread has begun it */
+    uint32_t in_flight; /* requests under way when it was let in; 0: the limit does not count it */
+    uint32_t unused;
 };
 
 enum line_state { LINE_IDLE = 1, LINE_CONNECTS, LINE_BUSY };
@@ -197,6 +201,8 @@ struct server {
     uint64_t late; /* calls whose patience ended while the process stood still */
     struct stream keys;
 
+    struct admission admission;
+    struct spoiled spoiled;
     struct heap heap;
     uint64_t wall_ns[WALLS];  /* when each was hit first; 0 not yet */
     uint64_t looked_ns;       /* at the shares of time */
@@ -240,6 +246,7 @@ enum server_event {
     SERVER_EVENT_LIFE,
     SERVER_EVENT_BUS, /* the subscription's */
     SERVER_EVENT_TOPIC,
+    SERVER_EVENT_QUEUE, /* queue_timeout of the first that waits */
     SERVER_EVENT_POOL
 };
 
@@ -367,9 +374,11 @@ bool secure_message(struct world *world, uint32_t id, uint32_t channel,
 /* --- work.c: threads and loops -------------------------------------------------------------- */
 
 void work_begin(struct world *world, uint32_t id); /* the process starts */
-/* A request, or a frame of a WebSocket. */
+/* A request, or a frame of a WebSocket (intake.c). */
 void work_request(struct world *world, uint32_t id, uint32_t channel,
                   const struct message *request);
+/* Nothing is free for a request of this channel, and as many wait as may. */
+bool work_is_full(const struct world *world, uint32_t id, const struct channel *s);
 /* A job that is new waits for a thread, or for its loop. */
 void work_queue(struct world *world, uint32_t id, uint32_t job);
 /* Gives its thread or turn back, and goes on without. */
@@ -453,7 +462,7 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
 
 /* --- server_rows.c -------------------------------------------------------------------------- */
 #define SERVER_PARAMETERS (SERVER_POOL + POOL_PARAMETERS)
-#define SERVER_METRICS    (34 + POOL_METRICS)
+#define SERVER_METRICS    (37 + POOL_METRICS)
 extern const struct preset server_presets[]; /* presets.c */
 extern const struct parameter server_parameters[];
 extern const struct metric server_metrics[];

@@ -138,7 +138,7 @@ static uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
         return parameter_get(world, id, SERVER_MESSAGE_COST) +
                parameter_get(world, id, SERVER_DELIVERY_COST);
     default:
-        return time_drawn(world, id, SERVER_SERVICE);
+        return warmup_cost(world, id, time_drawn(world, id, SERVER_SERVICE));
     }
 }
 
@@ -159,6 +159,8 @@ static void job_finish(struct world *world, uint32_t id, uint32_t job, uint32_t 
     const struct job *j = job_at(world, server_of(world, id), job);
     if (j->type == HTTP_REQUEST && !bus_publishes(world, id))
         post_fails(world, j->post, MISSED_BUS);
+    if (j->type != WS_TEXT && status == 200)
+        status = spoiled_status(world, id);
     bool upgrades = parameter_get(world, id, SERVER_WEBSOCKET) != 0;
     if (j->type == WS_TEXT && j->post != 0)
         message_over(world, id, job, status);
@@ -226,6 +228,7 @@ static void job_start(struct world *world, uint32_t id, uint32_t job)
     }
     v->queued--;
     j->state = JOB_WORKS;
+    j->worked = 1;
     j->heap_bytes = j->type == WS_PONG ? 0 : heap_work(world, id);
     if (v->heap.lacking != 0)
         return; /* an OutOfMemoryError follows */
@@ -247,7 +250,11 @@ static bool settle_loops(struct world *world, uint32_t id)
     bool started = false;
     for (uint32_t i = 0; i < v->loop_count; i++) {
         struct loop *loop = (struct loop *)arena_at(&world->region, v->loops) + i;
-        if (loop->busy != 0 || loop->waiting.jobs.first == 0)
+        if (loop->waiting.jobs.first == 0)
+            continue;
+        if (admit_expires(world, id, &loop->waiting))
+            return true;
+        if (loop->busy != 0)
             continue;
         job_start(world, id, job_pop(world, v, &loop->waiting));
         started = true;
@@ -260,7 +267,11 @@ bool work_settle(struct world *world, uint32_t id)
     struct server *v = server_of(world, id);
     if (is_eventloop(v))
         return settle_loops(world, id);
-    if (v->waiting.jobs.first == 0 || v->threads_busy >= threads_most(world, id))
+    if (v->waiting.jobs.first == 0)
+        return false;
+    if (admit_expires(world, id, &v->waiting))
+        return true;
+    if (v->threads_busy >= threads_most(world, id))
         return false;
     job_start(world, id, job_pop(world, v, &v->waiting));
     return true;
@@ -268,8 +279,7 @@ bool work_settle(struct world *world, uint32_t id)
 
 /* --- a request's way ------------------------------------------------------------------------ */
 
-/* Nothing is free for it, and as many wait as may. */
-static bool queue_is_full(const struct world *world, uint32_t id, const struct channel *s)
+bool work_is_full(const struct world *world, uint32_t id, const struct channel *s)
 {
     const struct server *v = server_of(world, id);
     if (v->queued < parameter_get(world, id, SERVER_QUEUE))
@@ -279,49 +289,6 @@ static bool queue_is_full(const struct world *world, uint32_t id, const struct c
         return loop->busy != 0 || loop->waiting.jobs.first != 0;
     }
     return v->queued > 0 || v->threads_busy >= threads_most(world, id);
-}
-
-static void request_got(struct world *world, uint32_t id, struct job *j, struct channel *s,
-                        const struct message *request)
-{
-    j->number = ws_request_number(request);
-    if (message_protocol(request) == PROTOCOL_HTTP) {
-        j->tag = request->http.tag;
-        j->visitor = request->http.visitor;
-        j->login = request->http.status;
-    } else {
-        j->who = request->position.who;
-        j->every_ns = request->position.every_ns;
-        j->body = request->position.move_ns;
-        j->sent_ns = request->position.phase_ns;
-    }
-    s->requests++;
-    server_of(world, id)->requests++;
-    trace(world, id, TRACE_REQUEST_GOT, j->number, socket_peer(world, s->socket, id));
-}
-
-static void frame_got(struct world *world, uint32_t id, struct job *j,
-                      const struct message *message)
-{
-    if (message->type != WS_TEXT)
-        return;
-    j->number = message->ws.number;
-    j->who = message->ws.who;
-    j->room = message->ws.room;
-    j->sent_ns = message->ws.sent_ns;
-    j->body = ws_data_bytes(message->bytes, true);
-    if (bus_takes(world, id)) {
-        const struct server *v = server_of(world, id);
-        const struct post post = {.audience = audience_at(world, v, j->audience)->client,
-                                  .body = (uint32_t)j->body,
-                                  .who = j->who,
-                                  .room = j->room,
-                                  .number = j->number,
-                                  .sent_ns = j->sent_ns};
-        j->post = post_new(world, &post);
-    }
-    server_of(world, id)->messages_in++;
-    trace(world, id, TRACE_MESSAGE_GOT, j->number, ws_client_of(world, j->who.client));
 }
 
 void work_queue(struct world *world, uint32_t id, uint32_t job)
@@ -334,46 +301,19 @@ void work_queue(struct world *world, uint32_t id, uint32_t job)
              job);
 }
 
-void work_request(struct world *world, uint32_t id, uint32_t channel, const struct message *request)
+/* That page says how this process is, and nothing else. */
+static bool asks_health(const struct job *j)
 {
-    struct server *v = server_of(world, id);
-    uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
-    if (job == 0)
-        return; /* the region is full: the world stops */
-    struct channel *s = channel_at(world, v, channel);
-    struct job *j = job_at(world, v, job);
-    j->channel = channel;
-    j->flags = request->flags;
-    j->type = request->type;
-    j->since_ns = world->now_ns;
-    j->audience = s->audience;
-    j->post = post_of(request);
-    if (j->post != 0)
-        post_hold(world, j->post);
-    channel_busy(world, id, channel);
-    s->jobs++;
-    bool frame = (s->flags & CHANNEL_WS) != 0;
-    if (frame)
-        frame_got(world, id, j, request);
-    else
-        request_got(world, id, j, s, request);
-    if (!frame && queue_is_full(world, id, s)) {
-        v->refused++;
-        answer_begin(world, id, job, 503);
-        return;
-    }
-    work_queue(world, id, job);
-    if (!work_settle(world, id) && !frame)
-        trace(world, id, TRACE_REQUEST_WAITS, j->number, v->queued - 1);
+    return j->type == HTTP_REQUEST && (j->flags & HTTP_FLAG_HEALTH) != 0;
 }
 
 /* What it needs from outside, one after the other: external, then its calls.  A connection server
  * leaves messages to others, and nothing else: not that somebody connects, or checks its health. */
 static void job_call(struct world *world, uint32_t id, uint32_t job)
 {
-    bool message = job_at(world, server_of(world, id), job)->post != 0;
+    const struct job *j = job_at(world, server_of(world, id), job);
     bool only_holds = bus_subscribes(world, id) && !bus_publishes(world, id);
-    if (!calls_wanted(world, id) || (only_holds && !message)) {
+    if (asks_health(j) || !calls_wanted(world, id) || (only_holds && j->post == 0)) {
         work_back(world, id, job, 200);
         return;
     }
@@ -397,11 +337,9 @@ void work_worked(struct world *world, uint32_t id, uint32_t job)
         fanout_write(world, id, job);
         return;
     }
-    if (j->type == HTTP_REQUEST && (j->flags & HTTP_FLAG_HEALTH) != 0) {
-        work_back(world, id, job, 200); /* it says how this process is, and nothing else */
-        return;
-    }
-    uint64_t external_ns = time_drawn(world, id, SERVER_EXTERNAL);
+    uint64_t external_ns = asks_health(j) ? 0 : time_drawn(world, id, SERVER_EXTERNAL);
+    if (j->type != WS_TEXT)
+        external_ns += spoiled_delay(world, id);
     struct payload payload = {.u32 = {job}};
     if (external_ns == 0) {
         job_call(world, id, job);
@@ -467,6 +405,7 @@ void work_over(struct world *world, uint32_t id, uint32_t job)
     uint32_t channel = job_at(world, v, job)->channel;
     ref post = job_at(world, v, job)->post;
     thread_give(world, v, job);
+    admit_over(world, id, job_at(world, v, job));
     heap_worked(world, id, job_at(world, v, job)->heap_bytes);
     rows_give(&world->region, &v->jobs, sizeof(struct job), job);
     subscription_goes_on(world, id, job);

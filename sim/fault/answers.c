@@ -1,0 +1,103 @@
+/*
+ * A server that runs and answers badly: with errors (fail-answers), or late (slow-answers).
+ */
+#include "sim/fault/fault.h"
+
+#include <string.h>
+
+#include "sim/server/server.h"
+
+/* The one KEY=VALUE that a verb takes. */
+struct option {
+    const char *key; /* with its = */
+    enum unit unit;
+    uint64_t least, most;
+    const char *least_words, *most_words;
+    uint64_t initial; /* 0: it must be given */
+};
+
+struct spoil {
+    uint32_t server; /* 0: it was removed before its fault ended */
+    uint64_t share, value;
+};
+
+static bool option_read(const struct command *command, unsigned word, const struct option *option,
+                        uint64_t *value, struct error *error)
+{
+    const char *words = command_word(command, word) + strlen(option->key);
+    if (!value_parse(words, option->unit, NULL, value, error)) {
+        error->word = (uint16_t)word;
+        return false;
+    }
+    return (*value >= option->least && *value <= option->most) ||
+           error_set(error, ERROR_OUT_OF_RANGE, (uint16_t)word, words, option->least_words,
+                     option->most_words, NULL);
+}
+
+/* NAME SHARE [KEY=VALUE] [for D]; schedules the end. */
+static bool spoil_read(struct world *world, const struct command *command,
+                       const struct option *option, struct spoil *spoil, struct error *error)
+{
+    const char *name = command_word(command, 1);
+    uint32_t id = component_find(world, name);
+    *spoil = (struct spoil){.value = option->initial};
+    if (fault_if_needed(command) && (id == 0 || component_at(world, id)->kind != KIND_SERVER))
+        return true;
+    if (!need_count(command, 3, 6, fault_usage(command), error) ||
+        need_component(world, command, 1, error) == 0)
+        return false;
+    if (component_at(world, id)->kind != KIND_SERVER)
+        return error_set(error, ERROR_ANSWERS_NO_SERVER, 1, name, component_kind(world, id)->name,
+                         NULL, NULL);
+    if (!need_value(command, 2, UNIT_PERCENT, NULL, &spoil->share, error))
+        return false;
+    if (spoil->share > 100 * PERCENT_ONE)
+        return error_set(error, ERROR_OUT_OF_RANGE, 2, command_word(command, 2), "0%", "100%",
+                         NULL);
+    spoil->server = id;
+    bool given = strncmp(command_word(command, 3), option->key, strlen(option->key)) == 0;
+    if (given && !option_read(command, 3, option, &spoil->value, error))
+        return false;
+    if (spoil->value == 0 && spoil->share != 0)
+        return error_set(error, ERROR_MISSING_WORD, 2, command_word(command, 2),
+                         fault_usage(command), NULL, NULL);
+    if (fault_if_needed(command))
+        return true;
+    uint64_t for_ns;
+    struct command end;
+    command_of(&end, command_word(command, 0), name, "0%", "if-needed", (const char *)NULL);
+    return fault_duration(command, given ? 4 : 3, "for", &for_ns, error) &&
+           fault_end_after(world, for_ns, &end, error);
+}
+
+bool fault_fail_answers(struct world *world, const struct command *command, struct text *answer,
+                        struct error *error)
+{
+    static const struct option status = {"status=", UNIT_COUNT, 400, 599, "400", "599", 500};
+    struct spoil spoil;
+    (void)answer;
+    if (!spoil_read(world, command, &status, &spoil, error))
+        return false;
+    if (spoil.server == 0)
+        return true;
+    server_fail_answers(world, spoil.server, spoil.share, spoil.value);
+    trace(world, spoil.server, spoil.share != 0 ? TRACE_ANSWERS_FAIL : TRACE_ANSWERS_WELL,
+          spoil.share, spoil.value);
+    return true;
+}
+
+bool fault_slow_answers(struct world *world, const struct command *command, struct text *answer,
+                        struct error *error)
+{
+    static const struct option by = {"by=", UNIT_DURATION, 1, 86400 * SECOND_NS, "1ns", "1d", 0};
+    struct spoil spoil;
+    (void)answer;
+    if (!spoil_read(world, command, &by, &spoil, error))
+        return false;
+    if (spoil.server == 0)
+        return true;
+    server_slow_answers(world, spoil.server, spoil.share, spoil.value);
+    trace(world, spoil.server, spoil.share != 0 ? TRACE_ANSWERS_SLOW : TRACE_ANSWERS_PROMPT,
+          spoil.share, spoil.value);
+    return true;
+}

@@ -1,0 +1,97 @@
+/*
+ * A request or a frame is read: it becomes a job, and waits for a thread or is turned away.
+ */
+#include "sim/net/post.h"
+#include "sim/server/server_state.h"
+
+static void request_got(struct world *world, uint32_t id, struct job *j, struct channel *s,
+                        const struct message *request)
+{
+    j->number = ws_request_number(request);
+    if (message_protocol(request) == PROTOCOL_HTTP) {
+        j->tag = request->http.tag;
+        j->visitor = request->http.visitor;
+        j->login = request->http.status;
+    } else {
+        j->who = request->position.who;
+        j->every_ns = request->position.every_ns;
+        j->body = request->position.move_ns;
+        j->sent_ns = request->position.phase_ns;
+    }
+    s->requests++;
+    server_of(world, id)->requests++;
+    trace(world, id, TRACE_REQUEST_GOT, j->number, socket_peer(world, s->socket, id));
+}
+
+static void frame_got(struct world *world, uint32_t id, struct job *j,
+                      const struct message *message)
+{
+    if (message->type != WS_TEXT)
+        return;
+    j->number = message->ws.number;
+    j->who = message->ws.who;
+    j->room = message->ws.room;
+    j->sent_ns = message->ws.sent_ns;
+    j->body = ws_data_bytes(message->bytes, true);
+    if (bus_takes(world, id)) {
+        const struct server *v = server_of(world, id);
+        const struct post post = {.audience = audience_at(world, v, j->audience)->client,
+                                  .body = (uint32_t)j->body,
+                                  .who = j->who,
+                                  .room = j->room,
+                                  .number = j->number,
+                                  .sent_ns = j->sent_ns};
+        j->post = post_new(world, &post);
+    }
+    server_of(world, id)->messages_in++;
+    trace(world, id, TRACE_MESSAGE_GOT, j->number, ws_client_of(world, j->who.client));
+}
+
+/* The queue is full.  Tomcat's executor throws, and its connector closes the socket. */
+static void refuse(struct world *world, uint32_t id, uint32_t job)
+{
+    struct server *v = server_of(world, id);
+    v->refused++;
+    if (parameter_get(world, id, SERVER_QUEUE_FULL) == SERVER_FULL_503) {
+        answer_begin(world, id, job, 503);
+        return;
+    }
+    channel_close(world, id, job_at(world, v, job)->channel);
+    work_over(world, id, job);
+}
+
+void work_request(struct world *world, uint32_t id, uint32_t channel, const struct message *request)
+{
+    struct server *v = server_of(world, id);
+    uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
+    if (job == 0)
+        return; /* the region is full: the world stops */
+    struct channel *s = channel_at(world, v, channel);
+    struct job *j = job_at(world, v, job);
+    j->channel = channel;
+    j->flags = request->flags;
+    j->type = request->type;
+    j->since_ns = world->now_ns;
+    j->audience = s->audience;
+    j->post = post_of(request);
+    if (j->post != 0)
+        post_hold(world, j->post);
+    channel_busy(world, id, channel);
+    s->jobs++;
+    bool frame = (s->flags & CHANNEL_WS) != 0;
+    if (frame)
+        frame_got(world, id, j, request);
+    else
+        request_got(world, id, j, s, request);
+    if (!frame && work_is_full(world, id, s)) {
+        refuse(world, id, job);
+        return;
+    }
+    if (!admit_request(world, id, j)) {
+        answer_begin(world, id, job, 503);
+        return;
+    }
+    work_queue(world, id, job);
+    if (!work_settle(world, id) && !frame)
+        trace(world, id, TRACE_REQUEST_WAITS, j->number, v->queued - 1);
+}

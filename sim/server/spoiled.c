@@ -1,0 +1,33 @@
+/*
+ * A share of a server's answers are errors, or late: the faults fail-answers and slow-answers.
+ */
+#include "sim/server/server_state.h"
+
+void server_fail_answers(struct world *world, uint32_t id, uint64_t share, uint64_t status)
+{
+    server_of(world, id)->spoiled.fail_share = share;
+    server_of(world, id)->spoiled.status = status;
+}
+
+void server_slow_answers(struct world *world, uint32_t id, uint64_t share, uint64_t by_ns)
+{
+    server_of(world, id)->spoiled.slow_share = share;
+    server_of(world, id)->spoiled.slow_ns = by_ns;
+}
+
+static bool is_hit(struct spoiled *s, uint64_t share)
+{
+    return share != 0 && stream_chance(&s->draws, share, 100 * PERCENT_ONE);
+}
+
+uint32_t spoiled_status(struct world *world, uint32_t id)
+{
+    struct spoiled *s = &server_of(world, id)->spoiled;
+    return is_hit(s, s->fail_share) ? (uint32_t)s->status : 200;
+}
+
+uint64_t spoiled_delay(struct world *world, uint32_t id)
+{
+    struct spoiled *s = &server_of(world, id)->spoiled;
+    return is_hit(s, s->slow_share) ? s->slow_ns : 0;
+}
