@@ -180,8 +180,11 @@ void backend_failed(struct world *world, uint32_t id, uint32_t server)
 void backend_passed(struct world *world, uint32_t id, uint32_t server)
 {
     struct backend *backend = &balancer_of(world, id)->backends[server - 1];
-    if (backend->tried_ns > backend->failed_ns)
-        backend->fails = 0;
+    if (backend->tried_ns <= backend->failed_ns)
+        return;
+    if (backend->fails != 0 && balancer_of(world, id)->nginx.next != 0)
+        backend_join(balancer_of(world, id), backend);
+    backend->fails = 0;
 }
 
 static void backend_tried(const struct world *world, uint32_t id, struct backend *backend)
@@ -436,6 +439,30 @@ uint32_t backend_pick(const struct world *world, uint32_t id, struct front *fron
     if (place == 0 && but != 0 && parameter_get(world, id, BALANCER_MAX_FAILS) != 0)
         place = pick_backup(world, id, front);
     return place != 0 || policy == BALANCER_SOURCE ? place : pick_turn(world, id, policy, but);
+}
+
+bool backends_untried(const struct world *world, uint32_t id, const struct front *front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    for (uint32_t i = 0; i < b->backend_count; i++)
+        if (backend_offered(&b->backends[i]) && b->backends[i].up && !has_refused(front, i))
+            return true;
+    return false;
+}
+
+uint32_t backend_pick_untried(const struct world *world, uint32_t id, const struct front *front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    uint64_t policy = parameter_get(world, id, BALANCER_POLICY);
+    uint32_t place = policy == BALANCER_HASH ? pick_hash(world, id, front) : 0;
+    const struct backend *best = NULL;
+    for (uint32_t i = 0; place == 0 && i < b->backend_count; i++) {
+        const struct backend *one = &b->backends[i];
+        if (!has_refused(front, i) && !backend_full(one) && backend_ready(world, id, one) &&
+            (!best || (one->backup != best->backup ? best->backup : better(one, best, policy))))
+            best = one;
+    }
+    return best ? (uint32_t)(best - b->backends) + 1 : place;
 }
 
 void backend_take(struct world *world, uint32_t id, uint32_t place)

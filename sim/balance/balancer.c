@@ -88,11 +88,13 @@ static bool balancer_check(struct world *world, uint32_t id, const uint64_t *val
     if (page[0] != '/' && page[0] != 0 && strcmp(page, "no") != 0)
         return error_set(error, ERROR_BAD_VALUE, BALANCER_HTTPCHK, page, "path", "httpchk=/health",
                          NULL);
-    return backends_check(world, values, error) && standby_check(world, id, values, error);
+    return backends_check(world, values, error) && standby_check(world, id, values, error) &&
+           nginx_check(world, values, error);
 }
 
 static void balancer_start(struct world *world, uint32_t id)
 {
+    nginx_read(world, id);
     backends_read(world, id);
     tcp_listen(world, id, BACKLOG);
     health_begin(world, id);
@@ -113,6 +115,7 @@ static void balancer_gone(struct world *world, uint32_t id)
         world_cancel(world, b->idle_timer);
     b->idle_timer = 0;
     b->idle_late = 0;
+    limits_forget(world, id);
     health_end(world, id);
     standby_end(world, id);
     cpu_cancel_all(world, id);
@@ -212,6 +215,8 @@ static void balancer_changed(struct world *world, uint32_t id, unsigned paramete
         return;
     if (parameter == BALANCER_TO || parameter == BALANCER_WEIGHTS || parameter == BALANCER_BACKUP)
         backends_read(world, id);
+    if (parameter >= BALANCER_LIMIT_REQ && parameter <= BALANCER_WORKER_PROCESSES)
+        nginx_read(world, id);
     if (parameter == BALANCER_CHECK)
         health_changed(world, id);
     if (parameter == BALANCER_KEEPALIVE_TIMEOUT || parameter == BALANCER_TIMEOUT_SERVER)
@@ -255,6 +260,10 @@ static const struct over_time balancer_over_time[] = {
     {"backends_up", {"servers in use", "쓰는 서버"}},
     {NULL, {NULL, NULL}}};
 
+static const struct old_name nginx_names[] = {{"proxy_read_timeout", BALANCER_TIMEOUT_SERVER},
+                                              {"proxy_connect_timeout", BALANCER_TIMEOUT_CONNECT},
+                                              {NULL, 0}};
+
 const struct kind balancer_kind = {
     .name = "balancer",
     .also = "haproxy",
@@ -275,6 +284,7 @@ const struct kind balancer_kind = {
     .parameter_count = BALANCER_PARAMETERS + RESTART_PARAMETERS,
     .metric_count = BALANCER_METRICS + RESTART_METRICS,
     .parameters = balancer_parameters,
+    .old_names = nginx_names,
     .metrics = balancer_metrics,
     .check = balancer_check,
     .signal = balancer_signal,

@@ -35,6 +35,15 @@ enum balancer_parameter {
     BALANCER_TIMEOUT_TUNNEL, /* 0: as timeout_server */
     BALANCER_BACKUP,
     BALANCER_ALLBACKUPS,
+    BALANCER_LIMIT_REQ,
+    BALANCER_LIMIT_CONN, /* 0: off */
+    BALANCER_LIMIT_KEY,
+    BALANCER_LIMIT_REQ_STATUS,
+    BALANCER_LIMIT_CONN_STATUS,
+    BALANCER_NEXT_UPSTREAM,
+    BALANCER_NEXT_TRIES, /* 0: no limit */
+    BALANCER_WORKER_CONNECTIONS,
+    BALANCER_WORKER_PROCESSES,
     BALANCER_PARAMETERS
 };
 
@@ -48,6 +57,14 @@ enum balancer_policy {
 enum balancer_marked_down { BALANCER_LETS_BE, BALANCER_SHUTS_SESSIONS };
 enum balancer_tcp_check { BALANCER_CONNECTS, BALANCER_PINGS, BALANCER_WANTS_MASTER };
 enum balancer_mode { BALANCER_HTTP, BALANCER_TCP };
+enum balancer_limit_key { BALANCER_ALL_TOGETHER, BALANCER_BY_ADDRESS };
+
+/* Of worker_connections, over all workers. */
+struct balancer_workers {
+    uint64_t used, limit; /* limit 0: there is none */
+    bool scarce;          /* idle connections are closed to make room */
+};
+struct balancer_workers balancer_workers_of(const struct world *world, uint32_t id);
 
 extern const struct kind balancer_kind;
 

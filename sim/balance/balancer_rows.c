@@ -126,6 +126,45 @@ const struct parameter balancer_parameters[] = {
          "all backup servers share the requests, as in nginx; no: the first one that is up gets "
          "them",
          "nginx처럼 backup 서버 모두가 요청을 나눠 받습니다. no면 살아 있는 첫 서버만 받습니다"},
+    [BALANCER_LIMIT_REQ] =
+        {"limit_req", UNIT_TEXT, 0, 0, "", NULL, true,
+         "nginx: \"rate=10r/s burst=20\" lets 20 requests above the rate wait, and refuses more; "
+         "with nodelay they do not wait, with delay=8 the first 8 do not",
+         "nginx: \"rate=10r/s burst=20\"이면 속도를 넘는 요청 20개까지는 기다리고 나머지는 "
+         "거절됩니다. nodelay면 기다리지 않고, delay=8이면 처음 8개만 기다리지 않습니다"},
+    [BALANCER_LIMIT_CONN] = {"limit_conn", UNIT_COUNT, 0, 65535, "no", "no=0", true,
+                             "nginx: requests under way at most; one more is refused at once",
+                             "nginx: 동시에 처리하는 요청 수의 상한; 넘으면 바로 거절합니다"},
+    [BALANCER_LIMIT_KEY] =
+        {"limit_key", UNIT_CHOICE, 0, 0, "server", "server|binary_remote_addr", true,
+         "limit_req and limit_conn count all clients together, or each address (people= of a "
+         "client) by itself",
+         "limit_req와 limit_conn을 모두 합쳐 셀지, 주소(클라이언트의 people=)마다 따로 셀지"},
+    [BALANCER_LIMIT_REQ_STATUS] = {"limit_req_status", UNIT_COUNT, 400, 599, "503", NULL, true,
+                                   "the answer to a request that limit_req refuses; many set 429",
+                                   "limit_req가 거절할 때의 상태 코드; 흔히 429로 바꿉니다"},
+    [BALANCER_LIMIT_CONN_STATUS] = {"limit_conn_status", UNIT_COUNT, 400, 599, "503", NULL, true,
+                                    "the answer to a request that limit_conn refuses",
+                                    "limit_conn이 거절할 때의 상태 코드"},
+    [BALANCER_NEXT_UPSTREAM] =
+        {"proxy_next_upstream", UNIT_TEXT, 0, 0, "", NULL, true,
+         "when a request goes to the next server: nginx has \"error timeout\"; also http_500 and "
+         "its like, non_idempotent (a POST, too), off. Empty: only when no connection is made",
+         "요청을 다음 서버로 넘기는 경우; nginx는 \"error timeout\"입니다. http_500 등과 "
+         "non_idempotent(POST도 넘김), off도 됩니다. 비워 두면 연결에 실패했을 때만 넘깁니다"},
+    [BALANCER_NEXT_TRIES] =
+        {"proxy_next_upstream_tries", UNIT_COUNT, 0, 1000, "0", NULL, true,
+         "tries of one request at most, the first one too; 0: no limit of its own",
+         "요청 하나의 최대 시도 횟수(첫 시도 포함); 0이면 따로 제한하지 않습니다"},
+    [BALANCER_WORKER_CONNECTIONS] =
+        {"worker_connections", UNIT_COUNT, 4, 10000000, "unlimited", "unlimited=max", true,
+         "connections of one worker; a request takes two, and more are closed without an answer. "
+         "nginx has 512, Debian's nginx.conf 768",
+         "워커 하나의 연결 수; 요청 하나가 두 개를 쓰고, 넘치면 응답 없이 닫습니다. nginx는 512, "
+         "Debian의 nginx.conf는 768입니다"},
+    [BALANCER_WORKER_PROCESSES] = {"worker_processes", UNIT_COUNT, 1, 1024, "1", NULL, true,
+                                   "so many times worker_connections are there",
+                                   "워커 수; worker_connections가 이 배수만큼 생깁니다"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==
@@ -202,6 +241,13 @@ const struct metric balancer_metrics[] = {
      "맡고 있는 주소 수: 자기 것과, 대기하다 넘겨받은 것"},
     {"up", UNIT_COUNT, METRIC_GAUGE, 0, read_up, "1 while the process runs",
      "프로세스가 돌고 있으면 1"},
+    {"rate_limited", UNIT_COUNT, COUNTED(nginx.rate_limited),
+     "requests that limit_req or limit_conn refused", "limit_req나 limit_conn이 거절한 요청"},
+    {"delayed", UNIT_COUNT, COUNTED(nginx.delayed), "requests that limit_req made wait",
+     "limit_req 때문에 기다린 요청"},
+    {"dropped", UNIT_COUNT, COUNTED(nginx.dropped),
+     "connections that it closed, idle ones too, since worker_connections were not enough",
+     "worker_connections가 모자라서 닫은 연결(유휴 연결 포함)"},
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof balancer_metrics / sizeof balancer_metrics[0] ==

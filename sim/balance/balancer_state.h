@@ -10,6 +10,7 @@
 #define SIM_BALANCE_BALANCER_STATE_H
 
 #include "sim/balance/balancer.h"
+#include "sim/balance/nginx.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/machine/machine.h"
@@ -26,9 +27,10 @@ enum front_state {
     FRONT_CHOOSES, /* a server is to be chosen for it, at once or when its timer fires */
     FRONT_QUEUED,  /* its server, or each of them, has as many as it may (maxconn) */
     FRONT_CONNECTS,
-    FRONT_WAITS, /* before it is tried again at the same server, which counts it */
-    FRONT_ASKED, /* http: the server has the request */
-    FRONT_TUNNEL /* tcp, or http after a 101: bytes go both ways until an end closes */
+    FRONT_WAITS,  /* before it is tried again at the same server, which counts it */
+    FRONT_ASKED,  /* http: the server has the request */
+    FRONT_TUNNEL, /* tcp, or http after a 101: bytes go both ways until an end closes */
+    FRONT_DELAYED /* by limit_req */
 };
 #define FRONT_NOTED   1u
 #define FRONT_ENDED   2u   /* the client closed */
@@ -39,6 +41,11 @@ enum front_state {
 #define FRONT_RESUMED 64u  /* a TLS session was taken up */
 #define FRONT_SECURE  128u /* the TLS handshake is over, or there is none */
 #define FRONT_STREAMS 256u /* h2: its requests are fronts of their own */
+
+#define FRONT_REUSABLE 512u  /* it is in the list of idle ones (workers.c) */
+#define FRONT_UPSTREAM 1024u /* its request holds one of worker_connections */
+#define FRONT_COUNTED  2048u /* by limit_conn */
+#define FRONT_OWN_KEY  4096u /* the limits know it by its address */
 
 struct front {
     uint32_t noted; /* the next that is noted; of a free row the next free */
@@ -54,6 +61,10 @@ struct front {
     uint64_t address;                    /* of the client, as policy=source sees it */
     uint64_t turn;                       /* FRONT_QUEUED: the lowest is the next */
     uint64_t refused[BACKENDS_MAX / 64]; /* a bit for each server that did not take the request */
+    uint32_t idle[2];                    /* FRONT_REUSABLE: its neighbours */
+    uint32_t refusal;                    /* the status that a limit has for its request; 0: none */
+    uint32_t unused;
+    uint64_t due_ns; /* limit_req lets its request go then; 0: at once */
     struct message request;
 };
 
@@ -142,6 +153,7 @@ struct balancer {
     event_id idle_timer;                       /* of the back that has been idle the longest */
     uint64_t idle_late;                        /* 1: it fired while the process was paused */
     struct stand_by stand_by;
+    struct nginx nginx;
 };
 
 /* Numbers of its events; u32[0]: the row, or the place of a backend. */
@@ -193,6 +205,10 @@ uint32_t backend_find(const struct world *world, const struct balancer *b, const
  * turns.  A server that the cookie or the address names may be full; 0: nobody has room, or nobody
  * is there. */
 uint32_t backend_pick(const struct world *world, uint32_t id, struct front *front, uint32_t but);
+/* proxy_next_upstream: is there a server that has not had this request, be it out by max_fails; and
+ * who gets it, 0 nobody. */
+bool backends_untried(const struct world *world, uint32_t id, const struct front *front);
+uint32_t backend_pick_untried(const struct world *world, uint32_t id, const struct front *front);
 void backend_take(struct world *world, uint32_t id, uint32_t place); /* it gets it: place + 1 */
 /* It takes turns from here on, and makes none good. */
 void backend_join(const struct balancer *b, struct backend *backend);
@@ -238,6 +254,10 @@ void front_drop(struct world *world, uint32_t id, uint32_t front); /* the row is
 void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused);
 /* Answers by itself (http), or closes (tcp). */
 void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status);
+void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t status, bool closes);
+void front_close(struct world *world, uint32_t id, uint32_t front);
+void front_rest(struct world *world, uint32_t id, uint32_t front);    /* until its next request */
+void front_connect(struct world *world, uint32_t id, uint32_t front); /* to its server */
 /* The server has its connection, or could not be reached; waits: before that server is tried again
  * it gets time, as it may be starting. */
 void front_connected(struct world *world, uint32_t id, uint32_t front);
@@ -309,7 +329,7 @@ void balancer_log_admin(struct world *world, uint32_t id, const struct backend *
 
 bool balancer_tell(struct world *world, uint32_t id, const struct command *words,
                    struct text *answer, struct error *error);
-#define BALANCER_METRICS 12
+#define BALANCER_METRICS 15
 extern const struct parameter balancer_parameters[];
 extern const struct metric balancer_metrics[];
 

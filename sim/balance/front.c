@@ -48,6 +48,10 @@ bool front_accept(struct world *world, uint32_t id)
     uint32_t socket = tcp_accept(world, id);
     if (socket == 0)
         return false;
+    if (!workers_make_room(world, id)) {
+        tcp_close(world, socket, id);
+        return true;
+    }
     uint32_t front = rows_take(&world->region, &b->fronts, sizeof(struct front));
     if (front == 0)
         return false; /* the region is full: the world stops */
@@ -58,6 +62,7 @@ bool front_accept(struct world *world, uint32_t id)
     tcp_set_cookie(world, socket, id, (uint64_t)SOCKET_FRONT << 32 | front);
     tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
     b->connections++;
+    workers_idle(world, id, front, true);
     if (balancer_is_tcp(world, id))
         front_note(world, id, front);
     return true;
@@ -78,6 +83,8 @@ void front_drop(struct world *world, uint32_t id, uint32_t front)
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     let_go(world, id, f);
+    limits_leave(world, id, front);
+    workers_idle(world, id, front, false);
     payload_drop(world, &f->request);
     f->request.payload = 0;
     b->queued -= f->state == FRONT_QUEUED;
@@ -95,59 +102,12 @@ void front_drop(struct world *world, uint32_t id, uint32_t front)
         rows_give(&world->region, &b->fronts, sizeof *f, front);
 }
 
-static void front_close(struct world *world, uint32_t id, uint32_t front)
+void front_rest(struct world *world, uint32_t id, uint32_t front)
 {
-    const struct front *f = front_at(world, balancer_of(world, id), front);
-    if (f->connection != 0)
-        stream_reset(world, id, f);
-    else
-        tcp_close(world, f->socket, id);
-    front_drop(world, id, front);
-}
-
-void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status)
-{
-    struct balancer *b = balancer_of(world, id);
-    struct front *f = front_at(world, b, front);
-    b->errors++;
-    if (f->server != 0)
-        b->backends[f->server - 1].errors++;
-    trace(world, id, TRACE_BALANCER_ANSWERED, ws_request_number(&f->request), status);
-    if (balancer_is_tcp(world, id) || (f->flags & FRONT_BEGUN) != 0) {
-        if (f->connection != 0)
-            stream_reset(world, id, f);
-        else
-            tcp_abort(world, f->socket, id);
-        front_drop(world, id, front);
-        return;
-    }
-    b->responses_5xx += status >= 500;
-    uint64_t body = http_error_body_bytes(status);
-    struct message page = {.bytes = (uint32_t)http_response_bytes(HTTP_1_1, status, body, false),
-                           .type = HTTP_RESPONSE,
-                           .flags = HTTP_FLAG_CLOSE | HTTP_FLAG_LAST,
-                           .http = {.number = f->request.http.number,
-                                    .body_bytes = body,
-                                    .status = status,
-                                    .tag = f->request.http.tag}};
-    /* HAProxy closes behind its own answers. */
-    if (f->connection != 0)
-        stream_send(world, id, f, &page);
-    else if (!tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &page, true))
-        tcp_close(world, f->socket, id);
-    front_drop(world, id, front);
-}
-
-/* The client of a connection that was reused is not told: it has to ask again by itself, as with a
- * server that closes an idle connection (HAProxy http_wait_for_response, abort_keep_alive). */
-void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused)
-{
-    const struct front *f = front_at(world, balancer_of(world, id), front);
-    backend_failed(world, id, f->server);
-    if (reused && (f->flags & FRONT_BEGUN) == 0)
-        front_close(world, id, front);
-    else
-        front_fail(world, id, front, 502);
+    front_at(world, balancer_of(world, id), front)->state = FRONT_IDLE;
+    limits_leave(world, id, front);
+    workers_idle(world, id, front, true);
+    front_note(world, id, front);
 }
 
 /* --- who takes it --------------------------------------------------------------------------- */
@@ -201,7 +161,7 @@ void front_queue_leaves(struct world *world, uint32_t id, uint32_t server)
     }
 }
 
-static void front_connect(struct world *world, uint32_t id, uint32_t front)
+void front_connect(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
     f->state = FRONT_CONNECTS;
@@ -220,7 +180,10 @@ static void front_choose(struct world *world, uint32_t id, uint32_t front, uint3
     }
     f->server = server;
     if (server == 0) {
-        front_fail(world, id, front, backends_rest(world, id) ? 502 : 503);
+        if (b->nginx.next != 0)
+            next_nobody(world, id, front);
+        else
+            front_fail(world, id, front, backends_rest(world, id) ? 502 : 503);
         return;
     }
     b->redispatched += but != 0 && server != but;
@@ -285,6 +248,10 @@ void front_refused(struct world *world, uint32_t id, uint32_t front, bool waits)
     struct backend *tried = &b->backends[f->server - 1];
     front_timer_stop(world, f);
     f->back = 0;
+    if (b->nginx.next != 0) {
+        next_after_failure(world, id, front, waits ? FAILURE_REFUSED : FAILURE_NO_PORT, false);
+        return;
+    }
     backend_failed(world, id, f->server);
     f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
     bool others = backends_active(world, id) > 1;
@@ -319,6 +286,13 @@ void front_timer(struct world *world, uint32_t id, uint32_t front)
     f->flags = (uint16_t)(f->flags & ~FRONT_FIRED);
     if (f->state == FRONT_QUEUED) {
         front_fail(world, id, front, 503);
+    } else if (f->state == FRONT_DELAYED) {
+        front_costed(world, id, front);
+    } else if (balancer_of(world, id)->nginx.next != 0 &&
+               (f->state == FRONT_CONNECTS || f->state == FRONT_ASKED)) {
+        let_go(world, id, f);
+        next_after_failure(world, id, front,
+                           f->state == FRONT_ASKED ? FAILURE_SILENT : FAILURE_UNREACHED, false);
     } else if (f->state == FRONT_WAITS || f->state == FRONT_CHOOSES) {
         front_again(world, id, front);
     } else if (f->state == FRONT_CONNECTS) {
@@ -343,11 +317,13 @@ void front_begin(struct world *world, uint32_t id, uint32_t front)
     uint64_t cost_ns = parameter_get(world, id, BALANCER_COST);
     struct payload payload = {.u32 = {front}};
     b->requests++;
-    f->tries = (uint32_t)parameter_get(world, id, BALANCER_RETRIES);
+    f->tries = next_retries(world, id);
     f->server = 0;
     memset(f->refused, 0, sizeof f->refused);
     f->flags = (uint16_t)(f->flags & ~FRONT_BEGUN);
     f->state = FRONT_COSTS;
+    if (b->nginx.limits || (f->flags & FRONT_REUSABLE) != 0)
+        limits_arrive(world, id, front);
     if (cost_ns == 0)
         front_costed(world, id, front);
     else
@@ -362,7 +338,8 @@ void front_costed(struct world *world, uint32_t id, uint32_t front)
         return;
     }
     f->state = FRONT_CHOOSES;
-    front_choose(world, id, front, 0);
+    if (limits_pass(world, id, front))
+        front_choose(world, id, front, 0);
 }
 
 /* True: it was about TLS. */
@@ -410,11 +387,24 @@ static void front_message(struct world *world, uint32_t id, uint32_t front,
     front_begin(world, id, front);
 }
 
+/* nginx gives a request up when its client closes (499), and with it its place in the limits. */
+static bool is_given_up(const struct world *world, uint32_t id, const struct front *f)
+{
+    const struct nginx *n = &balancer_of(world, id)->nginx;
+    return (f->flags & FRONT_ENDED) != 0 && (n->limits || n->next != 0) &&
+           !balancer_is_tcp(world, id) &&
+           (f->state == FRONT_DELAYED || f->state == FRONT_CONNECTS || f->state == FRONT_ASKED);
+}
+
 void front_settle(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     struct message message;
+    if (is_given_up(world, id, f)) {
+        front_close(world, id, front);
+        return;
+    }
     switch ((enum front_state)f->state) {
     case FRONT_FREE:
         rows_give(&world->region, &b->fronts, sizeof *f, front);

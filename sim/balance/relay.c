@@ -19,8 +19,7 @@ static void answer_over(struct world *world, uint32_t id, uint32_t front, uint32
         front_drop(world, id, front);
         return;
     }
-    f->state = FRONT_IDLE;
-    front_note(world, id, front);
+    front_rest(world, id, front);
 }
 
 /* The piece as the client gets it: whether the connection ends is between the two of them. */
@@ -72,6 +71,9 @@ void relay_answer(struct world *world, uint32_t id, uint32_t back)
             return;
         if (!tcp_receive(world, k->socket, id, &piece))
             break;
+        if (b->nginx.next != 0 && piece.type == HTTP_RESPONSE &&
+            next_after_status(world, id, front, piece.http.status))
+            return;
         bool last = (piece.flags & HTTP_FLAG_LAST) != 0;
         if ((piece.flags & HTTP_FLAG_CLOSE) != 0 && last)
             k->flags = (uint16_t)(k->flags | BACK_ENDED);

@@ -19,6 +19,7 @@ bool stream_message(struct world *world, uint32_t id, uint32_t front, const stru
         const struct message settings = {
             .bytes = H2_SETTINGS_BYTES, .type = HTTP_PREFACE, .flags = HTTP_2};
         f->flags = (uint16_t)(f->flags | FRONT_STREAMS);
+        workers_idle(world, id, front, false);
         tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &settings, false);
     } else if ((f->flags & FRONT_STREAMS) != 0 && message->type == HTTP_REQUEST) {
         stream_begin(world, id, front, message);

@@ -1,0 +1,71 @@
+/* How a request ends without a server's answer: the balancer's own page, or a closed connection. */
+#include "sim/balance/balancer_state.h"
+
+void front_close(struct world *world, uint32_t id, uint32_t front)
+{
+    const struct front *f = front_at(world, balancer_of(world, id), front);
+    if (f->connection != 0)
+        stream_reset(world, id, f);
+    else
+        tcp_close(world, f->socket, id);
+    front_drop(world, id, front);
+}
+
+void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t status, bool closes)
+{
+    struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    b->errors++;
+    if (f->server != 0)
+        b->backends[f->server - 1].errors++;
+    trace(world, id, TRACE_BALANCER_ANSWERED, ws_request_number(&f->request), status);
+    if (balancer_is_tcp(world, id) || (f->flags & FRONT_BEGUN) != 0) {
+        if (f->connection != 0)
+            stream_reset(world, id, f);
+        else
+            tcp_abort(world, f->socket, id);
+        front_drop(world, id, front);
+        return;
+    }
+    b->responses_5xx += status >= 500;
+    uint64_t body = http_error_body_bytes(status);
+    struct message page = {.bytes = (uint32_t)http_response_bytes(HTTP_1_1, status, body, !closes),
+                           .type = HTTP_RESPONSE,
+                           .flags = (uint16_t)((closes ? HTTP_FLAG_CLOSE : 0) | HTTP_FLAG_LAST),
+                           .http = {.number = f->request.http.number,
+                                    .body_bytes = body,
+                                    .status = status,
+                                    .tag = f->request.http.tag}};
+    if (f->connection == 0 && !closes &&
+        tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &page, false)) {
+        front_rest(world, id, front);
+        return;
+    }
+    if (f->connection != 0)
+        stream_send(world, id, f, &page);
+    else if (!tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &page, true))
+        tcp_close(world, f->socket, id);
+    front_drop(world, id, front);
+}
+
+/* HAProxy closes behind its own answers. */
+void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status)
+{
+    front_answer(world, id, front, status, true);
+}
+
+/* The client of a connection that was reused is not told: it has to ask again by itself, as with a
+ * server that closes an idle connection (HAProxy http_wait_for_response, abort_keep_alive). */
+void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused)
+{
+    const struct front *f = front_at(world, balancer_of(world, id), front);
+    if (balancer_of(world, id)->nginx.next != 0 && f->state == FRONT_ASKED) {
+        next_after_failure(world, id, front, FAILURE_CLOSED, reused);
+        return;
+    }
+    backend_failed(world, id, f->server);
+    if (reused && (f->flags & FRONT_BEGUN) == 0)
+        front_close(world, id, front);
+    else
+        front_fail(world, id, front, 502);
+}

@@ -1,0 +1,216 @@
+/*
+ * limit_req and limit_conn: who is refused, and who waits.
+ *
+ * limit_req is a leaky bucket in nginx's own whole numbers: thousandths of a request, and a clock
+ * of milliseconds (ngx_http_limit_req_module; TRUTH cures.nginx.limit_req).  A refused request adds
+ * nothing to it.  limit_conn is asked after it, so a request that waits is not under way yet.
+ */
+#include "sim/balance/balancer_state.h"
+
+#define PLACES_FIRST 16u
+
+struct limit_key {
+    uint64_t name;    /* 0: the place is free */
+    uint64_t excess;  /* thousandths of a request */
+    uint64_t last_ms; /* when the last one passed */
+    uint32_t under_way;
+    uint32_t seen; /* 1: limit_req has let one pass */
+};
+
+/* --- keys ------------------------------------------------------------------------------------- */
+
+/* With one more request at this moment. */
+static uint64_t excess_now(const struct world *world, const struct nginx *n,
+                           const struct limit_key *key)
+{
+    uint64_t rate = n->limit_req.rate, ms = world->now_ns / MS_NS - key->last_ms;
+    if (!key->seen || rate == 0 || ms > UINT64_MAX / rate)
+        return 0;
+    uint64_t leaked = rate * ms / 1000, excess = key->excess + ONE_REQUEST;
+    return excess > leaked ? excess - leaked : 0;
+}
+
+/* Else it is as good as one that never came. */
+static bool key_matters(const struct world *world, const struct nginx *n,
+                        const struct limit_key *key)
+{
+    return key->under_way != 0 || excess_now(world, n, key) != 0;
+}
+
+/* Its place, or the free one where it belongs. */
+static struct limit_key *key_place(const struct world *world, const struct nginx *n, uint64_t name)
+{
+    struct limit_key *keys = arena_at(&world->region, n->keys);
+    uint32_t i = (uint32_t)(name * UINT64_C(0x9e3779b97f4a7c15) >> 32) & (n->key_places - 1);
+    while (keys[i].name != 0 && keys[i].name != name)
+        i = (i + 1) & (n->key_places - 1);
+    return &keys[i];
+}
+
+static void keys_give(struct world *world, ref keys, uint32_t places)
+{
+    if (keys != 0)
+        arena_give(&world->region, keys, (uint64_t)places * sizeof(struct limit_key));
+}
+
+/* A new table with those that matter, a quarter full at most. */
+static bool keys_renew(struct world *world, struct nginx *n)
+{
+    const ref old = n->keys;
+    const uint32_t old_places = n->key_places;
+    const struct limit_key *keys = old != 0 ? arena_at(&world->region, old) : NULL;
+    uint32_t count = 0, places = PLACES_FIRST;
+    for (uint32_t i = 0; keys != NULL && i < old_places; i++)
+        count += key_matters(world, n, &keys[i]);
+    while (places < 4 * count)
+        places *= 2;
+    ref fresh = arena_take(&world->region, (uint64_t)places * sizeof *keys);
+    if (fresh == 0)
+        return false;
+    n->keys = fresh;
+    n->key_places = places;
+    n->key_count = count;
+    for (uint32_t i = 0; keys != NULL && i < old_places; i++)
+        if (key_matters(world, n, &keys[i]))
+            *key_place(world, n, keys[i].name) = keys[i];
+    keys_give(world, old, old_places);
+    return true;
+}
+
+static uint64_t key_name(const struct front *f)
+{
+    return (f->flags & FRONT_OWN_KEY) != 0 ? f->address + 2 : 1;
+}
+
+/* NULL: the region is full, and the world stops. */
+static struct limit_key *key_take(struct world *world, struct nginx *n, const struct front *f)
+{
+    if (2 * n->key_count >= n->key_places && !keys_renew(world, n))
+        return NULL;
+    struct limit_key *key = key_place(world, n, key_name(f));
+    n->key_count += key->name == 0;
+    key->name = key_name(f);
+    return key;
+}
+
+void limits_forget(struct world *world, uint32_t id)
+{
+    struct nginx *n = &balancer_of(world, id)->nginx;
+    keys_give(world, n->keys, n->key_places);
+    *n = (struct nginx){
+        .rate_limited = n->rate_limited, .delayed = n->delayed, .dropped = n->dropped};
+}
+
+/* --- the two limits --------------------------------------------------------------------------- */
+
+/* `after` NULL: the line has no excess. */
+static void limit_log(struct world *world, uint32_t id, const struct front *f, const char *what,
+                      uint64_t excess, const char *after)
+{
+    const char *zone = balancer_of(world, id)->nginx.limit_req.zone;
+    char words[160];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    text_add(&text, what);
+    if (after != NULL) {
+        text_add(&text, ", excess: ");
+        text_add_u64(&text, excess / ONE_REQUEST);
+        text_add_char(&text, '.');
+        text_add_padded(&text, excess % ONE_REQUEST, 3);
+        text_add(&text, after);
+    }
+    text_add(&text, " by zone \"");
+    text_add(&text, after != NULL && zone[0] != 0 ? zone : component_at(world, id)->name);
+    text_add(&text, "\", client: ");
+    text_add_ip(&text, (uint32_t)f->address);
+    component_log_often(world, id, words);
+}
+
+static void limit_requests(struct world *world, uint32_t id, struct front *f)
+{
+    struct nginx *n = &balancer_of(world, id)->nginx;
+    const struct limit_req *limit = &n->limit_req;
+    struct limit_key *key = limit->rate != 0 ? key_take(world, n, f) : NULL;
+    if (key == NULL)
+        return;
+    uint64_t excess = excess_now(world, n, key);
+    if (excess > limit->burst) {
+        n->rate_limited++;
+        f->refusal = (uint32_t)parameter_get(world, id, BALANCER_LIMIT_REQ_STATUS);
+        limit_log(world, id, f, "limiting requests", excess, "");
+        return;
+    }
+    key->excess = excess;
+    key->last_ms = world->now_ns / MS_NS;
+    key->seen = 1;
+    uint64_t wait_ms = excess > limit->delay ? (excess - limit->delay) * 1000 / limit->rate : 0;
+    if (wait_ms == 0)
+        return;
+    n->delayed++;
+    f->due_ns = world->now_ns + wait_ms * MS_NS;
+    limit_log(world, id, f, "delaying request", excess, ",");
+}
+
+/* limit_conn, and a connection of the worker's for the way to the server. */
+static void limit_connections(struct world *world, uint32_t id, struct front *f)
+{
+    struct nginx *n = &balancer_of(world, id)->nginx;
+    uint64_t most = parameter_get(world, id, BALANCER_LIMIT_CONN);
+    struct limit_key *key = most != 0 ? key_take(world, n, f) : NULL;
+    if (key != NULL && key->under_way >= most) {
+        n->rate_limited++;
+        f->refusal = (uint32_t)parameter_get(world, id, BALANCER_LIMIT_CONN_STATUS);
+        limit_log(world, id, f, "limiting connections", 0, NULL);
+        return;
+    }
+    if (key != NULL) {
+        key->under_way++;
+        f->flags = (uint16_t)(f->flags | FRONT_COUNTED);
+    }
+    if (!workers_make_room(world, id)) {
+        f->refusal = 500;
+        return;
+    }
+    n->upstreams++;
+    f->flags = (uint16_t)(f->flags | FRONT_UPSTREAM);
+}
+
+void limits_arrive(struct world *world, uint32_t id, uint32_t front)
+{
+    const struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    bool own = parameter_get(world, id, BALANCER_LIMIT_KEY) == BALANCER_BY_ADDRESS;
+    workers_idle(world, id, front, false);
+    f->flags = (uint16_t)((f->flags & ~FRONT_OWN_KEY) | (own ? FRONT_OWN_KEY : 0));
+    limit_requests(world, id, f);
+    if (f->refusal == 0 && f->due_ns == 0)
+        limit_connections(world, id, f);
+}
+
+bool limits_pass(struct world *world, uint32_t id, uint32_t front)
+{
+    struct front *f = front_at(world, balancer_of(world, id), front);
+    if (f->due_ns > world->now_ns) {
+        f->state = FRONT_DELAYED;
+        front_timer_start(world, id, front, f->due_ns - world->now_ns);
+        return false;
+    }
+    if (f->due_ns != 0)
+        limit_connections(world, id, f);
+    uint32_t status = f->refusal;
+    f->due_ns = 0;
+    f->refusal = 0;
+    if (status != 0) /* nginx closes behind a 500 of its own, and not behind a 503 or a 429 */
+        front_answer(world, id, front, status, status == 500 || (f->flags & FRONT_LAST) != 0);
+    return status == 0;
+}
+
+void limits_leave(struct world *world, uint32_t id, uint32_t front)
+{
+    struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    if ((f->flags & FRONT_COUNTED) != 0)
+        key_place(world, &b->nginx, key_name(f))->under_way--;
+    b->nginx.upstreams -= (f->flags & FRONT_UPSTREAM) != 0;
+    f->flags = (uint16_t)(f->flags & ~(FRONT_COUNTED | FRONT_UPSTREAM));
+}

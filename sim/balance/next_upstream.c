@@ -1,0 +1,130 @@
+/*
+ * proxy_next_upstream: when a request that failed goes to another server (TRUTH cures.nginx.*).
+ *
+ * No server is asked twice.  A POST that was sent goes nowhere else without non_idempotent: the
+ * server may have done it.  Errors and time-outs always count for max_fails; a status only when it
+ * is named, and 403 and 404 never.  The last server's answer is passed on as it is.
+ */
+#include "sim/balance/balancer_state.h"
+
+uint32_t next_retries(const struct world *world, uint32_t id)
+{
+    uint64_t tries = parameter_get(world, id, BALANCER_NEXT_TRIES);
+    uint64_t retries = parameter_get(world, id, BALANCER_RETRIES);
+    if (balancer_of(world, id)->nginx.next != 0 &&
+        !parameter_is_written(world, id, BALANCER_RETRIES))
+        retries = BACKENDS_MAX;
+    return (uint32_t)(tries != 0 && tries - 1 < retries ? tries - 1 : retries);
+}
+
+static void failure_log(struct world *world, uint32_t id, const struct front *f, const char *what)
+{
+    uint32_t server = balancer_of(world, id)->backends[f->server - 1].component;
+    char words[200];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    text_add(&text, what);
+    if (server != 0) {
+        text_add(&text, ", upstream: \"");
+        text_add(&text, component_at(world, server)->name);
+        text_add_char(&text, '"');
+    }
+    component_log_often(world, id, words);
+}
+
+void next_nobody(struct world *world, uint32_t id, uint32_t front)
+{
+    component_log_often(world, id, "no live upstreams while connecting to upstream");
+    front_at(world, balancer_of(world, id), front)->server = 0;
+    front_fail(world, id, front, 502);
+}
+
+static bool is_allowed(const struct balancer *b, const struct front *f, uint32_t why, bool sent)
+{
+    bool posts = f->request.type == HTTP_REQUEST &&
+                 ((f->request.flags & HTTP_FLAG_POST) != 0 || f->request.payload != 0);
+    uint32_t needed = why | (sent && posts ? NEXT_NON_IDEMPOTENT : 0);
+    return (b->nginx.next & needed) == needed && (f->flags & FRONT_BEGUN) == 0;
+}
+
+/* Its server has had its try; true: there is another try, and a server that has had none. */
+static bool try_spend(const struct world *world, uint32_t id, struct front *f)
+{
+    f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
+    if (f->tries == 0 || !backends_untried(world, id, f))
+        return false;
+    f->tries--;
+    return true;
+}
+
+static void go_on(struct world *world, uint32_t id, uint32_t front)
+{
+    struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    uint32_t server = backend_pick_untried(world, id, f);
+    front_timer_stop(world, f);
+    if (server == 0) {
+        next_nobody(world, id, front);
+        return;
+    }
+    b->retries++;
+    b->redispatched += server != f->server;
+    f->server = server;
+    backend_take(world, id, server);
+    front_connect(world, id, front);
+}
+
+void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum next_failure how,
+                        bool reused)
+{
+    static const char *const lines[] = {
+        [FAILURE_REFUSED] =
+            "connect() failed (111: Connection refused) while connecting to upstream",
+        [FAILURE_UNREACHED] =
+            "upstream timed out (110: Connection timed out) while connecting to upstream",
+        [FAILURE_SILENT] = "upstream timed out (110: Connection timed out) while reading response "
+                           "header from upstream",
+        [FAILURE_CLOSED] =
+            "upstream prematurely closed connection while reading response header from upstream",
+        [FAILURE_NO_PORT] =
+            "connect() failed (99: Cannot assign requested address) while connecting to upstream"};
+    const struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    bool late = how == FAILURE_UNREACHED || how == FAILURE_SILENT;
+    bool sent = how == FAILURE_SILENT || how == FAILURE_CLOSED;
+    bool allowed = is_allowed(b, f, late ? NEXT_TIMEOUT : NEXT_ERROR, sent);
+    if (allowed && reused) { /* an old connection says nothing of the server, and costs no try */
+        go_on(world, id, front);
+        return;
+    }
+    failure_log(world, id, f, lines[how]);
+    backend_failed(world, id, f->server);
+    if (allowed && try_spend(world, id, f))
+        go_on(world, id, front);
+    else
+        front_fail(world, id, front, late ? 504 : 502);
+}
+
+static uint32_t case_of(uint32_t status)
+{
+    static const uint16_t statuses[] = {500, 502, 503, 504, 403, 404, 429};
+    for (unsigned i = 0; i < sizeof statuses / sizeof *statuses; i++)
+        if (statuses[i] == status)
+            return (uint32_t)NEXT_HTTP_500 << i;
+    return 0;
+}
+
+bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_t status)
+{
+    const struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    uint32_t why = case_of(status), back = f->back;
+    if (why == 0 || !is_allowed(b, f, why, true) || !try_spend(world, id, f))
+        return false;
+    if (status != 403 && status != 404)
+        backend_failed(world, id, f->server);
+    f->back = 0;
+    back_drop(world, id, back, false);
+    go_on(world, id, front);
+    return true;
+}

@@ -1,0 +1,145 @@
+/* The words of limit_req= and proxy_next_upstream=, as nginx.conf has them. */
+#include <string.h>
+
+#include "sim/balance/balancer_state.h"
+
+#define COUNT_MOST 1000000u
+#define BETWEEN    " ,"
+
+struct word {
+    const char *at;
+    size_t bytes;
+};
+
+static bool word_next(const char **words, struct word *word)
+{
+    word->at = *words + strspn(*words, BETWEEN);
+    word->bytes = strcspn(word->at, BETWEEN);
+    *words = word->at + word->bytes;
+    return word->bytes != 0;
+}
+
+static bool word_is(struct word word, const char *other)
+{
+    return strlen(other) == word.bytes && memcmp(word.at, other, word.bytes) == 0;
+}
+
+static bool word_skip(struct word *word, const char *head)
+{
+    size_t bytes = strlen(head);
+    if (word->bytes < bytes || memcmp(word->at, head, bytes) != 0)
+        return false;
+    *word = (struct word){word->at + bytes, word->bytes - bytes};
+    return true;
+}
+
+/* Takes the digits that it begins with. */
+static bool word_requests(struct word *word, uint64_t *thousandths)
+{
+    uint64_t count = 0;
+    size_t i = 0;
+    for (; i < word->bytes && word->at[i] >= '0' && word->at[i] <= '9' && count <= COUNT_MOST; i++)
+        count = count * 10 + (uint64_t)(word->at[i] - '0');
+    *word = (struct word){word->at + i, word->bytes - i};
+    *thousandths = count * ONE_REQUEST;
+    return i != 0 && count <= COUNT_MOST;
+}
+
+static bool limit_word(struct word word, struct limit_req *limit)
+{
+    if (word_is(word, "nodelay")) {
+        limit->delay = UINT64_MAX;
+        return true;
+    }
+    if (word_skip(&word, "burst="))
+        return word_requests(&word, &limit->burst) && word.bytes == 0;
+    if (word_skip(&word, "delay="))
+        return word_requests(&word, &limit->delay) && word.bytes == 0;
+    if (word_skip(&word, "zone=")) {
+        struct text zone = TEXT(limit->zone);
+        text_clear(&zone);
+        text_add_bytes(&zone, word.at, word.bytes);
+        return word.bytes != 0;
+    }
+    if (!word_skip(&word, "rate=") || !word_requests(&word, &limit->rate))
+        return false;
+    if (word_is(word, "r/m"))
+        limit->rate /= 60;
+    return word.bytes == 0 || word_is(word, "r/s") || word_is(word, "r/m");
+}
+
+bool limit_req_parse(const char *words, struct limit_req *limit)
+{
+    struct word word;
+    *limit = (struct limit_req){0};
+    if (words[0] == 0 || strcmp(words, "no") == 0 || strcmp(words, "off") == 0)
+        return true;
+    while (word_next(&words, &word))
+        if (!limit_word(word, limit))
+            return false;
+    return limit->rate != 0;
+}
+
+bool next_upstream_parse(const char *words, uint32_t *cases)
+{
+    static const struct {
+        const char *word;
+        uint32_t bit;
+    } known[] = {{"error", NEXT_ERROR},
+                 {"timeout", NEXT_TIMEOUT},
+                 {"http_500", NEXT_HTTP_500},
+                 {"http_502", NEXT_HTTP_502},
+                 {"http_503", NEXT_HTTP_503},
+                 {"http_504", NEXT_HTTP_504},
+                 {"http_403", NEXT_HTTP_403},
+                 {"http_404", NEXT_HTTP_404},
+                 {"http_429", NEXT_HTTP_429},
+                 {"non_idempotent", NEXT_NON_IDEMPOTENT},
+                 {"invalid_header", 0}, /* no server here sends one */
+                 {"off", 0}};
+    const size_t count = sizeof known / sizeof *known;
+    struct word word;
+    bool off = false;
+    *cases = 0;
+    while (word_next(&words, &word)) {
+        size_t i = 0;
+        while (i < count && !word_is(word, known[i].word))
+            i++;
+        if (i == count)
+            return false;
+        off = off || word_is(word, "off");
+        *cases = NEXT_SAID | (off ? 0 : *cases | known[i].bit);
+    }
+    return true;
+}
+
+bool nginx_check(const struct world *world, const uint64_t *values, struct error *error)
+{
+    const char *limit_words = string_at(world, (ref)values[BALANCER_LIMIT_REQ]);
+    const char *next_words = string_at(world, (ref)values[BALANCER_NEXT_UPSTREAM]);
+    struct limit_req limit;
+    uint32_t cases;
+    if (!limit_req_parse(limit_words, &limit))
+        return error_set(error, ERROR_BAD_VALUE, BALANCER_LIMIT_REQ, limit_words,
+                         "limit of requests", "limit_req=\"rate=10r/s burst=20 nodelay\"", NULL);
+    if (!next_upstream_parse(next_words, &cases))
+        return error_set(error, ERROR_BAD_VALUE, BALANCER_NEXT_UPSTREAM, next_words,
+                         "cases of proxy_next_upstream", "\"error timeout http_500\"", NULL);
+    return true;
+}
+
+void nginx_read(struct world *world, uint32_t id)
+{
+    struct balancer *b = balancer_of(world, id);
+    struct nginx *n = &b->nginx;
+    uint64_t each = parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), before = n->room;
+    limit_req_parse(parameter_text(world, id, BALANCER_LIMIT_REQ), &n->limit_req);
+    next_upstream_parse(parameter_text(world, id, BALANCER_NEXT_UPSTREAM), &n->next);
+    n->room = each == UINT64_MAX ? 0 : each * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    n->limits =
+        n->limit_req.rate != 0 || n->room != 0 || parameter_get(world, id, BALANCER_LIMIT_CONN);
+    for (uint32_t i = 1; before == 0 && n->room != 0 && i <= b->fronts.used; i++)
+        if (front_at(world, b, i)->state == FRONT_IDLE &&
+            (front_at(world, b, i)->flags & FRONT_STREAMS) == 0)
+            workers_idle(world, id, i, true);
+}

@@ -1,0 +1,75 @@
+/*
+ * worker_connections: a client's connection takes one, and its request one more for the server.
+ *
+ * When no more than a sixteenth are free, nginx closes connections without a request, also those
+ * whose first one it has not read yet (ngx_drain_connections; TRUTH
+ * cures.nginx.worker_connections). All workers share one count here.  Idle connections to servers
+ * do not count: without `keepalive` nginx has none.
+ */
+#include "sim/balance/balancer_state.h"
+
+#define WORKERS_OWN  2u /* the listening socket, and the channel to the master */
+#define SCARCE_SHARE 16u
+#define CLOSED_SHARE 8u
+#define CLOSED_MOST  32u
+
+void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle)
+{
+    struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    bool listed = (f->flags & FRONT_REUSABLE) != 0;
+    if (listed == idle || (idle && (b->nginx.room == 0 || balancer_is_tcp(world, id))))
+        return;
+    struct row_links links = ROW_LINKS(struct front, idle, front_at(world, b, 1));
+    f->flags = (uint16_t)(f->flags ^ FRONT_REUSABLE);
+    if (idle) {
+        row_list_put_last(links, &b->nginx.idle, front);
+        b->nginx.idle_count++;
+    } else {
+        row_list_take_out(links, &b->nginx.idle, front);
+        b->nginx.idle_count--;
+    }
+}
+
+struct balancer_workers balancer_workers_of(const struct world *world, uint32_t id)
+{
+    const struct balancer *b = balancer_of(world, id);
+    uint64_t own = WORKERS_OWN * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    uint64_t used = own + b->connections + b->nginx.upstreams, room = b->nginx.room;
+    return (struct balancer_workers){used, room, used + room / SCARCE_SHARE >= room};
+}
+
+static void not_enough(struct world *world, uint32_t id, const char *more)
+{
+    char words[96];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    text_add_u64(&text, parameter_get(world, id, BALANCER_WORKER_CONNECTIONS));
+    text_add(&text, " worker_connections are not enough");
+    text_add(&text, more);
+    component_log_often(world, id, words);
+    balancer_of(world, id)->nginx.dropped++;
+}
+
+static void idle_close(struct world *world, uint32_t id)
+{
+    const struct balancer *b = balancer_of(world, id);
+    uint32_t count = b->nginx.idle_count / CLOSED_SHARE;
+    count = count == 0 ? 1 : count < CLOSED_MOST ? count : CLOSED_MOST;
+    for (; count > 0 && b->nginx.idle.first != 0; count--) {
+        not_enough(world, id, ", reusing connections");
+        front_close(world, id, b->nginx.idle.first);
+    }
+}
+
+bool workers_make_room(struct world *world, uint32_t id)
+{
+    if (balancer_of(world, id)->nginx.room == 0)
+        return true;
+    if (balancer_workers_of(world, id).scarce)
+        idle_close(world, id);
+    struct balancer_workers workers = balancer_workers_of(world, id);
+    if (workers.used >= workers.limit)
+        not_enough(world, id, "");
+    return workers.used < workers.limit;
+}
