@@ -2,6 +2,7 @@
  * sim/server/walls.c. */
 #include "sim/walls.h"
 
+#include "sim/balance/balancer.h"
 #include "sim/machine/cpu_use.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp_inside.h"
@@ -144,6 +145,20 @@ static void ports_take(struct list *list)
                                   .limit = all});
 }
 
+static void workers_take(struct list *list)
+{
+    static const char *const words[] = {"connections of both sides (worker_connections)",
+                                        "양쪽 연결 수(worker_connections)"};
+    struct balancer_workers workers = balancer_workers_of(list->world, list->id);
+    if (workers.limit != 0)
+        add(list, (struct wall_sight){.words = words,
+                                      .setting = "worker_connections",
+                                      .used = workers.used,
+                                      .limit = workers.limit,
+                                      .refused = number_of(list, "dropped")})
+            ->full = workers.scarce;
+}
+
 static void accept_queue_take(struct list *list)
 {
     static const char *const words[] = {"accept queue", "accept 큐"};
@@ -227,6 +242,8 @@ unsigned walls_of_part(const struct world *world, uint32_t id,
     table_take(&list);
     if (is_database(kind))
         locks_take(&list);
+    if (kind == KIND_BALANCER)
+        workers_take(&list);
     if (kind == KIND_BALANCER || kind == KIND_CLIENT)
         ports_take(&list);
     if (kind == KIND_SERVER) {
@@ -332,6 +349,7 @@ static const char *const given_away[] = {"connections",
                                          "cl_waiting",
                                          "ready",
                                          "free_ports",
+                                         "dropped",
                                          "rejected_connections",
                                          NULL};
 

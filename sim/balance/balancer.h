@@ -66,6 +66,9 @@ struct balancer_workers {
 };
 struct balancer_workers balancer_workers_of(const struct world *world, uint32_t id);
 
+/* It is a metric of a balancer, about limits of which none is set: no monitor scrapes it. */
+bool balancer_metric_is_off(const struct world *world, uint32_t id, const struct metric *row);
+
 extern const struct kind balancer_kind;
 
 #endif

@@ -253,3 +253,9 @@ const struct metric balancer_metrics[] = {
 _Static_assert(sizeof balancer_metrics / sizeof balancer_metrics[0] ==
                    BALANCER_METRICS + RESTART_METRICS,
                "as many as the header says");
+
+bool balancer_metric_is_off(const struct world *world, uint32_t id, const struct metric *row)
+{
+    return component_at(world, id)->kind == KIND_BALANCER && row->read == NULL &&
+           row->offset >= offsetof(struct balancer, nginx) && !balancer_of(world, id)->nginx.limits;
+}

@@ -82,8 +82,8 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
             "connect() failed (111: Connection refused) while connecting to upstream",
         [FAILURE_UNREACHED] =
             "upstream timed out (110: Connection timed out) while connecting to upstream",
-        [FAILURE_SILENT] = "upstream timed out (110: Connection timed out) while reading response "
-                           "header from upstream",
+        [FAILURE_SILENT] = ("upstream timed out (110: Connection timed out) while reading response "
+                            "header from upstream"),
         [FAILURE_CLOSED] =
             "upstream prematurely closed connection while reading response header from upstream",
         [FAILURE_NO_PORT] =

@@ -5,6 +5,7 @@
  * shares the fate of the process that it stands beside: killed, nobody listens; paused, nobody
  * answers.
  */
+#include "sim/balance/balancer.h"
 #include "sim/engine/counted.h"
 #include "sim/monitor/monitor_state.h"
 #include "sim/net/http.h"
@@ -77,6 +78,8 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     if (kind == &server_kind && server_keeps_quiet(world, part, row))
         return 0;
     if (is_of_no_pool(world, part, row) || !metric_read(world, part, metric, &value))
+        return 0;
+    if (balancer_metric_is_off(world, part, row))
         return 0;
     /* Who starts it again counts that, not the process; without such a one nobody does. */
     bool is_of_restarts = row->read == restart_read_count || row->read == restart_read_wait;

@@ -31,6 +31,8 @@ static void request_spell(struct spelling *to, const struct message *message, co
     const char *version = http_version_of(message) == HTTP_1_0 ? "1.0" : "1.1";
     if ((message->flags & HTTP_FLAG_HEALTH) != 0)
         wire = "GET /health";
+    if ((message->flags & HTTP_FLAG_POST) != 0)
+        wire = "POST /small";
     const char *connection = connection_words(message);
     size_t least = strlen(wire) + strlen(" HTTP/1.1\r\nHost: x\r\n\r\n") + strlen(connection);
     if (http_version_of(message) == HTTP_2)

@@ -18,6 +18,7 @@ static bool http_check(const uint64_t *values, struct error *error)
     } rows[] = {{CLIENT_HTTP, HTTP_1_1},
                 {CLIENT_CONNECTION_HEADER, HTTP_NO_HEADER},
                 {CLIENT_TLS, TLS_NO},
+                {CLIENT_METHOD, 0},
                 {CLIENT_CLOSE, CLIENT_CLOSES}};
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (values[CLIENT_OP] != CLIENT_OP_HTTP && values[rows[i].parameter] != rows[i].plain)

@@ -202,6 +202,10 @@ const struct parameter client_parameters[] = {
     [CLIENT_SCRAPE] = {"scrape", UNIT_BOOLEAN, 0, 0, "yes", NULL, true,
                        "a monitor may ask it for its metrics; no: the phones of customers",
                        "monitor가 지표를 가져갈 수 있습니다; 고객의 휴대폰이라면 no"},
+    [CLIENT_METHOD] = {"method", UNIT_CHOICE, 0, 0, "GET", "GET|POST", true,
+                       "op=http: proxy_next_upstream of a balancer sends no POST a second time",
+                       "op=http일 때, 로드 밸런서의 proxy_next_upstream은 POST를 다시 보내지 "
+                       "않습니다"},
     [CLIENT_PEOPLE] =
         {"people", UNIT_COUNT, 1, 1000000, "no", "no=0", true,
          "op=http, ws, location: it stands for so many people, each with an address, ports, "

@@ -104,6 +104,10 @@ static struct message http_request(const struct world *world, uint32_t id, struc
                                    .tag = tag}};
     if (browser->login != 0)
         ask.bytes += HTTP_SESSION_BYTES;
+    if (parameter_get(world, id, CLIENT_METHOD) != 0) {
+        ask.flags |= HTTP_FLAG_POST;
+        ask.bytes++; /* its name is a letter longer */
+    }
     http_set_cookie(&ask, browser->cookie);
     return ask;
 }
