@@ -58,9 +58,12 @@ static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metr
     return BUCKETS;
 }
 
-/* An app without a database has no pool that it could tell of. */
+/* An app without a database has no pool that it could tell of; the same goes for cures. */
 static bool is_of_no_pool(const struct world *world, uint32_t part, const struct metric *row)
 {
+    if (row->read == cure_read_state || row->read == cure_read_open_time ||
+        (row->read == NULL && row->offset < sizeof(struct cures) && pools_are_in(world, part)))
+        return !cures_are_on(world, part);
     return row->read == NULL && row->offset < sizeof(struct pools) && pools_are_in(world, part) &&
            pools_of(world, part)->named == 0;
 }

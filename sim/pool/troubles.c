@@ -215,13 +215,17 @@ void pools_report_errors(const struct world *world, uint32_t id, struct text *te
         if (!pools_are_in(world, part))
             continue;
         const struct vector *errors = &pools_of(world, part)->errors;
-        bool named = false;
+        struct text heading = TEXT((char[NAME_BYTES + 1]){0});
+        text_add(&heading, component_at(world, part)->name);
+        text_add_char(&heading, '\n');
+        const char *only = id != 0 && id != part ? component_at(world, id)->name : NULL;
+        bool named = cures_add_errors(text, world, part, only, heading.at);
+        any = any || named;
         for (uint32_t i = 0; i < errors->count; i++) {
             const struct exception *e = vector_at(&world->region, errors, i);
             if (id != 0 && id != part && id != e->to)
                 continue;
-            text_add(text, named ? "" : component_at(world, part)->name);
-            text_add(text, named ? "" : "\n");
+            text_add(text, named ? "" : heading.at);
             any = named = true;
             row_add(text, world, e);
         }

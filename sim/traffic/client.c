@@ -70,6 +70,7 @@ static void client_init(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     const char *name = component_at(world, id)->name;
     pools_init(world, id, CLIENT_POOL, CLIENT_CONNECT_TIMEOUT, CLIENT_EVENT_POOL);
+    cures_init(world, id, CLIENT_CURE, CLIENT_RETRY, CLIENT_EVENT_CURE);
     c->arrivals = stream_of(world->seed, name, "arrivals");
     c->keys = stream_of(world->seed, name, "keys");
     c->jitter = stream_of(world->seed, name, "jitter");
@@ -83,6 +84,7 @@ static void client_init(struct world *world, uint32_t id)
 static void client_begin(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
+    cures_start(world, id);
     c->nowhere = client_has_nowhere(world, id);
     if (c->nowhere != 0) { /* it has not run yet: client_check lets nobody take `to` away */
         client_resolve_connections(world, id);
@@ -114,6 +116,7 @@ static void client_gone(struct world *world, uint32_t id)
     crowd_end(world, id);
     produce_forget(world, id);
     request_end_all(world, id);
+    cures_gone(world, id);
     pool_forget(world, id);
     people_forget(world, id);
     pools_gone(world, id);
@@ -201,6 +204,9 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
     case CLIENT_EVENT_POOL:
         pools_event(world, id, event);
         break;
+    case CLIENT_EVENT_CURE:
+        cures_event(world, id, event);
+        break;
     case CLIENT_EVENT_MEMBER:
         crowd_member(world, id, event->payload.u32[0]);
         break;
@@ -252,6 +258,7 @@ static void client_turn(struct world *world, uint32_t id)
 static void client_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct client *c = client_of(world, id);
+    cures_changed(world, id, parameter);
     if (parameter == CLIENT_TO || parameter == CLIENT_VIA)
         ledger_left(world, id);
     if (c->state != CLIENT_DOWN && client_turns(world, id)) {
@@ -349,7 +356,21 @@ static const struct map_rows *client_on_map(struct world *world, uint32_t id)
         {"{connections connection|connections}", "연결 {connections}개"},
         {"errors", "오류"},
         {"{connect_failures}", "{connect_failures}"}};
+    static const struct map_rows open = {{"breaker open", "브레이커 열림"},
+                                         {"errors", "오류"},
+                                         {"{refused+timed_out}", "{refused+timed_out}"}};
+    static const struct map_rows half_open = {{"half-open", "half-open"},
+                                              {"errors", "오류"},
+                                              {"{refused+timed_out}", "{refused+timed_out}"}};
+    enum breaker_state breaker = cures_breaker_state(world, id);
+    if (breaker != BREAKER_CLOSED)
+        return breaker == BREAKER_OPEN ? &open : &half_open;
     return client_wants_crowd(world, id) ? &crowd : &requests;
+}
+
+static const char *client_metric_named(unsigned metric)
+{
+    return client_metrics[metric].read == cure_read_state ? BREAKER_STATES : NULL;
 }
 
 /* Of connections that stay nothing is acked: then the next rows stand for them. */
@@ -371,6 +392,7 @@ static void client_removed(struct world *world, uint32_t id)
     histogram_release(&world->region, &c->crowd.connect_times);
     deliveries_forget(world, id);
     recent_release(world, &c->recent);
+    cures_removed(world, id);
     pools_removed(world, id);
 }
 
@@ -415,6 +437,7 @@ const struct kind client_kind = {
     .presets = client_presets,
     .parameters = client_parameters,
     .metrics = client_metrics,
+    .metric_named = client_metric_named,
     .check = client_check,
     .init = client_init,
     .signal = client_signal,

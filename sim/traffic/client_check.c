@@ -27,6 +27,24 @@ static bool http_check(const uint64_t *values, struct error *error)
     return true;
 }
 
+/* Connections that stay are retried, but are no calls. */
+static bool cure_check(const struct world *world, const uint64_t *values, struct error *error)
+{
+    static const struct {
+        enum cure_parameter parameter;
+        uint64_t off;
+    } rows[] = {
+        {CURE_BREAKER, 0}, {CURE_RATE_LIMIT, 0}, {CURE_BULKHEAD, 0}, {CURE_BUDGET, UINT64_MAX}};
+    bool stays = values[CLIENT_OP] == CLIENT_OP_WS || values[CLIENT_OP] == CLIENT_OP_LOCATION;
+    for (unsigned i = 0; stays && i < sizeof rows / sizeof rows[0]; i++) {
+        unsigned row = CLIENT_CURE + (unsigned)rows[i].parameter;
+        if (values[row] != rows[i].off)
+            return error_set(error, ERROR_CURE_NO_CALLS, (uint16_t)row, client_parameters[row].name,
+                             NULL, NULL, NULL);
+    }
+    return cures_check(world, values, CLIENT_CURE, error);
+}
+
 /* Looked at when it changes. */
 static bool via_check(struct world *world, uint32_t id, const char *via, struct error *error)
 {
@@ -85,8 +103,8 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
     const char *name = string_at(world, (ref)values[CLIENT_TO]);
     const char *via = string_at(world, (ref)values[CLIENT_VIA]);
     bool asks = via[0] != 0 && client_can_ask(values[CLIENT_OP]);
-    if (!query_check(world, id, values, error) || !seat_check(world, id, values, error) ||
-        (asks && !via_check(world, id, via, error)))
+    if (!cure_check(world, values, error) || !query_check(world, id, values, error) ||
+        !seat_check(world, id, values, error) || (asks && !via_check(world, id, via, error)))
         return false;
     if (name[0] == 0 && asks)
         return true;

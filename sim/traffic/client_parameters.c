@@ -1,6 +1,7 @@
 /* The parameters of the kind `client`. */
 #include "sim/traffic/client.h"
 
+#include "sim/cure/cure_rows.h"
 #include "sim/pool/pool_rows.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
@@ -213,6 +214,7 @@ const struct parameter client_parameters[] = {
          "op=http, ws, location일 때 이만큼의 사람을 대신합니다; 사람마다 주소, 포트, 연결, "
          "로그인이 따로 있고, connections=auto는 한 사람에 하나입니다"},
     POOL_PARAMETER_ROWS(CLIENT_POOL),
+    CURE_PARAMETER_ROWS(CLIENT_CURE),
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
 _Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==

@@ -1,6 +1,7 @@
 /* The metrics of the kind `client`. */
 #include "sim/traffic/client.h"
 
+#include "sim/cure/cure_rows.h"
 #include "sim/net/deliveries.h"
 #include "sim/ledger/ledger.h"
 #include "sim/pool/pool_rows.h"
@@ -378,6 +379,7 @@ const struct metric client_metrics[] = {
      "moves that a phone jumped over and never shows (op=location)",
      "건너뛰어서 끝내 화면에 보이지 않은 움직임 (op=location)"},
     POOL_METRIC_ROWS,
+    CURE_METRIC_ROWS,
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof client_metrics / sizeof client_metrics[0] == CLIENT_METRICS + RESTART_METRICS,

@@ -143,11 +143,12 @@ static void member_retry(struct world *world, uint32_t id, uint32_t number)
         return;
     }
     uint64_t tries = m->tries == 0 ? 1 : m->tries; /* lost while it was open: the first retry */
-    m->state = tries > parameter_get(world, id, CLIENT_RETRY) ? MEMBER_GONE : MEMBER_RETRYING;
+    m->state = tries > cures_of(world, id)->rules.retries ? MEMBER_GONE : MEMBER_RETRYING;
     if (m->state == MEMBER_GONE)
         return;
     c->retries++;
-    member_wait(world, id, number, request_retry_delay(world, id, tries));
+    member_wait(world, id, number,
+                cure_retry_delay(world, id, &client_of(world, id)->jitter, tries));
 }
 
 void member_lost(struct world *world, uint32_t id, uint32_t number)
@@ -351,7 +352,7 @@ void crowd_changed(struct world *world, uint32_t id, unsigned parameter)
         seats_anew(world, 0);
     } else if (parameter == CLIENT_JOIN) {
         seats_anew(world, id);
-    } else if (parameter == CLIENT_RETRY) {
+    } else if (parameter == CLIENT_RETRY || parameter == CLIENT_CURE + CURE_ATTEMPTS) {
         crowd_retry_changed(world, id);
     } else if (parameter == CLIENT_SEND) {
         chat_rate_changed(world, id);

@@ -218,14 +218,11 @@ static void target_settle(struct world *world, uint32_t id, uint32_t i)
         pool_open(world, id, i);
 }
 
-void pool_settle(struct world *world, uint32_t id)
+static void pool_hand_out(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
-    if (c->state != CLIENT_RUNNING)
-        return;
     if (client_produces(world, id) || client_queries(world, id)) {
         (client_queries(world, id) ? query_settle : produce_settle)(world, id);
-        request_arm(world, id);
         return;
     }
     if (c->by_slots && c->first.waiting.first != 0)
@@ -234,6 +231,18 @@ void pool_settle(struct world *world, uint32_t id)
         target_settle(world, id, i);
     while (c->people.stirred.first != 0)
         target_settle(world, id, people_next_stirred(world, c));
+}
+
+void pool_settle(struct world *world, uint32_t id)
+{
+    const struct client *c = client_of(world, id);
+    if (c->state != CLIENT_RUNNING)
+        return;
+    do {
+        if (c->pools.cures.ready.first != 0)
+            request_take_turns(world, id);
+        pool_hand_out(world, id);
+    } while (c->pools.cures.ready.first != 0);
     request_arm(world, id);
 }
 

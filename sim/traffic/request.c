@@ -87,15 +87,12 @@ void request_wait(struct world *world, uint32_t id, uint32_t request, uint32_t t
     people_stir(world, client_of(world, id), target);
 }
 
-static void request_try(struct world *world, uint32_t id, uint32_t request)
+static inline void request_send(struct world *world, uint32_t id, uint32_t request)
 {
     struct client *c = client_of(world, id);
     struct request *r = request_at(world, request);
-    r->tries++;
-    r->attempt_ns = world->now_ns;
     r->state = REQUEST_WAITING;
     r->moved = 0;
-    row_list_put_last(list_links(world), &c->open, request);
     if (client_produces(world, id)) {
         produce_take(world, id, request);
         return;
@@ -104,6 +101,30 @@ static void request_try(struct world *world, uint32_t id, uint32_t request)
         request_wait(world, id, request, r->person);
     else
         request_wait(world, id, request, c->by_slots != 0 ? nodes_target(world, id, r->key) : 0);
+}
+
+static void request_hold(struct world *world, uint32_t id, uint32_t request)
+{
+    request_at(world, request)->state = REQUEST_HELD;
+    row_list_put_last(list_links(world), &client_of(world, id)->delayed, request);
+}
+
+static void request_try(struct world *world, uint32_t id, uint32_t request)
+{
+    struct client *c = client_of(world, id);
+    struct request *r = request_at(world, request);
+    if (c->pools.cures.on != 0) {
+        const char *to = parameter_text(world, id, CLIENT_TO);
+        uint32_t gate = cure_gate(world, id, to[0] != 0 ? to : client_via(world, id));
+        r->call = cure_call(world, id, gate, request, r->tries);
+        request_hold(world, id, request);
+        return;
+    }
+    c->pools.cures.attempts++;
+    r->tries++;
+    r->attempt_ns = world->now_ns;
+    row_list_put_last(list_links(world), &c->open, request);
+    request_send(world, id, request);
 }
 
 void request_due(struct world *world, uint32_t id, bool user)
@@ -159,6 +180,16 @@ void request_think(struct world *world, uint32_t id, uint32_t users, uint64_t de
     request_delay(world, id, request, REQUEST_THINKING, delay_ns);
 }
 
+static void request_count_retry(struct world *world, uint32_t id, const struct request *r,
+                                uint32_t attempt)
+{
+    client_of(world, id)->retries++;
+    if (r->write != 0)
+        trace(world, id, TRACE_WRITE_RETRIED, r->write, attempt);
+    else if (r->type == HTTP_REQUEST)
+        trace(world, id, TRACE_REQUEST_RETRIED, r->key, attempt);
+}
+
 static void request_end_delay(struct world *world, uint32_t id, uint32_t request)
 {
     struct client *c = client_of(world, id);
@@ -170,11 +201,8 @@ static void request_end_delay(struct world *world, uint32_t id, uint32_t request
         arrival_users_due(world, id, users);
         return;
     }
-    c->retries++;
-    if (r->write != 0)
-        trace(world, id, TRACE_WRITE_RETRIED, r->write, r->tries + 1);
-    else if (r->type == HTTP_REQUEST)
-        trace(world, id, TRACE_REQUEST_RETRIED, r->key, r->tries + 1);
+    if (!cures_are_on(world, id))
+        request_count_retry(world, id, r, r->tries + 1);
     request_try(world, id, request);
 }
 
@@ -191,7 +219,7 @@ void request_thaw(struct world *world, uint32_t id)
     uint32_t last = c->delayed.last; /* what is delayed anew comes after it */
     for (uint32_t i = c->delayed.first; i != 0;) {
         uint32_t next = i == last ? 0 : request_at(world, i)->after;
-        if (request_at(world, i)->event == 0)
+        if (request_at(world, i)->event == 0 && request_at(world, i)->state != REQUEST_HELD)
             request_end_delay(world, id, i);
         i = next;
     }
@@ -206,6 +234,10 @@ static void request_end(struct world *world, uint32_t id, uint32_t request,
     struct request *r = request_at(world, request);
     uint64_t write = r->write;
     c->in_flight--;
+    if (r->call != 0 && how == REQUEST_ACKED)
+        cure_answered(world, id, r->call, 0);
+    else if (r->call != 0)
+        cure_drop(world, id, r->call);
     if (c->people.count != 0 && r->person != 0)
         people_rest(world, id, r->person);
     dark_ended(world, id, r->due_ns, how == REQUEST_ACKED);
@@ -249,33 +281,64 @@ uint32_t request_ack(struct world *world, uint32_t id, uint32_t request, uint32_
     return user;
 }
 
-/* Full jitter: anything from nothing up to the delay; a share: up to so much less or more. */
-static uint64_t delay_jittered(struct world *world, uint32_t id, uint64_t delay_ns)
+/* --- with the cures around it ------------------------------------------------------------ */
+
+/* Of a write that timed out nobody knows, whatever the budget says. */
+static uint32_t cured_fails(struct world *world, uint32_t id, uint32_t request,
+                            enum request_outcome how)
 {
-    struct stream *jitter = &client_of(world, id)->jitter;
-    uint64_t share = parameter_get(world, id, CLIENT_JITTER);
-    if (share == 0)
-        return delay_ns;
-    if (share == CLIENT_JITTER_FULL)
-        return stream_below(jitter, delay_ns + 1);
-    const uint64_t whole = 100 * PERCENT_ONE;
-    uint64_t most_ns = delay_ns / whole * share + delay_ns % whole * share / whole;
-    return delay_ns - most_ns + stream_below(jitter, 2 * most_ns + 1);
+    struct request *r = request_at(world, request);
+    uint32_t user = r->user;
+    enum cure_end end = cure_answered(world, id, r->call, how);
+    if (end == CURE_RETRIED) {
+        request_hold(world, id, request);
+        if (r->write != 0)
+            trace(world, id, TRACE_ATTEMPT_ENDED, r->write,
+                  trace_attempt(r->tries, (enum refusal)how));
+        return 0;
+    }
+    r->call = 0;
+    request_end(world, id, request,
+                end == CURE_WITHHELD && r->write == 0 ? (enum request_outcome)REFUSED_BUDGET : how);
+    return user;
 }
 
-/* delay, 2 delay, 4 delay ... up to the largest. */
-uint64_t request_retry_delay(struct world *world, uint32_t id, uint64_t tries)
+static void take_turn(struct world *world, uint32_t id, const struct cure_turn *turn)
 {
-    uint64_t delay_ns = parameter_get(world, id, CLIENT_RETRY_DELAY);
-    uint64_t most_ns = parameter_get(world, id, CLIENT_RETRY_DELAY_MAX);
-    if (parameter_get(world, id, CLIENT_BACKOFF) == CLIENT_BACKOFF_EXPONENTIAL) {
-        for (uint64_t i = 1; i < tries && delay_ns != 0 && delay_ns < most_ns; i++)
-            delay_ns *= 2;
-        if (delay_ns > most_ns)
-            delay_ns = most_ns;
+    struct client *c = client_of(world, id);
+    uint32_t request = (uint32_t)turn->caller;
+    struct request *r = request_at(world, request);
+    uint32_t users = r->user;
+    r->tries = turn->tries;
+    if (turn->step == CURE_SEND) {
+        if (r->tries > 1)
+            request_count_retry(world, id, r, r->tries);
+        request_send(world, id, request);
+        return;
     }
-    return delay_jittered(world, id, delay_ns);
+    row_list_take_out(list_links(world), r->state == REQUEST_HELD ? &c->delayed : &c->open,
+                      request);
+    if (turn->step == CURE_TIMED) {
+        r->state = REQUEST_GATED;
+        r->attempt_ns = world->now_ns;
+        row_list_put_last(list_links(world), &c->open, request);
+    } else if (turn->step == CURE_AGAIN) {
+        request_hold(world, id, request);
+    } else {
+        r->call = 0;
+        request_end(world, id, request, (enum request_outcome)turn->why);
+        if (users != 0)
+            request_think(world, id, users, THROW_NS + parameter_get(world, id, CLIENT_THINK));
+    }
 }
+
+void request_take_turns(struct world *world, uint32_t id)
+{
+    for (struct cure_turn turn; cure_next(world, id, &turn);)
+        take_turn(world, id, &turn);
+}
+
+/* --- failures ---------------------------------------------------------------------------- */
 
 /* A retry comes after its delay, but not before `least_ns`. */
 static uint32_t fails(struct world *world, uint32_t id, uint32_t request, enum request_outcome how,
@@ -286,11 +349,13 @@ static uint32_t fails(struct world *world, uint32_t id, uint32_t request, enum r
     uint32_t user = r->user;
     row_list_take_out(list_links(world), &c->open, request);
     r->place = 0;
-    if (r->tries <= parameter_get(world, id, CLIENT_RETRY)) {
+    if (r->call != 0)
+        return cured_fails(world, id, request, how);
+    if (r->tries <= c->pools.cures.rules.retries) {
         if (r->write != 0)
             trace(world, id, TRACE_ATTEMPT_ENDED, r->write,
                   trace_attempt(r->tries, (enum refusal)how));
-        uint64_t delay_ns = request_retry_delay(world, id, r->tries);
+        uint64_t delay_ns = cure_retry_delay(world, id, &c->jitter, r->tries);
         request_delay(world, id, request, REQUEST_RETRYING,
                       delay_ns > least_ns ? delay_ns : least_ns);
         return 0;
@@ -354,7 +419,9 @@ void request_time_out(struct world *world, uint32_t id)
         struct request *r = request_at(world, i);
         if (r->attempt_ns + timeout_ns > begun_ns)
             break;
-        if (client_produces(world, id)) {
+        if (r->state == REQUEST_GATED) {
+            arrival_users_done(world, id, request_fail(world, id, i, REQUEST_TIMED_OUT));
+        } else if (client_produces(world, id)) {
             component_log_often(world, id,
                                 "org.apache.kafka.common.errors.TimeoutException: Expiring 1 "
                                 "record(s): delivery.timeout.ms has passed since batch creation");
