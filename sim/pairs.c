@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/engine/need.h"
+#include "sim/fleet/fleet.h"
 #include "sim/net/link.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
@@ -300,21 +301,59 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
     probe_was_set(world, id, pairs->given);
 }
 
+static bool set_check(struct world *world, uint32_t id, const struct command *command,
+                      unsigned first, const struct pairs *pairs, struct error *error)
+{
+    const struct kind *kind = component_kind(world, id);
+    unsigned parameter = 0;
+    if (!running_check(world, id, kind, command, first, pairs, error))
+        return false;
+    if (pairs_check(world, id, kind, component_at(world, id)->file, pairs, &parameter, error))
+        return true;
+    place_of(kind, command, first, parameter, error);
+    return false;
+}
+
+/* The server at a place of a fleet; 0: there is none. */
+static uint32_t copy_at(const struct world *world, const struct fleet *fleet, uint32_t place)
+{
+    uint32_t id = pod_at(world, fleet, place)->server;
+    return id != 0 && component_at(world, id)->kind != KIND_NONE ? id : 0;
+}
+
+/* What the first server was given, its copies get, and those that are made later. */
+static void copies_put(struct world *world, struct fleet *fleet, struct pairs *pairs)
+{
+    const struct kind *kind = catalog[KIND_SERVER];
+    const uint64_t *file = arena_at(&world->region, component_at(world, fleet->first)->file);
+    for (unsigned i = 0; i < kind->parameter_count; i++)
+        if (pairs->given[i])
+            fleet_take_setting(world, fleet, i);
+    for (uint32_t place = 1; place < fleet->pods.count; place++) {
+        if (copy_at(world, fleet, place) == 0)
+            continue;
+        for (unsigned i = 0; i < kind->parameter_count; i++)
+            pairs->values[i] = pairs->given[i] ? value_again(world, kind, i, file[i]) : 0;
+        pairs_put(world, copy_at(world, fleet, place), kind, pairs);
+    }
+}
+
 bool set_component(struct world *world, uint32_t id, const struct command *command, unsigned first,
                    struct pairs *pairs, struct error *error)
 {
     const struct kind *kind = component_kind(world, id);
-    unsigned parameter = 0;
-    if (!running_check(world, id, kind, command, first, pairs, error)) {
-        pairs_give(world, kind, pairs);
-        return false;
-    }
-    if (!pairs_check(world, id, kind, component_at(world, id)->file, pairs, &parameter, error)) {
-        place_of(kind, command, first, parameter, error);
+    struct fleet *fleet = fleet_led_by(world, id);
+    bool good = set_check(world, id, command, first, pairs, error);
+    for (uint32_t place = 1; good && fleet != NULL && place < fleet->pods.count; place++)
+        good = copy_at(world, fleet, place) == 0 ||
+               set_check(world, copy_at(world, fleet, place), command, first, pairs, error);
+    if (!good) {
         pairs_give(world, kind, pairs);
         return false;
     }
     pairs_put(world, id, kind, pairs);
+    if (fleet != NULL)
+        copies_put(world, fleet, pairs);
     return true;
 }
 

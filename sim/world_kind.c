@@ -1,6 +1,7 @@
 /* The kind `world`: the world as a component, with its totals over all clients. */
 #include "sim/walls.h"
 #include "sim/fault/fault.h"
+#include "sim/fleet/fleet.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 #include "sim/parts.h"
@@ -120,6 +121,8 @@ static void world_event(struct world *world, uint32_t id, const struct event *ev
         probe_event(world, event);
     else if (event_what(event) == RESTART_EVENT)
         restart_due(world, event);
+    else if (event_what(event) == FLEET_EVENT)
+        fleet_due(world, event);
     else
         schedule_event(world, id, event);
 }

@@ -11,6 +11,7 @@
 
 #include "sim/engine/ready.h"
 #include "sim/balance/balancer_state.h"
+#include "sim/balance/copies.h"
 
 #define HASH_TRIES 20u                 /* then nginx lets them take turns */
 #define TURN       (UINT64_C(1) << 32) /* of a server of weight 1 */
@@ -32,7 +33,7 @@ static bool too_many(struct error *error)
     return error_set(error, ERROR_BALANCER_MANY, BALANCER_TO, most, NULL, NULL, NULL);
 }
 
-static bool is_listed(const char *list, const char *name)
+bool backend_is_listed(const char *list, const char *name)
 {
     char word[NAME_BYTES];
     while (text_list_next(&list, word, sizeof word))
@@ -60,7 +61,7 @@ bool backends_check(struct world *world, const uint64_t *values, struct error *e
         return error_set(error, ERROR_BALANCER_NOWHERE, BALANCER_TO, NULL, NULL, NULL, NULL);
     const char *backups = string_at(world, (ref)values[BALANCER_BACKUP]);
     while (text_list_next(&backups, word, sizeof word))
-        if (!is_listed(string_at(world, (ref)values[BALANCER_TO]), word))
+        if (!backend_is_listed(string_at(world, (ref)values[BALANCER_TO]), word))
             return error_set(error, ERROR_BALANCER_BACKUP, BALANCER_BACKUP, word, NULL, NULL, NULL);
     const char *weights = string_at(world, (ref)values[BALANCER_WEIGHTS]);
     uint64_t weight;
@@ -78,14 +79,14 @@ void backend_join(const struct balancer *b, struct backend *backend)
     backend->served = (b->position >> 16) * backend->weight >> 16;
 }
 
-static void backend_add(struct world *world, uint32_t id, uint32_t place, uint32_t component)
+void backend_add(struct world *world, uint32_t id, uint32_t place, uint32_t component)
 {
     struct balancer *b = balancer_of(world, id);
     struct backend *backend = &b->backends[place];
     *backend = (struct backend){.component = component, .up = 1, .weight = 1};
     backend->changed_ns = world->now_ns;
     backend_join(b, backend);
-    b->backend_count++;
+    b->backend_count += place == b->backend_count;
     health_arm(world, id, place);
 }
 
@@ -108,6 +109,10 @@ static void weights_read(struct world *world, uint32_t id)
 
 void backends_read(struct world *world, uint32_t id)
 {
+    if (copies_are_named(world, parameter_text(world, id, BALANCER_TO))) {
+        copies_read(world, id);
+        return;
+    }
     struct balancer *b = balancer_of(world, id);
     const char *list = parameter_text(world, id, BALANCER_TO);
     char word[NAME_BYTES];
@@ -122,7 +127,8 @@ void backends_read(struct world *world, uint32_t id)
         if (place == 0)
             continue;
         named[place - 1] = true;
-        b->backends[place - 1].backup = is_listed(parameter_text(world, id, BALANCER_BACKUP), word);
+        b->backends[place - 1].backup =
+            backend_is_listed(parameter_text(world, id, BALANCER_BACKUP), word);
     }
     for (uint32_t i = 0; i < b->backend_count; i++)
         if (!named[i]) /* what it has under way is finished; its place stays */

@@ -7,6 +7,7 @@
  */
 #include "sim/balance/balancer.h"
 #include "sim/engine/counted.h"
+#include "sim/fleet/fleet.h"
 #include "sim/monitor/monitor_state.h"
 #include "sim/net/http.h"
 #include "sim/net/payload.h"
@@ -117,7 +118,8 @@ uint32_t exporter_values(struct world *world, uint32_t part, struct exported *va
     if (kind == NULL || !is_let_in(world, part))
         return 0;
     for (unsigned i = 0; i < kind->metric_count && count < SCRAPED_METRICS; i++)
-        count += export_one(world, part, i, &values[count], body_bytes ? body_bytes : &ignored);
+        if (!fleet_hides(world, part, &kind->metrics[i]))
+            count += export_one(world, part, i, &values[count], body_bytes ? body_bytes : &ignored);
     return count;
 }
 

@@ -1,6 +1,7 @@
 /*
  * The tables of the kind `server`: its parameters and its metrics.
  */
+#include "sim/fleet/fleet.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/server/server_state.h"
 
@@ -458,6 +459,7 @@ const struct metric server_metrics[] = {
      "reads for which cache= had no value, or no answer",
      "캐시 미스: 값이 없거나 캐시가 응답하지 않은 읽기"},
     POOL_METRIC_ROWS,
+    FLEET_METRIC_ROWS,
     {"useless", UNIT_COUNT, COUNTED(admission.useless),
      "answers that it worked for after the caller had closed the connection",
      "호출한 쪽이 포기하고 연결을 닫았는데도 끝까지 처리한 요청"},

@@ -462,7 +462,7 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
 
 /* --- server_rows.c -------------------------------------------------------------------------- */
 #define SERVER_PARAMETERS (SERVER_POOL + POOL_PARAMETERS)
-#define SERVER_METRICS    (37 + POOL_METRICS)
+#define SERVER_METRICS    (40 + POOL_METRICS)
 extern const struct preset server_presets[]; /* presets.c */
 extern const struct parameter server_parameters[];
 extern const struct metric server_metrics[];

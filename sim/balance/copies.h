@@ -1,0 +1,13 @@
+/* What copies.c and backends.c call of each other. */
+#ifndef SIM_BALANCE_COPIES_H
+#define SIM_BALANCE_COPIES_H
+
+#include "sim/engine/world.h"
+
+bool copies_are_named(const struct world *world, const char *list);
+void copies_read(struct world *world, uint32_t id);
+
+bool backend_is_listed(const char *list, const char *name);
+void backend_add(struct world *world, uint32_t id, uint32_t place, uint32_t component);
+
+#endif

@@ -1,0 +1,176 @@
+/* Fleets: who belongs to one, its versions, and what it counts. */
+#include "sim/fleet/fleet.h"
+
+#include <string.h>
+
+static struct fleet *fleet_at(const struct world *world, uint32_t place)
+{
+    return vector_at(&world->region, &world->fleets, place);
+}
+
+struct fleet *fleet_led_by(const struct world *world, uint32_t first)
+{
+    for (uint32_t i = 0; i < world->fleets.count; i++)
+        if (fleet_at(world, i)->first == first)
+            return fleet_at(world, i);
+    return NULL;
+}
+
+struct fleet *fleet_with(const struct world *world, uint32_t server)
+{
+    for (uint32_t i = 0; i < world->fleets.count && server != 0; i++)
+        for (uint32_t k = 0; k < fleet_at(world, i)->pods.count; k++)
+            if (pod_at(world, fleet_at(world, i), k)->server == server)
+                return fleet_at(world, i);
+    return NULL;
+}
+
+static void value_copy(struct world *world, const struct kind *kind, ref to, ref from, unsigned row)
+{
+    uint64_t *values = arena_at(&world->region, to);
+    uint64_t value = ((const uint64_t *)arena_at(&world->region, from))[row];
+    if (kind->parameters[row].unit == UNIT_TEXT) {
+        string_give(world, (ref)values[row]);
+        value = string_take(world, string_at(world, (ref)value));
+    }
+    values[row] = value;
+}
+
+void fleet_copy_values(struct world *world, const struct kind *kind, ref to, ref from)
+{
+    for (unsigned row = 0; row < kind->parameter_count; row++)
+        value_copy(world, kind, to, from, row);
+}
+
+static bool version_fill(struct world *world, struct version *version, ref values,
+                         const uint64_t *written)
+{
+    const struct kind *kind = catalog[KIND_SERVER];
+    if (version->values == 0)
+        version->values = arena_take(&world->region, kind->parameter_count * sizeof(uint64_t));
+    if (version->values == 0)
+        return false;
+    fleet_copy_values(world, kind, version->values, values);
+    memcpy(version->written, written, sizeof version->written);
+    return true;
+}
+
+bool fleet_new_version(struct world *world, struct fleet *fleet)
+{
+    if (!version_fill(world, &fleet->before, fleet->now.values, fleet->now.written))
+        return false;
+    fleet->before.number = fleet->now.number;
+    fleet->now.number = ++fleet->versions;
+    return true;
+}
+
+void fleet_take_setting(struct world *world, struct fleet *fleet, unsigned parameter)
+{
+    struct version *both[] = {&fleet->now, &fleet->before};
+    for (unsigned i = 0; i < 2 && both[i]->number != 0; i++) {
+        value_copy(world, catalog[KIND_SERVER], both[i]->values,
+                   component_at(world, fleet->first)->file, parameter);
+        both[i]->written[parameter / 64] |= 1ull << parameter % 64;
+    }
+}
+
+struct fleet *fleet_need(struct world *world, uint32_t server)
+{
+    /* Kubernetes's API has 25 % for both; kube-proxy writes its rules once a second. */
+    static const uint64_t defaults[FLEET_SETTINGS] = {
+        [FLEET_SURGE] = SURGE_PERCENT | 25, [FLEET_UNAVAILABLE] = SURGE_PERCENT | 25,
+        [FLEET_GRACE] = GRACE_OF_SERVER,    [FLEET_ENDPOINT_DELAY] = SECOND_NS,
+        [FLEET_POD_START] = 2 * SECOND_NS,  [FLEET_REPLICAS] = 1};
+    const struct component *first = component_at(world, server);
+    struct fleet *fleet = fleet_with(world, server);
+    if (fleet != NULL)
+        return fleet;
+    struct fleet made = {.first = server, .place = world->fleets.count, .versions = 1};
+    struct pod *pod = vector_push(&world->region, &made.pods, sizeof *pod);
+    if (pod == NULL || !version_fill(world, &made.now, first->file, first->written))
+        return NULL;
+    made.now.number = 1;
+    memcpy(made.settings, defaults, sizeof defaults);
+    *pod = (struct pod){.server = server, .version = 1, .state = POD_RUNS, .listed = 1};
+    pod->made_ns = world->now_ns;
+    pod->ready_ns = pod_is_ready(world, pod) ? first->restart.started_ns : TIME_NEVER;
+    fleet = vector_push(&world->region, &world->fleets, sizeof *fleet);
+    if (fleet != NULL)
+        *fleet = made;
+    return fleet;
+}
+
+uint32_t fleet_next_listed(const struct world *world, uint32_t named, uint32_t *at)
+{
+    const struct fleet *fleet = fleet_led_by(world, named);
+    if (fleet == NULL)
+        return (*at)++ == 0 ? named : 0;
+    while (*at < fleet->pods.count) {
+        const struct pod *pod = pod_at(world, fleet, (*at)++);
+        if (pod->listed && component_at(world, pod->server)->kind != KIND_NONE)
+            return pod->server;
+    }
+    return 0;
+}
+
+struct fleet_counts fleet_count(const struct world *world, const struct fleet *fleet)
+{
+    struct fleet_counts counts = {0};
+    for (uint32_t i = 0; i < fleet->pods.count; i++) {
+        const struct pod *pod = pod_at(world, fleet, i);
+        if (!pod_counts(pod))
+            continue;
+        bool updated = pod->version == fleet->now.number;
+        bool available = pod_is_available(world, fleet, pod);
+        counts.all++;
+        counts.ready += pod_is_ready(world, pod);
+        counts.available += available;
+        counts.updated += updated;
+        counts.updated_available += updated && available;
+    }
+    return counts;
+}
+
+uint64_t fleet_machine_ns(const struct world *world, const struct fleet *fleet)
+{
+    uint64_t sum_ns = fleet->machine_ns;
+    for (uint32_t i = 0; i < fleet->pods.count; i++) {
+        const struct pod *pod = pod_at(world, fleet, i);
+        if (pod->state != POD_VACANT && pod->state != POD_ENDED)
+            sum_ns += world->now_ns - pod->made_ns;
+    }
+    return sum_ns;
+}
+
+bool fleet_read_updated(struct world *world, uint32_t id, struct value *value)
+{
+    const struct fleet *fleet = fleet_with(world, id);
+    value->number = fleet != NULL ? fleet_count(world, fleet).updated : 1;
+    return true;
+}
+
+bool fleet_read_old(struct world *world, uint32_t id, struct value *value)
+{
+    const struct fleet *fleet = fleet_with(world, id);
+    struct fleet_counts counts = fleet ? fleet_count(world, fleet) : (struct fleet_counts){0};
+    value->number = counts.all - counts.updated;
+    return true;
+}
+
+bool fleet_read_unavailable(struct world *world, uint32_t id, struct value *value)
+{
+    const struct fleet *fleet = fleet_with(world, id);
+    const struct pod alone = {.server = id, .state = POD_RUNS};
+    int64_t missing = fleet == NULL ? !pod_is_ready(world, &alone)
+                                    : (int64_t)fleet->settings[FLEET_REPLICAS] -
+                                          fleet_count(world, fleet).available;
+    value->number = missing > 0 ? missing : 0;
+    return true;
+}
+
+bool fleet_hides(const struct world *world, uint32_t id, const struct metric *row)
+{
+    return (row->read == fleet_read_updated || row->read == fleet_read_old ||
+            row->read == fleet_read_unavailable) &&
+           fleet_with(world, id) == NULL;
+}

@@ -1,0 +1,183 @@
+/* `tell SCALER kubectl get hpa|pods|deployment`: the tables of kubectl. */
+#include <string.h>
+
+#include "sim/fleet/scaler.h"
+
+#define COLUMNS    7
+#define CELL_BYTES 80
+#define GAP        3
+
+struct row {
+    char cells[COLUMNS][CELL_BYTES];
+};
+
+struct table {
+    const char *words; /* that name it */
+    const char *heads[COLUMNS];
+    /* The row of a pod; false: it has none. */
+    bool (*fill)(const struct world *world, uint32_t id, const struct fleet *fleet, uint32_t pod,
+                 struct text *cells);
+};
+
+/* As duration.HumanDuration does. */
+static void age_add(struct text *text, uint64_t age_ns)
+{
+    static const struct {
+        uint64_t below_s, unit_s, rest_s;
+        const char *unit, *rest;
+    } forms[] = {{120, 1, 0, "s", ""},           {600, 60, 1, "m", "s"},
+                 {10800, 60, 0, "m", ""},        {28800, 3600, 60, "h", "m"},
+                 {172800, 3600, 0, "h", ""},     {691200, 86400, 3600, "d", "h"},
+                 {UINT64_MAX, 86400, 0, "d", ""}};
+    uint64_t seconds = age_ns / SECOND_NS;
+    size_t i = 0;
+    while (seconds >= forms[i].below_s)
+        i++;
+    text_add_u64(text, seconds / forms[i].unit_s);
+    text_add(text, forms[i].unit);
+    if (forms[i].rest_s != 0 && seconds % forms[i].unit_s / forms[i].rest_s != 0) {
+        text_add_u64(text, seconds % forms[i].unit_s / forms[i].rest_s);
+        text_add(text, forms[i].rest);
+    }
+}
+
+static void use_add(struct text *text, uint64_t number, enum scaler_metric metric)
+{
+    uint64_t thousandths = metric == SCALER_CPU ? number : number / (RATE_ONE / 1000);
+    bool whole = metric == SCALER_CPU || thousandths % 1000 == 0;
+    text_add_u64(text, whole ? thousandths / 1000 : thousandths);
+    text_add(text, metric == SCALER_CPU ? "%" : whole ? "" : "m");
+}
+
+static void target_add(const struct world *world, uint32_t id, enum scaler_metric metric,
+                       struct text *text)
+{
+    text_add(text, metric == SCALER_CPU ? "cpu: " : text->used != 0 ? ", " : "");
+    if (scaler_of(world, id)->known[metric])
+        use_add(text, scaler_of(world, id)->use[metric], metric);
+    else
+        text_add(text, "<unknown>");
+    text_add_char(text, '/');
+    use_add(text,
+            parameter_get(world, id, metric == SCALER_CPU ? SCALER_UTILIZATION : SCALER_VALUE),
+            metric);
+}
+
+static bool hpa_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
+                     uint32_t pod, struct text *cells)
+{
+    if (pod != 0)
+        return false;
+    text_add(&cells[0], component_at(world, id)->name);
+    text_add(&cells[1], "Deployment/");
+    text_add(&cells[1], component_at(world, fleet->first)->name);
+    if (parameter_get(world, id, SCALER_METRIC) != SCALER_REQUESTS)
+        target_add(world, id, SCALER_CPU, &cells[2]);
+    if (parameter_get(world, id, SCALER_METRIC) != SCALER_CPU)
+        target_add(world, id, SCALER_REQUESTS, &cells[2]);
+    text_add_u64(&cells[3], parameter_get(world, id, SCALER_MIN));
+    text_add_u64(&cells[4], parameter_get(world, id, SCALER_MAX));
+    text_add_u64(&cells[5], fleet->settings[FLEET_REPLICAS]);
+    age_add(&cells[6], world->now_ns - component_at(world, id)->began_ns);
+    return true;
+}
+
+static bool deployment_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
+                            uint32_t pod, struct text *cells)
+{
+    (void)id;
+    if (pod != 0)
+        return false;
+    const struct fleet_counts is = fleet_count(world, fleet);
+    text_add(&cells[0], component_at(world, fleet->first)->name);
+    text_add_u64(&cells[1], is.ready);
+    text_add_char(&cells[1], '/');
+    text_add_u64(&cells[1], fleet->settings[FLEET_REPLICAS]);
+    text_add_u64(&cells[2], is.updated);
+    text_add_u64(&cells[3], is.available);
+    age_add(&cells[4], world->now_ns - component_at(world, fleet->first)->began_ns);
+    return true;
+}
+
+static bool pod_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
+                     uint32_t place, struct text *cells)
+{
+    const struct pod *pod = pod_at(world, fleet, place);
+    const struct component *server = component_at(world, pod->server);
+    (void)id;
+    if (pod->state == POD_VACANT || pod->state == POD_ENDED)
+        return false;
+    text_add(&cells[0], server->name);
+    text_add(&cells[1], pod_is_ready(world, pod) ? "1/1" : "0/1");
+    text_add(&cells[2], pod->state == POD_PENDING                ? "ContainerCreating"
+                        : pod->state == POD_ENDS                 ? "Terminating"
+                        : server->up                             ? "Running"
+                        : restart_is_waiting(world, pod->server) ? "CrashLoopBackOff"
+                        : server->restart.exited == 1            ? "Completed"
+                                                                 : "Error");
+    text_add_u64(&cells[3], server->restart.count);
+    age_add(&cells[4], world->now_ns - pod->made_ns);
+    return true;
+}
+
+/* Row 0 is the head. */
+static bool row_of(const struct world *world, uint32_t id, const struct table *table, uint32_t i,
+                   struct row *row)
+{
+    struct text cells[COLUMNS];
+    for (unsigned k = 0; k < COLUMNS; k++) {
+        cells[k] = TEXT(row->cells[k]);
+        text_clear(&cells[k]);
+        text_add(&cells[k], i == 0 && table->heads[k] != NULL ? table->heads[k] : "");
+    }
+    return i == 0 || table->fill(world, id, scaler_fleet(world, id), i - 1, cells);
+}
+
+static void table_add(const struct world *world, uint32_t id, const struct table *table,
+                      struct text *answer)
+{
+    size_t widths[COLUMNS] = {0};
+    struct row row;
+    uint32_t rows = scaler_fleet(world, id)->pods.count + 1;
+    for (uint32_t i = 0; i < rows; i++)
+        for (unsigned k = row_of(world, id, table, i, &row) ? 0 : COLUMNS; k < COLUMNS; k++)
+            widths[k] = strlen(row.cells[k]) > widths[k] ? strlen(row.cells[k]) : widths[k];
+    for (uint32_t i = 0; i < rows; i++) {
+        if (!row_of(world, id, table, i, &row))
+            continue;
+        for (unsigned k = 0; k < COLUMNS && table->heads[k] != NULL; k++) {
+            for (size_t at = k ? strlen(row.cells[k - 1]) : 0; k && at < widths[k - 1] + GAP; at++)
+                text_add_char(answer, ' ');
+            text_add(answer, row.cells[k]);
+        }
+        text_add_char(answer, '\n');
+    }
+}
+
+bool scaler_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
+                 struct error *error)
+{
+    static const struct table tables[] = {
+        {"hpa horizontalpodautoscaler horizontalpodautoscalers",
+         {"NAME", "REFERENCE", "TARGETS", "MINPODS", "MAXPODS", "REPLICAS", "AGE"},
+         hpa_fill},
+        {"po pod pods", {"NAME", "READY", "STATUS", "RESTARTS", "AGE"}, pod_fill},
+        {"deploy deployment deployments",
+         {"NAME", "READY", "UP-TO-DATE", "AVAILABLE", "AGE"},
+         deployment_fill}};
+    const char *target = parameter_text(world, id, SCALER_TARGET), *named = command_word(words, 3);
+    bool gets = strcmp(command_word(words, 0), "kubectl") == 0 &&
+                strcmp(command_word(words, 1), "get") == 0 && words->count <= 4;
+    if (scaler_fleet(world, id) == NULL)
+        return error_set(error, ERROR_SCALER_TARGET, 0, target, NULL, NULL, NULL);
+    for (size_t i = 0; gets && i < sizeof tables / sizeof *tables; i++) {
+        const char *own = i == 0 ? component_at(world, id)->name : i == 2 ? target : "";
+        char word[32];
+        for (const char *list = tables[i].words; text_list_next(&list, word, sizeof word);)
+            if (strcmp(word, command_word(words, 2)) == 0 && (!*named || strcmp(named, own) == 0)) {
+                table_add(world, id, &tables[i], answer);
+                return true;
+            }
+    }
+    return error_set(error, ERROR_SCALER_TELL, 0, NULL, NULL, NULL, NULL);
+}

@@ -1,0 +1,221 @@
+/*
+ * The life of one server of a fleet.
+ *
+ * When it is told to end, two things begin at once, as in Kubernetes: the news travels to the
+ * balancers (endpoint_delay), and preStop runs, after which it gets SIGTERM.  Neither waits for the
+ * other.  SIGKILL comes when the grace period is over, of which preStop is a part.
+ */
+#include <string.h>
+
+#include "sim/engine/ready.h"
+#include "sim/fleet/fleet.h"
+#include "sim/net/link.h"
+#include "sim/net/tcp/tcp.h"
+#include "sim/net/tcp/tcp_tell.h"
+
+#define LINGER_NS      (2 * SECOND_NS) /* its last answers leave its machine */
+#define GRACE_LEAST_NS (2 * SECOND_NS) /* the kubelet's minimumGracePeriodInSeconds */
+#define STEM_BYTES     20              /* of the first one's name: -123-node has to fit in 31 */
+
+bool pod_is_ready(const struct world *world, const struct pod *pod)
+{
+    return pod->state == POD_RUNS && part_is_ready(world, pod->server) &&
+           tcp_listens_at(world, pod->server, component_port(world, pod->server));
+}
+
+bool pod_is_available(const struct world *world, const struct fleet *fleet, const struct pod *pod)
+{
+    return pod->ready_ns != TIME_NEVER && pod_is_ready(world, pod) &&
+           world->now_ns - pod->ready_ns >= fleet->settings[FLEET_MIN_READY];
+}
+
+/* --- it is made --- */
+
+static void name_of(char name[NAME_BYTES], const char *stem, uint32_t number, const char *end)
+{
+    struct text text = {name, NAME_BYTES, 0, false};
+    text_clear(&text);
+    text_add_bytes(&text, stem, strlen(stem) < STEM_BYTES ? strlen(stem) : STEM_BYTES);
+    text_add_char(&text, '-');
+    text_add_u64(&text, number);
+    text_add(&text, end);
+}
+
+static void settings_give(struct world *world, uint32_t id, ref values, const uint64_t *written)
+{
+    struct component *component = component_at(world, id);
+    fleet_copy_values(world, component_kind(world, id), component->file, values);
+    memcpy(component->written, written, sizeof component->written);
+}
+
+static uint32_t part_make(struct world *world, enum kind_id kind, const char *name,
+                          uint32_t machine, ref values, const uint64_t *written)
+{
+    uint32_t id = component_new(world, kind, name, machine);
+    if (id == 0)
+        return 0;
+    settings_give(world, id, values, written);
+    parameter_load_file(world, id);
+    catalog[kind]->init(world, id);
+    trace(world, id, TRACE_BUILD, component_at(world, id)->order, 0);
+    return id;
+}
+
+static bool copy_make(struct world *world, const struct fleet *fleet, const struct version *version,
+                      struct pod *pod)
+{
+    const struct component *first = component_at(world, fleet->first);
+    const struct component *like = component_at(world, first->machine);
+    char name[NAME_BYTES], node[NAME_BYTES];
+    uint32_t number = 1;
+    do {
+        name_of(name, first->name, ++number, "");
+        name_of(node, first->name, number, "-node");
+    } while (component_find(world, name) != 0 || component_find(world, node) != 0);
+    pod->machine = part_make(world, KIND_MACHINE, node, 0, like->running, like->written);
+    if (pod->machine != 0)
+        pod->server =
+            part_make(world, KIND_SERVER, name, pod->machine, version->values, version->written);
+    if (pod->server == 0)
+        return false;
+    /* A first life is there at once; this one has to take the time of startup=. */
+    struct component *copy = component_at(world, pod->server);
+    copy->life = 1;
+    copy->began_ns = copy->stopped_ns = world->now_ns;
+    return true;
+}
+
+bool pod_make(struct world *world, struct fleet *fleet, const struct version *version)
+{
+    const struct component *first = component_at(world, fleet->first);
+    struct pod made = {.version = version->number, .state = POD_PENDING, .ready_ns = TIME_NEVER};
+    uint32_t place = component_at(world, first->machine)->up ? 0 : 1;
+    while (place < fleet->pods.count && pod_at(world, fleet, place)->state != POD_VACANT)
+        place++;
+    made.made_ns = world->now_ns;
+    made.due_ns =
+        world->now_ns + fleet->settings[FLEET_POD_START] + fleet->settings[FLEET_IMAGE_PULL];
+    if (place == 0) {
+        made.server = fleet->first;
+        restart_by_hand(world, made.server);
+        component_signal(world, made.server, SIGNAL_KILL); /* somebody may have started it */
+        settings_give(world, made.server, version->values, version->written);
+    } else if (!copy_make(world, fleet, version, &made)) {
+        return false;
+    }
+    if (place == fleet->pods.count && !vector_push(&world->region, &fleet->pods, sizeof made))
+        return false;
+    *pod_at(world, fleet, place) = made;
+    return true;
+}
+
+/* --- it ends --- */
+
+void pod_end(struct world *world, struct fleet *fleet, struct pod *pod, bool gently)
+{
+    uint64_t grace_ns = fleet->settings[FLEET_GRACE];
+    if (grace_ns == GRACE_OF_SERVER)
+        grace_ns = restart_probe_setting(world, pod->server, PROBE_ROW_GRACE);
+    uint64_t wait_ns = gently ? grace_ns : fleet->settings[FLEET_PRE_STOP];
+    wait_ns = wait_ns < grace_ns ? wait_ns : grace_ns;
+    pod->state = POD_ENDS;
+    pod->returns = 0;
+    pod->due_ns = world->now_ns + wait_ns;
+    pod->unlist_ns = world->now_ns + (gently ? 0 : fleet->settings[FLEET_ENDPOINT_DELAY]);
+    pod->kill_ns = world->now_ns + grace_ns;
+    if (grace_ns != 0 && pod->kill_ns < pod->due_ns + GRACE_LEAST_NS)
+        pod->kill_ns = pod->due_ns + GRACE_LEAST_NS;
+    restart_by_hand(world, pod->server);
+    trace(world, pod->server, TRACE_POD_ENDS, 0, 0);
+    pod_step(world, fleet, pod);
+}
+
+static void list(struct fleet *fleet, struct pod *pod, bool listed)
+{
+    if (pod->listed != listed)
+        fleet->relists = 1;
+    pod->listed = listed;
+}
+
+static void part_remove(struct world *world, uint32_t id)
+{
+    trace(world, id, TRACE_REMOVED, 0, 0);
+    component_remove(world, id);
+}
+
+/* The machine stays when somebody has put another part on it. */
+static void copy_remove(struct world *world, const struct pod *pod)
+{
+    if (component_at(world, pod->server)->kind != KIND_NONE) {
+        restart_by_hand(world, pod->server);
+        component_signal(world, pod->server, SIGNAL_KILL);
+        part_remove(world, pod->server);
+    }
+    if (component_at(world, pod->machine)->kind == KIND_NONE)
+        return;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id != pod->machine && component_at(world, id)->machine == pod->machine)
+            return;
+    tcp_machine_lost(world, pod->machine);
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;)
+        if (link_find(world, pod->machine, other) != 0)
+            component_remove(world, link_find(world, pod->machine, other));
+    part_remove(world, pod->machine);
+}
+
+static void ending_step(struct world *world, struct fleet *fleet, struct pod *pod)
+{
+    const struct component *server = component_at(world, pod->server);
+    if (world->now_ns >= pod->unlist_ns)
+        list(fleet, pod, false);
+    if (server->up && !pod->termed && world->now_ns >= pod->due_ns) {
+        pod->termed = 1;
+        component_signal(world, pod->server, SIGNAL_TERM);
+    }
+    if (server->up && world->now_ns >= pod->kill_ns)
+        component_signal(world, pod->server, SIGNAL_KILL);
+    if (server->up || pod->listed)
+        return;
+    restart_by_hand(world, pod->server);
+    fleet->machine_ns += world->now_ns - pod->made_ns;
+    pod->state = pod->server == fleet->first ? POD_VACANT : POD_ENDED;
+    pod->due_ns = world->now_ns + LINGER_NS;
+}
+
+static void running_step(struct world *world, struct fleet *fleet, struct pod *pod)
+{
+    const struct component *server = component_at(world, pod->server);
+    bool ready = pod_is_ready(world, pod);
+    if (!ready)
+        pod->ready_ns = TIME_NEVER;
+    else if (pod->ready_ns == TIME_NEVER || pod->ready_ns < server->restart.started_ns)
+        pod->ready_ns = world->now_ns;
+    if (ready && !pod->listed && !pod->returns)
+        trace(world, pod->server, TRACE_POD_READY, 0, 0);
+    pod->was_ready |= ready;
+    /* A process that ends is reported by its machine; a machine without power reports nothing. */
+    if (ready || (!server->up && component_at(world, server->machine)->up))
+        list(fleet, pod, ready && !pod->returns);
+}
+
+void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
+{
+    const struct component *server = component_at(world, pod->server);
+    if (server->kind == KIND_NONE && (pod->state == POD_PENDING || pod->state == POD_RUNS)) {
+        pod->state = POD_ENDS;
+        pod->returns = 0;
+    }
+    if (pod->state == POD_PENDING && world->now_ns >= pod->due_ns) {
+        pod->state = POD_RUNS;
+        if (!server->up && component_at(world, server->machine)->up)
+            component_signal(world, pod->server, SIGNAL_START);
+    }
+    if (pod->state == POD_RUNS) {
+        running_step(world, fleet, pod);
+    } else if (pod->state == POD_ENDS) {
+        ending_step(world, fleet, pod);
+    } else if (pod->state == POD_ENDED && world->now_ns >= pod->due_ns) {
+        copy_remove(world, pod);
+        *pod = (struct pod){0};
+    }
+}

@@ -1,0 +1,169 @@
+/*
+ * How many servers of which version a fleet makes and ends: the rules of Kubernetes's Deployment
+ * controller (rolling.go).  Those that were told to end count no more.
+ */
+#include <string.h>
+
+#include "sim/fleet/fleet.h"
+
+#define LOOK_NS      (100 * MS_NS) /* while something is about to change */
+#define LOOK_CALM_NS SECOND_NS
+
+static uint32_t share_of(const struct fleet *fleet, enum fleet_setting which)
+{
+    uint64_t value = fleet->settings[which], up = which == FLEET_SURGE ? 99 : 0;
+    if ((value & SURGE_PERCENT) != 0)
+        value = ((value & ~SURGE_PERCENT) * fleet->settings[FLEET_REPLICAS] + up) / 100;
+    return (uint32_t)value;
+}
+
+/* Who is not available goes first, then the youngest.  The first server is the first of the old
+ * ones, so that a new one can have its place, and the last of the others. */
+static struct pod *next_to_end(const struct world *world, const struct fleet *fleet, bool updated)
+{
+    struct pod *best = NULL;
+    unsigned best_rank = 0;
+    for (uint32_t i = 0; i < fleet->pods.count; i++) {
+        struct pod *pod = pod_at(world, fleet, i);
+        if (!pod_counts(pod) || (pod->version == fleet->now.number) != updated)
+            continue;
+        unsigned rank = (pod_is_available(world, fleet, pod) ? 0u : 2u) + ((i == 0) != updated);
+        if (best == NULL || rank > best_rank ||
+            (rank == best_rank && pod->made_ns >= best->made_ns)) {
+            best = pod;
+            best_rank = rank;
+        }
+    }
+    return best;
+}
+
+/* One pod more or less; false: nothing can be done now. */
+static bool roll(struct world *world, struct fleet *fleet)
+{
+    const struct fleet_counts is = fleet_count(world, fleet);
+    uint32_t wanted = (uint32_t)fleet->settings[FLEET_REPLICAS];
+    uint32_t surge = share_of(fleet, FLEET_SURGE), spare = share_of(fleet, FLEET_UNAVAILABLE);
+    spare = surge == 0 && spare == 0 ? 1 : spare;
+    uint32_t least = spare < wanted ? wanted - spare : 0;
+    if (is.updated < wanted && is.all < wanted + surge)
+        return pod_make(world, fleet, &fleet->now);
+    struct pod *pod = next_to_end(world, fleet, is.updated > wanted);
+    if (pod == NULL)
+        return false;
+    if (is.updated <= wanted && (is.all - is.updated + is.updated_available <= least ||
+                                 (pod_is_available(world, fleet, pod) && is.available <= least)))
+        return false;
+    pod_end(world, fleet, pod, false);
+    return true;
+}
+
+/* Commands and clients know the fleet by its first server.  When all is done and that one does not
+ * run, it starts as the newest version and takes the place of a copy, at no cost to a request. */
+static void first_returns(struct world *world, struct fleet *fleet)
+{
+    const struct fleet_counts is = fleet_count(world, fleet);
+    struct pod *first = pod_at(world, fleet, 0);
+    if (first->returns && first->version != fleet->now.number) {
+        pod_end(world, fleet, first, false);
+    } else if (first->returns && pod_is_available(world, fleet, first)) {
+        struct pod *copy = next_to_end(world, fleet, true);
+        first->returns = 0;
+        pod_step(world, fleet, first);
+        if (copy != NULL)
+            pod_end(world, fleet, copy, true);
+    } else if (first->state == POD_VACANT && is.updated_available == is.all &&
+               component_at(world, component_at(world, fleet->first)->machine)->up &&
+               pod_make(world, fleet, &fleet->now)) {
+        pod_at(world, fleet, 0)->returns = 1;
+    }
+}
+
+static bool names(const char *list, const char *name)
+{
+    char word[NAME_BYTES];
+    while (text_list_next(&list, word, sizeof word))
+        if (strcmp(word, name) == 0)
+            return true;
+    return false;
+}
+
+static void balancers_tell(struct world *world, struct fleet *fleet)
+{
+    if (!fleet->relists)
+        return;
+    const struct kind *kind = catalog[KIND_BALANCER];
+    unsigned to = (unsigned)parameter_find(kind, "to");
+    fleet->relists = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
+        if (names(parameter_text(world, id, to), component_at(world, fleet->first)->name))
+            kind->changed(world, id, to);
+}
+
+static uint64_t sooner(const struct world *world, uint64_t next_ns, uint64_t time_ns)
+{
+    return time_ns > world->now_ns && time_ns < next_ns ? time_ns : next_ns;
+}
+
+static void look_again(struct world *world, struct fleet *fleet)
+{
+    const struct payload payload = {.u32 = {fleet->place}};
+    uint64_t next_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < fleet->pods.count; i++) {
+        const struct pod *pod = pod_at(world, fleet, i);
+        if (pod->state == POD_VACANT)
+            continue;
+        bool calm = pod_is_available(world, fleet, pod);
+        next_ns = sooner(world, next_ns, world->now_ns + (calm ? LOOK_CALM_NS : LOOK_NS));
+        next_ns = sooner(world, sooner(world, next_ns, pod->due_ns), pod->unlist_ns);
+        next_ns = sooner(world, next_ns, pod->kill_ns);
+    }
+    if (fleet->timer != 0)
+        world_cancel(world, fleet->timer);
+    fleet->timer =
+        next_ns != TIME_NEVER ? world_at(world, next_ns, world->self, FLEET_EVENT, &payload) : 0;
+}
+
+void fleet_settle(struct world *world, struct fleet *fleet)
+{
+    bool removed = component_at(world, fleet->first)->kind == KIND_NONE;
+    for (uint32_t i = 0; i < fleet->pods.count; i++) {
+        struct pod *pod = pod_at(world, fleet, i);
+        pod_step(world, fleet, pod);
+        if (removed && pod_counts(pod))
+            pod_end(world, fleet, pod, false);
+    }
+    balancers_tell(world, fleet); /* before a name is given again */
+    while (!removed && !world->region.full && roll(world, fleet))
+        ;
+    if (!removed && !world->region.full)
+        first_returns(world, fleet);
+    balancers_tell(world, fleet);
+    const struct fleet_counts is = fleet_count(world, fleet);
+    if (fleet->rolls && !removed && is.updated_available == is.all) {
+        fleet->rolls = 0;
+        trace(world, fleet->first, TRACE_ROLLED_OUT, fleet->now.number, 0);
+    }
+    look_again(world, fleet);
+}
+
+/* In the middle of a rollout both versions grow, each by its share. */
+void fleet_scale(struct world *world, struct fleet *fleet, uint32_t replicas)
+{
+    const struct fleet_counts is = fleet_count(world, fleet);
+    uint32_t was = (uint32_t)fleet->settings[FLEET_REPLICAS];
+    fleet->settings[FLEET_REPLICAS] = replicas;
+    uint32_t most = replicas + share_of(fleet, FLEET_SURGE);
+    if (replicas > was && most > is.all && is.updated < is.all) {
+        uint32_t more = ((most - is.all) * (is.all - is.updated) + is.all / 2) / is.all;
+        while (more-- > 0 && pod_make(world, fleet, &fleet->before))
+            ;
+    }
+    fleet_settle(world, fleet);
+}
+
+void fleet_due(struct world *world, const struct event *event)
+{
+    struct fleet *fleet = vector_at(&world->region, &world->fleets, event->payload.u32[0]);
+    fleet->timer = 0;
+    fleet_settle(world, fleet);
+}
