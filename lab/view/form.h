@@ -31,6 +31,7 @@ struct form {
     struct form_box answer;  /* no `draw`: there is none */
     struct form_box log;     /* no `draw`: what happened, the newest first */
     const struct pairs *actions; /* NULL: those of the chosen part, by digit */
+    int spare_rows;              /* that log and actions leave to what is above them */
     bool bare;                   /* neither log nor actions */
     /* The screen leads by itself: no last command, and the branch and the line of time only while
      * the cursor is on it. */

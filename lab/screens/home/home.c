@@ -100,6 +100,7 @@ void view_home(const struct model *model, struct canvas *canvas)
                         .answer = {lessons_draw, &boxed, {7, 14, 1}},
                         .log = {.draw = due_draw, .what = &boxed},
                         .actions = &none,
+                        .spare_rows = !large && due_spares_a_row(&stage),
                         .leads = true};
     if (home_plug(model) < model->home.lesson_count) {
         form.question =

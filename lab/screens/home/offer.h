@@ -8,5 +8,7 @@
 void offer_draw(struct canvas *canvas, const void *what);   /* the running Redis and its plug */
 void lessons_draw(struct canvas *canvas, const void *what); /* the other questions */
 void due_draw(struct canvas *canvas, const void *what);     /* what is due, what else there is */
+/* What is due leaves a row of the smallest screen to the lessons. */
+bool due_spares_a_row(struct stage *stage);
 
 #endif

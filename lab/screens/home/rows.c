@@ -83,9 +83,10 @@ void lessons_draw(struct canvas *canvas, const void *what)
     const struct table left = column_of(stage, listed.at, listed.left, airy, listed.asks, rows);
     const struct table right = column_of(stage, listed.at + listed.left, listed.count - listed.left,
                                          airy, listed.asks, rows + left.count);
+    bool headed = !listed.count || left.count != canvas->rows; /* else it costs the last lesson */
     enum { ALL, HEADING, COLUMNS, LEFT, RIGHT, BOXES };
     const struct box boxes[BOXES] = {
-        [HEADING] = {.rows = {1, 0, !listed.count}, .draw = text_draw, .what = &heading},
+        [HEADING] = {.rows = {headed, 0, !listed.count}, .draw = text_draw, .what = &heading},
         [COLUMNS] = {.across = true, .gap = right.count > 0, .rows = {0, 0, listed.count > 0}},
         [LEFT] = {COLUMNS, .columns = {0, 0, 1}, .draw = table_draw, .what = &left},
         [RIGHT] = {COLUMNS, .columns = {0, 0, right.count > 0}, .draw = table_draw, .what = &right},
@@ -196,6 +197,13 @@ static const char *designs_passed(struct stage *stage)
     if (briefs)
         briefs->tell(stage->model, &TEXT(words));
     return *words ? stage_print(stage, "  %s", words) : "";
+}
+
+bool due_spares_a_row(struct stage *stage)
+{
+    struct table_row rows[DUE_MOST];
+    int guessed = stage->model->home.guessed != 0, passed = *designs_passed(stage) != 0;
+    return due_rows(stage, rows) + guessed + passed + 1 < DUE_MOST;
 }
 
 void due_draw(struct canvas *canvas, const void *what)
