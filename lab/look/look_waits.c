@@ -56,6 +56,7 @@ void look_waits_take(struct look_waits *waits, struct world *world,
 {
     char state[NAME_BYTES + sizeof ".state"];
     uint32_t log = component_next(world, 0, KIND_KAFKA);
+    uint32_t server = component_next(world, 0, KIND_SERVER);
     memset(waits, 0, sizeof *waits);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
         waits->backend_count += backend_views(world, id, waits->backends + waits->backend_count,
@@ -66,6 +67,8 @@ void look_waits_take(struct look_waits *waits, struct world *world,
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (lock_view_line(world, id, &waits->table))
             break;
+    if (server)
+        queue_view_take(world, server, &waits->queue);
     alert_take(&waits->alert, world);
     snprintf(state, sizeof state, "%s.state", waits->alert.name);
     waits->alert.hidden = waits->alert.name[0] && hidden && hidden(user, state);

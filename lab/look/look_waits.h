@@ -8,6 +8,7 @@
 
 #include "sim/balance/backend_view.h"
 #include "sim/monitor/monitor.h"
+#include "sim/server/queue_view.h"
 #include "sim/sql/lock_view.h"
 
 #define WAITS_ROWS 16 /* further ones are left out */
@@ -39,7 +40,8 @@ struct look_waits {
     struct look_share shares[WAITS_ROWS];
     uint32_t backend_count, share_count;
     struct look_alert alert;
-    struct lock_line table; /* of the first database in which somebody has a lock */
+    struct lock_line table;  /* of the first database in which somebody has a lock */
+    struct queue_view queue; /* of the first server */
 };
 
 /* `hidden` says whether a metric is; it may be NULL. */

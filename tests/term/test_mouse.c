@@ -18,7 +18,7 @@ static void at_home_a_click_chooses_and_a_second_one_opens(void **state)
     struct vt *vt = lab_open("en", NULL, NULL);
     vt_click_on(vt, "Where is my taxi");
     vt_wait_for(vt, ">10 Where is my taxi");
-    vt_wheel(vt, -14);
+    vt_wheel(vt, -15);
     vt_wait_for(vt, "> 3 The log and fsync");
     vt_click_on(vt, "The log and fsync");
     vt_wait_for(vt, "3 The log and fsync   brief");

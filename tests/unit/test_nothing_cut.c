@@ -2,7 +2,7 @@
  * written over.  The canvas notes both at the cell where they happen. */
 #include "tests/unit/lesson_film.h"
 
-#define LESSONS        17
+#define LESSONS        18
 #define FRAMES_BETWEEN 60
 #define FLAWS_TOLD     30
 

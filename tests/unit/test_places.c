@@ -161,8 +161,8 @@ static void a_new_lesson_is_in_this_folder(void **state)
         0,
         "cd 'a b' && $o new lesson other | tail -2 | sed -n 's/ check / check --seeds 1 /p' | sh",
         "1 passed, 0 failed");
-    assert_shell(0, "cd 'a b' && $o list", "lesson    18-fresh ");
-    assert_shell(0, "cd 'a b' && echo | $o --plain fresh", "18 A new lesson");
+    assert_shell(0, "cd 'a b' && $o list", "lesson    19-fresh ");
+    assert_shell(0, "cd 'a b' && echo | $o --plain fresh", "19 A new lesson");
     assert_shell(2, "cd 'a b' && $o new lesson plug", "`plug` is there already: 01-plug");
     assert_shell(2, "mkdir c && cd c && $o new lesson plug", "");
     assert_shell(0, "rmdir c && rm -r 'a b'", ""); /* nothing was left in c */
