@@ -16,6 +16,7 @@
 #include "sim/pool/view.h"
 #include "sim/store/store.h"
 #include "sim/server/server.h"
+#include "sim/worker/worker.h"
 
 #define GET_BYTES 296u /* of Prometheus 2.42 with its Accept and its timeout */
 
@@ -79,7 +80,8 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     double number;
     if (metric_is_histogram(row))
         return export_buckets(world, part, metric, values, body_bytes);
-    if (kind == &server_kind && server_keeps_quiet(world, part, row))
+    if ((kind == &server_kind && server_keeps_quiet(world, part, row)) ||
+        (kind == catalog[KIND_WORKER] && worker_keeps_quiet(world, part, row)))
         return 0;
     if (is_of_no_pool(world, part, row) || !metric_read(world, part, metric, &value))
         return 0;

@@ -211,7 +211,8 @@ static void call_values(const struct world *world, uint32_t id, const struct cal
     call->connections =
         (uint32_t)value_for(world, id, SERVER_CALLS_CONNECTIONS, list, i, LINES_USUAL);
     call->timeout_ns = value_for(world, id, SERVER_CALLS_TIMEOUT, list, i, TIMEOUT_USUAL_NS);
-    call->optional = is_optional(parameter_text(world, id, SERVER_CALLS_OPTIONAL), call, i);
+    call->optional = is_optional(parameter_text(world, id, SERVER_CALLS_OPTIONAL), call, i) ||
+                     (!call->at_start && parameter_get(world, id, SERVER_FALLBACK) != 0);
     if (call->at_start && i >= list->listed)
         call->op = SERVER_CALL_GET;
     if (!call->sql)
@@ -277,6 +278,7 @@ void calls_read(struct world *world, uint32_t id)
     }
     v->calls_end = POOL_CALLS + list.count;
     v->calls_ever = v->calls_end > v->calls_ever ? v->calls_end : v->calls_ever;
+    call_cures_read(world, id);
     call_nodes_look(world, id);
     databases_use(world, id, &list);
 }

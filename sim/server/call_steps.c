@@ -11,7 +11,7 @@
 #include "sim/pool/view.h"
 #include "sim/server/server_state.h"
 
-static void patience_begins(struct world *world, uint32_t id, uint32_t job, uint64_t timeout_ns)
+void calls_patience(struct world *world, uint32_t id, uint32_t job, uint64_t timeout_ns)
 {
     struct job *j = job_at(world, server_of(world, id), job);
     struct payload payload = {.u32 = {job}};
@@ -20,19 +20,28 @@ static void patience_begins(struct world *world, uint32_t id, uint32_t job, uint
         j->event = world_after(world, timeout_ns, id, SERVER_EVENT_CALL, &payload);
 }
 
+void calls_send(struct world *world, uint32_t id, uint32_t job)
+{
+    struct server *v = server_of(world, id);
+    struct job *j = job_at(world, v, job);
+    j->node = j->moved = 0;
+    if (calls_by_slots(v, j->pool))
+        calls_draw_key(world, id, j);
+    job_push(world, v, &v->calls[j->pool].calling, job);
+}
+
 void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_pool pool)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
-    struct call *call = &v->calls[pool];
     v->calls_made += pool >= POOL_CALLS;
     j->pool = (uint8_t)pool;
     j->state = JOB_CALLS;
-    patience_begins(world, id, job, call->as.timeout_ns);
-    j->node = j->moved = 0;
-    if (calls_by_slots(v, pool))
-        calls_draw_key(world, id, j);
-    job_push(world, v, &call->calling, job);
+    if (call_cures_begin(world, id, job))
+        return;
+    cures_of(world, id)->attempts += pool >= POOL_CALLS;
+    calls_patience(world, id, job, v->calls[pool].as.timeout_ns);
+    calls_send(world, id, job);
 }
 
 static bool step_begin(struct world *world, uint32_t id, uint32_t job, enum call_step step)
@@ -92,13 +101,18 @@ void calls_wrote(struct world *world, struct job *job, uint64_t write)
     job->wrote = write;
 }
 
+void calls_attempt_failed(struct world *world, uint32_t id, const struct job *job, unsigned why)
+{
+    trace(world, id, TRACE_CALL_FAILED, job->number, why);
+    if (job->write != 0)
+        ledger_end(world, job->write, why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
+}
+
 /* The status that the request goes on with. */
 static uint32_t call_failed(struct world *world, uint32_t id, struct job *j, unsigned why)
 {
     struct server *v = server_of(world, id);
-    trace(world, id, TRACE_CALL_FAILED, j->number, why);
-    if (j->write != 0)
-        ledger_end(world, j->write, why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
+    calls_attempt_failed(world, id, j, why);
     if (j->pool == POOL_CACHE) {
         j->marks |= JOB_MISSED;
         return 200;
@@ -124,6 +138,8 @@ void calls_over(struct world *world, uint32_t id, uint32_t job, unsigned why)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
+    if (j->cure != 0 && call_cures_retry(world, id, job, why))
+        return;
     uint32_t status = why != 0                   ? call_failed(world, id, j, why)
                       : j->pool == POOL_SESSIONS ? j->status
                                                  : 200;
@@ -131,7 +147,7 @@ void calls_over(struct world *world, uint32_t id, uint32_t job, unsigned why)
         world_cancel(world, j->event);
     j->event = j->write = 0;
     j->line = 0;
-    j->marks &= (uint8_t) ~(JOB_PATIENT | JOB_IN_POOL);
+    j->marks &= (uint8_t) ~(JOB_PATIENT | JOB_IN_POOL | JOB_GATED);
     if (j->step == STEP_LOOKS)
         ++*((j->marks & JOB_MISSED) != 0 ? &v->cache.misses : &v->cache.hits);
     if ((j->marks & JOB_LEADS) != 0 && (j->step == STEP_FILLS || why != 0))
@@ -242,13 +258,15 @@ static bool call_settle(struct world *world, uint32_t id, struct server *v, uint
         return true;
     }
     if ((job_at(world, v, first)->marks & JOB_PATIENT) != 0) /* a database had this place */
-        patience_begins(world, id, first, call->as.timeout_ns);
+        calls_patience(world, id, first, call->as.timeout_ns);
     return calls_get_line(world, id, (enum server_pool)pool);
 }
 
 bool calls_settle(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
+    if (call_cures_settle(world, id))
+        return true;
     for (uint32_t pool = POOL_CALLS; pool < v->calls_ever; pool++)
         if (call_settle(world, id, v, pool))
             return true;

@@ -145,6 +145,10 @@ void calls_time_out(struct world *world, uint32_t id, uint32_t job)
         v->late++;
         return;
     }
+    if ((j->marks & JOB_GATED) != 0) { /* before the bulkhead */
+        calls_over(world, id, job, REFUSED_TIMED_OUT);
+        return;
+    }
     if ((j->marks & JOB_IN_POOL) != 0) {
         pools_give_up(world, id, j->line, false);
         component_log_often(world, id,
@@ -405,6 +409,7 @@ void calls_end(struct world *world, uint32_t id)
         v->calls[i] = (struct call){.route = v->calls[i].route, .as = v->calls[i].as};
     v->starter = 0;
     cache_end(world, id);
+    cures_gone(world, id);
     pools_gone(world, id);
     slots_forget(world, &v->slots);
 }

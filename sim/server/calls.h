@@ -69,6 +69,7 @@ enum call_step {
 #define JOB_MISSED  8u  /* the cache did not have its key */
 #define JOB_KEYED   16u /* its key is drawn */
 #define JOB_LEADS   32u /* others may wait for its answer (single_flight) */
+#define JOB_GATED   64u /* it waits in sim/cure: nothing is sent */
 
 struct cache {
     uint64_t hits, misses;
@@ -107,6 +108,19 @@ void calls_wrote(struct world *world, struct job *job, uint64_t write); /* with 
 bool calls_settle(struct world *world, uint32_t id);                    /* true: a call went on */
 /* Those of calls_at_start= begin; false: there are none.  Else lifetime_asked follows. */
 bool calls_at_start(struct world *world, uint32_t id);
+
+/* The steps of one attempt: its time-out begins (0: it has none), it goes out, it has failed. */
+void calls_patience(struct world *world, uint32_t id, uint32_t job, uint64_t timeout_ns);
+void calls_send(struct world *world, uint32_t id, uint32_t job);
+void calls_attempt_failed(struct world *world, uint32_t id, const struct job *job, unsigned why);
+
+/* --- call_cures.c: what stands around each attempt -------------------------------------------- */
+
+void call_cures_read(struct world *world, uint32_t id);                /* each call gets its gate */
+bool call_cures_begin(struct world *world, uint32_t id, uint32_t job); /* false: it has none */
+/* Its attempt has ended; true: another follows. */
+bool call_cures_retry(struct world *world, uint32_t id, uint32_t job, unsigned why);
+bool call_cures_settle(struct world *world, uint32_t id); /* true: a call went on */
 
 /* --- calls.c: lines to stores and servers ----------------------------------------------------- */
 

@@ -5,6 +5,7 @@
  * its sockets are closed by the kernel, requests under way get no answer; or it finishes them first
  * (lifetime.c).
  */
+#include "sim/cure/cure_rows.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/process.h"
 #include "sim/net/protocol.h"
@@ -96,7 +97,8 @@ static bool server_values(struct world *world, uint32_t id, const uint64_t *valu
     static const uint16_t rows[] = {SERVER_MODEL, SERVER_LOOPS};
     const struct server *v = server_of(world, id);
     if (!calls_check(world, id, values, error) || !bus_check(world, id, values, error) ||
-        !sessions_check(world, id, values, error))
+        !sessions_check(world, id, values, error) ||
+        !cures_check(world, values, SERVER_CURES, error))
         return false;
     if (!component_at(world, id)->up || (v->connections == 0 && work_idle(world, id)))
         return true;
@@ -115,6 +117,7 @@ static void server_init(struct world *world, uint32_t id)
     server_of(world, id)->spoiled.draws = stream_of(world->seed, name, "spoiled");
     admit_begin(world, id);
     pools_init(world, id, SERVER_POOL, SERVER_CONNECT_TIMEOUT, SERVER_EVENT_POOL);
+    cures_init(world, id, SERVER_CURES, SERVER_RETRY, SERVER_EVENT_CURE);
 }
 
 static void server_start(struct world *world, uint32_t id)
@@ -125,6 +128,7 @@ static void server_start(struct world *world, uint32_t id)
     admit_begin(world, id);
     heap_start(world, id);
     work_begin(world, id);
+    cures_start(world, id);
     calls_read(world, id);
     lifetime_begin(world, id);
 }
@@ -232,6 +236,9 @@ static void server_event(struct world *world, uint32_t id, const struct event *e
     case SERVER_EVENT_QUEUE:
         server_of(world, id)->admission.timer = 0;
         break;
+    case SERVER_EVENT_CURE:
+        cures_event(world, id, event);
+        break;
     case SERVER_EVENT_POOL:
         pools_event(world, id, event);
         break;
@@ -266,6 +273,7 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     if (parameter == SERVER_CALLS_CONNECTIONS || parameter == SERVER_POOL + POOL_MAXIMUM_SIZE)
         server_of(world, id)->sized_by_calls = parameter == SERVER_CALLS_CONNECTIONS;
+    cures_changed(world, id, parameter);
     calls_read(world, id);
     if (parameter == SERVER_CALLS_AT_START)
         calls_changed(world, id, POOL_CALLS);
@@ -297,6 +305,7 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 static void server_removed(struct world *world, uint32_t id)
 {
     server_gone(world, id);
+    cures_removed(world, id);
     pools_removed(world, id);
     histogram_release(&world->region, &server_of(world, id)->latency);
 }
@@ -364,6 +373,11 @@ static const struct over_time server_over_time[] = {
 static const struct protocol *const server_protocols[] = {&http_protocol, &tls_protocol,
                                                           &ws_protocol, &position_protocol, NULL};
 
+static const char *server_metric_named(unsigned metric)
+{
+    return server_metrics[metric].read == cure_read_state ? BREAKER_STATES : NULL;
+}
+
 const struct kind server_kind = {
     .name = "server",
     .role = ROLE_SERVICE,
@@ -384,6 +398,7 @@ const struct kind server_kind = {
     .parameters = server_parameters,
     .takes_list = calls_take_list,
     .metrics = server_metrics,
+    .metric_named = server_metric_named,
     .presets = server_presets,
     .check = server_values,
     .init = server_init,

@@ -69,6 +69,7 @@ enum server_parameter {
     SERVER_QUEUE_TIMEOUT,
     SERVER_CONCURRENCY_LIMIT,
     SERVER_WARMUP,
+    SERVER_FALLBACK,
     SERVER_CONNECT_TIMEOUT,
     SERVER_POOL /* the first of enum pool_parameter */
 };

@@ -43,6 +43,11 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
         stub_status(world, id, answer);
         return true;
     }
+    if (words->count == 2 && strcmp(command_word(words, 0), "GET") == 0 &&
+        strcmp(command_word(words, 1), "/actuator/circuitbreakers") == 0) {
+        cures_add_actuator(answer, world, id);
+        return true;
+    }
     if (jvm_tell(world, id, words, answer))
         return true;
     text_add(answer, "404 Not Found");

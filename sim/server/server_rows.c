@@ -2,6 +2,7 @@
  * The tables of the kind `server`: its parameters and its metrics.
  */
 #include "sim/fleet/fleet.h"
+#include "sim/cure/cure_rows.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/server/server_state.h"
 
@@ -275,8 +276,15 @@ const struct parameter server_parameters[] = {
                        "100 about 10 times, the first 1,000 four times; warm after 10,000",
                        "jvm이면 시작 후 첫 요청은 CPU를 300배, 100번째까지는 약 10배, "
                        "1,000번째까지는 4배 씁니다; 10,000번이면 워밍업이 끝납니다"},
+    [SERVER_FALLBACK] =
+        {"fallback", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "a request whose call is refused or fails is answered without it, as with "
+         "calls_optional=yes",
+         "호출이 거절되거나 실패해도 그 결과 없이 응답합니다; calls_optional=yes와 같습니다"},
     [SERVER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
     POOL_PARAMETER_ROWS(SERVER_POOL),
+    CURE_PARAMETER_ROWS(SERVER_CURES),
+    CURE_RETRY_ROWS(SERVER_RETRY),
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==
@@ -468,6 +476,7 @@ const struct metric server_metrics[] = {
      "queue_timeout이나 concurrency_limit 때문에 503을 받은 요청"},
     {"limit_now", UNIT_COUNT, METRIC_GAUGE, 0, read_limit, "what concurrency_limit allows now",
      "concurrency_limit의 현재 한도"},
+    CURE_METRIC_ROWS,
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof server_metrics / sizeof server_metrics[0] == SERVER_METRICS + RESTART_METRICS,

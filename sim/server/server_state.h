@@ -138,7 +138,7 @@ struct job {
     uint8_t marks;
     uint8_t worked;     /* 1: a thread has begun it */
     uint32_t in_flight; /* requests under way when it was let in; 0: the limit does not count it */
-    uint32_t unused;
+    uint32_t cure;      /* its call in sim/cure; 0 none */
 };
 
 enum line_state { LINE_IDLE = 1, LINE_CONNECTS, LINE_BUSY };
@@ -246,6 +246,7 @@ enum server_event {
     SERVER_EVENT_LIFE,
     SERVER_EVENT_BUS, /* the subscription's */
     SERVER_EVENT_TOPIC,
+    SERVER_EVENT_CURE,
     SERVER_EVENT_QUEUE, /* queue_timeout of the first that waits */
     SERVER_EVENT_POOL
 };
@@ -461,8 +462,10 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
                  struct error *error);
 
 /* --- server_rows.c -------------------------------------------------------------------------- */
-#define SERVER_PARAMETERS (SERVER_POOL + POOL_PARAMETERS)
-#define SERVER_METRICS    (40 + POOL_METRICS)
+#define SERVER_CURES      (SERVER_POOL + POOL_PARAMETERS)
+#define SERVER_RETRY      (SERVER_CURES + CURE_PARAMETERS)
+#define SERVER_PARAMETERS (SERVER_RETRY + CURE_RETRY_PARAMETERS)
+#define SERVER_METRICS    (40 + POOL_METRICS + CURE_METRICS)
 extern const struct preset server_presets[]; /* presets.c */
 extern const struct parameter server_parameters[];
 extern const struct metric server_metrics[];

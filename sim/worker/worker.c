@@ -119,12 +119,11 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
 {
     struct worker *w = worker_of(world, id);
     const struct message header = amqp_message(AMQP_HEADER);
-    if (pools_socket(world, id, connection, what)) {
-        worker_sql_settle(world, id);
+    if (pools_socket(world, id, connection, what) ||
+        worker_calls_socket(world, id, connection, what)) {
+        worker_calls_settle(world, id);
         return;
     }
-    if (worker_calls_socket(world, id, connection, what))
-        return;
     if (w->reads != 0) {
         reader_socket(world, id, connection, what);
         return;
@@ -258,6 +257,7 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
             beats(world, id);
         break;
     case WORKER_EVENT_POOL:
+    case WORKER_EVENT_CURE:
         break;
     }
 }
@@ -266,11 +266,13 @@ static void worker_event(struct world *world, uint32_t id, const struct event *e
 {
     if (event_what(event) == WORKER_EVENT_POOL)
         pools_event(world, id, event);
+    else if (event_what(event) == WORKER_EVENT_CURE)
+        cures_event(world, id, event);
     else if (component_at(world, id)->paused != 0)
         late_keep(world, &worker_of(world, id)->missed, event);
     else
         happens(world, id, event_what(event), &event->payload);
-    worker_sql_settle(world, id);
+    worker_calls_settle(world, id);
 }
 
 /* What came due while it was paused. */
@@ -282,6 +284,7 @@ static void thaws(struct world *world, uint32_t id)
 static void starts(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
+    cures_start(world, id);
     w->reads = from_log(world, parameter_text(world, id, WORKER_FROM));
     if (w->reads == 0) {
         connects(world, id);
@@ -294,12 +297,13 @@ static void starts(struct world *world, uint32_t id)
 static void worker_init(struct world *world, uint32_t id)
 {
     pools_init(world, id, WORKER_POOL, WORKER_CONNECT_TIMEOUT, WORKER_EVENT_POOL);
+    cures_init(world, id, WORKER_CURES, WORKER_RETRY, WORKER_EVENT_CURE);
 }
 
 static void worker_settled(struct world *world, uint32_t id)
 {
     worker_sql_aim(world, id);
-    worker_sql_settle(world, id);
+    worker_calls_settle(world, id);
 }
 
 static void worker_signal(struct world *world, uint32_t id, enum signal signal)
@@ -322,7 +326,8 @@ static bool worker_check(struct world *world, uint32_t id, const uint64_t *value
     if (strcmp(calls, parameter_text(world, id, WORKER_CALLS)) != 0 &&
         !worker_calls_check(world, calls, error))
         return false;
-    if (!pools_check(world, id, values, WORKER_POOL, error) ||
+    if (!cures_check(world, values, WORKER_CURES, error) ||
+        !pools_check(world, id, values, WORKER_POOL, error) ||
         !pools_check_level(world, component_find(world, calls), values, WORKER_POOL, error))
         return false;
     if (name[0] == 0)
@@ -338,6 +343,7 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct worker *w = worker_of(world, id);
     bool log = from_log(world, parameter_text(world, id, WORKER_FROM));
+    cures_changed(world, id, parameter);
     if (w->state == WORKER_DOWN || component_at(world, id)->paused != 0)
         return;
     if (log || w->reads != 0) {
@@ -364,6 +370,7 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
 static void worker_removed(struct world *world, uint32_t id)
 {
     vector_clear(&world->region, &worker_of(world, id)->missed);
+    cures_removed(world, id);
     pools_removed(world, id);
 }
 
@@ -388,7 +395,11 @@ static void worker_depends(const struct world *world, uint32_t id, struct depend
         bool unused = reads ? i == queues && pools_standby(world, id, 0) != 0 : i > queues;
         dependency_add(
             world, on,
-            (struct dependency){.part = part, .need = need, .optional = need != 0 && unused});
+            (struct dependency){
+                .part = part,
+                .need = need,
+                .optional = (need != 0 && unused) ||
+                            (i >= queues && parameter_get(world, id, WORKER_FALLBACK) != 0)});
     }
 }
 
@@ -418,6 +429,11 @@ static unsigned worker_asks(const struct world *world, uint32_t id)
     return ASKS_STAYS | ASKS_TAKES;
 }
 
+static const char *worker_metric_named(unsigned metric)
+{
+    return worker_metrics[metric].read == cure_read_state ? BREAKER_STATES : NULL;
+}
+
 const struct kind worker_kind = {
     .name = "worker",
     .also = "consumer",
@@ -432,6 +448,7 @@ const struct kind worker_kind = {
     .metric_count = WORKER_METRICS + RESTART_METRICS,
     .parameters = worker_parameters,
     .metrics = worker_metrics,
+    .metric_named = worker_metric_named,
     .check = worker_check,
     .init = worker_init,
     .signal = worker_signal,

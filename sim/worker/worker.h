@@ -30,9 +30,12 @@ enum worker_parameter {
     WORKER_CALLS,
     WORKER_CALLS_OP, /* from here on for a database */
     WORKER_CALLS_KEYS,
+    WORKER_FALLBACK,
     WORKER_CONNECT_TIMEOUT,
     WORKER_POOL, /* enum pool_parameter */
-    WORKER_PARAMETERS = WORKER_POOL + POOL_PARAMETERS
+    WORKER_CURES = WORKER_POOL + POOL_PARAMETERS,
+    WORKER_RETRY = WORKER_CURES + CURE_PARAMETERS,
+    WORKER_PARAMETERS = WORKER_RETRY + CURE_RETRY_PARAMETERS
 };
 enum worker_ack { ACK_AFTER, ACK_BEFORE, ACK_NONE };
 enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE };
@@ -50,6 +53,8 @@ struct task {
     uint64_t tag;
     uint32_t connection; /* on which it came, as `connections` counts */
     uint32_t acked;      /* 1: acked already, so the broker will not deliver it again */
+    uint32_t cure;       /* its call in sim/cure; 0 none */
+    uint32_t unused;
 };
 
 /* A call of a thread, and its connection, which stays for the next one. */
@@ -70,6 +75,7 @@ enum worker_state { WORKER_DOWN, WORKER_AWAY, WORKER_CONNECTS, WORKER_CONSUMES, 
 struct worker {
     struct pools pools; /* first */
     uint64_t done, done_twice, failed;
+    uint64_t calls_failed, served_without;
     uint64_t assigned_ns; /* when its group last gave it partitions */
     uint64_t takeover_ns; /* from another member's end until then; 0: none has ended */
     uint32_t state;       /* enum worker_state */
@@ -101,7 +107,8 @@ enum worker_event {
     WORKER_EVENT_BEAT,
     WORKER_EVENT_TICK, /* of a reader */
     WORKER_EVENT_CALL, /* its patience is over; u32[3]: the call's number */
-    WORKER_EVENT_POOL  /* with a payload of its own */
+    WORKER_EVENT_POOL, /* with a payload of its own, ... */
+    WORKER_EVENT_CURE  /* ... and this, too */
 };
 
 static inline struct worker *worker_of(const struct world *world, uint32_t id)
@@ -148,12 +155,22 @@ void poll_close(struct world *world, uint32_t id); /* it ends in good order */
 
 void tasks_again(struct world *world, uint32_t id, uint32_t task); /* it came to nothing */
 uint64_t tasks_write(const struct world *world, uint32_t id, uint32_t task); /* its message */
+uint32_t *tasks_cure(const struct world *world, uint32_t id, uint32_t task);
+
+/* --- worker_cures.c: a call with all its attempts --------------------------------------------- */
+
+/* Its work is done, but for the call.  False: it makes none. */
+bool worker_calls_begin(struct world *world, uint32_t id, uint32_t task);
+/* why: enum refusal, 0: it was answered well. */
+void worker_attempt_over(struct world *world, uint32_t id, uint32_t task, unsigned why);
+void worker_calls_settle(struct world *world,
+                         uint32_t id); /* the last thing that each event does */
 
 /* --- worker_calls.c: calls= ---------------------------------------------------------------------
  */
 
 bool worker_calls_check(const struct world *world, const char *name, struct error *error);
-bool worker_calls_begin(struct world *world, uint32_t id, uint32_t task);
+void worker_calls_send(struct world *world, uint32_t id, uint32_t task);
 /* False: the socket is not a call's. */
 bool worker_calls_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void worker_calls_time_out(struct world *world, uint32_t id, const struct payload *payload);
@@ -164,11 +181,12 @@ void worker_task_over(struct world *world, uint32_t id, uint32_t task); /* worke
 
 void worker_sql_aim(struct world *world, uint32_t id); /* it started, or a setting changed */
 bool worker_sql_begin(struct world *world, uint32_t id, uint32_t task); /* false: it names none */
-void worker_sql_settle(struct world *world, uint32_t id); /* the last thing that each event does */
 
 /* --- worker_rows.c ---------------------------------------------------------------------------- */
 
-#define WORKER_METRICS 16
+#define WORKER_METRICS 26
+/* A metric about its calls, of a worker that has no cure for them: a monitor is not told. */
+bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row);
 extern const struct parameter worker_parameters[];
 extern const struct metric worker_metrics[];
 

@@ -59,20 +59,15 @@ static void ask(struct world *world, uint32_t id, struct call *c)
     tcp_send(world, c->on.socket, id, &ask);
 }
 
-/* Its work is done, but for the call.  False: it makes none. */
-bool worker_calls_begin(struct world *world, uint32_t id, uint32_t task)
+void worker_calls_send(struct world *world, uint32_t id, uint32_t task)
 {
     struct worker *w = worker_of(world, id);
     uint32_t call = 1;
-    if (target(world, id)[0] == 0)
-        return false;
-    if (worker_sql_begin(world, id, task))
-        return true;
     while (call <= w->calls.count && call_at(world, w, call)->task != 0)
         call++;
     if (call > w->calls.count &&
         vector_push(&world->region, &w->calls, sizeof(struct call)) == NULL)
-        return true; /* the region is full: the world stops */
+        return; /* the region is full: the world stops */
     struct call *c = call_at(world, w, call);
     c->task = task;
     c->number++;
@@ -82,7 +77,7 @@ bool worker_calls_begin(struct world *world, uint32_t id, uint32_t task)
     world_after(world, PATIENCE_NS, id, WORKER_EVENT_CALL, &payload);
     if (c->on.socket != 0 && c->on.to == component_find(world, target(world, id))) {
         ask(world, id, c);
-        return true;
+        return;
     }
     if (c->on.socket != 0)
         tcp_close(world, c->on.socket, id); /* calls= names another one now */
@@ -93,7 +88,6 @@ bool worker_calls_begin(struct world *world, uint32_t id, uint32_t task)
                                   .open = connector_connect};
     c->state = CALL_CONNECTS;
     connector_open(world, &by, &c->on);
-    return true;
 }
 
 /* why: enum refusal, 0: it was answered well. */
@@ -108,13 +102,7 @@ static void call_over(struct world *world, uint32_t id, struct call *c, unsigned
         return;
     if (write != 0 && why != 0)
         ledger_end(world, write, why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
-    if (why == 0) {
-        worker_task_over(world, id, task);
-        return;
-    }
-    worker_of(world, id)->failed++;
-    trace(world, id, TRACE_CALL_FAILED, tasks_write(world, id, task), why);
-    tasks_again(world, id, task);
+    worker_attempt_over(world, id, task, why);
 }
 
 static void hear(struct world *world, uint32_t id, uint32_t call)
@@ -196,5 +184,6 @@ void worker_calls_end(struct world *world, uint32_t id)
         if (call_at(world, w, i)->write != 0)
             ledger_end(world, call_at(world, w, i)->write, LEDGER_TIMED_OUT);
     vector_clear(&world->region, &w->calls);
+    cures_gone(world, id);
     pools_gone(world, id);
 }

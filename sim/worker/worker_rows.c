@@ -1,4 +1,5 @@
 /* The tables of the kind `worker`: its parameters and its metrics. */
+#include "sim/cure/cure_rows.h"
 #include "sim/log/log.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/queue/broker.h"
@@ -69,8 +70,13 @@ const struct parameter worker_parameters[] = {
         {"calls_keys", UNIT_COUNT, 1, 1000000000000, "unique", "unique=0", true,
          "calls= names a database: so many rows to choose from; unique: a row for each write",
          "calls=가 DB일 때 고르는 행의 수; unique는 쓰기마다 새 행"},
+    [WORKER_FALLBACK] = {"fallback", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+                         "a message whose call is refused or fails counts as done without it",
+                         "호출이 거절되거나 실패해도 그 메시지를 처리한 것으로 칩니다"},
     [WORKER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
     POOL_PARAMETER_ROWS(WORKER_POOL),
+    CURE_PARAMETER_ROWS(WORKER_CURES),
+    CURE_RETRY_ROWS(WORKER_RETRY),
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
 _Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==
@@ -140,6 +146,13 @@ static bool read_takeover(struct world *world, uint32_t id, struct value *value)
 
 #define COUNTED(member) METRIC_COUNTER, offsetof(struct worker, member), NULL
 
+bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row)
+{
+    return (row->offset == offsetof(struct worker, calls_failed) ||
+            row->offset == offsetof(struct worker, served_without)) &&
+           !cures_are_on(world, id) && !parameter_is_written(world, id, WORKER_FALLBACK);
+}
+
 const struct metric worker_metrics[] = {
     {"done", UNIT_COUNT, COUNTED(done), "messages that it did, each once",
      "끝낸 메시지, 하나에 한 번씩"},
@@ -160,6 +173,11 @@ const struct metric worker_metrics[] = {
      "time until it had the partitions of a worker that ended",
      "멈춘 워커의 파티션을 이어받기까지 걸린 시간"},
     POOL_METRIC_ROWS,
+    {"calls_failed", UNIT_COUNT, COUNTED(calls_failed),
+     "calls that came to nothing, after all their attempts", "재시도까지 모두 실패한 호출"},
+    {"served_without", UNIT_COUNT, COUNTED(served_without),
+     "fallback=yes: messages done without their call", "fallback=yes일 때 호출 없이 처리한 메시지"},
+    CURE_METRIC_ROWS,
     RESTART_METRIC_ROWS,
 };
 _Static_assert(sizeof worker_metrics / sizeof worker_metrics[0] == WORKER_METRICS + RESTART_METRICS,

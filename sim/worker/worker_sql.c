@@ -32,17 +32,3 @@ bool worker_sql_begin(struct world *world, uint32_t id, uint32_t task)
     pools_ask(world, id, &ask);
     return true;
 }
-
-void worker_sql_settle(struct world *world, uint32_t id)
-{
-    struct pool_end end;
-    while (component_at(world, id)->paused == 0 && pools_next(world, id, &end)) {
-        if (end.why == 0) {
-            worker_task_over(world, id, end.caller);
-            continue;
-        }
-        worker_of(world, id)->failed++;
-        trace(world, id, TRACE_CALL_FAILED, tasks_write(world, id, end.caller), end.why);
-        tasks_again(world, id, end.caller);
-    }
-}

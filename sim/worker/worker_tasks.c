@@ -3,6 +3,8 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/worker/worker.h"
 
+#define REDELIVERY_NS MS_NS /* at least: a call that is refused at once takes no time */
+
 static struct task *task_at(const struct world *world, const struct worker *w, uint32_t task)
 {
     return vector_at(&world->region, &w->tasks, task - 1);
@@ -104,7 +106,15 @@ void tasks_again(struct world *world, uint32_t id, uint32_t task)
 {
     const struct payload payload = {
         .u32 = {WORKER_EVENT_DONE, task, component_at(world, id)->life}};
-    world_after(world, parameter_get(world, id, WORKER_WORK), id, WORKER_EVENT_DONE, &payload);
+    uint64_t work_ns = parameter_get(world, id, WORKER_WORK);
+    if (cures_are_on(world, id) && work_ns < REDELIVERY_NS)
+        work_ns = REDELIVERY_NS;
+    world_after(world, work_ns, id, WORKER_EVENT_DONE, &payload);
+}
+
+uint32_t *tasks_cure(const struct world *world, uint32_t id, uint32_t task)
+{
+    return &task_at(world, worker_of(world, id), task)->cure;
 }
 
 uint64_t tasks_write(const struct world *world, uint32_t id, uint32_t task)

@@ -1,0 +1,79 @@
+/*
+ * Retry, circuit breaker, rate limiter and bulkhead around the calls of a request (sim/cure).
+ *
+ * Each name of calls= has its own.  While a job waits in them it keeps its thread, as the real one
+ * sleeps.  Bus, cache and sessions are asked without them, and so are the calls at the start.
+ */
+#include "sim/server/server_state.h"
+
+static uint32_t gate_of(struct world *world, uint32_t id, uint32_t pool)
+{
+    const char *name = server_of(world, id)->calls[pool].as.name;
+    return cure_gate(world, id, name[0] != 0 ? name : parameter_text(world, id, SERVER_VIA));
+}
+
+void call_cures_read(struct world *world, uint32_t id)
+{
+    const struct server *v = server_of(world, id);
+    for (uint32_t pool = POOL_CALLS; pool < v->calls_end && cures_are_on(world, id); pool++)
+        if (!v->calls[pool].as.at_start)
+            gate_of(world, id, pool);
+}
+
+static void wait_at_gate(struct world *world, struct job *j)
+{
+    if (j->event != 0)
+        world_cancel(world, j->event);
+    j->event = j->write = 0;
+    j->line = 0;
+    j->marks = (uint8_t)((j->marks & ~JOB_IN_POOL) | JOB_PATIENT | JOB_GATED);
+}
+
+bool call_cures_begin(struct world *world, uint32_t id, uint32_t job)
+{
+    struct job *j = job_at(world, server_of(world, id), job);
+    if (!cures_are_on(world, id) || j->pool < POOL_CALLS || j->channel == 0)
+        return false;
+    j->cure = cure_call(world, id, gate_of(world, id, j->pool), job, 0);
+    wait_at_gate(world, j);
+    return true;
+}
+
+bool call_cures_retry(struct world *world, uint32_t id, uint32_t job, unsigned why)
+{
+    struct job *j = job_at(world, server_of(world, id), job);
+    if (cure_answered(world, id, j->cure, why) != CURE_RETRIED) {
+        j->cure = 0;
+        return false;
+    }
+    calls_attempt_failed(world, id, j, why);
+    wait_at_gate(world, j);
+    return true;
+}
+
+bool call_cures_settle(struct world *world, uint32_t id)
+{
+    struct server *v = server_of(world, id);
+    struct cure_turn turn;
+    if (!cure_has_next(world, id) || !cure_next(world, id, &turn))
+        return false;
+    uint32_t job = (uint32_t)turn.caller;
+    struct job *j = job_at(world, v, job);
+    switch (turn.step) {
+    case CURE_TIMED:
+        calls_patience(world, id, job, v->calls[j->pool].as.timeout_ns);
+        break;
+    case CURE_SEND:
+        j->marks &= (uint8_t)~JOB_GATED;
+        calls_send(world, id, job);
+        break;
+    case CURE_AGAIN:
+        wait_at_gate(world, j);
+        break;
+    case CURE_FAILED:
+        j->cure = 0;
+        calls_over(world, id, job, turn.why);
+        break;
+    }
+    return true;
+}
