@@ -19,7 +19,8 @@ page_steps() {
     page_modules &&
         make -s -j "${OUTAGE_JOBS:-$(nproc)}" -f setup/page/Makefile ${OUTAGE_PAGE_CACHE:+CACHE="$OUTAGE_PAGE_CACHE"} &&
         rm -rf $next && page/gather $next && page/font $next &&
-        cp $work/outage.js $work/outage.wasm.xz page/worker.js $next/ &&
+        cp $work/outage.wasm.xz page/worker.js $next/ &&
+        page/node_modules/.bin/terser --module --compress --mangle --output $next/outage.js -- $work/outage.js &&
         rm -rf build/page build/page.zip && mv $next build/page &&
         (cd build/page && zip -q -9 -r -X ../page.zip .)
 }
