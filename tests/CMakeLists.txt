@@ -199,6 +199,8 @@ endif()
 add_test(NAME spof COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/spof/find $<TARGET_FILE:outage>
          ${CMAKE_CURRENT_SOURCE_DIR}/spof/parts.tsv)
 set_tests_properties(spof PROPERTIES LABELS "all;large" COST 20 TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
+add_test(NAME worst COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/worst/search $<TARGET_FILE:outage>)
+set_tests_properties(worst PROPERTIES LABELS unit TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 add_test(NAME waits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/spof/waits $<TARGET_FILE:outage>
          ${CMAKE_CURRENT_SOURCE_DIR}/spof/waits.tsv)
 set_tests_properties(waits PROPERTIES LABELS lesson TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")

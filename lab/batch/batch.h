@@ -19,7 +19,6 @@ enum status {
 /* Each gets its own words (argv[0] is the subcommand's name) and returns the exit status. */
 int batch_run(int argc, char **argv, enum language language);
 int batch_kinds(int argc, char **argv, enum language language);
-int batch_spof(int argc, char **argv, enum language language);
 int batch_rules(int argc, char **argv, enum language language);
 int batch_sweep(int argc, char **argv, enum language language);
 int batch_merge(int argc, char **argv, enum language language);

@@ -260,7 +260,7 @@ static void sum_up(struct spof *spof, const struct spof_part *untouched)
     }
 }
 
-static bool parts_full(struct error *error)
+bool spof_parts_full(struct error *error)
 {
     char most[16];
     struct text text = TEXT(most);
@@ -300,7 +300,7 @@ static bool look_at_it(struct spof *spof, struct spof_try *try, struct error *er
         const struct world *world = session_variant(try->session, options->variant)->world;
         spof->count = spof_parts(world, spof->parts, SPOF_PARTS_MAX);
         if (spof->count == SPOF_PARTS_MAX) /* there may be more: none is passed over in silence */
-            there = parts_full(error);
+            there = spof_parts_full(error);
         spof->seed = world->seed;
         for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0 &&
                               spof->client_count < SPOF_CLIENTS_MAX;)

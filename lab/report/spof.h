@@ -121,6 +121,7 @@ void spof_search_close(struct spof_search *search);
 
 /* The parts of a world that can be taken away: spof_parts.c.  Fills names, kinds, commands. */
 uint32_t spof_parts(const struct world *world, struct spof_part *parts, uint32_t room);
+bool spof_parts_full(struct error *error); /* says that a world has too many; false */
 
 /* Would this command bring the part back? */
 bool spof_revives(const struct world *world, const struct spof_part *part,

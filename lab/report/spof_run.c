@@ -167,8 +167,7 @@ static enum spof_step listen_on(struct spof_run *run, struct session *session, u
     return SPOF_MORE;
 }
 
-/* The same with the messages that were sent meanwhile and hang. */
-static uint64_t availability_of_all(const struct heard *from, const struct heard *to)
+uint64_t heard_availability(const struct heard *from, const struct heard *to)
 {
     struct heard all = *to;
     int64_t hang =
@@ -186,7 +185,7 @@ static void count(const struct spof_watch *watch, uint64_t taken_ns, uint64_t en
 {
     const struct heard *end = &watch->before;
     struct spof_part *part = watch->part;
-    part->availability = availability_of_all(&watch->settled, end);
+    part->availability = heard_availability(&watch->settled, end);
     part->spof = part->availability < SPOF_AVAILABILITY;
     part->refused = (uint64_t)(end->refused - watch->first.refused);
     part->timed_out = (uint64_t)(end->timed_out - watch->first.timed_out);

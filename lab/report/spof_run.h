@@ -42,6 +42,9 @@ struct heard heard_exchange(const struct heard *all, const struct heard *out,
 
 /* --- spof_run.c: one run --------------------------------------------------------------------- */
 
+/* Of the requests that finished meanwhile, and the messages that were sent and hang. */
+uint64_t heard_availability(const struct heard *from, const struct heard *to);
+
 /* How a run is made. */
 struct spof_try {
     const struct spof_options *options;
