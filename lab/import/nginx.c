@@ -81,7 +81,6 @@ static void fails_put(FILE *to, const struct nginx_site *site, const struct behi
 static void settings_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route,
                          const struct behind *behind)
 {
-    uint64_t clients = site->processes * site->connections / 2;
     uint64_t tries =
         route->tries > 0 && route->tries < behind->count ? route->tries : behind->count;
     if (route->tcp)
@@ -96,13 +95,7 @@ static void settings_put(FILE *to, const struct nginx_site *site, const struct n
     plan_put(to, "timeout_server", route->read_ns, UNIT_DURATION);
     if (route->keepalive_ns > 0)
         plan_put(to, "keepalive_timeout", route->keepalive_ns, UNIT_DURATION);
-    if (clients == 0 || clients > 10000000)
-        return;
-    plan_put(to, "maxconn", clients, UNIT_COUNT);
-    nginx_left(site, site->limit, "worker_connections",
-               "maxconn, at two for each client; more wait here, while nginx closes them",
-               "클라이언트마다 두 개씩 쳐서 maxconn이 됩니다. 넘치는 연결을 nginx는 닫고, 여기서는 "
-               "기다립니다");
+    nginx_cures_put(to, site, route);
 }
 
 static void servers_tell(FILE *to, const struct nginx_site *site, const char *name,

@@ -50,6 +50,12 @@ struct nginx_server {
     bool backup, down;
 };
 
+/* The directives that count where a `proxy_pass` stands; NULL: none is said. */
+struct nginx_cures {
+    const struct nginx_directive *next_upstream, *limit_req, *limit_conn;
+    uint64_t tries, req_status, conn_status; /* 0: not said */
+};
+
 /* An upstream, with what the first `proxy_pass` to it says. */
 struct nginx_route {
     char name[NGINX_NAME];
@@ -57,7 +63,8 @@ struct nginx_route {
     uint32_t first, count;                             /* of the site's servers */
     const char *policy;                                /* NULL: they take turns */
     uint64_t connect_ns, read_ns, tries, keepalive_ns; /* the last two may be 0: not said */
-    bool tcp, is_root;                                 /* in `stream`; for `location /` */
+    struct nginx_cures cures;
+    bool tcp, is_root; /* in `stream`; for `location /` */
 };
 
 struct nginx_site {
@@ -65,8 +72,7 @@ struct nginx_site {
     struct nginx_server *servers;
     struct nginx_route *routes;
     uint32_t server_count, route_count;
-    uint64_t processes, connections;     /* worker_processes; worker_connections, 0: not said */
-    const struct nginx_directive *limit; /* worker_connections */
+    uint64_t processes, connections; /* worker_processes; worker_connections */
 };
 
 struct nginx_site *nginx_site_open(struct import *import, struct plan *plan);
@@ -75,6 +81,10 @@ void nginx_site_close(struct nginx_site *site); /* NULL: nothing */
 /* A comment at the directive's line in its file. */
 void nginx_left(const struct nginx_site *site, const struct nginx_directive *directive,
                 const char *name, const char *en, const char *ko);
+
+/* --- nginx_cures.c: limits, and the next server ----------------------------------------------- */
+
+void nginx_cures_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route);
 
 /* --- nginx.c: balancers ----------------------------------------------------------------------- */
 

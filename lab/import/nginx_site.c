@@ -14,7 +14,8 @@
 
 /* What a block says for all blocks in it. */
 struct scope {
-    uint64_t connect_ns, read_ns, tries;
+    uint64_t connect_ns, read_ns;
+    struct nginx_cures cures;
     bool tcp, is_root, stays; /* stays: proxy_next_upstream off */
 };
 
@@ -195,7 +196,17 @@ static void route_set(struct nginx_route *route, const struct nginx_directive *p
     route->is_root = scope->is_root;
     route->connect_ns = scope->connect_ns;
     route->read_ns = scope->read_ns;
-    route->tries = scope->stays ? 1 : scope->tries;
+    route->tries = scope->stays ? 1 : scope->cures.tries;
+    route->cures = scope->cures;
+}
+
+static void limit_lost(const struct nginx_site *site, const struct nginx_directive *lost,
+                       const struct nginx_directive *kept)
+{
+    if (lost != NULL && lost != kept)
+        nginx_left(site, lost, lost->words[0],
+                   "one balancer for this upstream: it has the settings of another location",
+                   "upstream 하나에 로드 밸런서 하나라서 다른 location의 설정을 씁니다");
 }
 
 /* A balancer here has one set of time-outs: that of `location /`, else of the first. */
@@ -208,6 +219,11 @@ static void route_again(const struct nginx_site *site, struct nginx_route *route
         nginx_left(site, replaces ? route->said : pass, pass->words[0],
                    "one balancer for this upstream: it has the time-outs of another location",
                    "upstream 하나에 로드 밸런서 하나라서 다른 location의 타임아웃을 씁니다");
+    const struct nginx_cures *kept = replaces ? &scope->cures : &route->cures;
+    const struct nginx_cures *lost = replaces ? &route->cures : &scope->cures;
+    limit_lost(site, lost->limit_req, kept->limit_req);
+    limit_lost(site, lost->limit_conn, kept->limit_conn);
+    limit_lost(site, lost->next_upstream, kept->next_upstream);
     if (replaces)
         route_set(route, pass, scope);
 }
@@ -257,8 +273,28 @@ static const char *of_module(const struct nginx_directive *directive)
     return "";
 }
 
+/* A block's own limit replaces that of the blocks around it. */
+static void limit_take(const struct nginx_site *site, const struct nginx_directive *one,
+                       const struct nginx_directive *outer, const struct nginx_directive **to)
+{
+    if (*to == outer)
+        *to = one;
+    else
+        nginx_left(site, one, one->words[0], "a balancer here has one such limit: the first",
+                   "여기 로드 밸런서에는 같은 종류의 제한이 하나뿐이라 첫 번째 것을 씁니다");
+}
+
+static void status_take(const struct nginx_site *site, const struct nginx_directive *one,
+                        uint64_t *to)
+{
+    if (strtoull(value_of(one), NULL, 10) < 400)
+        unfit(site, one, value_of(one));
+    else
+        count_take(site, one, value_of(one), 599, to);
+}
+
 static void setting_read(struct nginx_site *site, const struct nginx_directive *one,
-                         struct scope *scope)
+                         const struct nginx_cures *outer, struct scope *scope)
 {
     const char *name = of_module(one), *value = value_of(one);
     if (strcmp(name, "connect_timeout") == 0) {
@@ -266,20 +302,25 @@ static void setting_read(struct nginx_site *site, const struct nginx_directive *
     } else if (strcmp(name, "read_timeout") == 0 || strcmp(name, "timeout") == 0) {
         time_take(site, one, value, &scope->read_ns);
     } else if (strcmp(name, "next_upstream_tries") == 0) {
-        count_take(site, one, value, 1000, &scope->tries);
+        count_take(site, one, value, 1000, &scope->cures.tries);
     } else if (strcmp(name, "next_upstream") == 0) {
         scope->stays = strcmp(value, "off") == 0;
-        if (!scope->stays)
-            nginx_left(site, one, one->words[0],
-                       "here only a failed connect goes to the next server",
-                       "여기서는 연결에 실패했을 때만 다음 서버로 보냅니다");
+        scope->cures.next_upstream = one;
+    } else if (is(one, "limit_req")) {
+        limit_take(site, one, outer->limit_req, &scope->cures.limit_req);
+    } else if (is(one, "limit_conn")) {
+        limit_take(site, one, outer->limit_conn, &scope->cures.limit_conn);
+    } else if (is(one, "limit_req_status")) {
+        status_take(site, one, &scope->cures.req_status);
+    } else if (is(one, "limit_conn_status")) {
+        status_take(site, one, &scope->cures.conn_status);
     } else if (is(one, "worker_connections")) {
-        site->limit = one;
         count_take(site, one, value, 10000000, &site->connections);
     } else if (is(one, "worker_processes")) {
         count_take(site, one, strcmp(value, "auto") == 0 ? "2" : value, 1024, &site->processes);
     } else if (strcmp(name, "pass") != 0 && !is(one, "include") && !is(one, "listen") &&
-               !is(one, "set") && !is(one, "server_name")) {
+               !is(one, "set") && !is(one, "server_name") && !is(one, "limit_req_zone") &&
+               !is(one, "limit_conn_zone")) {
         unread(site, one, one->words[0]);
     }
 }
@@ -288,9 +329,10 @@ static void setting_read(struct nginx_site *site, const struct nginx_directive *
 static void block_read(struct nginx_site *site, uint32_t first, uint32_t end, struct scope scope)
 {
     const struct nginx_directive *all = site->file.directives;
+    const struct nginx_cures outer = scope.cures;
     for (uint32_t i = first; i < end; i = all[i].end)
         if (!all[i].is_block)
-            setting_read(site, &all[i], &scope);
+            setting_read(site, &all[i], &outer, &scope);
     for (uint32_t i = first; i < end; i = all[i].end) {
         const struct nginx_directive *one = &all[i];
         struct scope inner = scope;
@@ -333,6 +375,7 @@ struct nginx_site *nginx_site_open(struct import *import, struct plan *plan)
     site->file.import = import;
     site->file.plan = plan;
     site->processes = 1;
+    site->connections = 512;
     return site;
 }
 

@@ -121,13 +121,26 @@ static void nginx_has_the_values_of_its_file(void **unused)
     (void)unused;
     static const char values[] =
         " to=a,b weights=3,1 policy=hash check=no max_fails=5 fail_timeout=30s retries=1 "
-        "timeout_connect=5s timeout_server=5min maxconn=256\n";
+        "timeout_connect=5s timeout_server=5min proxy_next_upstream=\"error timeout\" "
+        "worker_connections=512\n";
     bring("09-nginx/nginx.conf");
     says(values);
     bring("09-nginx/docker-compose.yml");
     says(values);
     says("#     6  max_fails fail_timeout ");
     goes_on("run 2s\nexpect visitors.failed == 0\n");
+}
+
+static void nginx_keeps_its_limits(void **unused)
+{
+    (void)unused;
+    bring("nginx-limits.conf");
+    says(" proxy_next_upstream=\"error timeout http_500\" proxy_next_upstream_tries=2 "
+         "limit_req=\"rate=30r/s zone=api burst=20 nodelay\" limit_conn=10 "
+         "limit_key=binary_remote_addr limit_req_status=429 worker_connections=512\n");
+    says("a balancer here has one such limit");
+    says("the settings of another location");
+    goes_on("run 2s\nexpect visitors.acked <= 81\nexpect nginx.rate_limited > 200\n");
 }
 
 static void nginx_follows_includes_and_its_dockerfile(void **unused)
@@ -138,7 +151,8 @@ static void nginx_follows_includes_and_its_dockerfile(void **unused)
          "max_fails=3 retries=2 ");
     assert_line("tell edge disable server two");
     assert_line("add balancer edge-api on edge-host to=api check=no max_fails=1 retries=0 "
-                "timeout_connect=1min timeout_server=5s maxconn=1024");
+                "timeout_connect=1min timeout_server=5s proxy_next_upstream=\"error timeout\" "
+                "worker_connections=1024 worker_processes=2");
     says("add balancer inner on inner-host to=api check=no max_fails=1 retries=0 "
          "timeout_connect=500ms ");
     says(" to=edge-api op=http");
@@ -248,7 +262,8 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
         "cache_ttl=10min cold=10% maximumPoolSize=5 connectionTimeout=3000 socketTimeout=20s "
         "heap=256MiB restart=on-failure restart_by=docker MaximumRetryCount=3");
     says("add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 retries=1 "
-         "timeout_connect=1min timeout_server=90s\n");
+         "timeout_connect=1min timeout_server=90s proxy_next_upstream=\"error timeout\" "
+         "worker_connections=512\n");
     says("flyway                       it runs once and ends");
     says("shared_buffers               not simulated");
     says("app: window ");
@@ -369,6 +384,7 @@ int main(void)
         cmocka_unit_test(a_redis_cluster_has_one_client),
         cmocka_unit_test(silent_websockets_stay_for_timeout_tunnel),
         cmocka_unit_test(nginx_has_the_values_of_its_file),
+        cmocka_unit_test(nginx_keeps_its_limits),
         cmocka_unit_test(nginx_follows_includes_and_its_dockerfile),
         cmocka_unit_test(what_nginx_refuses_has_its_place),
         cmocka_unit_test(kafka_keeps_its_settings),
