@@ -1,0 +1,186 @@
+/* A balancer with nginx's limits and its rule for the next server. */
+#include <stdlib.h>
+
+#include "tests/unit/balancer_fixture.h"
+
+static bool log_has(struct world *world, const char *words)
+{
+    struct log_line line;
+    for (uint32_t i = 0; component_log_line(world, component_find(world, "lb"), i, &line); i++)
+        if (strstr(line.words, words) != NULL)
+            return true;
+    return false;
+}
+
+static struct world *roomy_world(uint32_t clients)
+{
+    struct world_limits limits = plain_limits;
+    struct error error;
+    limits.components += clients;
+    size_t bytes = (size_t)(world_bytes(&limits) + (256ull << 20));
+    struct outside *outside = calloc(1, sizeof *outside);
+    void *memory = calloc(1, bytes);
+    assert_true(outside != NULL && memory != NULL);
+    struct world *world = world_open(memory, bytes, &limits, outside, &error);
+    assert_non_null(world);
+    plain_say(world, "machine users-1");
+    plain_say(world, "machine edge-1");
+    plain_say(world, "machine app-1");
+    plain_say(world, "add server a on app-1");
+    return world;
+}
+
+/* What nginx 1.22.1 answered to 305 arrivals.  Within one millisecond the order is free. */
+static void the_same_requests_are_refused_as_by_nginx(void **unused)
+{
+    enum { ROWS = 305 };
+    unsigned long at_ms[ROWS + 1] = {0};
+    bool passed[ROWS] = {false};
+    char line[400], *rest;
+    unsigned rows = 0;
+    (void)unused;
+    snprintf(line, sizeof line, "%s/tests/truth/cures/limit_req-trace.csv",
+             getenv("OUTAGE_SOURCE"));
+    FILE *file = fopen(line, "r");
+    assert_non_null(file);
+    assert_non_null(fgets(line, sizeof line, file));
+    for (; rows < ROWS && fgets(line, sizeof line, file) != NULL; rows++) {
+        at_ms[rows] = strtoul(line, &rest, 10);
+        passed[rows] = strncmp(rest, ",200", 4) == 0;
+    }
+    fclose(file);
+    assert_int_equal(rows, ROWS);
+    struct world *world = roomy_world(ROWS);
+    plain_say(world, "add balancer lb on edge-1 to=a limit_req=\"rate=10r/s burst=5 nodelay\"");
+    for (unsigned i = 0; i < ROWS; i++) {
+        run_more_ms(world, at_ms[i] - at_ms[i > 0 ? i - 1 : 0]);
+        snprintf(line, sizeof line, "add client c%u on users-1 to=lb op=http rate=max count=1", i);
+        plain_say(world, line);
+    }
+    run_more_ms(world, 1000);
+    int64_t more = 0;
+    for (unsigned i = 0; i < ROWS; i++) {
+        snprintf(line, sizeof line, "c%u.acked", i);
+        more += plain_metric(world, line) - passed[i];
+        if (more != 0 && at_ms[i + 1] != at_ms[i])
+            fail_msg("the request at %lu ms", at_ms[i]);
+    }
+    assert_true(log_has(world, "limiting requests, excess: 5."));
+    plain_close(world);
+}
+
+static void each_person_has_a_limit_of_his_own(void **unused)
+{
+    (void)unused;
+    struct world *world =
+        balanced("check=no limit_req=\"rate=1r/m burst=1 nodelay\" limit_key=binary_remote_addr",
+                 "people=300 rate=1000/s count=6000");
+    run_more_ms(world, 9000);
+    assert_int_equal(plain_metric(world, "users.acked"), 600);
+    assert_int_equal(plain_metric(world, "lb.rate_limited"), 5400);
+    assert_int_equal(plain_metric(world, "lb.responses_5xx"), 5400);
+    plain_close(world);
+}
+
+static void a_refusal_has_its_status_and_keeps_the_connection(void **unused)
+{
+    (void)unused;
+    struct world *world = balanced("check=no limit_req=\"rate=1r/m\" limit_req_status=429",
+                                   "rate=max connections=1 count=10");
+    run_more_ms(world, 5000);
+    assert_int_equal(plain_metric(world, "users.refused"), 9);
+    assert_int_equal(plain_metric(world, "lb.responses_5xx"), 0);
+    assert_int_equal(plain_metric(world, "users.connects"), 1);
+    plain_close(world);
+}
+
+static void who_gives_up_frees_his_place(void **unused)
+{
+    static const char *const clients[] = {"http=1.1", "http=2"};
+    (void)unused;
+    for (unsigned i = 0; i < 2; i++) {
+        char line[120];
+        snprintf(line, sizeof line, "rate=50/s timeout=300ms %s", clients[i]);
+        struct world *world = balanced("check=no limit_conn=3 worker_connections=40 "
+                                       "limit_req=\"rate=20r/s burst=10\"",
+                                       line);
+        plain_say(world, "pause a");
+        run_more_ms(world, 3000);
+        assert_true(log_has(world, "delaying request, excess: "));
+        plain_say(world, "remove users");
+        plain_say(world, "set lb limit_req=no");
+        run_more_ms(world, 1000);
+        plain_say(world, "set lb to=b,c");
+        plain_say(world,
+                  "add client later on users-1 to=lb op=http rate=max connections=9 count=9");
+        run_more_ms(world, 1000);
+        assert_int_equal(plain_metric(world, "later.acked"), 3);
+        assert_true(log_has(world, "limiting connections by zone \"lb\""));
+        plain_close(world);
+    }
+}
+
+static void the_next_server_is_asked_as_the_words_say(void **unused)
+{
+    static const struct {
+        const char *words, *fault, *method;
+        int64_t acked, retries;
+    } trials[] = {{"error", "kill", "POST", 1, 2},
+                  {"off", "kill", "GET", 0, 0},
+                  {"timeout", "kill", "GET", 0, 0},
+                  {"error proxy_next_upstream_tries=2", "kill", "GET", 0, 1},
+                  {"error", "pause", "GET", 0, 0},
+                  {"timeout", "pause", "GET", 1, 2},
+                  {"timeout", "pause", "POST", 0, 0},
+                  {"timeout,non_idempotent", "pause", "POST", 1, 2}};
+    (void)unused;
+    for (unsigned i = 0; i < sizeof trials / sizeof *trials; i++) {
+        char line[160];
+        snprintf(line, sizeof line, "check=no proxy_read_timeout=1s proxy_next_upstream=%s",
+                 trials[i].words);
+        struct world *world = balanced(line, "");
+        for (char name = 'a'; name <= 'b'; name++) {
+            snprintf(line, sizeof line, "%s %c", trials[i].fault, name);
+            plain_say(world, line);
+        }
+        snprintf(line, sizeof line,
+                 "add client users on users-1 to=lb op=http rate=max count=1 timeout=9s method=%s",
+                 trials[i].method);
+        plain_say(world, line);
+        run_more_ms(world, 4000);
+        assert_int_equal(plain_metric(world, "users.acked"), trials[i].acked);
+        assert_int_equal(plain_metric(world, "users.refused"), 1 - trials[i].acked);
+        assert_int_equal(plain_metric(world, "lb.retries"), trials[i].retries);
+        assert_true(log_has(world, trials[i].fault[0] == 'k' ? "connect() failed (111"
+                                                             : "upstream timed out (110"));
+        plain_close(world);
+    }
+}
+
+static void idle_connections_make_room_for_new_ones(void **unused)
+{
+    (void)unused;
+    struct world *world = balanced("check=no", "people=100 rate=100/s count=100");
+    run_more_ms(world, 2000);
+    assert_true(plain_metric(world, "lb.connections") > 32);
+    plain_say(world, "set lb worker_connections=32");
+    plain_say(world, "add client later on users-1 to=lb op=http people=50 rate=10/s count=40");
+    run_more_ms(world, 9000);
+    assert_true(plain_metric(world, "lb.connections") <= 30);
+    assert_true(plain_metric(world, "later.acked") >= 25);
+    assert_true(log_has(world, "32 worker_connections are not enough, reusing connections"));
+    plain_close(world);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_same_requests_are_refused_as_by_nginx),
+        cmocka_unit_test(each_person_has_a_limit_of_his_own),
+        cmocka_unit_test(a_refusal_has_its_status_and_keeps_the_connection),
+        cmocka_unit_test(who_gives_up_frees_his_place),
+        cmocka_unit_test(the_next_server_is_asked_as_the_words_say),
+        cmocka_unit_test(idle_connections_make_room_for_new_ones),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
