@@ -88,6 +88,7 @@ struct limit_search {
     uint32_t walls, seeds;
     bool no_way_back;
     struct limit_result result;
+    struct limit_result bare;     /* of the world without its cures */
     struct limit_changes changes; /* the plan's own */
     struct limit_runner *runner;  /* of limit_work */
     struct limit_entry *running;

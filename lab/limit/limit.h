@@ -73,6 +73,13 @@ enum limit_outcome {
     LIMIT_FAILED        /* `error` */
 };
 
+/* The limit and the way back of another search. */
+struct limit_brief {
+    bool known, went_back, cured;
+    enum limit_outcome outcome;
+    uint64_t limit, recovers_at;
+};
+
 struct limit_result {
     enum limit_stage stage;
     enum limit_outcome outcome;
@@ -93,7 +100,9 @@ struct limit_result {
     bool went_back;              /* it was tried */
     uint64_t recovers_at;        /* the load at which it was well again; 0: at none */
     uint64_t recovers_after_ns;
-    bool cured; /* that is the first that was tried, 80 % of the limit */
+    bool cured;                 /* that is the first that was tried, 80 % of the limit */
+    struct limit_changes cures; /* that are on, as the changes that switch them off */
+    struct limit_brief without; /* them; known at LIMIT_DONE */
     uint32_t runs;
 };
 

@@ -2,11 +2,13 @@
 #include <string.h>
 
 #include "lab/limit/bench.h"
+#include "lab/limit/cures.h"
 #include "lab/limit/wall.h"
 
-#define GAP_PERCENT 4
-#define HELPS_MOST  8  /* so often the load generator gets more */
-#define BELOW_MOST  12 /* steps below the limit that another seed tries */
+#define GAP_PERCENT   4
+#define HELPS_MOST    8          /* so often the load generator gets more */
+#define BELOW_MOST    12         /* steps below the limit that another seed tries */
+#define WITHOUT_CURES UINT32_MAX /* in place of the number of walls that were moved */
 
 /* The largest load that held (0: none yet), and the smallest that did not (0: none yet). */
 struct gap {
@@ -56,7 +58,7 @@ static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved
         *(verdict->held ? &gap->held : &gap->broke) = verdict;
         if (verdict->refused)
             break;
-        if (result->tried_count < LIMIT_TRIED_MAX)
+        if (moved != WITHOUT_CURES && result->tried_count < LIMIT_TRIED_MAX)
             result->tried[result->tried_count++] =
                 (struct limit_tried){step.load, moved, verdict->held, verdict->judged};
     }
@@ -213,6 +215,28 @@ static bool walls_move(struct limit_search *search)
     return true;
 }
 
+/* The same search once more, with all cures off.  The load generator keeps what it got. */
+static bool without_find(struct limit_search *search)
+{
+    struct limit_result *result = &search->result, *bare = &search->bare;
+    struct gap gap;
+    if (result->cures.count == 0)
+        return true;
+    search->changes = result->helped;
+    changes_join(&search->changes, &result->cures);
+    if (!gap_find(search, result->raised.start, WITHOUT_CURES, &gap))
+        return false;
+    bare->outcome = outcome_of(&search->bench.setup, &gap);
+    bare->limit = gap.low;
+    bare->went_back = false;
+    if (bare->outcome == LIMIT_FOUND && !search->no_way_back &&
+        !limit_back_find(&search->bench, &search->changes, bare))
+        return false;
+    result->without = limit_brief_of(bare);
+    result->without.known = bare->outcome != LIMIT_FAILED;
+    return true;
+}
+
 /* What comes later is asked for, too, while something is missing: other cores may be idle. */
 static void stages_go(struct limit_search *search)
 {
@@ -230,6 +254,7 @@ static void stages_go(struct limit_search *search)
         return;
     bool back = search->no_way_back || limit_back_find(&search->bench, &search->changes, result);
     bool moved = walls_move(search);
+    moved = without_find(search) && moved;
     result->stage = !seeded  ? LIMIT_SEEDING
                     : !back  ? LIMIT_GOING_BACK
                     : !moved ? LIMIT_MOVING
@@ -244,6 +269,7 @@ void limit_plan(struct limit_search *search)
     result->raised = setup->raised;
     result->goals = setup->goals;
     memcpy(result->generator, setup->generator, sizeof result->generator);
+    limit_cures_find(&result->cures, limit_bench_world(&search->bench), &setup->raised);
     search->changes.count = 0;
     limit_bench_begin_pass(&search->bench);
     stages_go(search);

@@ -6,6 +6,7 @@
 
 #include "lab/canvas/canvas.h"
 #include "lab/export/json.h"
+#include "lab/limit/cures.h"
 #include "lab/limit/wall.h"
 
 #define LABEL_CELLS 21
@@ -113,6 +114,18 @@ static void wall_rows(struct rows *rows)
     }
 }
 
+static void cure_rows(struct rows *rows)
+{
+    if (rows->result->cures.count == 0)
+        return;
+    row_begin(rows, "cures that are on", "적용된 대책");
+    limit_cures_add(rows->text, &rows->result->cures);
+    if (!rows->result->without.known)
+        return;
+    row_begin(rows, "without them", "대책이 없으면");
+    limit_brief_add(rows->text, &rows->result->without, rows->language);
+}
+
 /* As a shell takes it. */
 static void word_add(struct text *text, const char *word)
 {
@@ -198,6 +211,7 @@ void limit_rows_add(struct text *text, const struct limit_result *result,
         row_begin(&rows, "", "");
         limit_back_add(text, result, rows.language);
     }
+    cure_rows(&rows);
     helped_rows(&rows);
     if (result->outcome == LIMIT_FOUND) {
         row_begin(&rows, "see it break", "무너지는 것 보기");
@@ -252,6 +266,18 @@ static void walls_put(struct json *json, const struct limit_result *result)
     json_close(json, ']');
 }
 
+static void without_put(struct json *json, const struct limit_brief *without)
+{
+    if (!without->known) {
+        json_null(json, "without_cures");
+        return;
+    }
+    json_open(json, "without_cures", '{');
+    number_put(json, "limit", without->outcome == LIMIT_FOUND, without->limit);
+    number_put(json, "recovers_at", without->went_back, without->recovers_at);
+    json_close(json, '}');
+}
+
 void limit_json_put(FILE *file, const struct limit_result *result, const char *name)
 {
     struct json json = {.file = file};
@@ -283,6 +309,10 @@ void limit_json_put(FILE *file, const struct limit_result *result, const char *n
     text_clear(&text);
     limit_answer_add(&text, result, LANGUAGE_EN);
     json_string(&json, "answer", words);
+    if (result->cures.count) {
+        changes_put(&json, "cures", &result->cures, true);
+        without_put(&json, &result->without);
+    }
     json_close(&json, '}');
     fputc('\n', file);
 }

@@ -22,7 +22,7 @@
 struct limit_change {
     char part[NAME_BYTES];
     char key[48];
-    char value[32], was[32]; /* as a person types them */
+    char value[64], was[64]; /* as a person types them */
 };
 
 /* Of two for the same setting the later one wins. */

@@ -103,6 +103,20 @@ static bool more_add(struct text *to, const struct wall_row *row, const struct p
     return !to->cut;
 }
 
+/* Of a text such as "rate=10r/s burst=20", each number that begins a value is raised. */
+static void numbers_raise(struct text *to, const struct wall_row *row, const char *was)
+{
+    for (const char *at = was; *at;) {
+        char *end;
+        if (*at < '0' || *at > '9' || (at != was && at[-1] != '=')) {
+            text_add_char(to, *at++);
+            continue;
+        }
+        text_add_u64(to, strtoull(at, &end, 10) * row->times / row->over);
+        at = end;
+    }
+}
+
 /* To give calls_connections must not make the pool of a database smaller. */
 static uint64_t least_of(const struct wall_groups *groups, const struct wall_row *row, uint32_t id)
 {
@@ -135,8 +149,10 @@ static bool group_take(const struct wall_groups *groups, const struct wall_row *
         text_clear(&was);
         text_add(&was, AUTO_CONNECTIONS);
     }
-    if (kind->parameters[place].unit == UNIT_TEXT)
+    if (strcmp(row->key, "ip_local_port_range") == 0)
         text_add(&value, ALL_PORTS);
+    else if (kind->parameters[place].unit == UNIT_TEXT)
+        numbers_raise(&value, row, group->was);
     else if (!more_add(&value, row, &kind->parameters[place], group->was,
                        least_of(groups, row, id)))
         return false;

@@ -30,7 +30,7 @@ struct wall_group {
     const struct wall_row *row;
     uint32_t first;    /* part */
     uint64_t likeness; /* the same of twins */
-    char was[32], value[32];
+    char was[64], value[64];
     enum wall_hint hint; /* as the step at too much load has shown it */
     bool raised;
 };

@@ -216,6 +216,34 @@ static void replica_take(struct stage *stage, const struct look *look, const str
             (struct phrase){stage_in(stage, "replica  no link", "레플리카  연결 없음"), STYLE_RISK};
 }
 
+/* What a cure does stands in the place of the second row; the first says how the part is. */
+static void cure_take(struct stage *stage, const struct look *look, const struct part *part,
+                      struct node *node)
+{
+    const struct figure *breaker = look_figure_of(look, part, "breaker_state");
+    const char *state = breaker && breaker->known ? breaker->value.words : "";
+    int64_t shed = look_number(look, part, "shed");
+    int64_t limited = look_number(look, part, "rate_limited");
+    int64_t full = look_number(look, part, "bulkhead_full");
+    const char *words = NULL;
+    if (part->hides)
+        return;
+    if (strcmp(state, "open") == 0)
+        words = stage_in(stage, "breaker OPEN", "브레이커 OPEN");
+    else if (strcmp(state, "half_open") == 0)
+        words = stage_in(stage, "breaker HALF_OPEN", "브레이커 HALF_OPEN");
+    else if (look_setting(look, part, "readinessProbe") && !look_number(look, part, "readiness"))
+        words = stage_in(stage, "not ready", "준비 안 됨");
+    else if (shed)
+        words =
+            stage_print(stage, stage_in(stage, "%s shed", "%s건 버림"), stage_count(stage, shed));
+    else if (limited + full)
+        words = stage_print(stage, stage_in(stage, "%s limited", "%s건 제한"),
+                            stage_count(stage, limited + full));
+    if (words)
+        node->says[1] = (struct phrase){words, STYLE_RISK};
+}
+
 static struct node node_of(struct stage *stage, unsigned side, const struct part *part,
                            const struct needs *needs)
 {
@@ -243,6 +271,7 @@ static struct node node_of(struct stage *stage, unsigned side, const struct part
     else if (needs_lack(needs, part))
         lacks_take(&node, part->stays ? stage_in(stage, "gets nothing", "못 받음")
                                       : stage_in(stage, "gets no OK", "OK 없음"));
+    cure_take(stage, look, part, &node);
     return node;
 }
 

@@ -1,6 +1,10 @@
 /* The words of the search for a limit.  See findings.h. */
 #include "lab/screens/limit/findings.h"
 
+#include <string.h>
+
+#include "lab/limit/cures.h"
+
 #define WORDS_BYTES 1024
 #define RIGHT_TIMES 1.1 /* a guess that is so near is right */
 
@@ -191,11 +195,36 @@ static struct phrase way_back(struct stage *stage, const struct limit_result *re
         result->cured ? STYLE_PLAIN : STYLE_RISK};
 }
 
+/* The answer before the last change, and the one without cures; where they agree, one row. */
+static void others_add(struct stage *stage, const struct walk *walk, struct findings *findings)
+{
+    const struct limit_result *result = limit_result(walk->search);
+    char before[WORDS_BYTES] = "", without[WORDS_BYTES] = "", cures[WORDS_BYTES] = "";
+    if (walk->before.brief.known && !walk->round && walk->before.world != walk->last.world)
+        limit_brief_add(&TEXT(before), &walk->before.brief, stage->model->language);
+    if (result->without.known)
+        limit_brief_add(&TEXT(without), &result->without, stage->model->language);
+    if (*before)
+        row_add(findings, dim(stage, "before", "바꾸기 전"),
+                (struct phrase){stage_print(stage, "%s", before), STYLE_PLAIN});
+    if (!result->cures.count)
+        return;
+    limit_cures_add(&TEXT(cures), &result->cures);
+    row_add(findings, dim(stage, "cures", "대책"),
+            (struct phrase){stage_print(stage, "%s", cures), STYLE_STRONG});
+    if (!*without || strcmp(before, without) != 0)
+        row_add(findings, dim(stage, "without", "없으면"),
+                *without ? (struct phrase){stage_print(stage, "%s", without), STYLE_PLAIN}
+                : result->stage == LIMIT_DONE ? dim(stage, "not measured", "재지 않음")
+                                              : dim(stage, "counting", "세는 중"));
+}
+
 static void answer_add(struct stage *stage, const struct walk *walk, struct findings *findings)
 {
     const struct limit_result *result = limit_result(walk->search);
     wall_add(stage, walk, findings);
     row_add(findings, dim(stage, "going back", "회복"), way_back(stage, result));
+    others_add(stage, walk, findings);
     step_add(stage, walk, findings,
              &(struct limit_tried){.load = result->breaks_at, .judged = result->broke});
     step_add(stage, walk, findings,

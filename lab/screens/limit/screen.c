@@ -285,7 +285,7 @@ static const struct action offers[] = {{"m",
                                         .here = gives_nothing_away,
                                         .useful = has_load},
                                        {0}};
-static const struct listener listener = {.closed = walk_close,
+static const struct listener listener = {.closed = walk_forget,
                                          .takes = takes_line,
                                          .moves = walk_moves,
                                          .time = walk_time,

@@ -10,6 +10,7 @@
 #include "lab/app/task.h"
 #include "lab/app/twins.h"
 #include "lab/build/recipe.h"
+#include "lab/limit/cures.h"
 
 #define STEP_SHOWN_NS  (450 * MS_NS)
 #define SPECIMEN_SHARE 5 /* while it searches, the picture gets one of so many slices */
@@ -35,14 +36,35 @@ static char *script_write(struct model *model, const struct limit_changes *moved
     if (!out)
         abort();
     fputs(recipe, out);
-    for (uint32_t i = 0; i < moved->count; i++)
-        fprintf(out, "set %s %s=%s\n", moved->list[i].part, moved->list[i].key,
-                moved->list[i].value);
+    for (uint32_t i = 0; i < moved->count; i++) {
+        char pair[COMMAND_BYTES] = "";
+        pair_add(&TEXT(pair), moved->list[i].key, moved->list[i].value);
+        fprintf(out, "set %s%s\n", moved->list[i].part, pair);
+    }
     if (!model->guide) /* those of a lesson are about its fault */
         goals_write(out, model->script);
     fclose(out);
     free(recipe);
     return script;
+}
+
+/* The answer for the world itself, with no wall moved, is kept for the next search. */
+static void answer_keep(struct walk *walk)
+{
+    if (walk->search && !walk->round && walk_limit(walk))
+        walk->last.brief = limit_brief_of(limit_result(walk->search));
+}
+
+static void answer_begin(struct walk *walk, const char *script)
+{
+    uint64_t hash = 1;
+    for (; *script; script++)
+        hash = hash * 1099511628211u ^ (unsigned char)*script;
+    if (hash == walk->last.world)
+        return;
+    if (walk->last.brief.known)
+        walk->before = walk->last;
+    walk->last = (struct walk_answer){.world = hash};
 }
 
 /* `from`: a setting with the load at which it begins; NULL: the world's own. */
@@ -58,6 +80,9 @@ static bool search_open(struct model *model, const struct limit_changes *moved, 
                                           .seeds = LIMIT_SEEDS,
                                           .language = model->language};
     struct limit_search *search = limit_open(script, bytes, &options, &trouble);
+    answer_keep(walk);
+    if (search && !from)
+        answer_begin(walk, script);
     free(script);
     if (!search) {
         model_tell(model, "%s", trouble.words);
@@ -139,11 +164,18 @@ bool walk_keep(struct model *model)
 void walk_close(struct model *model)
 {
     struct walk *walk = walk_of(model);
+    answer_keep(walk);
     if (walk->search)
         limit_close(walk->search);
     specimen_close(&walk->specimen);
     walk->search = NULL;
     walk->round = walk->moved.count = 0;
+}
+
+void walk_forget(struct model *model)
+{
+    walk_close(model);
+    walk_of(model)->last = walk_of(model)->before = (struct walk_answer){0};
 }
 
 /* --- what is shown ---------------------------------------------------------------------------- */

@@ -24,6 +24,10 @@ struct walk {
     uint64_t limits[WALK_ROUNDS]; /* of the rounds before this one */
     uint32_t round;
     unsigned slices;
+    struct walk_answer {
+        struct limit_brief brief;
+        uint64_t world; /* a hash of what was searched */
+    } last, before;     /* of the last search in this world, and of the last one before a change */
     struct specimen specimen;
 };
 
@@ -39,6 +43,7 @@ bool walk_on(struct model *model);
 /* Sets in the open world what was moved, as one key.  False as above. */
 bool walk_keep(struct model *model);
 void walk_close(struct model *model);
+void walk_forget(struct model *model); /* the same, when the world is closed */
 
 bool walk_is_answered(const struct walk *walk); /* all steps were shown, and the limit is known */
 /* The wall is looked for.  It may be the load generator: then the steps go on. */

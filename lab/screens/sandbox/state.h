@@ -10,6 +10,7 @@
 /* The worlds of the sandbox (sandbox.h). */
 struct sandbox_world {
     char name[40], path[LINE_BYTES], title[LANGUAGES][96];
+    bool last;      /* its file says so */
     bool own;       /* the user's */
     uint32_t parts; /* that are added in it */
 };

@@ -63,6 +63,8 @@ static void take_titles(struct sandbox_world *world, struct sandbox_part *shown)
         line[strcspn(line, "\n")] = 0;
         if (strncmp(line, TITLE_KO, strlen(TITLE_KO)) == 0)
             take(world->title[LANGUAGE_KO], sizeof world->title[0], line + strlen(TITLE_KO));
+        else if (strcmp(line, "# Listed last.") == 0)
+            world->last = true;
         else if (strncmp(line, "world ", 6) == 0)
             take_title(world->title[LANGUAGE_EN], sizeof world->title[0], line);
         if (!take_part(&part, line))
@@ -82,7 +84,9 @@ static void take_titles(struct sandbox_world *world, struct sandbox_part *shown)
 /* In a world of one part nothing happens until an app comes from outside. */
 static uint32_t place_of(const struct sandbox_world *world)
 {
-    return world->parts > 1 ? world->parts : UINT32_MAX;
+    if (world->last) /* the others keep their digits */
+        return UINT32_MAX;
+    return world->parts > 1 ? world->parts : UINT32_MAX - 1;
 }
 
 /* The simplest first: with it one begins.  The user's own come after the program's. */
@@ -91,7 +95,7 @@ static int by_parts(const void *a, const void *b)
     const struct sandbox_world *x = a, *y = b;
     if (x->own != y->own)
         return x->own ? 1 : -1;
-    if (x->parts != y->parts)
+    if (place_of(x) != place_of(y))
         return place_of(x) < place_of(y) ? -1 : 1;
     return strcmp(x->name, y->name);
 }

@@ -2,6 +2,7 @@
  * The worlds that are there to be broken: the program's own and the user's, each with its title.
  *
  * A file's title is that of its `world` line; a line `# ko: ...` before it is the Korean one.
+ * A line `# Listed last.` puts it behind the others.
  */
 #ifndef LAB_SCREENS_SANDBOX_WORLDS_H
 #define LAB_SCREENS_SANDBOX_WORLDS_H

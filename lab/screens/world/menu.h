@@ -10,6 +10,7 @@ void menu_draw(const struct model *model, struct canvas *canvas);
 
 void menu_of_additions(struct model *model);
 void menu_of_settings(struct model *model);
+void menu_of_cures(struct model *model);
 void menu_of_faults(struct model *model);
 void menu_of_keeping(struct model *model, bool leaving);
 

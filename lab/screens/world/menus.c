@@ -1,10 +1,11 @@
-/* What the lists of a world offer: additions, settings and their values, faults, keeping it. */
+/* What the lists of a world offer: additions, settings and their values, cures, faults, keeping. */
 #include <stdio.h>
 #include <string.h>
 
 #include "lab/app/prompt.h"
 #include "lab/app/twins.h"
 #include "lab/build/add.h"
+#include "lab/build/cure.h"
 #include "lab/build/edit.h"
 #include "lab/build/wiring.h"
 #include "lab/screens/world/menu.h"
@@ -137,6 +138,27 @@ void menu_of_settings(struct model *model)
     menu_show(model);
 }
 
+/* --- h: cures --------------------------------------------------------------------------------- */
+
+static void cure_plan(struct model *model, const struct menu_row *row, struct plan *plan)
+{
+    plan_cure(plan, model_world(model), &cures[row->what], model->building.menu->part);
+}
+
+void menu_of_cures(struct model *model)
+{
+    struct menu *menu =
+        menu_begin(model, "Which cure do you try at {0}?", "{0}에 어떤 대책을 써 볼까요?");
+    menu->plan_of = cure_plan;
+    for (int i = 0; cures[i].key; i++) {
+        plan_cure(&menu->plan, model_world(model), &cures[i], menu->part);
+        const char *const *why = menu->plan.refusal;
+        menu_add(menu, cures[i].key, cures[i].name, why ? why : cures[i].sentence, i)->cannot =
+            why != NULL;
+    }
+    menu_show(model);
+}
+
 /* --- b: more faults --------------------------------------------------------------------------- */
 
 enum fault_of {
@@ -147,31 +169,46 @@ enum fault_of {
     OF_PRIMARY,
     OF_STANDBY,
     OF_POSTGRES,
-    OF_PATH
+    OF_PATH,
+    OF_SERVER,
+    OF_USERS
 };
 
 static const struct {
     const char *verb, *more;
     enum fault_of of;
-    char key; /* 0: the next digit */
-} faults[] = {{"promote", "", OF_STANDBY, 'p'},
-              {"long-transaction", " for 60s", OF_DATABASE, 't'},
-              {"alter-table", "", OF_PRIMARY, 'a'},
-              {"lock-table", " for 10s", OF_PRIMARY, 'x'},
-              {"dump", "", OF_DATABASE, 'u'},
-              {"drop-table", "", OF_PRIMARY, 'd'},
-              {"restore", " from=dump", OF_PRIMARY, 'r'},
-              {"kill-backend", "", OF_POSTGRES, 'o'},
-              {"forget", "", OF_PATH, 'f'},
-              {"isolate", "", OF_MACHINE, 0},
-              {"fill-disk", "", OF_MACHINE, 0},
-              {"heal", "all", OF_ALL, 0},
-              {"free-disk", "", OF_MACHINE, 0},
-              {"fail-disk", "", OF_MACHINE, 0},
-              {"mend-disk", "", OF_MACHINE, 0},
-              {"burn", " 100% for 30s", OF_MACHINE, 0},
-              {"destroy", "", OF_MACHINE, 0},
-              {"restart", "", OF_PROCESS, 0}};
+    char key;                    /* 0: the next digit */
+    const char *name[LANGUAGES]; /* NULL: that of the verb */
+} faults[] = {
+    {"promote", "", OF_STANDBY, 'p', {0}},
+    {"long-transaction", " for 60s", OF_DATABASE, 't', {0}},
+    {"alter-table", "", OF_PRIMARY, 'a', {0}},
+    {"lock-table", " for 10s", OF_PRIMARY, 'x', {0}},
+    {"dump", "", OF_DATABASE, 'u', {0}},
+    {"drop-table", "", OF_PRIMARY, 'd', {0}},
+    {"restore", " from=dump", OF_PRIMARY, 'r', {0}},
+    {"kill-backend", "", OF_POSTGRES, 'o', {0}},
+    {"forget", "", OF_PATH, 'f', {0}},
+    {"isolate", "", OF_MACHINE, 0, {0}},
+    {"fill-disk", "", OF_MACHINE, 0, {0}},
+    {"heal", "all", OF_ALL, 0, {0}},
+    {"free-disk", "", OF_MACHINE, 0, {0}},
+    {"fail-disk", "", OF_MACHINE, 0, {0}},
+    {"mend-disk", "", OF_MACHINE, 0, {0}},
+    {"burn", " 100% for 30s", OF_MACHINE, 0, {0}},
+    {"destroy", "", OF_MACHINE, 0, {0}},
+    {"restart", "", OF_PROCESS, 0, {0}},
+    {"spike", " x3 for 10s", OF_USERS, 'p', {"a spike", "트래픽 스파이크"}},
+    {"rush", "", OF_USERS, 'r', {"everyone at once", "한꺼번에 몰리기"}},
+    {"day", "", OF_USERS, 'd', {"a day in 10 min", "하루를 10분에"}},
+    {"fail-answers", " 20% for 30s", OF_SERVER, 'a', {"some answers fail", "일부 응답 오류"}},
+    {"slow-answers",
+     " 20% by=2s for 30s",
+     OF_SERVER,
+     'w',
+     {"some answers are slow", "일부 응답 지연"}},
+    {"crash-after", " 10s", OF_SERVER, 'c', {"crash again and again", "반복 크래시"}},
+    {"mend", "", OF_SERVER, 'm', {"end the crashes", "크래시 끝내기"}}};
 
 /* The machine of the first part that asks this one from elsewhere; 0: none does. */
 static uint32_t caller_machine(const struct world *world, uint32_t id)
@@ -194,8 +231,23 @@ static bool fault_fits(const struct world *world, uint32_t id, enum fault_of of)
                          [OF_PRIMARY] = runs && !copies,
                          [OF_STANDBY] = copies,
                          [OF_POSTGRES] = runs && is_kind(world, id, KIND_POSTGRES),
-                         [OF_PATH] = speaks_sql(world, id) && caller_machine(world, id)};
+                         [OF_PATH] = speaks_sql(world, id) && caller_machine(world, id),
+                         [OF_SERVER] = is_kind(world, id, KIND_SERVER),
+                         [OF_USERS] = !speaks_sql(world, id) && users_of(world, id)};
     return fits[of];
+}
+
+/* Its size follows from the rate of the users. */
+static void shape_plan(struct plan *plan, const char *verb, const char *more, uint32_t users)
+{
+    const char *name = name_of(plan->world, users);
+    unsigned long long rate = users_rate(plan->world, users);
+    if (strcmp(verb, "rush") == 0)
+        plan_line(plan, "rush %s %llu within 1s", name, 10 * rate);
+    else if (strcmp(verb, "day") == 0)
+        plan_line(plan, "day %s %llu/s %llu/s over 10min", name, (rate + 3) / 4, 3 * rate);
+    else
+        plan_line(plan, "%s %s%s", verb, name, more);
 }
 
 static void fault_plan(struct model *model, const struct menu_row *row, struct plan *plan)
@@ -208,7 +260,9 @@ static void fault_plan(struct model *model, const struct menu_row *row, struct p
         return;
     const char *name =
         name_of(world, of == OF_MACHINE || of == OF_PATH ? component_at(world, id)->machine : id);
-    if (of == OF_PATH)
+    if (of == OF_USERS)
+        shape_plan(plan, verb, more, users_of(world, id));
+    else if (of == OF_PATH)
         plan_line(plan, "%s %s %s", verb, name_of(world, caller_machine(world, id)), name);
     else
         plan_line(plan, "%s %s%s", verb, of == OF_ALL ? "" : name, more);
@@ -230,7 +284,9 @@ void menu_of_faults(struct model *model)
         if (!key)
             key = ++digit;
         menu_add(menu, key,
-                 BOTH(word_verb(LANGUAGE_EN, verb->name), word_verb(LANGUAGE_KO, verb->name)),
+                 faults[i].name[0]
+                     ? faults[i].name
+                     : BOTH(word_verb(LANGUAGE_EN, verb->name), word_verb(LANGUAGE_KO, verb->name)),
                  BOTH(verb->en, verb->ko), (int)i);
     }
     menu_show(model);

@@ -272,6 +272,37 @@ static const char *has_no_connection(struct stage *stage, const struct part *par
         part->name, stage_count(stage, active), stage_count(stage, pending));
 }
 
+/* --- cures ------------------------------------------------------------------------------------ */
+
+static const char *breaker_is_open(struct stage *stage, const struct part *part)
+{
+    const struct look *look = stage->looks[0];
+    if (!runs(stage, part) || part->hides ||
+        strcmp(text_of(look, part, "breaker_state"), "open") != 0)
+        return NULL;
+    return stage_print(stage,
+                       stage_in(stage,
+                                "The circuit breaker of %s is open: calls fail at once, %s so far",
+                                "%s의 서킷 브레이커가 열려 호출이 바로 실패합니다. 지금까지 %s건"),
+                       part->name, stage_count(stage, look_number(look, part, "not_permitted")));
+}
+
+/* Its users get nothing, and they retry what it has not even begun. */
+static const char *is_in_a_storm(struct stage *stage, const struct part *part)
+{
+    const struct look *look = stage->looks[0];
+    const struct part *user = look_user(look);
+    if (part->kind != KIND_SERVER || !runs(stage, part) || part->hides || stage->model->guide ||
+        !user || user->hides || !user->dark || !look_number(look, user, "retries") ||
+        !look_number(look, part, "useless") || !look_number(look, part, "queued"))
+        return NULL;
+    return stage_print(
+        stage,
+        stage_in(stage, "%s has answered %s requests after their callers gave up.  Cures: h",
+                 "%s의 응답 %s건은 호출한 쪽이 포기한 뒤에 나갔습니다.  대책: h"),
+        part->name, stage_count(stage, look_number(look, part, "useless")));
+}
+
 /* The advice behind two blanks gets a row of its own where one is too short: a command stays whole.
  */
 static const char *broken(struct stage *stage, const char *words, int columns)
@@ -290,6 +321,7 @@ int why_take(struct stage *stage, int columns, struct phrase lines[WHY_MOST])
     } rules[] = {{asks_the_old_master, STYLE_RISK}, {does_not_take_over, STYLE_RISK},
                  {threw_keys_away, STYLE_GONE},     {database_is_gone, STYLE_RISK},
                  {waits_for_a_lock, STYLE_RISK},    {has_no_connection, STYLE_RISK},
+                 {breaker_is_open, STYLE_RISK},     {is_in_a_storm, STYLE_RISK},
                  {has_no_thread, STYLE_RISK},       {only_reads, STYLE_PLAIN}};
     const struct look *look = stage->looks[0];
     int count = 0;

@@ -211,7 +211,7 @@ void view_world(const struct model *model, struct canvas *canvas)
 {
     static struct stage stage; /* large, and drawing is one at a time */
     static struct world_seen seen;
-    struct pair rows[ROWS_MOST];
+    struct pair rows[ROWS_MOST + 3]; /* with b, m and h */
     struct pairs actions;
     stage_take(&stage, model);
     if (!model->guide)
@@ -224,6 +224,9 @@ void view_world(const struct model *model, struct canvas *canvas)
     if (look_user(&model->look) && !model->guide && !model->ports_open)
         rows[actions.count++] = (struct pair){
             {"m", STYLE_ACTION}, {stage_in(&stage, "how much?", "한계 찾기"), STYLE_PLAIN}};
+    if (look_user(&model->look) && !model->guide && look_part(&model->look, model->selected))
+        rows[actions.count++] =
+            (struct pair){{"h", STYLE_ACTION}, {stage_in(&stage, "cures", "대책"), STYLE_PLAIN}};
     int digits = canvas_digits_rows(canvas), large = canvas->large;
     int rows_wanted = parts_rows(&stage) + (seen.empty_count ? 3 : 0) + 2;
     struct form form = {.title = compare_alone(&stage),

@@ -1,0 +1,392 @@
+/* The table of cures, and the plan of each.  See cure.h. */
+#include "lab/build/cure.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/build/add_plans.h"
+#include "lab/build/wiring.h"
+
+#define USUAL_RATE  100 /* a second, where no client has one */
+#define USUAL_CALLS 25  /* under way: Resilience4j's default */
+#define RATE_MOST   100000
+
+static const char *const no_caller[LANGUAGES] = {
+    "Nothing sends requests here. Add users with a.",
+    "요청을 보내는 부품이 없습니다. a로 사용자를 추가하세요."};
+static const char *const no_server[LANGUAGES] = {"This needs a web server. Add one with a.",
+                                                 "웹 서버가 필요합니다. a로 추가하세요."};
+static const char *const no_retries[LANGUAGES] = {
+    "Nothing retries here. Choose the users and set retry with e.",
+    "재시도하는 부품이 없습니다. 사용자를 고르고 e로 retry를 설정하세요."};
+static const char *const has_it[LANGUAGES] = {"It has this already.", "이미 적용되어 있습니다."};
+
+/* --- what the world can take ------------------------------------------------------------------ */
+
+static uint64_t number_of(const struct world *world, uint32_t id, const char *key)
+{
+    int row = parameter_find(component_kind(world, id), key);
+    return row < 0 ? 0 : parameter_get(world, id, (unsigned)row);
+}
+
+static uint64_t within(uint64_t number, uint64_t least, uint64_t most)
+{
+    return number < least ? least : number > most ? most : number;
+}
+
+/* Two digits: 3,847 is 3,800. */
+static uint64_t rounded(uint64_t number)
+{
+    uint64_t unit = 1;
+    while (number / unit >= 100)
+        unit *= 10;
+    return number ? number / unit * unit : 1;
+}
+
+static bool has_rate(const struct world *world, uint32_t id)
+{
+    return is_kind(world, id, KIND_CLIENT) && !setting_is(world, id, "rate", "max") &&
+           !setting_is(world, id, "op", "ws") && !setting_is(world, id, "op", "location");
+}
+
+static bool reaches(const struct world *world, uint32_t from, uint32_t id)
+{
+    for (unsigned i = 0; from && i < FOLLOWED_MOST; i++, from = asked_by(world, from))
+        if (from == id || names_part(world, from, name_of(world, id)))
+            return true;
+    return false;
+}
+
+uint32_t users_of(const struct world *world, uint32_t id)
+{
+    if (has_rate(world, id))
+        return id;
+    for (uint32_t client = 0; id && (client = component_next(world, client, KIND_CLIENT)) != 0;)
+        if (has_rate(world, client) && reaches(world, client, id))
+            return client;
+    return 0;
+}
+
+uint64_t users_rate(const struct world *world, uint32_t client)
+{
+    return client ? within(number_of(world, client, "rate") / RATE_ONE, 1, RATE_MOST) : USUAL_RATE;
+}
+
+static uint64_t peers_of(const struct world *world, uint32_t server)
+{
+    uint64_t count = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        count += is_peer(world, server, id);
+    return count;
+}
+
+/* Requests a second that the cores of one server allow, and its threads. */
+static uint64_t cores_allow(const struct world *world, uint32_t server)
+{
+    bool loops = setting_is(world, server, "model", "eventloop");
+    uint64_t cores = number_of(world, component_at(world, server)->machine, "cores");
+    cores = loops ? within(number_of(world, server, "loops"), 1, cores) : cores;
+    return cores * SECOND_NS / within(number_of(world, server, "service"), 1, UINT64_MAX);
+}
+
+static uint64_t threads_allow(const struct world *world, uint32_t server)
+{
+    uint64_t busy_ns = number_of(world, server, "service") + number_of(world, server, "external");
+    if (setting_is(world, server, "model", "eventloop") || !busy_ns)
+        return UINT64_MAX;
+    return within(number_of(world, server, "maxThreads"), 1, RATE_MOST) * SECOND_NS / busy_ns;
+}
+
+/* An estimate for a first value, without the time of its calls; `limit` measures it. */
+static uint64_t capacity_of(const struct world *world, uint32_t server)
+{
+    uint64_t cores = cores_allow(world, server), threads = threads_allow(world, server);
+    return within(cores < threads ? cores : threads, 1, RATE_MOST);
+}
+
+/* --- who gets it ------------------------------------------------------------------------------ */
+
+static bool is_caller(const struct world *world, uint32_t id)
+{
+    if (is_kind(world, id, KIND_SERVER) || is_kind(world, id, KIND_WORKER))
+        return *setting_text(world, id, "calls") != 0;
+    return has_rate(world, id);
+}
+
+static bool retries(const struct world *world, uint32_t id)
+{
+    return is_caller(world, id) && number_of(world, id, "retry") != 0;
+}
+
+/* The chosen part, or one that asks it, or one whose requests reach it, or any. */
+static uint32_t caller_of(struct plan *plan, uint32_t chosen,
+                          bool (*fits)(const struct world *world, uint32_t id))
+{
+    const struct world *world = plan->world;
+    uint32_t found = 0;
+    int best = -1;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        if (!fits(world, id))
+            continue;
+        int near = !chosen                                         ? 0
+                   : id == chosen                                  ? 3
+                   : names_part(world, id, name_of(world, chosen)) ? 2
+                                                                   : reaches(world, id, chosen);
+        found = near > best ? id : found;
+        best = near > best ? near : best;
+    }
+    if (!found)
+        plan->refusal = fits == retries ? no_retries : no_caller;
+    return found;
+}
+
+/* The server that takes a caller's requests, also behind a balancer; 0: it asks something else. */
+static uint32_t server_asked(const struct world *world, uint32_t caller)
+{
+    uint32_t to = component_find(world, setting_text(world, caller, "calls"));
+    to = to ? to : asked_by(world, caller);
+    to = is_kind(world, to, KIND_BALANCER) ? asked_by(world, to) : to;
+    return is_kind(world, to, KIND_SERVER) ? to : 0;
+}
+
+static uint32_t server_of(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = nearest_of(plan->world, chosen, KIND_SERVER);
+    if (!server)
+        plan->refusal = no_server;
+    return server;
+}
+
+/* Servers behind one balancer get it together.  `more` begins with a blank. */
+static void put(struct plan *plan, uint32_t part, const char *key, const char *value,
+                const char *more)
+{
+    const struct world *world = plan->world;
+    char pair[COMMAND_BYTES / 2] = "";
+    pair_add(&TEXT(pair), key, value);
+    for (uint32_t id = 0; part && (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id == part || (is_kind(world, id, KIND_SERVER) && is_peer(world, part, id)))
+            plan_line(plan, "set %s%s%s", name_of(world, id), pair, more);
+    if (part && setting_is(world, part, key, value))
+        plan->refusal = has_it;
+}
+
+static void put_number(struct plan *plan, uint32_t part, const char *key, uint64_t number,
+                       const char *unit)
+{
+    char value[32];
+    snprintf(value, sizeof value, "%" PRIu64 "%s", rounded(number), unit);
+    put(plan, part, key, value, "");
+}
+
+/* The name of the balancer before a server, which is added where there is none. */
+static const char *balancer_for(struct plan *plan, uint32_t server)
+{
+    uint32_t balancer = balancer_before(plan->world, server);
+    if (balancer)
+        return name_of(plan->world, balancer);
+    add_balancer(plan, server);
+    for (uint32_t i = 0; i < plan->name_count; i++)
+        if (strcmp(plan->names[i], plan->chosen) == 0)
+            return plan->names[i];
+    return "";
+}
+
+/* --- in who calls ----------------------------------------------------------------------------- */
+
+static void breaker(struct plan *plan, uint32_t chosen)
+{
+    put(plan, caller_of(plan, chosen, is_caller), "breaker", "yes", " waitDurationInOpenState=5s");
+}
+
+static void rate_limiter(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t caller = caller_of(plan, chosen, is_caller);
+    uint32_t server = caller ? server_asked(world, caller) : 0;
+    put_number(plan, caller, "rate_limit",
+               server ? (capacity_of(world, server) * peers_of(world, server) * 9 + 5) / 10
+                      : 2 * users_rate(world, users_of(world, caller)),
+               "/s");
+}
+
+static void bulkhead(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t caller = caller_of(plan, chosen, is_caller);
+    uint32_t server = caller ? server_asked(world, caller) : 0;
+    uint64_t calls = USUAL_CALLS;
+    if (is_kind(world, caller, KIND_SERVER)) /* half of its threads stay free */
+        calls = within(number_of(world, caller, "maxThreads") / 2, 1, USUAL_CALLS);
+    else if (server) /* those at work, and what it does in 50 ms more */
+        calls =
+            peers_of(world, server) * (1 + capacity_of(world, server) *
+                                               (number_of(world, server, "service") +
+                                                number_of(world, server, "external") + 50 * MS_NS) /
+                                               SECOND_NS);
+    put_number(plan, caller, "bulkhead", calls, "");
+}
+
+static void budget(struct plan *plan, uint32_t chosen)
+{
+    put(plan, caller_of(plan, chosen, retries), "retry_budget", "grpc", "");
+}
+
+static void no_retry(struct plan *plan, uint32_t chosen)
+{
+    put(plan, caller_of(plan, chosen, retries), "retry", "no", "");
+}
+
+/* --- in who is called ------------------------------------------------------------------------- */
+
+/* What it does in a tenth of a second. */
+static void short_queue(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen);
+    if (server)
+        put_number(plan, server, "queue", (capacity_of(plan->world, server) + 5) / 10, "");
+}
+
+/* A quarter of the time that its users wait. */
+static void queue_timeout(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen), users = users_of(plan->world, server);
+    uint64_t waits_ns = users ? number_of(plan->world, users, "timeout") : 0;
+    put_number(plan, server, "queue_timeout",
+               within((waits_ns ? waits_ns : SECOND_NS) / 4 / MS_NS, 1, 900), "ms");
+}
+
+static void concurrency_limit(struct plan *plan, uint32_t chosen)
+{
+    put(plan, server_of(plan, chosen), "concurrency_limit", "gradient2", "");
+}
+
+static void limit_req(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t server = server_of(plan, chosen);
+    char value[80];
+    if (!server)
+        return;
+    uint64_t rate = rounded((capacity_of(world, server) * peers_of(world, server) * 9 + 5) / 10);
+    snprintf(value, sizeof value, "rate=%" PRIu64 "r/s burst=%" PRIu64 " nodelay", rate,
+             rounded(rate / 4));
+    if (balancer_before(world, server))
+        put(plan, balancer_before(world, server), "limit_req", value, "");
+    else
+        plan_set(plan, balancer_for(plan, server), "limit_req", value);
+}
+
+static void probes(struct plan *plan, uint32_t chosen)
+{
+    put(plan, server_of(plan, chosen), "livenessProbe", "/health",
+        " readinessProbe=/health restart=always");
+}
+
+/* --- copies ----------------------------------------------------------------------------------- */
+
+/* A server that mostly waits is full while its CPU is idle: then requests are counted. */
+static void autoscaler(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t server = server_of(plan, chosen);
+    char settings[100] = " averageUtilization=50";
+    if (!server)
+        return;
+    if (threads_allow(world, server) < cores_allow(world, server))
+        snprintf(settings, sizeof settings, " metric=requests averageValue=%" PRIu64 "/s",
+                 rounded(capacity_of(world, server) / 2));
+    balancer_for(plan, server);
+    put_with(plan, "hpa", "scale", "control-1", "target", name_of(world, server), settings);
+    plan_choose(plan, name_of(world, server));
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (is_peer(world, server, component_find(world, setting_text(world, id, "target"))))
+            plan->refusal = has_it;
+}
+
+static void deploy_with(struct plan *plan, uint32_t server, const char *settings)
+{
+    balancer_for(plan, server);
+    plan_line(plan, "deploy %s%s", name_of(plan->world, server), settings);
+    plan_choose(plan, name_of(plan->world, server));
+}
+
+static void deploy(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen);
+    if (server)
+        deploy_with(plan, server, " preStop=5s");
+}
+
+static void deploy_slow(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen);
+    char settings[64];
+    if (!server)
+        return;
+    snprintf(settings, sizeof settings, " external=%" PRIu64 "ms preStop=5s",
+             within(number_of(plan->world, server, "external") * 3 / MS_NS, 300, 60000));
+    deploy_with(plan, server, settings);
+}
+
+static void rollback(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen);
+    if (server)
+        plan_line(plan, "rollback %s", name_of(plan->world, server));
+}
+
+/* clang-format off */
+const struct cure cures[] = {
+    {'1', breaker, {"circuit breaker", "서킷 브레이커"},
+     {"Stops calling for 5 s when half of the calls fail; meanwhile every call fails.",
+      "호출의 절반이 실패하면 5초 동안 호출을 멈춥니다. 그동안은 모두 실패합니다."}},
+    {'2', rate_limiter, {"rate limiter", "레이트 리미터"},
+     {"Refuses calls above a rate; you must know how much the server can take.",
+      "정한 속도를 넘는 호출을 거절합니다. 서버의 처리량을 알아야 합니다."}},
+    {'3', bulkhead, {"bulkhead", "벌크헤드"},
+     {"Allows only so many calls at once; the others fail, also in a short burst.",
+      "동시 호출 수를 제한합니다. 잠깐 몰릴 때도 넘치는 호출은 실패합니다."}},
+    {'4', budget, {"retry budget", "재시도 예산"},
+     {"Stops retrying while many calls fail; the server's queue must still drain.",
+      "실패가 많으면 재시도를 멈춥니다. 쌓인 대기열이 빠질 시간은 필요합니다."}},
+    {'5', no_retry, {"no retries", "재시도 끄기"},
+     {"Sends each request once; every single error reaches a user.",
+      "요청을 한 번만 보냅니다. 일시적인 오류도 사용자에게 그대로 갑니다."}},
+    {'6', short_queue, {"short queue", "짧은 대기열"},
+     {"The server refuses what it cannot begin soon; a short burst gets errors, too.",
+      "곧 처리할 수 없는 요청은 서버가 거절합니다. 잠깐 몰려도 오류가 납니다."}},
+    {'7', queue_timeout, {"queue timeout", "대기 시간 제한"},
+     {"The server drops requests that waited too long; they wait before they fail.",
+      "오래 기다린 요청은 서버가 버립니다. 그 요청은 기다린 뒤에 실패합니다."}},
+    {'8', concurrency_limit, {"concurrency limit", "동시 처리 제한"},
+     {"The server admits fewer requests when it gets slow; it needs time to adapt.",
+      "응답이 느려지면 서버가 요청을 덜 받습니다. 적응할 시간이 필요합니다."}},
+    {'9', limit_req, {"limit_req", "limit_req"},
+     {"The balancer answers 503 above a rate; more servers do not raise that rate.",
+      "정한 속도를 넘으면 밸런서가 503을 줍니다. 서버를 늘려도 한도는 같습니다."}},
+    {'p', probes, {"probes", "프로브"},
+     {"Restarts a server that fails three probes, also one that is only busy.",
+      "프로브에 세 번 실패한 서버를 재시작합니다. 바쁘기만 한 서버도 재시작합니다."}},
+    {'a', autoscaler, {"autoscaler", "오토스케일러"},
+     {"Adds copies under load; they cost money and come too late for a short spike.",
+      "부하가 늘면 서버를 늘립니다. 비용이 들고, 짧은 스파이크에는 늦습니다."}},
+    {'d', deploy, {"deploy", "배포"},
+     {"Replaces the server with new copies; it needs a spare machine meanwhile.",
+      "서버를 새 복제본으로 차례로 바꿉니다. 그동안 머신이 더 필요합니다."}},
+    {'w', deploy_slow, {"deploy a slow version", "느린 버전 배포"},
+     {"The new version waits longer for each request; the rollout does not notice.",
+      "새 버전은 요청마다 더 오래 기다립니다. 그래도 배포는 멈추지 않습니다."}},
+    {'r', rollback, {"roll back", "롤백"},
+     {"Returns to the version before; that takes as long as a deployment.",
+      "이전 버전으로 돌아갑니다. 배포만큼 시간이 걸립니다."}},
+    {0}};
+/* clang-format on */
+
+void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
+               const char *chosen)
+{
+    plan_begin(plan, world);
+    cure->plan(plan, component_find(world, chosen));
+}

@@ -1,0 +1,25 @@
+/*
+ * The standard cures, each as one key: which part gets it, and with a value that fits this world.
+ */
+#ifndef LAB_BUILD_CURE_H
+#define LAB_BUILD_CURE_H
+
+#include "lab/build/plan.h"
+
+struct cure {
+    char key; /* that chooses it in the list; 0 ends the table */
+    void (*plan)(struct plan *plan, uint32_t chosen);
+    const char *name[LANGUAGES], *sentence[LANGUAGES];
+};
+extern const struct cure cures[];
+
+/* `chosen`: the part that gets it, or else the nearest one that can. */
+void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
+               const char *chosen);
+
+/* The client whose requests reach this part and come at a rate; 0: none. */
+uint32_t users_of(const struct world *world, uint32_t id);
+/* Its rate, a second and 1 at least. */
+uint64_t users_rate(const struct world *world, uint32_t client);
+
+#endif
