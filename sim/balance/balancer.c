@@ -7,6 +7,7 @@
 
 #include "sim/engine/depend.h"
 #include "sim/balance/balancer_state.h"
+#include "sim/fleet/fleet.h"
 #include "sim/net/payload.h"
 
 #include "sim/net/process.h"
@@ -235,8 +236,13 @@ static void balancer_depends(const struct world *world, uint32_t id, struct depe
 {
     const char *names = parameter_text(world, id, BALANCER_TO);
     char name[NAME_BYTES];
-    while (text_list_next(&names, name, sizeof name))
-        dependency_add(world, on, (struct dependency){.part = component_find(world, name)});
+    while (text_list_next(&names, name, sizeof name)) {
+        uint32_t first = component_find(world, name), copy, at = 0;
+        dependency_add(world, on, (struct dependency){.part = first});
+        while ((copy = fleet_next_listed(world, first, &at)) != 0)
+            if (copy != first)
+                dependency_add(world, on, (struct dependency){.part = copy});
+    }
 }
 
 static uint32_t balancer_stands_in(const struct world *world, uint32_t id)
