@@ -62,8 +62,26 @@ static void the_retry_storm(void **state)
     close_lab(lab);
 }
 
+static void vary_shows_an_open_breaker(void **state)
+{
+    (void)state;
+    struct lab *lab = open_at(LANGUAGE_EN, STORM);
+    for (int act = 0; act < 2; act++) {
+        guess(lab, act ? "a" : "300");
+        to_its_end(lab);
+    }
+    flow_step(&lab->model, STEP_VARY);
+    type(lab, "1");
+    assert_shows(lab, "breaker closed");
+    run_to(lab, 25000);
+    assert_int_equal(metric(lab, "users.breaker_opened"), 1);
+    assert_shows(lab, "breaker open");
+    close_lab(lab);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(the_retry_storm)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(the_retry_storm),
+                                       cmocka_unit_test(vary_shows_an_open_breaker)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -112,7 +112,7 @@ static struct framed queue_frame(struct stage *stage, const struct storm *storm,
     tank.state = lineup_says(stage, STYLE_PLAIN, "%s wait", "%s건 대기", storm->queued).words;
     tank.frame = left ? STYLE_GONE : STYLE_PLAIN;
     if (left)
-        tank.lines[0] = lineup_says(stage, STYLE_GONE, "x %s given up", "x 앱이 포기 %s건", left);
+        tank.lines[0] = lineup_says(stage, STYLE_GONE, "x %s given up", "x %s건 이미 포기", left);
     else if (limit < (uint64_t)most)
         tank.lines[0] = lineup_says(stage, STYLE_DIM, "room for %s", "최대 %s건", (int64_t)limit);
     else
