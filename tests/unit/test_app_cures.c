@@ -62,7 +62,7 @@ static void one_key_cures_and_zero_takes_it_back(void **state)
         const char *keys, *part, *key, *value, *shows;
     } rows[] = {{"h1", "users", "breaker", "yes", NULL},
                 {"h2", "users", "rate_limit", "89/s", "limited"},
-                {"h3", "users", "bulkhead", "25", "limited"},
+                {"h3", "users", "bulkhead", "15", "limited"},
                 {"h6", "shop", "queue", "10", NULL},
                 {"h7", "shop", "queue_timeout", "250ms", "shed"},
                 {"h9", "lb", "limit_req", "rate=89r/s burst=22 nodelay", "limited"},
@@ -170,7 +170,7 @@ static void m_says_what_a_cure_changes(void **state)
     assert_int_equal(result->without.limit, limit);
     assert_false(result->without.cured);
     assert_shows(lab, "before");
-    assert_shows(lab, "even a tenth of that fails");
+    assert_shows(lab, "an overload lasts until");
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
     assert_shows(lab, "shop queue=10");

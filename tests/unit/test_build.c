@@ -456,6 +456,7 @@ static void each_value_of_the_table_can_be_set(void **state)
     type(session, "add client taxis on users-1 to=chat op=location");
     type(session, "add mariadb maria on users-1");
     type(session, "add hpa scale on users-1 target=web");
+    type(session, "add asg group on users-1 target=chat");
     type(session, "link app-1 redis-1");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct edit *edits;

@@ -125,8 +125,8 @@ const struct action keeping_keys[] = {
     {"s", IF_ROOM, {"save", "저장"}, .call = ask_to_save, .here = has_part},
     {"x", IF_ROOM, {"remove", "지우기"}, .call = remove_part, .here = has_part},
     {"0", IF_ROOM, {"undo", "취소"}, .call = building_undo, .useful = has_part},
-    {"b", IF_ROOM, {"more faults", "다른 장애"}, .call = menu_of_faults, .here = has_own_part},
     {"h", IF_ROOM, {"cures", "대책"}, .call = menu_of_cures, .here = has_own_part},
+    {"b", IF_ROOM, {"more faults", "다른 장애"}, .call = menu_of_faults, .here = has_own_part},
     {0}};
 
 /* --- typed lines ------------------------------------------------------------------------------ */
