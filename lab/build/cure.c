@@ -240,12 +240,23 @@ static void no_retry(struct plan *plan, uint32_t chosen)
 
 /* --- in who is called ------------------------------------------------------------------------- */
 
-/* What it does in a tenth of a second. */
+/* What it does in a tenth of a second.  Threads that only wait for a core are a queue, too. */
 static void short_queue(struct plan *plan, uint32_t chosen)
 {
+    enum { THREADS_A_CORE = 10 };
+    const struct world *world = plan->world;
     uint32_t server = server_of(plan, chosen);
-    if (server)
-        put_number(plan, server, "queue", (capacity_of(plan->world, server) + 5) / 10, "");
+    char value[32], more[48] = "";
+    if (!server)
+        return;
+    uint64_t threads =
+        THREADS_A_CORE * number_of(world, component_at(world, server)->machine, "cores");
+    if (calls_nobody(world, server) && !number_of(world, server, "external") &&
+        !setting_is(world, server, "model", "eventloop") &&
+        threads < number_of(world, server, "maxThreads"))
+        snprintf(more, sizeof more, " maxThreads=%" PRIu64, threads);
+    snprintf(value, sizeof value, "%" PRIu64, rounded((capacity_of(world, server) + 5) / 10));
+    put(plan, server, "queue", value, more);
 }
 
 /* A quarter of the time that its users wait. */

@@ -88,6 +88,16 @@ static void one_key_cures_and_zero_takes_it_back(void **state)
     }
 }
 
+static void a_server_that_only_computes_gets_fewer_threads_with_its_queue(void **state)
+{
+    (void)state;
+    struct lab *lab = open_storm(LANGUAGE_EN);
+    command(lab, "set shop external=0s service=2ms maxThreads=200");
+    type(lab, "h6");
+    assert_string_equal(lab->model.last_command, "set shop queue=100 maxThreads=20");
+    close_lab(lab);
+}
+
 static void the_picture_shows_an_open_breaker(void **state)
 {
     (void)state;
@@ -215,6 +225,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(without_a_cure_the_shop_stays_down),
         cmocka_unit_test(one_key_cures_and_zero_takes_it_back),
+        cmocka_unit_test(a_server_that_only_computes_gets_fewer_threads_with_its_queue),
         cmocka_unit_test(the_picture_shows_an_open_breaker),
         cmocka_unit_test(every_cure_is_listed_whole_and_is_taken),
         cmocka_unit_test(b_lists_traffic_and_bad_answers),
