@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/fleet/fleet.h"
 #include "sim/machine/machine.h"
 #include "lab/look/tracks.h"
 #include "sim/net/way.h"
@@ -132,6 +133,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
             snprintf(part->zone, sizeof part->zone, "%s", parameter_text(world, id, MACHINE_ZONE));
         part->up = component->up;
         part->paused = component->paused;
+        part->awaited = !part->up && fleet_awaits(world, id);
         part->id = id;
         part->machine = component->machine;
         part->rows = kind->on_map ? kind->on_map(world, id) : NULL;

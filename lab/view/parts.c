@@ -256,6 +256,11 @@ static struct node node_of(struct stage *stage, unsigned side, const struct part
                         .state = stage_state(stage, side, part),
                         .marked = strcmp(part->name, selected) == 0 ||
                                   (machine && strcmp(machine->name, selected) == 0)};
+    if (part->awaited && (!machine || machine->up)) {
+        node.state = NULL;
+        node.says[0] = (struct phrase){stage_in(stage, "pending", "준비 중"), STYLE_RISK};
+        return node;
+    }
     if (node.state)
         return node;
     says_take(stage, side, part, &node);

@@ -25,6 +25,17 @@ struct fleet *fleet_with(const struct world *world, uint32_t server)
     return NULL;
 }
 
+bool fleet_awaits(const struct world *world, uint32_t server)
+{
+    const struct fleet *fleet = fleet_with(world, server);
+    for (uint32_t i = 0; fleet != NULL && i < fleet->pods.count; i++) {
+        const struct pod *pod = pod_at(world, fleet, i);
+        if (pod->server == server)
+            return pod->state == POD_PENDING || pod->state == POD_VACANT;
+    }
+    return false;
+}
+
 static void value_copy(struct world *world, const struct kind *kind, ref to, ref from, unsigned row)
 {
     uint64_t *values = arena_at(&world->region, to);

@@ -92,6 +92,7 @@ static inline bool pod_counts(const struct pod *pod)
 /* Of the first server, or of any of its servers; NULL: it has none.  Valid until one is made. */
 struct fleet *fleet_led_by(const struct world *world, uint32_t first);
 struct fleet *fleet_with(const struct world *world, uint32_t server);
+bool fleet_awaits(const struct world *world, uint32_t server);  /* it is yet to start */
 struct fleet *fleet_need(struct world *world, uint32_t server); /* NULL: there is no room */
 
 /* Who stands for a name in a balancer's list: call with *at = 0 until it gives 0. */

@@ -220,6 +220,20 @@ static void a_cure_can_be_the_wall(void **state)
     }
 }
 
+static void a_copy_that_is_yet_to_start_is_not_dead(void **state)
+{
+    (void)state;
+    struct lab *lab = open_storm(LANGUAGE_EN);
+    command(lab, "add hpa scale on users-1 target=shop minReplicas=2 pod_start=5s");
+    command(lab, "run 1s");
+    assert_shows(lab, "pending");
+    command(lab, "run 6s");
+    assert_false(look_part(&lab->model.look, "shop-2")->awaited);
+    command(lab, "kill shop-2");
+    assert_shows(lab, "DEAD");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -227,6 +241,7 @@ int main(void)
         cmocka_unit_test(one_key_cures_and_zero_takes_it_back),
         cmocka_unit_test(a_server_that_only_computes_gets_fewer_threads_with_its_queue),
         cmocka_unit_test(the_picture_shows_an_open_breaker),
+        cmocka_unit_test(a_copy_that_is_yet_to_start_is_not_dead),
         cmocka_unit_test(every_cure_is_listed_whole_and_is_taken),
         cmocka_unit_test(b_lists_traffic_and_bad_answers),
         cmocka_unit_test(m_says_what_a_cure_changes),
