@@ -74,7 +74,7 @@ void json_number_add(struct text *text, const struct value *value)
         text_add_decimal(text, value->number, 3);
         break;
     case UNIT_RATE:
-        text_add_decimal(text, value->number * 10 / 36, 9);
+        text_add_decimal(text, value->number / 36 * 10 + value->number % 36 * 10 / 36, 9);
         break;
     case UNIT_TEXT:
     case UNIT_CHOICE:
