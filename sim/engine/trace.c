@@ -77,16 +77,14 @@ void trace_event_add(struct text *text, unsigned what, const char *whom, enum la
 }
 
 static const char *const refusals[] = {
-    [REFUSED_TIMED_OUT] = "timed out",      [REFUSED_CONNECT] = "not connected",
-    [REFUSED_BROKEN] = "connection broken", [REFUSED_ERROR] = "an error",
-    [REFUSED_MISCONF] = "MISCONF",          [REFUSED_OOM] = "OOM",
-    [REFUSED_READONLY] = "READONLY",        [REFUSED_LOADING] = "LOADING",
-    [REFUSED_STATUS] = "an error status",   [REFUSED_NOREPLICAS] = "NOREPLICAS",
-    [REFUSED_MASTERDOWN] = "MASTERDOWN",    [REFUSED_MOVED] = "MOVED",
-    [REFUSED_CLUSTERDOWN] = "CLUSTERDOWN",
-    [REFUSED_BREAKER] = "circuit breaker",
-    [REFUSED_RATE_LIMITER] = "rate limiter",
-    [REFUSED_BULKHEAD] = "bulkhead",
+    [REFUSED_TIMED_OUT] = "timed out",       [REFUSED_CONNECT] = "not connected",
+    [REFUSED_BROKEN] = "connection broken",  [REFUSED_ERROR] = "an error",
+    [REFUSED_MISCONF] = "MISCONF",           [REFUSED_OOM] = "OOM",
+    [REFUSED_READONLY] = "READONLY",         [REFUSED_LOADING] = "LOADING",
+    [REFUSED_STATUS] = "an error status",    [REFUSED_NOREPLICAS] = "NOREPLICAS",
+    [REFUSED_MASTERDOWN] = "MASTERDOWN",     [REFUSED_MOVED] = "MOVED",
+    [REFUSED_CLUSTERDOWN] = "CLUSTERDOWN",   [REFUSED_BREAKER] = "circuit breaker",
+    [REFUSED_RATE_LIMITER] = "rate limiter", [REFUSED_BULKHEAD] = "bulkhead",
     [REFUSED_BUDGET] = "retry budget",
 };
 
