@@ -216,12 +216,12 @@ add_test(NAME ways COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/ways/try $<TARGET_FILE:ou
          ${CMAKE_CURRENT_SOURCE_DIR}/ways/ways.tsv)
 set_tests_properties(ways PROPERTIES LABELS "lesson;large" COST 20 TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 
-# Every lesson, both languages at once, in release with two seeds; with twenty in `./check all`.  What runs is the same to the letter
+# Every lesson, both languages at once, in release with one seed; with twenty in `./check all`.  What runs is the same to the letter
 # in both languages, which the check holds.  The sanitizers see the lessons' worlds in tests/same-bytes.
 file(GLOB LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/lessons/[0-9]*-*)
 foreach(lesson ${LESSONS})
   get_filename_component(name ${lesson} NAME)
-  add_test(NAME lesson_${name} COMMAND outage check --seeds 2 ${lesson})
+  add_test(NAME lesson_${name} COMMAND outage check --seeds 1 ${lesson})
   set_tests_properties(lesson_${name} PROPERTIES LABELS "lesson;large" COST 10 TIMEOUT ${PATIENCE}
                        ENVIRONMENT "${TEST_ENVIRONMENT}")
   add_test(NAME all_${name} COMMAND outage check --seeds 20 ${lesson})
