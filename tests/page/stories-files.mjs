@@ -104,8 +104,8 @@ export default {
     await tab.drop({'redis.conf': 'appendonly perhaps\n'});
     await tab.notice(/redis\.conf cannot be opened[^]*perhaps/);
     await tab.drop({'redis.conf': 'appendonly yes\n', 'compose.yaml': COMPOSE});
-    await tab.notice(/compose\.yaml is a world[^]*postgres/);
-    await tab.press('Escape', /compose\.lab[^]*sessions/);
+    await tab.shows(/compose\.lab[^]*sessions/);
+    assert.match((await storedFiles(tab))['compose.lab'], /add postgres orders-db /);
     assert.match((await storedFiles(tab))['compose.lab'], /add store sessions .*appendonly=yes/);
     await tab.page.reload();
     await tab.shows(AT_HOME);

@@ -139,7 +139,7 @@ static void the_next_server_is_asked_as_the_words_say(void **unused)
         snprintf(line, sizeof line, "check=no proxy_read_timeout=1s proxy_next_upstream=%s",
                  trials[i].words);
         struct world *world = balanced(line, "");
-        for (char name = 'a'; name <= 'b'; name++) {
+        for (int name = 'a'; name <= 'b'; name++) {
             snprintf(line, sizeof line, "%s %c", trials[i].fault, name);
             plain_say(world, line);
         }

@@ -89,7 +89,7 @@ bool fields_read(const struct job *job, struct shell_filter *filter)
 /* Counts from 1; 0 is the whole line.  NULL: it has fewer. */
 static const char *field_find(const char *line, char between, uint32_t number, size_t *bytes)
 {
-    const char ends[] = {between ? between : ' ', between ? 0 : '\t', 0}, *last = NULL;
+    const char ends[] = {(char)(between ? between : ' '), between ? 0 : '\t', 0}, *last = NULL;
     *bytes = strlen(line);
     for (uint32_t i = 1; number; i++) {
         line += between ? 0 : strspn(line, ends);
