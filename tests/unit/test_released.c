@@ -212,6 +212,15 @@ static void the_users_own_lesson_goes_on(void **state)
     place_remove(&place);
 }
 
+/* Until VERSION is raised, a run that it shared must end with the digest that it holds. */
+static void a_shared_run_of_this_version_keeps_its_digest(void **state)
+{
+    (void)state;
+    struct where place = released_copy();
+    assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION ".lab", 0), "");
+    place_remove(&place);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -222,6 +231,7 @@ int main(void)
         cmocka_unit_test(an_older_run_may_end_otherwise),
         cmocka_unit_test(a_sealed_incident_opens_as_it_was_and_rings),
         cmocka_unit_test(the_users_own_lesson_goes_on),
+        cmocka_unit_test(a_shared_run_of_this_version_keeps_its_digest),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
