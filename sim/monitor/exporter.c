@@ -70,6 +70,30 @@ static bool is_of_no_pool(const struct world *world, uint32_t part, const struct
            pools_of(world, part)->named == 0;
 }
 
+static bool is_of_restarts(const struct metric *row)
+{
+    return row->read == restart_read_count || row->read == restart_read_wait;
+}
+
+static bool is_of_probes(const struct metric *row)
+{
+    return row->read == restart_read_probe_failures || row->read == restart_read_readiness;
+}
+
+/* A part exports no metrics of a feature that it does not use. */
+static bool is_unused(const struct world *world, uint32_t part, const struct metric *row)
+{
+    const uint16_t kind = component_at(world, part)->kind;
+    if (is_of_restarts(row))
+        return !restart_is_set(world, part);
+    if (is_of_probes(row))
+        return !restart_is_probed(world, part);
+    return (kind == KIND_SERVER && server_keeps_quiet(world, part, row)) ||
+           (kind == KIND_WORKER && worker_keeps_quiet(world, part, row)) ||
+           is_of_no_pool(world, part, row) || balancer_metric_is_off(world, part, row) ||
+           fleet_hides(world, part, row);
+}
+
 /* Adds what one metric says now; how many values. */
 static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
                            struct exported *values, uint64_t *body_bytes)
@@ -80,22 +104,10 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     double number;
     if (metric_is_histogram(row))
         return export_buckets(world, part, metric, values, body_bytes);
-    if ((kind == &server_kind && server_keeps_quiet(world, part, row)) ||
-        (kind == catalog[KIND_WORKER] && worker_keeps_quiet(world, part, row)))
+    if (is_unused(world, part, row) || !metric_read(world, part, metric, &value))
         return 0;
-    if (is_of_no_pool(world, part, row) || !metric_read(world, part, metric, &value))
-        return 0;
-    if (balancer_metric_is_off(world, part, row))
-        return 0;
-    /* Who starts it again counts that, not the process; without such a one nobody does. */
-    bool is_of_restarts = row->read == restart_read_count || row->read == restart_read_wait;
-    if (is_of_restarts && !restart_is_set(world, part))
-        return 0;
-    bool is_of_probes =
-        row->read == restart_read_probe_failures || row->read == restart_read_readiness;
-    if (is_of_probes && !restart_is_probed(world, part))
-        return 0;
-    if (row->type == METRIC_COUNTER && !is_of_restarts && !is_of_probes)
+    /* Restarts and probes are counted outside the process, so they outlive it. */
+    if (row->type == METRIC_COUNTER && !is_of_restarts(row) && !is_of_probes(row))
         value.number -= counted_before(world, part, metric, 0);
     if (!sample_value(kind, metric, &value, &number))
         return 0;
@@ -120,8 +132,7 @@ uint32_t exporter_values(struct world *world, uint32_t part, struct exported *va
     if (kind == NULL || !is_let_in(world, part))
         return 0;
     for (unsigned i = 0; i < kind->metric_count && count < SCRAPED_METRICS; i++)
-        if (!fleet_hides(world, part, &kind->metrics[i]))
-            count += export_one(world, part, i, &values[count], body_bytes ? body_bytes : &ignored);
+        count += export_one(world, part, i, &values[count], body_bytes ? body_bytes : &ignored);
     return count;
 }
 
