@@ -263,8 +263,7 @@ static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
 /* SIGCONT: what came due meanwhile, in its order. */
 static void thaws(struct world *world, uint32_t id)
 {
-    cpu_resume(world, id);
-    tcp_process_resumed(world, id);
+    process_resume(world, id);
     late_happen(world, id, &log_of(world, id)->missed, happens);
     settles(world, id);
 }
@@ -285,8 +284,7 @@ static void kafka_signal(struct world *world, uint32_t id, enum signal signal)
         ends(world, id);
         break;
     case SIGNAL_STOP:
-        cpu_pause(world, id);
-        tcp_process_paused(world, id);
+        process_pause(world, id);
         break;
     case SIGNAL_CONT:
         thaws(world, id);

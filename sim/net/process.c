@@ -4,6 +4,18 @@
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
 
+void process_pause(struct world *world, uint32_t id)
+{
+    cpu_pause(world, id);
+    tcp_process_paused(world, id);
+}
+
+void process_resume(struct world *world, uint32_t id)
+{
+    cpu_resume(world, id);
+    tcp_process_resumed(world, id);
+}
+
 static void process_cont(struct world *world, uint32_t id, const struct process *process)
 {
     cpu_resume(world, id);
@@ -35,8 +47,7 @@ void process_signal(struct world *world, uint32_t id, enum signal signal,
         process->gone(world, id);
         break;
     case SIGNAL_STOP:
-        cpu_pause(world, id);
-        tcp_process_paused(world, id);
+        process_pause(world, id);
         break;
     case SIGNAL_CONT:
         process_cont(world, id, process);

@@ -19,6 +19,10 @@ struct process {
     bool (*is_deaf)(const struct world *world, uint32_t component);
 };
 
+/* SIGSTOP and SIGCONT, for a kind that handles its signals itself. */
+void process_pause(struct world *world, uint32_t component);
+void process_resume(struct world *world, uint32_t component);
+
 void process_signal(struct world *world, uint32_t component, enum signal signal,
                     const struct process *process);
 

@@ -275,8 +275,7 @@ static void broker_socket(struct world *world, uint32_t id, uint32_t connection,
 /* SIGCONT: what came due meanwhile, in its order. */
 static void thaws(struct world *world, uint32_t id)
 {
-    cpu_resume(world, id);
-    tcp_process_resumed(world, id);
+    process_resume(world, id);
     late_happen(world, id, &broker_of(world, id)->missed, happens);
 }
 
@@ -296,8 +295,7 @@ static void broker_signal(struct world *world, uint32_t id, enum signal signal)
         ends(world, id);
         break;
     case SIGNAL_STOP:
-        cpu_pause(world, id);
-        tcp_process_paused(world, id);
+        process_pause(world, id);
         break;
     case SIGNAL_CONT:
         thaws(world, id);

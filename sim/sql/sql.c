@@ -120,8 +120,7 @@ static void sql_settled(struct world *world, uint32_t id)
 /* SIGCONT: what came due meanwhile, in its order. */
 static void thaws(struct world *world, uint32_t id)
 {
-    cpu_resume(world, id);
-    tcp_process_resumed(world, id);
+    process_resume(world, id);
     late_happen(world, id, &sql_of(world, id)->missed, happens);
     if (sql_of(world, id)->unread != 0)
         sql_settled(world, id);
@@ -143,8 +142,7 @@ static void sql_signal(struct world *world, uint32_t id, enum signal signal)
         life_stop(world, id);
         break;
     case SIGNAL_STOP:
-        cpu_pause(world, id);
-        tcp_process_paused(world, id);
+        process_pause(world, id);
         break;
     case SIGNAL_CONT:
         thaws(world, id);

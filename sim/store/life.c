@@ -1,6 +1,7 @@
 /*
  * A store's life: start, signals, shutdown, exit; and what a restart means for the ledger.
  */
+#include "sim/net/process.h"
 #include "sim/store/store_state.h"
 
 #define FIRST_CRON_NS MS_NS /* aeCreateTimeEvent(server.el, 1, serverCron, ...) */
@@ -367,12 +368,10 @@ void life_signal(struct world *world, uint32_t id, enum signal signal)
             store->term = 1;
         break;
     case SIGNAL_STOP:
-        cpu_pause(world, id);
-        tcp_process_paused(world, id);
+        process_pause(world, id);
         break;
     case SIGNAL_CONT:
-        cpu_resume(world, id);
-        tcp_process_resumed(world, id);
+        process_resume(world, id);
         loop_next(world, id);
         break;
     }
