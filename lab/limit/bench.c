@@ -121,11 +121,6 @@ const struct limit_raised *limit_bench_raised(const struct limit_bench *bench)
     return &bench->setup.raised;
 }
 
-const struct goals *limit_bench_goals(const struct limit_bench *bench)
-{
-    return &bench->setup.goals;
-}
-
 void limit_bench_close(struct limit_bench *bench)
 {
     for (uint32_t i = 0; i < bench->entry_count; i++)

@@ -119,8 +119,6 @@ bool limit_work_all(struct limit_search *search, unsigned jobs,
                     bool (*goes_on)(void *user, const struct limit_result *result), void *user);
 /* As far as it is known; it stays where it is until the search is closed. */
 const struct limit_result *limit_result(const struct limit_search *search);
-/* After LIMIT_DONE: goes on until so many walls are named.  No step is run twice. */
-void limit_more_walls(struct limit_search *search, uint32_t walls);
 /* Adds a world file that runs this load, with the first `moved` walls moved. */
 void limit_script_add(struct text *text, const struct limit_search *search, uint64_t load,
                       uint32_t moved);

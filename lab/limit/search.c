@@ -45,12 +45,6 @@ const struct limit_result *limit_result(const struct limit_search *search)
     return &search->result;
 }
 
-void limit_more_walls(struct limit_search *search, uint32_t walls)
-{
-    search->walls = within(walls, search->walls, LIMIT_WALLS_MAX);
-    limit_plan(search);
-}
-
 static void verdict_take(struct limit_search *search, struct limit_entry *entry,
                          const struct limit_verdict *verdict)
 {

@@ -98,6 +98,5 @@ void limit_foresee(struct limit_bench *bench, const struct limit_step *step);
 /* The world as it is built, with --set and --with, at 0 s: to read its parts and settings. */
 struct world *limit_bench_world(const struct limit_bench *bench);
 const struct limit_raised *limit_bench_raised(const struct limit_bench *bench);
-const struct goals *limit_bench_goals(const struct limit_bench *bench);
 
 #endif
