@@ -16,6 +16,7 @@
 #include "sim/pool/view.h"
 #include "sim/store/store.h"
 #include "sim/server/server.h"
+#include "sim/traffic/client.h"
 #include "sim/worker/worker.h"
 
 #define GET_BYTES 296u /* of Prometheus 2.42 with its Accept and its timeout */
@@ -88,6 +89,8 @@ static bool is_unused(const struct world *world, uint32_t part, const struct met
         return !restart_is_set(world, part);
     if (is_of_probes(row))
         return !restart_is_probed(world, part);
+    if (kind == KIND_CLIENT && row->offset == offsetof(struct client, logged_out))
+        return client_of(world, part)->people.count == 0;
     return (kind == KIND_SERVER && server_keeps_quiet(world, part, row)) ||
            (kind == KIND_WORKER && worker_keeps_quiet(world, part, row)) ||
            is_of_no_pool(world, part, row) || balancer_metric_is_off(world, part, row) ||

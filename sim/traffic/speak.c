@@ -281,8 +281,10 @@ uint32_t speak_answered(struct world *world, uint32_t id, struct place *place,
     struct browser *browser = browser_of(world, id, place);
     if (answer->type == HTTP_RESPONSE && http_cookie(answer) != 0)
         browser->cookie = http_cookie(answer);
-    if (answer->type == HTTP_RESPONSE && answer->http.status == 401)
+    if (answer->type == HTTP_RESPONSE && answer->http.status == 401) {
+        client_of(world, id)->logged_out += browser->login != 0;
         browser->login = 0;
+    }
     if (answer->type == HTTP_RESPONSE && (answer->flags & HTTP_FLAG_SESSION) != 0)
         browser->login = http_login(answer->http.number);
     if (!http_has_streams((enum http_version)place->http)) {

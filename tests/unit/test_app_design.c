@@ -113,6 +113,7 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
     type(lab, "y");
     assert_shows(lab, "when redis-1 had no power");
     assert_shows(lab, "The logins were only in memory");
+    assert_shows(lab, "BROKE: 1,000"); /* each of the 1,000 people once */
     type(lab, ",");
     const struct design *design = design_of(&lab->model);
     assert_int_equal(now_ns(lab), design->result.needs[design->broken].since_ns);
