@@ -1,5 +1,5 @@
 /* The key m: guesses, the steps one by one, the wall and the walk to the next one. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/chat_fixture.h"
 
 #include "lab/app/answer.h"
 #include "lab/app/mouse.h"
@@ -236,11 +236,41 @@ static void tab_completes_it_and_q_goes_back(void **state)
     close_lab(lab);
 }
 
+static void guesses_come_from_the_chat(void **state)
+{
+    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    const struct bets *bets = &walk_of(&lab->model)->bets;
+    (void)state;
+    type(lab, "m");
+    for (size_t form = 0; form < FORMS; form++) {
+        paste_three(lab, form, "4만2천", "한 30?", "500/s");
+        assert_shows(lab, "3 to take");
+        press(lab, form + 1 < FORMS ? KEY_CODE_ESCAPE : KEY_CODE_ENTER);
+    }
+    assert_int_equal(bets->count, 3);
+    assert_true(bets->at[0].number == 42000 && bets->at[2].number == 500);
+    assert_shows(lab, "지연 30");
+    for (int minute = 0; minute < 2; minute++) { /* a long name is cut, and still one person */
+        paste(lab, minute ? "Alexandria Kim — Today at 3:31 PM\nq\n21"
+                          : "Alexandria Kim — Today at 3:30 PM\n90");
+        press(lab, KEY_CODE_ENTER);
+        assert_int_equal(bets->count, 4);
+    }
+    assert_shows(lab, "Alexandr 21");
+    assert_whole(lab);
+    assert_false(walk_of(&lab->model)->begun || lab->model.quit);
+    assert_in_range(limit_of(lab), 18, 20);
+    assert_shows(lab, "Nearest: Alexandr");
+    assert_whole(lab);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(steps_come_one_by_one_and_the_nearest_is_named),
         cmocka_unit_test(a_moved_wall_is_kept_only_when_people_say_so),
+        cmocka_unit_test(guesses_come_from_the_chat),
         cmocka_unit_test(escape_returns_to_the_world_as_it_was),
         cmocka_unit_test(tab_completes_it_and_q_goes_back),
         cmocka_unit_test(the_goals_of_the_file_count),

@@ -11,7 +11,7 @@
 #define NAME_COLUMNS 8
 #define BET_LARGEST  INT64_C(1000000000000)
 
-static bool number_read(const char *words, int64_t *number)
+bool bets_number(const char *words, int64_t *number)
 {
     char bare[FIELD_BYTES];
     size_t bytes = (size_t)snprintf(bare, sizeof bare, "%s", words);
@@ -23,6 +23,7 @@ static bool number_read(const char *words, int64_t *number)
 /* Whole letters, as many as have room. */
 static void name_set(struct bet *bet, const char *name, size_t bytes)
 {
+    bet->writer[0] = 0;
     for (bytes = bytes < sizeof bet->name ? bytes : sizeof bet->name - 1;; bytes--) {
         snprintf(bet->name, sizeof bet->name, "%.*s", (int)bytes, name);
         if (!bytes || (((unsigned char)name[bytes] & 0xc0) != 0x80 &&
@@ -34,9 +35,9 @@ static void name_set(struct bet *bet, const char *name, size_t bytes)
 static bool bet_read(struct bet *bet, const char *words)
 {
     size_t name = strcspn(words, " ");
-    if (number_read(words, &bet->number))
+    if (bets_number(words, &bet->number))
         return true;
-    if (strchr("0123456789-", words[0]) || !number_read(words + name, &bet->number))
+    if (strchr("0123456789-", words[0]) || !bets_number(words + name, &bet->number))
         return false;
     name_set(bet, words, name);
     return true;
@@ -58,6 +59,24 @@ enum bets_read bets_add(struct bets *bets, const char *words)
     }
     *bets = more;
     return BETS_READ;
+}
+
+bool bets_put(struct bets *bets, const char *writer, int64_t number)
+{
+    struct bet *bet = bets->at;
+    while (bet < bets->at + bets->count &&
+           chat_names_alike(bet->writer[0] ? bet->writer : bet->name, writer) != 2)
+        bet++;
+    if (bet == bets->at + BETS_MOST)
+        return false;
+    bets->count += bet == bets->at + bets->count;
+    bet->number = number;
+    if (writer[0]) {
+        name_set(bet, writer,
+                 canvas_width(writer) > NAME_COLUMNS ? strcspn(writer, " ") : strlen(writer));
+        snprintf(bet->writer, sizeof bet->writer, "%s", writer);
+    }
+    return true;
 }
 
 const char *bets_name(const struct bets *bets, uint32_t who)

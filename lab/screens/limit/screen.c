@@ -132,7 +132,7 @@ static bool reads_load(void *user, const char *words)
 {
     int64_t number;
     (void)user;
-    return lesson_guess_number(words, &number) && number > 0;
+    return bets_number(words, &number);
 }
 
 static bool name_first(const struct model *model, struct chat_line *line, struct text *why)
@@ -145,8 +145,8 @@ static bool name_first(const struct model *model, struct chat_line *line, struct
 static bool understands(const struct model *model, struct chat_said *said)
 {
     int64_t number;
-    bool read = chat_answer(said->text, reads_load, NULL, said->value) &&
-                lesson_guess_number(said->value, &number);
+    bool read =
+        chat_answer(said->text, reads_load, NULL, said->value) && bets_number(said->value, &number);
     if (read)
         word_amount(&TEXT(said->shown), model->language, number, "");
     else
@@ -154,25 +154,15 @@ static bool understands(const struct model *model, struct chat_said *said)
     return read;
 }
 
-/* A name that has guessed before guesses anew. */
 static void take_chat(struct model *model, const struct chat_said *said, uint32_t count)
 {
-    struct bets *bets = &walk_of(model)->bets;
-    for (uint32_t i = 0; i < count; i++) {
-        uint32_t who = 0;
-        while (who < bets->count && chat_names_alike(bets->at[who].name, said[i].name) != 2)
-            who++;
-        if (who == BETS_MOST) {
+    int64_t number;
+    for (uint32_t i = 0; i < count; i++)
+        if (bets_number(said[i].value, &number) &&
+            !bets_put(&walk_of(model)->bets, said[i].name, number))
             model_tell(model,
                        model_in(model, "Up to %d people can guess.", "예측은 %d명까지 합니다."),
                        BETS_MOST);
-            return;
-        }
-        bets->count += who == bets->count;
-        if (said[i].name[0])
-            text_add(&TEXT(bets->at[who].name), said[i].name);
-        lesson_guess_number(said[i].value, &bets->at[who].number);
-    }
 }
 
 static const struct chat_reader reader = {
