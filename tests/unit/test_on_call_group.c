@@ -1,24 +1,11 @@
 /* On call as a group: chats as call programs copy them, pasted at each field of a night. */
+#include "tests/unit/meeting_fixture.h"
 #include "tests/unit/oncall_fixture.h"
 
 #include "lab/screens/on_call/on_call.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/chat_fixture.h"
 
 enum form { KAKAO, ZOOM, DISCORD, NO_NAMES };
-
-static void paste(struct lab *lab, const char *text)
-{
-    send_key(lab, &(struct key){.code = KEY_CODE_PASTE, .pasted = true});
-    while (*text) {
-        struct key key = {.code = *text == '\n' ? KEY_CODE_ENTER : KEY_CODE_TEXT, .pasted = true};
-        size_t bytes = 0;
-        do
-            key.utf8[bytes++] = *text++;
-        while ((*text & 0xc0) == 0x80);
-        update_key(&lab->model, &key);
-    }
-    update_key(&lab->model, &(struct key){.code = KEY_CODE_PASTE_END, .pasted = true});
-}
 
 /* Writers and texts in turn, up to NULL.  Each paste is of a later minute. */
 static void chat(struct lab *lab, enum form form, const char *const *lines)
@@ -57,15 +44,19 @@ static struct oncall *night(struct lab *lab)
     return on_call_of(&lab->model)->oncall;
 }
 
-static struct lab *ringing(void)
+static struct lab *ringing_in(struct lab *lab)
 {
-    struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
     assert_true(on_call_open(&lab->model, night_folder));
     live(lab, 1);
     assert_shows(lab, "Your phone rings.");
     return lab;
+}
+
+static struct lab *ringing(void)
+{
+    return ringing_in(open_lab(LANGUAGE_EN));
 }
 
 static uint32_t changes(struct lab *lab)
@@ -97,7 +88,7 @@ static void repair(struct lab *lab, enum form form)
     CHAT(lab, form, "현우", "tell lb-1 show stat", "minsu", "restart lb-1", "minsu", "2", "jiyeon",
          "set lb-1 to=api-2", "jiyeon", "2", "현우", "0");
     live(lab, 10);
-    assert_shows(lab, "minsu 2");
+    assert_shows(lab, "bets: minsu 2");
     assert_hides(lab, "jiyeon 2"); /* that is about the next change */
     assert_shows(lab, "Esc leave it out");
     press(lab, KEY_CODE_ESCAPE);
@@ -168,6 +159,51 @@ static void two_pasted_commands_both_run(void **state)
     close_lab(lab);
 }
 
+static void the_questions_of_a_note_take_the_chat(void **state)
+{
+    (void)state;
+    for (int form = KAKAO; form <= NO_NAMES; form++) {
+        struct lab *lab = ringing();
+        press(lab, KEY_CODE_ENTER);
+        type(lab, "#");
+        press(lab, KEY_CODE_ENTER);
+        CHAT(lab, (enum form)form, "minsu", "half of the pages fail", "현우", "ㅋㅋ", "jiyeon",
+             "stop, it is one server");
+        assert_int_equal(oncall_asks(night(lab)), ONCALL_ASKS_DISPROVES);
+        assert_shows(lab, ": half of the pages fail");
+        CHAT(lab, (enum form)form, "현우", "both answer a ping", "minsu", "stop api-2");
+        assert_shows(lab, ": stop, it is one server");
+        assert_shows(lab, ": both answer a ping");
+        assert_shows(lab, "Esc leave it out");
+        assert_int_equal(changes(lab), 0);
+        close_lab(lab);
+    }
+}
+
+static void the_names_of_the_meeting_go_on_call(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = meeting_start(&place, LANGUAGE_EN);
+    type(lab, "g");
+    CHAT(lab, KAKAO, "민수", "hi", "지연", "hi", "Hyunwoo Park", "hi");
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ENTER);
+    meeting_stop(lab);
+    lab = ringing_in(meeting_start(&place, LANGUAGE_EN));
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "민수: reads the page aloud");
+    CHAT(lab, ZOOM, "Hyunwoo Park", "the balancer looks odd", "iPhone", "show lb-1");
+    assert_shows(lab, "Who is iPhone?");
+    assert_hides(lab, "> show lb-1");
+    type(lab, "2");
+    assert_shows(lab, "Hyunwoo # the balancer looks odd");
+    assert_shows(lab, "지연 > show lb-1");
+    assert_int_equal(oncall_group(night(lab))->count, 3);
+    meeting_stop(lab);
+    place_remove(&place);
+}
+
 static void talk_is_no_command(void **state)
 {
     static const char *const notes[] = {"start with the balancer", "wait what is that",
@@ -224,6 +260,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_night_from_each_chat),
         cmocka_unit_test(two_pasted_commands_both_run),
+        cmocka_unit_test(the_questions_of_a_note_take_the_chat),
+        cmocka_unit_test(the_names_of_the_meeting_go_on_call),
         cmocka_unit_test(talk_is_no_command),
         cmocka_unit_test(no_bet_is_asked_about_normal_graphs),
         cmocka_unit_test(the_retrospective_shares_the_night),

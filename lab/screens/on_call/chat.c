@@ -51,13 +51,22 @@ static bool shown_as(struct chat_said *said, const char *words, bool taken)
 
 /* --- at the prompt ---------------------------------------------------------------------------- */
 
+/* A line without a writer is a command, but not while the lab asks the questions of a note. */
+static enum oncall_line kind_of(const struct oncall *oncall, const struct chat_said *said)
+{
+    bool asked = oncall_asks(oncall) > ONCALL_ASKS_BET;
+    return oncall_line_is(oncall, said->name[0] || !asked ? said->name : "somebody", said->text);
+}
+
 static bool call_understands(const struct model *model, struct chat_said *said)
 {
     static const char *const kinds[][LANGUAGES] = {[ONCALL_LINE_TALK] = {"small talk", "잡담"},
                                                    [ONCALL_LINE_NOTE] = {"a note", "메모"},
                                                    [ONCALL_LINE_BET] = {"a bet", "예측"},
                                                    [ONCALL_LINE_COMMAND] = {"a command", "명령"}};
-    enum oncall_line kind = oncall_line_is(on_call_of(model)->oncall, said->name, said->text);
+    enum oncall_line kind = kind_of(on_call_of(model)->oncall, said);
+    if (kind == ONCALL_LINE_NOTE && !said->name[0] && said->text[0] != '#')
+        snprintf(said->value, sizeof said->value, "# %.*s", CHAT_TEXT_BYTES - 3, said->text);
     return shown_as(said, kinds[kind][model->language], kind != ONCALL_LINE_TALK);
 }
 
@@ -72,7 +81,7 @@ static void call_take(struct model *model, const struct chat_said *said, uint32_
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     uint32_t heard = 0;
-    while (heard < count && oncall_hear(oncall, said[heard].name, said[heard].text))
+    while (heard < count && oncall_hear(oncall, said[heard].name, said[heard].value))
         heard++;
     oncall_answer(oncall);
     on_call_follow(model);

@@ -14,7 +14,7 @@
 #include "lab/view/inside.h"
 #include "lab/view/sheet.h"
 
-#define LOSS_WIDTH 9
+#define LOSS_WIDTH 10
 
 static void press_link(struct model *model)
 {

@@ -18,7 +18,7 @@
 #define TWO_COLUMNS  160 /* from here on the ways and the cause stand beside the timeline */
 #define TEXTS_LEAST  18  /* rows: the picture takes none of them */
 #define WHEN_WIDTH   8
-#define LOSS_WIDTH   9
+#define LOSS_WIDTH   10
 
 static void write_moments(const struct model *model, struct sheet *sheet)
 {

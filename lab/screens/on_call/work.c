@@ -115,7 +115,7 @@ static const char *waiting_words(const struct model *model)
     const struct oncall *oncall = on_call_of(model)->oncall;
     const struct oncall_bet *bets;
     uint32_t count = oncall_bets_open(oncall, &bets), lines = oncall_heard_waiting(oncall);
-    const char *words = "";
+    const char *words = count ? model_in(model, "bets: ", "예측: ") : "";
     for (uint32_t i = 0; i < count; i++)
         words = inside_print("%s%s %u    ", words,
                              bets[i].who[0] ? bets[i].who : model_in(model, "keyboard", "키보드"),
