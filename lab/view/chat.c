@@ -81,7 +81,7 @@ void view_chat(const struct model *model, struct canvas *canvas)
 {
     const struct chat_step *step = chat_step_of(model);
     struct keys_shown keys = {0};
-    char title[160], asks[CHAT_NAME_BYTES + 120] = "";
+    char title[160], asks[CHAT_NAME_BYTES + 160] = "";
     struct table table = {
         .columns = {{0}, {.share = {8, 0, 0}}, {.share = {16, 0, 0}}, {.share = {24, 0, 1}}},
         .rows = calloc(step->chat.count, sizeof *table.rows),
@@ -94,22 +94,24 @@ void view_chat(const struct model *model, struct canvas *canvas)
     snprintf(title, sizeof title,
              model_in(model, "From the chat: %u to take, %u left out",
                       "채팅에서 가져올 줄 %u개, 뺀 줄 %u개"),
-             taken, step->chat.count - taken + step->chat.notices);
+             taken, step->chat.count - taken);
     if (step->unknown[0])
         snprintf(asks, sizeof asks,
-                 model_in(model, "Who is %s? The lab remembers your answer.",
-                          "%s 님은 누구인가요? 한 번 고르면 기억합니다."),
+                 model_in(model, "Who is %s? Choose below; the lab remembers it.",
+                          "%s 님은 누구인가요? 아래에서 한 번 고르면 기억합니다."),
                  step->unknown);
     const struct phrase head = {title, STYLE_TITLE}, question = {asks, STYLE_STRONG};
-    enum { ALL, LEFT, PAGE, TITLE, RULE, LINES, ASKS, FOOT, KEYS, BOXES };
+    enum { ALL, LEFT, PAGE, TITLE, RULE, LINES, ASKS, SPARE, FOOT, KEYS, BOXES };
     const struct box boxes[BOXES] = {
         [ALL] = {.across = true},
         [LEFT] = {.columns = {MARGIN, 0, 0}},
         [PAGE] = {.columns = {1, 0, 1}},
         [TITLE] = {PAGE, .rows = {1, 0, 0}, .draw = text_draw, .what = &head},
         [RULE] = {PAGE, .rows = {1, 0, 0}, .draw = rule_draw},
-        [LINES] = {PAGE, .rows = {1, 0, 1}, .draw = table_draw, .what = &table},
+        [LINES] = {PAGE, .rows = {1, (int)step->chat.count + 1, 0}, .draw = table_draw,
+                   .what = &table},
         [ASKS] = {PAGE, .rows = {1, 0, 0}, .draw = text_draw, .what = &question},
+        [SPARE] = {PAGE, .rows = {0, 0, 1}},
         [FOOT] = {PAGE, .rows = {1, 0, 0}, .draw = rule_draw},
         [KEYS] = {PAGE, .rows = {strip_rows(&keys.strip, canvas->columns - MARGIN), 0, 0},
                   .draw = strip_draw, .what = &keys.strip}};

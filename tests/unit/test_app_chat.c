@@ -2,62 +2,15 @@
 #include "tests/unit/meeting_fixture.h"
 
 #include "lab/app/chat_step.h"
+#include "tests/unit/chat_fixture.h"
 
-static void give(void *user, const struct key *key)
-{
-    update_key(user, key);
-}
-
-/* As a terminal sends it, a byte at a time. */
-static void paste(struct lab *lab, const char *text)
-{
-    struct keys keys = {.wary = true};
-    keys_feed(&keys, "\033[200~", 6, give, &lab->model);
-    for (; *text; text++)
-        keys_feed(&keys, text, 1, give, &lab->model);
-    keys_feed(&keys, "\033[201~", 6, give, &lab->model);
-    keys_flush(&keys, give, &lab->model);
-}
-
-static const char *const forms[] = {"[%s] [오후 3:25] %s\r\n",
-                                    "[%s] [3:25\u202fPM] %s\n",
-                                    "2026년 2월 20일 오후 3:25, %s : %s\n",
-                                    "2026. 2. 20. 15:25, %s : %s\n",
-                                    "2026-02-20 15:25:01,\"%s\",\"%s\"\n",
-                                    "19:02:11 From  %s  to  Everyone : %s\n",
-                                    "19:02:11 From %s to Everyone:\r\n\t%s\r\n",
-                                    "19:02:11 시작 %s 수신자 모두:\n\t%s\n",
-                                    "%s — Today at 3:21 PM\nㅋㅋ\n%s\n",
-                                    "\u200b%s — 오늘 오후 3:21\n%s\n",
-                                    "%s\n — \nYesterday at 3:21 PM\n%s\n",
-                                    "%s [3:21 PM]\n%s\n",
-                                    "%s\n3:21 PM\n%s\n",
-                                    "%s: %s\n",
-                                    "%s\u00a0%s\n"};
-
-static void paste_three(struct lab *lab, size_t form, const char *a, const char *b, const char *c)
-{
-    const char *names[] = {"민수", "지연", "현우"}, *texts[] = {a, b, c};
-    char all[1000] =
-        "--------------- 2026년 2월 20일 금요일 ---------------\n영희님이 나갔습니다.\n";
-    struct text to = {all, sizeof all, strlen(all), false};
-    for (int i = 0; i < 3; i++) {
-        const char *parts[] = {names[i], texts[i]}, **part = parts;
-        for (const char *at = forms[form]; *at; at++)
-            if (*at == '%' && *++at)
-                text_add(&to, *part++);
-            else
-                text_add_char(&to, *at);
-    }
-    paste(lab, all);
-    assert_int_equal(lab->model.overlay, OVERLAY_CHAT);
-}
-
-static struct lab *at_the_guess(void)
+/* `keys` choose the lessons. */
+static struct lab *at_the_guess_of(const char *keys)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.wall_ms = meeting_wall_ms;
     type(lab, "g");
+    type(lab, keys);
     paste(lab, "[민수] [오후 3:20] ㅎㅇ\n[지연] [오후 3:20] hi\n[현우] [오후 3:20] 네");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
@@ -67,14 +20,52 @@ static struct lab *at_the_guess(void)
     return lab;
 }
 
+static struct lab *at_the_guess(void)
+{
+    return at_the_guess_of("");
+}
+
+static void each_form_gives_choices(void **state)
+{
+    (void)state;
+    struct lab *lab = at_the_guess_of("1239");
+    const struct flow *flow = flow_of(&lab->model);
+    const struct guess *guesses = flow->guesses[flow->question];
+    assert_true(flow_takes_letter(&lab->model));
+    for (size_t form = 0; form < FORMS; form++) {
+        paste_three(lab, form, "B요", "1번", "I think c");
+        assert_shows(lab, "3 to take");
+        press(lab, KEY_CODE_ESCAPE);
+        assert_int_equal(guesses[0].field.used, 0);
+    }
+    paste(lab, "a bad idea, quit"); /* its letters choose nothing */
+    assert_shows(lab, "the letter before an answer");
+    assert_int_equal(guesses[0].field.used, 0);
+    paste_three(lab, 0, "a or b", "z", "wait a second");
+    assert_shows(lab, "0 to take");
+    press(lab, KEY_CODE_ENTER);
+    assert_false(guesses[0].locked || guesses[1].locked || guesses[2].locked);
+    paste_three(lab, 5, "B요", "1번", "I think c");
+    press(lab, KEY_CODE_ENTER);
+    for (int i = 0; i < 3; i++)
+        assert_int_equal(guesses[i].field.text[0], "bac"[i]);
+    assert_ptr_equal(lab->model.asking, FIELD_DIFFER);
+    paste(lab, "민수 c\n지연 (C)\n현우 3번");
+    press(lab, KEY_CODE_ENTER);
+    for (int i = 0; i < 3; i++)
+        assert_string_equal(guesses[i].field.text, "c");
+    close_lab(lab);
+}
+
 static void each_form_gives_guesses_and_sentences(void **state)
 {
     (void)state;
     struct lab *lab = at_the_guess();
     const struct guess *guesses = flow_of(&lab->model)->guesses[0];
-    for (size_t form = 0; form < sizeof forms / sizeof *forms; form++) {
+    for (size_t form = 0; form < FORMS; form++) {
         paste_three(lab, form, "4만2천", "한 3만?", "about 20k I think");
-        assert_shows(lab, "3 to take");
+        assert_shows(lab, strstr(forms[form], "ㅋㅋ") ? "3 to take, 3 left out"
+                                                      : "3 to take, 0 left out");
         assert_shows(lab, "42,000");
         press(lab, KEY_CODE_ESCAPE);
         assert_false(guesses[0].locked);
@@ -88,7 +79,7 @@ static void each_form_gives_guesses_and_sentences(void **state)
     assert_true(flow_of(&lab->model)->second[0] && guesses[0].number == 50000);
     for (int i = 0; i < 9 && lab->model.asking != FIELD_SAW; i++)
         enter(lab);
-    for (size_t form = 0; form < sizeof forms / sizeof *forms; form++) {
+    for (size_t form = 0; form < FORMS; form++) {
         paste_three(lab, form, "다 사라졌다", "OK is no promise", "디스크가 비었다");
         assert_shows(lab, "3 to take");
     }
@@ -155,6 +146,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_form_gives_guesses_and_sentences),
+        cmocka_unit_test(each_form_gives_choices),
         cmocka_unit_test(a_name_like_another_may_be_somebody_else),
         cmocka_unit_test(a_name_is_asked_once_and_a_line_taken_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
 /* Links of meetings and nights, and the lines that come back through a chat. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/chat_fixture.h"
 
 #include "lab/app/for_chat.h"
 #include "lab/chat/chat.h"
@@ -8,7 +8,6 @@
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/version.h"
-#include "lab/app/chat_step.h"
 
 static struct lab *open_link(const char *link)
 {
@@ -88,10 +87,16 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
         assert_true(invited_unwrap(&host->model, &line, &TEXT(why)));
         assert_string_equal(line.name, "Minsu");
         assert_string_equal(line.text, guess);
+        for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
+            paste_three(host, form, "ㅋㅋ", row + strspn(row, " "), "ok");
+            assert_shows(host, "1 to take");
+            assert_hides(host, "Who is");
+            press(host, KEY_CODE_ESCAPE);
+        }
         char chat[1100];
         snprintf(chat, sizeof chat, "[Phone] [3:25 PM] %s", row);
         strstr(chat, " seed")[0] = '\n';
-        assert_true(chat_step_begin(&host->model, chat, strlen(chat)));
+        paste(host, chat);
         press(host, KEY_CODE_ENTER);
         assert_string_equal(
             flow_of(&host->model)->guesses[flow_of(&host->model)->question][0].field.text, guess);
@@ -149,7 +154,12 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     strcpy(line.cells[2], "failed 1,234");
     link_line_add(&TEXT(other), &line, LANGUAGE_KO);
     assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_take(oncall, &night));
-    assert_true(chat_step_begin(&lab->model, other, strlen(other)));
+    for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
+        paste_three(lab, form, "ㅋㅋ", other, "s");
+        assert_shows(lab, "1 to take");
+        press(lab, KEY_CODE_ESCAPE);
+    }
+    paste(lab, other);
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(oncall_nights(oncall)->count, 1);
     assert_shows(lab, "<b>Jiyeon  +0:40 kill web-1");

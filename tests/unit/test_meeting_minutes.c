@@ -1,6 +1,10 @@
 /* A meeting keeps its thirty minutes, also with the longest lessons, and ends with its result. */
 #include "tests/unit/meeting_fixture.h"
 
+#include <errno.h>
+#include <signal.h>
+#include <sys/resource.h>
+
 static void talk(struct lab *lab, unsigned seconds)
 {
     meeting_clock_ms += seconds * UINT64_C(1000);
@@ -49,6 +53,24 @@ static void play_question(struct lab *lab, const char *const first[3], const cha
     press(lab, KEY_CODE_ENTER);
 }
 
+/* Whichever file finds no room, the lab says so and leaves none. */
+static void save_to_a_full_disk(struct lab *lab, const struct where *place)
+{
+    struct rlimit was;
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &was), 0);
+    signal(SIGXFSZ, SIG_IGN);
+    unsigned files = place_files(place, "", false);
+    for (rlim_t room = 0; room <= 2048; room += 1024) {
+        setrlimit(RLIMIT_FSIZE, &(struct rlimit){room, was.rlim_max});
+        type(lab, "3");
+        setrlimit(RLIMIT_FSIZE, &was);
+        assert_non_null(strstr(lab->model.message, strerror(EFBIG)));
+        assert_shows(lab, "meeting-1");
+        assert_hides(lab, "Written");
+        assert_int_equal(place_files(place, "", false), files);
+    }
+}
+
 static void the_longest_lessons_fit_and_one_key_saves_them(void **state)
 {
     (void)state;
@@ -76,6 +98,7 @@ static void the_longest_lessons_fit_and_one_key_saves_them(void **state)
     assert_shows(lab, "meeting-1.md");
     assert_hides(lab, "Written");
     assert_int_equal(chdir(place.folder), 0);
+    save_to_a_full_disk(lab, &place);
     type(lab, "33");
     assert_non_null(strstr(lab->model.message, place.folder));
     assert_int_equal(place_files(&place, "meeting-1", false), 7);

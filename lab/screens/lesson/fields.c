@@ -127,9 +127,7 @@ void guess_type(struct model *model, const struct question *question, struct fie
     int64_t number;
     if (!question || question->form != QUESTION_CHOICE || key->code != KEY_CODE_TEXT)
         field_key(field, key);
-    else if (key->pasted)
-        return;
-    else if (key->letter < 0x80 && lesson_guess_read(question, letter, &number))
+    else if (!key->pasted && key->letter < 0x80 && lesson_guess_read(question, letter, &number))
         field_set(field, letter);
     else
         model_tell(model, "%s", model_say(model, WORD_WRITE_CHOICE));
