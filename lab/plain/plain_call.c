@@ -1,4 +1,5 @@
 /* A call as lines: the phone, the prompt, and what is said. */
+#include "lab/oncall/group.h"
 #include "lab/plain/plain_call.h"
 
 #include <stdio.h>
@@ -152,6 +153,10 @@ static bool phone(struct telling *telling)
     if (!plain_call_read(say(telling, WORD_CALL_ANSWER_IT), line, sizeof line))
         return false;
     oncall_answer(telling->oncall);
+    if (line[0] && oncall_line_is(telling->oncall, "you", line) == ONCALL_LINE_COMMAND) {
+        oncall_type(telling->oncall, line); /* it was typed in place of Enter */
+        oncall_settle(telling->oncall);
+    }
     return true;
 }
 
