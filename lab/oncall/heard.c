@@ -77,6 +77,10 @@ static bool is_for_shell(const struct oncall *oncall, const char *text)
     if (shell_leaves(session_shell(oncall->session), text) ||
         (oncall_host(oncall)[0] && begins_among(name, "cd pwd whoami hostname uname")))
         return true;
+    if (strcmp(name, "watch") == 0 || strcmp(name, "for") == 0)
+        return strncmp(text, "watch -", 7) == 0 || strstr(text, "; do ");
+    if (strcmp(name, "find") == 0 || strcmp(name, "sleep") == 0)
+        return text[bytes] && text[bytes + 1] && strchr("/.0123456789", text[bytes + 1]);
     if (!shell_has_program(name))
         return false;
     if (begins_among(name, "service kill"))

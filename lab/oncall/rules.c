@@ -24,7 +24,7 @@ static const struct {
                 {"restart", ACT_CHANGE}, {"kill", ACT_CHANGE},    {"isolate", ACT_CHANGE},
                 {"heal", ACT_CHANGE},    {"machine", ACT_CHANGE}, {"add", ACT_CHANGE},
                 {"remove", ACT_CHANGE},  {"cluster", ACT_CHANGE}, {"power-on", ACT_CHANGE},
-                {"silence", ACT_CHANGE}, {"after", ACT_CHANGE}};
+                {"silence", ACT_CHANGE}, {"after", ACT_CHANGE},   {"resume", ACT_CHANGE}};
 
 static const size_t command_count = sizeof commands / sizeof *commands;
 
@@ -198,7 +198,8 @@ static bool turns_down(const struct command *command)
 
 bool rules_customers(const struct oncall *oncall, const struct command *command)
 {
-    static const char *const verbs_of_parts[] = {"stop", "kill", "restart", "start", "remove"};
+    static const char *const verbs_of_parts[] = {"stop",  "kill",   "restart",
+                                                 "start", "remove", "resume"};
     const struct world *world = call_world(oncall);
     const char *verb = command_word(command, 0);
     uint32_t id = rules_part(world, command);

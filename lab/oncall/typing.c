@@ -324,12 +324,24 @@ static void typed_cut(struct oncall *oncall, const char *rest)
     typed[bytes] = 0;
 }
 
+static const char *typed_next(const void *owner, uint32_t *place)
+{
+    const struct oncall *oncall = owner;
+    while (*place < oncall->said_count)
+        if (oncall->said[(*place)++].kind == ONCALL_TYPED)
+            return oncall->said[*place - 1].words;
+    return NULL;
+}
+
 /* As engineers type it: the shell makes a command of it, or answers itself. */
 static void shell_type(struct oncall *oncall, const char *line)
 {
     struct shell *shell = session_shell(oncall->session);
-    shell->chains = true;
+    shell->chains = shell->waits = true;
+    shell->typed = typed_next;
+    shell->owner = oncall;
     shell_read(shell, call_world(oncall), line, oncall->options.language);
+    shell->typed = NULL; /* the session may outlive the call */
     typed_cut(oncall, shell->rest);
     if (shell->end == SHELL_REFUSES)
         call_say(oncall, ONCALL_REFUSED, shell->said);

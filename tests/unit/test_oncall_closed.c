@@ -18,10 +18,10 @@ static void assert_tells_nothing(const char *words, const char *way)
 /* What is not for an engineer on call is refused: the world stands as it was. */
 static bool is_open(const char *command)
 {
-    static const char *const open[] = {"tell",    "print",    "show",  "set",     "start",
-                                       "stop",    "kill",     "add",   "remove",  "restart",
-                                       "isolate", "heal",     "after", "machine", "help",
-                                       "cluster", "power-on", "hint",  "silence", NULL};
+    static const char *const open[] = {
+        "tell", "print",   "show",     "set",     "start",   "stop",   "kill",
+        "add",  "remove",  "restart",  "isolate", "heal",    "after",  "machine",
+        "help", "cluster", "power-on", "hint",    "silence", "resume", NULL};
     for (const char *const *name = open; *name; name++)
         if (strcmp(*name, command) == 0)
             return true;

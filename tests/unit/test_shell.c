@@ -67,6 +67,18 @@ static void lines_become_commands(void **state)
         {"systemctl restart redis", "!More than one"},
         {"ssh a top; kill cache", "!One command a line"},
         {"logs api | grep 'a{200}{200}' -E", "!The lab cannot run this `grep`"},
+        {"ssh b watch -n1 -d 'df -h | grep vda'", "tell b df -h"},
+        {"watch -n 2 redis-cli -h cache DBSIZE", "tell cache DBSIZE"},
+        {"watch cache.keys", "watch cache.keys"},
+        {"ssh b 'kill -9 $(pidof postgres)'", "kill db"},
+        {"ssh b 'kill $(cat pid)'", "!Of $(...)"},
+        {"ssh c cat /var/log/a*.log", "tell c cat /var/log/api.log"},
+        {"redis-cli -h cache KEYS /var/log/*", "tell cache KEYS /var/log/*"},
+        {"ssh c find /var -iname 'L*' -type f", "=/var/log/lb.log\n"},
+        {"ssh c find /usr", "!The lab's `find`"},
+        {"curl api | jq .", "=bash: jq: command not found"},
+        {"logs api | sed -i s/a/b/", "!The lab cannot run this `sed`"},
+        {"logs api | sed 's/a'", "!The lab cannot run this `sed`"},
         {"ssh a 'top", "!A quote is not closed"}};
     struct session *session = built(parts);
     struct shell shell = {0};
@@ -99,6 +111,12 @@ static void pipes_filter_as_the_real_programs(void **state)
         {"sort -r | head -2", "three\none\n"},
         {"cut -d o -f 2", "ne\n\nthree\nur\nfive\n"},
         {"awk -F e 'NR>2 {print $1, $NF}'", "thr \nfour four\nfiv \n"},
+        {"sed -n 2,3p", "Two\nthree\n"},
+        {"sed -n '/^th/,$p'", "three\nfour\nfive\n"},
+        {"sed -ne '/o/,/o/p'", "one\nTwo\nfour\nfive\n"},
+        {"sed /o/d | sed 1q", "three\n"},
+        {"sed -nE 's/f(.)(.*)/\\2-&/p'", "ur-four\nve-five\n"},
+        {"sed -n 3p | sed 's|e*|.|g'", ".t.h.r.\n"},
         {"cut -d o -f 9 | sort | uniq -c | sort -n | tail -1", "      3 \n"}};
     struct session *session = built(parts);
     struct shell shell = {0};
@@ -211,6 +229,8 @@ static void a_pasted_change_in_a_chain_waits(void **state)
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
         assert_int_equal(oncall_line_is(oncall, "Mina", commands[i]), ONCALL_LINE_COMMAND);
     assert_int_equal(oncall_line_is(oncall, "Mina", "free memory is fine"), ONCALL_LINE_NOTE);
+    assert_int_equal(oncall_line_is(oncall, "Mina", "find the slow one first"), ONCALL_LINE_NOTE);
+    assert_int_equal(oncall_line_is(oncall, "Mina", "watch -n1 free"), ONCALL_LINE_COMMAND);
     oncall_hear(oncall, "Mina", "ssh host-2 uptime && systemctl stop redis-1");
     oncall_heard_go_on(oncall);
     oncall_settle(oncall);
@@ -276,6 +296,14 @@ static void three_nights_answer_a_new_user(void **state)
         {"redis-cli info replication | grep link", "master_link_status:down"},
         {"nc -zv redis-1 6379", "succeeded!"},
         {"redis-cli -h redis-1 ping", "PONG"},
+        {"grep -c -i sync /var/log/redis/*.log | grep -c '^[1-9]'", "1\n"},
+        {"grep -i x /var/log/no.log", "grep: /var/log/no.log: No such file"},
+        {"wc -l /var/log/redis/redis-server.log", " /var/log/redis/redis-server.log\n"},
+        {"sed -n '/Full resync/p' /var/log/redis/redis-server.log", "Full resync"},
+        {"find / -name '*.log'", "/var/log/redis/redis-server.log\n"},
+        {"pidof nothing; echo $?", "1\n"},
+        {"for h in 1 2; do redis-cli -h redis-$h role | head -1; done", "slave"},
+        {"while true; do date; done", "does not simulate"},
         {OUTAGE_SOURCE_DIR "/on-call/08-no-notifications", NULL},
         {"print redis-1.keys > 2000", "{name=\"redis-1\"}"},
         {"redis-cli info memory | grep -i max", "maxmemory_policy:noeviction"},
@@ -297,6 +325,24 @@ static void three_nights_answer_a_new_user(void **state)
     oncall_close(oncall);
 }
 
+static void a_stopped_process_goes_on(void **state)
+{
+    struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
+    (void)state;
+    oncall_answer(oncall);
+    night_type(oncall, "ssh worker");
+    hears(oncall, "ps -eo stat,cmd | grep worker", "T");
+    night_type(oncall, "kill -CONT $(pgrep worker)");
+    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
+    night_type(oncall, "0");
+    hears(oncall, "history | grep -v history | tail -1", "    3  kill -CONT $(pgrep worker)\n");
+    uint64_t before_ns = oncall_now(oncall);
+    night_type(oncall, "sleep 5");
+    assert_int_equal(oncall_now(oncall) - before_ns, 5 * SECOND_NS);
+    hears(oncall, "ps -eo stat,cmd | grep worker | grep -c T", "0\n");
+    oncall_close(oncall);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(lines_become_commands),
@@ -306,6 +352,7 @@ int main(void)
                                        cmocka_unit_test(a_change_stays_a_change),
                                        cmocka_unit_test(a_chain_runs_one_by_one),
                                        cmocka_unit_test(a_pasted_change_in_a_chain_waits),
+                                       cmocka_unit_test(a_stopped_process_goes_on),
                                        cmocka_unit_test(three_nights_answer_a_new_user)};
     return cmocka_run_group_tests(tests, night_setup, night_teardown);
 }

@@ -19,7 +19,7 @@ static void date_add(struct text *text, uint64_t now_ns)
         text_add(text, words);
 }
 
-static const char *directory_of(const struct job *job)
+const char *directory_of(const struct job *job)
 {
     const struct shell *shell = job->shell;
     bool here = strcmp(shell->host, job_name(job, job->machine)) == 0 || !shell->host[0];
@@ -61,13 +61,8 @@ void directory_name(struct job *job)
         (words->count > 1 && job_word(job, words->count - 1u)[0] != '-'))
         return;
     const char *path = directory_of(job);
-    size_t bytes = strlen(path) + 1;
-    if (strcmp(path, "/root") == 0 || words->count == COMMAND_WORDS ||
-        words->used + bytes > COMMAND_BYTES)
-        return;
-    words->words[words->count++] = (struct command_word){.start = words->used};
-    memcpy(words->bytes + words->used, path, bytes);
-    words->used = (uint16_t)(words->used + bytes);
+    if (strcmp(path, "/root") != 0)
+        word_append(words, path, false);
 }
 
 /* Of those that take one word. */
@@ -128,7 +123,10 @@ bool basic_is_known(const char *program)
                       "whoami id uname clear echo hostname nproc date cd pwd which who last "
                       "find head wc less more vi nano awk sed sort rm mv cp touch mount "
                       "sysctl ulimit env history watch pidof lsblk lscpu sleep apt "
-                      "reboot shutdown poweroff bash sh");
+                      "reboot shutdown poweroff bash sh cut uniq tr tee xargs stat tar gzip zcat "
+                      "zgrep diff chmod chown mkdir ln printf seq test export alias time timeout "
+                      "nohup getent hostnamectl timedatectl apt-get dpkg crontab for while until "
+                      "if do done then fi");
 }
 
 void run_basic(struct job *job)

@@ -2,6 +2,7 @@
 #include "lab/language/shell/inside.h"
 
 #include <regex.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,7 +18,7 @@ static bool pattern_compile(regex_t *regex, const struct shell_filter *grep)
 }
 
 /* Back references and repetitions in repetitions take time without a bound. */
-static bool pattern_is_cheap(const char *pattern)
+bool pattern_is_cheap(const char *pattern)
 {
     unsigned long copies = 1;
     for (const char *at = pattern; *at && copies <= COPIES_MAX; at++) {
@@ -100,7 +101,7 @@ static bool lines_read(const struct job *job, struct shell_filter *filter)
 
 bool filter_is_known(const char *program)
 {
-    return word_among(program, "grep egrep head tail wc less more cat sort uniq awk sed cut jq");
+    return word_among(program, "grep egrep head tail wc less more cat sort uniq awk sed cut");
 }
 
 bool filter_read(struct job *job)
@@ -113,8 +114,14 @@ bool filter_read(struct job *job)
                                                                                : FILTER_COUNT};
     if (word_among(program, "less more cat"))
         return true;
-    bool good = word_among(program, "sort uniq cut awk") ? fields_read(job, &filter)
-                : filter.program == FILTER_GREP          ? grep_read(job, &filter)
+    if (*program && !filter_is_known(program) && !basic_is_known(program) &&
+        !shell_has_program(program)) {
+        job_says(job, "bash: {0}: command not found", program, NULL);
+        return false;
+    }
+    bool good = strcmp(program, "sed") == 0                ? sed_read(job, &filter)
+                : word_among(program, "sort uniq cut awk") ? fields_read(job, &filter)
+                : filter.program == FILTER_GREP            ? grep_read(job, &filter)
                 : filter.program != FILTER_COUNT
                     ? lines_read(job, &filter)
                     : strcmp(program, "wc") == 0 && job->words.count == 2 &&
@@ -127,7 +134,8 @@ bool filter_read(struct job *job)
                 "이 `{0}` 명령은 실행할 수 없습니다. | 뒤에는 여덟 개까지 쓸 수 있습니다: {1}",
                 program,
                 "grep [-ivcwEF] [-A|-B|-C N] PATTERN, head [-N], tail [-N], wc -l, "
-                "sort [-nru] [-k N], uniq [-c], cut -d C -f N, awk [-F C] '{print $N}'");
+                "sort [-nru] [-k N], uniq [-c], cut -d C -f N, awk [-F C] '{print $N}', "
+                "sed [-nE] 'A,Bp|d|q|s/OLD/NEW/g'");
     return false;
 }
 
@@ -136,7 +144,8 @@ bool filter_has_file(const struct job *job)
     const char *last = job_word(job, job->words.count - 1u);
     bool grep = word_among(job_word(job, 0), "grep egrep");
     return (grep ? job->words.count > 3 || job_word(job, 0)[0] == 'e'
-                 : word_among(job_word(job, 0), "head wc less more")) &&
+                 : word_among(job_word(job, 0), "head wc less more sort uniq") ||
+                       (job->words.count > 2 && word_among(job_word(job, 0), "sed awk cut"))) &&
            (last[0] == '/' || strstr(last, ".log") || strstr(last, ".conf"));
 }
 
@@ -153,6 +162,7 @@ void run_filter(struct job *job)
         memmove(shell->filters + 1, shell->filters, behind * sizeof first);
         shell->filters[0] = first;
     }
+    snprintf(shell->reader, sizeof shell->reader, "%.7s", command_word(&words, 0));
     command_of(&job->words, "cat", command_word(&words, words.count - 1u), (const char *)NULL);
     run_tool(job);
 }
@@ -219,7 +229,9 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
             *at++ = 0;
     }
     text_clear(text);
-    if (filter->program >= FILTER_SORT)
+    if (filter->program == FILTER_SED)
+        sed_add(filter, lines, count, text);
+    else if (filter->program >= FILTER_SORT)
         fields_add(filter, lines, count, text);
     else
         lines_add(filter, lines, count, text);
@@ -227,11 +239,31 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
     free(copy);
 }
 
+/* The program that was typed reports the missing file, not the cat that stands in for it. */
+static void reader_name(const struct shell *shell, struct text *text)
+{
+    char said[400];
+    if (!shell->reader[0] || strncmp(text->at, "cat: ", 5) != 0 || text->used >= sizeof said)
+        return;
+    memcpy(said, text->at, text->used + 1);
+    text_clear(text);
+    text_add(text, strcmp(shell->reader, "egrep") == 0 ? "grep" : shell->reader);
+    text_add(text, said + 3);
+}
+
 void shell_filter(const struct shell *shell, struct text *text)
 {
     const char *missing = strstr(text->at, ": No such file or directory");
-    if (missing && strcspn(text->at, "\n") + 1 >= text->used)
+    if (missing && strcspn(text->at, "\n") + 1 >= text->used) {
+        reader_name(shell, text);
         return; /* that goes to stderr, past the pipes */
-    for (uint32_t i = 0; i < shell->filter_count; i++)
+    }
+    for (uint32_t i = 0; i < shell->filter_count; i++) {
         filter_apply(&shell->filters[i], text);
+        if (i > 0 || strcmp(shell->reader, "wc") != 0 || !text->used)
+            continue;
+        text->used--; /* wc names its file, the last word of the cat */
+        text_add(text, strrchr(shell->line, ' '));
+        text_add_char(text, '\n');
+    }
 }

@@ -12,6 +12,7 @@ struct job {
     enum language language;
     uint32_t machine; /* 0: at the desk */
     struct command words;
+    bool failed_before; /* $? */
 };
 
 static inline const char *job_word(const struct job *job, unsigned i)
@@ -46,6 +47,7 @@ uint32_t job_find(const struct job *job, const char *name);
 
 /* --- filters.c -------------------------------------------------------------------------------- */
 
+bool pattern_is_cheap(const char *pattern);
 bool filter_has_file(const struct job *job); /* grep -i x FILE */
 void run_filter(struct job *job);            /* as cat FILE | grep -i x */
 bool filter_is_known(const char *program);
@@ -62,6 +64,29 @@ struct line {
 bool fields_read(const struct job *job, struct shell_filter *filter);
 void fields_add(const struct shell_filter *filter, struct line *lines, size_t count,
                 struct text *text);
+
+/* --- sed.c ------------------------------------------------------------------------------------ */
+
+bool sed_read(const struct job *job, struct shell_filter *sed);
+void sed_add(const struct shell_filter *sed, const struct line *lines, size_t count,
+             struct text *text);
+
+/* --- bash.c ----------------------------------------------------------------------------------- */
+
+bool word_append(struct command *words, const char *word, bool quoted); /* false: no room */
+bool job_expand(struct job *job); /* $?, $(pgrep NAME) and *.  False: the job has ended */
+/* `for h in a b; do ping $h; done` as `ping a; ping b`.  False: it is no such loop. */
+bool loop_unroll(const char *line, struct text *text);
+void watch_skip(struct job *job); /* leaves the command that watch repeats */
+void run_sleep(struct job *job);
+void run_history(struct job *job);
+void run_pidof(struct job *job);
+
+/* --- paths.c ---------------------------------------------------------------------------------- */
+
+/* Appends the files that a word with a * means.  False: none. */
+bool glob_append(struct command *words, const struct job *job, const char *word);
+void run_find(struct job *job);
 
 /* --- chains.c --------------------------------------------------------------------------------- */
 
@@ -90,6 +115,7 @@ uint32_t job_process(const struct job *job, const char *pid);
 
 /* --- basics.c --------------------------------------------------------------------------------- */
 
+const char *directory_of(const struct job *job);
 void directory_name(struct job *job); /* ls and du without a path mean the one that cd chose */
 bool basic_is_known(const char *program);
 void run_basic(struct job *job); /* on a machine */

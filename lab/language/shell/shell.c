@@ -95,7 +95,7 @@ static void remote_run(struct job *job, unsigned hops)
         memcpy(outer, shell->filters, sizeof outer);
         snprintf(line, sizeof line, "%s", job_word(job, 0));
         shell->filter_count = 0;
-        if (!pipes_read(job, shell_split(&job->words, line), true))
+        if (!pipes_read(job, shell_split(&job->words, line), job->machine != 0))
             return;
         for (uint32_t i = 0; i < count && shell->filter_count < FILTERS_MAX; i++)
             shell->filters[shell->filter_count++] = outer[i];
@@ -157,6 +157,9 @@ static const struct program {
     {"service", run_service, NULL, NULL},
     {"docker", run_containers, NULL, NULL},
     {"kubectl", run_containers, NULL, NULL},
+    {"find", run_find, NULL, NULL},
+    {"pidof", run_pidof, NULL, NULL},
+    {"sleep", run_sleep, NULL, NULL},
     {"kill", run_kill, NULL, NULL},
     {"pkill", run_kill, NULL, NULL},
     {"killall", run_kill, NULL, NULL}};
@@ -192,8 +195,20 @@ static void not_found(struct job *job)
     job->shell->filter_count = 0;
 }
 
+/* A prompt has no screen to draw again, so the command runs once. */
+static void watch(struct job *job, unsigned hops)
+{
+    watch_skip(job);
+    remote_run(job, hops);
+    if (job->shell->end == SHELL_RUNS && !job->shell->said[0])
+        job_remarks(job, "(watch runs it once here; type it again for the next look)",
+                    "(여기서 watch는 한 번만 실행합니다. 다시 보려면 다시 입력하세요)", NULL, NULL);
+}
+
 static void job_run(struct job *job, unsigned hops)
 {
+    if (!word_among(job_word(job, 0), "ssh sudo watch") && !job_expand(job))
+        return;
     const char *name = job_word(job, 0);
     const struct program *program = program_find(name);
     unsigned at = 1;
@@ -204,11 +219,15 @@ static void job_run(struct job *job, unsigned hops)
         job_says(job, "", NULL, NULL);
     } else if (strcmp(name, "ssh") == 0) {
         ssh(job, hops);
+    } else if (strcmp(name, "watch") == 0) {
+        watch(job, hops);
     } else if (word_among(name, "sudo su")) { /* everybody is root already */
         while (job_word(job, at)[0] == '-')
             at += strcmp(job_word(job, at), "-u") == 0 ? 2 : 1;
         job_skip(job, name[2] ? at : COMMAND_WORDS);
         job_run(job, hops + 1);
+    } else if (strcmp(name, "history") == 0 && job->shell->typed) {
+        run_history(job);
     } else if (program) {
         program->run(job);
     } else if (job->machine && filter_has_file(job)) {
@@ -261,6 +280,21 @@ static bool job_read(struct job *job, const char *line)
     return pipes_read(job, shell_split(&job->words, line), false);
 }
 
+/* SQL and what `at` or `every` plan have a ; of their own. */
+static bool joins_commands(const struct job *job, const char *joint, const char *next)
+{
+    const char *name = job_word(job, 0);
+    if (word_among(name, "show start stop restart kill"))
+        return true;
+    if (!job->shell->chains || (joint[0] != ';' && joint[0] != joint[1]) ||
+        joint[strspn(joint, ";&|")] != ' ')
+        return false;
+    if (strcmp(name, "tell") == 0)
+        return strcmp(next, "tell") == 0;
+    return word_among(name, "set print pause resume isolate heal cut power-cut power-on run") &&
+           (verb_find(next) || lab_command_find(next) || shell_has_program(next));
+}
+
 /* A line of the language may have a | of its own, in SQL or a key: only one before a filter is a
  * pipe. */
 static void own_read(struct job *job, const char *line)
@@ -270,8 +304,9 @@ static void own_read(struct job *job, const char *line)
     while (rest && *rest) {
         const char *next = shell_split(&behind, rest + 1 + (rest[0] == '|' && rest[1] == '|'));
         bool piped = rest[0] == '|' && rest[1] != '|';
-        if (piped ? filter_is_known(command_word(&behind, 0))
-                  : word_among(job_word(job, 0), "show start stop restart kill")) {
+        if (piped ? filter_is_known(command_word(&behind, 0)) ||
+                        strcmp(command_word(&behind, 0), "jq") == 0
+                  : joins_commands(job, rest, command_word(&behind, 0))) {
             snprintf(job->shell->line, COMMAND_BYTES, "%.*s", (int)(rest - line), line);
             pipes_read(job, rest, false);
             return;
@@ -285,10 +320,14 @@ static bool is_of_shell(const struct job *job, const char *line)
 {
     const char *name = job_word(job, 0), *next = job_word(job, 1);
     if (strcmp(name, "kill") == 0)
-        return next[0] == '-' || (next[0] >= '0' && next[0] <= '9');
+        return next[0] == '-' || next[0] == '$' || (next[0] >= '0' && next[0] <= '9');
+    if (strcmp(name, "watch") == 0) /* the language's watch takes metrics */
+        return next[0] == '-' || shell_has_program(next) || strchr(next, ' ') ||
+               (job->machine && basic_is_known(next));
     if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
         return false;
-    return job->machine || program_find(name) || is_tool(name) ||
+    return job->machine || (job->shell->typed && strcmp(name, "history") == 0) ||
+           program_find(name) || is_tool(name) ||
            (strcmp(name, "echo") == 0 && (job->shell->chains || strstr(line, "socat")));
 }
 
@@ -316,13 +355,15 @@ static bool is_text(const char *line)
 void shell_read(struct shell *shell, const struct world *world, const char *line,
                 enum language language)
 {
-    struct job job = {shell, world, language, component_find(world, shell->host), {0}};
+    char unrolled[COMMAND_BYTES];
+    struct job job = {shell, world,        language, component_find(world, shell->host),
+                      {0},   shell->failed};
     if (!job.machine || component_at(world, job.machine)->kind != KIND_MACHINE) {
         job.machine = 0; /* it was removed, or the clock went back */
         shell->host[0] = 0;
     }
     shell->end = SHELL_RUNS;
-    shell->said[0] = shell->login[0] = shell->rest[0] = 0;
+    shell->said[0] = shell->login[0] = shell->rest[0] = shell->reader[0] = 0;
     if (!job.machine && !shell->chains)
         shell->directory[0] = 0;
     shell->failed = false;
@@ -330,6 +371,9 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
     snprintf(shell->line, sizeof shell->line, "%s", line);
     if (!is_text(line))
         return;
+    if (shell->chains && loop_unroll(line, &TEXT(unrolled)))
+        line = unrolled;
+    snprintf(shell->line, sizeof shell->line, "%s", line);
     shell_split(&job.words, line);
     uint32_t told = component_find(world, job_word(&job, 1));
     if (job.words.count == 1 && shell_leaves(shell, job_word(&job, 0))) {
@@ -405,7 +449,7 @@ bool shell_complete(const struct shell *shell, const struct language_names *name
     const char *name = command_word(&words, 0);
     unsigned before = *last && words.count ? words.count - 1u : words.count; /* whole words */
     if (pipe && pipe + 1 + strspn(pipe + 1, " ") == last) {
-        list_offer(last, "grep head tail wc sort uniq cut awk", candidate, user);
+        list_offer(last, "grep head tail wc sort uniq cut awk sed", candidate, user);
         return true;
     }
     if (last == line) {

@@ -21,11 +21,13 @@ struct shell_filter {
         FILTER_SORT,
         FILTER_UNIQ,
         FILTER_CUT,
-        FILTER_AWK
+        FILTER_AWK,
+        FILTER_SED
     } program;
     bool any_case, inverts, counts, extended;
     bool from_start;               /* tail -n +2 */
     uint32_t lines, before, after; /* of head and tail; grep -B, -A */
+    bool quiet;                    /* sed -n */
     bool numeric, unique;          /* sort */
     char between;                  /* fields; 0: blanks */
     uint32_t fields[FIELDS_MAX], field_count;
@@ -42,6 +44,10 @@ struct shell {
     char host[NAME_BYTES]; /* where the person is logged in; "": at the desk */
     char directory[64];    /* there; "": /root */
     bool chains;           /* its owner calls shell_next; else ; && || are refused */
+    bool waits;            /* its owner lets waits_ns pass; else sleep is refused */
+    /* For history, or NULL: the next typed line from *place on, which it moves; NULL ends. */
+    const char *(*typed)(const void *owner, uint32_t *place);
+    const void *owner;
 
     /* The line that was read last. */
     enum shell_end end;
@@ -51,6 +57,7 @@ struct shell {
     char login[NAME_BYTES]; /* `ssh HOST`: shell_enter, once the machine has answered */
     struct shell_filter filters[FILTERS_MAX];
     uint32_t filter_count;
+    char reader[8];           /* the filter that was given a file, which cat reads for it; or "" */
     char rest[COMMAND_BYTES]; /* from the first ; && || on */
     bool failed;              /* its exit status is not 0 */
 };
