@@ -75,6 +75,15 @@ static bool fork_world(struct model *model, const char *command)
     return done;
 }
 
+static void answer_show(struct model *model)
+{
+    size_t first = strcspn(model->answer, "\n");
+    if (first + 1 < strlen(model->answer))
+        model->overlay = OVERLAY_ANSWER;
+    else
+        model_tell(model, "%.*s", (int)first, model->answer);
+}
+
 /* What the shell has to say stands around the answer. */
 static void answer_frame(struct model *model, struct shell *shell)
 {
@@ -88,11 +97,7 @@ static void answer_frame(struct model *model, struct shell *shell)
     text_add(&text, model->answer);
     shell_enter(shell, &text, model->language);
     memcpy(model->answer, words, text.used + 1);
-    size_t first = strcspn(words, "\n");
-    if (first + 1 < text.used)
-        model->overlay = OVERLAY_ANSWER;
-    else
-        model_tell(model, "%.*s", (int)first, words);
+    answer_show(model);
 }
 
 /* A line of the language, or one of a shell. */
@@ -100,10 +105,13 @@ static bool command_do(struct model *model, const char *line)
 {
     struct session *session = model->session;
     struct shell shell = *session_shell(session); /* the command may open another session */
+    shell.chains = true;
+    shell.waits = false;
     shell_read(&shell, session_variant(session, 0)->world, line, model->language);
     *session_shell(session) = shell;
     if (shell.end == SHELL_REFUSES) {
         model_tell(model, "%s", shell.said);
+        session_shell(session)->rest[0] = 0;
         return false;
     }
     if (shell.end == SHELL_RUNS) {
@@ -117,8 +125,55 @@ static bool command_do(struct model *model, const char *line)
             return false;
         guide_changed(model, shell.line);
     }
-    if (model->session == session)
-        answer_frame(model, session_shell(session));
+    if (model->session != session)
+        return true;
+    const struct text answer = {model->answer, sizeof model->answer, strlen(model->answer), false};
+    if (shell.end == SHELL_RUNS)
+        session_shell(session)->failed = shell_has_failed(&shell, &answer);
+    answer_frame(model, session_shell(session));
+    return true;
+}
+
+static void line_add(struct text *text, const char *words)
+{
+    text_add(text, words);
+    text_add(text, text->used && text->at[text->used - 1] != '\n' ? "\n" : "");
+}
+
+/* Commands with ; && || between them.  Their answers are shown as one. */
+static bool chain_do(struct model *model, const char *line)
+{
+    static const char *const later[LANGUAGES] = {
+        "Time has to pass first. Type this again afterwards: ",
+        "먼저 시간이 흘러야 합니다. 끝나면 다시 입력해 주세요: "};
+    char next[COMMAND_BYTES], words[sizeof model->answer];
+    struct text all = TEXT(words);
+    struct session *session = model->session;
+    if (!session_host(session)[0]) /* the cd of an ssh lasts for its line */
+        session_shell(session)->directory[0] = 0;
+    bool done = command_do(model, line);
+    if (model->session == session && !done)
+        session_shell(session)->failed = true;
+    if (!done || model->session != session || !session_shell(session)->rest[0])
+        return done; /* a line that is wrong at its start stays at the prompt */
+    text_clear(&all);
+    line_add(&all, model->answer[0] ? model->answer : model->message);
+    while (model->session == session && shell_next(session_shell(session), &TEXT(next))) {
+        if (session_run_end(session) != TIME_NEVER) {
+            text_add(&all, later[model->language]);
+            line_add(&all, next);
+            break;
+        }
+        model->message[0] = model->answer[0] = 0;
+        done = command_do(model, next);
+        if (model->session == session && !done)
+            session_shell(session)->failed = true;
+        line_add(&all, done && model->answer[0] ? model->answer : model->message);
+    }
+    model->wrong = 0;
+    model->message[0] = 0;
+    memcpy(model->answer, words, all.used + 1);
+    answer_show(model);
     return true;
 }
 
@@ -130,7 +185,7 @@ static bool carry_out(struct model *model, const char *line, struct app_answer *
         const char *command = line + 1 + strspn(line + 1, " ");
         return *command ? fork_world(model, command) : say_twins(model);
     }
-    return command_do(model, line);
+    return chain_do(model, line);
 }
 
 void app_answer(struct model *model, const char *line, struct app_answer *answer)
