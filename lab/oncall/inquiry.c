@@ -193,10 +193,14 @@ static void show_answer(struct oncall *oncall, const struct command *command, st
         text_add(text, component_at(world, part->machine)->name);
     }
     text_add_char(text, '\n');
+    size_t before = text->used;
     text_add(text, call_words(oncall, WORD_CALL_FILE));
     text_add_char(text, '\n');
+    size_t file = text->used;
     file_add(text, world, id);
-    size_t before = text->used;
+    if (text->used == file)
+        text->at[text->used = before] = 0;
+    before = text->used;
     text_add(text, call_words(oncall, WORD_CALL_LOG));
     text_add_char(text, '\n');
     size_t log = text->used;

@@ -330,7 +330,7 @@ static void a_stopped_process_goes_on(void **state)
     struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
     (void)state;
     oncall_answer(oncall);
-    night_type(oncall, "ssh worker");
+    assert_null(strstr(night_type(oncall, "ssh worker"), "configuration file"));
     hears(oncall, "ps -eo stat,cmd | grep worker", "T");
     night_type(oncall, "kill -CONT $(pgrep worker)");
     assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
@@ -340,6 +340,7 @@ static void a_stopped_process_goes_on(void **state)
     night_type(oncall, "sleep 5");
     assert_int_equal(oncall_now(oncall) - before_ns, 5 * SECOND_NS);
     hears(oncall, "ps -eo stat,cmd | grep worker | grep -c T", "0\n");
+    hears(oncall, "pkill -CONT worker && echo runs", "runs");
     oncall_close(oncall);
 }
 
