@@ -88,6 +88,46 @@ static void each_form_gives_guesses_and_sentences(void **state)
     close_lab(lab);
 }
 
+/* Where no field reads a chat, its letters, digits and ends of lines press nothing. */
+static void assert_presses_nothing(struct lab *lab)
+{
+    const struct screen *screen = lab->model.screen;
+    uint64_t before_ns = now_ns(lab);
+    assert_null(chat_step_reader(&lab->model));
+    paste(lab, "[민수] [오후 3:40] q\n2\n \n\t9\033[B\n");
+    assert_true(lab->model.screen == screen && lab->model.asking == FIELD_NONE);
+    assert_true(!lab->model.quit && !drive_moving(&lab->model.drive) && now_ns(lab) == before_ns);
+}
+
+static void a_chat_between_the_fields_presses_no_key(void **state)
+{
+    (void)state;
+    struct lab *lab = at_the_guess();
+    paste_three(lab, 0, "5", "5", "5");
+    enter(lab);
+    assert_true(meeting_waits_for_call(&lab->model));
+    assert_presses_nothing(lab);
+    type(lab, "PP");
+    assert_hides(lab, "When 지연 says");
+    meeting_clock_ms += 1000;
+    meeting_tick(&lab->model);
+    assert_shows(lab, "When 지연 says");
+    enter(lab);
+    paste_three(
+        lab, 0, "all is gone", "OK is no promise",
+        "outage guess | Hyunwoo | 01-plug | kept | round 1 | 5 | v0.5.0 | seed 7 | check 0000");
+    assert_shows(lab, "2 to take");
+    press(lab, KEY_CODE_ENTER);
+    for (int i = 0; i < 3 && lab->model.asking == FIELD_SAW; i++)
+        enter(lab);
+    assert_ptr_equal(lab->model.screen, PLACE_EXPLAIN);
+    assert_presses_nothing(lab);
+    type(lab, "n");
+    paste(lab, "[민수] [오후 3:41] look\nq\n");
+    assert_non_null(strstr(lab->model.field.text, "look q"));
+    close_lab(lab);
+}
+
 static void a_name_is_asked_once_and_a_line_taken_once(void **state)
 {
     (void)state;
@@ -147,6 +187,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_form_gives_guesses_and_sentences),
         cmocka_unit_test(each_form_gives_choices),
+        cmocka_unit_test(a_chat_between_the_fields_presses_no_key),
         cmocka_unit_test(a_name_like_another_may_be_somebody_else),
         cmocka_unit_test(a_name_is_asked_once_and_a_line_taken_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);

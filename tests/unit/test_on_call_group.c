@@ -109,6 +109,10 @@ static void repair(struct lab *lab, enum form form)
 static void look_back(struct lab *lab, enum form form)
 {
     assert_shows(lab, "현우: What helped?");
+    CHAT(lab, form, "minsu",
+         "outage night | minsu | a | changed nothing | v0.5.0 | seed 1 | check 0000");
+    assert_shows(lab, "paste it after the questions");
+    press(lab, KEY_CODE_ESCAPE);
     CHAT(lab, form, "minsu", "an alert on the list", "현우", "the stats page", "jiyeon",
          "one server was gone");
     press(lab, KEY_CODE_ENTER);
@@ -204,6 +208,23 @@ static void the_names_of_the_meeting_go_on_call(void **state)
     place_remove(&place);
 }
 
+static void a_chat_waits_out_a_pause(void **state)
+{
+    (void)state;
+    struct lab *lab = ringing();
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "the last 27 s");
+    type(lab, " ");
+    CHAT(lab, DISCORD, "minsu", "it may be a server", "jiyeon", "tell redis-1 PING");
+    assert_int_equal(oncall_stage(night(lab)), ONCALL_PAUSED);
+    assert_shows(lab, "it may be a server");
+    assert_int_equal(oncall_heard_waiting(night(lab)), 1);
+    type(lab, " ");
+    live(lab, 6);
+    assert_shows(lab, "PONG");
+    close_lab(lab);
+}
+
 static void talk_is_no_command(void **state)
 {
     static const char *const notes[] = {"start with the balancer", "wait what is that",
@@ -262,6 +283,7 @@ int main(void)
         cmocka_unit_test(two_pasted_commands_both_run),
         cmocka_unit_test(the_questions_of_a_note_take_the_chat),
         cmocka_unit_test(the_names_of_the_meeting_go_on_call),
+        cmocka_unit_test(a_chat_waits_out_a_pause),
         cmocka_unit_test(talk_is_no_command),
         cmocka_unit_test(no_bet_is_asked_about_normal_graphs),
         cmocka_unit_test(the_retrospective_shares_the_night),

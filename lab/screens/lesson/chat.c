@@ -10,6 +10,7 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/session/link_line.h"
 
 #define NAME_CELLS 8 /* beside a bar */
 
@@ -136,7 +137,9 @@ const struct chat_reader guesses_reader = {.people = people,
 static bool understands_sentence(const struct model *model, struct chat_said *said)
 {
     int64_t number;
-    bool is_guess = lesson_guess_number(said->text, &number) && !strchr(said->text, ' ');
+    const char *rest = said->text;
+    bool is_guess = (lesson_guess_number(said->text, &number) && !strchr(said->text, ' ')) ||
+                    link_line_next(&rest, &(struct link_line){0});
     if (is_guess || strlen(said->text) < 2)
         return refuse(said, model_in(model, "no sentence", "문장이 아님"));
     return true;

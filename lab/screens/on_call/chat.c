@@ -7,6 +7,7 @@
 
 #include "lab/app/chat_step.h"
 #include "lab/screens/on_call/screen.h"
+#include "lab/session/link_line.h"
 
 #define SAME_EVENING_MS (UINT64_C(6) * 60 * 60 * 1000)
 
@@ -120,7 +121,11 @@ static bool retro_understands(const struct model *model, struct chat_said *said)
     enum oncall_line kind = oncall_line_is(call->oncall, "somebody", said->text);
     if (kind == ONCALL_LINE_BET || kind == ONCALL_LINE_COMMAND)
         return shown_as(said, model_in(model, "the call is over", "온콜이 끝났습니다"), false);
-    const char *words = said->text;
+    const char *words = said->text, *rest = said->text;
+    if (link_line_next(&rest, &(struct link_line){0}))
+        return shown_as(
+            said, model_in(model, "paste it after the questions", "질문이 끝난 뒤에 붙여 넣으세요"),
+            false);
     uint32_t question = oncall_retro_place(call->oncall, said->name, &words);
     bool own =
         words != said->text ||

@@ -198,9 +198,10 @@ void call_look(const struct model *model, struct call_seen *seen)
         seen->graphs[i].fill = fill_of(&graphs[i]);
     }
     take_marks(oncall, scrapes, seen->marks);
+    unsigned seconds = (unsigned)((oncall_now(oncall) - scrapes.from_ns) / SECOND_NS);
     seen->axis = seen->minutes =
-        inside_print(model_say(model, WORD_CALL_LAST_MINUTES),
-                     (unsigned)((oncall_now(oncall) - scrapes.from_ns) / (60 * SECOND_NS)));
+        seconds < 60 ? inside_print(model_in(model, "the last %u s", "지난 %u초"), seconds)
+                     : inside_print(model_say(model, WORD_CALL_LAST_MINUTES), seconds / 60);
     if (oncall_knows(oncall))
         seen->axis = inside_print("%s   %s", model_say(model, WORD_CALL_BEFORE_DIM), seen->axis);
     for (int i = 0; i < FACTS_MOST; i++)

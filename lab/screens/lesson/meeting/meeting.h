@@ -44,6 +44,7 @@ void meeting_take_results(struct model *model);      /* for its last screen (res
 uint64_t meeting_call_ns(const struct model *model); /* the run waits there */
 bool meeting_call(struct model *model);              /* false: the run is not there yet */
 bool meeting_waits_for_call(const struct model *model);
+void meeting_remind(struct model *model); /* any key clears the message: says it again */
 void meeting_called(struct model *model);
 
 /* --- the clock (meeting_clock.c) -------------------------------------------------------------- */

@@ -97,6 +97,8 @@ void meeting_tick(struct model *model)
     if (!model->wall_ms)
         return;
     meeting->now_ms = model->wall_ms();
-    if (meeting->on && meeting->now_ms / 1000 != before_ms / 1000)
-        model->redraw = true;
+    if (!meeting->on || meeting->now_ms / 1000 == before_ms / 1000)
+        return;
+    model->redraw = true;
+    meeting_remind(model);
 }
