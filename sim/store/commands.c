@@ -163,18 +163,13 @@ static bool elsewhere(struct world *world, uint32_t id, const struct message *re
     return true;
 }
 
-struct message command_run(struct world *world, uint32_t id, uint32_t connection,
-                           const struct message *request)
+/* RESP_NONE: the command is held, or it ran and has no answer yet. */
+static struct message run_any(struct world *world, uint32_t id, uint32_t connection,
+                              const struct message *request)
 {
     struct store *store = store_at(world, id);
     enum resp_type type = (enum resp_type)request->type;
     struct message answer;
-    if (type == RESP_QUERY)
-        return query_heard(world, id, connection, request);
-    if (pause_all(world, id) && repl_replica_of(world, id, connection) == NULL) {
-        loop_hold(world, id, connection, request);
-        return (struct message){0};
-    }
     bool room = evict_for_room(world, id); /* before each command, whatever it is */
     store->commands++;
     if (type == RESP_PING)
@@ -218,4 +213,23 @@ struct message command_run(struct world *world, uint32_t id, uint32_t connection
     default:
         return answer_of(request, RESP_ERROR, 0, 0);
     }
+}
+
+struct message command_run(struct world *world, uint32_t id, uint32_t connection,
+                           const struct message *request)
+{
+    uint16_t type = request->type;
+    if (type == RESP_QUERY)
+        return query_heard(world, id, connection, request);
+    if (pause_all(world, id) && repl_replica_of(world, id, connection) == NULL) {
+        loop_hold(world, id, connection, request);
+        return (struct message){0};
+    }
+    const struct message answer = run_any(world, id, connection, request);
+    if (answer.type == RESP_OK || answer.type == RESP_NIL)
+        store_at(world, id)->tools.calls.heard[calls_place(type)]++;
+    else if (answer.type != RESP_NONE || type == RESP_WAIT || type == RESP_ACK ||
+             type == RESP_PSYNC)
+        calls_heard_error(world, id, type, answer.type);
+    return answer;
 }

@@ -222,6 +222,7 @@ void redis_config_resetstat(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);
     store->commands = store->hits = store->misses = store->evicted = store->expired = 0;
+    calls_forget(query->world, query->id);
     reply_status(query->reply, "OK");
 }
 

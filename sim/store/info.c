@@ -251,6 +251,15 @@ static void stats_add(struct world *world, uint32_t id, struct text *text)
     info_field(text, "keyspace_misses", store->misses);
     info_field(text, "latest_fork_usec", store->fork_usec);
     info_field(text, "total_forks", store->forks);
+    info_field(text, "total_error_replies", store->tools.calls.error_replies);
+}
+
+/* System time and the children's time are not simulated. */
+static void cpu_add(struct world *world, uint32_t id, struct text *text)
+{
+    text_add(text, "# CPU\nused_cpu_sys:0.000000\nused_cpu_user:");
+    text_add_fixed(text, (int64_t)(component_at(world, id)->cpu_ns / US_NS), 6);
+    text_add_char(text, '\n');
 }
 
 /* Of the keys with a time to live, in milliseconds. */
@@ -288,18 +297,26 @@ static void nodes_add(struct world *world, uint32_t id, struct text *text)
 static const struct {
     const char *name;
     void (*add)(struct world *world, uint32_t id, struct text *text); /* NULL: replication */
-} sections[] = {{"server", server_add},           {"clients", clients_add},  {"memory", memory_add},
-                {"persistence", persistence_add}, {"stats", stats_add},      {"replication", NULL},
-                {"cluster", nodes_add},           {"keyspace", keyspace_add}};
+} sections[] = {{"server", server_add},
+                {"clients", clients_add},
+                {"memory", memory_add},
+                {"persistence", persistence_add},
+                {"stats", stats_add},
+                {"replication", NULL},
+                {"cpu", cpu_add},
+                {"commandstats", calls_commands_add},
+                {"errorstats", calls_errors_add},
+                {"cluster", nodes_add},
+                {"keyspace", keyspace_add}};
 
 #define SECTION_BYTES 32768u /* replication: a line for each replica */
 
 static bool is_asked(const struct query *query, const char *section)
 {
-    bool all = query->count == 1;
+    bool usual = strcmp(section, "commandstats") != 0, all = usual && query->count == 1;
     for (uint32_t i = 1; i < query->count && !all; i++)
         all = query_is(query, i, section) || query_is(query, i, "all") ||
-              query_is(query, i, "everything") || query_is(query, i, "default");
+              query_is(query, i, "everything") || (usual && query_is(query, i, "default"));
     return all;
 }
 

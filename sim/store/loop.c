@@ -58,6 +58,7 @@ static void answer_loading(struct world *world, uint32_t id, uint32_t connection
             .bytes = resp_answer_bytes(RESP_LOADING, 0),
             .type = RESP_LOADING,
             .reply = {.write = request.command.write, .tag = request.command.tag}};
+        calls_heard_error(world, id, request.type, RESP_LOADING);
         tcp_send(world, connection, id, &answer);
     }
 }

@@ -214,5 +214,6 @@ void tools_forget(struct world *world, uint32_t id)
     vector_clear(&world->region, &tools->slowlog);
     if (tools->latency != 0)
         arena_give(&world->region, tools->latency, LATENCY_EVENTS * sizeof(struct latency));
+    calls_forget(world, id);
     *tools = (struct tools){0};
 }

@@ -7,6 +7,7 @@
 
 #include "sim/net/message.h"
 #include "sim/net/redis_string.h"
+#include "sim/net/resp.h"
 
 /* server.failover_state of Redis 7.0 */
 enum takeover_state { TAKEOVER_NONE, TAKEOVER_WAITS, TAKEOVER_RUNS };
@@ -65,6 +66,28 @@ struct flow_samples {
     uint64_t a_second[FLOW_SAMPLES];
 };
 
+/* INFO commandstats and errorstats */
+#define CALLS_PLACES (RESP_TYPES_END + 8)
+struct call_count {
+    uint64_t command; /* command_number */
+    uint64_t calls, ns, rejected, failed;
+};
+struct calls {
+    /* Of simulated clients, by calls_place. */
+    uint64_t heard[CALLS_PLACES], heard_rejected[CALLS_PLACES], heard_failed[CALLS_PLACES];
+    struct vector commands; /* struct call_count: of apps and `tell` */
+    struct vector errors;
+    uint64_t error_replies;
+};
+
+/* A store takes at most four requests each of the protocols of replication and of Sentinel. */
+static inline unsigned calls_place(unsigned type)
+{
+    if (type < RESP_TYPES_END)
+        return type;
+    return RESP_TYPES_END + (type >> PROTOCOL_SHIFT == PROTOCOL_SENTINEL ? 4u : 0u) + (type & 3u);
+}
+
 struct tools {
     uint64_t pause_until_ns; /* CLIENT PAUSE; 0: none */
     uint32_t pause_all;      /* reads, too */
@@ -77,6 +100,7 @@ struct tools {
     uint64_t flow_next; /* place of the next sample */
     struct flow_samples flows[FLOWS];
     ref latency; /* struct latency[LATENCY_EVENTS]; 0: none yet */
+    struct calls calls;
 };
 
 /* The process is gone. */
@@ -89,6 +113,16 @@ bool pause_all(const struct world *world, uint32_t id); /* and all that clients 
 void pause_begin(struct world *world, uint32_t id, uint64_t ms, bool all);
 void pause_end(struct world *world, uint32_t id);  /* CLIENT UNPAUSE */
 void pause_cron(struct world *world, uint32_t id); /* its time may be over */
+
+/* --- calls.c ---------------------------------------------------------------------------------- */
+struct query;
+/* A command in words ran for `ns`, or was refused; its answer begins at `begun`. */
+void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns);
+/* A simulated client's request got an answer that may be an error. */
+void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer);
+void calls_forget(struct world *world, uint32_t id);
+void calls_commands_add(struct world *world, uint32_t id, struct text *text);
+void calls_errors_add(struct world *world, uint32_t id, struct text *text);
 
 /* --- info.c ----------------------------------------------------------------------------------- */
 void info_sample(struct world *world, uint32_t id); /* ten times a second */

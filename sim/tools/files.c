@@ -3,23 +3,6 @@
 
 #include "sim/store/store.h"
 
-static bool file_before(const struct world *world, uint32_t a, uint32_t b)
-{
-    int order = strcmp(file_at(world, a)->name, file_at(world, b)->name);
-    return order != 0 ? order < 0 : a < b;
-}
-
-/* The file behind `last` by name; 0 ends. */
-static uint32_t next_file(const struct world *world, uint32_t machine, uint32_t last)
-{
-    uint32_t best = 0;
-    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
-        if ((last == 0 || file_before(world, last, file)) &&
-            (best == 0 || file_before(world, file, best)))
-            best = file;
-    return best;
-}
-
 /* Returns how many columns it takes by itself. */
 static unsigned size_add(struct text *text, unsigned width, uint64_t bytes, bool human)
 {
@@ -35,68 +18,138 @@ static unsigned size_add(struct text *text, unsigned width, uint64_t bytes, bool
     return (unsigned)size.used;
 }
 
-/* All files of the machine as one directory; blocks are 4 KiB. */
-static void long_list(const struct world *world, uint32_t machine, bool human, struct text *text)
+enum content { NO_FILES, DATA_FILES, LOGS, REDIS_LOG, REDIS_CONF };
+struct directory {
+    enum content content;
+    const char *folders; /* a list with blanks */
+    bool dots;           /* . and .. */
+};
+
+/* An entry of a directory. */
+struct listed {
+    uint32_t place;  /* counts the entries; 0 none */
+    uint32_t source; /* the part, or the file; 0 of a folder */
+    char name[NAME_BYTES + 48];
+    uint64_t bytes, modified_ns;
+};
+
+static bool folder_next(const struct shell_run *run, const struct directory *directory,
+                        struct listed *file)
+{
+    char all[160];
+    const char *list = all;
+    SAY(&TEXT(all), "{}{}", W(directory->dots ? ". .. " : ""), W(directory->folders));
+    for (uint32_t i = 0; i < file->place; i++)
+        if (!text_list_next(&list, file->name, sizeof file->name))
+            return false;
+    file->bytes = 4096;
+    file->modified_ns = booted_ns(run->world, run->machine);
+    return true;
+}
+
+static bool redis_file_next(const struct shell_run *run, enum content content, struct listed *file)
+{
+    if (file->source != 0 || (file->source = shell_service(run->world, run->machine, "redis")) == 0)
+        return false;
+    if (content == REDIS_LOG) {
+        text_add(&TEXT(file->name), "redis-server.log");
+        file->bytes = shell_log_add(run->world, file->source, NULL, &file->modified_ns);
+        return true;
+    }
+    const char *path = parameter_text(run->world, file->source, STORE_CONFIG_FILE);
+    char lines[4096];
+    struct text text = TEXT(lines);
+    struct command cat;
+    if (strncmp(path, "/etc/redis/", 11) != 0)
+        return false;
+    command_of(&cat, "cat", path, NULL);
+    store_tell_machine(run->world, run->machine, &cat, &text);
+    text_add(&TEXT(file->name), path + 11);
+    file->bytes = text.used;
+    file->modified_ns = component_at(run->world, file->source)->began_ns;
+    return true;
+}
+
+static bool listed_next(const struct shell_run *run, const struct directory *directory,
+                        struct listed *file)
+{
+    const struct world *world = run->world;
+    file->place++;
+    if (file->source == 0 && folder_next(run, directory, file))
+        return true;
+    if (directory->content == REDIS_LOG || directory->content == REDIS_CONF)
+        return redis_file_next(run, directory->content, file);
+    if (directory->content == DATA_FILES) {
+        if ((file->source = file_next(world, run->machine, file->source)) == 0)
+            return false;
+        text_add(&TEXT(file->name), file_at(world, file->source)->name);
+        file->bytes = file_at(world, file->source)->length;
+        file->modified_ns = file_at(world, file->source)->modified_ns;
+        return true;
+    }
+    while (directory->content == LOGS &&
+           (file->source = component_next(world, file->source, KIND_NONE)) != 0)
+        if (lives_on(world, file->source, run->machine)) {
+            SAY(&TEXT(file->name), "{}.log", W(component_at(world, file->source)->name));
+            file->bytes = shell_log_add(world, file->source, NULL, &file->modified_ns);
+            return true;
+        }
+    return false;
+}
+
+static bool listed_before(const struct listed *a, const struct listed *b,
+                          const struct shell_options *options)
+{
+    int names = strcmp(a->name, b->name);
+    bool before = options->of['S'] && a->bytes != b->bytes ? a->bytes > b->bytes
+                  : options->of['t'] && a->modified_ns != b->modified_ns
+                      ? a->modified_ns > b->modified_ns
+                  : names != 0 ? names < 0
+                               : a->place < b->place;
+    return a->place != b->place && before != (options->of['r'] != NULL);
+}
+
+/* In blocks of 4 KiB.  *width grows to the columns of the longest size. */
+static uint64_t room_of(const struct shell_run *run, const struct directory *directory, bool human,
+                        unsigned *width)
 {
     uint64_t total = 0;
-    unsigned width = 1;
-    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;) {
+    for (struct listed file = {0}; listed_next(run, directory, &file);) {
         char nothing[1];
-        unsigned columns = size_add(&TEXT(nothing), 0, file_at(world, file)->length, human);
-        width = columns > width ? columns : width;
-        total += (file_at(world, file)->length + 4095) / 4096 * 4096;
+        unsigned columns = size_add(&TEXT(nothing), 0, file.bytes, human);
+        *width = columns > *width ? columns : *width;
+        total += (file.bytes + 4095) / 4096 * 4096;
     }
-    text_add(text, "total ");
-    size_add(text, 0, human ? total : total / 1024, human);
-    text_add_char(text, '\n');
-    for (uint32_t file = 0; !text->cut && (file = next_file(world, machine, file)) != 0;) {
-        text_add(text, "-rw-r--r-- 1 root root ");
-        size_add(text, width, file_at(world, file)->length, human);
-        shell_date(text, " %b %e %H:%M ", file_at(world, file)->modified_ns);
-        SAY(text, "{}\n", W(file_at(world, file)->name));
-    }
+    return total;
 }
 
-static uint64_t log_bytes(const struct world *world, uint32_t id, uint64_t *modified_ns)
+static void directory_add(const struct shell_run *run, const struct directory *directory,
+                          const struct shell_options *options)
 {
-    struct log_line line;
-    uint64_t bytes = 0;
-    *modified_ns = 0;
-    for (uint32_t i = 0; component_log_line(world, id, i, &line); i++) {
-        bytes += (sizeof "00:00.000  " + strlen(line.words)) * (line.again + 1);
-        uint64_t at_ns = line.again ? line.last_ns : line.time_ns;
-        *modified_ns = at_ns > *modified_ns ? at_ns : *modified_ns;
-    }
-    return bytes;
-}
-
-/* In blocks of 4 KiB. */
-static uint64_t logs_room(const struct shell_run *run)
-{
-    uint64_t bytes = 0, modified_ns;
-    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;)
-        if (lives_on(run->world, id, run->machine))
-            bytes += (log_bytes(run->world, id, &modified_ns) + 4095) / 4096 * 4096;
-    return bytes;
-}
-
-static void logs_list(const struct shell_run *run, bool at_length, bool human)
-{
-    uint64_t modified_ns;
-    if (at_length) {
+    bool human = options->of['h'] != NULL;
+    unsigned width = 1;
+    uint64_t total = room_of(run, directory, human, &width);
+    if (options->of['l']) {
         text_add(run->text, "total ");
-        size_add(run->text, 0, logs_room(run) / (human ? 1 : 1024), human);
+        size_add(run->text, 0, human ? total : total / 1024, human);
         text_add_char(run->text, '\n');
     }
-    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
-        if (!lives_on(run->world, id, run->machine))
-            continue;
-        if (at_length) {
-            text_add(run->text, "-rw-r--r-- 1 root root ");
-            size_add(run->text, 5, log_bytes(run->world, id, &modified_ns), human);
-            shell_date(run->text, " %b %e %H:%M ", modified_ns);
+    for (struct listed last = {0}; !run->text->cut;) {
+        struct listed best = {0};
+        for (struct listed file = {0}; listed_next(run, directory, &file);)
+            if ((last.place == 0 || listed_before(&last, &file, options)) &&
+                (best.place == 0 || listed_before(&file, &best, options)))
+                best = file;
+        if (best.place == 0)
+            return;
+        if (options->of['l']) {
+            text_add(run->text,
+                     best.source != 0 ? "-rw-r--r-- 1 root root " : "drwxr-xr-x 2 root root ");
+            size_add(run->text, width, best.bytes, human);
+            shell_date(run->text, " %b %e %H:%M ", best.modified_ns);
         }
-        SAY(run->text, "{}.log\n", W(component_at(run->world, id)->name));
+        SAY(run->text, "{}\n", W(best.name));
+        last = best;
     }
 }
 
@@ -109,7 +162,10 @@ bool shell_du(const struct shell_run *run)
     bool logs = strncmp(options.rest[0], "/var/log", 8) == 0, human = options.of['h'] != NULL;
     if (!logs && strncmp(options.rest[0], "/var/lib", 8) != 0)
         return false;
-    uint64_t bytes = 4096 + (logs ? logs_room(run) : state_of(run->world, run->machine)->disk_used);
+    unsigned width = 0;
+    uint64_t bytes =
+        4096 + (logs ? room_of(run, &(struct directory){LOGS, "", false}, human, &width)
+                     : state_of(run->world, run->machine)->disk_used);
     size_add(run->text, 0, human ? bytes : bytes / 1024, human);
     SAY(run->text, "\t{}\n", W(options.rest[0]));
     return true;
@@ -117,20 +173,32 @@ bool shell_du(const struct shell_run *run)
 
 bool shell_ls(const struct shell_run *run)
 {
-    const struct world *world = run->world;
     struct shell_options options;
-    if (!shell_options_read(run->words, "lhatr", "", &options) || options.count > 1)
+    if (!shell_options_read(run->words, "lhaAtrS1", "reverse=r human-readable=h all=a", &options) ||
+        options.count > 1)
         return false;
-    if (options.count == 1 && strncmp(options.rest[0], "/var/log", 8) == 0) {
-        logs_list(run, options.of['l'] != NULL, options.of['h'] != NULL);
-    } else if (options.count == 1 && strncmp(options.rest[0], "/var/lib", 8) != 0) {
-        return false;
-    } else if (options.of['l']) {
-        long_list(world, run->machine, options.of['h'] != NULL, run->text);
+    const char *asked = options.count == 1 ? options.rest[0] : "/var/lib";
+    size_t bytes = strlen(asked);
+    bool redis = shell_service(run->world, run->machine, "redis") != 0;
+    struct directory directory = {NO_FILES, "", options.of['a'] != NULL};
+    char path[COMMAND_BYTES];
+    text_add_bytes(&TEXT(path), asked, bytes - (bytes > 1 && asked[bytes - 1] == '/'));
+    if (is_word(path, "/")) {
+        directory.folders =
+            "bin boot dev etc home lib media mnt opt proc root run sbin srv sys tmp usr var";
+    } else if (is_word(path, "/var")) {
+        directory.folders = "backups cache lib local log mail opt spool tmp";
+    } else if (is_word(path, "/var/log")) {
+        directory.content = LOGS;
+        directory.folders = redis ? "journal redis" : "journal";
+    } else if (redis && (is_word(path, "/var/log/redis") || is_word(path, "/etc/redis"))) {
+        directory.content = path[1] == 'v' ? REDIS_LOG : REDIS_CONF;
+    } else if (strncmp(path, "/var/lib", 8) == 0) {
+        directory.content = DATA_FILES;
     } else {
-        for (uint32_t file = 0; (file = next_file(world, run->machine, file)) != 0;)
-            SAY(run->text, "{}\n", W(file_at(world, file)->name));
+        return false;
     }
+    directory_add(run, &directory, &options);
     return true;
 }
 
@@ -160,42 +228,33 @@ uint32_t shell_service(const struct world *world, uint32_t machine, const char *
     return 0;
 }
 
-/* All of a log or of a redis.conf.  False: there is no such file, and nothing was added. */
-static bool content_add(const struct shell_run *run, const char *path)
+/* All of a file.  Nothing is added unless it says so. */
+static enum found content_add(const struct shell_run *run, const char *path)
 {
     const char *base = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
     uint32_t id = strstr(base, ".log") ? shell_service(run->world, run->machine, base) : 0;
     size_t from = run->text->used;
     struct command cat;
     if (id != 0) {
-        component_log_add(run->world, id, run->text, COMPONENT_LOG_LINES);
-        return true;
-    }
-    if (is_word(path, "/proc/loadavg")) {
-        shell_loadavg(run);
-        return true;
-    }
-    if (is_word(path, "/etc/os-release")) {
-        text_add(
-            run->text,
-            "PRETTY_NAME=\"Debian GNU/Linux 12 (bookworm)\"\nNAME=\"Debian GNU/Linux\"\n"
-            "VERSION_ID=\"12\"\nVERSION=\"12 (bookworm)\"\nVERSION_CODENAME=bookworm\nID=debian\n");
-        return true;
+        uint64_t modified_ns;
+        shell_log_add(run->world, id, run->text, &modified_ns);
+        return FILE_ADDED;
     }
     command_of(&cat, "cat", path, NULL);
     store_tell_machine(run->world, run->machine, &cat, run->text);
     if (strncmp(run->text->at + from, "cat: ", 5) != 0)
-        return true;
+        return FILE_ADDED;
     run->text->at[run->text->used = from] = 0;
-    return false;
+    return shell_system_file(run, path);
 }
 
 bool shell_cat(const struct shell_run *run)
 {
     const char *path = command_word(run->words, 1);
-    if (run->words->count == 2 && !content_add(run, path))
+    enum found found = run->words->count == 2 ? content_add(run, path) : FILE_NOT_SIMULATED;
+    if (found == FILE_MISSING)
         SAY(run->text, "cat: {}: No such file or directory\n", W(path));
-    return run->words->count == 2;
+    return found != FILE_NOT_SIMULATED;
 }
 
 bool shell_grep(const struct shell_run *run)
@@ -205,10 +264,11 @@ bool shell_grep(const struct shell_run *run)
     size_t kept = text->used;
     if (run->words->count != 3)
         return false;
-    if (!content_add(run, path)) {
+    enum found found = content_add(run, path);
+    if (found == FILE_MISSING)
         SAY(text, "grep: {}: No such file or directory\n", W(path));
-        return true;
-    }
+    if (found != FILE_ADDED)
+        return found == FILE_MISSING;
     for (char *line = text->at + kept, *end; (end = strchr(line, '\n')) != NULL; line = end + 1) {
         *end = 0;
         if (strstr(line, part) == NULL)
@@ -235,11 +295,12 @@ bool shell_tail(const struct shell_run *run)
     if (first[0] == '-' && first[1] >= '0' && first[1] <= '9') /* tail -20f */
         for (lines = 0; *++first >= '0' && *first <= '9' && lines < UINT32_MAX;)
             lines = lines * 10 + (uint64_t)(*first - '0');
-    if (!content_add(run, options.rest[0])) {
+    enum found found = content_add(run, options.rest[0]);
+    if (found == FILE_MISSING)
         SAY(text, "tail: cannot open '{}' for reading: No such file or directory\n",
             W(options.rest[0]));
-        return true;
-    }
+    if (found != FILE_ADDED)
+        return found == FILE_MISSING;
     size_t at = text->used;
     while (at > from && (text->at[at - 1] != '\n' || lines-- > 0))
         at--;

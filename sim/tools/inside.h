@@ -96,6 +96,56 @@ struct cpu_shares {
 };
 struct cpu_shares shell_cpu(const struct world *world, uint32_t machine);
 
+/* --- process_table.c -------------------------------------------------------------------------- */
+
+#define SSHD_PID     437u
+#define EXPORTER_PID 421u
+
+struct process {
+    uint32_t pid, parent;
+    const char *user, *state, *name;
+    char line[96]; /* of its command */
+    uint64_t virtual_kib, kib;
+    uint64_t started_ns, cpu_ns;
+    uint64_t tenths;      /* of a percent of one core, over the last second, as top has it */
+    uint64_t life_tenths; /* the same over all the time that it has run, as ps has it */
+    bool terminal;
+};
+struct process_order {
+    enum { BY_PID, BY_CPU, BY_LIFE_CPU, BY_MEMORY, BY_TIME, BY_START } by;
+    bool falling;
+};
+
+/* Each process of the machine in no order; *place begins at 0. */
+bool shell_process_next(const struct shell_run *run, uint32_t *place, struct process *process);
+/* Replaces `last` by the one behind it in this order; pid 0 begins. */
+bool shell_process_after(const struct shell_run *run, struct process_order order,
+                         struct process *last);
+void shell_part_process(const struct world *world, uint32_t id, struct process *process);
+uint64_t shell_resident(const struct world *world, uint32_t id);
+/* What the processes show beyond the memory that is simulated. */
+uint64_t shell_fixed_memory(const struct world *world, uint32_t machine);
+
+static inline uint64_t shell_memory_tenths(const struct shell_run *run,
+                                           const struct process *process)
+{
+    return process->kib * 1000 / (parameter_get(run->world, run->machine, MACHINE_RAM) / 1024);
+}
+
+/* --- logs.c, kernel.c ------------------------------------------------------------------------- */
+
+/* All of a part's log file; `text` may be NULL.  Returns its bytes. */
+uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text,
+                       uint64_t *modified_ns);
+uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns);
+bool shell_has_any(const char *words, const char *list); /* one of "a|b c" is in the words */
+void shell_boot_journal(const struct shell_run *run, uint64_t since_ns);
+
+/* --- system_files.c --------------------------------------------------------------------------- */
+
+enum found { FILE_ADDED, FILE_MISSING, FILE_NOT_SIMULATED /* a real machine may have it */ };
+enum found shell_system_file(const struct shell_run *run, const char *path);
+
 /* --- processes.c ------------------------------------------------------------------------------ */
 
 void shell_loadavg(const struct shell_run *run); /* /proc/loadavg */

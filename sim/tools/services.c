@@ -1,41 +1,22 @@
-/* Services and their logs: systemctl and journalctl of systemd 252, and dmesg. */
+/* Services and their logs: systemctl and journalctl of systemd 252. */
 #include "sim/tools/inside.h"
 
 #define JOURNAL_LINES 200u
-
-/* The ring of the kernel begins with its boot. */
-bool shell_dmesg(const struct shell_run *run)
-{
-    uint64_t boot_ns = booted_ns(run->world, run->machine);
-    struct shell_options options;
-    struct log_line line;
-    if (!shell_options_read(run->words, "Tw", "ctime=T", &options) || options.count != 0)
-        return false;
-    for (uint32_t i = 0; component_log_line(run->world, run->machine, i, &line); i++)
-        for (unsigned again = 0; line.time_ns >= boot_ns && again <= (line.again != 0); again++) {
-            uint64_t at_ns = again ? line.last_ns : line.time_ns;
-            if (options.of['T'])
-                shell_date(run->text, "[%a %b %e %H:%M:%S %Y] ", at_ns);
-            else
-                SAY(run->text, "[{12.6}] ", N((at_ns - boot_ns) / US_NS));
-            SAY(run->text, again ? "{} callbacks suppressed\n" : "{}\n",
-                {again ? NULL : line.words, line.again});
-        }
-    return true;
-}
 
 /* --- the journal ------------------------------------------------------------------------------ */
 
 struct entry {
     uint64_t time_ns;
     uint32_t id, line;
+    bool repeats; /* it stands for the repeats of the line, at the time of the last one */
 };
 
 static bool is_before(struct entry a, struct entry b)
 {
     return a.time_ns != b.time_ns ? a.time_ns < b.time_ns
            : a.id != b.id         ? a.id < b.id
-                                  : a.line < b.line;
+           : a.line != b.line     ? a.line < b.line
+                                  : b.repeats;
 }
 
 static void entry_add(const struct shell_run *run, struct entry entry)
@@ -43,15 +24,17 @@ static void entry_add(const struct shell_run *run, struct entry entry)
     const struct world *world = run->world;
     struct log_line line;
     component_log_line(world, entry.id, entry.line, &line);
-    shell_date(run->text, "%b %d %H:%M:%S ", line.time_ns);
+    shell_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
     SAY(run->text, "{} ", W(component_at(world, run->machine)->name));
     if (entry.id == run->machine)
         text_add(run->text, "kernel: ");
-    else if (strncmp(line.words, "systemd[1]: ", 12) != 0) /* earlier pids are not kept */
-        SAY(run->text,
-            line.time_ns < component_at(world, entry.id)->restart.started_ns ? "{}: " : "{}[{}]: ",
-            W(component_program(world, entry.id)), N(component_pid(world, entry.id)));
-    SAY(run->text, "{}\n", W(line.words));
+    else if (strncmp(line.words, "systemd[1]: ", 12) != 0)
+        SAY(run->text, "{}[{}]: ", W(component_program(world, entry.id)),
+            N(shell_pid_at(world, entry.id, entry.time_ns)));
+    if (entry.repeats && line.again > 1)
+        SAY(run->text, "message repeated {} times: [ {}]\n", N(line.again), W(line.words));
+    else
+        SAY(run->text, "{}\n", W(line.words));
 }
 
 struct wanted {
@@ -70,9 +53,9 @@ static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t m
     for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
         if (only != 0 ? id != only : component_at(run->world, id)->machine != run->machine)
             continue;
-        for (uint32_t i = 0; component_log_line(run->world, id, i, &line); i++) {
-            const struct entry entry = {line.time_ns, id, i};
-            if ((line.again ? line.last_ns : line.time_ns) < wanted.since_ns ||
+        for (uint32_t i = 0; component_log_line(run->world, id, i / 2, &line); i++) {
+            const struct entry entry = {i % 2 ? line.last_ns : line.time_ns, id, i / 2, i % 2};
+            if ((entry.repeats && line.again == 0) || entry.time_ns < wanted.since_ns ||
                 (wanted.urgent && id != run->machine &&
                  !strstr(line.words, ".service: Start request")))
                 continue;
@@ -141,7 +124,11 @@ bool shell_journalctl(const struct shell_run *run)
     struct wanted wanted = {0, options.of['p'] && !shell_among(options.of['p'], "info debug 6 7")};
     if (options.of['S'] && !since_read(options.of['S'], run->world->now_ns, &wanted.since_ns))
         SAY(run->text, "Failed to parse timestamp: {}\n", W(options.of['S']));
-    else if ((options.of['u'] && only == 0) || journal_add(run, only, lines, wanted) == 0)
+    else if (only == run->machine && !wanted.urgent && !options.of['n'] &&
+             wanted.since_ns <= booted_ns(run->world, only)) {
+        shell_boot_journal(run, wanted.since_ns);
+        journal_add(run, only, lines, (struct wanted){booted_ns(run->world, only), false});
+    } else if ((options.of['u'] && only == 0) || journal_add(run, only, lines, wanted) == 0)
         text_add(run->text, "-- No entries --\n");
     return true;
 }
@@ -181,6 +168,53 @@ static void since_add(struct text *text, const char *label, uint64_t since_ns, u
     text_add(text, " ago\n");
 }
 
+/* format_timespan to the millisecond: 12ms, 1.500s, 2min 3.004s, 1h 2min 3s. */
+static void span_add(struct text *text, const char *label, uint64_t ns)
+{
+    uint64_t ms = ns / MS_NS, rest_ms = ms % 60000;
+    text_add(text, label);
+    if (ms >= 3600000)
+        SAY(text, " {}h", N(ms / 3600000));
+    if (ms / 60000 % 60 != 0)
+        SAY(text, " {}min", N(ms / 60000 % 60));
+    if (rest_ms >= 1000)
+        SAY(text, rest_ms % 1000 != 0 ? " {}.{03}s" : " {}s", N(rest_ms / 1000), N(rest_ms % 1000));
+    else if (rest_ms != 0 || ms == 0)
+        SAY(text, ms != 0 ? " {}ms" : " {}", N(rest_ms));
+    text_add_char(text, '\n');
+}
+
+static void end_add(struct text *text, unsigned exited, enum unit_state state)
+{
+    if (exited != 0)
+        SAY(text, "(code=exited, status={}{})\n", N(exited - 1),
+            W(exited == 1   ? "/SUCCESS"
+              : exited == 2 ? "/FAILURE"
+                            : ""));
+    else
+        SAY(text, "(code=killed, signal={})\n", W(state == SERVICE_DEAD ? "TERM" : "KILL"));
+}
+
+/* The unit has no TasksAccounting: threads are not counted. */
+static void running_add(const struct shell_run *run, uint32_t id)
+{
+    struct process process;
+    shell_part_process(run->world, id, &process);
+    unsigned power = process.kib >= MIB ? 2 : process.kib >= 1024 ? 1 : 0;
+    SAY(run->text, "   Main PID: {} ({})\n     Memory: {.1}{}\n", N(process.pid), W(process.name),
+        N(process.kib * 10 >> 10 * power),
+        W(power == 2   ? "G"
+          : power == 1 ? "M"
+                       : "K"));
+    span_add(run->text, "        CPU:", process.cpu_ns);
+    SAY(run->text,
+        strchr(process.line, ' ')
+            ? "     CGroup: /system.slice/{}.service\n             └─{} \"{}\"\n"
+            : "     CGroup: /system.slice/{}.service\n             └─{} {}\n",
+        W(component_at(run->world, id)->name), N(process.pid), W(process.line));
+}
+
+/* print_status_info of systemctl-show.c */
 static void status_add(const struct shell_run *run, uint32_t id)
 {
     const struct world *world = run->world;
@@ -189,31 +223,54 @@ static void status_add(const struct shell_run *run, uint32_t id)
     unsigned exited = part->restart.exited;
     struct log_line line;
     SAY(run->text,
-        "{} {}.service\n     Loaded: loaded (/etc/systemd/system/{}.service; static)\n"
+        "{} {}.service\n"
+        "     Loaded: loaded (/etc/systemd/system/{}.service; enabled; preset: enabled)\n"
         "     Active: {}{}",
         W(states[state].sign), W(part->name), W(part->name), W(states[state].active),
         W(states[state].detail));
+    if (part->life == 0) { /* it never ran */
+        text_add_char(run->text, '\n');
+        return;
+    }
     if ((state == SERVICE_WAITS || state == SERVICE_FAILED) && exited != 1)
         SAY(run->text, " (Result: {})", W(exited != 0 ? "exit-code" : "signal"));
     since_add(run->text, " since", part->up ? part->restart.started_ns : part->stopped_ns,
               world->now_ns);
-    SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
-    if (part->up)
-        SAY(run->text,
-            "({})\n     Memory: {.1}M\n     CGroup: /system.slice/{}.service\n"
-            "             └─{} {}\n",
-            W(component_program(world, id)), N(memory_of(world, id) * 10 / MIB), W(part->name),
-            N(component_pid(world, id)), W(component_program(world, id)));
-    else if (exited != 0)
-        SAY(run->text, "(code=exited, status={}{})\n", N(exited - 1),
-            W(exited == 1   ? "/SUCCESS"
-              : exited == 2 ? "/FAILURE"
-                            : ""));
-    else
-        SAY(run->text, "(code=killed, signal={})\n", W(state == SERVICE_DEAD ? "TERM" : "KILL"));
+    if (part->up) {
+        running_add(run, id);
+    } else {
+        if (state != SERVICE_WAITS && part->stopped_ns >= part->restart.started_ns)
+            span_add(run->text, "   Duration:", part->stopped_ns - part->restart.started_ns);
+        SAY(run->text, "    Process: {} ExecStart=/usr/bin/{} ", N(component_pid(world, id)),
+            W(component_program(world, id)));
+        end_add(run->text, exited, state);
+        SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
+        end_add(run->text, exited, state);
+        span_add(run->text, "        CPU:", part->cpu_ns);
+    }
     if (component_log_line(world, id, 0, &line))
         text_add_char(run->text, '\n');
     journal_add(run, id, 10, (struct wanted){0});
+}
+
+/* With the settings of its restarts as they are now. */
+static void unit_file_add(const struct shell_run *run, uint32_t id)
+{
+    static const char *const keys[] = {[RESTART_WHEN] = "Restart=", [RESTART_SEC] = "RestartSec="};
+    const struct world *world = run->world;
+    const struct kind *kind = component_kind(world, id);
+    int first = parameter_find(kind, "restart");
+    SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\nExecStart=/usr/bin/{}\n",
+        W(component_at(world, id)->name), W(component_program(world, id)));
+    for (unsigned i = 0; first >= 0 && i < sizeof keys / sizeof *keys; i++) {
+        if (keys[i] == NULL)
+            continue;
+        text_add(run->text, keys[i]);
+        parameter_add(run->text, world, &kind->parameters[(unsigned)first + i],
+                      parameter_get(world, id, (unsigned)first + i));
+        text_add_char(run->text, '\n');
+    }
+    text_add(run->text, "\n[Install]\nWantedBy=multi-user.target\n");
 }
 
 static void machine_status_add(const struct shell_run *run)
@@ -286,12 +343,17 @@ bool shell_systemctl(const struct shell_run *run)
         SAY(&TEXT(line), "{} {}", W(verb), W(id ? component_at(run->world, id)->name : "NAME"));
         return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line, NULL, NULL, NULL);
     }
-    if (!shell_among(verb, "status is-active is-failed"))
+    if (!shell_among(verb, "status cat is-active is-failed"))
         return false;
     for (unsigned i = 1; i < options.count; i++) {
         const char *name = options.rest[i];
         uint32_t id = shell_service(run->world, run->machine, name);
-        if (!is_word(verb, "status"))
+        if (is_word(verb, "cat") && id != 0)
+            unit_file_add(run, id);
+        else if (is_word(verb, "cat"))
+            SAY(run->text, "No files found for {}{}.\n", W(name),
+                W(strstr(name, ".service") ? "" : ".service"));
+        else if (!is_word(verb, "status"))
             SAY(run->text, "{}\n",
                 W(states[id ? unit_state(run->world, id) : SERVICE_DEAD].active));
         else if (id == 0)

@@ -33,6 +33,24 @@ static void sockets_each(const struct shell_run *run, const char *filter, row_ta
                     &(struct sockets){run->world, take, user});
 }
 
+/* The exporter answers the monitor, whichever part it is asked about. */
+static bool is_exporters(const struct world *world, const struct ss_row *row)
+{
+    return component_at(world, row->owner)->kind == KIND_MACHINE ||
+           (is_word(row->words[SS_LOCAL_PORT], "9100") &&
+            component_port(world, row->owner) != 9100);
+}
+
+static const char *owner_name(const struct world *world, const struct ss_row *row)
+{
+    return is_exporters(world, row) ? "node_exporter" : component_program(world, row->owner);
+}
+
+static uint32_t owner_pid(const struct world *world, const struct ss_row *row)
+{
+    return is_exporters(world, row) ? EXPORTER_PID : component_pid(world, row->owner);
+}
+
 struct netstat {
     const struct shell_run *run;
     struct shell_options options;
@@ -57,8 +75,7 @@ static void netstat_row(void *user, const struct ss_row *row)
         W(listens ? "0" : row->words[SS_SEND]), W(local), W(peer), W(name));
     bool owned = component_at(world, row->owner)->up && !is_word(name, "TIME_WAIT");
     if (owned)
-        SAY(&TEXT(program), "{}/{}", N(component_pid(world, row->owner)),
-            W(component_program(world, row->owner)));
+        SAY(&TEXT(program), "{}/{}", N(owner_pid(world, row)), W(owner_name(world, row)));
     SAY(netstat->run->text, netstat->options.of['p'] ? " {-20}\n" : "\n", W(owned ? program : "-"));
 }
 
@@ -117,9 +134,8 @@ static void print(void *user, const struct ss_row *row)
         text_add(table->text, "Process");
     else if (table->processes && component_at(table->world, row->owner)->up &&
              !is_word(row->words[SS_STATE], "TIME-WAIT"))
-        SAY(table->text, " users:((\"{}\",pid={},fd={}))",
-            W(component_program(table->world, row->owner)),
-            N(component_pid(table->world, row->owner)), N(table->descriptor++));
+        SAY(table->text, " users:((\"{}\",pid={},fd={}))", W(owner_name(table->world, row)),
+            N(owner_pid(table->world, row)), N(table->descriptor++));
     text_add_char(table->text, '\n');
 }
 

@@ -10,6 +10,9 @@ struct ram shell_ram(const struct world *world, uint32_t machine)
                       .used = memory_used(world, machine)};
     if (ram.used > ram.total)
         ram.used = ram.total;
+    /* Fixed sizes never fill the machine: it is full only when the simulated memory is. */
+    uint64_t fixed = shell_fixed_memory(world, machine), half = (ram.total - ram.used) / 2;
+    ram.used += fixed < half ? fixed : half;
     for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
         ram.cache += file_at(world, file)->length - file_cold(world, file);
     if (ram.cache > ram.total - ram.used)

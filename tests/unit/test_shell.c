@@ -271,7 +271,7 @@ static void three_nights_answer_a_new_user(void **state)
         {"ss -tln | grep -c 6379", "1\n"},
         {"nc -zv redis-1 16379", "refused"},
         {"curl -s ops-1:9090/-/healthy", "is Healthy."},
-        {"cat /proc/loadavg", "/2 "},
+        {"cat /proc/loadavg", "/15 "},
         {"cat /etc/os-release", "bookworm"},
         {"uname -a", "Linux host-1 "},
         {"hostname -I", "10.0.0.1"},

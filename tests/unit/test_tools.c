@@ -34,6 +34,10 @@ static void mask(const char *from, char *to)
         if (strncmp(from, ";; WHEN", 7) == 0 || strncmp(from, "{ [", 3) == 0 ||
             strncmp(from, "* Connection #0", 15) == 0 || strncmp(from, "Linux ", 6) == 0) {
             from += strcspn(from, "\n");
+        } else if (strncmp(from, "redis   ", 8) == 0) { /* `make` starts Redis as root */
+            memcpy(to, "root", 4);
+            to += 4;
+            from += 5;
         } else if (isdigit((unsigned char)*from)) {
             from += strspn(from, "0123456789.");
             *to++ = '#';
@@ -119,8 +123,8 @@ static void they_speak_as_the_real_ones(void **unused)
     as_real(world, "netstat-listening", "tell host-2 netstat -tlnp", 2);
     plain_say(world, "kill cache");
     plain_say(world, "kill lb");
-    as_real(world, "ps-aux", "tell host-2 ps aux", 0);
-    as_real(world, "ps-ef", "tell host-2 ps -ef", 0);
+    as_real(world, "ps-aux", "tell host-2 ps u -C redis-server", 0);
+    as_real(world, "ps-ef", "tell host-2 ps -fC redis-server", 0);
     plain_run_ms(world, 3700000);
     as_real(world, "uptime", "tell host-1 ssh host-2", 0);
     plain_close(world);
@@ -224,10 +228,123 @@ static void iostat_counts_the_last_second(void **unused)
     plain_close(world);
 }
 
+static void lacks(struct world *world, const char *line, const char *words)
+{
+    const char *said = plain_answer(world, line);
+    if (strstr(said, words) != NULL)
+        fail_msg("%s: `%s` in\n%s", line, words, said);
+}
+
+static void in_order(struct world *world, const char *line, const char *first, const char *second)
+{
+    const char *said = plain_answer(world, line), *at = strstr(said, first);
+    if (at == NULL || strstr(at, second) == NULL)
+        fail_msg("%s: no `%s` before `%s` in\n%s", line, first, second, said);
+}
+
+static void a_machine_has_its_own_processes_and_a_boot(void **unused)
+{
+    struct world *world = four_hosts();
+    (void)unused;
+    in_order(world, "tell host-2 ps aux", "/sbin/init\n", "redis-server *:6379\n");
+    in_order(world, "tell host-2 ps -ef", " -bash\n", " ps -ef");
+    in_order(world, "tell host-2 ps aux --sort=-%mem", "haproxy", "[kthreadd]");
+    lacks(world, "tell host-2 ps", "redis");
+    assert_string_equal(plain_answer(world, "tell host-2 ps -o comm= -p 1"), "systemd");
+    assert_string_equal(plain_answer(world, "tell host-2 pgrep -c redis|cron"), "3");
+    has(world, "tell host-2 top -bn1", "Tasks:  17 total,   1 running,  15 sleeping,   1 stopped");
+    lacks(world, "tell host-2 ps -o rss= -C haproxy", " 0");
+    has(world, "tell host-2 w", "\nroot     pts/0 ");
+    assert_int_equal(plain_try(world, "tell host-2 ps -eo nope").id, ERROR_TOOL_WORDS);
+    has(world, "tell host-2 dmesg -T", "[Thu Jan  1 00:00:00 2026] Linux version 6.1.0");
+    has(world, "tell host-2 journalctl -k", "host-2 kernel: Linux version");
+    lacks(world, "tell host-2 dmesg --level=err,warn", "[");
+    has(world, "tell host-2 dmesg -l nope", "dmesg: unknown level 'nope'");
+    char line[60];
+    snprintf(line, sizeof line, "tell host-2 cat /proc/%u/status",
+             component_pid(world, component_find(world, "still")));
+    has(world, line, "State:\tT (stopped)");
+    has(world, "tell host-2 cat /proc/99/status", "No such file or directory");
+    has(world, "tell host-2 grep host-2 /etc/hosts", "10.0.0.2\thost-2");
+    assert_int_equal(plain_try(world, "tell host-2 cat /proc/vmstat").id, ERROR_TOOL_WORDS);
+    has(world, "tell host-2 systemctl cat redis-server", "\nRestart=no\nRestartSec=");
+    in_order(world, "tell host-2 ls -la /var/log/", " ..\n", " redis\n");
+    assert_string_equal(plain_answer(world, "tell host-2 ls /var/log/redis"), "redis-server.log");
+    plain_close(world);
+}
+
+static void logs_have_the_heads_of_their_programs(void **unused)
+{
+    struct world *world = four_hosts();
+    (void)unused;
+    plain_say(world, "tell cache BGSAVE");
+    run_more_ms(world, 1000);
+    plain_say(world, "kill api");
+    run_more_ms(world, 10000);
+    has(world, "tell host-2 cat /var/log/cache.log",
+        ":M 01 Jan 2026 00:00:30.000 * Background sav");
+    has(world, "tell host-2 grep disk /var/log/cache.log", ":C 01 Jan 2026 00:00:30.");
+    in_order(world, "tell host-2 tail -1 /var/log/lb.log", "2026-01-01T00:00:3",
+             " host-2 haproxy[");
+    in_order(world, "tell host-2 ls /var/log", "cache.log", "lb.log");
+    in_order(world, "tell host-2 ls -r /var/log", "lb.log", "cache.log");
+    in_order(world, "tell host-2 ls -t /var/log", "lb.log", "cache.log");
+    in_order(world, "tell host-2 ls -ltr /var/log", "still.log", "cache.log");
+    in_order(world, "tell host-2 ls -S /var/log", "lb.log", "still.log");
+    in_order(world, "tell host-5 systemctl status api",
+             "   Duration: 31s\n    Process: ", "signal=KILL)\n        CPU: ");
+    plain_close(world);
+}
+
+/* The counts of the first part are those of redis-server 7.0.15 after the same commands. */
+static void info_counts_commands_and_errors(void **unused)
+{
+    static const char *const said[] = {
+        "SET a b", "GET a", "GET", "INCR a", "LPUSH a 1", "NOPE", "CONFIG GET port", "CONFIG NOPE"};
+    struct world *world = four_hosts();
+    (void)unused;
+    plain_say(world, "kill api");
+    run_more_ms(world, 100);
+    plain_say(world, "tell cache CONFIG RESETSTAT");
+    for (size_t i = 0; i < sizeof said / sizeof *said; i++) {
+        char line[60];
+        snprintf(line, sizeof line, "tell cache %s", said[i]);
+        plain_try(world, line);
+    }
+    const char *stats = "tell cache INFO commandstats";
+    has(world, stats, "_get:calls=1,usec=1,usec_per_call=1.00,rejected_calls=1,failed_calls=0");
+    has(world, stats, "_incr:calls=1,usec=1,usec_per_call=1.00,rejected_calls=0,failed_calls=1");
+    has(world, stats, "cmdstat_config|get:calls=1,");
+    lacks(world, stats, "cmdstat_config:");
+    in_order(world, "tell cache INFO", "errorstat_ERR:count=4", "errorstat_WRONGTYPE:count=1");
+    has(world, "tell cache INFO stats", "total_error_replies:5");
+    lacks(world, "tell cache INFO", "cmdstat");
+    has(world, "tell cache INFO all", "cmdstat_set:calls=1,");
+    plain_say(world, "tell cache CONFIG RESETSTAT");
+    lacks(world, "tell cache INFO everything", "errorstat_");
+    plain_say(world, "add client users on host-1 to=cache op=set rate=100/s arrival=constant");
+    run_more_ms(world, 1005);
+    uint64_t calls = strtoul(strstr(plain_answer(world, stats), "_set:calls=") + 11, NULL, 10);
+    assert_in_range(calls, 99, 101);
+    plain_say(world, "tell cache CONFIG SET maxmemory 1");
+    run_more_ms(world, 1000);
+    has(world, stats, "rejected_calls=100,failed_calls=0");
+    has(world, "tell cache INFO errorstats", "errorstat_OOM:count=100");
+    plain_say(world, "kill users");
+    plain_say(world, "restart cache");
+    run_more_ms(world, 5000);
+    lacks(world, "tell cache INFO all", "errorstat_OOM");
+    plain_check(world);
+    plain_close(world);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(they_speak_as_the_real_ones),
+        cmocka_unit_test(a_machine_has_its_own_processes_and_a_boot),
+        cmocka_unit_test(logs_have_the_heads_of_their_programs),
+        cmocka_unit_test(info_counts_commands_and_errors),
         cmocka_unit_test(curl_follows_a_request),
         cmocka_unit_test(a_full_accept_queue_drops_who_comes),
         cmocka_unit_test(ping_sees_the_line_and_leaves_the_world_as_it_is),

@@ -124,7 +124,7 @@ static void refuse_count(struct query *query)
  */
 
 /* SLOWLOG and LATENCY; of `tell` only what held all up. */
-static void note_time(struct query *query)
+static uint64_t note_time(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);
     bool app = query->visitor->connection != 0;
@@ -137,6 +137,7 @@ static void note_time(struct query *query)
     if (ns != 0 && (query->row->flags & COMMAND_SECRET) == 0)
         slowlog_add(query->world, query->id, query->visitor->connection, query->words, query->count,
                     ns);
+    return app ? ns : ns + TURN_COMMAND_NS + query->cost_ns;
 }
 
 void query_call(struct query *query)
@@ -147,6 +148,7 @@ void query_call(struct query *query)
     bool writes = (transaction_flags(query) & COMMAND_WRITES) != 0; /* EXEC forgets what it ran */
     uint32_t outer = store->asked.command;                          /* EXEC */
     store->asked.command = command_number(query->row);
+    uint32_t begun = query->reply->used;
     query->dirty = store->dirty;
     store->commands++;
     query->row->run(query);
@@ -154,7 +156,7 @@ void query_call(struct query *query)
     if (writes && repl->offset != offset)
         *(query->visitor->connection == 0 ? &repl->told_offset : &query->visitor->wrote_offset) =
             repl->offset;
-    note_time(query);
+    calls_answered(query, begun, true, note_time(query));
     if (store->visitors.monitors != 0 && query->came == 0)
         monitor_heard(query);
 }
@@ -176,6 +178,7 @@ static const struct redis_command *row_find(struct query *query)
         if (part == NULL) {
             query->visitor->aborted |= query->visitor->multi;
             reply_unknown_part(query);
+            query->row = NULL; /* it counts for no command */
             return NULL;
         }
         query->row = part;
@@ -190,39 +193,48 @@ static bool has_its_words(const struct query *query)
     return arity < 0 ? count >= -arity : count == arity;
 }
 
-void query_run(struct query *query)
+/* False: the command is refused, and the answer says why; or it has to wait. */
+static bool may_run(struct query *query)
 {
     char why[200];
     const struct redis_command *row = row_find(query);
     if (row == NULL)
-        return;
+        return false;
     if (!has_its_words(query)) {
         refuse_count(query);
-        return;
+        return false;
     }
     if (query->visitor->multi != 0 && (row->flags & COMMAND_NO_MULTI) != 0) {
         refuse(query, "ERR Command not allowed inside a transaction");
-        return;
+        return false;
     }
     if (is_elsewhere(query)) {
         if (row->run == redis_exec)
             transaction_forget(query->world, query->id, query->visitor);
         query->visitor->aborted |= query->visitor->multi;
-        return;
+        return false;
     }
     const char *refused = refusal(query, why, sizeof why);
     if (refused == NULL)
         refused = refused_to_listener(query, why, sizeof why);
     if (refused != NULL) {
         refuse(query, refused);
-        return;
+        return false;
     }
     if (has_to_wait(query)) {
         query_pause(query);
-        return;
+        return false;
     }
-    if (!transaction_takes(query))
+    return !transaction_takes(query);
+}
+
+void query_run(struct query *query)
+{
+    uint32_t begun = query->reply->used;
+    if (may_run(query))
         query_call(query);
+    else
+        calls_answered(query, begun, false, 0);
 }
 
 /* --- `tell` --------------------------------------------------------------------------------------

@@ -71,6 +71,13 @@ static void sync_add(const struct repl *repl, struct text *text)
     text_add_i64(text, transfer->mark != 0 ? -1 : (int64_t)transfer->bytes);
     text_add_char(text, '\n');
     info_field(text, "master_sync_read_bytes", transfer->read);
+    bool sized = transfer->mark == 0 && transfer->bytes != 0;
+    text_add(text, "master_sync_left_bytes:");
+    text_add_i64(text,
+                 (transfer->mark != 0 ? -1 : (int64_t)transfer->bytes) - (int64_t)transfer->read);
+    text_add(text, "\nmaster_sync_perc:");
+    text_add_fixed(text, sized ? (int64_t)(transfer->read * 10000 / transfer->bytes) : 0, 2);
+    text_add_char(text, '\n');
 }
 
 static void link_add(const struct query *query, struct text *text)
@@ -93,8 +100,10 @@ static void link_add(const struct query *query, struct text *text)
     info_field(text, "master_sync_in_progress", syncing);
     info_field(text, "slave_read_repl_offset", offset);
     info_field(text, "slave_repl_offset", offset);
-    if (syncing)
+    if (syncing) {
         sync_add(repl, text);
+        info_field(text, "master_sync_last_io_seconds_ago", clock_s(world) - repl->heard_s);
+    }
     if (!up && repl->down_since_s == 0)
         info_words_field(text, "master_link_down_since_seconds", "-1"); /* it never stood */
     else if (!up)

@@ -222,6 +222,17 @@ static bool cannot_write(const struct world *world, uint32_t id)
             store_denies(world, id) == RESP_MISCONF);
 }
 
+/* For INFO commandstats: the journal tells the command only of strings and deletions. */
+static void stream_count(struct world *world, uint32_t id, unsigned op)
+{
+    static const uint8_t types[] = {[OP_SET] = RESP_SET,
+                                    [OP_INCR] = RESP_INCR,
+                                    [OP_DEL] = RESP_DEL,
+                                    [OP_EXPIRED] = RESP_DEL,
+                                    [OP_EVICT] = RESP_DEL};
+    store_at(world, id)->tools.calls.heard[op < sizeof types ? types[op] : RESP_NONE]++;
+}
+
 static void stream_heard(struct world *world, uint32_t id, const struct message *message)
 {
     static const uint32_t kinds[] = {[RESP_COMMAND - RESP_COMMAND] = REPL_COMMAND,
@@ -243,10 +254,13 @@ static void stream_heard(struct world *world, uint32_t id, const struct message 
     }
     if (item.kind == REPL_COMMAND) {
         uint32_t writer = journal_entry(world, item.to)->writer;
+        stream_count(world, id, journal_entry(world, item.from)->op);
         for (uint32_t p = item.from; p <= item.to; p++)
             if (journal_entry(world, p)->writer == writer)
                 change_take(world, id, p);
     }
+    if (item.kind == REPL_PING)
+        store_at(world, id)->tools.calls.heard[RESP_PING]++;
     if (item.kind == REPL_POST)
         pubsub_hear(world, id, post);
     if (item.kind == REPL_GETACK)

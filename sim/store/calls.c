@@ -1,0 +1,197 @@
+/* INFO commandstats and errorstats: how often each command ran, was refused or failed. */
+#include <string.h>
+
+#include "sim/store/query/query.h"
+
+/* The commands of simulated clients, replicas and Sentinels. */
+static const struct {
+    uint16_t type;
+    const char *name;
+} heard_names[] = {{RESP_SET, "set"},
+                   {RESP_GET, "get"},
+                   {RESP_INCR, "incr"},
+                   {RESP_DEL, "del"},
+                   {RESP_WAIT, "wait"},
+                   {RESP_PING, "ping"},
+                   {RESP_CLUSTER_SLOTS, "cluster|slots"},
+                   {RESP_PSUBSCRIBE, "psubscribe"},
+                   {RESP_POST, "publish"},
+                   {RESP_REPLCONF, "replconf"},
+                   {RESP_PSYNC, "psync"},
+                   {RESP_ACK, "replconf"},
+                   {RESP_INFO, "info"},
+                   {RESP_SUBSCRIBE, "subscribe"},
+                   {RESP_PUBLISH, "publish"},
+                   {RESP_SLAVEOF, "slaveof"}};
+#define HEARD_NAMES (sizeof heard_names / sizeof *heard_names)
+
+struct error_count {
+    char word[24];
+    uint64_t count;
+};
+
+/* NULL: the arena is full.  There are as many rows as commands that were used. */
+static struct call_count *count_of(struct world *world, uint32_t id, uint32_t command)
+{
+    struct vector *rows = &store_at(world, id)->tools.calls.commands;
+    for (uint32_t i = 0; i < rows->count; i++) {
+        struct call_count *row = vector_at(&world->region, rows, i);
+        if (row->command == command)
+            return row;
+    }
+    struct call_count *row = vector_push(&world->region, rows, sizeof *row);
+    if (row != NULL)
+        *row = (struct call_count){.command = command};
+    return row;
+}
+
+static void error_count(struct world *world, uint32_t id, const char *word)
+{
+    struct calls *calls = &store_at(world, id)->tools.calls;
+    struct error_count *row;
+    calls->error_replies++;
+    for (uint32_t i = 0; i < calls->errors.count; i++) {
+        row = vector_at(&world->region, &calls->errors, i);
+        if (strcmp(row->word, word) == 0) {
+            row->count++;
+            return;
+        }
+    }
+    if ((row = vector_push(&world->region, &calls->errors, sizeof *row)) == NULL)
+        return;
+    *row = (struct error_count){.count = 1};
+    text_add(&TEXT(row->word), word);
+}
+
+void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns)
+{
+    const struct reply *reply = query->reply;
+    const char *said = reply_bytes(reply) + begun;
+    bool failed = reply->used > begun && *said == '-';
+    if (!component_at(query->world, query->id)->up || (!ran && !failed))
+        return;
+    if (failed) {
+        char word[24] = "";
+        for (size_t i = 0; i + 1 < sizeof word && begun + i + 1 < reply->used && said[i + 1] > ' ';
+             i++)
+            word[i] = said[i + 1];
+        error_count(query->world, query->id, word);
+    }
+    struct call_count *row =
+        query->row == NULL ? NULL : count_of(query->world, query->id, command_number(query->row));
+    if (row == NULL)
+        return;
+    row->calls += ran && query->came == 0; /* a command that blocked counts once */
+    row->ns += ns;
+    row->rejected += !ran;
+    row->failed += ran && failed;
+}
+
+void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer)
+{
+    static const char *const words[] = {
+        [RESP_MISCONF] = "MISCONF",         [RESP_OOM] = "OOM",
+        [RESP_READONLY] = "READONLY",       [RESP_LOADING] = "LOADING",
+        [RESP_NOREPLICAS] = "NOREPLICAS",   [RESP_MASTERDOWN] = "MASTERDOWN",
+        [RESP_UNBLOCKED] = "UNBLOCKED",     [RESP_MOVED] = "MOVED",
+        [RESP_CLUSTERDOWN] = "CLUSTERDOWN", [RESP_UNSERVED] = "CLUSTERDOWN"};
+    struct calls *calls = &store_at(world, id)->tools.calls;
+    const char *word = answer == RESP_NOMASTERLINK                   ? "NOMASTERLINK"
+                       : answer == RESP_ERROR && request == RESP_GET ? "WRONGTYPE"
+                       : answer == RESP_ERROR                        ? "ERR"
+                       : answer < sizeof words / sizeof *words       ? words[answer]
+                                                                     : NULL;
+    unsigned place = calls_place(request);
+    if (word != NULL)
+        error_count(world, id, word);
+    if (word == NULL || answer == RESP_ERROR || answer == RESP_NOMASTERLINK) {
+        calls->heard[place]++;
+        calls->heard_failed[place] += word != NULL;
+    } else {
+        calls->heard_rejected[place]++;
+    }
+}
+
+void calls_forget(struct world *world, uint32_t id)
+{
+    struct calls *calls = &store_at(world, id)->tools.calls;
+    vector_clear(&world->region, &calls->commands);
+    vector_clear(&world->region, &calls->errors);
+    *calls = (struct calls){0};
+}
+
+static void line_add(struct text *text, const char *name, struct call_count count)
+{
+    if (count.calls + count.rejected == 0)
+        return;
+    text_add(text, "cmdstat_");
+    text_add(text, name);
+    text_add(text, ":calls=");
+    text_add_u64(text, count.calls);
+    text_add(text, ",usec=");
+    text_add_u64(text, count.ns / US_NS);
+    text_add(text, ",usec_per_call=");
+    text_add_fixed(text, count.calls == 0 ? 0 : (int64_t)(count.ns / US_NS * 100 / count.calls), 2);
+    text_add(text, ",rejected_calls=");
+    text_add_u64(text, count.rejected);
+    text_add(text, ",failed_calls=");
+    text_add_u64(text, count.failed);
+    text_add_char(text, '\n');
+}
+
+/* Adds what simulated clients asked under this name, unless `done` says that a line has it. */
+static struct call_count with_heard(const struct calls *calls, const char *name,
+                                    struct call_count count, bool *done)
+{
+    for (size_t i = 0; i < HEARD_NAMES; i++) {
+        unsigned place = calls_place(heard_names[i].type);
+        if (done[i] || strcmp(name, heard_names[i].name) != 0)
+            continue;
+        done[i] = true;
+        count.calls += calls->heard[place];
+        count.ns += calls->heard[place] * TURN_COMMAND_NS;
+        count.rejected += calls->heard_rejected[place];
+        count.failed += calls->heard_failed[place];
+    }
+    return count;
+}
+
+void calls_commands_add(struct world *world, uint32_t id, struct text *text)
+{
+    const struct calls *calls = &store_at(world, id)->tools.calls;
+    bool done[HEARD_NAMES] = {0};
+    text_add(text, "# Commandstats\n");
+    for (uint32_t i = 0; i < calls->commands.count; i++) {
+        const struct call_count *row = vector_at(&world->region, &calls->commands, i);
+        char name[48];
+        text_add_lower(&TEXT(name), command_numbered((uint32_t)row->command)->name);
+        line_add(text, name, with_heard(calls, name, *row, done));
+    }
+    for (size_t i = 0; i < HEARD_NAMES; i++)
+        line_add(text, heard_names[i].name,
+                 with_heard(calls, heard_names[i].name, (struct call_count){0}, done));
+}
+
+/* By their names, as Redis walks its radix tree. */
+void calls_errors_add(struct world *world, uint32_t id, struct text *text)
+{
+    const struct vector *errors = &store_at(world, id)->tools.calls.errors;
+    const struct error_count *last = NULL;
+    text_add(text, "# Errorstats\n");
+    for (uint32_t line = 0; line < errors->count; line++) {
+        const struct error_count *next = NULL;
+        for (uint32_t i = 0; i < errors->count; i++) {
+            const struct error_count *row = vector_at(&world->region, errors, i);
+            if ((last == NULL || strcmp(row->word, last->word) > 0) &&
+                (next == NULL || strcmp(row->word, next->word) < 0))
+                next = row;
+        }
+        if ((last = next) == NULL)
+            return;
+        text_add(text, "errorstat_");
+        text_add(text, next->word);
+        text_add(text, ":count=");
+        text_add_u64(text, next->count);
+        text_add_char(text, '\n');
+    }
+}
