@@ -30,10 +30,23 @@ bool shell_has_any(const char *words, const char *list)
     return false;
 }
 
-/* Only the pid of this life is kept; all earlier lives show the one before it. */
+/* Redis says its pid when it starts.  Of others only that of this life is kept, and all earlier
+ * lives show the one before it. */
 uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns)
 {
-    return component_pid(world, id) - (time_ns < component_at(world, id)->restart.started_ns);
+    uint32_t pid = component_pid(world, id);
+    struct log_line line;
+    if (time_ns >= component_at(world, id)->restart.started_ns)
+        return pid;
+    pid--;
+    for (uint32_t i = 0; component_log_line(world, id, i, &line) && line.time_ns <= time_ns; i++) {
+        const char *at = strstr(line.words, ", pid=");
+        if (at == NULL)
+            continue;
+        for (pid = 0, at += 6; *at >= '0' && *at <= '9'; at++)
+            pid = pid * 10 + (uint32_t)(*at - '0');
+    }
+    return pid;
 }
 
 static const char as_replica[] = "Connecting to MASTER|MASTER <-> REPLICA|with master lost|"
@@ -44,6 +57,7 @@ static void redis_head(struct text *text, struct redis_writer *writer, uint32_t 
 {
     const char *forked = strstr(line.words, " by pid ");
     bool child = writer->child != 0 && shell_has_any(line.words, "DB saved on disk|Fork CoW");
+    bool starts = strstr(line.words, "just started") != NULL;
     bool warns =
         writer->role == 'X'
             ? !shell_has_any(line.words, "+slave|+sentinel|+failover-state-|+convert|+fix|+reboot")
@@ -59,9 +73,9 @@ static void redis_head(struct text *text, struct redis_writer *writer, uint32_t 
     for (const char *c = forked ? forked + 8 : ""; *c >= '0' && *c <= '9'; c++)
         writer->child = writer->child * 10 + (uint64_t)(*c - '0');
     SAY(text, "{}:", N(child ? writer->child : pid));
-    text_add_char(text, (char)(child ? 'C' : writer->role));
+    text_add_char(text, (char)(child || (starts && writer->role != 'X') ? 'C' : writer->role));
     shell_date(text, " %d %b %Y %H:%M:%S", line.time_ns);
-    SAY(text, ".{03} {} ", N(line.time_ns / MS_NS % 1000), W(warns ? "#" : "*"));
+    SAY(text, ".{03} {} ", N(line.time_ns / MS_NS % 1000), W(warns || starts ? "#" : "*"));
 }
 
 /* Of a server, a worker or a client: Spring Boot 3's on a JVM, else a time and a level. */

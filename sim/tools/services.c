@@ -5,6 +5,9 @@
 
 /* --- the journal ------------------------------------------------------------------------------ */
 
+/* What systemd says of a unit's last start and end, in place of a line of its log. */
+enum { LINE_STARTED = COMPONENT_LOG_LINES, LINE_EXITED, LINE_RESULT };
+
 struct entry {
     uint64_t time_ns;
     uint32_t id, line;
@@ -19,13 +22,39 @@ static bool is_before(struct entry a, struct entry b)
                                   : b.repeats;
 }
 
+static bool has_failed(const struct component *part)
+{
+    return !part->restart.by_hand && part->restart.exited != 1;
+}
+
+static void manager_add(struct text *text, const struct component *part, uint32_t line)
+{
+    unsigned exited = part->restart.exited;
+    if (line == LINE_STARTED)
+        SAY(text, "systemd[1]: Started {}.service.\n", W(part->name));
+    else if (!has_failed(part))
+        SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n", W(part->name));
+    else if (line == LINE_RESULT)
+        SAY(text, "systemd[1]: {}.service: Failed with result '{}'.\n", W(part->name),
+            W(exited != 0 ? "exit-code" : "signal"));
+    else
+        SAY(text, "systemd[1]: {}.service: Main process exited, code={}, status={}/{}\n",
+            W(part->name), W(exited != 0 ? "exited" : "killed"), N(exited != 0 ? exited - 1 : 9),
+            W(exited == 0   ? "KILL"
+              : exited == 2 ? "FAILURE"
+                            : "n/a"));
+}
+
 static void entry_add(const struct shell_run *run, struct entry entry)
 {
     const struct world *world = run->world;
     struct log_line line;
-    component_log_line(world, entry.id, entry.line, &line);
     shell_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
     SAY(run->text, "{} ", W(component_at(world, run->machine)->name));
+    if (!component_log_line(world, entry.id, entry.line, &line)) {
+        manager_add(run->text, component_at(world, entry.id), entry.line);
+        return;
+    }
     if (entry.id == run->machine)
         text_add(run->text, "kernel: ");
     else if (strncmp(line.words, "systemd[1]: ", 12) != 0)
@@ -41,6 +70,16 @@ struct wanted {
     uint64_t since_ns;
     bool urgent; /* -p warning or worse: what a service prints is info, whatever it says */
 };
+
+/* `last` has the newest first, and room for one more than `most`.  Returns the new count. */
+static size_t entry_keep(struct entry *last, size_t count, uint64_t most, struct entry entry)
+{
+    size_t at = count;
+    for (; at > 0 && is_before(last[at - 1], entry); at--)
+        last[at] = last[at - 1];
+    last[at] = entry;
+    return count + (count < most);
+}
 
 /* The last lines of one part, or with 0 of all on the machine.  Returns how many. */
 static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t most,
@@ -59,11 +98,16 @@ static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t m
                 (wanted.urgent && id != run->machine &&
                  !strstr(line.words, ".service: Start request")))
                 continue;
-            size_t at = count;
-            for (; at > 0 && is_before(last[at - 1], entry); at--)
-                last[at] = last[at - 1];
-            last[at] = entry;
-            count += count < most;
+            count = entry_keep(last, count, most, entry);
+        }
+        const struct component *part = component_at(run->world, id);
+        if (wanted.urgent || part->life == 0 || !lives_on(run->world, id, run->machine))
+            continue;
+        uint32_t end = part->up ? LINE_STARTED : has_failed(part) ? LINE_RESULT : LINE_EXITED;
+        for (uint32_t i = LINE_STARTED; i <= end; i++) {
+            uint64_t at_ns = i == LINE_STARTED ? part->restart.started_ns : part->stopped_ns;
+            if (at_ns >= wanted.since_ns)
+                count = entry_keep(last, count, most, (struct entry){at_ns, id, i, false});
         }
     }
     for (size_t i = count; i > 0; i--)
@@ -221,7 +265,6 @@ static void status_add(const struct shell_run *run, uint32_t id)
     const struct component *part = component_at(world, id);
     enum unit_state state = unit_state(world, id);
     unsigned exited = part->restart.exited;
-    struct log_line line;
     SAY(run->text,
         "{} {}.service\n"
         "     Loaded: loaded (/etc/systemd/system/{}.service; enabled; preset: enabled)\n"
@@ -248,8 +291,7 @@ static void status_add(const struct shell_run *run, uint32_t id)
         end_add(run->text, exited, state);
         span_add(run->text, "        CPU:", part->cpu_ns);
     }
-    if (component_log_line(world, id, 0, &line))
-        text_add_char(run->text, '\n');
+    text_add_char(run->text, '\n');
     journal_add(run, id, 10, (struct wanted){0});
 }
 

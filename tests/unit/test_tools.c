@@ -201,6 +201,8 @@ static void systemctl_knows_how_a_process_ended(void **unused)
     has(world, "tell host-2 systemctl status api", "Unit api.service could not be found.");
     plain_say(world, "kill cache");
     has(world, "tell host-2 systemctl status cache", "Active: failed (Result: signal)");
+    has(world, "tell host-2 journalctl -u cache", "process exited, code=killed, status=9/KILL\n");
+    has(world, "tell host-5 journalctl -u api", "systemd[1]: Started api.service.");
     plain_say(world, "set api restart=always RestartSec=5s");
     plain_say(world, "kill api");
     has(world, "tell host-5 systemctl status api.service", "activating (auto-restart)");
@@ -286,11 +288,13 @@ static void logs_have_the_heads_of_their_programs(void **unused)
     has(world, "tell host-2 grep disk /var/log/cache.log", ":C 01 Jan 2026 00:00:30.");
     in_order(world, "tell host-2 tail -1 /var/log/lb.log", "2026-01-01T00:00:3",
              " host-2 haproxy[");
+    plain_say(world, "restart still");
+    has(world, "tell host-2 grep just /var/log/still.log", ":C 01 Jan 2026 00:00:00.000 # Redis v");
     in_order(world, "tell host-2 ls /var/log", "cache.log", "lb.log");
     in_order(world, "tell host-2 ls -r /var/log", "lb.log", "cache.log");
     in_order(world, "tell host-2 ls -t /var/log", "lb.log", "cache.log");
-    in_order(world, "tell host-2 ls -ltr /var/log", "still.log", "cache.log");
-    in_order(world, "tell host-2 ls -S /var/log", "lb.log", "still.log");
+    in_order(world, "tell host-2 ls -ltr /var/log", "cache.log", "still.log");
+    in_order(world, "tell host-2 ls -S /var/log", "cache.log", "lb.log");
     in_order(world, "tell host-5 systemctl status api",
              "   Duration: 31s\n    Process: ", "signal=KILL)\n        CPU: ");
     plain_close(world);
