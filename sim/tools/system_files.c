@@ -88,6 +88,10 @@ enum found shell_system_file(const struct shell_run *run, const char *path)
     } files[] = {{"/etc/hosts", hosts_add},        {"/etc/hostname", hostname_add},
                  {"/etc/os-release", release_add}, {"/proc/loadavg", shell_loadavg},
                  {"/proc/meminfo", meminfo_add},   {"/proc/net/dev", devices_add}};
+    static const char debian[] = /* how the names in its /etc begin */
+        "/passwd|/group|/shadow|/resolv.conf|/nsswitch|/fstab|/sysctl|/security/|/systemd/|/ssh/|"
+        "/cron|/default/|/network|/apt/|/issue|/debian_version|/timezone|/services|/profile|"
+        "/environment|/logrotate|/haproxy/|/nginx/|/prometheus/|/postgresql/|/mysql/|/rabbitmq/";
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
         if (is_word(path, files[i].path)) {
             files[i].add(run);
@@ -96,6 +100,6 @@ enum found shell_system_file(const struct shell_run *run, const char *path)
     if (strncmp(path, "/proc/", 6) == 0 && path[6] >= '0' && path[6] <= '9')
         return process_file_add(run, path + 6);
     bool system = strncmp(path, "/proc/", 6) == 0 || strncmp(path, "/sys/", 5) == 0 ||
-                  (strncmp(path, "/etc/", 5) == 0 && strstr(path, "redis") == NULL);
+                  (strncmp(path, "/etc/", 5) == 0 && shell_has_any(path + 4, debian));
     return system ? FILE_NOT_SIMULATED : FILE_MISSING;
 }

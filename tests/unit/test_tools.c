@@ -269,6 +269,7 @@ static void a_machine_has_its_own_processes_and_a_boot(void **unused)
     has(world, "tell host-2 cat /proc/99/status", "No such file or directory");
     has(world, "tell host-2 grep host-2 /etc/hosts", "10.0.0.2\thost-2");
     assert_int_equal(plain_try(world, "tell host-2 cat /proc/vmstat").id, ERROR_TOOL_WORDS);
+    assert_int_equal(plain_try(world, "tell host-2 cat /etc/passwd").id, ERROR_TOOL_WORDS);
     has(world, "tell host-2 systemctl cat redis-server", "\nRestart=no\nRestartSec=");
     in_order(world, "tell host-2 ls -la /var/log/", " ..\n", " redis\n");
     assert_string_equal(plain_answer(world, "tell host-2 ls /var/log/redis"), "redis-server.log");
