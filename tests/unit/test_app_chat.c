@@ -157,6 +157,17 @@ static void a_name_is_asked_once_and_a_line_taken_once(void **state)
     assert_shows(lab, "1 to take");
     press(lab, KEY_CODE_ESCAPE);
 
+    char many[2000] = "";
+    for (int i = 0; i < 60; i++)
+        snprintf(many + strlen(many), sizeof many - strlen(many), "[영수] [오후 4:%02d] %d\n", i,
+                 100 + i);
+    paste(lab, many);
+    for (int i = 0; i < 60; i++)
+        press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "159");
+    assert_shows(lab, "Who is 영수?");
+    press(lab, KEY_CODE_ESCAPE);
+
     static char huge[PASTE_BYTES + 2];
     memset(huge, 'q', sizeof huge - 1);
     paste(lab, huge);

@@ -14,7 +14,7 @@
 #include "lab/view/inside.h"
 #include "lab/view/sheet.h"
 
-#define LOSS_WIDTH 10
+#define LOSS_WIDTH 9
 
 static void press_link(struct model *model)
 {
@@ -136,7 +136,7 @@ static struct phrase columns_of(const char *lost, const char *failed, const char
 {
     const char *const words[] = {lost, failed, dark}, *all = "";
     for (int i = 0; i < 3; i++) {
-        int spare = LOSS_WIDTH - canvas_width(words[i]);
+        int spare = LOSS_WIDTH - 1 + i - canvas_width(words[i]); /* 다운타임 is the widest head */
         all = inside_print("%s%*s%s", all, spare > 1 ? spare : 1, "", words[i]);
     }
     return (struct phrase){all, style};

@@ -18,7 +18,7 @@
 #define TWO_COLUMNS  160 /* from here on the ways and the cause stand beside the timeline */
 #define TEXTS_LEAST  18  /* rows: the picture takes none of them */
 #define WHEN_WIDTH   8
-#define LOSS_WIDTH   10
+#define LOSS_WIDTH   9
 
 static void write_moments(const struct model *model, struct sheet *sheet)
 {
@@ -68,7 +68,7 @@ static const char *columns_of(const char *const words[INCIDENT_LOSSES])
 {
     const char *all = "";
     for (int i = 0; i < INCIDENT_LOSSES; i++) {
-        int spare = LOSS_WIDTH - canvas_width(words[i]);
+        int spare = LOSS_WIDTH - 1 + i - canvas_width(words[i]); /* 다운타임 is the widest head */
         all = inside_print("%s%*s%s", all, spare > 1 ? spare : 1, "", words[i]);
     }
     return all;
