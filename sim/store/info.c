@@ -86,12 +86,22 @@ static void server_add(struct world *world, uint32_t id, struct text *text)
 
 static void clients_add(struct world *world, uint32_t id, struct text *text)
 {
+    const struct store *store = store_at(world, id);
+    uint64_t output = 0; /* the largest now; Redis looks back eight seconds */
+    for (uint32_t i = 0; i < store->clients.count; i++) {
+        const struct store_client *client = vector_at(&world->region, &store->clients, i);
+        output = client->output > output ? client->output : output;
+    }
     text_add(text, "# Clients\n");
     info_field(text, "connected_clients", store_at(world, id)->connected);
+    if (store->cluster == 0)
+        info_field(text, "cluster_connections", 0);
     info_field(text, "maxclients", parameter_get(world, id, STORE_MAXCLIENTS));
+    info_field(text, "client_recent_max_output_buffer", output);
     info_field(text, "blocked_clients",
                (uint64_t)store_at(world, id)->held.count + store_at(world, id)->repl.waiters.count +
                    store_at(world, id)->visitors.waiting.count);
+    info_field(text, "tracking_clients", 0);
 }
 
 static void memory_add(struct world *world, uint32_t id, struct text *text)

@@ -323,6 +323,7 @@ static void info_counts_commands_and_errors(void **unused)
     lacks(world, stats, "cmdstat_config:");
     in_order(world, "tell cache INFO", "errorstat_ERR:count=4", "errorstat_WRONGTYPE:count=1");
     has(world, "tell cache INFO stats", "total_error_replies:5");
+    has(world, "tell cache INFO clients", "output_buffer:0\nblocked_clients:0\ntracking_clients:0");
     lacks(world, "tell cache INFO", "cmdstat");
     has(world, "tell cache INFO all", "cmdstat_set:calls=1,");
     plain_say(world, "tell cache CONFIG RESETSTAT");
