@@ -17,17 +17,6 @@ static void path_add(struct text *text, const char *path, const char *name)
     text_add_char(text, '\n');
 }
 
-static bool has_config(const struct job *job, const char *path)
-{
-    char first[8];
-    struct text text = TEXT(first);
-    struct command cat;
-    text_clear(&text);
-    command_of(&cat, "cat", path, (const char *)NULL);
-    store_tell_machine(job->world, job->machine, &cat, &text);
-    return strncmp(first, "cat: ", 5) != 0;
-}
-
 /* One a line; a folder ends with a slash. */
 static void paths_add(struct text *text, const struct job *job)
 {
@@ -36,23 +25,20 @@ static void paths_add(struct text *text, const struct job *job)
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         stores += component_at(world, id)->machine == job->machine;
     text_clear(text);
-    text_add(text, "/etc/\n/etc/os-release\n");
+    text_add(text, "/etc/\n/etc/hosts\n/etc/os-release\n");
     text_add(text, stores ? "/etc/redis/\n" : "");
-    if (stores && has_config(job, "/etc/redis/redis.conf"))
-        text_add(text, "/etc/redis/redis.conf\n");
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
+        if (component_at(world, id)->machine == job->machine &&
+            parameter_text(world, id, STORE_CONFIG_FILE)[0] == '/')
+            path_add(text, "{0}", parameter_text(world, id, STORE_CONFIG_FILE));
     text_add(text, stores ? "/var/\n/var/lib/\n/var/lib/redis/\n" : "/var/\n/var/lib/\n");
     for (uint32_t file = 0; (file = file_next(world, job->machine, file)) != 0;)
         path_add(text, stores ? "/var/lib/redis/{0}" : "/var/lib/{0}", file_at(world, file)->name);
     text_add(text, "/var/log/\n");
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        const struct component *part = component_at(world, id);
-        if (part->machine != job->machine || !component_kind(world, id)->process)
-            continue;
-        if (part->kind == KIND_STORE && stores == 1)
-            text_add(text, "/var/log/redis/\n/var/log/redis/redis-server.log\n");
-        else
-            path_add(text, "/var/log/{0}.log", part->name);
-    }
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (component_at(world, id)->machine == job->machine && component_kind(world, id)->process)
+            path_add(text, "/var/log/{0}.log", component_at(world, id)->name);
+    text_add(text, stores ? "/var/log/redis/\n/var/log/redis/redis-server.log\n" : "");
 }
 
 static bool path_next(const char **at, char path[PATH_BYTES], bool *folder)
