@@ -146,9 +146,8 @@ void client_limit_check(struct world *world, uint32_t id, uint32_t connection)
     if (limit == &limits[OUTPUT_PUBSUB])
         trace(world, id, TRACE_SUBSCRIBER_CUT, tcp_peer(world, connection, id),
               beyond_own(client->output));
+    client_limit_log(world, id, connection, client->output);
     pubsub_cut(world, id, connection);
-    component_log(world, id,
-                  "Client scheduled to be closed ASAP for overcoming of output buffer limits.");
     loop_closed(world, id, connection);
     tcp_close(world, connection, id);
 }

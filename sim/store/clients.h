@@ -25,6 +25,8 @@ void client_heard(struct world *world, uint32_t id, uint32_t connection, uint32_
 /* So many bytes more (or fewer) wait for it. */
 void client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more);
 void client_limit_check(struct world *world, uint32_t id, uint32_t connection); /* may close it */
+/* Logs that the client is closed for `output` bytes that wait. */
+void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output);
 void clients_cron(struct world *world, uint32_t id);
 bool clients_sums_agree(const struct world *world, uint32_t id);
 

@@ -88,8 +88,10 @@ static void clients_add(struct world *world, uint32_t id, struct text *text)
 {
     const struct store *store = store_at(world, id);
     uint64_t output = 0; /* the largest now; Redis looks back eight seconds */
+    uint64_t input = 0;  /* a query buffer has one size, until its client is idle */
     for (uint32_t i = 0; i < store->clients.count; i++) {
         const struct store_client *client = vector_at(&world->region, &store->clients, i);
+        input = clock_s(world) - client->heard_s <= 8 ? 20480 : input;
         output = client->output > output ? client->output : output;
     }
     text_add(text, "# Clients\n");
@@ -97,11 +99,14 @@ static void clients_add(struct world *world, uint32_t id, struct text *text)
     if (store->cluster == 0)
         info_field(text, "cluster_connections", 0);
     info_field(text, "maxclients", parameter_get(world, id, STORE_MAXCLIENTS));
+    info_field(text, "client_recent_max_input_buffer", input);
     info_field(text, "client_recent_max_output_buffer", output);
     info_field(text, "blocked_clients",
                (uint64_t)store_at(world, id)->held.count + store_at(world, id)->repl.waiters.count +
                    store_at(world, id)->visitors.waiting.count);
     info_field(text, "tracking_clients", 0);
+    info_field(text, "clients_in_timeout_table",
+               store->repl.waiters.count + store->visitors.waiting.count);
 }
 
 static void memory_add(struct world *world, uint32_t id, struct text *text)

@@ -121,6 +121,31 @@ static struct output_limit limit_of_replicas(const struct world *world, uint32_t
     return limit;
 }
 
+/* Redis prints the whole line of CLIENT LIST; a line of the log has room for these fields. */
+void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output)
+{
+    const struct store_client *client = client_find(world, id, connection);
+    uint32_t peer = tcp_peer(world, connection, id);
+    char line[224];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    text_add(&text, "Client id=");
+    text_add_u64(&text, client != NULL ? client->number : 0);
+    text_add(&text, " addr=");
+    if (peer != 0) {
+        text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
+        text_add_char(&text, ':');
+        text_add_u64(&text, tcp_port(world, connection, peer));
+    }
+    text_add(&text, repl_replica_of(world, id, connection) != NULL ? " flags=S"
+                    : pubsub_is_subscriber(world, id, connection)  ? " flags=P"
+                                                                   : " flags=N");
+    text_add(&text, " omem=");
+    text_add_u64(&text, output);
+    text_add(&text, " scheduled to be closed ASAP for overcoming of output buffer limits.");
+    component_log(world, id, line);
+}
+
 void repl_limit_check(struct world *world, uint32_t id)
 {
     struct repl *repl = &store_at(world, id)->repl;
@@ -130,9 +155,7 @@ void repl_limit_check(struct world *world, uint32_t id)
         if (replica->state == REPLICA_WAIT_START ||
             !output_over(world, &limit, replica->pending, &replica->soft_s))
             continue;
-        component_log(world, id,
-                      "Client of a replica scheduled to be closed ASAP for overcoming of output "
-                      "buffer limits.");
+        client_limit_log(world, id, replica->connection, replica->pending);
         repl_replica_drop(world, id, replica->connection);
         i--;
     }

@@ -89,7 +89,9 @@ static bool listed_next(const struct shell_run *run, const struct directory *dir
     }
     while (directory->content == LOGS &&
            (file->source = component_next(world, file->source, KIND_NONE)) != 0)
-        if (lives_on(world, file->source, run->machine)) {
+        if (lives_on(world, file->source, run->machine) &&
+            file->source !=
+                shell_service(world, run->machine, "redis")) { /* its log is in redis/ */
             SAY(&TEXT(file->name), "{}.log", W(component_at(world, file->source)->name));
             file->bytes = shell_log_add(world, file->source, NULL, &file->modified_ns);
             return true;
@@ -164,7 +166,8 @@ bool shell_du(const struct shell_run *run)
         return false;
     unsigned width = 0;
     uint64_t bytes =
-        4096 + (logs ? room_of(run, &(struct directory){LOGS, "", false}, human, &width)
+        4096 + (logs ? room_of(run, &(struct directory){LOGS, "", false}, human, &width) +
+                           room_of(run, &(struct directory){REDIS_LOG, "", false}, human, &width)
                      : state_of(run->world, run->machine)->disk_used);
     size_add(run->text, 0, human ? bytes : bytes / 1024, human);
     SAY(run->text, "\t{}\n", W(options.rest[0]));

@@ -1,7 +1,27 @@
 /* Services and their logs: systemctl and journalctl of systemd 252. */
 #include "sim/tools/inside.h"
 
+#include "sim/store/store.h"
+
 #define JOURNAL_LINES 200u
+
+/* A machine's first Redis has the unit of Debian's package; every other part has its own name. */
+static const char *unit_of(const struct world *world, uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    return part->kind == KIND_STORE && shell_service(world, part->machine, "redis-server") == id
+               ? "redis-server"
+               : part->name;
+}
+
+static void start_line_add(struct text *text, const struct world *world, uint32_t id)
+{
+    const char *file = component_at(world, id)->kind == KIND_STORE
+                           ? parameter_text(world, id, STORE_CONFIG_FILE)
+                           : "";
+    SAY(text, "ExecStart=/usr/bin/{}{}{}", W(component_program(world, id)), W(*file ? " " : ""),
+        W(file));
+}
 
 /* --- the journal ------------------------------------------------------------------------------ */
 
@@ -27,19 +47,21 @@ static bool has_failed(const struct component *part)
     return !part->restart.by_hand && part->restart.exited != 1;
 }
 
-static void manager_add(struct text *text, const struct component *part, uint32_t line)
+static void manager_add(struct text *text, const struct world *world, uint32_t id, uint32_t line)
 {
+    const struct component *part = component_at(world, id);
     unsigned exited = part->restart.exited;
     if (line == LINE_STARTED)
-        SAY(text, "systemd[1]: Started {}.service.\n", W(part->name));
+        SAY(text, "systemd[1]: Started {}.service.\n", W(unit_of(world, id)));
     else if (!has_failed(part))
-        SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n", W(part->name));
+        SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n", W(unit_of(world, id)));
     else if (line == LINE_RESULT)
-        SAY(text, "systemd[1]: {}.service: Failed with result '{}'.\n", W(part->name),
+        SAY(text, "systemd[1]: {}.service: Failed with result '{}'.\n", W(unit_of(world, id)),
             W(exited != 0 ? "exit-code" : "signal"));
     else
         SAY(text, "systemd[1]: {}.service: Main process exited, code={}, status={}/{}\n",
-            W(part->name), W(exited != 0 ? "exited" : "killed"), N(exited != 0 ? exited - 1 : 9),
+            W(unit_of(world, id)), W(exited != 0 ? "exited" : "killed"),
+            N(exited != 0 ? exited - 1 : 9),
             W(exited == 0   ? "KILL"
               : exited == 2 ? "FAILURE"
                             : "n/a"));
@@ -52,7 +74,12 @@ static void entry_add(const struct shell_run *run, struct entry entry)
     shell_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
     SAY(run->text, "{} ", W(component_at(world, run->machine)->name));
     if (!component_log_line(world, entry.id, entry.line, &line)) {
-        manager_add(run->text, component_at(world, entry.id), entry.line);
+        manager_add(run->text, world, entry.id, entry.line);
+        return;
+    }
+    const char *suffix = strstr(line.words, ".service: ");
+    if (suffix != NULL && strncmp(line.words, "systemd[1]: ", 12) == 0) {
+        SAY(run->text, "systemd[1]: {}{}\n", W(unit_of(world, entry.id)), W(suffix));
         return;
     }
     if (entry.id == run->machine)
@@ -255,7 +282,7 @@ static void running_add(const struct shell_run *run, uint32_t id)
         strchr(process.line, ' ')
             ? "     CGroup: /system.slice/{}.service\n             └─{} \"{}\"\n"
             : "     CGroup: /system.slice/{}.service\n             └─{} {}\n",
-        W(component_at(run->world, id)->name), N(process.pid), W(process.line));
+        W(unit_of(run->world, id)), N(process.pid), W(process.line));
 }
 
 /* print_status_info of systemctl-show.c */
@@ -269,8 +296,8 @@ static void status_add(const struct shell_run *run, uint32_t id)
         "{} {}.service\n"
         "     Loaded: loaded (/etc/systemd/system/{}.service; enabled; preset: enabled)\n"
         "     Active: {}{}",
-        W(states[state].sign), W(part->name), W(part->name), W(states[state].active),
-        W(states[state].detail));
+        W(states[state].sign), W(unit_of(world, id)), W(unit_of(world, id)),
+        W(states[state].active), W(states[state].detail));
     if (part->life == 0) { /* it never ran */
         text_add_char(run->text, '\n');
         return;
@@ -284,8 +311,9 @@ static void status_add(const struct shell_run *run, uint32_t id)
     } else {
         if (state != SERVICE_WAITS && part->stopped_ns >= part->restart.started_ns)
             span_add(run->text, "   Duration:", part->stopped_ns - part->restart.started_ns);
-        SAY(run->text, "    Process: {} ExecStart=/usr/bin/{} ", N(component_pid(world, id)),
-            W(component_program(world, id)));
+        SAY(run->text, "    Process: {} ", N(component_pid(world, id)));
+        start_line_add(run->text, world, id);
+        text_add_char(run->text, ' ');
         end_add(run->text, exited, state);
         SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
         end_add(run->text, exited, state);
@@ -302,8 +330,9 @@ static void unit_file_add(const struct shell_run *run, uint32_t id)
     const struct world *world = run->world;
     const struct kind *kind = component_kind(world, id);
     int first = parameter_find(kind, "restart");
-    SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\nExecStart=/usr/bin/{}\n",
-        W(component_at(world, id)->name), W(component_program(world, id)));
+    SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n", W(unit_of(world, id)));
+    start_line_add(run->text, world, id);
+    text_add_char(run->text, '\n');
     for (unsigned i = 0; first >= 0 && i < sizeof keys / sizeof *keys; i++) {
         if (keys[i] == NULL)
             continue;
@@ -336,7 +365,7 @@ static void machine_status_add(const struct shell_run *run)
         if (lives_on(world, id, run->machine) && component_at(world, id)->up) {
             running--;
             SAY(run->text, "             {}─{}.service\n             {} └─{} {}\n",
-                W(running ? "├" : "└"), W(component_at(world, id)->name), W(running ? "│" : " "),
+                W(running ? "├" : "└"), W(unit_of(world, id)), W(running ? "│" : " "),
                 N(component_pid(world, id)), W(component_program(world, id)));
         }
 }
@@ -355,7 +384,7 @@ static void units_add(const struct shell_run *run, const char *only, bool all)
         if (only ? !is_word(only, subs[state]) && !is_word(only, states[state].active)
                  : state == SERVICE_DEAD && !all)
             continue;
-        SAY(&TEXT(unit), "{}.service", W(component_at(run->world, id)->name));
+        SAY(&TEXT(unit), "{}.service", W(unit_of(run->world, id)));
         SAY(run->text, "{} {-24} loaded {-10} {-12} {}\n", W(state == SERVICE_FAILED ? "●" : " "),
             W(unit), W(states[state].active), W(subs[state]), W(unit));
         count++;

@@ -15,11 +15,22 @@ static void socket_pass(void *user, const struct ss_row *row)
     const struct sockets *sockets = user;
     uint64_t port = 0;
     shell_number(row->words[SS_LOCAL_PORT], 65535, &port);
+    if (port == 9100 && component_at(sockets->world, row->owner)->kind != KIND_MACHINE &&
+        component_port(sockets->world, row->owner) != 9100) {
+        /* The lab counts a monitor's ports for each part, but here all end at one exporter. */
+        struct ss_row own = *row;
+        if (is_word(row->words[SS_STATE], "LISTEN"))
+            return;
+        shell_number(row->words[SS_PEER_PORT], 65535, &port);
+        SAY(&TEXT(own.words[SS_PEER_PORT]), "{}", N(32769 + (port + 2ull * row->owner) % 28000));
+        sockets->take(sockets->user, &own);
+        return;
+    }
     if (!is_word(row->words[SS_STATE], "LISTEN") || probe_listens(sockets->world, row->owner, port))
         sockets->take(sockets->user, row);
 }
 
-/* With the page of a monitor, which no part connects to. */
+/* With sshd and the page of a monitor, which no part connects to. */
 static void sockets_each(const struct shell_run *run, const char *filter, row_taker *take,
                          void *user)
 {
@@ -31,6 +42,15 @@ static void sockets_each(const struct shell_run *run, const char *filter, row_ta
             take(user, &row);
     tcp_each_socket(run->world, run->machine, filter, socket_pass,
                     &(struct sockets){run->world, take, user});
+    row = (struct ss_row){{"LISTEN", "0", "128", "0.0.0.0:", "22", "0.0.0.0:", "*"}, run->machine};
+    if (!filter || shell_among(filter, "listening"))
+        take(user, &row);
+}
+
+static bool is_sshds(const struct world *world, const struct ss_row *row)
+{
+    return component_at(world, row->owner)->kind == KIND_MACHINE &&
+           is_word(row->words[SS_LOCAL_PORT], "22");
 }
 
 /* The exporter answers the monitor, whichever part it is asked about. */
@@ -43,12 +63,16 @@ static bool is_exporters(const struct world *world, const struct ss_row *row)
 
 static const char *owner_name(const struct world *world, const struct ss_row *row)
 {
-    return is_exporters(world, row) ? "node_exporter" : component_program(world, row->owner);
+    return is_sshds(world, row)       ? "sshd"
+           : is_exporters(world, row) ? "node_exporter"
+                                      : component_program(world, row->owner);
 }
 
 static uint32_t owner_pid(const struct world *world, const struct ss_row *row)
 {
-    return is_exporters(world, row) ? EXPORTER_PID : component_pid(world, row->owner);
+    return is_sshds(world, row)       ? SSHD_PID
+           : is_exporters(world, row) ? EXPORTER_PID
+                                      : component_pid(world, row->owner);
 }
 
 struct netstat {
@@ -105,6 +129,7 @@ struct ss_table {
     bool processes;
     size_t width[SS_COLUMNS];
     unsigned descriptor; /* the lab keeps none: they are counted as they are listed */
+    unsigned exporters;  /* the same, of node_exporter */
     unsigned first;      /* a filter for one state leaves the column out */
 };
 
@@ -135,7 +160,10 @@ static void print(void *user, const struct ss_row *row)
     else if (table->processes && component_at(table->world, row->owner)->up &&
              !is_word(row->words[SS_STATE], "TIME-WAIT"))
         SAY(table->text, " users:((\"{}\",pid={},fd={}))", W(owner_name(table->world, row)),
-            N(owner_pid(table->world, row)), N(table->descriptor++));
+            N(owner_pid(table->world, row)),
+            N(is_sshds(table->world, row)       ? 3
+              : is_exporters(table->world, row) ? table->exporters++
+                                                : table->descriptor++));
     text_add_char(table->text, '\n');
 }
 
@@ -166,7 +194,8 @@ bool shell_ss(const struct shell_run *run)
     struct ss_table table = {.world = run->world,
                              .text = run->text,
                              .processes = options.of['p'] != NULL,
-                             .descriptor = 6,
+                             .descriptor = options.of['l'] ? 6 : 8,
+                             .exporters = 3,
                              .first = one ? SS_RECV : SS_STATE};
     widen(&table, &ss_head);
     sockets_each(run, filter, widen, &table);

@@ -1,6 +1,8 @@
 /* The files under /proc and /etc that the lab can fill. */
 #include "sim/tools/inside.h"
 
+#include "sim/net/way.h"
+
 static void hosts_add(const struct shell_run *run)
 {
     SAY(run->text,
@@ -32,19 +34,30 @@ static void meminfo_add(const struct shell_run *run)
         N(ram.total >> 10), N(ram.free >> 10), N((ram.total - ram.used) >> 10), N(ram.cache >> 10));
 }
 
-/* Of the network card; `ip -s link` has the loopback, too. */
+static void device_add(struct text *text, const char *name, const struct card_traffic *in,
+                       const struct card_traffic *out)
+{
+    SAY(text, "{6}: {7} {7}    0 {4}    0     0          0         0 ", W(name), N(in->bytes),
+        N(in->packets), N(in->dropped));
+    SAY(text, "{8} {7}    0 {4}    0     0       0          0\n", N(out->bytes), N(out->packets),
+        N(out->dropped));
+}
+
 static void devices_add(const struct shell_run *run)
 {
     const struct card_traffic *both = state_of(run->world, run->machine)->card.traffic;
-    SAY(run->text,
+    uint32_t own = way_find(run->world, run->machine, run->machine);
+    struct card_traffic loopback = {0};
+    if (own != 0)
+        loopback = (struct card_traffic){way_at(run->world, own)->packets,
+                                         way_at(run->world, own)->bytes, 0};
+    text_add(
+        run->text,
         "Inter-|   Receive                                                |  Transmit\n"
         " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs "
-        "drop fifo colls carrier compressed\n"
-        "  eth0: {7} {7}    0 {4}    0     0          0         0 {8} {7}    0 {4}    0     0      "
-        " "
-        "0          0\n",
-        N(both[CARD_IN].bytes), N(both[CARD_IN].packets), N(both[CARD_IN].dropped),
-        N(both[CARD_OUT].bytes), N(both[CARD_OUT].packets), N(both[CARD_OUT].dropped));
+        "drop fifo colls carrier compressed\n");
+    device_add(run->text, "lo", &loopback, &loopback);
+    device_add(run->text, "eth0", &both[CARD_IN], &both[CARD_OUT]);
 }
 
 static void status_add(struct text *text, const struct process *p)

@@ -201,7 +201,7 @@ static void a_chain_runs_one_by_one(void **state)
     struct oncall *oncall = working();
     (void)state;
     hears(oncall, "ssh host-2 'hostname; df -h | wc -l' && echo done", "2\n");
-    hears(oncall, "ssh host-2 'cd /var/log && ls'", "redis-1.log");
+    hears(oncall, "ssh host-2 'cd /var/log && ls'", "redis\n");
     hears(oncall, "ssh host-2 pwd", "/root");
     assert_null(strstr(night_type(oncall, "ssh nowhere && ssh host-2 df"), "1K-blocks"));
     uint32_t typed = oncall_said_count(oncall), changes = 0;
@@ -258,7 +258,9 @@ static void three_nights_answer_a_new_user(void **state)
         {"grep -i bgsave /var/log/redis/redis-server.log", "Starting BGSAVE"},
         {"grep -i error /var/log/syslog", "No such file or directory"},
         {"cd /var/log && pwd", "/var/log\n"},
-        {"ls -lt", " redis-1.log"},
+        {"ls -lt", " redis\n"},
+        {"ls | grep -c redis", "1\n"},
+        {"grep -c BGSAVE redis-1.log | grep -c '^[1-9]'", "1\n"},
         {"cd ../nope || echo no", "no\n"},
         {"cd ..; pwd", "/var\n"},
         {"du -sh /var/log", "K\t/var/log"},
@@ -280,7 +282,14 @@ static void three_nights_answer_a_new_user(void **state)
         {"ps -eo pid,stat,cmd", "PID STAT CMD"},
         {"systemctl status", "State: running"},
         {"systemctl --failed", "0 loaded units"},
-        {"systemctl list-units --type=service", "redis-1.service"},
+        {"systemctl list-units --type=service", "redis-server.service"},
+        {"systemctl status redis", "/system.slice/redis-server.service"},
+        {"cat /proc/net/dev", "\n    lo: "},
+        {"netstat -tlnp | grep ':22 '", "437/sshd"},
+        {"ss -tn | grep :9100 | awk '{print $5}' | sort | uniq -c | grep -vc ' 1 '", "0\n"},
+        {"redis-cli client list | head -1", " laddr=10.0.0.1:6379 fd=8 name="},
+        {"redis-cli client list | tail -1", " cmd=client|list user=default"},
+        {"redis-cli info clients", "client_recent_max_input_buffer:20480"},
         {"journalctl -u redis-server --since \"10 min ago\" | tail -5", "host-1 redis-server["},
         {"journalctl --since 23:00", "-- No entries --"},
         {"journalctl -u redis-1 -p err -n 5", "-- No entries --"},
@@ -292,7 +301,9 @@ static void three_nights_answer_a_new_user(void **state)
         {"systemctl status redis-2", "active (running)"},
         {OUTAGE_SOURCE_DIR "/on-call/07-no-messages", NULL},
         {"print rate(api-2.failed[1m]) / rate(api-2.sent[1m]) > 0.5", "{name=\"api-2\"}"},
-        {"ssh redis-2", "host-4  machine"},
+        {"ssh redis-1 grep overcoming /var/log/redis/redis-server.log", "# Client id="},
+        {"ssh redis-2", "x86_64\nLast login: "},
+        {"systemctl cat redis", "ExecStart=/usr/bin/redis-server /etc/redis/redis.conf\n"},
         {"redis-cli info replication | grep link", "master_link_status:down"},
         {"nc -zv redis-1 6379", "succeeded!"},
         {"redis-cli -h redis-1 ping", "PONG"},
@@ -303,7 +314,7 @@ static void three_nights_answer_a_new_user(void **state)
         {"find / -name '*.log'", "/var/log/redis/redis-server.log\n"},
         {"find /etc -name 'redis*' -type f", "/etc/redis/redis.conf\n"},
         {"grep -v '^#' /etc/redis/redis.conf", "replica-serve-stale-data no"},
-        {"tail -1 /var/log/*.log | wc -l", "1\n"},
+        {"tail -1 /var/log/redis/*.log | wc -l", "1\n"},
         {"pidof nothing; echo $?", "1\n"},
         {"for h in 1 2; do redis-cli -h redis-$h role | head -1; done", "slave"},
         {"while true; do date; done", "does not simulate"},

@@ -291,11 +291,11 @@ static void logs_have_the_heads_of_their_programs(void **unused)
              " host-2 haproxy[");
     plain_say(world, "restart still");
     has(world, "tell host-2 grep just /var/log/still.log", ":C 01 Jan 2026 00:00:00.000 # Redis v");
-    in_order(world, "tell host-2 ls /var/log", "cache.log", "lb.log");
-    in_order(world, "tell host-2 ls -r /var/log", "lb.log", "cache.log");
-    in_order(world, "tell host-2 ls -t /var/log", "lb.log", "cache.log");
-    in_order(world, "tell host-2 ls -ltr /var/log", "cache.log", "still.log");
-    in_order(world, "tell host-2 ls -S /var/log", "cache.log", "lb.log");
+    in_order(world, "tell host-2 ls /var/log", "journal", "lb.log");
+    in_order(world, "tell host-2 ls -r /var/log", "lb.log", "journal");
+    in_order(world, "tell host-2 ls -t /var/log", "lb.log", "journal");
+    in_order(world, "tell host-2 ls -ltr /var/log", "redis", "lb.log");
+    in_order(world, "tell host-2 ls -S /var/log", "redis", "lb.log");
     in_order(world, "tell host-5 systemctl status api",
              "   Duration: 31s\n    Process: ", "signal=KILL)\n        CPU: ");
     plain_close(world);

@@ -21,24 +21,26 @@ static void path_add(struct text *text, const char *path, const char *name)
 static void paths_add(struct text *text, const struct job *job)
 {
     const struct world *world = job->world;
-    uint32_t stores = 0;
+    uint32_t redis = 0; /* the first store: its log is in /var/log/redis */
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        stores += component_at(world, id)->machine == job->machine;
+        if (!redis && component_at(world, id)->machine == job->machine)
+            redis = id;
     text_clear(text);
     text_add(text, "/etc/\n/etc/hosts\n/etc/os-release\n");
-    text_add(text, stores ? "/etc/redis/\n" : "");
+    text_add(text, redis ? "/etc/redis/\n" : "");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         if (component_at(world, id)->machine == job->machine &&
             parameter_text(world, id, STORE_CONFIG_FILE)[0] == '/')
             path_add(text, "{0}", parameter_text(world, id, STORE_CONFIG_FILE));
-    text_add(text, stores ? "/var/\n/var/lib/\n/var/lib/redis/\n" : "/var/\n/var/lib/\n");
+    text_add(text, redis ? "/var/\n/var/lib/\n/var/lib/redis/\n" : "/var/\n/var/lib/\n");
     for (uint32_t file = 0; (file = file_next(world, job->machine, file)) != 0;)
-        path_add(text, stores ? "/var/lib/redis/{0}" : "/var/lib/{0}", file_at(world, file)->name);
+        path_add(text, redis ? "/var/lib/redis/{0}" : "/var/lib/{0}", file_at(world, file)->name);
     text_add(text, "/var/log/\n");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (component_at(world, id)->machine == job->machine && component_kind(world, id)->process)
+        if (component_at(world, id)->machine == job->machine &&
+            component_kind(world, id)->process && id != redis)
             path_add(text, "/var/log/{0}.log", component_at(world, id)->name);
-    text_add(text, stores ? "/var/log/redis/\n/var/log/redis/redis-server.log\n" : "");
+    text_add(text, redis ? "/var/log/redis/\n/var/log/redis/redis-server.log\n" : "");
 }
 
 static bool path_next(const char **at, char path[PATH_BYTES], bool *folder)

@@ -1,6 +1,6 @@
 /*
  * CLIENT LIST, INFO and KILL (networking.c of Redis 7.0): who is connected, who reads too slowly,
- * and how to be rid of them.  `tell` itself is not in the list.
+ * and how to be rid of them.
  */
 #include <string.h>
 
@@ -8,7 +8,12 @@
 
 enum client_type { TYPE_ALL, TYPE_NORMAL, TYPE_REPLICA, TYPE_PUBSUB, TYPE_MASTER };
 
-#define LINE_BYTES 600u
+#define LINE_BYTES          800u
+#define FIRST_DESCRIPTOR    8u
+#define CLIENT_BYTES        1800 /* tot-mem of an idle client */
+#define QUERY_BUFFER_BYTES  20474
+#define QUERY_BUFFER_KEPT_S 2 /* clientsCronResizeQueryBuffer */
+#define REPLY_BLOCK_BYTES   20504u
 
 static const struct store_client *client_at(const struct query *query, uint32_t i)
 {
@@ -122,7 +127,27 @@ static void flags_add(const struct query *query, const struct store_client *clie
     text_add(line, line->used == before ? "N" : "");
 }
 
-/* Each field has its place in the real line; what the lab does not know is left out. */
+/* The lab keeps no descriptors: they follow the order of the connections. */
+static void local_add(const struct query *query, uint32_t place, struct text *line)
+{
+    text_add(line, " laddr=");
+    query_address_add(line, query, query->id);
+    field_add(line, "fd", FIRST_DESCRIPTOR + place);
+}
+
+/* Only the output is simulated; the rest is what Redis holds for a client of small commands. */
+static void buffers_add(struct text *line, int64_t idle_s, uint64_t output)
+{
+    int64_t input = idle_s > QUERY_BUFFER_KEPT_S ? 0 : QUERY_BUFFER_BYTES;
+    field_add(line, "qbuf", 0);
+    field_add(line, "qbuf-free", input);
+    text_add(line, " argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0");
+    field_add(line, "oll", (int64_t)((output + REPLY_BLOCK_BYTES - 1) / REPLY_BLOCK_BYTES));
+    field_add(line, "omem", (int64_t)output);
+    field_add(line, "tot-mem", CLIENT_BYTES + input + (int64_t)output);
+    text_add(line, output != 0 ? " events=rw" : " events=r");
+}
+
 static void client_add(const struct query *query, const struct store_client *client,
                        struct text *line)
 {
@@ -137,6 +162,7 @@ static void client_add(const struct query *query, const struct store_client *cli
     text_add_u64(line, client->number);
     text_add(line, " addr=");
     peer_add(query, client->connection, line);
+    local_add(query, (uint32_t)(client - client_at(query, 0)), line);
     text_add(line, " name=");
     if (visitor != NULL && visitor->name_bytes != 0)
         text_add(line, arena_at(&world->region, visitor->name));
@@ -148,16 +174,15 @@ static void client_add(const struct query *query, const struct store_client *cli
     field_add(line, "db", 0);
     field_add(line, "sub", visitor != NULL ? visitor->listening.channels.count : hears);
     field_add(line, "psub", visitor != NULL ? visitor->listening.patterns.count : room);
-    if (visitor != NULL)
-        field_add(line, "multi", visitor->multi != 0 ? (int64_t)visitor->queue.count : -1);
-    field_add(line, "omem", (int64_t)client->output);
+    field_add(line, "ssub", 0);
+    field_add(line, "multi",
+              visitor != NULL && visitor->multi != 0 ? (int64_t)visitor->queue.count : -1);
+    buffers_add(line, now_s - client->heard_s, client->output);
     text_add(line, " cmd=");
     const struct redis_command *last = visitor == NULL ? NULL : command_numbered(visitor->last);
     text_add_lower(line, last != NULL ? last->name : message_named(client->last));
-    if (visitor != NULL) {
-        text_add(line, " user=default redir=-1");
-        field_add(line, "resp", visitor->protocol);
-    }
+    text_add(line, " user=default redir=-1");
+    field_add(line, "resp", visitor != NULL ? visitor->protocol : 2);
     text_add_char(line, '\n');
     line->at[line->used - 1] = '\n'; /* of a name that is too long for it, too */
 }
@@ -166,16 +191,40 @@ static void client_add(const struct query *query, const struct store_client *cli
 static void master_add(const struct query *query, struct text *line)
 {
     const struct world *world = query->world;
-    const struct repl *repl = &store_at(world, query->id)->repl;
+    const struct store *store = store_at(world, query->id);
+    const struct repl *repl = &store->repl;
     text_clear(line);
     if (repl->link == 0 || repl->state != LINK_CONNECTED)
         return;
+    int64_t idle_s = (int64_t)(clock_s(world) - repl->heard_s);
     text_add(line, "id=0 addr=");
     repl_address_add(line, world, repl->master);
+    text_add(line, " laddr=");
+    text_add_ip(line, tcp_address(world, component_at(world, query->id)->machine));
+    text_add_char(line, ':');
+    text_add_u64(line, tcp_port(world, repl->link, query->id));
+    field_add(line, "fd", FIRST_DESCRIPTOR - 1);
     text_add(line, " name=");
     text_add(line, component_at(world, repl->master)->name);
-    field_add(line, "idle", (int64_t)(clock_s(world) - repl->heard_s));
-    text_add(line, " flags=M db=0 sub=0 psub=0 omem=0 cmd=NULL\n");
+    field_add(line, "idle", idle_s);
+    text_add(line, " flags=M db=0 sub=0 psub=0 ssub=0 multi=-1");
+    buffers_add(line, idle_s, 0);
+    text_add(line, " cmd=NULL user=(superuser) redir=-1 resp=2\n");
+}
+
+/* `tell` has no connection: it is listed as a redis-cli on the store's own machine. */
+static void asker_add(const struct query *query, struct text *line)
+{
+    const struct store *store = store_at(query->world, query->id);
+    text_clear(line);
+    text_add(line, "id=");
+    text_add_u64(line, store->connections_received + 3);
+    text_add(line, " addr=127.0.0.1:50788 laddr=127.0.0.1:");
+    text_add_u64(line, component_port(query->world, query->id));
+    field_add(line, "fd", FIRST_DESCRIPTOR + store->clients.count);
+    text_add(line, " name= age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=26 "
+                   "qbuf-free=20448 argv-mem=10 multi-mem=0 rbs=16384 rbp=16384 obl=0 oll=0 omem=0 "
+                   "tot-mem=37658 events=r cmd=client|list user=default redir=-1 resp=2\n");
 }
 
 /* --- LIST, INFO --------------------------------------------------------------------------------
@@ -228,6 +277,11 @@ void redis_client_list(struct query *query)
             (type != TYPE_ALL && type_of(query, client) != type))
             continue;
         client_add(query, client, &line);
+        reply_raw(query->reply, buffer, (uint32_t)line.used);
+    }
+    if (!by_id && (type == TYPE_ALL || type == TYPE_NORMAL) &&
+        client_find(query->world, query->id, query->visitor->connection) == NULL) {
+        asker_add(query, &line);
         reply_raw(query->reply, buffer, (uint32_t)line.used);
     }
     reply_verbatim_end(query->reply, begun);
