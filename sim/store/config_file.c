@@ -76,7 +76,6 @@ static void line_add(const struct world *world, uint32_t id, unsigned place, str
 {
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     const struct parameter *row = &store_parameters[place];
-    bool words = place == STORE_SAVE || place == STORE_REPLICAOF;
     const char *value = row->unit == UNIT_TEXT ? string_at(world, (ref)file[place]) : "";
     text_clear(line);
     if (place == STORE_CONFIG_FILE || place == STORE_RDB_KEY_SAVE_DELAY ||
@@ -84,12 +83,13 @@ static void line_add(const struct world *world, uint32_t id, unsigned place, str
         return;
     text_add(line, row->name);
     text_add_char(line, ' ');
-    if (words && value[0] == '\0')
-        text_add(line, "\"\"");
-    else if (row->unit == UNIT_REDIS)
+    size_t named = line->used;
+    if (row->unit == UNIT_REDIS)
         memory_add(line, file[place]);
     else
         parameter_add(line, world, row, file[place]);
+    if (line->used == named)
+        text_add(line, "\"\"");
     if (place != STORE_REPLICAOF)
         return;
     text_add_char(line, ' ');

@@ -84,8 +84,10 @@ static void server_add(struct world *world, uint32_t id, struct text *text)
     info_words_field(text, "config_file", parameter_text(world, id, STORE_CONFIG_FILE));
 }
 
-static void clients_add(struct world *world, uint32_t id, struct text *text)
+static void clients_add(const struct query *query, struct text *text)
 {
+    struct world *world = query->world;
+    uint32_t id = query->id;
     const struct store *store = store_at(world, id);
     uint64_t output = 0; /* the largest now; Redis looks back eight seconds */
     uint64_t input = 0;  /* a query buffer has one size, until its client is idle */
@@ -95,7 +97,8 @@ static void clients_add(struct world *world, uint32_t id, struct text *text)
         output = client->output > output ? client->output : output;
     }
     text_add(text, "# Clients\n");
-    info_field(text, "connected_clients", store_at(world, id)->connected);
+    /* `tell` has no connection, and counts as the redis-cli that asks. */
+    info_field(text, "connected_clients", store->connected + (query->visitor->connection == 0));
     if (store->cluster == 0)
         info_field(text, "cluster_connections", 0);
     info_field(text, "maxclients", parameter_get(world, id, STORE_MAXCLIENTS));
@@ -311,9 +314,9 @@ static void nodes_add(struct world *world, uint32_t id, struct text *text)
 
 static const struct {
     const char *name;
-    void (*add)(struct world *world, uint32_t id, struct text *text); /* NULL: replication */
+    void (*add)(struct world *world, uint32_t id, struct text *text); /* NULL: who asks matters */
 } sections[] = {{"server", server_add},
-                {"clients", clients_add},
+                {"clients", NULL},
                 {"memory", memory_add},
                 {"persistence", persistence_add},
                 {"stats", stats_add},
@@ -356,6 +359,8 @@ void redis_info(struct query *query)
         text_add(&text, query->reply->used > begun ? "\n" : "");
         if (sections[i].add != NULL)
             sections[i].add(query->world, query->id, &text);
+        else if (strcmp(sections[i].name, "clients") == 0)
+            clients_add(query, &text);
         else
             repl_info_add(query, &text);
         reply_info_lines(query->reply, lines);

@@ -75,6 +75,7 @@ static void the_file_keeps_what_it_says_until_it_is_rewritten(void **unused)
     grep_in_the_file(world, conf, "maxmemory-policy noeviction\nmaxmemory-samples 3\n");
     grep_in_the_file(world, "a /etc/other", "grep: /etc/other: No such file or directory\n");
     assert_non_null(strstr(ask(world, "INFO server"), "config_file:/etc/redis/redis.conf"));
+    assert_non_null(strstr(ask(world, "INFO clients"), "connected_clients:1")); /* who asks */
     plain_close(world);
 }
 

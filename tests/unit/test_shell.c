@@ -314,6 +314,7 @@ static void three_nights_answer_a_new_user(void **state)
         {"find / -name '*.log'", "/var/log/redis/redis-server.log\n"},
         {"find /etc -name 'redis*' -type f", "/etc/redis/redis.conf\n"},
         {"grep -v '^#' /etc/redis/redis.conf", "replica-serve-stale-data no"},
+        {"grep notify /etc/redis/redis.conf", "notify-keyspace-events \"\"\n"},
         {"tail -1 /var/log/redis/*.log | wc -l", "1\n"},
         {"pidof nothing; echo $?", "1\n"},
         {"for h in 1 2; do redis-cli -h redis-$h role | head -1; done", "slave"},

@@ -205,7 +205,6 @@ static void master_add(const struct query *query, struct text *line)
     text_add_u64(line, tcp_port(world, repl->link, query->id));
     field_add(line, "fd", FIRST_DESCRIPTOR - 1);
     text_add(line, " name=");
-    text_add(line, component_at(world, repl->master)->name);
     field_add(line, "idle", idle_s);
     text_add(line, " flags=M db=0 sub=0 psub=0 ssub=0 multi=-1");
     buffers_add(line, idle_s, 0);
