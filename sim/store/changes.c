@@ -301,11 +301,12 @@ uint32_t change_time_said(struct world *world, uint32_t id, uint32_t key, uint64
 }
 
 /* An app wants each of its keys to go: as DEL of all of them, in the words of FLUSHALL. */
-void change_flush(struct world *world, uint32_t id)
+void change_flush(struct world *world, uint32_t id, uint32_t database)
 {
     struct store *store = store_at(world, id);
     const struct key_row *row;
-    const struct journal_entry entry = {.value_bytes = clock_ms(world), .op = OP_FLUSH};
+    const struct journal_entry entry = {
+        .key = database, .value_bytes = clock_ms(world), .op = OP_FLUSH};
     for (uint32_t key = UINT32_MAX;
          store->asked.guest != 0 && (row = key_next(world, &store->keys, &key)) != NULL;)
         if (row->holds != 0)

@@ -22,7 +22,7 @@ static int setting_find(const char *name)
 /* What holds here and cannot be changed: only the whole name finds it. */
 static const struct {
     const char *name, *value;
-} fixed[] = {{"databases", "1"},  {"hz", "10"},           {"maxmemory-clients", "0"},
+} fixed[] = {{"databases", "16"}, {"hz", "10"},           {"maxmemory-clients", "0"},
              {"requirepass", ""}, {"tcp-backlog", "511"}, {"tcp-keepalive", "300"},
              {"timeout", "0"}};
 

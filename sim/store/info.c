@@ -280,30 +280,30 @@ static void cpu_add(struct world *world, uint32_t id, struct text *text)
     text_add_char(text, '\n');
 }
 
-/* Of the keys with a time to live, in milliseconds. */
-static uint64_t average_ttl_ms(const struct world *world, const struct keyspace *keys)
-{
-    uint64_t now_ms = world->now_ns / MS_NS, sum_ms = 0;
-    for (uint32_t i = 0; keys->expires > 0 && i < keys->extras.count; i++) {
-        const struct key_extra *extra = vector_at(&world->region, &keys->extras, i);
-        sum_ms += extra->expire_ms > now_ms ? extra->expire_ms - now_ms : 0;
-    }
-    return keys->expires == 0 ? 0 : sum_ms / keys->expires;
-}
-
 static void keyspace_add(struct world *world, uint32_t id, struct text *text)
 {
     const struct keyspace *keys = &store_at(world, id)->keys;
+    uint64_t now_ms = world->now_ns / MS_NS, left_ms[DATABASES] = {0};
+    for (uint32_t i = 0; keys->expires > 0 && i < keys->extras.count; i++) {
+        const struct key_extra *extra = vector_at(&world->region, &keys->extras, i);
+        if (extra->expire_ms > now_ms)
+            left_ms[key_database(world, extra->key)] += extra->expire_ms - now_ms;
+    }
     text_add(text, "# Keyspace\n");
-    if (keys->keys == 0)
-        return;
-    text_add(text, "db0:keys=");
-    text_add_u64(text, keys->keys);
-    text_add(text, ",expires=");
-    text_add_u64(text, keys->expires);
-    text_add(text, ",avg_ttl=");
-    text_add_u64(text, average_ttl_ms(world, keys));
-    text_add(text, "\n");
+    for (uint32_t i = 0; i < DATABASES; i++) {
+        struct database_count count = database_count(keys, i);
+        if (count.keys == 0)
+            continue;
+        text_add(text, "db");
+        text_add_u64(text, i);
+        text_add(text, ":keys=");
+        text_add_u64(text, count.keys);
+        text_add(text, ",expires=");
+        text_add_u64(text, count.expires);
+        text_add(text, ",avg_ttl=");
+        text_add_u64(text, count.expires == 0 ? 0 : left_ms[i] / count.expires);
+        text_add(text, "\n");
+    }
 }
 
 static void nodes_add(struct world *world, uint32_t id, struct text *text)

@@ -95,8 +95,19 @@ static uint64_t table_for(uint64_t keys)
     return keys == 0 ? 0 : slots;
 }
 
-static void key_added(struct keyspace *keys)
+static void named_count(const struct world *world, struct keyspace *keys, uint32_t key, int more,
+                        int more_expires)
 {
+    if (key >> KEY_FAMILY_SHIFT != FAMILY_NAMED)
+        return;
+    struct database_count *count = &keys->named[named_database(world, key)];
+    count->keys += (uint32_t)more;
+    count->expires += (uint32_t)more_expires;
+}
+
+static void key_added(const struct world *world, struct keyspace *keys, uint32_t key)
+{
+    named_count(world, keys, key, 1, 0);
     if (keys->slots == 0) {
         keys->slots = TABLE_FIRST_SLOTS;
     } else if (keys->keys >= keys->slots && keys->old_slots == 0 &&
@@ -124,8 +135,10 @@ static void row_expire(struct world *world, struct keyspace *keys, struct key_ro
         return;
     extra->expire_ms = entry_expire_ms(entry);
     extra->asked = entry_is_asked(entry);
-    if ((row->use & KEY_EXPIRES) == 0)
+    if ((row->use & KEY_EXPIRES) == 0) {
         keys->expires++;
+        named_count(world, keys, entry->key, 0, 1);
+    }
     row->use |= KEY_EXPIRES;
     if (keys->expires > keys->expire_slots)
         keys->expire_slots = table_for(keys->expires);
@@ -137,6 +150,8 @@ static void row_persist(struct world *world, struct keyspace *keys, struct key_r
         return;
     row->use &= ~KEY_EXPIRES;
     keys->expires--;
+    const struct key_extra *extra = vector_at(&world->region, &keys->extras, row->extra - 1);
+    named_count(world, keys, extra->key, 0, -1);
     extra_drop(world, keys, row);
 }
 
@@ -209,7 +224,7 @@ static void apply_delta(struct world *world, struct keyspace *keys, struct key_r
         key_number(world, keys, row, &number);
         object_drop(world, keys, row);
     } else {
-        key_added(keys);
+        key_added(world, keys, key);
     }
     row->holds = position;
     row_number(world, keys, row, key, number + delta);
@@ -249,7 +264,7 @@ static void apply_edit(struct world *world, struct keyspace *keys, struct key_ro
         struct key_sizes old = row_sizes(world, keys, row, entry->key);
         sizes_take(keys, &old);
     } else {
-        key_added(keys);
+        key_added(world, keys, entry->key);
     }
     struct object *object = object_need(world, keys, row, entry->key, edit_type(edit.op));
     if (object == NULL)
@@ -280,7 +295,7 @@ static void apply_set(struct world *world, struct keyspace *keys, struct key_row
         if ((entry->flags & ENTRY_KEEPTTL) == 0)
             row_persist(world, keys, row);
     } else {
-        key_added(keys);
+        key_added(world, keys, entry->key);
     }
     row->use &= ~KEY_INTEGER;
     row->holds = position;
@@ -306,6 +321,7 @@ static void apply_delete(struct world *world, struct keyspace *keys, struct key_
     extra_drop(world, keys, row);
     row->holds = 0;
     keys->keys--;
+    named_count(world, keys, key, -1, 0);
 }
 
 static void apply_time(struct world *world, struct keyspace *keys, struct key_row *row,
@@ -346,6 +362,7 @@ void keyspace_forget(struct world *world, struct keyspace *keys)
     extras_clear(world, keys);
     keys->keys = keys->expires = keys->data_bytes = keys->rdb_bytes = keys->aof_bytes = 0;
     keys->slots = keys->old_slots = keys->rehash_left = keys->expire_slots = 0;
+    memset(keys->named, 0, sizeof keys->named);
 }
 
 void key_apply(struct world *world, struct keyspace *keys, uint32_t position)

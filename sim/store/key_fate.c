@@ -121,6 +121,11 @@ void store_key_name(struct text *text, const struct world *world, uint32_t key)
     char numbered[KEY_NAME_BYTES];
     struct string name = key_name(world, key, numbered);
     text_add_bytes(text, name.at, name.bytes);
+    if (key_database(world, key) == 0)
+        return;
+    text_add(text, " (db ");
+    text_add_u64(text, key_database(world, key));
+    text_add_char(text, ')');
 }
 
 /* A string as it is; of others how many elements they have. */

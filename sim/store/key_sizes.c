@@ -100,6 +100,26 @@ uint64_t keyspace_table_bytes(const struct keyspace *keys)
     return 8 * (keys->slots + keys->old_slots + keys->expire_slots);
 }
 
+/* SELECTDB, and RESIZEDB with both numbers. */
+uint64_t databases_rdb_bytes(const struct keyspace *keys)
+{
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < DATABASES; i++) {
+        struct database_count count = database_count(keys, i);
+        if (count.keys != 0)
+            bytes += 2 + 1 + rdb_length_bytes(count.keys) + rdb_length_bytes(count.expires);
+    }
+    return bytes;
+}
+
+uint64_t databases_aof_bytes(const struct keyspace *keys)
+{
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < DATABASES; i++)
+        bytes += database_count(keys, i).keys != 0 ? select_bytes(i) : 0;
+    return bytes;
+}
+
 /* --- commands in the append only file --------------------------------------------------------- */
 
 static uint64_t entry_argument_bytes(const struct world *world, const struct journal_entry *entry)
@@ -141,11 +161,27 @@ uint32_t entry_whole_first(const struct world *world, uint32_t position, uint64_
     return position;
 }
 
-uint64_t entry_command_bytes(const struct world *world, uint32_t position)
+uint32_t command_database(const struct world *world, uint32_t first)
 {
-    const struct journal_entry *entry = journal_entry(world, position);
-    if ((entry->flags & (ENTRY_MORE | ENTRY_UNLOGGED)) != 0)
+    while ((journal_entry(world, first)->flags & ENTRY_MORE) != 0 && first < journal_end(world))
+        first++;
+    return entry_database(world, journal_entry(world, first));
+}
+
+/* A SELECT inside a transaction counts with the command behind it. */
+static uint64_t inner_select_bytes(const struct world *world, uint32_t position)
+{
+    uint32_t first = entry_command_first(world, position);
+    uint32_t database = entry_database(world, journal_entry(world, position));
+    const struct journal_entry *before = first > 1 ? journal_entry(world, first - 1) : NULL;
+    if (before == NULL || (before->flags & ENTRY_OPEN) == 0)
         return 0;
+    return entry_database(world, before) == database ? 0 : select_bytes(database);
+}
+
+static uint64_t own_bytes(const struct world *world, const struct journal_entry *entry,
+                          uint32_t position)
+{
     uint32_t first = entry->op == OP_FLUSH ? position : entry_command_first(world, position);
     if ((entry->flags & ENTRY_SAID) != 0)
         return journal_said_bytes(world, position);
@@ -175,4 +211,13 @@ uint64_t entry_command_bytes(const struct world *world, uint32_t position)
         break;
     }
     return 0;
+}
+
+uint64_t entry_command_bytes(const struct world *world, uint32_t position)
+{
+    const struct journal_entry *entry = journal_entry(world, position);
+    if ((entry->flags & (ENTRY_MORE | ENTRY_UNLOGGED)) != 0)
+        return 0;
+    return own_bytes(world, entry, position) +
+           ((entry->flags & ENTRY_OPEN) != 0 ? inner_select_bytes(world, position) : 0);
 }

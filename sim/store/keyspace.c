@@ -29,9 +29,10 @@ static uint32_t numbered(struct string name, const char *prefix)
     return number;
 }
 
-static uint32_t hash_of(struct string name)
+/* Each step is one to one: equal names have equal hashes only in the same database. */
+static uint32_t hash_of(struct string name, uint32_t database)
 {
-    uint32_t hash = 2166136261u;
+    uint32_t hash = 2166136261u + (database << 8);
     for (uint32_t i = 0; i < name.bytes; i++)
         hash = (hash ^ (uint8_t)name.at[i]) * 16777619u;
     return hash;
@@ -94,12 +95,12 @@ void key_names_expect(struct world *world, uint32_t count)
         name_slots_grow(world, names, names->rows.count + count);
 }
 
-static uint32_t named(struct world *world, struct string name, bool make)
+static uint32_t named(struct world *world, uint32_t database, struct string name, bool make)
 {
     struct key_names *names = journal_names_need(world);
     if (names == NULL)
         return UINT32_MAX;
-    uint32_t hash = hash_of(name);
+    uint32_t hash = hash_of(name, database);
     uint32_t *slot = names->slot_count == 0 ? NULL : name_slot(world, names, hash, &name);
     if (slot != NULL && *slot != 0)
         return (uint32_t)FAMILY_NAMED << KEY_FAMILY_SHIFT | (*slot - 1);
@@ -116,7 +117,7 @@ static uint32_t named(struct world *world, struct string name, bool make)
         return UINT32_MAX;
     if (name.bytes != 0)
         memcpy(arena_at(&world->region, words), name.at, name.bytes);
-    *row = (struct key_name){words, name.bytes, hash};
+    *row = (struct key_name){words, name.bytes, hash, database};
     *slot = names->rows.count;
     return (uint32_t)FAMILY_NAMED << KEY_FAMILY_SHIFT | (names->rows.count - 1);
 }
@@ -129,12 +130,34 @@ uint32_t key_of(struct world *world, struct string name, bool make)
     number = numbered(name, "key:");
     if (number != UINT32_MAX)
         return (uint32_t)FAMILY_KEY << KEY_FAMILY_SHIFT | number;
-    return named(world, name, make);
+    return named(world, 0, name, make);
+}
+
+uint32_t key_in(struct world *world, uint32_t database, struct string name, bool make)
+{
+    return database == 0 ? key_of(world, name, make) : named(world, database, name, make);
 }
 
 static const struct key_name *name_at(const struct world *world, uint32_t number)
 {
     return vector_at(&world->region, &journal_names(world)->rows, number);
+}
+
+uint32_t named_database(const struct world *world, uint32_t key)
+{
+    return name_at(world, key & KEY_NUMBER_MASK)->database;
+}
+
+struct database_count database_count(const struct keyspace *keys, uint32_t database)
+{
+    struct database_count count = {(uint32_t)keys->keys, (uint32_t)keys->expires};
+    if (database != 0)
+        return keys->named[database];
+    for (uint32_t i = 1; i < DATABASES; i++) {
+        count.keys -= keys->named[i].keys;
+        count.expires -= keys->named[i].expires;
+    }
+    return count;
 }
 
 uint32_t key_bytes(const struct world *world, uint32_t key)

@@ -3,7 +3,8 @@
  *
  * A key is a number, the same in all stores: k:N (what clients write) and key:N (DEBUG POPULATE) by
  * their N, all others in the order in which they came.  A row says which entry the key holds; its
- * value's size is the entry's.
+ * value's size is the entry's.  The same name in another database is another key; k:N and key:N
+ * have their N in database 0 only.
  */
 #ifndef SIM_STORE_KEYSPACE_H
 #define SIM_STORE_KEYSPACE_H
@@ -40,6 +41,12 @@ struct key_name {
     ref words; /* closed by NUL */
     uint32_t bytes;
     uint32_t hash;
+    uint32_t database;
+};
+
+#define DATABASES 16u
+struct database_count {
+    uint32_t keys, expires;
 };
 
 /* Four keys in a row have their rows side by side: where they are. */
@@ -73,6 +80,7 @@ struct keyspace {
     uint64_t rehash_left;
     uint64_t expire_slots;
     uint64_t frozen; /* a child saves: tables do not grow (dict.c, dict_can_resize) */
+    struct database_count named[DATABASES]; /* of FAMILY_NAMED: database_count has the sums */
 };
 
 #define KEY_REACH       1024u
@@ -98,7 +106,19 @@ void key_family_leave(struct world *world, uint32_t store);
 uint32_t key_draw(const struct world *world, const struct keyspace *keys, struct stream *stream);
 
 /* The number of a name; `make`: gives it one (else UINT32_MAX when it has none). */
-uint32_t key_of(struct world *world, struct string name, bool make);
+uint32_t key_of(struct world *world, struct string name, bool make); /* in database 0 */
+uint32_t key_in(struct world *world, uint32_t database, struct string name, bool make);
+uint32_t named_database(const struct world *world, uint32_t key);
+static inline uint32_t key_database(const struct world *world, uint32_t key)
+{
+    return key >> KEY_FAMILY_SHIFT == FAMILY_NAMED ? named_database(world, key) : 0;
+}
+/* The database in which a command ran, by its last entry; OP_FLUSH has it in place of a key. */
+static inline uint32_t entry_database(const struct world *world, const struct journal_entry *entry)
+{
+    return entry->op == OP_FLUSH ? entry->key : key_database(world, entry->key);
+}
+struct database_count database_count(const struct keyspace *keys, uint32_t database);
 /* So many new names are about to come: their table grows once. */
 void key_names_expect(struct world *world, uint32_t count);
 struct string key_name(const struct world *world, uint32_t key, char numbered[KEY_NAME_BYTES]);
@@ -157,5 +177,14 @@ uint32_t entry_command_first(const struct world *world, uint32_t position); /* o
  * all bytes. */
 uint32_t entry_whole_first(const struct world *world, uint32_t position, uint64_t *bytes);
 uint64_t resp_bulk_bytes(uint64_t bytes);
+static inline uint32_t select_bytes(uint32_t database)
+{
+    return database < 10 ? 23 : 24;
+}
+/* The database of the command that begins at this entry. */
+uint32_t command_database(const struct world *world, uint32_t first);
+/* Of a snapshot and of a rewritten log: what stands before the keys of all databases. */
+uint64_t databases_rdb_bytes(const struct keyspace *keys);
+uint64_t databases_aof_bytes(const struct keyspace *keys);
 
 #endif

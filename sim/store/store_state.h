@@ -122,7 +122,7 @@ struct cow {
 
 struct aof {
     uint16_t state;       /* enum aof_state */
-    uint16_t selected;    /* a SELECT was written since the file was opened */
+    uint16_t selected;    /* the database of the file's last SELECT + 1; 0 none */
     uint16_t write_error; /* 1: MISCONF */
     uint16_t bio_error;
     uint16_t error_full; /* the write error: 1 ENOSPC, 0 EIO */
@@ -343,7 +343,8 @@ uint32_t change_time(struct world *world, uint32_t id, uint32_t key, enum journa
 /* As part of a command that says it in its own words: RENAME, COPY. */
 uint32_t change_time_said(struct world *world, uint32_t id, uint32_t key, uint64_t expire_ms,
                           uint16_t flags, uint32_t said_bytes);
-void change_flush(struct world *world, uint32_t id);
+/* FLUSHALL of a client in this database. */
+void change_flush(struct world *world, uint32_t id, uint32_t database);
 /* An entry that the master wrote came through its stream. */
 void change_take(struct world *world, uint32_t id, uint32_t position);
 /* The row when the key is there and its time is not over (deletes it otherwise). */

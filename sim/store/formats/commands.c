@@ -49,6 +49,13 @@ void resp_time(struct output *output, uint64_t time_ms)
     resp_word(output, (struct string){digits, (uint32_t)text.used});
 }
 
+void resp_select(struct output *output, uint32_t database)
+{
+    resp_head(output, 2);
+    resp_word(output, string_of("SELECT"));
+    resp_time(output, database);
+}
+
 /* --- a base ----------------------------------------------------------------------------------- */
 
 /* As many elements as one command takes; pairs of a hash and a sorted set count as one. */
@@ -103,9 +110,13 @@ void base_write(struct output *output, void *what)
 {
     struct writing *writing = what;
     const struct key_row *row;
-    if (writing->keys->keys != 0)
-        resp_words(output, "SELECT 0");
-    for (uint32_t key = UINT32_MAX; (row = key_next(writing->world, writing->keys, &key)) != NULL;)
-        if (row->holds != 0)
-            key_write(output, writing, row, key);
+    for (uint32_t database = 0; database < DATABASES; database++) {
+        if (database_count(writing->keys, database).keys == 0)
+            continue;
+        resp_select(output, database);
+        for (uint32_t key = UINT32_MAX;
+             (row = key_next(writing->world, writing->keys, &key)) != NULL;)
+            if (row->holds != 0 && key_database(writing->world, key) == database)
+                key_write(output, writing, row, key);
+    }
 }

@@ -34,6 +34,7 @@ void rdb_object(struct output *output, const struct region *region, const struct
 void resp_head(struct output *output, uint64_t words);
 void resp_word(struct output *output, struct string word);
 void resp_words(struct output *output, const char *words); /* a whole command, with blanks */
+void resp_select(struct output *output, uint32_t database);
 void resp_time(struct output *output, uint64_t time_ms);
 /* The keys of a base that is a log itself (aof-use-rdb-preamble no): a part_writer. */
 void base_write(struct output *output, void *what);

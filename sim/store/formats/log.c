@@ -127,15 +127,25 @@ static void joined_write(struct output *output, struct writing *writing, uint32_
     }
 }
 
+static void select_follow(struct output *output, const struct writing *writing, uint32_t position,
+                          uint32_t *selected)
+{
+    uint32_t database = entry_database(writing->world, journal_entry(writing->world, position));
+    if (database != *selected)
+        resp_select(output, database);
+    *selected = database;
+}
+
 /* `open`: it is part of a transaction already. */
 static void command_write(struct output *output, struct writing *writing, uint32_t first,
-                          uint32_t last, bool open)
+                          uint32_t last, bool open, uint32_t *selected)
 {
     bool timed = (journal_entry(writing->world, first)->flags & ENTRY_PXAT) != 0;
     bool said = (journal_entry(writing->world, last)->flags & ENTRY_SAID) != 0;
     if (journal_entry(writing->world, last)->op == OP_FLUSH)
         first = last; /* the keys that it deletes stand before it */
     if (first < last && !said && !timed) {
+        select_follow(output, writing, last, selected);
         joined_write(output, writing, first, last);
         return;
     }
@@ -143,6 +153,7 @@ static void command_write(struct output *output, struct writing *writing, uint32
     if (many)
         resp_words(output, "MULTI");
     for (uint32_t p = first; p <= last; p++) {
+        select_follow(output, writing, p, selected);
         entry_write(output, writing, p);
         if ((journal_entry(writing->world, p)->flags & ENTRY_PXAT) != 0)
             p++; /* its time */
@@ -157,12 +168,13 @@ static void unit_write(struct output *output, void *what)
     const struct world *world = unit->writing->world;
     bool open = journal_entry(world, unit->last)->op == OP_EXEC;
     uint32_t last = open ? unit->last - 1 : unit->last;
+    uint32_t selected = command_database(world, unit->first);
     if (open)
         resp_words(output, "MULTI");
     for (uint32_t p = unit->first, first = p; p <= last; p++) {
         if ((journal_entry(world, p)->flags & ENTRY_MORE) != 0)
             continue;
-        command_write(output, unit->writing, first, p, open);
+        command_write(output, unit->writing, first, p, open, &selected);
         first = p + 1;
     }
     if (open)
@@ -173,8 +185,7 @@ static void unit_write(struct output *output, void *what)
 
 static void select_write(struct output *output, void *what)
 {
-    (void)what;
-    resp_words(output, "SELECT 0");
+    resp_select(output, *(const uint32_t *)what);
 }
 
 /* The commands of a segment, and behind it what is left of one that is not whole: a start that
@@ -185,8 +196,9 @@ static uint64_t segment_write(struct output *output, struct writing *writing,
     const struct world *world = writing->world;
     uint64_t at = segment->offset, length = output->file->length;
     if (segment->select != 0) {
-        output_part(output, at, SELECT_BYTES, select_write, NULL);
-        at += SELECT_BYTES;
+        uint32_t database = segment->select - 1u;
+        output_part(output, at, select_bytes(database), select_write, &database);
+        at += select_bytes(database);
     }
     for (uint32_t p = journal_next(world, segment->writer, segment->from);
          at < length && p != UINT32_MAX && (p <= segment->to || last);

@@ -38,20 +38,12 @@ static uint64_t memory_then(const struct writing *writing)
 
 static void head_write(struct output *output, const struct writing *writing)
 {
-    const struct keyspace *keys = writing->keys;
     output_bytes(output, "REDIS0010", 9);
     aux(output, "redis-ver", string_of("7.0.15"));
     aux_number(output, "redis-bits", 64);
     aux_number(output, "ctime", (writing->date_ms + writing->world->now_ns / MS_NS) / 1000);
     aux_number(output, "used-mem", memory_then(writing));
     aux_number(output, "aof-base", writing->base);
-    if (keys->keys == 0)
-        return;
-    output_byte(output, RDB_BASE);
-    rdb_length(output, 0);
-    output_byte(output, RDB_SIZES);
-    rdb_length(output, keys->keys);
-    rdb_length(output, keys->expires);
 }
 
 static void key_write(struct output *output, struct writing *writing, const struct key_row *row,
@@ -76,15 +68,29 @@ static void key_write(struct output *output, struct writing *writing, const stru
         rdb_word(output, key_string_at(writing->world, keys, row, room));
 }
 
+static void database_write(struct output *output, struct writing *writing, uint32_t database)
+{
+    struct database_count count = database_count(writing->keys, database);
+    const struct key_row *row;
+    if (count.keys == 0)
+        return;
+    output_byte(output, RDB_BASE);
+    rdb_length(output, database);
+    output_byte(output, RDB_SIZES);
+    rdb_length(output, count.keys);
+    rdb_length(output, count.expires);
+    for (uint32_t key = UINT32_MAX; (row = key_next(writing->world, writing->keys, &key)) != NULL;)
+        if (row->holds != 0 && key_database(writing->world, key) == database)
+            key_write(output, writing, row, key);
+}
+
 void snapshot_write(struct output *output, void *what)
 {
     struct writing *writing = what;
-    const struct key_row *row;
     output_sum_begin(output);
     head_write(output, writing);
-    for (uint32_t key = UINT32_MAX; (row = key_next(writing->world, writing->keys, &key)) != NULL;)
-        if (row->holds != 0)
-            key_write(output, writing, row, key);
+    for (uint32_t database = 0; database < DATABASES; database++)
+        database_write(output, writing, database);
     output_byte(output, RDB_END);
     bool checks = parameter_get(writing->world, writing->store, STORE_RDBCHECKSUM) != 0;
     output_number(output, checks ? output->sum : 0, 8);

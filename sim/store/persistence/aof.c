@@ -36,39 +36,54 @@ void aof_reset(struct world *world, uint32_t id)
     vector_clear(&world->region, &store->aof_runs);
 }
 
-/* The run of the buffer that this entry belongs to. */
-static struct aof_segment *run_need(struct world *world, uint32_t id, uint32_t position)
+/* The run of the buffer that the command which ends here belongs to; select: as in a segment. */
+static struct aof_segment *run_need(struct world *world, uint32_t id, uint32_t position,
+                                    uint16_t select)
 {
     struct store *store = store_at(world, id);
     struct aof *aof = &store->aof;
     uint32_t writer = journal_entry(world, position)->writer, count = store->aof_runs.count;
     struct aof_segment *last =
         count == 0 ? NULL : vector_at(&world->region, &store->aof_runs, count - 1);
-    if (last != NULL && last->writer == writer && aof->selected != 0 && aof->broken == 0)
+    if (last != NULL && last->writer == writer && select == 0 && aof->broken == 0)
         return last;
     last = vector_push(&world->region, &store->aof_runs, sizeof *last);
     if (last != NULL)
-        *last = (struct aof_segment){.from = position,
+        *last = (struct aof_segment){.from = entry_command_first(world, position),
                                      .writer = writer,
-                                     .select = aof->selected == 0,
-                                     .joins = aof->selected != 0 && aof->broken == 0,
+                                     .select = select,
+                                     .joins = aof->broken == 0,
                                      .offset = aof->buffer_bytes};
     aof->broken = 0;
     return last;
 }
 
+/* Inside a transaction a SELECT is among the bytes of its command. */
+static uint16_t select_needed(const struct world *world, struct aof *aof, uint32_t position)
+{
+    const struct journal_entry *entry = journal_entry(world, position);
+    uint16_t select = (uint16_t)(entry_database(world, entry) + 1);
+    if (select == aof->selected || entry->op == OP_EXEC)
+        return 0;
+    uint32_t first = entry_command_first(world, position);
+    aof->selected = select;
+    return first > 1 && (journal_entry(world, first - 1)->flags & ENTRY_OPEN) != 0 ? 0 : select;
+}
+
 void aof_feed(struct world *world, uint32_t id, uint32_t position)
 {
     struct aof *aof = &store_at(world, id)->aof;
-    if (!feeds(world, id) || (journal_entry(world, position)->flags & ENTRY_UNLOGGED) != 0)
+    if (!feeds(world, id) ||
+        (journal_entry(world, position)->flags & (ENTRY_UNLOGGED | ENTRY_MORE)) != 0)
         return;
-    struct aof_segment *run = run_need(world, id, position);
+    aof->broken |= aof->selected == 0; /* a new file, or a new process */
+    uint16_t select = select_needed(world, aof, position);
+    struct aof_segment *run = run_need(world, id, position, select);
     if (run == NULL)
         return;
     run->to = position;
-    if (aof->selected == 0)
-        aof->buffer_bytes += SELECT_BYTES;
-    aof->selected = 1;
+    if (select != 0)
+        aof->buffer_bytes += select_bytes(select - 1u);
     aof->buffer_bytes += entry_command_bytes(world, position);
 }
 

@@ -93,12 +93,12 @@ void aof_segment_write(struct world *world, uint32_t id, struct aof_segment run,
     const struct file *file = file_at(world, id);
     uint64_t count = file->mark[INCR_SEGMENTS];
     struct aof_segment *rows = count == 0 ? NULL : arena_at(&world->region, file->content);
-    if (rows != NULL && run.joins != 0 && rows[count - 1].writer == run.writer) {
+    run.joins = rows != NULL && run.joins != 0 && rows[count - 1].writer == run.writer;
+    if (rows != NULL && run.joins != 0 && run.select == 0) {
         rows[count - 1].to = run.to;
         return;
     }
     run.offset += offset;
-    run.joins = 0;
     aof_segment_add(world, id, &run);
 }
 
@@ -113,7 +113,7 @@ void aof_segment_cut(struct world *world, uint32_t id, uint64_t position)
                 last->to = (uint32_t)position;
             break;
         }
-        if (last->select != 0 && file->length >= last->offset + SELECT_BYTES) {
+        if (last->select != 0 && file->length >= last->offset + select_bytes(last->select - 1u)) {
             last->to = last->from - 1; /* its SELECT is whole */
             break;
         }
@@ -126,6 +126,16 @@ void aof_segment_cut(struct world *world, uint32_t id, uint64_t position)
     }
 }
 
+struct aof_segment aof_run(const struct world *world, const struct file *file, uint64_t *i)
+{
+    struct aof_segment run = *aof_segment(world, file, (*i)++);
+    for (; *i < file->mark[INCR_SEGMENTS] && aof_segment(world, file, *i)->joins != 0; ++*i) {
+        const struct aof_segment *next = aof_segment(world, file, *i);
+        run.to = next->to >= next->from ? next->to : run.to;
+    }
+    return run;
+}
+
 /* Walks one segment from *position on; false when it does not fit before `length`. */
 static bool segment_reaches(const struct world *world, const struct aof_segment *segment,
                             uint64_t length, uint64_t *position, uint64_t *end)
@@ -133,7 +143,7 @@ static bool segment_reaches(const struct world *world, const struct aof_segment 
     uint64_t p = *position + 1, at = *end;
     if (p <= segment->from) {
         p = segment->from;
-        at = segment->offset + (segment->select != 0 ? SELECT_BYTES : 0);
+        at = segment->offset + (segment->select != 0 ? select_bytes(segment->select - 1u) : 0);
         if (at > length)
             return false;
         *end = at;
@@ -151,6 +161,17 @@ static bool segment_reaches(const struct world *world, const struct aof_segment 
     return true;
 }
 
+/* The last segment that begins before `offset`: each change of the database begins one. */
+static uint64_t segment_before(const struct world *world, const struct file *file, uint64_t offset)
+{
+    uint64_t low = 0, high = file->mark[INCR_SEGMENTS];
+    while (high - low > 1) {
+        uint64_t middle = low + (high - low) / 2;
+        *(aof_segment(world, file, middle)->offset < offset ? &low : &high) = middle;
+    }
+    return low;
+}
+
 uint64_t aof_reaches(const struct world *world, uint32_t file_id, uint64_t length,
                      uint64_t *end_bytes)
 {
@@ -158,7 +179,7 @@ uint64_t aof_reaches(const struct world *world, uint32_t file_id, uint64_t lengt
     uint64_t position = file->mark[INCR_CURSOR_POSITION], end = file->mark[INCR_CURSOR_BYTES];
     if (end > length)
         position = end = 0;
-    for (uint64_t i = 0; i < file->mark[INCR_SEGMENTS]; i++) {
+    for (uint64_t i = segment_before(world, file, end); i < file->mark[INCR_SEGMENTS]; i++) {
         const struct aof_segment *segment = aof_segment(world, file, i);
         if (segment->to <= position && segment->to >= segment->from)
             continue;

@@ -10,11 +10,10 @@
 struct aof_segment {
     uint32_t from, to;
     uint32_t writer; /* whose positions */
-    uint16_t select; /* 1: it begins with a SELECT */
-    uint16_t joins;  /* in the buffer: it may go on with the file's last segment */
+    uint16_t select; /* it begins with a SELECT of this database + 1; 0 none */
+    uint16_t joins;  /* it continues the segment before it: at most a SELECT is between them */
     uint64_t offset;
 };
-#define SELECT_BYTES 23u
 enum manifest_mark { MANIFEST_BASE, MANIFEST_BASE_TYPE, MANIFEST_FIRST, MANIFEST_LAST };
 enum base_type { BASE_NONE, BASE_RDB, BASE_AOF };
 enum incr_mark { INCR_SEGMENTS, INCR_CURSOR_BYTES, INCR_CURSOR_POSITION };
@@ -36,6 +35,8 @@ bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], ui
 void manifest_switch(struct world *world, uint32_t id);
 const struct aof_segment *aof_segment(const struct world *world, const struct file *file,
                                       uint64_t i);
+/* The segment *i and those that continue it, as one; *i moves behind them. */
+struct aof_segment aof_run(const struct world *world, const struct file *file, uint64_t *i);
 void aof_segment_add(struct world *world, uint32_t file, const struct aof_segment *segment);
 /* Notes a run of the buffer that was written at `offset`. */
 void aof_segment_write(struct world *world, uint32_t file, struct aof_segment run, uint64_t offset);

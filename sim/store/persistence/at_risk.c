@@ -53,10 +53,9 @@ static uint64_t incr_restores(const struct world *world, uint32_t id, uint32_t i
         reached = aof_segment(world, file, file->mark[INCR_SEGMENTS] - 1)->to;
     else
         reached = aof_reaches(world, incr, kept, &end);
-    for (uint64_t i = 0; pieces != NULL && i < file->mark[INCR_SEGMENTS]; i++) {
-        const struct aof_segment *segment = aof_segment(world, file, i);
-        piece_add(pieces, segment->from, segment->to < reached ? segment->to : reached,
-                  segment->writer);
+    for (uint64_t i = 0; pieces != NULL && i < file->mark[INCR_SEGMENTS];) {
+        const struct aof_segment run = aof_run(world, file, &i);
+        piece_add(pieces, run.from, run.to < reached ? run.to : reached, run.writer);
     }
     return reached;
 }

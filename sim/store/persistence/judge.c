@@ -177,8 +177,8 @@ static void judge_incr(struct world *world, uint32_t id, uint32_t file_id, bool 
         judge_tail(world, id, file_id, end, last);
     if (store->load.refused)
         return;
-    for (uint64_t i = 0; i < file->mark[INCR_SEGMENTS]; i++) {
-        const struct aof_segment segment = *aof_segment(world, file, i);
+    for (uint64_t i = 0; i < file->mark[INCR_SEGMENTS];) {
+        const struct aof_segment segment = aof_run(world, file, &i);
         uint64_t to = segment.to < reached ? segment.to : reached;
         piece_add(world, store, segment.from, to, segment.writer);
         store->load.commands += journal_count(world, segment.writer, segment.from, to);

@@ -67,11 +67,7 @@ uint64_t rdb_file_bytes(const struct world *world, uint32_t id)
     uint64_t bytes = RDB_EMPTY_BYTES;
     if (used_memory(world, id) > INT32_MAX)
         bytes += 6; /* aux field used-mem: as a string */
-    if (keys->keys == 0)
-        return bytes;
-    /* SELECTDB 0, RESIZEDB with both numbers */
-    return bytes + 2 + 1 + rdb_length_bytes(keys->keys) + rdb_length_bytes(keys->expires) +
-           keys->rdb_bytes;
+    return bytes + databases_rdb_bytes(keys) + keys->rdb_bytes;
 }
 
 void snapshot_take(struct world *world, uint32_t file, uint32_t picture, uint64_t keys,

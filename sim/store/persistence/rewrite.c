@@ -151,7 +151,7 @@ void rewrite_opened(struct world *world, uint32_t id)
     manifest_switch(world, id);
     uint64_t bytes = rdb_file_bytes(world, id);
     if (parameter_get(world, id, STORE_AOF_USE_RDB_PREAMBLE) == 0)
-        bytes = store->keys.keys == 0 ? 0 : SELECT_BYTES + store->keys.aof_bytes;
+        bytes = databases_aof_bytes(&store->keys) + store->keys.aof_bytes;
     store->rewrites++;
     if (child_fork(world, id, CHILD_AOF, bytes)) {
         store->rewrite_scheduled = 0;

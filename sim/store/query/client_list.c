@@ -171,10 +171,10 @@ static void client_add(const struct query *query, const struct store_client *cli
     field_add(line, "age", now_s - client->since_s);
     field_add(line, "idle", now_s - client->heard_s);
     flags_add(query, client, line);
-    field_add(line, "db", 0);
+    field_add(line, "db", visitor != NULL ? visitor->database : 0);
     field_add(line, "sub", visitor != NULL ? visitor->listening.channels.count : hears);
     field_add(line, "psub", visitor != NULL ? visitor->listening.patterns.count : room);
-    field_add(line, "ssub", 0);
+    field_add(line, "ssub", visitor != NULL ? visitor->shards.channels.count : 0);
     field_add(line, "multi",
               visitor != NULL && visitor->multi != 0 ? (int64_t)visitor->queue.count : -1);
     buffers_add(line, now_s - client->heard_s, client->output);

@@ -22,18 +22,30 @@ void redis_echo(struct query *query)
     reply_word(query->reply, query->words[1]);
 }
 
-/* There is one database. */
-void redis_select(struct query *query)
+bool query_database(struct query *query, uint32_t i, uint32_t *database)
 {
     int64_t index;
-    if (!query_number(query, 1, &index))
-        return;
-    if (index > INT32_MAX || index < INT32_MIN)
+    bool selects = query->row->run == redis_select,
+         cluster = store_at(query->world, query->id)->cluster != 0;
+    if (!query_number(query, i, &index))
+        return false;
+    if (index > INT32_MAX || index < INT32_MIN) {
         reply_error(query->reply,
                     "ERR value is out of range, value must between -2147483648 and 2147483647");
-    else if (index != 0)
+    } else if (selects && cluster && index != 0) {
+        reply_error(query->reply, "ERR SELECT is not allowed in cluster mode");
+    } else if (index < 0 || index >= (cluster ? 1 : DATABASES)) { /* a cluster has one */
         reply_error(query->reply, "ERR DB index is out of range");
-    else
+    } else {
+        *database = (uint32_t)index;
+        return true;
+    }
+    return false;
+}
+
+void redis_select(struct query *query)
+{
+    if (query_database(query, 1, &query->visitor->database))
         reply_status(query->reply, "OK");
 }
 
@@ -209,7 +221,7 @@ void redis_reset(struct query *query)
     transaction_forget(query->world, query->id, visitor);
     subscriptions_forget(query->world, query->id, visitor);
     store_at(query->world, query->id)->visitors.monitors -= visitor->monitors;
-    visitor->monitors = visitor->reads_only = visitor->mute = 0;
+    visitor->monitors = visitor->reads_only = visitor->mute = visitor->database = 0;
     visitor->protocol = query->reply->protocol = 2;
     name_put(query, string_of(""));
     reply_status(query->reply, "RESET");

@@ -1,5 +1,5 @@
 /*
- * Another key gets a value: RENAME, RENAMENX, COPY (db.c of Redis 7.0).
+ * Another key gets a value: RENAME, RENAMENX, COPY, MOVE (db.c of Redis 7.0).
  *
  * It is made anew by edits, so that a log, a replica and a start need nothing else.  All of them
  * belong to one command, which stands in the log as the client said it.
@@ -7,6 +7,7 @@
 #include "sim/store/query/query.h"
 
 static const char no_such_key[] = "ERR no such key";
+static const char same_objects[] = "ERR source and destination objects are the same";
 
 static void object_give(struct query *query, const struct object *object, struct string to,
                         uint16_t last)
@@ -34,7 +35,7 @@ static void value_give(struct query *query, const struct key_row *row, struct st
     else
         query_set(query, to, key_string(world, query_keys(query), row), last | ENTRY_SAID);
     if (expire_ms != 0)
-        change_time_said(world, query->id, key_of(world, to, true), expire_ms, flags,
+        change_time_said(world, query->id, query_key(query, to, true), expire_ms, flags,
                          query_said_bytes(query));
 }
 
@@ -65,21 +66,14 @@ void redis_rename(struct query *query)
         reply_status(query->reply, "OK");
 }
 
-/* The options of COPY: there is one database. */
-static bool options_read(struct query *query, bool *replace)
+static bool options_read(struct query *query, bool *replace, uint32_t *database)
 {
-    int64_t database;
-    *replace = false;
     for (uint32_t i = 3; i < query->count; i++) {
         if (query_is(query, i, "REPLACE")) {
             *replace = true;
         } else if (query_is(query, i, "DB") && i + 1 < query->count) {
-            if (!query_number(query, ++i, &database))
+            if (!query_database(query, ++i, database))
                 return false;
-            if (database != 0) {
-                reply_error(query->reply, "ERR DB index is out of range");
-                return false;
-            }
         } else {
             reply_error(query->reply, syntax_error);
             return false;
@@ -88,25 +82,56 @@ static bool options_read(struct query *query, bool *replace)
     return true;
 }
 
+/* False: there is no such key, or `to` is there and has to stay. */
+static bool copied(struct query *query, struct string to, uint32_t database, bool replace,
+                   uint16_t flags)
+{
+    uint32_t own = query->visitor->database;
+    const struct key_row *row = query_row(query, query->words[1], NULL);
+    query->visitor->database = database;
+    bool there = row != NULL && query_row(query, to, NULL) != NULL;
+    bool copies = row != NULL && (!there || replace);
+    if (copies && there)
+        query_delete(query, to, ENTRY_MORE);
+    if (copies)
+        value_give(query, row, to, flags);
+    query->visitor->database = own;
+    return copies;
+}
+
 void redis_copy(struct query *query)
 {
-    struct string from = query->words[1], to = query->words[2];
-    bool replace;
-    if (!options_read(query, &replace))
+    uint32_t database = query->visitor->database;
+    bool replace = false;
+    if (!options_read(query, &replace, &database))
         return;
-    if (string_equals(from, to)) {
-        reply_error(query->reply, "ERR source and destination objects are the same");
-        return;
-    }
-    const struct key_row *row = query_row(query, from, NULL);
-    bool there = row != NULL && query_row(query, to, NULL) != NULL;
-    if (row == NULL || (there && !replace)) {
-        reply_integer(query->reply, 0);
+    if (database == query->visitor->database && string_equals(query->words[1], query->words[2])) {
+        reply_error(query->reply, same_objects);
         return;
     }
-    if (there)
-        query_delete(query, to, ENTRY_MORE);
-    value_give(query, row, to, 0);
-    query_changed(query, 1);
-    reply_integer(query->reply, 1);
+    bool copies = copied(query, query->words[2], database, replace, 0);
+    if (copies)
+        query_changed(query, 1);
+    reply_integer(query->reply, copies);
+}
+
+void redis_move(struct query *query)
+{
+    uint32_t database;
+    if (store_at(query->world, query->id)->cluster != 0) {
+        reply_error(query->reply, "ERR MOVE is not allowed in cluster mode");
+        return;
+    }
+    if (!query_database(query, 2, &database))
+        return;
+    if (database == query->visitor->database) {
+        reply_error(query->reply, same_objects);
+        return;
+    }
+    bool moves = copied(query, query->words[1], database, false, ENTRY_MORE);
+    if (moves) {
+        query_delete(query, query->words[1], 0);
+        query_changed(query, 1);
+    }
+    reply_integer(query->reply, moves);
 }

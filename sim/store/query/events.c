@@ -45,14 +45,18 @@ static void event_say(struct world *world, uint32_t id, char class, const char *
         return;
     struct text text = {.at = channel, .bytes = 40};
     if (strchr(flags, 'K') != NULL) {
-        text_add(&text, "__keyspace@0__:");
+        text_add(&text, "__keyspace@");
+        text_add_u64(&text, key_database(world, key));
+        text_add(&text, "__:");
         memcpy(channel + text.used, name.at, name.bytes); /* of any bytes */
         channels_hear(world, id, (struct string){channel, (uint32_t)text.used + name.bytes},
                       string_of(event));
     }
     if (strchr(flags, 'E') != NULL) {
         text_clear(&text);
-        text_add(&text, "__keyevent@0__:");
+        text_add(&text, "__keyevent@");
+        text_add_u64(&text, key_database(world, key));
+        text_add(&text, "__:");
         text_add(&text, event);
         channels_hear(world, id, (struct string){channel, (uint32_t)text.used}, name);
     }
@@ -73,7 +77,8 @@ static const struct {
              {"INCR", "incrby"},        {"LPUSHX", "lpush"},     {"MSET", "set"},
              {"MSETNX", "set"},         {"PSETEX", "set"},       {"RENAME", "rename_to"},
              {"RENAMENX", "rename_to"}, {"RPUSHX", "rpush"},     {"SETEX", "set"},
-             {"SETNX", "set"},          {"ZINCRBY", "zincr"},    {"ZMPOP", "zpopmin"}};
+             {"SETNX", "set"},          {"ZINCRBY", "zincr"},    {"ZMPOP", "zpopmin"},
+             {"MOVE", "move_to"}};
 
 /* Those that change two keys, or one end or the other: the edit says it. */
 static const char by_edit[] = " BLMOVE BLMPOP BRPOPLPUSH LMOVE LMPOP RPOPLPUSH SMOVE ";
@@ -144,7 +149,8 @@ static void value_changed(struct world *world, uint32_t id, enum object_type bef
     struct text event = TEXT(words);
     value_words(&event, world, command, entry, position);
     char class = classes[key_type(world, keys, key_row(world, keys, entry->key))];
-    if (strcmp(words, "rename_to") == 0 || strcmp(words, "copy_to") == 0)
+    if (strcmp(words, "rename_to") == 0 || strcmp(words, "copy_to") == 0 ||
+        strcmp(words, "move_to") == 0)
         class = 'g';
     if (before == OBJECT_NONE)
         event_say(world, id, 'n', "new", entry->key);
@@ -161,6 +167,12 @@ static void key_deleted(struct world *world, uint32_t id, enum object_type befor
     bool renames = command != NULL && strncmp(command->name, "RENAME", 6) == 0;
     if (command != NULL && (entry->flags & ENTRY_MORE) != 0 && is_in(replaces, command->name))
         return;
+    if (command != NULL && command->run == redis_flushall)
+        return;
+    if (command != NULL && command->run == redis_move) {
+        event_say(world, id, 'g', "move_from", entry->key);
+        return;
+    }
     if (command != NULL && !renames && !is_in(deletes, command->name)) {
         value_words(&event, world, command, &(struct journal_entry){.op = OP_DEL}, 0);
         event_say(world, id, classes[before], words, entry->key);

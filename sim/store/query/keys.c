@@ -19,7 +19,7 @@ void redis_type(struct query *query)
 
 void redis_dbsize(struct query *query)
 {
-    reply_integer(query->reply, (int64_t)query_keys(query)->keys);
+    reply_integer(query->reply, database_count(query_keys(query), query->visitor->database).keys);
 }
 
 /* DEL and UNLINK.  Those that are there stand in one command of the log: so a later one is looked

@@ -36,7 +36,7 @@ uint64_t query_own_ms(const struct query *query, int64_t date_ms)
 
 struct key_row *query_row(struct query *query, struct string name, uint32_t *key)
 {
-    uint32_t number = key_of(query->world, name, false);
+    uint32_t number = query_key(query, name, false);
     if (key != NULL)
         *key = number;
     return number == UINT32_MAX ? NULL : change_lookup(query->world, query->id, number);
@@ -225,7 +225,7 @@ void query_log_as(struct query *query, const struct string *words, uint32_t coun
 
 void query_set(struct query *query, struct string name, struct string value, uint16_t flags)
 {
-    uint32_t key = key_of(query->world, name, true);
+    uint32_t key = query_key(query, name, true);
     if (key != UINT32_MAX)
         change_set_text(query->world, query->id, key, value, flags,
                         (flags & ENTRY_SAID) != 0 ? query_said_bytes(query) : 0);
@@ -234,7 +234,7 @@ void query_set(struct query *query, struct string name, struct string value, uin
 void query_edit(struct query *query, struct string name, enum edit_op op,
                 const struct string *words, uint32_t count, uint16_t flags)
 {
-    const struct edit_said edit = {.key = key_of(query->world, name, true),
+    const struct edit_said edit = {.key = query_key(query, name, true),
                                    .op = op,
                                    .words = words,
                                    .count = count,
@@ -259,7 +259,7 @@ void query_edit_number(struct query *query, struct string name, enum edit_op op,
 
 void query_delete(struct query *query, struct string name, uint16_t flags)
 {
-    uint32_t key = key_of(query->world, name, false);
+    uint32_t key = query_key(query, name, false);
     if (key == UINT32_MAX)
         return;
     if ((flags & ENTRY_MORE) != 0 || (query->row->run == redis_del))

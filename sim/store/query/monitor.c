@@ -51,7 +51,7 @@ static void word_add(struct reply *line, struct string word)
 }
 
 /* "+1339518083.107412 [0 127.0.0.1:60866]"; `connection` 0: `tell` */
-static void head_add(struct reply *line, uint32_t id, uint32_t connection)
+static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint32_t database)
 {
     struct world *world = line->world;
     char words[80];
@@ -64,7 +64,9 @@ static void head_add(struct reply *line, uint32_t id, uint32_t connection)
     text_add_char(&text, '.');
     for (uint64_t unit = 100000; unit > 0; unit /= 10)
         text_add_char(&text, (char)('0' + us / unit % 10));
-    text_add(&text, " [0 ");
+    text_add(&text, " [");
+    text_add_u64(&text, database);
+    text_add_char(&text, ' ');
     if (peer == 0 || component_at(world, peer)->kind == KIND_GUEST)
         text_add(&text, "127.0.0.1");
     else
@@ -111,7 +113,7 @@ void monitor_heard(const struct query *query)
     if (store_at(query->world, query->id)->visitors.monitors == 0 ||
         (query->row->flags & COMMAND_UNSEEN) != 0)
         return;
-    head_add(&line, query->id, query->visitor->connection);
+    head_add(&line, query->id, query->visitor->connection, query->visitor->database);
     for (uint32_t i = 0; i < query->count; i++) {
         bool hidden = i >= secret && (i < secret + 2 || secret == 1);
         word_add(&line, hidden ? string_of("(redacted)") : query->words[i]);
@@ -146,7 +148,7 @@ void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection
         return;
     text_clear(&text);
     message_words(&text, request);
-    head_add(&line, id, connection);
+    head_add(&line, id, connection, 0);
     while (text_list_next(&list, word, sizeof word))
         word_add(&line, string_of(word));
     if (request->type == RESP_SET)

@@ -173,6 +173,13 @@ uint64_t query_date_ms(const struct query *query); /* when the run began; 0: no 
 uint64_t query_clock_ms(const struct query *query);
 uint64_t query_own_ms(const struct query *query, int64_t date_ms);
 
+/* The number of a name in the connection's database: see key_of. */
+static inline uint32_t query_key(const struct query *query, struct string name, bool make)
+{
+    return key_in(query->world, query->visitor->database, name, make);
+}
+/* Reads the number of a database; false: the answer says that it is none. */
+bool query_database(struct query *query, uint32_t i, uint32_t *database);
 /* The row of a key that is there, else NULL.  `key`: its number, UINT32_MAX when the world has no
  * such name; may be NULL. */
 struct key_row *query_row(struct query *query, struct string name, uint32_t *key);

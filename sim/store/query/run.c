@@ -295,6 +295,19 @@ static bool is_plain(const struct query *query)
            (query->row != NULL && (query->row->flags & COMMAND_PLAIN) != 0 && has_its_words(query));
 }
 
+/* `-n 1 GET k`, as redis-cli takes it.  False: the answer says why SELECT failed. */
+static bool told_select(struct query *query)
+{
+    if (query->count < 3 || !query_is(query, 0, "-n"))
+        return true;
+    query->row = command_find(string_of("SELECT"));
+    if (!query_database(query, 1, &query->visitor->database))
+        return false;
+    query->words += 2;
+    query->count -= 2;
+    return true;
+}
+
 void query_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer)
 {
     struct string list[COMMAND_WORDS];
@@ -311,11 +324,13 @@ void query_tell(struct world *world, uint32_t id, const struct command *words, s
                           .reply = &reply};
     for (uint32_t i = 0; i < words->count; i++)
         list[i] = string_of(command_word(words, i));
-    if (is_elsewhere_only(list, words->count, &here)) {
-        answer_not_simulated(answer, list[command_find(list[0]) != NULL].at, names);
+    bool selected = told_select(&query);
+    if (selected && is_elsewhere_only(query.words, query.count, &here)) {
+        answer_not_simulated(answer, query.words[command_find(query.words[0]) != NULL].at, names);
         return;
     }
-    query_run(&query);
+    if (selected)
+        query_run(&query);
     if (query.waits)
         text_add(answer, "(it waits: the answer will stand in the log)");
     else

@@ -5,6 +5,16 @@
 #define LOOKS_MOST (1u << 16) /* of a SCAN where few numbers have a key */
 #define DRAWS_MOST 100u       /* of keys whose time is over */
 
+static bool is_selected(const struct query *query, uint32_t key)
+{
+    return key_database(query->world, key) == query->visitor->database;
+}
+
+static uint64_t selected_keys(const struct query *query)
+{
+    return database_count(query_keys(query), query->visitor->database).keys;
+}
+
 static bool is_there(const struct query *query, const struct key_row *row)
 {
     uint64_t now_ms = query->world->now_ns / MS_NS, expire_ms;
@@ -23,7 +33,7 @@ void redis_keys(struct query *query)
     const struct key_row *row;
     for (uint32_t key = UINT32_MAX;
          (row = key_next(query->world, query_keys(query), &key)) != NULL;) {
-        if (!is_there(query, row))
+        if (!is_there(query, row) || !is_selected(query, key))
             continue;
         struct string name = key_name(query->world, key, numbered);
         if (!all && !string_matches(pattern, name))
@@ -32,7 +42,7 @@ void redis_keys(struct query *query)
         count++;
     }
     reply_array_end(query->reply, begun, count);
-    query->cost_ns += query_keys(query)->keys * LOOK_NS + count * (uint64_t)REPLY_ELEMENT_NS;
+    query->cost_ns += selected_keys(query) * LOOK_NS + count * (uint64_t)REPLY_ELEMENT_NS;
 }
 
 /* --- SCAN ----------------------------------------------------------------------------------------
@@ -43,13 +53,15 @@ void redis_keys(struct query *query)
 static const struct key_row *row_from(const struct query *query, uint32_t *key, uint32_t *looks)
 {
     const struct keyspace *keys = query_keys(query);
+    if (query->visitor->database != 0 && *key >> KEY_FAMILY_SHIFT < FAMILY_NAMED)
+        *key = (uint32_t)FAMILY_NAMED << KEY_FAMILY_SHIFT;
     while (*key >> KEY_FAMILY_SHIFT < FAMILY_COUNT) {
         if ((*key & KEY_NUMBER_MASK) >= keys->reach[*key >> KEY_FAMILY_SHIFT]) {
             *key = ((*key >> KEY_FAMILY_SHIFT) + 1) << KEY_FAMILY_SHIFT;
             continue;
         }
         const struct key_row *row = key_row(query->world, keys, *key);
-        if (row != NULL && row->holds != 0)
+        if (row != NULL && row->holds != 0 && is_selected(query, *key))
             return row;
         *key = row == NULL ? (*key | (KEY_BLOCK_ROWS - 1)) + 1 : *key + 1;
         if (++*looks > LOOKS_MOST)
@@ -104,18 +116,22 @@ void redis_scan(struct query *query)
 /* --- RANDOMKEY -----------------------------------------------------------------------------------
  */
 
-/* Where few rows of the table have a key, a draw may hit none. */
+/* Where few rows of the table have a key, or one of this database, a draw may hit none. */
 static uint32_t draw(struct query *query)
 {
     struct keyspace *keys = query_keys(query);
     struct stream *stream = &store_at(query->world, query->id)->sampling;
     uint32_t key = key_draw(query->world, keys, stream);
-    if (key != UINT32_MAX || keys->keys == 0)
-        return key;
-    uint64_t before = stream_below(stream, keys->keys);
+    for (uint32_t i = 0; i < DRAWS_MOST && key != UINT32_MAX; i++) {
+        if (is_selected(query, key))
+            return key;
+        key = key_draw(query->world, keys, stream);
+    }
+    key = UINT32_MAX;
+    uint64_t before = stream_below(stream, selected_keys(query));
     const struct key_row *row;
     while ((row = key_next(query->world, keys, &key)) != NULL)
-        if (row->holds != 0 && before-- == 0)
+        if (row->holds != 0 && is_selected(query, key) && before-- == 0)
             return key;
     return UINT32_MAX;
 }
@@ -123,7 +139,7 @@ static uint32_t draw(struct query *query)
 void redis_randomkey(struct query *query)
 {
     char numbered[KEY_NAME_BYTES];
-    for (uint32_t i = 0; i < DRAWS_MOST && query_keys(query)->keys != 0; i++) {
+    for (uint32_t i = 0; i < DRAWS_MOST && selected_keys(query) != 0; i++) {
         uint32_t key = draw(query);
         if (key != UINT32_MAX && change_lookup(query->world, query->id, key) != NULL) {
             reply_word(query->reply, key_name(query->world, key, numbered));

@@ -130,6 +130,21 @@ void shutdown_failed(struct world *world, uint32_t id)
 /* --- all keys ----------------------------------------------------------------------------------
  */
 
+/* Other databases have keys: as DEL of each key of this one, in the words of FLUSHDB. */
+static void database_flush(struct query *query, uint32_t left)
+{
+    const struct key_row *row;
+    for (uint32_t key = UINT32_MAX;
+         left != 0 && (row = key_next(query->world, query_keys(query), &key)) != NULL;) {
+        if (row->holds == 0 || key_database(query->world, key) != query->visitor->database)
+            continue;
+        if (--left != 0)
+            change_delete(query->world, query->id, key, 0, OP_DEL, ENTRY_MORE);
+        else
+            change_delete_said(query->world, query->id, key, query_said_bytes(query));
+    }
+}
+
 /* FLUSHALL and FLUSHDB */
 void redis_flushall(struct query *query)
 {
@@ -139,7 +154,11 @@ void redis_flushall(struct query *query)
         reply_error(query->reply, syntax_error);
         return;
     }
-    change_flush(query->world, query->id);
+    uint32_t here = database_count(query_keys(query), query->visitor->database).keys;
+    if (all || here == query_keys(query)->keys)
+        change_flush(query->world, query->id, query->visitor->database);
+    else
+        database_flush(query, here);
     if (all &&
         child_saves(query->world, query->id)) /* flushAllDataAndResetRDB; FLUSHDB leaves it */
         child_kill(query->world, query->id);
@@ -185,7 +204,7 @@ static void debug_populate(struct query *query)
         text_add(&text, query->count > 3 ? query->words[3].at : "key");
         text_add_char(&text, ':');
         text_add_i64(&text, i);
-        uint32_t key = key_of(world, string_of(name), true);
+        uint32_t key = query_key(query, string_of(name), true);
         if (key == UINT32_MAX || change_lookup(world, query->id, key) != NULL)
             continue;
         if (bytes != 0) {

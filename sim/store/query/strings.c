@@ -124,7 +124,7 @@ static void set_until(struct query *query, struct string name, struct string val
                       uint64_t expire_ms)
 {
     query_set(query, name, value, ENTRY_MORE | ENTRY_PXAT);
-    change_time(query->world, query->id, key_of(query->world, name, true), OP_EXPIRE, expire_ms);
+    change_time(query->world, query->id, query_key(query, name, true), OP_EXPIRE, expire_ms);
     query_changed(query, 1);
 }
 

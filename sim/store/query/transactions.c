@@ -65,7 +65,7 @@ static void watch(struct query *query, struct string name)
 {
     struct world *world = query->world;
     const struct store_client *client = client_find(world, query->id, query->visitor->connection);
-    uint32_t key = key_of(world, name, true);
+    uint32_t key = query_key(query, name, true);
     if (client == NULL || key == UINT32_MAX)
         return; /* `tell`: its visit is over with the answer */
     for (uint32_t i = 0; i < watched_of(world, query->id)->count; i++) {

@@ -32,11 +32,14 @@ struct visitor {
     uint32_t mute;         /* enum visitor_mute: CLIENT REPLY */
     uint32_t last;         /* command_number of its last command */
     uint32_t name_bytes;
-    ref name; /* CLIENT SETNAME */
-    uint32_t unused;
+    ref name;              /* CLIENT SETNAME */
+    uint32_t database;     /* SELECT */
     uint64_t wrote_offset; /* of replication: its last write is before it */
     struct vector queue;   /* struct queued */
     struct listening listening;
+    struct listening shards; /* SSUBSCRIBE: channels only */
+    ref tracking;            /* CLIENT TRACKING; 0: off */
+    uint32_t caching;        /* CLIENT CACHING holds for its next command */
 };
 
 /* A command of a transaction. */
@@ -61,6 +64,8 @@ struct waiting {
     uint32_t type;                 /* enum object_type that it waits for */
     uint32_t first_key, key_count; /* among its words */
     ref keys;                      /* u32: their numbers */
+    uint32_t database;             /* of `tell` */
+    uint32_t unused;
     uint64_t asked_ns;
     uint64_t until_ns; /* TIME_NEVER */
 };
@@ -82,7 +87,9 @@ struct visitors {
     uint32_t for_replicas; /* somebody waits for them */
     uint32_t ends;         /* the connection that said SHUTDOWN; 0 none */
     uint32_t held_up;      /* an app's command holds the main thread up: answers come behind it */
-    uint64_t until_ns;     /* nobody's time is over before */
+    ref tracked;           /* what CLIENT TRACKING follows; 0: no connection has it on */
+    uint32_t shard_listeners;
+    uint64_t until_ns; /* nobody's time is over before */
 };
 
 struct journal_entry;
@@ -109,7 +116,7 @@ uint32_t channels_hear(struct world *world, uint32_t id, struct string channel,
                        struct string words);
 static inline bool visitor_listens(const struct visitor *visitor)
 {
-    return listening_count(&visitor->listening) != 0;
+    return listening_count(&visitor->listening) + listening_count(&visitor->shards) != 0;
 }
 
 /* --- events.c: keyspace notifications ----------------------------------------------------------

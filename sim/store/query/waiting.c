@@ -51,6 +51,7 @@ static ref waiting_new(struct query *query)
     *waiting_at(world, at) = (struct waiting){.words = words,
                                               .bytes = bytes,
                                               .connection = query->visitor->connection,
+                                              .database = query->visitor->database,
                                               .asked_ns = world->now_ns};
     query->visitor->waits++;
     if (query->visitor->connection != 0)
@@ -92,7 +93,7 @@ bool query_wait(struct query *query, uint32_t first, uint32_t count, enum object
     waiting->keys = keys;
     uint32_t *numbers = arena_at(&world->region, keys);
     for (uint32_t i = 0; i < count; i++) {
-        numbers[i] = key_of(world, query->words[first + i], true);
+        numbers[i] = query_key(query, query->words[first + i], true);
         awaited_add(world, query->id, numbers[i], query->waited);
     }
     if (visitors->until_ns == 0 || until_ns < visitors->until_ns)
@@ -220,7 +221,7 @@ static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
     const struct waiting waiting = *waiting_at(world, at);
     struct store *store = store_at(world, id);
     struct message scratch = {0};
-    struct visitor told = {.protocol = 2}, *visitor = &told;
+    struct visitor told = {.protocol = 2, .database = waiting.database}, *visitor = &told;
     const char *packed = arena_at(&world->region, waiting.words);
     uint32_t count = strings_unpack(packed, waiting.bytes, NULL, 0);
     struct string *words = payload_write(world, &scratch, count * (uint32_t)sizeof *words);

@@ -93,7 +93,7 @@ struct repl {
     uint64_t offset;          /* master_repl_offset */
     uint64_t second_offset;   /* replid2 counts up to here; UINT64_MAX: it does not */
     struct repl_backlog backlog;
-    uint32_t selected; /* the stream has its SELECT */
+    uint32_t selected; /* the database of the stream's last SELECT + 1; 0 none */
     uint32_t get_ack;
     uint64_t told_offset;   /* after the last write of `tell`: what its WAIT asks for (c->woff) */
     struct vector replicas; /* struct replica */

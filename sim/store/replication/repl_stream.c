@@ -6,7 +6,6 @@
  */
 #include "sim/net/post.h"
 #include "sim/net/way.h"
-#include "sim/store/persistence/aof_files.h"
 #include "sim/store/query/query.h"
 
 #define RING_FIRST   64u
@@ -152,13 +151,15 @@ void repl_push(struct world *world, uint32_t id, const struct repl_item *item)
     backlog_trim(world, id);
 }
 
-static void select_push(struct world *world, uint32_t id)
+static void select_push(struct world *world, uint32_t id, uint32_t database)
 {
     struct repl *repl = &store_at(world, id)->repl;
-    if (repl->selected != 0)
+    if (repl->selected == database + 1)
         return;
-    repl->selected = 1;
-    repl_push(world, id, &(struct repl_item){.bytes = SELECT_BYTES, .kind = REPL_SELECT});
+    repl->selected = database + 1;
+    repl_push(world, id,
+              &(struct repl_item){
+                  .from = database, .bytes = select_bytes(database), .kind = REPL_SELECT});
 }
 
 void repl_feed(struct world *world, uint32_t id, uint32_t position)
@@ -172,7 +173,10 @@ void repl_feed(struct world *world, uint32_t id, uint32_t position)
     uint32_t first = entry_whole_first(world, position, &bytes);
     if (bytes == 0)
         return;
-    select_push(world, id);
+    select_push(world, id,
+                first == position ? entry_database(world, entry) : command_database(world, first));
+    if (entry->op == OP_EXEC) /* its own SELECTs are among its bytes */
+        repl->selected = entry_database(world, journal_entry(world, position - 1)) + 1;
     repl_push(world, id,
               &(struct repl_item){
                   .from = first, .to = position, .bytes = (uint32_t)bytes, .kind = REPL_COMMAND});
