@@ -28,7 +28,8 @@ struct script_host {
     void *user;
     /* redis.call and redis.pcall with at least one word: one whole answer in RESP of this version,
      * 2 or 3, valid until the next call.  A refusal (an unknown command, a wrong number of words,
-     * a command that scripts may not use) is an error of RESP, like any other. */
+     * a command that scripts may not use) is an error of RESP, like any other.  An answer whose
+     * `at` is NULL stops the script as SCRIPT_ENDLESS: its commands have reached their limit. */
     struct script_bytes (*call)(void *user, const struct script_bytes *words, uint32_t count,
                                 int protocol);
     /* redis.log: level 0 (LOG_DEBUG) to 3 (LOG_WARNING). */

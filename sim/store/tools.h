@@ -88,9 +88,21 @@ static inline unsigned calls_place(unsigned type)
     return RESP_TYPES_END + (type >> PROTOCOL_SHIFT == PROTOCOL_SENTINEL ? 4u : 0u) + (type & 3u);
 }
 
+/* A script that does not end holds the main thread (query/script_stuck.c). */
+enum stuck {
+    STUCK_NO,
+    STUCK_NEW,    /* its command has not returned yet */
+    STUCK_SILENT, /* before busy-reply-threshold: no client is read */
+    STUCK_BUSY,   /* clients get -BUSY */
+    STUCK_KILLED  /* the next turn ends it */
+};
+
 struct tools {
     uint64_t pause_until_ns; /* CLIENT PAUSE; 0: none */
     uint32_t pause_all;      /* reads, too */
+    uint32_t stuck;          /* enum stuck */
+    uint64_t script_bytes;   /* of used_memory */
+    ref scripts;             /* struct scripts; 0: none yet */
     uint32_t unused;
     struct takeover takeover;
     struct vector slowlog; /* struct slow, the oldest first */

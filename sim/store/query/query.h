@@ -25,6 +25,7 @@ enum command_flag {
     COMMAND_PLAIN = 256,      /* redis-cli prints its answer as it is */
     COMMAND_SECRET = 512,     /* has passwords: SLOWLOG leaves it out, MONITOR hides them */
     COMMAND_PUSHES = 1024,    /* PUBLISH: waits with the writes when clients are paused */
+    COMMAND_SCRIPT = 1 << 20, /* EVAL: its script says what else it is */
     COMMAND_HAS_PARTS = 2048, /* CONFIG GET and CONFIG SET: see parts.def */
     COMMAND_UNSEEN = 4096     /* MONITOR does not show it */
 };
@@ -75,6 +76,9 @@ struct query {
     bool waits;       /* it has to run again: there is no answer */
     bool plain;       /* `tell` prints the answer as it is */
     bool pushes;      /* its answer is a message, which CLIENT REPLY does not keep back */
+    bool scripted;    /* a script calls it */
+    bool no_room;     /* maxmemory was reached when it came */
+    bool counted;     /* INFO errorstats has its error already */
 };
 
 /* --- run.c -------------------------------------------------------------------------------------
@@ -103,6 +107,8 @@ const struct redis_command *command_meant(const struct string *words, uint32_t c
 unsigned transaction_flags(const struct query *query);
 /* The command is queued for EXEC: it is answered. */
 bool transaction_takes(struct query *query);
+/* Runs the visitor's queue from this place on, and ends the transaction. */
+void transaction_run(struct query *exec, uint32_t from);
 /* EXEC is refused, and the queue with it. */
 void transaction_abort(struct query *query, const char *why);
 
@@ -125,6 +131,9 @@ static inline bool query_came(const struct query *query, uint32_t i)
 }
 /* Clients are paused. */
 void query_pause(struct query *query);
+/* Its script does not end; waiting_script_over brings the answer. */
+void query_wait_script(struct query *query);
+void waiting_script_over(struct world *world, uint32_t id, struct reply *reply);
 /* WAIT: it runs again when replicas said what they have.  False: its time is over, or it is in a
  * transaction, and has to answer.  timeout_ms 0: for ever. */
 bool query_wait_replicas(struct query *query, uint64_t timeout_ms);

@@ -53,6 +53,7 @@ enum waits {
     WAITS_KEYS = 1, /* for a value of one of its keys */
     WAITS_PAUSE,    /* until clients may go on */
     WAITS_TURN,     /* for one of the same connection before it */
+    WAITS_SCRIPT,   /* for the end of its own script */
     WAITS_REPLICAS  /* WAIT */
 };
 
