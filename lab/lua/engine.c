@@ -1,0 +1,282 @@
+/*
+ * Runs a script in a new Lua state, within its limits.
+ *
+ * All of a state is in one block.  So a state that has just compiled a script is kept as a copy of
+ * the block, and the next call of that script begins with one memcpy.  And a limit is a longjmp out
+ * of Lua, which no pcall sees and which leaves nothing to free.
+ */
+#include "lab/lua/engine.h"
+
+#include "lab/lua/block.h"
+#include "lab/lua/call.h"
+
+#include <setjmp.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#ifdef __wasm__ /* one thread */
+#define take_turn() (void)0
+#define end_turn()  (void)0
+#else
+#include <pthread.h>
+static pthread_mutex_t turn = PTHREAD_MUTEX_INITIALIZER;
+#define take_turn() pthread_mutex_lock(&turn)
+#define end_turn()  pthread_mutex_unlock(&turn)
+#endif
+
+#define TEXT_OF(number) #number
+#define TEXT(number)    TEXT_OF(number)
+
+enum {
+    HOOK_STEP = 100,
+    BYTES_OF_A_STEP = 16,
+    IMAGES = 128,
+    LARGEST_IMAGE = 512 << 10,
+    LONGEST_SECONDS = 10
+};
+enum escape { AT_LIMIT = 1, OUT_OF_MEMORY };
+
+/* The block after compiling a script, and behind it the script. */
+struct image {
+    char *bytes;
+    size_t used, text_bytes;
+    lua_State *lua;
+    uint64_t last_call;
+};
+
+static struct {
+    struct lua_block *block;
+    struct image images[IMAGES];
+    uint64_t calls;
+    struct script_call call;
+    jmp_buf escape;
+    uint64_t steps, limit;
+    time_t second, first_cpu_second;
+} machine;
+
+struct script_call *script_call(void)
+{
+    return &machine.call;
+}
+
+void script_spend(uint64_t steps)
+{
+    machine.steps += steps;
+    if (machine.steps > machine.limit)
+        longjmp(machine.escape, AT_LIMIT);
+}
+
+void script_need_room(uint64_t bytes)
+{
+    if (bytes > lua_block_room(machine.block))
+        longjmp(machine.escape, OUT_OF_MEMORY);
+}
+
+/* Only counts: the caller may be cjson, which holds memory of its own. */
+static void *resize(void *user, void *old, size_t old_size, size_t size)
+{
+    void *piece = lua_block_resize(user, old, old_size, size);
+    if (size && !piece)
+        longjmp(machine.escape, OUT_OF_MEMORY);
+    machine.steps += size / BYTES_OF_A_STEP;
+    return piece;
+}
+
+void script_answer(const char *bytes, size_t length)
+{
+    struct script_call *call = &machine.call;
+    if (length >= call->room - call->length) {
+        size_t room = call->length + call->length / 2 + length + 256;
+        call->answer = resize(machine.block, call->answer, call->room, room);
+        call->room = room;
+    }
+    memcpy(call->answer + call->length, bytes, length);
+    call->length += length;
+}
+
+/* One instruction can take milliseconds (comparing two huge strings).  The processor's time ends a
+ * loop of those. */
+static bool took_too_long(void)
+{
+    time_t second = time(NULL);
+    if (second == machine.second)
+        return false;
+    machine.second = second;
+#ifndef __wasm__
+    struct timespec used;
+    if (clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used) == 0)
+        second = used.tv_sec;
+#endif
+    if (machine.first_cpu_second < 0)
+        machine.first_cpu_second = second;
+    return second - machine.first_cpu_second >= LONGEST_SECONDS;
+}
+
+/* Coroutines inherit the hook. */
+static void count_instructions(lua_State *lua, lua_Debug *where)
+{
+    if (lua_getinfo(lua, "l", where) && where->currentline > 0)
+        machine.call.job->line = (uint32_t)where->currentline;
+    if (took_too_long())
+        longjmp(machine.escape, AT_LIMIT);
+    script_spend(HOOK_STEP);
+}
+
+/* The handler of errors: gives the text of the answer, with the line that raised the error or
+ * called the function that did. */
+static int describe_error(lua_State *lua)
+{
+    if (lua_istable(lua, 1)) {
+        lua_getfield(lua, 1, "err");
+        if (!lua_isstring(lua, -1))
+            lua_pushliteral(lua, "ERR unknown error");
+    } else {
+        lua_getglobal(lua, "tostring");
+        lua_pushvalue(lua, 1);
+        lua_call(lua, 1, 1);
+        lua_pushfstring(lua, "ERR %s", lua_tostring(lua, -1));
+    }
+    lua_Debug where;
+    bool found = lua_getstack(lua, 1, &where) && lua_getinfo(lua, "Sl", &where);
+    if (found && *where.what == 'C')
+        found = lua_getstack(lua, 2, &where) && lua_getinfo(lua, "Sl", &where);
+    if (found)
+        lua_pushfstring(lua, "%s script: %s, on %s:%d.", lua_tostring(lua, -1),
+                        machine.call.job->sha, where.source, where.currentline);
+    return 1;
+}
+
+/* Leaves the handler and the script on the stack of a new state, or answers with the compiler's
+ * error. */
+static lua_State *compile(struct script_bytes text)
+{
+    lua_block_clear(machine.block);
+    lua_State *lua = lua_newstate(resize, machine.block);
+    script_open_standard(lua);
+    script_open_json(lua);
+    script_open_msgpack(lua);
+    script_open_struct(lua);
+    script_open_redis(lua);
+    script_seal_globals(lua);
+    lua_pushcfunction(lua, describe_error);
+    if (script_load_text(lua, text.at, text.bytes, "@user_script")) {
+        script_answer_error(lua_pushfstring(lua, "ERR Error compiling script (new function): %s",
+                                            lua_tostring(lua, -1)));
+        return NULL;
+    }
+    lua_gc(lua, LUA_GCCOLLECT, 0);
+    return lua;
+}
+
+static lua_State *new_state(struct script_bytes text)
+{
+    struct image *oldest = machine.images;
+    for (struct image *image = machine.images; image < machine.images + IMAGES; image++) {
+        if (image->bytes && image->text_bytes == text.bytes &&
+            !memcmp(image->bytes + image->used, text.at, text.bytes)) {
+            memcpy(machine.block, image->bytes, image->used);
+            image->last_call = ++machine.calls;
+            return image->lua;
+        }
+        if (image->last_call < oldest->last_call)
+            oldest = image;
+    }
+    lua_State *lua = compile(text);
+    size_t used = lua_block_used(machine.block);
+    char *bytes = lua && used + text.bytes <= LARGEST_IMAGE ? malloc(used + text.bytes) : NULL;
+    if (bytes) {
+        memcpy(bytes, machine.block, used);
+        memcpy(bytes + used, text.at, text.bytes);
+        free(oldest->bytes);
+        *oldest = (struct image){bytes, used, text.bytes, lua, ++machine.calls};
+    }
+    return lua;
+}
+
+static void set_words(lua_State *lua, const char *name, const struct script_bytes *words,
+                      uint32_t first, uint32_t count)
+{
+    lua_getfield(lua, LUA_REGISTRYINDEX, SCRIPT_GLOBALS);
+    lua_createtable(lua, (int)count, 0);
+    for (uint32_t i = 0; i < count; i++) {
+        lua_pushlstring(lua, words[first + i].bytes ? words[first + i].at : "",
+                        words[first + i].bytes);
+        lua_rawseti(lua, -2, (int)i + 1);
+    }
+    lua_setfield(lua, -2, name);
+    lua_pop(lua, 1);
+}
+
+static enum script_end execute(lua_State *lua, const struct script_job *job)
+{
+    set_words(lua, "KEYS", job->words, 0, job->keys);
+    set_words(lua, "ARGV", job->words, job->keys, job->arguments);
+    machine.steps = 0;
+    machine.limit = job->instruction_limit;
+    machine.second = time(NULL);
+    machine.first_cpu_second = -1;
+    lua_sethook(lua, count_instructions, LUA_MASKCOUNT, HOOK_STEP);
+    int failure = lua_pcall(lua, 0, 1, 1);
+    if (!failure)
+        script_answer_value(lua);
+    else if (failure == LUA_ERRRUN)
+        script_answer_error(lua_tostring(lua, -1));
+    else
+        script_answer_error(lua_pushfstring(lua, "ERR Error running script %s, %s", job->sha,
+                                            lua_tostring(lua, -1)));
+    machine.call.job->instructions = machine.steps;
+    return failure ? SCRIPT_FAILED : SCRIPT_DONE;
+}
+
+static enum script_end attempt(bool runs)
+{
+    static const char full[] =
+        "-ERR not enough memory: a script may use " TEXT(LUA_BLOCK_MB) " MB\r\n";
+    const struct script_call *call = &machine.call;
+    switch (setjmp(machine.escape)) {
+    case AT_LIMIT:
+        call->job->instructions = machine.limit;
+        return SCRIPT_ENDLESS;
+    case OUT_OF_MEMORY:
+        call->job->instructions = machine.limit == UINT64_MAX ? 0 : machine.steps;
+        call->host->answer(call->host->user, full, sizeof full - 1);
+        return SCRIPT_FAILED;
+    default:
+        break;
+    }
+    if (!machine.block)
+        machine.block = lua_block_new();
+    if (!machine.block)
+        longjmp(machine.escape, OUT_OF_MEMORY);
+    lua_State *lua =
+        new_state(call->job->text.bytes ? call->job->text : (struct script_bytes){"", 0});
+    enum script_end end = !lua ? SCRIPT_FAILED : runs ? execute(lua, call->job) : SCRIPT_DONE;
+    if (call->length)
+        call->host->answer(call->host->user, call->answer, (uint32_t)call->length);
+    return end;
+}
+
+static enum script_end in_turn(struct script_job *job, const struct script_host *host, bool runs)
+{
+    take_turn();
+    machine.call = (struct script_call){.job = job, .host = host, .protocol = 2};
+    machine.steps = 0;
+    machine.limit = UINT64_MAX;
+    job->instructions = 0;
+    job->line = 1;
+    enum script_end end = attempt(runs);
+    end_turn();
+    return end;
+}
+
+static bool check(struct script_job *job, const struct script_host *host)
+{
+    return in_turn(job, host, false) == SCRIPT_DONE;
+}
+
+static enum script_end run(struct script_job *job, const struct script_host *host)
+{
+    return in_turn(job, host, true);
+}
+
+const struct script_engine lua_script_engine = {check, run};

@@ -1,0 +1,135 @@
+/* `cjson` is lua-cjson.  It works in memory from malloc, so guards measure each task first: it must
+ * fit, and must not fail halfway. */
+#include "lab/lua/libraries.h"
+
+#include <math.h>
+
+int luaopen_cjson(lua_State *lua);
+
+enum {
+    LONGEST_SCALAR = 32,
+    LONGEST_ESCAPE = 6,
+    BYTES_OF_A_VALUE = 160,
+    DEEPEST = 2000,
+    SETTINGS = 3
+};
+
+/* Reads a setting of the instance whose encode is running. */
+static double setting(lua_State *lua, const char *name, int which)
+{
+    lua_getfield(lua, lua_upvalueindex(SETTINGS), name);
+    lua_call(lua, 0, which);
+    double value = lua_tonumber(lua, -1);
+    lua_pop(lua, which);
+    return value;
+}
+
+static uint64_t string_size(lua_State *lua, int index)
+{
+    size_t length;
+    const char *text = lua_tolstring(lua, index, &length);
+    uint64_t size = length + 4;
+    for (size_t i = 0; i < length; i++)
+        if ((uint8_t)text[i] < ' ' || text[i] == '"' || text[i] == '\\' || text[i] == '/' ||
+            text[i] == 127)
+            size += LONGEST_ESCAPE - 1;
+    script_spend(length / 4);
+    return size;
+}
+
+/* At least the length of the text for the value at `index`, which is negative. */
+static uint64_t encoded_size(lua_State *lua, int index, int depth, int deepest)
+{
+    script_spend(8);
+    if (!lua_istable(lua, index))
+        return lua_type(lua, index) == LUA_TSTRING ? string_size(lua, index) : LONGEST_SCALAR;
+    if (depth > deepest || !lua_checkstack(lua, 6))
+        luaL_error(lua, "Cannot serialise, excessive nesting (%d)", depth);
+    uint64_t size = 3;
+    double count = 0, highest = 0;
+    for (lua_pushnil(lua); lua_next(lua, index - 1); lua_pop(lua, 1)) {
+        bool is_number = lua_type(lua, -2) == LUA_TNUMBER;
+        highest = is_number ? fmax(highest, lua_tonumber(lua, -2)) : INFINITY;
+        count += 1;
+        size += encoded_size(lua, -1, depth + 1, deepest) +
+                (lua_type(lua, -2) == LUA_TSTRING ? string_size(lua, -2) : 0);
+    }
+    if (highest > count &&
+        highest <= INT32_MAX) { /* the holes of an array become nulls, unless it is too sparse */
+        double ratio = setting(lua, "encode_sparse_array", 2);
+        if (ratio == 0 || highest <= count * ratio ||
+            highest <= setting(lua, "encode_sparse_array", 3)) {
+            script_spend((uint64_t)highest);
+            size += sizeof "null" * (uint64_t)highest;
+        }
+    }
+    return size;
+}
+
+static int encode(lua_State *lua)
+{
+    if (lua_gettop(lua) == 1)
+        script_need_room(
+            encoded_size(lua, -1, 1, (int)fmin(setting(lua, "encode_max_depth", 1), DEEPEST)));
+    return script_guarded(lua);
+}
+
+static int decode(lua_State *lua)
+{
+    size_t length = 0;
+    const char *text = lua_isstring(lua, 1) ? lua_tolstring(lua, 1, &length) : "";
+    uint64_t values = 1;
+    for (size_t i = 0; i < length; i++)
+        values += text[i] == ',' || text[i] == ':' || text[i] == '[' || text[i] == '{';
+    script_spend(length / 2);
+    script_need_room(length + values * BYTES_OF_A_VALUE);
+    return script_guarded(lua);
+}
+
+/* A buffer that cjson kept would outlive the state.  The setting changes no result, so it is only
+ * remembered. */
+static int keep_buffer(lua_State *lua)
+{
+    static const char *const options[] = {"off", "on", NULL};
+    if (!lua_isnoneornil(lua, 1)) {
+        lua_pushboolean(lua, lua_isboolean(lua, 1) ? lua_toboolean(lua, 1)
+                                                   : luaL_checkoption(lua, 1, NULL, options));
+        lua_replace(lua, lua_upvalueindex(1));
+    }
+    lua_pushvalue(lua, lua_upvalueindex(1));
+    return 1;
+}
+
+static int new_instance(lua_State *lua)
+{
+    script_need_room(1 << 16);
+    lua_pushcfunction(lua, luaopen_cjson);
+    lua_call(lua, 0, 1);
+    lua_getfield(lua, -1, "encode_keep_buffer");
+    lua_pushboolean(lua, false);
+    lua_call(lua, 1, 0);
+    lua_pushboolean(lua, true);
+    lua_pushcclosure(lua, keep_buffer, 1);
+    lua_setfield(lua, -2, "encode_keep_buffer");
+    lua_pushcfunction(lua, new_instance);
+    lua_setfield(lua, -2, "new");
+    script_guard(lua, "decode", decode);
+
+    lua_getfield(lua, -1, "encode");
+    lua_getupvalue(lua, -1, 1);
+    lua_insert(lua, -2);
+    lua_newtable(lua); /* SETTINGS: a script may change the instance's own table */
+    lua_getfield(lua, -4, "encode_sparse_array");
+    lua_setfield(lua, -2, "encode_sparse_array");
+    lua_getfield(lua, -4, "encode_max_depth");
+    lua_setfield(lua, -2, "encode_max_depth");
+    lua_pushcclosure(lua, encode, SETTINGS);
+    lua_setfield(lua, -2, "encode");
+    return 1;
+}
+
+void script_open_json(lua_State *lua)
+{
+    new_instance(lua);
+    lua_setglobal(lua, "cjson");
+}

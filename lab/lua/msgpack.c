@@ -1,0 +1,271 @@
+/* `cmsgpack`: MessagePack with the choices of Redis's library (shortest forms, no bin or ext, nil
+ * below 16 tables). */
+#include "lab/lua/libraries.h"
+
+#include <float.h>
+#include <limits.h>
+#include <math.h>
+#include <string.h>
+
+enum { DEEPEST_PACKED = 16, DEEPEST_UNPACKED = 1000, FIRST_ROOM = 256 };
+
+/* The bytes live in a userdata at `slot`: a luaL_Buffer would need the top of the stack for itself.
+ */
+struct packer {
+    lua_State *lua;
+    int slot;
+    char *bytes;
+    size_t length, room;
+};
+
+static void put(struct packer *packer, const void *bytes, size_t length)
+{
+    if (length > packer->room - packer->length) {
+        packer->room = 2 * packer->length + length;
+        packer->bytes =
+            memcpy(lua_newuserdata(packer->lua, packer->room), packer->bytes, packer->length);
+        lua_replace(packer->lua, packer->slot);
+    }
+    memcpy(packer->bytes + packer->length, bytes, length);
+    packer->length += length;
+}
+
+static void put_tagged(struct packer *packer, unsigned tag, uint64_t value, unsigned width)
+{
+    unsigned char bytes[9] = {(unsigned char)tag};
+    for (unsigned i = 0; i < width; i++)
+        bytes[width - i] = (unsigned char)(value >> 8 * i);
+    put(packer, bytes, width + 1);
+}
+
+/* `wide` is the tag for 16 bits; the one for 32 follows it. */
+static void put_count(struct packer *packer, unsigned fixed, unsigned wide, size_t count)
+{
+    if (count < 16)
+        put_tagged(packer, fixed | (unsigned)count, 0, 0);
+    else
+        put_tagged(packer, wide + (count > UINT16_MAX), count, count > UINT16_MAX ? 4 : 2);
+}
+
+static void pack_number(struct packer *packer, double number)
+{
+    int64_t whole = script_integer(number);
+    if ((double)whole == number) {
+        unsigned size =
+            whole >= 0
+                ? (unsigned)((whole > UINT8_MAX) + (whole > UINT16_MAX) + (whole > UINT32_MAX))
+                : (unsigned)((whole < INT8_MIN) + (whole < INT16_MIN) + (whole < INT32_MIN));
+        if (whole >= -32 && whole < 128)
+            put_tagged(packer, (uint8_t)whole, 0, 0);
+        else
+            put_tagged(packer, (whole >= 0 ? 0xccU : 0xd0U) + size, (uint64_t)whole, 1U << size);
+    } else if (isinf(number) || (fabs(number) <= FLT_MAX && (double)(float)number == number)) {
+        float narrow = (float)number;
+        uint32_t bits;
+        memcpy(&bits, &narrow, sizeof bits);
+        put_tagged(packer, 0xca, bits, 4);
+    } else {
+        uint64_t bits;
+        memcpy(&bits, &number, sizeof bits);
+        put_tagged(packer, 0xcb, bits, 8);
+    }
+}
+
+static void pack_top(struct packer *packer, int depth);
+
+static void pack_table(struct packer *packer, int depth)
+{
+    lua_State *lua = packer->lua;
+    int count = 0;
+    int64_t highest = 0;
+    for (lua_pushnil(lua); lua_next(lua, -2); lua_pop(lua, 1), count++) {
+        double key = lua_type(lua, -2) == LUA_TNUMBER ? lua_tonumber(lua, -2) : 0;
+        int64_t index = key >= 1 && floor(key) == key && key <= INT_MAX ? (int64_t)key : INT64_MAX;
+        highest = index > highest ? index : highest;
+    }
+    if (highest == count) {
+        put_count(packer, 0x90, 0xdc, (size_t)count);
+        for (int i = 1; i <= count; i++) {
+            lua_rawgeti(lua, -1, i);
+            pack_top(packer, depth + 1);
+        }
+        return;
+    }
+    put_count(packer, 0x80, 0xde, (size_t)count);
+    for (lua_pushnil(lua); lua_next(lua, -2);) {
+        lua_pushvalue(lua, -2);
+        pack_top(packer, depth + 1);
+        pack_top(packer, depth + 1);
+    }
+}
+
+/* Packs the value on top, and pops it. */
+static void pack_top(struct packer *packer, int depth)
+{
+    lua_State *lua = packer->lua;
+    int type = lua_type(lua, -1);
+    script_spend(4);
+    luaL_checkstack(lua, 4, "in function mp_encode_lua_table_as_map");
+    if (type == LUA_TSTRING) {
+        size_t length;
+        const char *text = lua_tolstring(lua, -1, &length);
+        unsigned size = (unsigned)((length > UINT8_MAX) + (length > UINT16_MAX));
+        if (length < 32)
+            put_tagged(packer, 0xa0 | (unsigned)length, 0, 0);
+        else
+            put_tagged(packer, 0xd9 + size, length, 1U << size);
+        put(packer, text, length);
+    } else if (type == LUA_TNUMBER) {
+        pack_number(packer, lua_tonumber(lua, -1));
+    } else if (type == LUA_TTABLE && depth < DEEPEST_PACKED) {
+        pack_table(packer, depth);
+    } else {
+        put_tagged(packer,
+                   type != LUA_TBOOLEAN     ? 0xc0
+                   : lua_toboolean(lua, -1) ? 0xc3
+                                            : 0xc2,
+                   0, 0);
+    }
+    lua_pop(lua, 1);
+}
+
+static int pack(lua_State *lua)
+{
+    int count = lua_gettop(lua);
+    luaL_argcheck(lua, count > 0, 0, "MessagePack pack needs input.");
+    luaL_argcheck(lua, lua_checkstack(lua, count), 0, "Too many arguments for MessagePack pack.");
+    struct packer packer = {lua, count + 1, lua_newuserdata(lua, FIRST_ROOM), 0, FIRST_ROOM};
+    for (int i = 1; i <= count; i++) {
+        lua_pushvalue(lua, i);
+        pack_top(&packer, 0);
+    }
+    lua_pushlstring(lua, packer.bytes, packer.length);
+    return 1;
+}
+
+struct unpacker {
+    lua_State *lua;
+    const char *at, *end;
+};
+
+static const char *take(struct unpacker *from, uint64_t length)
+{
+    if (length > (uint64_t)(from->end - from->at))
+        luaL_error(from->lua, "Missing bytes in input.");
+    from->at += length;
+    return from->at - length;
+}
+
+static uint64_t take_number(struct unpacker *from, unsigned width)
+{
+    const char *bytes = take(from, width);
+    uint64_t value = 0;
+    for (unsigned i = 0; i < width; i++)
+        value = value << 8 | (uint8_t)bytes[i];
+    return value;
+}
+
+static double unpack_number(struct unpacker *from, unsigned tag)
+{
+    unsigned width = 1U << (tag & 3);
+    uint64_t bits = take_number(from, width), sign = (uint64_t)1 << (8 * width - 1);
+    if (tag == 0xca) {
+        uint32_t low = (uint32_t)bits;
+        float narrow;
+        memcpy(&narrow, &low, sizeof narrow);
+        return isnan(narrow) ? NAN : narrow;
+    }
+    if (tag == 0xcb) {
+        double number;
+        memcpy(&number, &bits, sizeof number);
+        return number;
+    }
+    return (double)(int64_t)(tag >= 0xd0 ? (bits ^ sign) - sign
+                                         : bits); /* Redis reads a uint64 as signed, too */
+}
+
+static void unpack_value(struct unpacker *from, int depth)
+{
+    lua_State *lua = from->lua;
+    script_spend(4);
+    luaL_checkstack(lua, depth < DEEPEST_UNPACKED ? 3 : LUAI_MAXCSTACK,
+                    "too many return values at once; use unpack_one or unpack_limit instead.");
+    unsigned tag = (unsigned)take_number(from, 1);
+    if (tag < 0x80 || tag >= 0xe0) {
+        lua_pushinteger(lua, tag < 0x80 ? (int)tag : (int)tag - 256);
+    } else if (tag < 0xa0 || tag >= 0xdc) {
+        bool is_map = tag < 0x90 || tag >= 0xde;
+        uint64_t count = tag < 0xa0 ? tag & 15 : take_number(from, 2U << (tag & 1));
+        lua_newtable(lua);
+        for (uint64_t i = 1; i <= count; i++) {
+            if (is_map)
+                unpack_value(from, depth + 1);
+            else
+                lua_pushnumber(lua, (double)i);
+            unpack_value(from, depth + 1);
+            lua_rawset(lua, -3);
+        }
+    } else if (tag < 0xc0 || tag >= 0xd9) {
+        uint64_t length = tag < 0xc0 ? tag & 31 : take_number(from, 1U << (tag - 0xd9));
+        lua_pushlstring(lua, take(from, length), (size_t)length);
+    } else if (tag == 0xc0) {
+        lua_pushnil(lua);
+    } else if (tag == 0xc2 || tag == 0xc3) {
+        lua_pushboolean(lua, tag == 0xc3);
+    } else if (tag >= 0xca && tag <= 0xd3) {
+        lua_pushnumber(lua, unpack_number(from, tag));
+    } else {
+        luaL_error(lua, "Bad data format in input.");
+    }
+}
+
+/* With a limit or an offset, the first result is the next offset, or -1 at the end. */
+static int unpack_some(lua_State *lua, double limit, double offset)
+{
+    size_t length;
+    const char *bytes = luaL_checklstring(lua, 1, &length);
+    int64_t most = script_integer(limit), first = script_integer(offset);
+    if (first < 0 || most < 0)
+        return luaL_error(lua, "Invalid request to unpack with offset of %d and limit of %d.",
+                          (int)first, (int)length);
+    if (first > (int64_t)length)
+        return luaL_error(lua, "Start offset %d greater than input length %d.", (int)first,
+                          (int)length);
+    struct unpacker from = {lua, bytes + first, bytes + length};
+    bool all = !most && !first;
+    int count = 0;
+    for (; from.at < from.end && (all || count < most); count++)
+        unpack_value(&from, 0);
+    if (all)
+        return count;
+    lua_pushinteger(lua, from.at == from.end ? -1 : from.at - bytes);
+    lua_insert(lua, -count - 1);
+    return count + 1;
+}
+
+static int unpack(lua_State *lua)
+{
+    return unpack_some(lua, 0, 0);
+}
+
+static int unpack_one(lua_State *lua)
+{
+    return unpack_some(lua, 1, luaL_optnumber(lua, 2, 0));
+}
+
+static int unpack_limit(lua_State *lua)
+{
+    double limit = luaL_checknumber(lua, 2);
+    return unpack_some(lua, limit, luaL_optnumber(lua, 3, 0));
+}
+
+void script_open_msgpack(lua_State *lua)
+{
+    static const luaL_Reg functions[] = {{"pack", pack},
+                                         {"unpack", unpack},
+                                         {"unpack_one", unpack_one},
+                                         {"unpack_limit", unpack_limit},
+                                         {NULL, NULL}};
+    luaL_register(lua, "cmsgpack", functions);
+    lua_pop(lua, 1);
+}

@@ -1,0 +1,127 @@
+/* Read-only globals.  Redis's Lua has a flag for it; here a script gets an empty table in the place
+ * of each library, which reads through. */
+#include "lab/lua/libraries.h"
+
+#define READ_ONLY "Attempt to modify a readonly table"
+#define BEHIND    "behind" /* in the registry: for each stand-in, the table behind it */
+
+static int refuse_write(lua_State *lua)
+{
+    return luaL_error(lua, READ_ONLY);
+}
+
+static int refuse_unknown(lua_State *lua)
+{
+    if (!lua_isstring(lua, 2))
+        return luaL_error(lua,
+                          "Second argument to luaProtectedTableError must be a string or number");
+    return luaL_error(lua, "Script attempted to access nonexistent global variable '%s'",
+                      lua_tostring(lua, 2));
+}
+
+/* Where the first argument is a stand-in, puts its table there.  The guards below have BEHIND as
+ * upvalue 1. */
+static bool look_behind(lua_State *lua)
+{
+    if (!lua_istable(lua, 1))
+        return false;
+    lua_pushvalue(lua, 1);
+    lua_rawget(lua, lua_upvalueindex(1));
+    if (lua_isnil(lua, -1)) {
+        lua_pop(lua, 1);
+        return false;
+    }
+    lua_replace(lua, 1);
+    return true;
+}
+
+static int reads(lua_State *lua)
+{
+    look_behind(lua);
+    return script_guarded(lua);
+}
+
+static int writes(lua_State *lua)
+{
+    if (!look_behind(lua))
+        return script_guarded(lua);
+    lua_pushliteral(lua, READ_ONLY);
+    return lua_error(lua);
+}
+
+static void push_stand_in(lua_State *lua, int table)
+{
+    lua_newtable(lua);
+    lua_createtable(lua, 0, 2);
+    lua_pushvalue(lua, table);
+    lua_setfield(lua, -2, "__index");
+    lua_pushcfunction(lua, refuse_write);
+    lua_setfield(lua, -2, "__newindex");
+    lua_setmetatable(lua, -2);
+    lua_getfield(lua, LUA_REGISTRYINDEX, BEHIND);
+    lua_pushvalue(lua, -2);
+    lua_pushvalue(lua, table);
+    lua_rawset(lua, -3);
+    lua_pop(lua, 1);
+}
+
+/* Lets getmetatable give a stand-in for the metatable on top, and pops it. */
+static void seal_metatable(lua_State *lua)
+{
+    push_stand_in(lua, lua_gettop(lua));
+    lua_setfield(lua, -2, "__metatable");
+    lua_pop(lua, 1);
+}
+
+static void guard_raw_access(lua_State *lua)
+{
+    static const luaL_Reg guards[] = {{"rawget", reads},
+                                      {"next", reads},
+                                      {"getmetatable", reads},
+                                      {"rawset", writes},
+                                      {"setmetatable", writes}};
+    for (size_t i = 0; i < sizeof guards / sizeof *guards; i++) {
+        script_guard(lua, guards[i].name, guards[i].func);
+        lua_getfield(lua, -1, guards[i].name);
+        lua_getfield(lua, LUA_REGISTRYINDEX, BEHIND);
+        lua_setupvalue(lua, -2, 1);
+        lua_pop(lua, 1);
+    }
+    lua_getfield(lua, -1, "pairs");
+    lua_getfield(lua, -2, "next");
+    lua_setupvalue(lua, -2, 1);
+    lua_pop(lua, 1);
+}
+
+/* getfenv(0) and the functions of C must give the stand-in, too. */
+void script_seal_globals(lua_State *lua)
+{
+    lua_newtable(lua);
+    lua_setfield(lua, LUA_REGISTRYINDEX, BEHIND);
+    lua_pushvalue(lua, LUA_GLOBALSINDEX);
+    int globals = lua_gettop(lua);
+    guard_raw_access(lua);
+    for (lua_pushnil(lua); lua_next(lua, globals); lua_pop(lua, 1))
+        if (lua_istable(lua, -1)) {
+            lua_pushvalue(lua, -2);
+            push_stand_in(lua, globals + 2);
+            lua_rawset(lua, globals);
+        }
+    lua_pushliteral(lua, "");
+    lua_getmetatable(lua, -1);
+    lua_getfield(lua, globals, "string");
+    lua_setfield(lua, -2, "__index");
+    seal_metatable(lua);
+
+    lua_newtable(lua);
+    lua_pushcfunction(lua, refuse_unknown);
+    lua_setfield(lua, -2, "__index");
+    lua_pushvalue(lua, -1);
+    lua_setmetatable(lua, globals);
+    seal_metatable(lua);
+
+    lua_getfield(lua, globals, "_G");
+    lua_replace(lua, LUA_GLOBALSINDEX);
+    lua_settop(lua, globals);
+    lua_setfield(lua, LUA_REGISTRYINDEX, SCRIPT_GLOBALS);
+}

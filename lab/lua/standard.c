@@ -1,0 +1,254 @@
+/* Lua's own libraries as Redis offers them: no files, no compiled chunks, no addresses, and long
+ * work counts against the limit. */
+#include "lab/lua/libraries.h"
+
+#include <lualib.h>
+#include <math.h>
+#include <string.h>
+
+int luaopen_bit(lua_State *lua);
+
+void script_guard(lua_State *lua, const char *name, lua_CFunction guard)
+{
+    lua_getfield(lua, -1, name);
+    if (!lua_getupvalue(lua, -1, 1))
+        lua_pushnil(lua);
+    lua_insert(lua, -2);
+    lua_pushcclosure(lua, guard, 2);
+    lua_setfield(lua, -2, name);
+}
+
+int script_guarded(lua_State *lua)
+{
+    return lua_tocfunction(lua, lua_upvalueindex(2))(lua);
+}
+
+struct pieces {
+    const char *text;
+    size_t length;
+    bool begun;
+};
+
+/* Lua knows a compiled chunk by its first byte, so a space comes first. */
+static const char *next_piece(lua_State *lua, void *data, size_t *length)
+{
+    struct pieces *pieces = data;
+    (void)lua;
+    if (!pieces->begun) {
+        pieces->begun = true;
+        *length = 1;
+        return " ";
+    }
+    *length = pieces->length;
+    pieces->length = 0;
+    return pieces->text;
+}
+
+int script_load_text(lua_State *lua, const char *text, size_t length, const char *name)
+{
+    script_spend(length);
+    return lua_load(lua, next_piece, &(struct pieces){text, length, false}, name);
+}
+
+static int load_string(lua_State *lua)
+{
+    size_t length;
+    const char *text = luaL_checklstring(lua, 1, &length);
+    if (script_load_text(lua, text, length, luaL_optstring(lua, 2, text)) == 0)
+        return 1;
+    lua_pushnil(lua);
+    lua_insert(lua, -2);
+    return 2;
+}
+
+static int load_pieces(lua_State *lua)
+{
+    luaL_checktype(lua, 1, LUA_TFUNCTION);
+    lua_pushstring(lua, luaL_optstring(lua, 2, "=(load)"));
+    lua_insert(lua, 2);
+    lua_settop(lua, 2);
+    luaL_Buffer text;
+    luaL_buffinit(lua, &text);
+    for (;;) {
+        script_spend(8);
+        lua_pushvalue(lua, 1);
+        bool failed = lua_pcall(lua, 0, 1, 0) != 0;
+        if (failed || (!lua_isnil(lua, -1) && !lua_isstring(lua, -1))) {
+            if (!failed)
+                lua_pushliteral(lua, "reader function must return a string");
+            lua_pushnil(lua);
+            lua_insert(lua, -2);
+            return 2;
+        }
+        if (!lua_objlen(lua, -1))
+            break;
+        luaL_addvalue(&text);
+    }
+    lua_pop(lua, 1);
+    luaL_pushresult(&text);
+    lua_replace(lua, 1);
+    return load_string(lua);
+}
+
+/* Tables and functions are numbered in the order in which the script names them.  Upvalue 1 holds
+ * the numbers, and the last at 0. */
+static int to_string(lua_State *lua)
+{
+    const int numbers = lua_upvalueindex(1);
+    luaL_checkany(lua, 1);
+    if (luaL_callmeta(lua, 1, "__tostring"))
+        return 1;
+    if (!lua_topointer(lua, 1) && !lua_islightuserdata(lua, 1))
+        return script_guarded(lua);
+    lua_settop(lua, 1);
+    lua_pushvalue(lua, 1);
+    lua_rawget(lua, numbers);
+    lua_Integer number = lua_tointeger(lua, -1);
+    if (!number) {
+        lua_rawgeti(lua, numbers, 0);
+        number = lua_tointeger(lua, -1) + 1;
+        lua_pushinteger(lua, number);
+        lua_rawseti(lua, numbers, 0);
+        lua_pushvalue(lua, 1);
+        lua_pushinteger(lua, number);
+        lua_rawset(lua, numbers);
+    }
+    char digits[20];
+    snprintf(digits, sizeof digits, "0x%08x", (unsigned)number);
+    lua_pushfstring(lua, "%s: %s", luaL_typename(lua, 1),
+                    lua_islightuserdata(lua, 1) ? "(nil)" : digits);
+    return 1;
+}
+
+/* Redis 7.0 hands a script the text of an error that is a table. */
+static int protected_call(lua_State *lua)
+{
+    luaL_checkany(lua, 1);
+    bool worked = lua_pcall(lua, lua_gettop(lua) - 1, LUA_MULTRET, 0) == 0;
+    luaL_checkstack(lua, 2, "too many results");
+    if (!worked && lua_istable(lua, -1)) {
+        lua_getfield(lua, -1, "err");
+        if (lua_isstring(lua, -1))
+            lua_replace(lua, -2);
+    }
+    lua_pushboolean(lua, worked);
+    lua_insert(lua, 1);
+    return lua_gettop(lua);
+}
+
+static double length_of_first(lua_State *lua)
+{
+    return lua_istable(lua, 1) || lua_type(lua, 1) == LUA_TSTRING ? (double)lua_objlen(lua, 1) : 0;
+}
+
+static int after_spending(lua_State *lua, double steps)
+{
+    script_spend(steps > 0 ? (uint64_t)fmin(steps, 0x1p40) : 0);
+    return script_guarded(lua);
+}
+
+static int by_length(lua_State *lua)
+{
+    return after_spending(lua, length_of_first(lua));
+}
+
+static int sort(lua_State *lua)
+{
+    return after_spending(lua, 4 * length_of_first(lua) * log2(length_of_first(lua) + 1));
+}
+
+static int repeat(lua_State *lua)
+{
+    luaL_checkstring(lua, 1);
+    double times = fmax(luaL_checkint(lua, 2), 0);
+    script_need_room((uint64_t)(times * length_of_first(lua)));
+    return after_spending(lua, times);
+}
+
+static int insert(lua_State *lua)
+{
+    return after_spending(
+        lua, lua_gettop(lua) == 3 ? length_of_first(lua) - (int)lua_tointeger(lua, 2) : 0);
+}
+
+static int take_out(lua_State *lua)
+{
+    int place = (int)lua_tointeger(lua, 2);
+    return after_spending(lua, place > 0 ? length_of_first(lua) - place : 0);
+}
+
+static int collect(lua_State *lua)
+{
+    const char *option = luaL_optstring(lua, 1, "collect");
+    return after_spending(lua, !strcmp(option, "collect") || !strcmp(option, "step")
+                                   ? 64.0 * lua_gc(lua, LUA_GCCOUNT, 0)
+                                   : 0);
+}
+
+/* Lua 5.1 counts the results in an int, which overflows. */
+static int unpack(lua_State *lua)
+{
+    luaL_checktype(lua, 1, LUA_TTABLE);
+    double first = luaL_optint(lua, 2, 1), last = luaL_optint(lua, 3, (int)lua_objlen(lua, 1));
+    if (last - first >= LUAI_MAXCSTACK)
+        return luaL_error(lua, "too many results to unpack");
+    return after_spending(lua, last - first);
+}
+
+/* lua-bitop negates the number of digits, which the lowest int does not survive. */
+static int to_hex(lua_State *lua)
+{
+    if (lua_isnumber(lua, 2)) {
+        lua_pushnumber(lua, fmax(-8, fmin(8, lua_tonumber(lua, 2))));
+        lua_replace(lua, 2);
+    }
+    return script_guarded(lua);
+}
+
+static void open_base(lua_State *lua)
+{
+    /* A finalizer, which newproxy allows, runs without the hook that counts instructions. */
+    static const char *const removed[] = {"dofile", "loadfile", "print", "newproxy"};
+    static const luaL_Reg own[] = {{"loadstring", load_string},
+                                   {"load", load_pieces},
+                                   {"pcall", protected_call},
+                                   {NULL, NULL}};
+    luaL_register(lua, "_G", own);
+    for (size_t i = 0; i < sizeof removed / sizeof *removed; i++) {
+        lua_pushnil(lua);
+        lua_setfield(lua, -2, removed[i]);
+    }
+    script_guard(lua, "tostring", to_string);
+    lua_getfield(lua, -1, "tostring");
+    lua_newtable(lua);
+    lua_setupvalue(lua, -2, 1);
+    lua_pop(lua, 2);
+}
+
+void script_open_standard(lua_State *lua)
+{
+    static const lua_CFunction libraries[] = {luaopen_base, luaopen_table, luaopen_string,
+                                              luaopen_math, luaopen_bit};
+    static const struct {
+        const char *library, *name;
+        lua_CFunction guard;
+    } guards[] = {
+        {"_G", "collectgarbage", collect}, {"_G", "unpack", unpack},
+        {"_G", "tonumber", by_length},     {"table", "sort", sort},
+        {"table", "insert", insert},       {"table", "remove", take_out},
+        {"table", "concat", by_length},    {"table", "maxn", by_length},
+        {"table", "foreachi", by_length},  {"string", "rep", repeat},
+        {"string", "upper", by_length},    {"string", "lower", by_length},
+        {"string", "reverse", by_length},  {"bit", "tohex", to_hex},
+    };
+    for (size_t i = 0; i < sizeof libraries / sizeof *libraries; i++) {
+        lua_pushcfunction(lua, libraries[i]);
+        lua_call(lua, 0, 0);
+    }
+    open_base(lua);
+    for (size_t i = 0; i < sizeof guards / sizeof *guards; i++) {
+        lua_getglobal(lua, guards[i].library);
+        script_guard(lua, guards[i].name, guards[i].guard);
+        lua_pop(lua, 1);
+    }
+}

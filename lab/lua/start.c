@@ -1,0 +1,10 @@
+/* Gives the simulation its Lua before main, in every program that links the lab.  CMakeLists.txt
+ * makes the linker keep this file. */
+#include "lab/lua/engine.h"
+
+__attribute__((constructor)) void lua_engine_start(void);
+
+void lua_engine_start(void)
+{
+    script_engine_set(&lua_script_engine);
+}

@@ -1,0 +1,265 @@
+/* RESP 2 and 3 into Lua values and back, by the rules of Redis 7.0. */
+#include "lab/lua/call.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { DEEPEST_ANSWER = 1000 };
+
+static void push_field(lua_State *lua, const char *name)
+{
+    lua_createtable(lua, 0, 1);
+    lua_insert(lua, -2);
+    lua_setfield(lua, -2, name);
+}
+
+static size_t without_line_ends(const char *text)
+{
+    size_t length = strlen(text);
+    while (length && (text[length - 1] == '\r' || text[length - 1] == '\n'))
+        length--;
+    return length;
+}
+
+void script_push_error(lua_State *lua, const char *text)
+{
+    const char *space = strchr(text, ' '), *words = space ? space + 1 : text;
+    lua_pushlstring(lua, space ? text : "ERR ", space ? (size_t)(words - text) : 4);
+    words += strspn(words, "\r\n");
+    lua_pushlstring(lua, words, without_line_ends(words));
+    lua_concat(lua, 2);
+    push_field(lua, "err");
+}
+
+static const char *push_value(lua_State *lua, const char *at, const char *end);
+
+static const char *push_many(lua_State *lua, char type, int count, const char *at, const char *end)
+{
+    lua_createtable(lua, type == '*' ? count : 0, 0);
+    for (int i = 1; i <= count; i++) {
+        at = push_value(lua, at, end);
+        if (type == '*') {
+            lua_rawseti(lua, -2, i);
+            continue;
+        }
+        if (type == '~')
+            lua_pushboolean(lua, true);
+        else
+            at = push_value(lua, at, end);
+        lua_rawset(lua, -3);
+    }
+    if (type != '*')
+        push_field(lua, type == '~' ? "set" : "map");
+    return at;
+}
+
+static void push_line(lua_State *lua, char type, const char *line, size_t length)
+{
+    lua_pushlstring(lua, line, length);
+    if (type != '-') {
+        push_field(lua, type == '+' ? "ok" : "big_number");
+        return;
+    }
+    script_push_error(lua, lua_tostring(lua, -1));
+    lua_remove(lua, -2);
+    lua_pushboolean(lua, true);
+    lua_setfield(lua, -2, "ignore_error_stats_update");
+}
+
+static const char *push_value(lua_State *lua, const char *at, const char *end)
+{
+    const char *line_end = at < end ? memchr(at, '\r', (size_t)(end - at)) : NULL;
+    luaL_checkstack(lua, 5, "the answer of a command");
+    if (!line_end) {
+        lua_pushboolean(lua, false);
+        return end;
+    }
+    const char type = *at++, *next = line_end + 2;
+    long long number = strchr(":$=*~%|>", type) ? strtoll(at, NULL, 10) : 0;
+    if (type == ':') {
+        lua_pushnumber(lua, (double)number);
+    } else if (type == '#' || number < 0 || number > end - next) {
+        lua_pushboolean(lua, *at == 't');
+    } else if (type == '$') {
+        lua_pushlstring(lua, next, (size_t)number);
+        next += number + 2;
+    } else if (type == '=' && number >= 4) {
+        lua_pushlstring(lua, next + 4, (size_t)number - 4);
+        push_field(lua, "string");
+        lua_pushlstring(lua, next, 3);
+        lua_setfield(lua, -2, "format");
+        push_field(lua, "verbatim_string");
+        next += number + 2;
+    } else if (type == '|') {
+        next = push_many(lua, type, (int)number, next, end);
+        lua_pop(lua, 1);
+        next = push_value(lua, next, end);
+    } else if (strchr("*~%>", type)) {
+        next = push_many(lua, (char)(type == '>' ? '*' : type), (int)number, next, end);
+    } else if (type == ',') {
+        lua_pushnumber(lua, strtod(at, NULL));
+        push_field(lua, "double");
+    } else if (type == '_') {
+        lua_pushnil(lua);
+    } else {
+        push_line(lua, type, at, (size_t)(line_end - at));
+    }
+    return next;
+}
+
+void script_push_reply(lua_State *lua, struct script_bytes reply)
+{
+    push_value(lua, reply.at, reply.at + reply.bytes);
+}
+
+static void put(const char *text)
+{
+    script_answer(text, strlen(text));
+}
+
+static void put_head(char type, int64_t number)
+{
+    char line[32];
+    snprintf(line, sizeof line, "%c%" PRId64 "\r\n", type, number);
+    put(line);
+}
+
+static void put_bulk(const char *text, size_t length)
+{
+    put_head('$', (int64_t)length);
+    script_answer(text, length);
+    put("\r\n");
+}
+
+/* Ends a line; a line end within the text would end it early. */
+static void put_line(const char *text, size_t length)
+{
+    script_answer(text, length);
+    char *copy = script_call()->answer + script_call()->length - length;
+    for (size_t i = 0; i < length; i++)
+        if (copy[i] == '\r' || copy[i] == '\n')
+            copy[i] = ' ';
+    put("\r\n");
+}
+
+void script_answer_error(const char *text)
+{
+    put("-");
+    put_line(text, without_line_ends(text));
+}
+
+/* Pushes the field of the table on top, if it has this type. */
+static bool has(lua_State *lua, const char *name, int type)
+{
+    lua_pushstring(lua, name);
+    lua_rawget(lua, -2);
+    if (lua_type(lua, -1) == type)
+        return true;
+    lua_pop(lua, 1);
+    return false;
+}
+
+static bool put_verbatim(lua_State *lua, bool third)
+{
+    if (!has(lua, "format", LUA_TSTRING))
+        return false;
+    char format[5];
+    snprintf(format, sizeof format, "%-3.3s:", lua_tostring(lua, -1));
+    lua_pop(lua, 1);
+    if (!has(lua, "string", LUA_TSTRING))
+        return false;
+    put_head(third ? '=' : '$', (int64_t)lua_objlen(lua, -1) + (third ? 4 : 0));
+    put(third ? format : "");
+    script_answer(lua_tostring(lua, -1), lua_objlen(lua, -1));
+    put("\r\n");
+    return true;
+}
+
+/* A table that stands for one value.  It leaves fields on the stack. */
+static bool put_single(lua_State *lua, bool third)
+{
+    if (has(lua, "err", LUA_TSTRING)) {
+        script_answer_error(lua_tostring(lua, -1));
+    } else if (has(lua, "ok", LUA_TSTRING)) {
+        put("+");
+        put_line(lua_tostring(lua, -1), strlen(lua_tostring(lua, -1)));
+    } else if (has(lua, "double", LUA_TNUMBER)) {
+        char digits[40];
+        snprintf(digits, sizeof digits, third ? ",%.17g\r\n" : "%.17g", lua_tonumber(lua, -1));
+        if (third)
+            put(digits);
+        else
+            put_bulk(digits, strlen(digits));
+    } else if (has(lua, "big_number", LUA_TSTRING)) {
+        if (third)
+            put("(");
+        else
+            put_head('$', (int64_t)lua_objlen(lua, -1));
+        put_line(lua_tostring(lua, -1), lua_objlen(lua, -1));
+    } else {
+        return has(lua, "verbatim_string", LUA_TTABLE) && put_verbatim(lua, third);
+    }
+    return true;
+}
+
+static void put_value(lua_State *lua, int depth);
+
+static void put_many(lua_State *lua, bool third, int depth)
+{
+    bool is_map = has(lua, "map", LUA_TTABLE);
+    int count = 0;
+    if (is_map || has(lua, "set", LUA_TTABLE)) {
+        for (lua_pushnil(lua); lua_next(lua, -2); lua_pop(lua, 1))
+            count++;
+        put_head((char)(!third ? '*' : is_map ? '%' : '~'), is_map && !third ? 2 * count : count);
+        for (lua_pushnil(lua); lua_next(lua, -2);) {
+            lua_pushvalue(lua, -2);
+            put_value(lua, depth + 1);
+            if (is_map)
+                put_value(lua, depth + 1);
+            else
+                lua_pop(lua, 1);
+        }
+        return;
+    }
+    for (lua_rawgeti(lua, -1, 1); !lua_isnil(lua, -1); lua_rawgeti(lua, -1, ++count + 1))
+        lua_pop(lua, 1);
+    lua_pop(lua, 1);
+    put_head('*', count);
+    for (int i = 1; i <= count; i++) {
+        lua_rawgeti(lua, -1, i);
+        put_value(lua, depth + 1);
+    }
+}
+
+static void put_value(lua_State *lua, int depth)
+{
+    const struct script_call *call = script_call();
+    int top = lua_gettop(lua), type = lua_type(lua, top);
+    bool third = call->job->protocol == 3, truth = lua_toboolean(lua, top);
+    if (depth > DEEPEST_ANSWER || !lua_checkstack(lua, 5)) {
+        script_answer_error("ERR reached lua stack limit");
+    } else if (type == LUA_TSTRING) {
+        put_bulk(lua_tostring(lua, top), lua_objlen(lua, top));
+    } else if (type == LUA_TNUMBER) {
+        put_head(':', script_integer(lua_tonumber(lua, top)));
+    } else if (type == LUA_TBOOLEAN && call->protocol == 3 && third) {
+        put(truth ? "#t\r\n" : "#f\r\n");
+    } else if (type == LUA_TBOOLEAN && (truth || call->protocol == 3)) {
+        put_head(':', truth);
+    } else if (type != LUA_TTABLE) {
+        put(third ? "_\r\n" : "$-1\r\n");
+    } else if (!put_single(lua, third)) {
+        lua_settop(lua, top);
+        put_many(lua, third, depth);
+    }
+    lua_settop(lua, top - 1);
+}
+
+void script_answer_value(lua_State *lua)
+{
+    lua_gc(lua, LUA_GCSTOP, 0); /* a weak table must not shrink after it is counted */
+    put_value(lua, 0);
+}
