@@ -1,7 +1,7 @@
 /* INFO commandstats and errorstats: how often each command ran, was refused or failed. */
 #include <string.h>
 
-#include "sim/store/query/query.h"
+#include "sim/store/query/scripts.h"
 
 /* The commands of simulated clients, replicas and Sentinels. */
 static const struct {
@@ -24,6 +24,8 @@ static const struct {
                    {RESP_PUBLISH, "publish"},
                    {RESP_SLAVEOF, "slaveof"}};
 #define HEARD_NAMES (sizeof heard_names / sizeof *heard_names)
+
+#define ERROR_WORDS_MOST 128u /* a script can invent them */
 
 struct error_count {
     char word[24];
@@ -57,7 +59,8 @@ static void error_count(struct world *world, uint32_t id, const char *word)
             return;
         }
     }
-    if ((row = vector_push(&world->region, &calls->errors, sizeof *row)) == NULL)
+    if (calls->errors.count == ERROR_WORDS_MOST ||
+        (row = vector_push(&world->region, &calls->errors, sizeof *row)) == NULL)
         return;
     *row = (struct error_count){.count = 1};
     text_add(&TEXT(row->word), word);
@@ -70,12 +73,14 @@ void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns)
     bool failed = reply->used > begun && *said == '-';
     if (!component_at(query->world, query->id)->up || (!ran && !failed))
         return;
-    if (failed) {
+    if (failed && !query->counted) {
         char word[24] = "";
-        for (size_t i = 0; i + 1 < sizeof word && begun + i + 1 < reply->used && said[i + 1] > ' ';
+        size_t i = 0;
+        for (; i + 1 < sizeof word && begun + i + 2 < reply->used && said[i + 1] > ' ' &&
+               said[i + 1] <= '~';
              i++)
-            word[i] = said[i + 1];
-        error_count(query->world, query->id, word);
+            word[i] = (char)(said[i + 1] == ':' || said[i + 1] == '#' ? '_' : said[i + 1]);
+        error_count(query->world, query->id, said[i + 1] == ' ' && i > 0 ? word : "ERR");
     }
     struct call_count *row =
         query->row == NULL ? NULL : count_of(query->world, query->id, command_number(query->row));
@@ -110,6 +115,12 @@ void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint1
     } else {
         calls->heard_rejected[place]++;
     }
+}
+
+void calls_heard_busy(struct world *world, uint32_t id, uint16_t request)
+{
+    error_count(world, id, "BUSY");
+    store_at(world, id)->tools.calls.heard_rejected[calls_place(request)]++;
 }
 
 void calls_forget(struct world *world, uint32_t id)

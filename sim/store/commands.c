@@ -2,7 +2,7 @@
  * What clients ask over their connections: SET GET INCR DEL, and when a write is refused.
  */
 #include "sim/store/key_use.h"
-#include "sim/store/query/query.h"
+#include "sim/store/query/scripts.h"
 
 const char misconf_rdb[] =
     "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to "
@@ -215,12 +215,27 @@ static struct message run_any(struct world *world, uint32_t id, uint32_t connect
     }
 }
 
+/* A script does not end: only replicas are served. */
+static struct message run_stuck(struct world *world, uint32_t id, uint32_t connection,
+                                const struct message *request)
+{
+    struct message answer;
+    if (request->type != RESP_PSYNC && run_replica(world, id, connection, request, &answer))
+        return answer;
+    calls_heard_busy(world, id, request->type);
+    answer = answer_of(request, RESP_ERROR, 0, 0);
+    answer.bytes = (uint32_t)string_of(script_busy).bytes + 3;
+    return answer;
+}
+
 struct message command_run(struct world *world, uint32_t id, uint32_t connection,
                            const struct message *request)
 {
     uint16_t type = request->type;
     if (type == RESP_QUERY)
         return query_heard(world, id, connection, request);
+    if (store_at(world, id)->tools.stuck != STUCK_NO)
+        return run_stuck(world, id, connection, request);
     if (pause_all(world, id) && repl_replica_of(world, id, connection) == NULL) {
         loop_hold(world, id, connection, request);
         return (struct message){0};

@@ -5,7 +5,7 @@
 #include "sim/net/payload.h"
 #include "sim/store/config.h"
 #include "sim/store/real_names.h"
-#include "sim/store/query/query.h"
+#include "sim/store/query/scripts.h"
 
 /* config-file is an argument of redis-server, not a setting in redis.conf. */
 static bool is_setting(int place)
@@ -32,6 +32,11 @@ static const char *fixed_value(struct string name)
         if (string_is(name, fixed[i].name))
             return fixed[i].value;
     return NULL;
+}
+
+static bool is_script_limit(struct string name)
+{
+    return string_is(name, "busy-reply-threshold") || string_is(name, "lua-time-limit");
 }
 
 /* --- GET -------------------------------------------------------------------------------------- */
@@ -74,9 +79,13 @@ static void config_get(struct query *query)
     for (const struct old_name *old = store_old_names; old->name != NULL; old++)
         count += asked(query, old->name, old->parameter) != NULL;
     for (uint32_t i = 2; i < query->count; i++)
-        count += fixed_value(query->words[i]) != NULL;
+        count += fixed_value(query->words[i]) != NULL || is_script_limit(query->words[i]);
     reply_map(query->reply, count);
     for (uint32_t i = 2; i < query->count; i++) {
+        if (is_script_limit(query->words[i])) {
+            reply_word(query->reply, query->words[i]);
+            reply_number_word(query->reply, (int64_t)scripts_busy_ms(query->world, query->id));
+        }
         if (fixed_value(query->words[i]) == NULL)
             continue;
         reply_word(query->reply, query->words[i]);
@@ -165,9 +174,9 @@ static bool is_simulated(struct query *query, bool sets)
     bool app = query->visitor->connection != 0;
     for (uint32_t i = 2; i < query->count; i += sets ? 2 : 1) {
         const char *name = query->words[i].at;
-        const char *holds = fixed_value(query->words[i]);
+        bool holds = fixed_value(query->words[i]) != NULL || is_script_limit(query->words[i]);
         int place = setting_find(name);
-        bool here = place >= 0 || !redis_has_setting(name) || (!sets && (app || holds != NULL)) ||
+        bool here = place >= 0 || !redis_has_setting(name) || (!sets && (app || holds)) ||
                     (sets && config_kept(name) != NULL);
         if (!here) {
             reply_not_simulated(query, name, "CONFIG GET *");
@@ -183,21 +192,28 @@ void redis_config_get(struct query *query)
         config_get(query);
 }
 
-/* How long a script may run: there are none, so any limit holds. */
-static bool limits_scripts(const struct query *query)
+/* The limit holds until the process ends: it is no parameter of the store. */
+static void script_limit_set(struct query *query)
 {
-    int64_t number;
-    return query->count == 4 &&
-           (query_is(query, 2, "lua-time-limit") || query_is(query, 2, "busy-reply-threshold")) &&
-           string_number(query->words[3], &number);
+    int64_t ms;
+    struct scripts *scripts = scripts_of(query->world, query->id);
+    if (!string_number(query->words[3], &ms)) {
+        set_failed(query, query->words[2].at, "argument couldn't be parsed into an integer");
+    } else if (ms < 0) {
+        set_failed(query, query->words[2].at,
+                   "argument must be between 0 and 9223372036854775807 inclusive");
+    } else if (scripts != NULL) {
+        scripts->busy_ms = (uint64_t)ms;
+        reply_status(query->reply, "OK");
+    }
 }
 
 void redis_config_set(struct query *query)
 {
     if (query->count % 2 != 0)
         reply_error(query->reply, syntax_error);
-    else if (limits_scripts(query))
-        reply_status(query->reply, "OK");
+    else if (query->count == 4 && is_script_limit(query->words[2]))
+        script_limit_set(query);
     else if (is_simulated(query, true))
         config_set(query);
 }

@@ -78,6 +78,8 @@ void cron_run(struct world *world, uint32_t id)
     clients_cron(world, id);
     pause_cron(world, id);
     waiting_check(world, id);
+    if (store->tools.stuck != STUCK_NO) /* a script that waited for the end of a pause */
+        return;
     if (store->repl.master == 0 && !pause_writes(world, id)) /* a replica: its master says DEL */
         expire_cycle(world, id);
     if (store->keys.old_slots != 0 && store->keys.frozen == 0)

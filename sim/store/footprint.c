@@ -28,7 +28,8 @@ uint64_t used_memory(const struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
     return EMPTY_USED_BYTES + store->keys.data_bytes + keyspace_table_bytes(&store->keys) +
-           store->aof.buffer_bytes + store->output_bytes + repl_buffer_bytes(world, id);
+           store->tools.script_bytes + store->aof.buffer_bytes + store->output_bytes +
+           repl_buffer_bytes(world, id);
 }
 
 static uint64_t resident_bytes(const struct world *world, uint32_t id)

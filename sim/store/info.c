@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/net/payload.h"
-#include "sim/store/query/query.h"
+#include "sim/store/query/scripts.h"
 
 void info_field(struct text *text, const char *name, uint64_t number)
 {
@@ -134,6 +134,8 @@ static void memory_add(struct world *world, uint32_t id, struct text *text)
     share_field(text, "used_memory_peak_perc", used, peak, 100, "%");
     info_field(text, "total_system_memory", ram);
     human_field(text, "total_system_memory_human", ram);
+    info_field(text, "used_memory_scripts_eval", store->tools.script_bytes);
+    info_field(text, "number_of_cached_scripts", scripts_count(world, id));
     info_field(text, "maxmemory", most);
     human_field(text, "maxmemory_human", most);
     info_words_field(text, "maxmemory_policy", policy);

@@ -7,7 +7,7 @@
  * the order of a server core: 100,000 requests a second on 50 connections.
  */
 #include "sim/net/payload.h"
-#include "sim/store/query/query.h"
+#include "sim/store/query/scripts.h"
 
 #define TURN_NS        3000u  /* epoll_wait, beforeSleep */
 #define CONNECTION_NS  7000u  /* read(2) and write(2) of a connection */
@@ -200,7 +200,8 @@ static void turn_begin(struct world *world, uint32_t id)
         uint32_t connection = *(uint32_t *)vector_at(&world->region, &store->ready, i);
         if (connection == 0)
             continue;
-        if (turn_read(world, id, connection, &cost_ps)) {
+        if ((store->tools.stuck != STUCK_NO && repl_is_link(world, id, connection)) ||
+            turn_read(world, id, connection, &cost_ps)) {
             *(uint32_t *)vector_at(&world->region, &store->ready, kept++) = connection;
             continue;
         }
@@ -346,16 +347,33 @@ void loop_release(struct world *world, uint32_t id)
     waiting_go_on(world, id);
 }
 
-void loop_turn_done(struct world *world, uint32_t id)
+/* Behind an endless script they stay in the inbox: all at first, then those of its master. */
+static void inbox_run(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
-    uint32_t life = component_at(world, id)->life;
+    uint32_t kept = 0;
+    if (store->tools.stuck == STUCK_KILLED)
+        stuck_ends(world, id);
     for (uint32_t i = 0; i < store->inbox.count; i++) {
+        struct letter *at = letter_at(world, &store->inbox, i);
+        if (store->tools.stuck != STUCK_NO &&
+            (store->tools.stuck == STUCK_SILENT || at->link != 0)) {
+            const struct letter stays = *at;
+            *at = (struct letter){0};
+            *letter_at(world, &store->inbox, kept++) = stays;
+            continue;
+        }
         const struct letter letter = letter_take(world, &store->inbox, i);
         if (letter.message.type != RESP_NONE)
             letter_run(world, id, &letter);
     }
-    store->inbox.count = 0;
+    store->inbox.count = kept;
+}
+
+void loop_turn_done(struct world *world, uint32_t id)
+{
+    uint32_t life = component_at(world, id)->life;
+    inbox_run(world, id);
     waiting_check(world, id);
     cluster_before_sleep(world, id);
     if (life_panicked(world, id))
@@ -373,7 +391,10 @@ void loop_next(struct world *world, uint32_t id)
            store->busy == BUSY_NO && !store->loading) {
         if (life_panicked(world, id))
             return;
-        if ((store->wants & WANT_SYNC) != 0) {
+        if (store->tools.stuck != STUCK_NO) {
+            if (stuck_spins(world, id))
+                turn_begin(world, id);
+        } else if ((store->wants & WANT_SYNC) != 0) {
             store->wants &= ~(uint32_t)WANT_SYNC;
             repl_sync_run(world, id);
         } else if ((store->wants & WANT_SAVE) != 0) {

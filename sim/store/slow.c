@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "sim/store/store_state.h"
+#include "sim/store/query/scripts.h"
 
 #define WORDS_MOST 32u  /* SLOWLOG_ENTRY_MAX_ARGC */
 #define WORD_MOST  128u /* SLOWLOG_ENTRY_MAX_STRING */
@@ -215,5 +215,6 @@ void tools_forget(struct world *world, uint32_t id)
     if (tools->latency != 0)
         arena_give(&world->region, tools->latency, LATENCY_EVENTS * sizeof(struct latency));
     calls_forget(world, id);
+    scripts_forget(world, id);
     *tools = (struct tools){0};
 }

@@ -51,7 +51,8 @@ static void word_add(struct reply *line, struct string word)
 }
 
 /* "+1339518083.107412 [0 127.0.0.1:60866]"; `connection` 0: `tell` */
-static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint32_t database)
+static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint32_t database,
+                     bool scripted)
 {
     struct world *world = line->world;
     char words[80];
@@ -67,6 +68,11 @@ static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint3
     text_add(&text, " [");
     text_add_u64(&text, database);
     text_add_char(&text, ' ');
+    if (scripted) {
+        words_raw(line, words);
+        words_raw(line, "lua]");
+        return;
+    }
     if (peer == 0 || component_at(world, peer)->kind == KIND_GUEST)
         text_add(&text, "127.0.0.1");
     else
@@ -113,7 +119,8 @@ void monitor_heard(const struct query *query)
     if (store_at(query->world, query->id)->visitors.monitors == 0 ||
         (query->row->flags & COMMAND_UNSEEN) != 0)
         return;
-    head_add(&line, query->id, query->visitor->connection, query->visitor->database);
+    head_add(&line, query->id, query->visitor->connection, query->visitor->database,
+             query->scripted);
     for (uint32_t i = 0; i < query->count; i++) {
         bool hidden = i >= secret && (i < secret + 2 || secret == 1);
         word_add(&line, hidden ? string_of("(redacted)") : query->words[i]);
@@ -148,7 +155,7 @@ void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection
         return;
     text_clear(&text);
     message_words(&text, request);
-    head_add(&line, id, connection, 0);
+    head_add(&line, id, connection, 0, false);
     while (text_list_next(&list, word, sizeof word))
         word_add(&line, string_of(word));
     if (request->type == RESP_SET)

@@ -6,7 +6,7 @@
 
 #include "sim/net/payload.h"
 #include "sim/store/real_names.h"
-#include "sim/store/query/query.h"
+#include "sim/store/query/scripts.h"
 
 #define WORDS_AT_HAND 32u /* more of them are put into the arena */
 
@@ -58,7 +58,10 @@ static const char *refusal(struct query *query, char *words, size_t room)
     if (store->loading != LOADING_NO)
         return (flags & COMMAND_LOADING) != 0 ? NULL
                                               : "LOADING Redis is loading the dataset in memory";
-    if (!evict_for_room(query->world, query->id) && ((flags & COMMAND_GROWS) != 0 || queued))
+    if (store->tools.stuck != STUCK_NO)
+        return stuck_allows(query) ? NULL : script_busy;
+    query->no_room = !evict_for_room(query->world, query->id);
+    if (query->no_room && ((flags & COMMAND_GROWS) != 0 || queued))
         return "OOM command not allowed when used memory > 'maxmemory'.";
     const char *why = refused_by_disk(query, words, room);
     return why != NULL ? why : refused_by_role(query);
@@ -145,8 +148,9 @@ void query_call(struct query *query)
     struct store *store = store_at(query->world, query->id);
     struct repl *repl = &store->repl;
     uint64_t offset = repl->offset;
-    bool writes = (transaction_flags(query) & COMMAND_WRITES) != 0; /* EXEC forgets what it ran */
-    uint32_t outer = store->asked.command;                          /* EXEC */
+    /* Now: EXEC forgets what it ran. */
+    bool writes = (transaction_flags(query) & (COMMAND_WRITES | COMMAND_SCRIPT)) != 0;
+    uint32_t outer = store->asked.command; /* EXEC, EVAL */
     store->asked.command = command_number(query->row);
     uint32_t begun = query->reply->used;
     query->dirty = store->dirty;
@@ -157,7 +161,8 @@ void query_call(struct query *query)
         *(query->visitor->connection == 0 ? &repl->told_offset : &query->visitor->wrote_offset) =
             repl->offset;
     calls_answered(query, begun, true, note_time(query));
-    if (store->visitors.monitors != 0 && query->came == 0)
+    if (store->visitors.monitors != 0 && query->came == 0 &&
+        (query->row->flags & COMMAND_SCRIPT) == 0)
         monitor_heard(query);
 }
 
@@ -197,6 +202,10 @@ static bool has_its_words(const struct query *query)
 static bool may_run(struct query *query)
 {
     char why[200];
+    if (store_at(query->world, query->id)->tools.stuck == STUCK_SILENT) {
+        query_pause(query);
+        return false;
+    }
     const struct redis_command *row = row_find(query);
     if (row == NULL)
         return false;
@@ -235,6 +244,8 @@ void query_run(struct query *query)
         query_call(query);
     else
         calls_answered(query, begun, false, 0);
+    if (store_at(query->world, query->id)->tools.stuck == STUCK_NEW)
+        stuck_begins(query);
 }
 
 /* --- `tell` --------------------------------------------------------------------------------------

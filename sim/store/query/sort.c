@@ -300,7 +300,7 @@ static void store(struct query *query, const struct sort *sort, uint32_t words)
 /* A set that goes into a list without an order gets one: so it is the same everywhere. */
 static void order(struct query *query, struct sort *sort, enum object_type type)
 {
-    if (!sort->sorts && type == OBJECT_SET && sort->stores) {
+    if (!sort->sorts && type == OBJECT_SET && (sort->stores || query->scripted)) {
         sort->sorts = sort->alpha = true;
         sort->bys = false;
     }

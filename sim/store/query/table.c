@@ -15,6 +15,7 @@
 #define SECRET   COMMAND_SECRET
 #define UNSEEN   COMMAND_UNSEEN
 #define PUSHES   COMMAND_PUSHES
+#define SCRIPT   COMMAND_SCRIPT
 #define PARTS    COMMAND_HAS_PARTS
 
 /* first_key, last_key, key_step */

@@ -1,6 +1,6 @@
 /* MULTI, EXEC and WATCH (multi.c of Redis 7.0). */
 #include "sim/net/payload.h"
-#include "sim/store/query/query.h"
+#include "sim/store/query/scripts.h"
 
 /* --- WATCH --------------------------------------------------------------------------------------
  */
@@ -134,7 +134,7 @@ unsigned transaction_flags(const struct query *query)
     unsigned flags = query->row->flags;
     if (query->row->run == redis_exec) /* LOADING: all of them have it */
         return flags | (query->visitor->queued_flags ^ COMMAND_LOADING);
-    return flags;
+    return (flags & COMMAND_SCRIPT) != 0 ? script_command_flags(query) : flags;
 }
 
 bool transaction_takes(struct query *query)
@@ -153,7 +153,7 @@ bool transaction_takes(struct query *query)
         return true;
     *queued = (struct queued){.words = words, .bytes = bytes};
     strings_pack(arena_at(&world->region, words), query->words, query->count);
-    visitor->queued_flags |= query->row->flags ^ COMMAND_LOADING;
+    visitor->queued_flags |= transaction_flags(query) ^ COMMAND_LOADING;
     uint32_t slot = cluster_query_slot(query);
     if (slot != SLOT_OF_NO_KEY && visitor->queued_slot != slot)
         visitor->queued_slot = visitor->queued_slot == SLOT_OF_NO_KEY ? slot : SLOTS_OF_KEYS;
@@ -211,6 +211,21 @@ static void queued_run(struct query *exec, const struct queued *queued)
     query_call(&query);
 }
 
+void transaction_run(struct query *exec, uint32_t from)
+{
+    struct world *world = exec->world;
+    struct visitor *visitor = exec->visitor;
+    for (uint32_t i = from; i < visitor->queue.count && store_is_up(world, exec->id); i++) {
+        queued_run(exec, vector_at(&world->region, &visitor->queue, i));
+        if (store_at(world, exec->id)->tools.stuck == STUCK_NEW) {
+            stuck_keeps_queue(exec, i + 1);
+            return;
+        }
+    }
+    change_exec(world, exec->id);
+    queue_forget(world, visitor);
+}
+
 void redis_exec(struct query *query)
 {
     struct world *world = query->world;
@@ -232,8 +247,5 @@ void redis_exec(struct query *query)
     visitor->multi = MULTI_RUNS;
     reply_array(query->reply, visitor->queue.count);
     change_multi(world, query->id);
-    for (uint32_t i = 0; i < visitor->queue.count && store_is_up(world, query->id); i++)
-        queued_run(query, vector_at(&world->region, &visitor->queue, i));
-    change_exec(world, query->id);
-    queue_forget(world, visitor);
+    transaction_run(query, 0);
 }

@@ -106,6 +106,11 @@ void query_pause(struct query *query)
     wait_for(query, WAITS_PAUSE, TIME_NEVER);
 }
 
+void query_wait_script(struct query *query)
+{
+    wait_for(query, WAITS_SCRIPT, TIME_NEVER);
+}
+
 bool query_wait_replicas(struct query *query, uint64_t timeout_ms)
 {
     struct store *store = store_at(query->world, query->id);
@@ -323,7 +328,7 @@ void waiting_serve(struct world *world, uint32_t id)
 {
     struct visitors *visitors = visitors_of(world, id);
     while (store_is_up(world, id)) {
-        if (visitors->came.count != 0)
+        if (visitors->came.count != 0 && store_at(world, id)->tools.stuck == STUCK_NO)
             key_serve(world, id, first_take(world, &visitors->came));
         else if (visitors->released.count != 0)
             connection_go_on(world, id, first_take(world, &visitors->released));
@@ -363,7 +368,8 @@ void waiting_check(struct world *world, uint32_t id)
 {
     struct visitors *visitors = visitors_of(world, id);
     waiting_serve(world, id);
-    if (visitors->waiting.count == 0 || world->now_ns < visitors->until_ns)
+    if (visitors->waiting.count == 0 || world->now_ns < visitors->until_ns ||
+        store_at(world, id)->tools.stuck != STUCK_NO)
         return;
     visitors->until_ns = TIME_NEVER;
     for (uint32_t i = 0; i < visitors->waiting.count;) {
@@ -394,6 +400,16 @@ bool waiting_unblock(struct world *world, uint32_t id, uint32_t connection, bool
         return true;
     }
     return false;
+}
+
+void waiting_script_over(struct world *world, uint32_t id, struct reply *reply)
+{
+    for (uint32_t i = 0; i < visitors_of(world, id)->waiting.count; i++) {
+        if (waiting_at(world, row_at(world, id, i))->why == WAITS_SCRIPT) {
+            waiting_answer(world, id, row_at(world, id, i), reply);
+            return;
+        }
+    }
 }
 
 void waiting_disconnect(struct world *world, uint32_t id)
