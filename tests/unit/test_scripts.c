@@ -1,0 +1,280 @@
+/* EVAL in a store that fails: logs, replicas, refusals, and scripts that do not end. */
+#include "lab/lua/engine.h"
+#include "tests/unit/cluster_fixture.h"
+#include "tests/unit/guest_fixture.h"
+
+#define LOG      "appendonly.aof.1.incr.aof"
+#define TRANSFER "EVAL \"redis.call('decr', 'a') return redis.call('incr', 'b')\" 0"
+#define ONE      "e0e1f9fabfc9d4800c877a703b823ac0578ff8db" /* of "return 1" */
+#define NOSCRIPT "-NOSCRIPT No matching script. Please use EVAL.\r\n"
+#define BUSY                                                                                       \
+    "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.\r\n"
+
+/* Lua with a limit that an endless script reaches at once. */
+static enum script_end run_briefly(struct script_job *job, const struct script_host *host)
+{
+    job->instruction_limit = 1000000;
+    return lua_script_engine.run(job, host);
+}
+
+static int with_lua(void **unused)
+{
+    (void)unused;
+    static struct script_engine engine;
+    engine = (struct script_engine){lua_script_engine.check, run_briefly};
+    script_engine_set(&engine);
+    return 0;
+}
+
+static void has(const char *said, const char *part)
+{
+    if (strstr(said, part) == NULL)
+        fail_msg("%s\nhas not %s", said, part);
+}
+
+static void connect_again(struct world *world, uint32_t number)
+{
+    world_input(world, &(struct guest_input){.kind = GUEST_CLOSES, .number = number});
+    guest_heard[number].open = false;
+}
+
+static struct world *with_replica(const char *parameters)
+{
+    struct world *world = guest_world(parameters);
+    plain_say(world, "machine redis-2");
+    plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
+    run_more_ms(world, 7000);
+    guest_connects(world, 9, "copy");
+    return world;
+}
+
+/* FIPS 180's examples: one block, and a length that needs a second one. */
+static void sha1_is_that_of_the_standard(void **unused)
+{
+    (void)unused;
+    char hex[SHA1_HEX_BYTES + 1];
+    sha1_hex("abc", 3, hex);
+    assert_string_equal(hex, "a9993e364706816aba3e25717850c26c9cd0d89d");
+    sha1_hex("abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq", 56, hex);
+    assert_string_equal(hex, "84983e441c3bd26ebaae4aa1f95129e5e54670f1");
+}
+
+static void without_an_engine_eval_says_so(void **unused)
+{
+    struct world *world = store_world("save=");
+    script_engine_set(NULL);
+    has(ask(world, "EVAL \"return 1\" 0"), "has no Lua");
+    with_lua(unused);
+    answers(world, "EVAL \"return {KEYS[1], ARGV[1]}\" 1 k v", "1) \"k\"\n2) \"v\"");
+    plain_close(world);
+}
+
+/* --- logs and replicas ------------------------------------------------------------------------ */
+
+static void the_log_has_a_script_as_one_transaction(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save= appendonly=yes");
+    gets(world, 1, "EVAL \"return redis.call('SET', 'a', 1)\" 0", "+OK\r\n");
+    assert_int_equal(file_length(world, LOG), 23 + 27); /* SELECT, SET */
+    gets(world, 1, "MULTI", "+OK\r\n");
+    gets(world, 1, TRANSFER, "+QUEUED\r\n");
+    gets(world, 1, "INCR b", "+QUEUED\r\n");
+    gets(world, 1, "EXEC", "*2\r\n:1\r\n:2\r\n");
+    assert_int_equal(file_length(world, LOG), 23 + 27 + 15 + 3 * 21 + 14);
+    gets(world, 1, TRANSFER, ":3\r\n");
+    run_more_ms(world, 1200);
+    plain_say(world, "kill cache");
+    plain_say(world, "truncate-file cache aof 180"); /* behind the last DECR */
+    back_again(world);
+    answers(world, "MGET a b", "1) \"0\"\n2) \"2\"");
+    plain_close(world);
+}
+
+static void a_restart_loses_the_writes_and_the_cache(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=");
+    gets(world, 1, "SCRIPT LOAD \"return 1\"", "$40\r\n" ONE "\r\n");
+    gets(world, 1, TRANSFER, ":1\r\n");
+    has(says(world, 1, "INFO memory"), "number_of_cached_scripts:2\r\n");
+    plain_say(world, "kill cache");
+    back_again(world);
+    same(world, "app.acked_lost", 2);
+    gets(world, 2, "EVALSHA " ONE " 0", NOSCRIPT);
+    has(says(world, 2, "INFO memory"), "used_memory_scripts_eval:0\r\n");
+    plain_close(world);
+}
+
+static void a_replica_gets_the_writes_but_not_the_script(void **unused)
+{
+    (void)unused;
+    struct world *world = with_replica("save=");
+    gets(world, 1, "EVAL \"return 1\" 0", ":1\r\n");
+    gets(world, 1, TRANSFER, ":1\r\n");
+    gets(world, 1, "WAIT 1 500", ":1\r\n");
+    gets(world, 9, "EVAL \"return redis.call('mget', 'a', 'b')\" 0",
+         "*2\r\n$2\r\n-1\r\n$1\r\n1\r\n");
+    has(says(world, 9, TRANSFER), "-READONLY You can't write against a read only replica. script:");
+    gets(world, 9, "EVAL \"#!lua\nreturn 1\" 0",
+         "-READONLY You can't write against a read only replica.\r\n");
+    gets(world, 9, "REPLICAOF NO ONE", "+OK\r\n");
+    gets(world, 9, "EVALSHA " ONE " 0", NOSCRIPT);
+    plain_check(world);
+    plain_close(world);
+}
+
+/* --- what a script may do --------------------------------------------------------------------- */
+
+static void a_script_that_has_written_goes_on_without_memory(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save= maxmemory=1");
+    has(says(world, 1, TRANSFER), "-OOM command not allowed");
+    gets(world, 1, "EVAL \"redis.call('del', 'a') return redis.call('incr', 'b')\" 0", ":1\r\n");
+    gets(world, 1, "EVAL \"#!lua flags=allow-oom\nreturn redis.call('incr', 'b')\" 0", ":2\r\n");
+    has(says(world, 1, "INFO errorstats"), "errorstat_OOM:count=1\r\n");
+    plain_close(world);
+}
+
+static void a_script_stays_with_the_keys_of_its_node(void **unused)
+{
+    (void)unused;
+    struct world *world = cluster_world(1, "");
+    guest_joins(world);
+    guest_connects(world, 1, "n1");
+    gets(world, 1, "EVAL \"return 1\" 1 a", "-MOVED 15495 10.0.0.4:6379\r\n");
+    has(says(world, 1, "EVAL \"return 1\" 2 b 3"), "-CROSSSLOT");
+    has(says(world, 1, TRANSFER), "access a non local key");
+    gets(world, 1, "EVAL \"return redis.call('incr', '3')\" 1 b", ":1\r\n");
+    has(says(world, 1, "EVAL \"#!lua\nreturn redis.call('incr', '3')\" 1 b"), "the same slot");
+    has(says(world, 1, "EVAL \"#!lua flags=no-cluster\nreturn 1\" 0"), "'no-cluster' flag is set");
+    plain_close(world);
+}
+
+static void monitor_slowlog_and_errorstats_see_scripts(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save= slowlog-log-slower-than=2000");
+    gets(world, 2, "MONITOR", "+OK\r\n");
+    gets(world, 1, TRANSFER, ":1\r\n");
+    run_more_ms(world, 5);
+    has(strstr(guest_heard[2].at, "\"EVAL\""), " [0 lua] \"decr\" \"a\"\r\n");
+    connect_again(world, 2);
+    uint64_t before_ns = world->now_ns;
+    gets(world, 1, "EVAL \"for i = 1, 900000 do end\" 0", "$-1\r\n");
+    assert_true(world->now_ns - before_ns > 6 * MS_NS);
+    gets(world, 1, "SLOWLOG LEN", ":1\r\n");
+    for (unsigned i = 0; i < 140; i++) {
+        char line[60];
+        snprintf(line, sizeof line, "EVAL \"return {err = ARGV[1] .. ' x'}\" 0 E%u", i);
+        says(world, 1, line);
+    }
+    has(says(world, 1, "INFO errorstats"), "errorstat_E127:count=1\r\n");
+    assert_null(strstr(guest_heard[1].at, "E128"));
+    plain_close(world);
+}
+
+/* --- endless scripts -------------------------------------------------------------------------- */
+
+static void clients_wait_then_hear_busy_until_the_kill(void **unused)
+{
+    (void)unused;
+    struct world *world = with_replica("save=");
+    gets(world, 2, "PING", "+PONG\r\n");
+    gets(world, 1, "MULTI", "+OK\r\n");
+    gets(world, 1, "INCR a", "+QUEUED\r\n");
+    gets(world, 1, "EVAL \"while true do end\" 0", "+QUEUED\r\n");
+    gets(world, 1, "INCR a", "+QUEUED\r\n");
+    sends(world, 1, "EXEC");
+    sends(world, 1, "ECHO behind");
+    sends(world, 2, "GET a");
+    assert_string_equal(hears(world, 2, 4900), "");
+    assert_string_equal(hears(world, 2, 200), BUSY);
+    assert_true(logged(world, "Slow script detected"));
+    gets(world, 9, "GET a", "$-1\r\n");
+    gets(world, 2, "SHUTDOWN", BUSY);
+    assert_string_equal(guest_heard[1].at, "");
+    answers(world, "SCRIPT KILL", "OK");
+    run_more_ms(world, 50);
+    has(guest_heard[1].at, "*3\r\n:1\r\n-ERR Script killed by user with SCRIPT KILL... script: ");
+    has(guest_heard[1].at, ", on @user_script:1.\r\n:2\r\n$6\r\nbehind\r\n");
+    gets(world, 9, "GET a", "$1\r\n2\r\n");
+    gets(world, 2, "SCRIPT KILL", "-NOTBUSY No scripts in execution right now.\r\n");
+    plain_check(world);
+    plain_close(world);
+}
+
+static void writes_of_an_endless_script_reach_no_file_and_no_client(void **unused)
+{
+    (void)unused;
+    struct world *world = with_replica("save= appendonly=yes");
+    gets(world, 1, "CONFIG SET lua-time-limit 10", "+OK\r\n");
+    gets(world, 1, "SET kept 1", "+OK\r\n");
+    sends(world, 3, "BLPOP l 0");
+    run_more_ms(world, 10);
+    sends(world, 1, "EVAL \"redis.call('rpush', 'l', 'x') while true do end\" 0");
+    run_more_ms(world, 1500);
+    has(says(world, 2, "SCRIPT KILL"), "-UNKILLABLE");
+    gets(world, 9, "DBSIZE", ":1\r\n");
+    assert_string_equal(guest_heard[3].at, "");
+    plain_check(world);
+    says(world, 2, "SHUTDOWN NOSAVE");
+    run_more_ms(world, 100);
+    same(world, "cache.up", 0);
+    back_again(world);
+    answers(world, "KEYS *", "1) \"kept\"");
+    same(world, "app.acked_lost", 0);
+    plain_close(world);
+}
+
+static void a_busy_replica_catches_up_after_the_kill(void **unused)
+{
+    (void)unused;
+    struct world *world = with_replica("save=");
+    gets(world, 9, "CONFIG SET busy-reply-threshold 10", "+OK\r\n");
+    plain_answer(world, "tell copy EVAL \"while true do end\" 0");
+    gets(world, 1, "SET a 1", "+OK\r\n");
+    gets(world, 1, "WAIT 1 200", ":0\r\n");
+    gets(world, 9, "SCRIPT KILL", "+OK\r\n");
+    gets(world, 1, "WAIT 1 900", ":1\r\n");
+    plain_check(world);
+    plain_close(world);
+}
+
+static void simulated_clients_get_errors_meanwhile(void **unused)
+{
+    (void)unused;
+    struct world *world = store_world("save=");
+    plain_say(world, "add client shop on app-1 to=cache rate=100/s");
+    answers(world, "CONFIG SET busy-reply-threshold 10", "OK");
+    run_more_ms(world, 200);
+    ask(world, "EVAL \"while true do end\" 0");
+    run_more_ms(world, 500);
+    answers(world, "SCRIPT KILL", "OK");
+    run_more_ms(world, 200);
+    assert_true(logged(world, "Script killed by user"));
+    has(ask(world, "INFO errorstats"), "errorstat_BUSY:count=");
+    same(world, "shop.acked_lost", 0);
+    plain_check(world);
+    plain_close(world);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(sha1_is_that_of_the_standard),
+        cmocka_unit_test(without_an_engine_eval_says_so),
+        cmocka_unit_test(the_log_has_a_script_as_one_transaction),
+        cmocka_unit_test(a_restart_loses_the_writes_and_the_cache),
+        cmocka_unit_test(a_replica_gets_the_writes_but_not_the_script),
+        cmocka_unit_test(a_script_that_has_written_goes_on_without_memory),
+        cmocka_unit_test(a_script_stays_with_the_keys_of_its_node),
+        cmocka_unit_test(monitor_slowlog_and_errorstats_see_scripts),
+        cmocka_unit_test(clients_wait_then_hear_busy_until_the_kill),
+        cmocka_unit_test(writes_of_an_endless_script_reach_no_file_and_no_client),
+        cmocka_unit_test(a_busy_replica_catches_up_after_the_kill),
+        cmocka_unit_test(simulated_clients_get_errors_meanwhile),
+    };
+    return cmocka_run_group_tests(tests, with_lua, NULL);
+}
