@@ -4,6 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#define PAST_ANY_LIMIT ((uint64_t)1 << 62) /* steps: the store ends the script */
+
 enum {
     STEPS_OF_A_COMMAND = 50,
     FEW_WORDS = 32,
@@ -61,7 +63,7 @@ static bool run_command(lua_State *lua)
     script_spend(STEPS_OF_A_COMMAND + 10 * (uint64_t)count);
     struct script_bytes reply =
         call->host->call(call->host->user, words, (uint32_t)count, call->protocol);
-    script_spend(reply.bytes / 4);
+    script_spend(reply.at ? reply.bytes / 4 : PAST_ANY_LIMIT);
     lua_settop(lua, 0);
     script_push_reply(lua, reply);
     return reply.bytes && reply.at[0] == '-';
@@ -87,7 +89,9 @@ static int acl_check_cmd(lua_State *lua)
     const struct script_host *host = script_call()->host;
     struct script_bytes words[] = {{"COMMAND", 7}, {"INFO", 4}, word_at(lua, 1)};
     script_spend(STEPS_OF_A_COMMAND);
-    script_push_reply(lua, host->call(host->user, words, 3, 2));
+    const struct script_bytes reply = host->call(host->user, words, 3, 2);
+    script_spend(reply.at ? 0 : PAST_ANY_LIMIT);
+    script_push_reply(lua, reply);
     if (lua_istable(lua, -1))
         lua_rawgeti(lua, -1, 1);
     if (lua_isboolean(lua, -1))

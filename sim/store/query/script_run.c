@@ -236,7 +236,7 @@ static const char *start_refusal(const struct query *query, unsigned flags, bool
     return NULL;
 }
 
-/* The script failed with the error of its last command. */
+/* The script raised or returned the error of its last command. */
 static bool passes_error_on(const struct run *run, uint32_t begun)
 {
     const struct reply *reply = run->query->reply;
@@ -269,7 +269,7 @@ static void job_run(struct run *run, struct script_job *job)
     }
     if (alone)
         change_exec(query->world, query->id);
-    query->counted = end == SCRIPT_FAILED && passes_error_on(run, begun);
+    query->counted = passes_error_on(run, begun);
     uint64_t ns = START_NS + run->ns + job->instructions * INSTRUCTION_NS;
     *(ns < HOLDS_NS ? &query->cost_ns : &query->held_ns) += ns;
 }
