@@ -10,6 +10,7 @@
 #include "lab/screens.h"
 #include "lab/screens/served/lines.h"
 #include "lab/screens/served/serving.h"
+#include "lab/screens/through/run.h"
 #include "lab/term/host.h"
 #include "lab/term/wall.h"
 #include "lab/app/building.h"
@@ -367,7 +368,10 @@ int lab_serve_command(int argc, char **argv, enum language language)
     int status = serve_read(argc, argv, language, &asked);
     if (status)
         return status;
-    if (asked.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) {
+    bool plain = asked.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO);
+    if (asked.through.count)
+        return through_run(&asked.through, asked.port, plain, language);
+    if (plain) {
         const struct lab_options home = {
             .plain = true, .language = language, .language_told = true};
         status = served_lines(screens, &asked, language);

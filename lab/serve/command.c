@@ -19,6 +19,14 @@ static bool port_read(const char *words, uint16_t *port, enum language language)
     return false;
 }
 
+/* False with the reason on standard error. */
+static bool target_is_fine(enum target_error error, enum language language)
+{
+    if (error != TARGET_OK)
+        fprintf(stderr, "outage: --through: %s\n", target_error_words(error, language));
+    return error == TARGET_OK;
+}
+
 struct reading {
     struct serve_asked *asked;
     enum language language;
@@ -29,6 +37,8 @@ static bool option_take(void *user, const struct manual_row *option, const char 
     const struct reading *reading = user;
     if (option->letter == 'p')
         return port_read(value, &reading->asked->port, reading->language);
+    if (option->letter == 't')
+        return target_is_fine(targets_add(&reading->asked->through, value), reading->language);
     return reading->asked->plain = true;
 }
 
@@ -44,6 +54,11 @@ int serve_read(int argc, char **argv, enum language language, struct serve_asked
         batch_options("serve", argc, argv, &(struct option_taker){language, option_take, &reading});
     if (!file)
         return STATUS_WRONG;
+    if (asked->through.count) {
+        enum target_error error =
+            file < argc ? TARGET_WITH_FILE : targets_check_ports(&asked->through, asked->port);
+        return target_is_fine(error, language) ? 0 : STATUS_WRONG;
+    }
     if (file < argc)
         snprintf(asked->path, sizeof asked->path, "%s", argv[file]);
     else

@@ -13,6 +13,7 @@
 
 #include "lab/session/session.h"
 #include "lab/term/sockets.h"
+#include "lab/through/target.h"
 
 struct serve;
 
@@ -62,6 +63,7 @@ struct serve_asked {
     char path[4096];
     uint16_t port; /* 0: none was named */
     bool plain;
+    struct targets through; /* real servers in place of a world */
 };
 /* Why `serve` does not work here, as a sentence; NULL: it does. */
 const char *serve_missing(enum language language);

@@ -163,7 +163,8 @@ static void body_draw(struct stage *stage, const struct form *form, struct canva
     struct pair news_rows[ROWS_MOST], action_rows[ROWS_MOST];
     struct pairs news, actions;
     struct fact facts[FACTS_MOST];
-    vitals_take(stage, facts);
+    if (!form->facts)
+        vitals_take(stage, facts);
     rows_news(stage, news_rows, &news);
     if (form->actions)
         actions = *form->actions;
@@ -181,7 +182,9 @@ static void body_draw(struct stage *stage, const struct form *form, struct canva
             &form->picture,
             (struct box){.rows = {5, large ? 10 : 7, 2}, .draw = picture_draw, .what = &stage}),
         [ANSWER] = box_of(&form->answer, (struct box){0}),
-        [FACTS] = {.rows = {1, 0, 0}, .draw = facts_draw, .what = facts},
+        [FACTS] = {.rows = {1, 0, 0},
+                   .draw = facts_draw,
+                   .what = form->facts ? form->facts : facts},
         [BELOW] = {.across = true,
                    .gap = 2,
                    .rows = {bare ? 0 : blocks.rows - form->spare_rows, 0, 0}},

@@ -29,7 +29,8 @@ struct form {
     struct form_box asked;   /* draws the question itself; it gets the rows that `question` takes */
     struct form_box picture; /* no `draw`: the stage's picture; no `rows`: 5 and more */
     struct form_box answer;  /* no `draw`: there is none */
-    struct form_box log;     /* no `draw`: what happened, the newest first */
+    const struct fact *facts;    /* FACTS_MOST of them; NULL: the world's vitals */
+    struct form_box log;         /* no `draw`: what happened, the newest first */
     const struct pairs *actions; /* NULL: those of the chosen part, by digit */
     int spare_rows;              /* that log and actions leave to what is above them */
     bool bare;                   /* neither log nor actions */

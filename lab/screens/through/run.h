@@ -1,0 +1,13 @@
+/* `outage serve --through` as a program: on its screen, or as lines. */
+#ifndef LAB_SCREENS_THROUGH_RUN_H
+#define LAB_SCREENS_THROUGH_RUN_H
+
+#include "lab/through/through.h"
+
+/* Runs until it is left; returns the exit status.  `port` 0: the plug chooses. */
+int through_run(const struct targets *targets, uint16_t port, bool plain, enum language language);
+
+/* Reads commands from standard input until `quit`, a signal, or the end of a pipe or terminal. */
+int through_run_lines(struct through *through, enum language language);
+
+#endif

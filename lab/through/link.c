@@ -1,0 +1,291 @@
+/* One connection through the plug: what is read, held, dropped and passed on under each fault. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/through/state.h"
+
+#define ALL_BYTES   (64u << 20) /* above this a side holds one small piece only */
+#define SMALL_BYTES 2048u
+#define GOODBYE_NS  (10 * THROUGH_MS)  /* a QUIT right before the close waits for no answer */
+#define RTO_MIN_NS  (200 * THROUGH_MS) /* TCP_RTO_MIN and TCP_RTO_MAX of Linux */
+#define RTO_MAX_NS  (120 * THROUGH_SECOND)
+
+static void tell(const struct through *through, uint32_t line, enum line_news news)
+{
+    if (through->options.news)
+        through->options.news(through->options.user, line, news);
+}
+
+void line_turned_away(struct through *through, uint32_t line)
+{
+    bool known = through->lines[line].full;
+    through->lines[line].counts.turned_away++;
+    through->lines[line].full = true;
+    if (!known)
+        tell(through, line, NEWS_NO_ROOM);
+}
+
+static void piece_drop(struct through *through, struct side *side)
+{
+    struct piece *piece = side->first;
+    side->first = piece->next;
+    side->held -= sizeof *piece + piece->bytes;
+    through->held -= sizeof *piece + piece->bytes;
+    free(piece);
+}
+
+void link_close(struct through *through, struct link *link, bool reset)
+{
+    for (struct side *side = link->sides; side < link->sides + SIDES; side++) {
+        while (side->first)
+            piece_drop(through, side);
+        if (side->stream >= 0)
+            stream_close(side->stream, reset);
+    }
+    link_due(through, link, DUE_NEVER);
+    *link = (struct link){.next_free = through->first_free};
+    through->first_free = (uint32_t)(link - through->links) + 1;
+}
+
+/* --- how long the app waits ------------------------------------------------------------------- */
+
+static void link_enter(const struct through *through, struct link *link, enum link_state state)
+{
+    link->state = state;
+    link->since_ns = through->now_ns;
+}
+
+static void link_app_closed(struct through *through, struct link *link)
+{
+    struct plug_line *line = &through->lines[link->line];
+    if (link->state == LINK_CLOSED)
+        return;
+    if (link->state == LINK_WAITS && line->state != LINE_WELL &&
+        through->now_ns - link->since_ns > GOODBYE_NS) {
+        line->counts.gave_up++;
+        line->counts.gave_up_ns = through->now_ns - link->since_ns;
+    }
+    link_enter(through, link, LINK_CLOSED);
+}
+
+static void count_sent(struct through *through, struct link *link, uint64_t bytes)
+{
+    link->sent += bytes;
+    through->lines[link->line].counts.sent += bytes;
+    if (link->state == LINK_IDLE)
+        link_enter(through, link, LINK_WAITS);
+}
+
+static void count_received(struct through *through, struct link *link, uint64_t bytes)
+{
+    struct plug_line *line = &through->lines[link->line];
+    uint64_t second = through->now_ns / THROUGH_SECOND;
+    link->received += bytes;
+    line->counts.received += bytes;
+    if (link->state == LINK_WAITS) {
+        if (second != line->second) {
+            line->answers[1] = second == line->second + 1 ? line->answers[0] : 0;
+            line->answers[0] = 0;
+            line->second = second;
+        }
+        line->answers[0]++;
+        line->counts.answers++;
+        line->counts.answer_ns = through->now_ns - link->since_ns;
+    }
+    if (link->state != LINK_CLOSED)
+        link_enter(through, link, LINK_IDLE);
+}
+
+/* --- the server ------------------------------------------------------------------------------- */
+
+static void server_found(struct through *through, uint32_t line, bool down)
+{
+    bool changed = through->lines[line].down != down;
+    through->lines[line].down = down;
+    if (changed)
+        tell(through, line, down ? NEWS_SERVER_DOWN : NEWS_SERVER_UP);
+}
+
+/* False: the server cannot be reached. */
+static bool server_connect(struct through *through, struct link *link)
+{
+    const struct target *target = &through->targets.at[link->line];
+    struct side *server = &link->sides[SERVER];
+    if (server->stream >= 0) {
+        if (!server->writable)
+            return true;
+        link->connected = stream_is_connected(server->stream);
+        if (link->connected) {
+            server_found(through, link->line, false);
+            return true;
+        }
+        stream_close(server->stream, true);
+        *server = (struct side){.stream = -1};
+    }
+    while (link->tries < 1 + target->either) {
+        struct loopback to = target->at;
+        to.six |= link->tries++ > 0;
+        int stream = stream_connect(&through->streams, &to,
+                                    link_tag((uint32_t)(link - through->links), SERVER));
+        if (stream == STREAM_NO_ROOM) {
+            line_turned_away(through, link->line);
+            return false;
+        }
+        if (stream >= 0) {
+            server->stream = stream;
+            return true;
+        }
+    }
+    server_found(through, link->line, true);
+    return false;
+}
+
+/* --- bytes ------------------------------------------------------------------------------------ */
+
+/* Bytes that may be read now.  With none the kernel's buffers fill, and the sender has to wait. */
+static size_t room_of(const struct through *through, const struct side *side)
+{
+    if (!side->readable || side->ended || side->held >= THROUGH_FLOW_BYTES)
+        return 0;
+    if (through->held >= ALL_BYTES)
+        return side->first ? 0 : SMALL_BYTES;
+    size_t left = THROUGH_FLOW_BYTES - side->held;
+    return left < PIECE_BYTES ? left : PIECE_BYTES;
+}
+
+/* False: no memory. */
+static bool side_read(struct through *through, struct link *link, unsigned from)
+{
+    struct side *side = &link->sides[from];
+    for (size_t room; (room = room_of(through, side)) > 0;) {
+        long bytes = stream_read(side->stream, through->buffer, room);
+        if (bytes == STREAM_WAITS) {
+            side->readable = false;
+        } else if (bytes <= 0) {
+            side->broken |= bytes < 0;
+            side->ended = true;
+            side->ended_ns = through->now_ns;
+        } else {
+            struct piece *piece = malloc(sizeof *piece + (size_t)bytes);
+            if (!piece)
+                return false;
+            *piece = (struct piece){.read_ns = through->now_ns, .bytes = (uint32_t)bytes};
+            memcpy(piece->at, through->buffer, piece->bytes);
+            *(side->first ? &side->last->next : &side->first) = piece;
+            side->last = piece;
+            side->held += sizeof *piece + piece->bytes;
+            through->held += sizeof *piece + piece->bytes;
+            if (from == APP)
+                count_sent(through, link, piece->bytes);
+        }
+    }
+    return true;
+}
+
+/* When the side's next piece may pass, or else its close. */
+static uint64_t side_due(const struct through *through, const struct link *link, unsigned from)
+{
+    const struct plug_line *line = &through->lines[link->line];
+    const struct side *side = &link->sides[from];
+    if (!link->connected || line->state == LINE_CUT || line->state == LINE_FROZEN ||
+        (from == SERVER && line->state == LINE_LOSES))
+        return DUE_NEVER;
+    if (side->first ? !link->sides[!from].writable
+                    : !side->ended || (side->finished && !side->broken))
+        return DUE_NEVER;
+    uint64_t due_ns = side->first ? side->first->read_ns : side->ended_ns;
+    due_ns += from == SERVER && line->state == LINE_SLOW ? line->delay_ns : 0;
+    return due_ns > side->again_ns ? due_ns : side->again_ns;
+}
+
+/* False: it passes on a reset. */
+static bool side_pass(struct through *through, struct link *link, unsigned from)
+{
+    struct side *side = &link->sides[from], *to = &link->sides[!from];
+    while (side_due(through, link, from) <= through->now_ns) {
+        struct piece *piece = side->first;
+        if (!piece && side->broken)
+            return false;
+        if (!piece) {
+            stream_finish(to->stream);
+            side->finished = true;
+            continue;
+        }
+        long bytes =
+            stream_write(to->stream, piece->at + piece->written, piece->bytes - piece->written);
+        if (bytes == STREAM_WAITS) {
+            to->writable = false;
+        } else if (bytes == STREAM_BROKEN) { /* what it sent before still passes */
+            to->broken = to->readable = true;
+            piece_drop(through, side);
+        } else {
+            piece->written += (uint32_t)bytes;
+            if (from == SERVER)
+                count_received(through, link, (uint64_t)bytes);
+            if (piece->written == piece->bytes)
+                piece_drop(through, side);
+        }
+    }
+    return true;
+}
+
+static void answers_drop(struct through *through, struct link *link)
+{
+    struct side *server = &link->sides[SERVER];
+    through->lines[link->line].counts.lost += server->first && !link->lost;
+    link->lost |= server->first != NULL;
+    while (server->first)
+        piece_drop(through, server);
+}
+
+/* The sender would have tried again after 0.2 s, then after twice as long each time. */
+void link_cut_ends(struct through *through, struct link *link)
+{
+    uint64_t cut_ns = through->lines[link->line].since_ns;
+    for (struct side *side = link->sides; side < link->sides + SIDES; side++) {
+        if (!side->first && (!side->ended || side->finished))
+            continue;
+        uint64_t at_ns = side->first ? side->first->read_ns : side->ended_ns, rto_ns = RTO_MIN_NS;
+        if (side->again_ns < at_ns && at_ns < cut_ns)
+            at_ns = cut_ns;
+        do {
+            at_ns += rto_ns;
+            rto_ns = 2 * rto_ns < RTO_MAX_NS ? 2 * rto_ns : RTO_MAX_NS;
+        } while (at_ns < through->now_ns);
+        side->again_ns = at_ns;
+    }
+}
+
+/* False: the connection is to be reset. */
+static bool link_move(struct through *through, struct link *link)
+{
+    enum line_state state = through->lines[link->line].state;
+    bool stands = state == LINE_CUT || state == LINE_FROZEN;
+    /* A stream with a hole would give the driver the answer to another request. */
+    if (link->lost && !stands && state != LINE_LOSES)
+        return false;
+    if (!link->connected && !stands && !server_connect(through, link))
+        return false;
+    if (!side_read(through, link, APP) || (link->connected && !side_read(through, link, SERVER)))
+        return false;
+    if (link->app_closed)
+        link_app_closed(through, link);
+    if (state == LINE_LOSES)
+        answers_drop(through, link);
+    return side_pass(through, link, SERVER) && side_pass(through, link, APP);
+}
+
+void link_pump(struct through *through, struct link *link)
+{
+    const struct side *app = &link->sides[APP], *server = &link->sides[SERVER];
+    bool reset = !link_move(through, link);
+    if (reset || (app->finished && (server->finished || (link->lost && server->ended)))) {
+        link_close(through, link, reset || link->lost);
+        return;
+    }
+    uint64_t up_ns = side_due(through, link, APP), down_ns = side_due(through, link, SERVER);
+    if (room_of(through, app) || (link->connected && room_of(through, server)))
+        link_due(through, link, through->now_ns); /* after the others had their turn */
+    else
+        link_due(through, link, up_ns < down_ns ? up_ns : down_ns);
+}

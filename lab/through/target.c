@@ -1,0 +1,114 @@
+/* Reads NAME=HOST:PORT, and refuses every host but this computer.  See target.h. */
+#include "lab/through/target.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#define NAME_SIGNS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
+
+/* Returns what follows the number; NULL: there is none.  Other programs read 010 as octal. */
+static const char *number_read(const char *at, uint32_t most, uint32_t *number)
+{
+    size_t digits = strspn(at, "0123456789");
+    if (digits == 0 || digits > 5 || (digits > 1 && at[0] == '0'))
+        return NULL;
+    *number = 0;
+    for (size_t i = 0; i < digits; i++)
+        *number = *number * 10 + (uint32_t)(at[i] - '0');
+    return *number <= most ? at + digits : NULL;
+}
+
+static bool host_read(const char *host, const char *end, struct target *target)
+{
+    size_t bytes = (size_t)(end - host);
+    target->either = bytes == 9 && strncasecmp(host, "localhost", bytes) == 0;
+    target->at.six = (bytes == 5 && memcmp(host, "[::1]", bytes) == 0) ||
+                     (bytes == 3 && memcmp(host, "::1", bytes) == 0);
+    target->at.host = 1;
+    if (target->either || target->at.six)
+        return true;
+    if (strncmp(host, "127", 3) != 0)
+        return false;
+    target->at.host = 0;
+    host += 3;
+    for (int i = 0; i < 3; i++) {
+        uint32_t number;
+        host = *host == '.' ? number_read(host + 1, UINT8_MAX, &number) : NULL;
+        if (!host)
+            return false;
+        target->at.host = target->at.host << 8 | number;
+    }
+    return host == end;
+}
+
+enum target_error targets_add(struct targets *targets, const char *words)
+{
+    struct target target = {0};
+    const char *equals = strchr(words, '='), *colon = strrchr(words, ':');
+    uint32_t port;
+    if (!equals || !colon || colon < equals)
+        return TARGET_BAD_FORM;
+    size_t bytes = (size_t)(equals - words);
+    if (bytes == 0 || bytes >= sizeof target.name || strspn(words, NAME_SIGNS) != bytes)
+        return TARGET_BAD_NAME;
+    if (!host_read(equals + 1, colon, &target))
+        return TARGET_ELSEWHERE;
+    const char *end = number_read(colon + 1, UINT16_MAX, &port);
+    if (!end || *end || port == 0)
+        return TARGET_BAD_PORT;
+    target.at.port = (uint16_t)port;
+    memcpy(target.name, words, bytes);
+    snprintf(target.words, sizeof target.words, "%.23s", equals + 1);
+    for (uint32_t i = 0; i < targets->count; i++)
+        if (strcmp(targets->at[i].name, target.name) == 0)
+            return TARGET_TWICE;
+    if (targets->count == TARGETS_MAX)
+        return TARGET_TOO_MANY;
+    targets->at[targets->count++] = target;
+    return TARGET_OK;
+}
+
+bool targets_have_port(const struct targets *targets, uint32_t port)
+{
+    for (uint32_t i = 0; i < targets->count; i++)
+        if (targets->at[i].at.port == port)
+            return true;
+    return false;
+}
+
+enum target_error targets_check_ports(const struct targets *targets, uint16_t first)
+{
+    for (uint32_t port = first; first && port < first + targets->count; port++) {
+        if (port > UINT16_MAX)
+            return TARGET_NO_PORTS;
+        if (targets_have_port(targets, port))
+            return TARGET_OWN_PORT;
+    }
+    return TARGET_OK;
+}
+
+const char *target_error_words(enum target_error error, enum language language)
+{
+    static const char *const words[][2] = {
+        [TARGET_OK] = {"", ""},
+        [TARGET_BAD_FORM] = {"write NAME=HOST:PORT, such as db=127.0.0.1:5432",
+                             "db=127.0.0.1:5432처럼 NAME=HOST:PORT로 써 주세요"},
+        [TARGET_BAD_NAME] = {"a name has 1 to 16 letters, digits, - or _",
+                             "이름은 영문자, 숫자, -, _로 1자에서 16자까지 써 주세요"},
+        [TARGET_BAD_PORT] = {"the server's port is a number from 1 to 65535",
+                             "서버 포트는 1부터 65535까지의 수로 써 주세요"},
+        [TARGET_ELSEWHERE] = {"the server must run on this computer; write 127.x.x.x, [::1] or "
+                              "localhost",
+                              "이 컴퓨터의 서버만 됩니다; 127.x.x.x, [::1], localhost로 써 주세요"},
+        [TARGET_TWICE] = {"two servers have this name; give each its own",
+                          "같은 이름이 이미 있습니다; 서버마다 다른 이름을 써 주세요"},
+        [TARGET_TOO_MANY] = {"name at most 8 servers", "서버는 8개까지 쓸 수 있습니다"},
+        [TARGET_OWN_PORT] = {"the plug would listen at a server's port; choose another --port",
+                             "플러그와 서버의 포트가 같습니다; 다른 --port를 써 주세요"},
+        [TARGET_NO_PORTS] = {"each server needs a port up to 65535; choose a lower --port",
+                             "서버마다 65535 이하의 포트가 필요합니다; --port를 낮춰 주세요"},
+        [TARGET_WITH_FILE] = {"real servers need no world; leave out the file",
+                              "실제 서버에는 세계가 필요 없습니다; 파일을 빼 주세요"}};
+    return words[error][language == LANGUAGE_KO];
+}

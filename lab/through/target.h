@@ -1,0 +1,44 @@
+/* The servers that `serve --through` may stand in front of: those of this computer, and no other.
+ * Reading a target looks up no name and opens no socket. */
+#ifndef LAB_THROUGH_TARGET_H
+#define LAB_THROUGH_TARGET_H
+
+#include "lab/term/sockets_streams.h"
+#include "sim/engine/error.h"
+
+#define TARGETS_MAX       8u
+#define TARGET_NAME_BYTES 17
+
+struct target {
+    char name[TARGET_NAME_BYTES];
+    char words[24];     /* "127.0.0.1:5432" */
+    struct loopback at; /* of `localhost`: 127.0.0.1 */
+    bool either;        /* `localhost`: ::1 is tried when 127.0.0.1 refuses */
+};
+
+struct targets {
+    struct target at[TARGETS_MAX];
+    uint32_t count;
+};
+
+enum target_error {
+    TARGET_OK,
+    TARGET_BAD_FORM,
+    TARGET_BAD_NAME,
+    TARGET_BAD_PORT,
+    TARGET_ELSEWHERE,
+    TARGET_TWICE,
+    TARGET_TOO_MANY,
+    TARGET_OWN_PORT,
+    TARGET_NO_PORTS,
+    TARGET_WITH_FILE
+};
+
+/* Adds NAME=HOST:PORT. */
+enum target_error targets_add(struct targets *targets, const char *words);
+/* Checks that the plug can listen at `first` and the ports after it; 0: it chooses them. */
+enum target_error targets_check_ports(const struct targets *targets, uint16_t first);
+bool targets_have_port(const struct targets *targets, uint32_t port);
+const char *target_error_words(enum target_error error, enum language language);
+
+#endif
