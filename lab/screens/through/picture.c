@@ -5,6 +5,8 @@
 
 #define SCALE_LEAST_NS (5 * THROUGH_SECOND)
 #define LONG_WAIT_NS   (100 * THROUGH_MS) /* a shorter one is ordinary work */
+#define WORDS_LEAST    14                 /* columns */
+#define WORDS_STEP     8
 
 struct seen {
     struct stage *stage;
@@ -93,13 +95,14 @@ static void ends_draw(struct canvas *canvas, const void *what)
     enum line_state state = look->state;
     unsigned beat = (unsigned)(seen->plug->time_ns / (THROUGH_SECOND / BEATS_PER_SECOND));
     bool passes = state == LINE_WELL || state == LINE_SLOW, loses = state == LINE_LOSES;
-    bool flows = passes && look->rate > 0, drops = loses && look->in_state[LINK_WAITS] > 0;
+    bool flows = passes && look->rate > 0;
+    bool works = (loses || state == LINE_SLOW) && look->in_state[LINK_WAITS] > 0; /* the server */
     const struct lanes near = {
-        {.flows = flows || drops, .fails = state == LINE_CUT || state == LINE_KILLED, .beat = beat},
+        {.flows = flows || works, .fails = state == LINE_CUT || state == LINE_KILLED, .beat = beat},
         {.flows = flows, .back = true, .beat = beat}};
     const struct lanes far = {
-        {.flows = flows || drops, .fails = passes && look->down, .beat = beat},
-        {.flows = flows || drops, .back = true, .fails = loses || state == LINE_CUT, .beat = beat}};
+        {.flows = flows || works, .fails = passes && look->down, .beat = beat},
+        {.flows = flows || works, .back = true, .fails = loses || state == LINE_CUT, .beat = beat}};
     struct tank tanks[3];
     tanks_take(seen, tanks);
     const struct box boxes[] = {{.across = true},
@@ -173,10 +176,11 @@ static void links_draw(struct canvas *canvas, const void *what)
     uint32_t room = (uint32_t)(canvas->rows < BOXES_MOST ? canvas->rows : BOXES_MOST - 1);
     uint32_t count = look->links <= room ? look->links : room ? room - 1 : 0;
     struct box boxes[BOXES_MOST] = {{.gap = canvas->large && 2 * look->links <= room}};
-    int columns = 14;
+    int columns = WORDS_LEAST;
     for (uint32_t i = 0; i < count; i++) {
         int width = canvas_width(link_words(seen->stage, &look->rows[i]));
-        columns = width > columns ? width : columns;
+        while (columns < width) /* in steps, so that the bars do not move with each digit */
+            columns += WORDS_STEP;
     }
     for (uint32_t i = 0; i < count; i++) {
         rows[i] = (struct link_row){seen, &look->rows[i], columns};
@@ -320,9 +324,9 @@ void view_through(const struct model *model, struct canvas *canvas)
     const struct form form = {
         .title = stage_print(&stage, stage_in(&stage, "%s behind the plug", "플러그 뒤의 %s"),
                              look->target->name),
-        .clock = stage_print(&stage, stage_in(&stage, "%s   %s for %s", "%s   %s %s째"),
+        .clock = stage_print(&stage, stage_in(&stage, "%s   %s for %llu s", "%s   %s %llu초째"),
                              clock_words(&stage, plug->looked_ns), state_words(&stage, look),
-                             time_words(&stage, look->for_ns)),
+                             (unsigned long long)(look->for_ns / THROUGH_SECOND)),
         .question = sentence_of(&stage, look),
         .picture = {picture_draw, &seen, {8, 0, 1}},
         .answer = {answer_draw,
