@@ -29,7 +29,8 @@ static pthread_mutex_t turn = PTHREAD_MUTEX_INITIALIZER;
 
 enum {
     HOOK_STEP = 100,
-    BYTES_OF_A_STEP = 16,
+    STEPS_OF_A_PIECE = 10,
+    BYTES_OF_A_STEP = 64,
     IMAGES = 128,
     LARGEST_IMAGE = 512 << 10,
     LONGEST_SECONDS = 10
@@ -85,6 +86,7 @@ static void *resize(void *user, void *old, size_t old_size, size_t size)
 void script_answer(const char *bytes, size_t length)
 {
     struct script_call *call = &machine.call;
+    script_spend(STEPS_OF_A_PIECE);
     if (length >= call->room - call->length) {
         size_t room = call->length + call->length / 2 + length + 256;
         call->answer = resize(machine.block, call->answer, call->room, room);
@@ -153,6 +155,7 @@ static lua_State *compile(struct script_bytes text)
     lua_block_clear(machine.block);
     lua_State *lua = lua_newstate(resize, machine.block);
     script_open_standard(lua);
+    script_open_patterns(lua);
     script_open_json(lua);
     script_open_msgpack(lua);
     script_open_struct(lua);

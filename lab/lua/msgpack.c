@@ -267,5 +267,9 @@ void script_open_msgpack(lua_State *lua)
                                          {"unpack_limit", unpack_limit},
                                          {NULL, NULL}};
     luaL_register(lua, "cmsgpack", functions);
+    lua_pushliteral(lua, "cmsgpack");
+    lua_setfield(lua, -2, "_NAME");
+    lua_pushliteral(lua, "lua-cmsgpack 0.4.0");
+    lua_setfield(lua, -2, "_VERSION");
     lua_pop(lua, 1);
 }

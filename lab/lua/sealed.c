@@ -93,7 +93,6 @@ static void guard_raw_access(lua_State *lua)
     lua_pop(lua, 1);
 }
 
-/* getfenv(0) and the functions of C must give the stand-in, too. */
 void script_seal_globals(lua_State *lua)
 {
     lua_newtable(lua);

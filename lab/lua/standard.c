@@ -207,8 +207,10 @@ static int to_hex(lua_State *lua)
 
 static void open_base(lua_State *lua)
 {
-    /* A finalizer, which newproxy allows, runs without the hook that counts instructions. */
-    static const char *const removed[] = {"dofile", "loadfile", "print", "newproxy"};
+    /* Debian's Redis has none of these.  A finalizer, which newproxy allows, would run without the
+     * hook that counts. */
+    static const char *const removed[] = {"dofile",   "loadfile", "print",
+                                          "newproxy", "getfenv",  "setfenv"};
     static const luaL_Reg own[] = {{"loadstring", load_string},
                                    {"load", load_pieces},
                                    {"pcall", protected_call},
