@@ -45,6 +45,7 @@ enum resp_type {
     RESP_QUERY,  /* the payload is its words, packed (sim/net/redis_string.h) */
     RESP_ANSWER, /* RESP; reply.write: the first write that it acknowledges, .position: how many;
                   * flags = 1: nobody asked for it: a message of a channel, a line of MONITOR */
+    RESP_BUSY,   /* -BUSY: a script does not end */
     RESP_TYPES_END,
 
     /* PROTOCOL_REPLICATION: a replica asks, */

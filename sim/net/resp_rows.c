@@ -187,6 +187,9 @@ static const struct message_row resp_rows[] = {
     ANSWERS(RESP_PUSHED, "pmessage", NULL, array_spell, "pmessage room:* room:"),
     ASKS(RESP_QUERY, "command", NULL, value_answer_spell, ""),
     ANSWERS(RESP_ANSWER, "answer", NULL, value_answer_spell, ""),
+    ANSWERS(RESP_BUSY, "-BUSY", NULL, line_spell,
+            "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN "
+            "NOSAVE."),
 };
 
 const struct protocol resp_protocol = {PROTOCOL_RESP, true, sizeof resp_rows / sizeof resp_rows[0],

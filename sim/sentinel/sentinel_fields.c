@@ -92,7 +92,8 @@ static void flags_words(struct text *text, const struct instance *instance)
                  {SRI_RECONF_SENT, "reconf_sent,"},
                  {SRI_RECONF_INPROG, "reconf_inprog,"},
                  {SRI_RECONF_DONE, "reconf_done,"},
-                 {SRI_FORCE_FAILOVER, "force_failover,"}};
+                 {SRI_FORCE_FAILOVER, "force_failover,"},
+                 {SRI_SCRIPT_KILL_SENT, "script_kill_sent,"}};
     text_clear(text);
     for (unsigned i = 0; i < sizeof flags / sizeof flags[0]; i++)
         if ((instance->flags & flags[i].flag) != 0)

@@ -4,6 +4,7 @@
  *
  * sentinelReconnectInstance, the reply callbacks, sentinelCommand of Redis 7.0 (sentinel.c).
  */
+#include "sim/net/payload.h"
 #include "sim/sentinel/sentinel_query.h"
 
 #define SLAVE_PRIORITY 100u
@@ -129,6 +130,21 @@ static void pong(struct world *world, struct instance *instance, enum resp_type 
     instance->last_pong = mstime(world);
 }
 
+/* The instance seems down because of a script: Sentinel tries once to stop that. */
+static void script_kill(struct world *world, uint32_t id, struct instance *instance)
+{
+    const struct string words[] = {string_of("SCRIPT"), string_of("KILL")};
+    struct message kill = {.bytes = 26, .type = RESP_QUERY};
+    if ((instance->flags & (SRI_S_DOWN | SRI_SCRIPT_KILL_SENT)) != SRI_S_DOWN)
+        return;
+    char *packed = payload_write(world, &kill, strings_packed_bytes(words, 2));
+    if (packed == NULL)
+        return;
+    strings_pack(packed, words, 2);
+    instance_say(world, id, instance, &kill);
+    instance->flags |= SRI_SCRIPT_KILL_SENT;
+}
+
 static void answer_heard(struct world *world, uint32_t id, uint32_t connection,
                          const struct message *message)
 {
@@ -143,6 +159,10 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t connection,
     case RESP_MASTERDOWN:
     case RESP_MISCONF:
         pong(world, instance, (enum resp_type)message->type);
+        break;
+    case RESP_BUSY:
+        pong(world, instance, RESP_BUSY);
+        script_kill(world, id, instance);
         break;
     case RESP_INFO_HEAD:
     case RESP_INFO_END:

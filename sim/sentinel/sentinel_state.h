@@ -40,7 +40,8 @@ enum instance_flag {
     SRI_RECONF_SENT = 256,
     SRI_RECONF_INPROG = 512,
     SRI_RECONF_DONE = 1024,
-    SRI_FORCE_FAILOVER = 2048
+    SRI_FORCE_FAILOVER = 2048,
+    SRI_SCRIPT_KILL_SENT = 4096
 };
 
 enum failover_state {

@@ -260,7 +260,7 @@ void watch_down(struct world *world, uint32_t id, struct instance *instance)
     trace(world, id, down ? TRACE_SDOWN : TRACE_SDOWN_ENDED, instance->component, 0);
     if (down)
         instance->s_down_since = now;
-    instance->flags ^= SRI_S_DOWN;
+    instance->flags = (instance->flags ^ SRI_S_DOWN) & ~(uint32_t)SRI_SCRIPT_KILL_SENT;
     view_note(world, id);
 }
 

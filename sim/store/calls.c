@@ -1,7 +1,7 @@
 /* INFO commandstats and errorstats: how often each command ran, was refused or failed. */
 #include <string.h>
 
-#include "sim/store/query/scripts.h"
+#include "sim/store/query/query.h"
 
 /* The commands of simulated clients, replicas and Sentinels. */
 static const struct {
@@ -94,12 +94,17 @@ void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns)
 
 void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer)
 {
-    static const char *const words[] = {
-        [RESP_MISCONF] = "MISCONF",         [RESP_OOM] = "OOM",
-        [RESP_READONLY] = "READONLY",       [RESP_LOADING] = "LOADING",
-        [RESP_NOREPLICAS] = "NOREPLICAS",   [RESP_MASTERDOWN] = "MASTERDOWN",
-        [RESP_UNBLOCKED] = "UNBLOCKED",     [RESP_MOVED] = "MOVED",
-        [RESP_CLUSTERDOWN] = "CLUSTERDOWN", [RESP_UNSERVED] = "CLUSTERDOWN"};
+    static const char *const words[] = {[RESP_MISCONF] = "MISCONF",
+                                        [RESP_OOM] = "OOM",
+                                        [RESP_READONLY] = "READONLY",
+                                        [RESP_LOADING] = "LOADING",
+                                        [RESP_NOREPLICAS] = "NOREPLICAS",
+                                        [RESP_MASTERDOWN] = "MASTERDOWN",
+                                        [RESP_UNBLOCKED] = "UNBLOCKED",
+                                        [RESP_MOVED] = "MOVED",
+                                        [RESP_CLUSTERDOWN] = "CLUSTERDOWN",
+                                        [RESP_UNSERVED] = "CLUSTERDOWN",
+                                        [RESP_BUSY] = "BUSY"};
     struct calls *calls = &store_at(world, id)->tools.calls;
     const char *word = answer == RESP_NOMASTERLINK                   ? "NOMASTERLINK"
                        : answer == RESP_ERROR && request == RESP_GET ? "WRONGTYPE"
@@ -115,12 +120,6 @@ void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint1
     } else {
         calls->heard_rejected[place]++;
     }
-}
-
-void calls_heard_busy(struct world *world, uint32_t id, uint16_t request)
-{
-    error_count(world, id, "BUSY");
-    store_at(world, id)->tools.calls.heard_rejected[calls_place(request)]++;
 }
 
 void calls_forget(struct world *world, uint32_t id)

@@ -2,7 +2,7 @@
  * What clients ask over their connections: SET GET INCR DEL, and when a write is refused.
  */
 #include "sim/store/key_use.h"
-#include "sim/store/query/scripts.h"
+#include "sim/store/query/query.h"
 
 const char misconf_rdb[] =
     "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to "
@@ -222,10 +222,8 @@ static struct message run_stuck(struct world *world, uint32_t id, uint32_t conne
     struct message answer;
     if (request->type != RESP_PSYNC && run_replica(world, id, connection, request, &answer))
         return answer;
-    calls_heard_busy(world, id, request->type);
-    answer = answer_of(request, RESP_ERROR, 0, 0);
-    answer.bytes = (uint32_t)string_of(script_busy).bytes + 3;
-    return answer;
+    calls_heard_error(world, id, request->type, RESP_BUSY);
+    return answer_of(request, RESP_BUSY, 0, 0);
 }
 
 struct message command_run(struct world *world, uint32_t id, uint32_t connection,

@@ -260,6 +260,62 @@ static void simulated_clients_get_errors_meanwhile(void **unused)
     plain_close(world);
 }
 
+static void sentinel_kills_a_script_or_replaces_its_master(void **unused)
+{
+    (void)unused;
+    struct world *world = with_replica("save=");
+    plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1 down-after-milliseconds=6000");
+    run_more_ms(world, 2000);
+    sends(world, 1, "EVAL \"while true do end\" 0");
+    assert_string_equal(hears(world, 1, 5900), "");
+    has(hears(world, 1, 3000), "Script killed by user");
+    plain_check(world);
+    plain_close(world);
+
+    world = with_replica("save=");
+    plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1 down-after-milliseconds=6000");
+    run_more_ms(world, 2000);
+    sends(world, 1, "EVAL \"redis.call('incr', 'a') while true do end\" 0");
+    run_more_ms(world, 12000);
+    guest_connects(world, 8, "copy");
+    gets(world, 8, "INCR a", ":1\r\n");
+    gets(world, 2, "PING", BUSY);
+    plain_check(world);
+    plain_close(world);
+}
+
+/* Few instructions, but each command has much to do. */
+static void the_work_of_its_commands_ends_a_script_too(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=");
+    gets(world, 1, "CONFIG SET busy-reply-threshold 10", "+OK\r\n");
+    gets(world, 1, "SETRANGE big 1000000 x", ":1000001\r\n");
+    script_engine_set(&lua_script_engine);
+    sends(world, 1, "EVAL \"for i = 1, 300 do redis.pcall('get', 'big') end\" 0");
+    run_more_ms(world, 20);
+    with_lua(unused);
+    gets(world, 2, "PING", BUSY);
+    plain_say(world, "kill cache");
+    back_again(world);
+    answers(world, "PING", "PONG");
+    plain_close(world);
+}
+
+static void a_stale_replica_runs_only_scripts_that_allow_it(void **unused)
+{
+    (void)unused;
+    struct world *world = with_replica("save=");
+    gets(world, 9, "CONFIG SET replica-serve-stale-data no", "+OK\r\n");
+    plain_say(world, "kill cache");
+    run_more_ms(world, 100);
+    has(says(world, 9, "EVAL \"return 1\" 0"), "-MASTERDOWN");
+    gets(world, 9, "EVAL \"#!lua flags=allow-stale,no-writes\nreturn 1\" 0", ":1\r\n");
+    has(says(world, 9, "EVAL \"#!lua flags=allow-stale,no-writes\nredis.call('get', 'a')\" 0"),
+        "on a stale replica");
+    plain_close(world);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -275,6 +331,9 @@ int main(void)
         cmocka_unit_test(writes_of_an_endless_script_reach_no_file_and_no_client),
         cmocka_unit_test(a_busy_replica_catches_up_after_the_kill),
         cmocka_unit_test(simulated_clients_get_errors_meanwhile),
+        cmocka_unit_test(sentinel_kills_a_script_or_replaces_its_master),
+        cmocka_unit_test(the_work_of_its_commands_ends_a_script_too),
+        cmocka_unit_test(a_stale_replica_runs_only_scripts_that_allow_it),
     };
     return cmocka_run_group_tests(tests, with_lua, NULL);
 }

@@ -57,7 +57,6 @@ extern const char script_busy[];
 void stuck_keeps_queue(struct query *exec, uint32_t next);
 void stuck_begins(struct query *query);
 bool stuck_allows(const struct query *query);
-void calls_heard_busy(struct world *world, uint32_t id, uint16_t request); /* calls.c */
 /* The main thread goes on with the script; true: it then takes a turn. */
 bool stuck_spins(struct world *world, uint32_t id);
 void stuck_ends(struct world *world, uint32_t id); /* STUCK_KILLED */
