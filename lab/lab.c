@@ -68,6 +68,7 @@ static void on_served(void *user)
     struct app *app = user;
     if (app->serve && !serve_turn(app->serve))
         on_stop_serving(app);
+    serving_of(&app->model)->deaf = app->serve ? serve_deaf(app->serve) : (struct serve_deaf){0};
 }
 
 static void on_news(void *user, const char *words)

@@ -59,6 +59,9 @@ static void row_add(const struct session *session, struct text *text, const stru
         text_add_char(text, ' ');
     text_add(text, "  ");
     text_add(text, fate(session, key->state));
+    if (key->rewritten)
+        text_add(text,
+                 korean(session) ? " (그 뒤 앱이 다시 씀)" : " (the app wrote it again since)");
     text_add_char(text, '\n');
 }
 

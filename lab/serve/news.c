@@ -70,14 +70,10 @@ static uint64_t figure(const struct serve *serve, const char *metric)
 
 /* --- keys ------------------------------------------------------------------------------------- */
 
-/* Its store can be asked again, and this loss was not told yet. */
+/* Its store can be asked again. */
 static bool lost_lately(const struct serve *serve, const struct guest_key *key, uint32_t state)
 {
-    struct ledger_life life;
-    if (key->state != state || !component_at(served_world(serve), key->store)->up)
-        return false;
-    return ledger_of(served_world(serve), key->write, &life) &&
-           life.lost_at_ns >= serve->told.lost_ns;
+    return key->state == state && component_at(served_world(serve), key->store)->up;
 }
 
 static bool say_keys(struct serve *serve, const struct guest_key *keys, uint32_t count,
@@ -111,12 +107,18 @@ static void look_at_keys(struct serve *serve)
 {
     static struct guest_key keys[KEYS_MOST];
     uint64_t lost = figure(serve, "acked_lost");
-    if (lost <= serve->told.lost) {
+    uint64_t fault_ns = ledger_fault_ns(served_world(serve), serve->guest);
+    uint64_t now_ns = session_now(serve->session);
+    /* An app that writes a lost key again at once takes it out of `acked_lost`. */
+    bool untold = fault_ns != 0 && fault_ns >= serve->told.lost_ns &&
+                  now_ns >= serve->told.keys_ns + SECOND_NS;
+    if (lost <= serve->told.lost && !untold) {
         serve->told.lost = lost;
         return;
     }
+    serve->told.keys_ns = now_ns;
     const struct guest_key_counts found =
-        guest_keys(served_world(serve), serve->guest, keys, KEYS_MOST);
+        guest_keys_since(served_world(serve), serve->guest, serve->told.lost_ns, keys, KEYS_MOST);
     uint32_t count = found.lost + found.back; /* they come first */
     count = count < KEYS_MOST ? count : KEYS_MOST;
     bool gone = say_keys(serve, keys, count, GUEST_KEY_GONE, WORD_SERVE_GONE);
@@ -183,6 +185,37 @@ static void look_at_speed(struct serve *serve)
     serve->told.slow = speed < SLOW;
 }
 
+/* The seconds of a timer run down by themselves: that is no news. */
+static bool deaf_changed(struct serve *serve)
+{
+    const struct serve_deaf *was = &serve->told.deaf, *is = &serve->deaf;
+    uint64_t timer_ns = serve->deaf_looked_ns + is->timer_ns;
+    bool changed = was->listen != is->listen || was->wait != is->wait || was->timed != is->timed ||
+                   (is->timed > 0 && timer_ns > serve->told.timer_ns + SECOND_NS);
+    if (was->listen + was->wait > 0 && is->listen + is->wait == 0)
+        say_line(serve,
+                 serve->options.language == LANGUAGE_KO
+                     ? "정전 전의 Redis를 기다리는 연결은 이제 없습니다"
+                     : "no connection waits for the Redis from before the power cut any more");
+    serve->told.deaf = *is;
+    serve->told.timer_ns = changed ? timer_ns : serve->told.timer_ns;
+    return changed;
+}
+
+static void look_at_notes(struct serve *serve)
+{
+    for (enum serve_note note = 0; note < SERVE_NOTES; note++) {
+        char words[SERVE_NOTE_BYTES] = "";
+        struct text text = TEXT(words);
+        serve_note_add(&text, note, served_world(serve), &serve->deaf, serve->options.language);
+        bool changed =
+            note == NOTE_DEAF ? deaf_changed(serve) : strcmp(words, serve->told.notes[note]) != 0;
+        if (changed && words[0])
+            say_line(serve, words);
+        memcpy(serve->told.notes[note], words, sizeof words);
+    }
+}
+
 void news_look(struct serve *serve)
 {
     uint64_t now_ns = session_now(serve->session);
@@ -198,5 +231,6 @@ void news_look(struct serve *serve)
     look_at_connections(serve);
     look_at_silence(serve);
     look_at_keys(serve);
+    look_at_notes(serve);
     look_at_speed(serve);
 }

@@ -130,6 +130,7 @@ bool serve_turn(struct serve *serve)
     sockets_turn(serve->sockets);
     goes = goes && catch_up(serve);
     lines_settle(serve);
+    deaf_follow(serve);
     sockets_flush(serve->sockets);
     ports_follow(serve);
     news_look(serve);

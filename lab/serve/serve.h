@@ -46,6 +46,21 @@ void serve_set_ports(struct serve *serve);
 void serve_stand(struct serve *serve, bool stands);
 uint32_t serve_speed(const struct serve *serve); /* 100: as the wall; 40: the computer is slow */
 
+/* Connections that still wait at a Redis whose power was cut and is back. */
+struct serve_deaf {
+    uint32_t listen, wait;         /* for messages; for the answer to a blocking command */
+    uint32_t timed, never, unseen; /* of both: with keepalive, without, not known */
+    uint64_t timer_ns;             /* until the last of the keepalive timers ends */
+};
+struct serve_deaf serve_deaf(const struct serve *serve);
+
+/* What the user should know about the app now, each as one line. */
+enum serve_note { NOTE_DEAF, NOTE_MISSING, NOTE_PASSWORD, NOTE_DISK, SERVE_NOTES };
+#define SERVE_NOTE_BYTES 480u
+/* Adds nothing when the note does not apply. */
+void serve_note_add(struct text *to, enum serve_note note, const struct world *world,
+                    const struct serve_deaf *deaf, enum language language);
+
 struct serve_port {
     uint32_t part; /* component */
     uint16_t port;

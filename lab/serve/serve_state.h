@@ -11,9 +11,14 @@ struct line {
     struct split split;
     uint64_t owed_bytes; /* of requests since all was answered */
     uint64_t ended_ns;   /* since when it says no more; 0 it does */
-    bool open;           /* in the world */
-    bool wrong;          /* split.error comes behind the answers, and the end */
-    bool waits;          /* something is to be done when all is answered */
+    uint64_t deaf_ns;    /* since when its other end is gone; 0: it is not */
+    uint64_t timer_ns;   /* by the wall's clock: when the app's keepalive timer ends */
+    uint32_t segments;   /* that had come from the app when it fell silent */
+    uint8_t keepalive;   /* enum peer_keepalive, if `looked` */
+    bool counted, looked, probed;
+    bool open;  /* in the world */
+    bool wrong; /* split.error comes behind the answers, and the end */
+    bool waits; /* something is to be done when all is answered */
 };
 
 /* What was told about the app. */
@@ -24,7 +29,11 @@ struct told {
     uint64_t silent_ns; /* since when; 0: nothing was told */
     uint64_t lost;      /* writes */
     uint64_t lost_ns;   /* those lost later are still to be told */
+    uint64_t keys_ns;   /* when its keys were looked at last */
     bool slow, full;
+    char notes[SERVE_NOTES][SERVE_NOTE_BYTES];
+    struct serve_deaf deaf;
+    uint64_t timer_ns; /* when the timer of `deaf` ends */
     char program[48];
 };
 
@@ -45,6 +54,8 @@ struct serve {
     uint32_t waiting; /* lines */
     struct line lines[SOCKETS_MAX + 1];
     struct told told;
+    struct serve_deaf deaf;
+    uint64_t deaf_looked_ns; /* by the wall's clock */
 };
 
 static inline struct world *served_world(const struct serve *serve)
@@ -64,6 +75,9 @@ void lines_hear(struct serve *serve, const struct guest_output *output);
 void lines_settle(struct serve *serve); /* ends those that waited long enough */
 void lines_reset(struct serve *serve);  /* all: the session went elsewhere */
 void lines_close(struct serve *serve);  /* all: nobody serves them any more */
+
+/* --- deaf.c: connections that have not noticed a power cut --- */
+void deaf_follow(struct serve *serve);
 
 /* --- news.c ------------------------------------------------------------------------------------
  */

@@ -61,4 +61,22 @@ void sockets_hear(struct sockets *sockets, uint32_t number, bool hears); /* fals
 void sockets_finish(struct sockets *sockets, uint32_t number); /* closed behind what was said */
 void sockets_reset(struct sockets *sockets, uint32_t number);
 
+/* --- the app's end of a connection: sockets_peers_linux.c --------------------------------------
+ */
+
+enum peer_keepalive {
+    PEER_UNSEEN, /* its socket is not in this computer's table: a container, for example */
+    PEER_NO_KEEPALIVE,
+    PEER_KEEPALIVE
+};
+struct peer {
+    uint32_t number; /* the caller sets it */
+    enum peer_keepalive keepalive;
+    uint64_t timer_ns; /* until its keepalive timer ends */
+};
+/* Reads the kernel's tables once for all of them. */
+void sockets_peers(struct sockets *sockets, struct peer *peers, uint32_t count);
+/* Segments that came from the app.  On a silent connection each new one is a keepalive probe. */
+uint32_t sockets_segments(struct sockets *sockets, uint32_t number);
+
 #endif

@@ -73,3 +73,14 @@ void sockets_reset(struct sockets *sockets, uint32_t number)
 {
     (void)sockets, (void)number;
 }
+
+void sockets_peers(struct sockets *sockets, struct peer *peers, uint32_t count)
+{
+    (void)sockets, (void)peers, (void)count;
+}
+
+uint32_t sockets_segments(struct sockets *sockets, uint32_t number)
+{
+    (void)sockets, (void)number;
+    return 0;
+}

@@ -69,8 +69,8 @@ static struct phrase lost(struct stage *stage, unsigned side, const struct servi
 /* Nothing was asked yet, or all that was is answered. */
 static bool is_quiet(const struct service *service)
 {
-    return !service->asks ||
-           (!service->answered && !service->waiting && !service->failed && !service->stopped);
+    return !service->asks || (!service->answered && !service->waiting &&
+                              (!service->failed || service->outside) && !service->stopped);
 }
 
 static struct phrase answer_time(struct stage *stage, const struct service *service)

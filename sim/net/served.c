@@ -1,10 +1,13 @@
 /* Ports at which apps outside reach parts.  See served.h. */
 #include "sim/net/served.h"
 
+#include <string.h>
+
 #include "sim/net/tcp/tcp.h"
 
 struct served {
     uint32_t component, port;
+    char missed[120];
 };
 
 static struct served *row_at(const struct world *world, uint32_t i)
@@ -36,14 +39,43 @@ uint32_t served_component(const struct world *world, uint16_t port)
     return 0;
 }
 
-void served_put(struct world *world, uint32_t component, uint16_t port)
+static struct served *row_of(const struct world *world, uint32_t component)
 {
-    struct served *row = NULL;
     for (uint32_t i = 0; i < world->served.count; i++)
         if (row_at(world, i)->component == component)
-            row = row_at(world, i);
-    if (row == NULL)
-        row = vector_push(&world->region, &world->served, sizeof *row);
+            return row_at(world, i);
+    return NULL;
+}
+
+void served_put(struct world *world, uint32_t component, uint16_t port)
+{
+    struct served *row = row_of(world, component);
     if (row != NULL)
-        *row = (struct served){component, port};
+        row->port = port;
+    else if ((row = vector_push(&world->region, &world->served, sizeof *row)) != NULL)
+        *row = (struct served){.component = component, .port = port};
+}
+
+void served_miss(struct world *world, uint32_t component, const char *name)
+{
+    struct served *row = row_of(world, component);
+    size_t bytes = strlen(name), used = row == NULL ? 0 : strlen(row->missed);
+    if (row == NULL || used + bytes + 3 > sizeof row->missed)
+        return;
+    for (const char *at = row->missed; *at != '\0'; at += strspn(at, ", ")) {
+        size_t length = strcspn(at, ",");
+        if (length == bytes && memcmp(at, name, bytes) == 0)
+            return;
+        at += length;
+    }
+    struct text text = TEXT(row->missed);
+    text.used = used;
+    text_add(&text, used > 0 ? ", " : "");
+    text_add(&text, name);
+}
+
+const char *served_missed(const struct world *world, uint32_t component)
+{
+    const struct served *row = row_of(world, component);
+    return row == NULL ? "" : row->missed;
 }

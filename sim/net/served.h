@@ -15,4 +15,9 @@ void served_ip_add(struct text *text, const struct world *world, uint32_t compon
 void served_put(struct world *world, uint32_t component, uint16_t port);
 uint32_t served_component(const struct world *world, uint16_t port); /* 0: nobody has it */
 
+/* An app sent this part a command that Redis has and the lab has not. */
+void served_miss(struct world *world, uint32_t component, const char *name);
+/* The first few of these, each once: "FUNCTION, ACL"; "" none. */
+const char *served_missed(const struct world *world, uint32_t component);
+
 #endif

@@ -1,4 +1,7 @@
 /* What became of the key that a write wrote, for who shows an app's keys. */
+#include "sim/store/key_fate.h"
+
+#include "sim/store/journal/dropped.h"
 #include "sim/store/store_state.h"
 
 static bool writes_value(const struct journal_entry *entry)
@@ -114,6 +117,26 @@ bool store_key_found(const struct world *world, uint64_t write, uint64_t fault_n
                                        !is_over(world, kept, fault_ns)};
     key->lost = key->deleted ? key->there : kept != position;
     return !key->deleted || key->there;
+}
+
+bool store_write_taken(const struct world *world, struct ledger_life *life)
+{
+    if (life->service == 0 || component_at(world, life->service)->kind != KIND_STORE)
+        return false;
+    if (journal_holds(world, life->service, life->position))
+        return life->lost != 0;
+    if (life->state == WRITE_UNKNOWN && life->lost != 0)
+        return true;
+    life->lost_at_ns = journal_dropped_ns(world, life->service, (uint32_t)life->position);
+    if (life->lost_at_ns != 0 || life->store == 0 || life->store == life->service)
+        return life->lost_at_ns != 0;
+    /* A new master never had it. */
+    life->lost_at_ns = journal_dropped_ns(world, life->store, (uint32_t)life->position);
+    if (life->lost_at_ns == 0)
+        life->lost_at_ns = component_at(world, life->store)->up != 0
+                               ? world->now_ns
+                               : store_at(world, life->store)->down_ns;
+    return true;
 }
 
 void store_key_name(struct text *text, const struct world *world, uint32_t key)

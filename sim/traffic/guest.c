@@ -42,13 +42,15 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
     struct guest_line *line = guest_line(world, id, number);
     const char *bytes = payload_of(world, answer);
     bool asked = answer->flags == 0 && line->answered < line->asked;
+    bool usual = bytes != NULL &&
+                 guest_line_hears(guest, line, (struct string){bytes, answer->payload_bytes});
     writes_acked(world, id, line->to, answer);
     if (asked) { /* else it is a message of a channel */
         guest_note_answer(world, id, number, answer);
         line->answered++;
         guest->in_flight--;
         guest->acked += bytes != NULL && bytes[0] != '-';
-        guest->refused += bytes == NULL || bytes[0] == '-';
+        guest->refused += bytes == NULL || (bytes[0] == '-' && !usual);
     }
     guest->waits_ns = guest->in_flight == 0 ? 0 : world->now_ns;
     if (bytes != NULL)
@@ -233,6 +235,7 @@ static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
         return false;
     memcpy(to, input->words, input->bytes);
     guest_note_said(world, id, input->number, input);
+    guest_line_asks(line, input);
     guest->commands++;
     if (is_answered(line, input)) {
         line->asked++;
@@ -279,6 +282,9 @@ bool guest_input(struct world *world, const struct guest_input *input)
     case GUEST_READS:
     case GUEST_RESTS:
         tcp_set_reading(world, line->connection, id, input->kind == GUEST_READS);
+        return true;
+    case GUEST_PROBES:
+        guest_line_probe(world, id, line);
         return true;
     case GUEST_CLOSES:
         line->closes = 1;

@@ -20,7 +20,8 @@ enum guest_input_kind {
     GUEST_RESTS,  /* or none: its buffers are full */
     GUEST_CLOSES, /* with every answer: in another world it waits for those that come later */
     GUEST_WRITES, /* what it says up to the next one of these was written at once: a pipeline */
-    GUEST_LEAVES  /* closes at once, whatever is still to come */
+    GUEST_LEAVES, /* closes at once, whatever is still to come */
+    GUEST_PROBES  /* its kernel sent a keepalive probe */
 };
 
 /* `number` is the connection's, from 1: given by who hears the app, and used again after a close.
@@ -58,6 +59,18 @@ uint32_t guest_connection(const struct world *world, uint32_t after);
 /* Requests of a connection whose answer is still to come. */
 uint64_t guest_unanswered(const struct world *world, uint32_t guest, uint32_t number);
 
+/* A connection whose other end went with its machine's power, and that sends nothing: only a
+ * keepalive probe or the next request would find that out. */
+enum guest_deaf {
+    DEAF_NOT,
+    DEAF_IDLE,    /* its next request is reset */
+    DEAF_LISTENS, /* for messages of channels */
+    DEAF_WAITS    /* for the answer to a request that arrived, such as BLPOP */
+};
+/* *to: the part that it was connected to. */
+enum guest_deaf guest_deaf(const struct world *world, uint32_t guest, uint32_t number,
+                           uint32_t *to);
+
 /* What the kernel of the app's machine would find if it connected now. */
 enum guest_door { DOOR_OPEN, DOOR_REFUSES, DOOR_SILENT };
 enum guest_door guest_door(const struct world *world, uint32_t guest, uint32_t to);
@@ -83,6 +96,9 @@ const struct guest_said *guest_said(const struct world *world, uint32_t guest, u
 /* "ioredis 5.6.1", as it introduced itself; "" not. */
 const char *guest_program(const struct world *world, uint32_t guest);
 
+/* It sent a password alone, which a Redis without one refuses. */
+bool guest_sent_password(const struct world *world, uint32_t guest);
+
 /* A key that the app was told OK for: the last write or the deletion of it. */
 enum guest_key_state {
     GUEST_KEY_SAFE,    /* it would be there after a power cut */
@@ -97,17 +113,22 @@ struct guest_key {
     uint32_t store, key;
     uint64_t write; /* the last one, for its life */
     uint64_t acked_ns;
-    uint32_t state; /* enum guest_key_state */
-    uint32_t unused;
+    uint32_t state;     /* enum guest_key_state */
+    uint32_t rewritten; /* 1: lost or back by a fault, and written or deleted since */
 };
 struct guest_key_counts {
     uint32_t all, at_risk, lost;
+    uint32_t writes_lost;    /* a key may have several */
     uint32_t back, undelete; /* of deleted ones, which are in none of the others */
 };
 /* Lost ones first, then those that are back, those at risk and all others; deletions that are at
  * risk come last.  In each group the newest; at most `most`. */
 struct guest_key_counts guest_keys(const struct world *world, uint32_t guest,
                                    struct guest_key *keys, uint32_t most);
+/* The same without the losses of faults before this time.  In both a loss stays when the app writes
+ * the key again; the new write then has a row of its own. */
+struct guest_key_counts guest_keys_since(const struct world *world, uint32_t guest,
+                                         uint64_t since_ns, struct guest_key *keys, uint32_t most);
 
 /* The writes that the app was told OK for before this time, the newest first: store, key, write and
  * acked_ns.  Returns how many. */

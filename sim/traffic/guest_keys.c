@@ -1,7 +1,10 @@
 /* The keys that an app was told OK for, and what would become of them. */
 #include "sim/traffic/guest_state.h"
 
+#include <string.h>
+
 #include "sim/ledger/ledger.h"
+#include "sim/store/key_fate.h"
 #include "sim/store/store.h"
 
 #define LOOKED_AT 20000u /* writes, the newest first */
@@ -39,30 +42,140 @@ static uint8_t group_of(const struct guest_key *key)
     return groups[key->state];
 }
 
-struct guest_key_counts guest_keys(const struct world *world, uint32_t guest,
-                                   struct guest_key *keys, uint32_t most)
+/* --- losses that the app has written over --- */
+
+#define SEEN_SLOTS 65536u /* more than the writes that are looked at */
+
+/* One look at the writes, the newest first. */
+struct survey {
+    const struct world *world;
+    const struct vector *writes;
+    uint64_t since_ns;
+    uint32_t newest, count; /* writes that are looked at: the newest ones, and all */
+    uint32_t skipped;       /* between those and the ones from before the last fault */
+    struct store_kept kept;
+    uint32_t writes_lost;
+    bool seen_ready;
+    uint16_t seen[SEEN_SLOTS]; /* a set of key and fault: the place of its newest lost write + 1 */
+};
+
+static const struct guest_write *write_at(const struct survey *survey, uint32_t place)
+{
+    uint32_t back = place < survey->newest ? place : place + survey->skipped;
+    return vector_at(&survey->world->region, survey->writes, survey->writes->count - 1 - back);
+}
+
+/* Of the lost writes of one key in one fault only the newest counts. */
+static bool is_newest_lost(struct survey *survey, uint32_t place, const struct ledger_life *life)
+{
+    const struct world *world = survey->world;
+    uint32_t key = journal_entry(world, life->position)->key;
+    uint32_t slot = (uint32_t)(((key ^ life->lost_at_ns) * 0x9e3779b97f4a7c15u) >> 48);
+    if (!survey->seen_ready)
+        memset(survey->seen, 0, sizeof survey->seen);
+    survey->seen_ready = true;
+    for (; survey->seen[slot] != 0; slot = (slot + 1) % SEEN_SLOTS) {
+        struct ledger_life other;
+        uint32_t newest = survey->seen[slot] - 1u;
+        if (ledger_of(world, write_at(survey, newest)->write, &other) &&
+            store_write_taken(world, &other) && other.lost_at_ns == life->lost_at_ns &&
+            other.service == life->service && journal_entry(world, other.position)->key == key)
+            return newest == place;
+    }
+    survey->seen[slot] = (uint16_t)(place + 1);
+    return true;
+}
+
+/* The key as the app found it after the fault that took this write. */
+static bool key_as_found(const struct world *world, const struct guest_write *row,
+                         uint64_t fault_ns, struct guest_key *key)
+{
+    struct store_key found;
+    if (!store_key_found(world, row->write, fault_ns, &found) || !found.lost)
+        return false;
+    *key = (struct guest_key){.store = found.store,
+                              .key = found.key,
+                              .write = row->write,
+                              .acked_ns = row->acked_ms * MS_NS,
+                              .state = found.deleted ? GUEST_KEY_BACK
+                                       : found.there ? GUEST_KEY_WAS
+                                                     : GUEST_KEY_GONE,
+                              .rewritten = 1};
+    return true;
+}
+
+static uint8_t group_at(struct survey *survey, uint32_t place, struct guest_key *key)
+{
+    const struct world *world = survey->world;
+    const struct guest_write *row = write_at(survey, place);
+    struct ledger_life life;
+    if (!ledger_of(world, row->write, &life) || life.position == 0)
+        return NO_KEY;
+    bool taken = store_write_taken(world, &life);
+    survey->writes_lost += taken;
+    if (taken && (life.lost_at_ns < survey->since_ns || !is_newest_lost(survey, place, &life)))
+        return NO_KEY;
+    if (!key_of_write(world, row, &survey->kept, key) &&
+        !(taken && key_as_found(world, row, life.lost_at_ns, key)))
+        return NO_KEY;
+    return group_of(key);
+}
+
+/* The newest writes, and those from before the last fault, however much the app wrote since. */
+static void survey_begin(struct survey *survey, const struct world *world, uint32_t guest)
 {
     const struct vector *writes = &guest_of(world, guest)->writes;
-    uint32_t looked = writes->count < LOOKED_AT ? writes->count : LOOKED_AT;
+    uint64_t fault_ms = ledger_fault_ns(world, guest) / MS_NS;
+    uint32_t before = 0; /* writes up to the fault */
+    for (uint32_t end = fault_ms == 0 ? 0 : writes->count; before < end;) {
+        uint32_t middle = before + (end - before) / 2;
+        const struct guest_write *row = vector_at(&world->region, writes, middle);
+        if (row->acked_ms <= fault_ms)
+            before = middle + 1;
+        else
+            end = middle;
+    }
+    uint32_t after = writes->count - before;
+    survey->world = world;
+    survey->writes = writes;
+    survey->newest = after < LOOKED_AT ? after : LOOKED_AT;
+    survey->skipped = after - survey->newest;
+    survey->count = survey->newest + (before < LOOKED_AT ? before : LOOKED_AT);
+    survey->kept = (struct store_kept){0};
+    survey->writes_lost = 0;
+    survey->seen_ready = false;
+}
+
+struct guest_key_counts guest_keys_since(const struct world *world, uint32_t guest,
+                                         uint64_t since_ns, struct guest_key *keys, uint32_t most)
+{
     uint32_t counts[NO_KEY + 1] = {0}, count = 0;
-    uint8_t groups[LOOKED_AT]; /* of the newest first */
-    struct store_kept kept = {0};
+    uint8_t groups[2 * LOOKED_AT];
+    struct survey survey;
     struct guest_key key;
-    for (uint32_t i = 0; i < looked; i++) {
-        const struct guest_write *row = vector_at(&world->region, writes, writes->count - 1 - i);
-        groups[i] = key_of_write(world, row, &kept, &key) ? group_of(&key) : NO_KEY;
+    survey_begin(&survey, world, guest);
+    survey.since_ns = since_ns;
+    for (uint32_t i = 0; i < survey.count; i++) {
+        groups[i] = group_at(&survey, i, &key);
         counts[groups[i]]++;
     }
+    uint32_t writes_lost = survey.writes_lost;
     for (uint32_t group = LOST; group < NO_KEY; group++)
-        for (uint32_t i = 0; i < looked && count < most; i++)
+        for (uint32_t i = 0; i < survey.count && count < most; i++)
             if (groups[i] == group)
-                key_of_write(world, vector_at(&world->region, writes, writes->count - 1 - i), &kept,
-                             &keys[count++]);
+                group_at(&survey, i, &keys[count++]);
     return (struct guest_key_counts){.all = counts[LOST] + counts[AT_RISK] + counts[SAFE],
                                      .at_risk = counts[AT_RISK],
                                      .lost = counts[LOST],
                                      .back = counts[BACK],
+                                     .writes_lost = writes_lost,
                                      .undelete = counts[UNDELETE]};
+}
+
+struct guest_key_counts guest_keys(const struct world *world, uint32_t guest,
+                                   struct guest_key *keys, uint32_t most)
+{
+    return guest_keys_since(world, guest, 0, keys, most);
 }
 
 uint32_t guest_writes(const struct world *world, uint32_t guest, uint64_t before_ns,

@@ -2,6 +2,7 @@
 #ifndef SIM_TRAFFIC_GUEST_STATE_H
 #define SIM_TRAFFIC_GUEST_STATE_H
 
+#include "sim/net/redis_string.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/traffic/guest.h"
 
@@ -17,7 +18,9 @@ struct guest_line {
     uint32_t writes;          /* 1: more is to come in the same write() */
     uint32_t mute;            /* enum guest_mute */
     uint32_t closes;          /* 1: once the last answer is there */
-    uint32_t unused;
+    uint32_t greetings;       /* its first requests, as far as they only set the connection up */
+    uint32_t subscribed;      /* 1: it sent a SUBSCRIBE of any kind */
+    uint32_t listens;         /* 1: to a channel, or as a MONITOR */
 };
 
 /* A write that it was told OK for. */
@@ -37,7 +40,7 @@ struct guest {
     uint64_t waits_ns;   /* since when something has no answer; 0 nothing has */
     uint64_t said_count; /* all that it ever said: the next place in `said` */
     uint32_t last_to;    /* where it connected last */
-    uint32_t unused;
+    uint32_t sent_password;
     char program[48];
     struct guest_said said[GUEST_SAID];
 };
@@ -66,5 +69,13 @@ void guest_note_silent(struct world *world, uint32_t id);
 void guest_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to);
 /* The connection ended: what had no answer gets these words. */
 void guest_note_end(struct world *world, uint32_t id, uint32_t number, const char *words);
+
+/* --- guest_lines.c: what a connection is used for --- */
+/* Before the request is counted in `asked`. */
+void guest_line_asks(struct guest_line *line, const struct guest_input *input);
+/* Before the answer is counted in `answered`.  True: it is an error that a real Redis of this
+ * version gives, too, while a library tries out what the server can do. */
+bool guest_line_hears(struct guest *guest, struct guest_line *line, struct string answer);
+void guest_line_probe(struct world *world, uint32_t id, const struct guest_line *line);
 
 #endif

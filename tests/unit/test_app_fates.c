@@ -7,7 +7,7 @@
 #include "sim/store/store.h"
 #include "tests/unit/dice.h"
 
-#define KEYS 64u
+#define KEYS 128u
 
 /* The app's keys with a letter for each: "a+ b? c~" ...; see `letters`. */
 static const char *keys_of(struct world *world)
@@ -23,7 +23,9 @@ static const char *keys_of(struct world *world)
     text_clear(&text);
     text_add(&text, "");
     for (uint32_t i = 0; i < counts.all + counts.back + counts.undelete; i++) {
-        text_add(&text, i == 0 ? "" : " ");
+        if (keys[i].rewritten)
+            continue; /* see losses_of */
+        text_add(&text, text.used == 0 ? "" : " ");
         store_key_name(&text, world, keys[i].key);
         text_add_char(&text, letters[keys[i].state]);
     }
@@ -206,6 +208,105 @@ static void an_expired_key_may_come_back(void **unused)
     plain_close(world);
 }
 
+/* The losses of faults since this time: "a x, b <". */
+static const char *losses_of(struct world *world, uint64_t since_ns)
+{
+    static char said[2000];
+    struct guest_key keys[KEYS];
+    struct text text = TEXT(said);
+    struct guest_key_counts counts =
+        guest_keys_since(world, component_find(world, "app"), since_ns, keys, KEYS);
+    text_clear(&text);
+    for (uint32_t i = 0; i < counts.lost + counts.back; i++) {
+        text_add(&text, i == 0 ? "" : ", ");
+        store_key_name(&text, world, keys[i].key);
+        text_add(&text, keys[i].state == GUEST_KEY_GONE  ? " x"
+                        : keys[i].state == GUEST_KEY_WAS ? " <"
+                                                         : " !");
+    }
+    return said;
+}
+
+static void a_loss_stays_when_the_app_writes_on(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\"");
+    says(world, 1, "MSET session x cart y");
+    says(world, 1, "SAVE");
+    says(world, 1, "DEL session");
+    says(world, 1, "SET cart z");
+    says(world, 1, "INCR orders");
+    says(world, 1, "INCR orders");
+    says(world, 1, "SET brief 1");
+    says(world, 1, "DEL brief");
+    power_off_and_on(world);
+    assert_string_equal(losses_of(world, 0), "orders x, cart <, session !");
+    says(world, 2, "INCR orders");
+    says(world, 2, "DEL session cart");
+    assert_string_equal(losses_of(world, 0), "orders x, cart <, session !");
+    says(world, 2, "FLUSHALL");
+    says(world, 2, "SAVE");
+    says(world, 2, "SET late 1");
+    uint64_t second_ns = world->now_ns;
+    assert_string_equal(losses_of(world, second_ns), "");
+    power_off_and_on(world);
+    assert_string_equal(losses_of(world, second_ns), "late x");
+    assert_string_equal(losses_of(world, 0), "late x, orders x, cart <, session !");
+    plain_close(world);
+}
+
+static void a_loss_by_a_failover_stays(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\" repl-diskless-sync-delay=0");
+    plain_say(world, "machine redis-2");
+    plain_say(world, "add store copy on redis-2 replicaof=cache");
+    says(world, 1, "SET copied 1");
+    run_more_ms(world, 3000);
+    plain_say(world, "cut redis-1 redis-2");
+    says(world, 1, "SET order ann");
+    plain_say(world, "power-cut redis-1");
+    run_more_ms(world, 1000);
+    guest_connects(world, 2, "copy");
+    says(world, 2, "REPLICAOF NO ONE");
+    says(world, 2, "SET other 1");
+    assert_string_equal(losses_of(world, 1), "order x");
+    says(world, 2, "SET order bob");
+    assert_string_equal(losses_of(world, 1), "order x");
+    plain_close(world);
+}
+
+/* --- connections --- */
+
+static enum guest_deaf deaf(struct world *world, uint32_t number)
+{
+    uint32_t to;
+    return guest_deaf(world, component_find(world, "app"), number, &to);
+}
+
+static void only_a_probe_tells_a_listener(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\"");
+    says(world, 1, "SUBSCRIBE a b");
+    sends(world, 2, "BLPOP jobs 0");
+    says(world, 3, "PSUBSCRIBE *");
+    says(world, 3, "PUNSUBSCRIBE");
+    run_more_ms(world, 500);
+    assert_int_equal(deaf(world, 1), DEAF_NOT);
+    power_off_and_on(world);
+    run_more_ms(world, 100000);
+    assert_int_equal(deaf(world, 1), DEAF_LISTENS);
+    assert_int_equal(deaf(world, 2), DEAF_WAITS);
+    assert_int_equal(deaf(world, 3), DEAF_IDLE);
+    assert_true(world_input(world, &(struct guest_input){.kind = GUEST_PROBES, .number = 1}));
+    run_more_ms(world, 10);
+    assert_true(guest_heard[1].closed);
+    assert_false(guest_heard[2].closed);
+    same(world, "app.broken", 1);
+    plain_close(world);
+}
+
 /* --- any run -----------------------------------------------------------------------------------
  */
 
@@ -281,9 +382,10 @@ static void the_list_is_right_after_any_fault(void **unused)
     for (uint64_t seed = 1; seed <= 12; seed++) {
         struct dice dice = {seed};
         struct belief belief = {0};
-        char fates[NAMES];
+        char fates[NAMES], losses[200];
         struct world *world = guest_world(settings[seed % 4]);
         for (unsigned round = 0; round < 6; round++) {
+            uint64_t round_ns = world->now_ns;
             for (unsigned i = 0; i < 12; i++)
                 act(world, &dice, &belief, 1 + round * 100 + i);
             if (draw(&dice, 3) == 0) {
@@ -293,6 +395,7 @@ static void the_list_is_right_after_any_fault(void **unused)
                 power_off_and_on(world);
             }
             assert_list_is_true(world, &belief, seed, fates);
+            snprintf(losses, sizeof losses, "%s", losses_of(world, round_ns));
             says(world, 1, "PING");                         /* the old connection is reset */
             for (unsigned name = 0; name < NAMES; name++) { /* all anew */
                 char line[20];
@@ -301,7 +404,11 @@ static void the_list_is_right_after_any_fault(void **unused)
                 says(world, 1, line);
                 line[6] = '\0'; /* what it does now changes nothing of what it found */
                 assert_int_equal(found(world, line + 4), fates[name]);
+                const char *told = strstr(losses, line + 4);
+                assert_int_equal(told == NULL ? ' ' : told[3],
+                                 fates[name] == '+' ? ' ' : fates[name]);
             }
+            assert_string_equal(losses_of(world, round_ns), losses);
         }
         plain_check(world);
         plain_close(world);
@@ -317,6 +424,9 @@ int main(void)
         cmocka_unit_test(a_flush_is_one_command_in_the_log),
         cmocka_unit_test(a_deleted_key_may_come_back),
         cmocka_unit_test(an_expired_key_may_come_back),
+        cmocka_unit_test(a_loss_stays_when_the_app_writes_on),
+        cmocka_unit_test(a_loss_by_a_failover_stays),
+        cmocka_unit_test(only_a_probe_tells_a_listener),
         cmocka_unit_test(the_list_is_right_after_any_fault),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -167,6 +167,90 @@ static void a_pause_takes_no_key(void **state)
     close_lab(lab);
 }
 
+static void cut_and_back(struct lab *lab)
+{
+    type(lab, "2");
+    if (lab->model.asking == FIELD_PULL) {
+        type(lab, "1");
+        press(lab, KEY_CODE_ENTER);
+    }
+    run(lab, "run 1s");
+    run(lab, "power-on redis-1");
+    run(lab, "run 1s");
+    uint32_t store = component_find(model_world(&lab->model), "cache");
+    enter(lab, (struct guest_input){.kind = GUEST_OPENS, .number = 1, .to = store});
+}
+
+static void each_fault_has_its_own_losses(void **state)
+{
+    (void)state;
+    struct lab *lab = open_served(LANGUAGE_EN);
+    says(lab, "SET", "order:1", "ann", NULL);
+    cut_and_back(lab);
+    says(lab, "MSET", "order:1", "bob", "order:2", "eve", NULL);
+    assert_shows(lab, "ann");
+    assert_shows(lab, "x gone (written");
+    assert_shows(lab, "LOST  1 write");
+    assert_shows(lab, "You said 1 would be there. Counted: 0");
+    run(lab, "pause cache");
+    run(lab, "run 1s");
+    run(lab, "resume cache");
+    run(lab, "run 1s");
+    assert_hides(lab, "You said");
+    assert_shows(lab, "All keys are there.");
+    assert_shows(lab, "Keys before this fault: 2. Still there: 2");
+    close_lab(lab);
+}
+
+static void only_other_settings_are_offered(void **state)
+{
+    (void)state;
+    struct lab *lab = open_served(LANGUAGE_EN);
+    run(lab, "set cache appendonly=yes");
+    says(lab, "SET", "a", "1", NULL);
+    cut_and_back(lab);
+    assert_hides(lab, "log on");
+    assert_shows(lab, "fsync at each write");
+    run(lab, "set cache appendfsync=always");
+    assert_hides(lab, "another setting");
+    assert_shows(lab, "power-cut redis-1");
+    close_lab(lab);
+}
+
+static void what_the_app_lacks_is_named(void **state)
+{
+    (void)state;
+    struct lab *lab = open_served(LANGUAGE_EN);
+    says(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
+    says(lab, "AUTH", "secret", NULL);
+    assert_shows(lab, "errors 0");
+    assert_shows(lab, "This Redis has no password");
+    says(lab, "NOSUCH", NULL);
+    assert_hides(lab, "Your app needs");
+    says(lab, "function", "load", "x", NULL);
+    says(lab, "ACL", "WHOAMI", NULL);
+    says(lab, "FUNCTION", "LOAD", "y", NULL);
+    says(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL); /* no longer at connect */
+    assert_shows(lab, "Your app needs FUNCTION LOAD, ACL;");
+    assert_shows(lab, "errors 5");
+    type(lab, "4");
+    assert_shows(lab, "only after a save has failed");
+    close_lab(lab);
+}
+
+static void deaf_connections_are_counted(void **state)
+{
+    (void)state;
+    struct lab *lab = open_served(LANGUAGE_EN);
+    says(lab, "SUBSCRIBE", "chat", NULL);
+    serving_of(&lab->model)->deaf =
+        (struct serve_deaf){.listen = 4, .timed = 3, .unseen = 1, .timer_ns = 27500 * MS_NS};
+    assert_shows(lab, "4 connections only listen and have not noticed");
+    assert_shows(lab, "28 s");
+    assert_shows(lab, "container");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -175,6 +259,10 @@ int main(void)
         cmocka_unit_test(a_deleted_key_comes_back),
         cmocka_unit_test(a_flush_by_the_app_takes_no_key),
         cmocka_unit_test(a_pause_takes_no_key),
+        cmocka_unit_test(each_fault_has_its_own_losses),
+        cmocka_unit_test(only_other_settings_are_offered),
+        cmocka_unit_test(what_the_app_lacks_is_named),
+        cmocka_unit_test(deaf_connections_are_counted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -139,7 +139,7 @@ static void take_running(const struct model *model, const struct served_keys *ke
                   [GUEST_KEY_WAS] = {WORD_SERVED_WAS, FILL_GONE},
                   [GUEST_KEY_BACK] = {WORD_SERVED_BACK, FILL_GONE}};
     bool guessed = serving_of(model)->guessed, broken = serving_stage(model) == SERVING_BROKEN;
-    uint32_t risk = keys->counts.at_risk + keys->counts.lost;
+    uint32_t risk = keys->counts.at_risk + (broken ? keys->counts.lost : 0);
     take_said(model, &seen->said);
     seen->keys.columns[1] =
         (struct column){model_say(model, WORD_SERVED_KEYS), .share = {16, 24, 0}};
@@ -159,12 +159,27 @@ static void take_running(const struct model *model, const struct served_keys *ke
         {model_say(model, WORD_SERVED_WOULD_GO), risk ? STYLE_RISK : STYLE_STRONG},
         {model_say(model, broken ? WORD_SERVED_WHEN_BACK : WORD_SERVED_IF_NOW), STYLE_PLAIN}};
     if (!guessed)
-        seen->count = (struct answer){
-            seen->count.number, .unit = {stage_in(seen->stage, "keys that your app was told OK for",
-                                                  "개의 키에 앱이 OK를 받았습니다"),
-                                         STYLE_STRONG}};
+        seen->count =
+            (struct answer){stage_count(seen->stage, serving_at_stake(model)),
+                            .unit = {stage_in(seen->stage, "keys that your app was told OK for",
+                                              "개의 키에 앱이 OK를 받았습니다"),
+                                     STYLE_STRONG}};
     if (model->asking == FIELD_PULL)
-        seen->question = inside_print(model_say(model, WORD_SERVED_QUESTION), keys->counts.all);
+        seen->question =
+            inside_print(model_say(model, WORD_SERVED_QUESTION), serving_at_stake(model));
+}
+
+/* Only the first fault was guessed. */
+static struct phrase what_is_left(const struct model *model, uint32_t lost)
+{
+    const struct serving *serving = serving_of(model);
+    uint32_t there = serving->keys > lost ? serving->keys - lost : 0;
+    if (serving->faults == 1)
+        return (struct phrase){
+            inside_print(model_say(model, WORD_SERVED_YOU_SAID), serving->guess, there),
+            STYLE_GUESS};
+    return (struct phrase){inside_print(model_say(model, WORD_SERVED_LEFT), serving->keys, there),
+                           STYLE_PLAIN};
 }
 
 static void take_back(const struct model *model, const struct served_keys *keys,
@@ -176,9 +191,7 @@ static void take_back(const struct model *model, const struct served_keys *keys,
         stage_count(seen->stage, wrong),
         {model_say(model, keys->counts.back ? WORD_SERVED_WRONG_UNIT : WORD_SERVED_LOST_UNIT),
          wrong ? STYLE_GONE : STYLE_SAFE},
-        {inside_print(model_say(model, WORD_SERVED_YOU_SAID), serving_of(model)->guess,
-                      serving_of(model)->there),
-         STYLE_GUESS}};
+        what_is_left(model, keys->counts.lost)};
     if (wrong == 0) {
         seen->told = (struct phrase){model_say(model, WORD_SERVED_ALL_THERE), STYLE_SAFE};
         return;
@@ -187,7 +200,7 @@ static void take_back(const struct model *model, const struct served_keys *keys,
         .columns = {[1] = {model_say(model, WORD_SERVED_WAS_OK), .share = {16, 0, 0}},
                     {stage_in(stage, "OK at", "OK 시각"), .right = true},
                     {stage_in(stage, "value then", "그때 값"), .share = {14, 0, 0}},
-                    {stage_in(stage, "now", "지금"), .share = {16, 0, 0}}}};
+                    {stage_in(stage, "after the fault", "장애 뒤"), .share = {16, 0, 0}}}};
     for (const struct guest_key *key = keys->rows;
          key < keys->rows + wrong && key < keys->rows + keys->count; key++) {
         bool gone = key->state == GUEST_KEY_GONE, back = key->state == GUEST_KEY_BACK;
@@ -195,11 +208,14 @@ static void take_back(const struct model *model, const struct served_keys *keys,
         row[2] = inside_words(STYLE_DIM, inside_clock(key->acked_ns, 1));
         row[3] = inside_words(STYLE_PLAIN, back ? model_say(model, WORD_SERVED_DELETED)
                                                 : key_words(model, key, KEY_WRITTEN));
+        const char *now = key->rewritten ? model_say(model, WORD_SERVED_REWRITTEN)
+                          : gone         ? ""
+                                         : key_words(model, key, KEY_NOW);
         row[4] = inside_words(STYLE_GONE, inside_print("%s %s",
                                                        model_say(model, gone   ? WORD_SERVED_X_GONE
                                                                         : back ? WORD_SERVED_X_BACK
                                                                                : WORD_SERVED_X_OLD),
-                                                       gone ? "" : key_words(model, key, KEY_NOW)));
+                                                       now));
     }
 }
 
@@ -229,6 +245,34 @@ static void take_actions(const struct model *model, bool back, struct served_see
     }
 }
 
+static void take_notes(const struct model *model, struct served_seen *seen)
+{
+    char words[SERVE_NOTES * SERVE_NOTE_BYTES] = "";
+    struct text text = TEXT(words);
+    for (enum serve_note note = 0; note < SERVE_NOTES; note++) {
+        size_t before = text.used;
+        serve_note_add(&text, note, model_world(model), &serving_of(model)->deaf, model->language);
+        text_add(&text, text.used > before ? "\n" : "");
+    }
+    if (text.used == 0)
+        return;
+    words[text.used - 1] = '\0';
+    seen->notes = (struct phrase){inside_keep(words, text.used), STYLE_RISK};
+}
+
+/* The ledger stops counting a lost write when its key is written again; LOST must not. */
+static void keep_lost(struct stage *stage, const struct part *store, uint32_t lost)
+{
+    const struct look *look = stage->looks[0];
+    struct look *copy = store->kept.losses.lost < lost ? inside_keep(look, sizeof *look) : NULL;
+    if (!copy)
+        return;
+    for (struct part *part = copy->parts; part < copy->parts + copy->part_count; part++)
+        if (part->id == store->id)
+            part->kept.losses.lost = lost;
+    stage->looks[0] = copy;
+}
+
 void served_look(const struct model *model, struct served_seen *seen)
 {
     const struct part *store = serving_store(model);
@@ -253,8 +297,10 @@ void served_look(const struct model *model, struct served_seen *seen)
             STYLE_STRONG};
         return;
     }
+    take_notes(model, seen);
     serving_keys(model, &keys);
+    keep_lost(seen->stage, store, keys.counts.writes_lost);
     (back ? take_back : take_running)(model, &keys, seen);
     if (!seen->question) /* digits are the guess */
-        take_actions(model, back, seen);
+        take_actions(model, back && serving_offers_again(model), seen);
 }

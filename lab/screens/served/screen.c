@@ -31,12 +31,11 @@ static void press_pull_lock(struct model *model)
 {
     struct serving *serving = serving_of(model);
     const char *words = model->field.text;
-    struct served_keys keys;
+    uint32_t keys = serving_at_stake(model);
     char *end;
-    serving_keys(model, &keys);
     unsigned long number = strtoul(words, &end, 10);
-    if (end == words || *end || number > keys.counts.all) {
-        model_tell(model, model_say(model, WORD_SERVED_GUESS_EXAMPLE), keys.counts.all);
+    if (end == words || *end || number > keys) {
+        model_tell(model, model_say(model, WORD_SERVED_GUESS_EXAMPLE), keys);
         field_set(&model->field, "");
         return;
     }
@@ -108,11 +107,8 @@ static const struct action offers[] = {{"o",
                                         .on = SHOWS_WORLD,
                                         .here = can_serve},
                                        {0}};
-static const struct listener listener = {.closed = serving_reset,
-                                         .looked = serving_look,
-                                         .guards = serving_guards,
-                                         .takes = serving_asked,
-                                         .did = serving_did};
+static const struct listener listener = {
+    .closed = serving_reset, .guards = serving_guards, .takes = serving_asked, .did = serving_did};
 
 const struct screen served_screen = {
     .name = "served",

@@ -11,6 +11,7 @@ struct served_seen {
     struct strip app, store;     /* what the picture does not say of both ends */
     struct table said, keys;     /* what the app said; its keys, or those that are gone */
     struct phrase told;          /* in place of both, or below them */
+    struct phrase notes;         /* deaf connections, missing commands, a full disk */
     struct answer count;
     const char *question; /* while the guess is typed, in place of the count */
     struct pair actions[PANEL_MAX];

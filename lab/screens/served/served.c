@@ -27,12 +27,14 @@ static void tables_draw(struct canvas *canvas, const void *what)
 static void picture_draw(struct canvas *canvas, const void *what)
 {
     const struct served_seen *seen = what;
-    bool tables = table_rows(&seen->keys) > 0;
+    bool tables = table_rows(&seen->keys) > 0 || table_rows(&seen->said) > 0;
     int world = seen->pictured ? 4 : 0;
     int told = seen->told.words ? canvas_wrap(seen->told.words, canvas->columns, NULL, NULL) : 0;
+    int notes = seen->notes.words ? canvas_wrap(seen->notes.words, canvas->columns, NULL, NULL) : 0;
     const struct section sections[] = {
         {.draw = world_draw, .what = seen, .rows = {world, canvas->large ? world * 3 / 2 : 0, 0}},
         {&seen->app, strip_draw, &seen->store, .rows = {seen->store.count > 0, 0, 0}},
+        {.draw = text_draw, .what = &seen->notes, .rows = {notes, 0, 0}},
         {.draw = tables_draw, .what = seen, .rows = {tables ? 3 : 0, tables ? 7 : 0, tables}},
         {.draw = text_draw, .what = &seen->told, .rows = {told, 0, 0}},
     };

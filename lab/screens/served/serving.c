@@ -10,6 +10,7 @@
 #include "lab/screens/served/words.h"
 #include "lab/serve/serve.h"
 #include "sim/machine/machine.h"
+#include "sim/store/store.h"
 
 /* --- whose screen -------------------------------------------------------------------------------
  */
@@ -41,27 +42,29 @@ enum serving_stage serving_stage(const struct model *model)
     return serving_of(model)->pulled_ns ? SERVING_BACK : SERVING_RUNS;
 }
 
-void serving_keys(const struct model *model, struct served_keys *keys)
+static void keys_since(const struct model *model, uint64_t since_ns, struct served_keys *keys)
 {
     uint32_t app = serving_app(model);
     memset(keys, 0, sizeof *keys);
     if (!app)
         return;
-    keys->counts = guest_keys(model_world(model), app, keys->rows, SERVING_KEYS);
+    keys->counts = guest_keys_since(model_world(model), app, since_ns, keys->rows, SERVING_KEYS);
     keys->count = keys->counts.all + keys->counts.back; /* those that may come back stand last */
     keys->count = keys->count < SERVING_KEYS ? keys->count : SERVING_KEYS;
 }
 
-/* What is there is counted once, when the store is back: the app writes on. */
-void serving_look(struct model *model)
+/* After a fault its own losses count, and none of earlier faults. */
+void serving_keys(const struct model *model, struct served_keys *keys)
 {
-    struct serving *serving = serving_of(model);
+    uint64_t pulled_ns = serving_of(model)->pulled_ns;
+    keys_since(model, pulled_ns ? pulled_ns - 1 : 0, keys);
+}
+
+uint32_t serving_at_stake(const struct model *model)
+{
     struct served_keys keys;
-    if (!serving->pulled_ns || serving->counted || serving_stage(model) != SERVING_BACK)
-        return;
-    serving_keys(model, &keys);
-    serving->there = serving->keys > keys.counts.lost ? serving->keys - keys.counts.lost : 0;
-    serving->counted = true;
+    keys_since(model, session_now(model->session), &keys);
+    return keys.counts.all;
 }
 
 bool serving_open(struct model *model, const struct part *part)
@@ -130,11 +133,9 @@ static bool is_fault(const char *line)
 bool serving_guards(struct model *model, const char *line)
 {
     struct serving *serving = serving_of(model);
-    struct served_keys keys;
     if (serving->guessed || !serving_app(model) || !is_fault(line))
         return false;
-    serving_keys(model, &keys);
-    if (keys.counts.all == 0)
+    if (serving_at_stake(model) == 0)
         return false;
     snprintf(serving->line, sizeof serving->line, "%s", line);
     field_set(&model->field, "");
@@ -148,11 +149,9 @@ void serving_did(struct model *model, const char *line)
 {
     if (!serving_app(model) || !is_fault(line))
         return;
-    struct served_keys keys;
-    serving_keys(model, &keys);
     serving_of(model)->pulled_ns = session_now(model->session) + 1;
-    serving_of(model)->keys = keys.counts.all;
-    serving_of(model)->counted = false;
+    serving_of(model)->keys = serving_at_stake(model);
+    serving_of(model)->faults += serving_of(model)->guessed;
     model->row = 0;
 }
 
@@ -178,6 +177,18 @@ static void again_add(const struct model *model, struct panel_row *rows, unsigne
     snprintf(row->line, sizeof row->line, "again set %s %s", store, change);
 }
 
+/* With an fsync at each write, no setting of the log is left to try. */
+bool serving_offers_again(const struct model *model)
+{
+    if (serving_stage(model) != SERVING_BACK)
+        return false;
+    const struct world *world = model_world(model);
+    const struct part *store = serving_store(model);
+    return store->kind == KIND_STORE &&
+           (!parameter_get(world, store->id, STORE_APPENDONLY) ||
+            parameter_get(world, store->id, STORE_APPENDFSYNC) != FSYNC_ALWAYS);
+}
+
 unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MAX])
 {
     const struct part *store = serving_store(model);
@@ -191,8 +202,9 @@ unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MA
         row_add(model, rows, &count, "start", store->name);
     } else if (store->paused) {
         row_add(model, rows, &count, "resume", store->name);
-    } else if (serving_stage(model) == SERVING_BACK) {
-        again_add(model, rows, &count, WORD_SERVED_WITH_LOG, store->name, "appendonly=yes");
+    } else if (serving_offers_again(model)) {
+        if (!parameter_get(model_world(model), store->id, STORE_APPENDONLY))
+            again_add(model, rows, &count, WORD_SERVED_WITH_LOG, store->name, "appendonly=yes");
         again_add(model, rows, &count, WORD_SERVED_WITH_FSYNC, store->name,
                   "appendonly=yes appendfsync=always");
     } else {

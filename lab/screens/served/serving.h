@@ -30,10 +30,10 @@ struct served_keys {
     struct guest_key_counts counts;
 };
 void serving_keys(const struct model *model, struct served_keys *keys);
+uint32_t serving_at_stake(const struct model *model); /* keys that a fault could take now */
 
 /* Shows the screen when the part is an app outside. */
 bool serving_open(struct model *model, const struct part *part);
-void serving_look(struct model *model); /* after the world went on */
 void serving_step(struct model *model, int by);
 void serving_begin(struct model *model); /* the ports are open */
 void serving_reset(struct model *model); /* its world is closed */
@@ -45,6 +45,8 @@ void serving_did(struct model *model, const char *line); /* it was carried out *
 /* "serve": ports are to be opened; false: another line. */
 bool serving_asked(struct model *model, const char *line);
 
+/* The digits repeat the run with another setting. */
+bool serving_offers_again(const struct model *model);
 /* What can be done now, with its digit. */
 unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MAX]);
 

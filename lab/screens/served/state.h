@@ -3,16 +3,18 @@
 #define LAB_SCREENS_SERVED_STATE_H
 
 #include "lab/app/screens.h"
+#include "lab/serve/serve.h"
 
 /* An app outside (serving.h). */
 struct serving {
-    bool wanted;    /* lab.c opens the ports at its next turn */
-    bool guessed;   /* the first guess was made: what is on the disk is shown */
-    bool no_values; /* others look on */
-    bool counted;   /* what the last fault left: `there` of `keys` */
-    uint32_t guess, there, keys;
-    uint64_t pulled_ns;    /* the last fault + 1; 0 none, or what it took was seen */
-    char line[LINE_BYTES]; /* the fault that waits for the guess */
+    bool wanted;            /* lab.c opens the ports at its next turn */
+    bool guessed;           /* the first guess was made: what is on the disk is shown */
+    bool no_values;         /* others look on */
+    uint32_t guess, keys;   /* keys: that the app had before the last fault */
+    uint32_t faults;        /* since the guess: it is about the first */
+    struct serve_deaf deaf; /* lab.c keeps it up to date */
+    uint64_t pulled_ns;     /* the last fault + 1; 0 none, or what it took was seen */
+    char line[LINE_BYTES];  /* the fault that waits for the guess */
 };
 
 extern const struct screen served_screen;

@@ -47,6 +47,9 @@ OWN_WORD(SERVED_DELETED, "(deleted)", "(삭제함)");
 OWN_WORD(SERVED_ALL_THERE, "All keys are there.", "모든 키가 남아 있습니다.");
 OWN_WORD(SERVED_YOU_SAID, "You said %u would be there. Counted: %u",
          "예측 %u개, 실제 %u개가 남았습니다");
+OWN_WORD(SERVED_LEFT, "Keys before this fault: %u. Still there: %u",
+         "이번 장애 전의 키 %u개 가운데 %u개가 남았습니다");
+OWN_WORD(SERVED_REWRITTEN, "(written again)", "(다시 씀)");
 OWN_WORD(SERVED_AGAIN, "The same requests again, with another setting",
          "같은 요청을 다른 설정으로 다시 해 봅니다");
 OWN_WORD(SERVED_WITH_LOG, "log on", "로그를 켜고");

@@ -2,6 +2,7 @@
  * The lineage of what a process holds: its intervals, and what a start, a replication or FLUSHALL
  * takes out of it or brings back.
  */
+#include "sim/store/journal/dropped.h"
 #include "sim/store/journal/journal_state.h"
 
 bool log_in_lineage(const struct world *world, const struct log *log, uint32_t position)
@@ -243,6 +244,25 @@ static void loss_add(struct world *world, struct log *log, struct journal_interv
     trace(world, log->store, TRACE_LOST, row.from, trace_lost(row.to, cause, row.writer));
 }
 
+uint64_t journal_dropped_ns(const struct world *world, uint32_t store, uint32_t position)
+{
+    const struct log *log = log_of(world, store);
+    for (uint32_t i = log == NULL ? 0 : log->losses.count; i-- > 0;) {
+        const struct log_loss *loss = vector_at(&world->region, &log->losses, i);
+        if (position >= loss->from && position <= loss->to &&
+            loss->writer == entry_at(world, position)->writer)
+            return loss->at_ns;
+    }
+    /* What stood before a flush is in no loss: the first fault after it took it. */
+    for (uint32_t i = 0; log != NULL && i < log->faults.count; i++) {
+        const struct log_loss *fault = vector_at(&world->region, &log->faults, i);
+        if (position >= fault->from && position <= fault->to &&
+            log->writer == entry_at(world, position)->writer)
+            return fault->at_ns;
+    }
+    return 0;
+}
+
 bool journal_lost_acked(const struct world *world, uint64_t from, uint64_t b)
 {
     for (uint64_t p = from; p <= trace_lost_to(b); p++) {
@@ -261,6 +281,12 @@ void journal_lose(struct world *world, uint32_t store, uint64_t from, uint64_t t
     struct vector left = {0};
     if (log == NULL || to <= from)
         return;
+    if (journal_of(world)->flushes.count != 0 && !journal_holds(world, store, to)) {
+        struct log_loss *fault = vector_push(&world->region, &log->faults, sizeof *fault);
+        if (fault != NULL)
+            *fault = (struct log_loss){
+                .from = (uint32_t)from + 1, .to = journal_of(world)->end, .at_ns = at_ns};
+    }
     for (uint32_t i = 0; i < log->missing.count; i++) {
         struct journal_interval row = interval_at(world, &log->missing, i), taken = row;
         taken.from = row.from > from ? row.from : (uint32_t)from + 1;

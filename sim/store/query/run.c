@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/net/payload.h"
+#include "sim/store/query/missing.h"
 #include "sim/store/real_names.h"
 #include "sim/store/query/scripts.h"
 
@@ -169,6 +170,7 @@ void query_call(struct query *query)
 static void refuse_unknown(struct query *query)
 {
     query->visitor->aborted |= query->visitor->multi;
+    missing_note(query->world, query->id, query->words, 1);
     reply_unknown(query->reply, query->words, query->count);
 }
 
@@ -182,6 +184,7 @@ static const struct redis_command *row_find(struct query *query)
         const struct redis_command *part = command_part(row, query->words[1]);
         if (part == NULL) {
             query->visitor->aborted |= query->visitor->multi;
+            missing_note(query->world, query->id, query->words, 2);
             reply_unknown_part(query);
             query->row = NULL; /* it counts for no command */
             return NULL;

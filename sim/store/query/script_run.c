@@ -1,6 +1,7 @@
 /* A script runs: which of its commands are refused, and what it costs (script.c of Redis 7.0). */
 #include <string.h>
 
+#include "sim/store/query/missing.h"
 #include "sim/store/query/scripts.h"
 
 #define START_NS       2000u
@@ -102,6 +103,7 @@ static const char *call_refusal(struct run *run, struct query *call, struct text
     const struct redis_command *row = call->row;
     int count = (int)call->count;
     if (row == NULL || ((row->flags & COMMAND_HAS_PARTS) != 0 && count > 1)) {
+        missing_note(call->world, call->id, call->words, row == NULL ? 1 : 2);
         call->row = NULL;
         return "ERR Unknown Redis command called from script";
     }

@@ -1,0 +1,105 @@
+/*
+ * Connections that have not noticed a power cut, and the keepalive probes that end them.
+ *
+ * This computer's kernel answers the app's probes itself.  So the lab watches for them, and passes
+ * them on to the world once the machine is back: its kernel resets the connection.
+ */
+#include "lab/serve/serve_state.h"
+
+#define LOOK_NS   (100 * MS_NS)
+#define SETTLE_NS (300 * MS_NS) /* the app's last ACK may be delayed, and is no probe */
+
+static void deaf_forget(struct line *line)
+{
+    line->deaf_ns = line->timer_ns = 0;
+    line->counted = line->looked = line->probed = false;
+}
+
+/* False: it is too early to tell, or the probe is on its way. */
+static bool watch_for_probe(struct serve *serve, uint32_t number, bool back, uint64_t wall_ns)
+{
+    struct line *line = &serve->lines[number];
+    line->deaf_ns = line->deaf_ns ? line->deaf_ns : wall_ns;
+    if (line->probed || wall_ns < line->deaf_ns + SETTLE_NS)
+        return false;
+    if (!line->counted)
+        line->segments = sockets_segments(serve->sockets, number);
+    line->counted = true;
+    if (!back || sockets_segments(serve->sockets, number) == line->segments)
+        return true;
+    line->probed = session_input(serve->session,
+                                 &(struct guest_input){.kind = GUEST_PROBES, .number = number});
+    return false;
+}
+
+/* A timer that ends before the connection was idle for long enough starts again. */
+static void timers_read(struct serve *serve, const uint32_t *numbers, uint32_t count,
+                        uint64_t wall_ns)
+{
+    struct peer peers[SOCKETS_MAX];
+    bool due = false;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct line *line = &serve->lines[numbers[i]];
+        due |= !line->looked || (line->keepalive == PEER_KEEPALIVE && line->timer_ns <= wall_ns);
+        peers[i].number = numbers[i];
+    }
+    if (!due)
+        return;
+    sockets_peers(serve->sockets, peers, count);
+    for (uint32_t i = 0; i < count; i++) {
+        struct line *line = &serve->lines[numbers[i]];
+        line->looked = true;
+        line->keepalive = (uint8_t)peers[i].keepalive;
+        line->timer_ns = wall_ns + peers[i].timer_ns;
+    }
+}
+
+static void timers_count(struct serve *serve, const uint32_t *numbers, uint32_t count,
+                         uint64_t wall_ns)
+{
+    struct serve_deaf *deaf = &serve->deaf;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct line *line = &serve->lines[numbers[i]];
+        deaf->timed += line->keepalive == PEER_KEEPALIVE;
+        deaf->never += line->keepalive == PEER_NO_KEEPALIVE;
+        deaf->unseen += line->keepalive == PEER_UNSEEN;
+        if (line->timer_ns > wall_ns + deaf->timer_ns)
+            deaf->timer_ns = line->timer_ns - wall_ns;
+    }
+}
+
+void deaf_follow(struct serve *serve)
+{
+    uint64_t wall_ns = serve->options.wall_ns();
+    uint32_t numbers[SOCKETS_MAX], count = 0;
+    if (wall_ns < serve->deaf_looked_ns + LOOK_NS)
+        return;
+    serve->deaf_looked_ns = wall_ns;
+    serve->deaf = (struct serve_deaf){0};
+    if (!component_is_process(served_world(serve), serve->guest))
+        return;
+    for (uint32_t number = 1; number <= SOCKETS_MAX; number++) {
+        const struct world *world = served_world(serve);
+        uint32_t to = 0;
+        enum guest_deaf how =
+            serve->lines[number].open ? guest_deaf(world, serve->guest, number, &to) : DEAF_NOT;
+        if (how == DEAF_NOT) {
+            deaf_forget(&serve->lines[number]);
+            continue;
+        }
+        bool back =
+            component_is_process(world, to) && guest_door(world, serve->guest, to) != DOOR_SILENT;
+        if (!watch_for_probe(serve, number, back, wall_ns) || !back || how == DEAF_IDLE)
+            continue;
+        serve->deaf.listen += how == DEAF_LISTENS;
+        serve->deaf.wait += how == DEAF_WAITS;
+        numbers[count++] = number;
+    }
+    timers_read(serve, numbers, count, wall_ns);
+    timers_count(serve, numbers, count, wall_ns);
+}
+
+struct serve_deaf serve_deaf(const struct serve *serve)
+{
+    return serve->deaf;
+}
