@@ -137,7 +137,7 @@ bool rules_tell_changes(const struct world *world, const struct command *command
     uint32_t id = component_find(world, command_word(command, 1));
     const struct redis_command *redis = command_find(string_of(command_word(command, 2)));
     return id && component_at(world, id)->kind == KIND_STORE && redis &&
-           (redis->flags & COMMAND_WRITES);
+           (redis->flags & (COMMAND_WRITES | COMMAND_SCRIPT)) && !(redis->flags & COMMAND_READS);
 }
 
 void rules_kind(const struct command *command, struct text *to)

@@ -195,11 +195,13 @@ void redis_eval(struct query *query)
     struct script script;
     int64_t keys;
     monitor_heard(query); /* before the commands that it calls */
-    if (is_by_sha(query) && query->words[1].bytes != SHA1_HEX_BYTES)
+    if (is_by_sha(query) && query->words[1].bytes != SHA1_HEX_BYTES) {
         reply_error(query->reply, unknown);
-    else if (!query_number(query, 2, &keys))
         return;
-    else if (keys > query->count - 3)
+    }
+    if (!query_number(query, 2, &keys))
+        return;
+    if (keys > query->count - 3)
         reply_error(query->reply, "ERR Number of keys can't be greater than number of args");
     else if (keys < 0)
         reply_error(query->reply, "ERR Number of keys can't be negative");
