@@ -28,7 +28,7 @@ def work(number: int) -> None:
 
 task = app.task(work, name="work")
 if os.fork() == 0:
-    app.worker_main(["worker", "--pool=solo", "--concurrency=1", "--without-mingle", "--without-gossip", "--without-heartbeat"])
+    app.worker_main(["worker", "--concurrency=1", "--without-mingle", "--without-gossip", "--without-heartbeat"])
 for line in sys.stdin:
     task.apply_async([int(line)], retry_policy={"max_retries": 100, "interval_start": 0.5, "interval_max": 0.5})
     note("added", int(line))
