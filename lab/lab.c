@@ -84,6 +84,7 @@ static void serve_begin(struct app *app)
     struct error error;
     struct model *model = &app->model;
     const struct serve_options options = {.port = app->port,
+                                          .shows_notes = true,
                                           .date_ms = wall_ms(),
                                           .wall_ns = wall_ns,
                                           .news = on_news,

@@ -231,6 +231,7 @@ void news_look(struct serve *serve)
     look_at_connections(serve);
     look_at_silence(serve);
     look_at_keys(serve);
-    look_at_notes(serve);
+    if (!serve->options.shows_notes)
+        look_at_notes(serve);
     look_at_speed(serve);
 }

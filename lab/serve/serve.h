@@ -24,6 +24,7 @@ struct serve_options {
     /* What happened to the app, as a line; NULL: nobody wants to know. */
     void (*news)(void *user, const char *words);
     void *user;
+    bool shows_notes; /* a screen draws them (serve_note_add), so they are no news */
     enum language language;
 };
 

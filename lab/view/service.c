@@ -70,7 +70,9 @@ static void requests_add(struct service *service, const struct look *look, const
     service->due += stage_due(look, part);
     service->acked += look_number(look, part, "acked");
     service->failed += look_number(look, part, "refused") + look_number(look, part, "timed_out");
-    service->waiting += look_number(look, part, "in_flight");
+    /* An app outside that waits in BLPOP lacks no answer. */
+    if (!look_figure_of(look, part, "commands") || look_number(look, part, "no_answer") > 0)
+        service->waiting += look_number(look, part, "in_flight");
     service->asks = service->asks || look_number(look, part, "sent") > 0;
     service->done += look_number(look, part, "done");
     service->twice += look_number(look, part, "done_twice");

@@ -49,10 +49,14 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
         guest_note_answer(world, id, number, answer);
         line->answered++;
         guest->in_flight--;
+        if (line->patient > line->asked - line->answered) {
+            line->patient--;
+            guest->patient--;
+        }
         guest->acked += bytes != NULL && bytes[0] != '-';
         guest->refused += bytes == NULL || (bytes[0] == '-' && !usual);
     }
-    guest->waits_ns = guest->in_flight == 0 ? 0 : world->now_ns;
+    guest->waits_ns = guest->in_flight == guest->patient ? 0 : world->now_ns;
     if (bytes != NULL)
         output(world, &(struct guest_output){GUEST_HEARS, number, answer->payload_bytes, bytes});
 }
@@ -72,8 +76,9 @@ static void line_end(struct world *world, uint32_t id, uint32_t number, const ch
         vector_clear(&world->region, &line->unsent);
     guest->timed_out += open;
     guest->in_flight -= open;
+    guest->patient -= line->patient;
     guest->connections--;
-    guest->waits_ns = guest->in_flight == 0 ? 0 : guest->waits_ns;
+    guest->waits_ns = guest->in_flight == guest->patient ? 0 : guest->waits_ns;
     *line = (struct guest_line){0};
 }
 
@@ -234,13 +239,19 @@ static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
     if (to == NULL)
         return false;
     memcpy(to, input->words, input->bytes);
-    guest_note_said(world, id, input->number, input);
+    bool blocks = guest_blocks(input);
+    guest_note_said(world, id, input->number, input, blocks);
     guest_line_asks(line, input);
     guest->commands++;
     if (is_answered(line, input)) {
         line->asked++;
         guest->in_flight++;
-        guest->waits_ns = guest->waits_ns == 0 ? world->now_ns : guest->waits_ns;
+        if (line->patient > 0 || blocks) {
+            line->patient++;
+            guest->patient++;
+        } else if (guest->waits_ns == 0) {
+            guest->waits_ns = world->now_ns;
+        }
     } else {
         guest_note_silent(world, id);
     }

@@ -84,9 +84,9 @@ uint32_t guest_find(const struct world *world);
 #define GUEST_SAID_BYTES   48u
 #define GUEST_ANSWER_BYTES 24u
 struct guest_said {
-    uint64_t asked_ns, answered_ns; /* 0: no answer yet */
-    uint32_t line;                  /* the connection's number */
-    uint32_t unused;
+    uint64_t asked_ns, answered_ns;  /* 0: no answer yet */
+    uint32_t line;                   /* the connection's number */
+    uint32_t blocks;                 /* 1: it may wait for data, as BLPOP does */
     uint64_t place;                  /* among the requests of this connection */
     char words[GUEST_SAID_BYTES];    /* as it was said, cut; passwords are left out */
     char answer[GUEST_ANSWER_BYTES]; /* "OK", "(nil)", "connection reset" */

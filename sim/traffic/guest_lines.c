@@ -33,6 +33,23 @@ void guest_line_asks(struct guest_line *line, const struct guest_input *input)
         line->listens = line->subscribed = 0;
 }
 
+bool guest_blocks(const struct guest_input *input)
+{
+    static const char *const blocking[] = {"BLPOP",    "BRPOP",    "BRPOPLPUSH", "BLMOVE", "BLMPOP",
+                                           "BZPOPMIN", "BZPOPMAX", "BZMPOP",     NULL};
+    static const char *const reading[] = {"XREAD", "XREADGROUP", NULL};
+    const char *at = input->words, *end = at + input->bytes;
+    struct string word;
+    if (!string_next(&at, end, &word) || word.bytes < 5)
+        return false;
+    if (!is_one_of(word, reading))
+        return is_one_of(word, blocking);
+    while (string_next(&at, end, &word) && !string_is(word, "STREAMS"))
+        if (string_is(word, "BLOCK"))
+            return true;
+    return false;
+}
+
 static bool begins(struct string answer, const char *words)
 {
     return answer.bytes >= strlen(words) && memcmp(answer.at, words, strlen(words)) == 0;

@@ -54,14 +54,16 @@ static void program_note(struct guest *guest, const struct string words[4], uint
 }
 
 void guest_note_said(struct world *world, uint32_t id, uint32_t number,
-                     const struct guest_input *input)
+                     const struct guest_input *input, bool blocks)
 {
     struct guest *guest = guest_of(world, id);
     struct guest_said *said = said_at(guest, guest->said_count++);
     struct string words[4];
     uint32_t count = strings_unpack(input->words, input->bytes, words, 4);
-    *said = (struct guest_said){
-        .asked_ns = world->now_ns, .line = number, .place = guest_line(world, id, number)->asked};
+    *said = (struct guest_said){.asked_ns = world->now_ns,
+                                .line = number,
+                                .blocks = blocks,
+                                .place = guest_line(world, id, number)->asked};
     struct text text = TEXT(said->words);
     for (uint32_t i = 0; i < count && i < 4; i++) {
         text_add(&text, i > 0 ? " " : "");

@@ -19,8 +19,10 @@ struct guest_line {
     uint32_t mute;            /* enum guest_mute */
     uint32_t closes;          /* 1: once the last answer is there */
     uint32_t greetings;       /* its first requests, as far as they only set the connection up */
-    uint32_t subscribed;      /* 1: it sent a SUBSCRIBE of any kind */
-    uint32_t listens;         /* 1: to a channel, or as a MONITOR */
+    uint32_t patient;         /* unanswered requests that may wait: BLPOP, and those behind it */
+    uint32_t unused;
+    uint32_t subscribed; /* 1: it sent a SUBSCRIBE of any kind */
+    uint32_t listens;    /* 1: to a channel, or as a MONITOR */
 };
 
 /* A write that it was told OK for. */
@@ -37,7 +39,8 @@ struct guest {
     uint64_t connections; /* open ones */
     uint64_t commands, acked, refused, timed_out, in_flight;
     uint64_t broken;     /* connections that were refused, reset or given up */
-    uint64_t waits_ns;   /* since when something has no answer; 0 nothing has */
+    uint64_t patient;    /* of in_flight: the sum over its lines */
+    uint64_t waits_ns;   /* since when another request has no answer; 0 none */
     uint64_t said_count; /* all that it ever said: the next place in `said` */
     uint32_t last_to;    /* where it connected last */
     uint32_t sent_password;
@@ -60,7 +63,7 @@ static inline struct guest_line *guest_line(const struct world *world, uint32_t 
 /* --- guest_said.c -------------------------------------------------------------------------------
  */
 void guest_note_said(struct world *world, uint32_t id, uint32_t number,
-                     const struct guest_input *input);
+                     const struct guest_input *input, bool blocks);
 void guest_note_answer(struct world *world, uint32_t id, uint32_t number,
                        const struct message *answer);
 /* Its last request has no answer. */
@@ -73,6 +76,8 @@ void guest_note_end(struct world *world, uint32_t id, uint32_t number, const cha
 /* --- guest_lines.c: what a connection is used for --- */
 /* Before the request is counted in `asked`. */
 void guest_line_asks(struct guest_line *line, const struct guest_input *input);
+/* The command may wait for data as long as the app wishes. */
+bool guest_blocks(const struct guest_input *input);
 /* Before the answer is counted in `answered`.  True: it is an error that a real Redis of this
  * version gives, too, while a library tries out what the server can do. */
 bool guest_line_hears(struct guest *guest, struct guest_line *line, struct string answer);

@@ -251,6 +251,22 @@ static void deaf_connections_are_counted(void **state)
     close_lab(lab);
 }
 
+static void a_worker_that_waits_for_jobs_lacks_no_answer(void **state)
+{
+    (void)state;
+    struct lab *lab = open_served(LANGUAGE_EN);
+    says(lab, "BLPOP", "jobs", "5", NULL);
+    run(lab, "run 3s");
+    assert_hides(lab, "no answer");
+    run(lab, "run 3s");
+    assert_shows(lab, "(nil)");
+    run(lab, "pause cache");
+    says(lab, "GET", "a", NULL);
+    run(lab, "run 2s");
+    assert_shows(lab, "no answer for 2");
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -262,6 +278,7 @@ int main(void)
         cmocka_unit_test(each_fault_has_its_own_losses),
         cmocka_unit_test(only_other_settings_are_offered),
         cmocka_unit_test(what_the_app_lacks_is_named),
+        cmocka_unit_test(a_worker_that_waits_for_jobs_lacks_no_answer),
         cmocka_unit_test(deaf_connections_are_counted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -16,17 +16,30 @@
 
 /* --- both ends -------------------------------------------------------------------------------- */
 
-/* The picture would answer the first question. */
-static const struct look *without_risk(const struct look *look)
+/* Before the guess, what is at risk would answer the question.  And the ledger stops counting a
+ * lost write when its key is written again; this screen does not. */
+static const struct look *as_shown(const struct model *model, bool hides_risk, uint32_t lost)
 {
+    const struct look *look = &model->look;
     struct look *copy = inside_keep(look, sizeof *look);
     if (!copy ||
         !(copy->figures = inside_keep(look->figures, look->figure_count * sizeof *look->figures)))
-        return NULL;
+        return look;
+    uint64_t counted = 0;
     for (struct part *part = copy->parts; part < copy->parts + copy->part_count; part++)
-        for (uint32_t i = 0; i < catalog[part->kind]->metric_count; i++)
-            if (strncmp(catalog[part->kind]->metrics[i].name, "at_risk", 7) == 0)
-                copy->figures[part->first_figure + i].hidden = true;
+        counted += part->kept.losses.lost;
+    for (struct part *part = copy->parts; part < copy->parts + copy->part_count; part++) {
+        if (part->id == serving_store(model)->id && counted < lost)
+            part->kept.losses.lost += lost - counted;
+        for (uint32_t i = 0; i < catalog[part->kind]->metric_count; i++) {
+            const char *name = catalog[part->kind]->metrics[i].name;
+            struct figure *figure = &copy->figures[part->first_figure + i];
+            figure->hidden = figure->hidden || (hides_risk && strncmp(name, "at_risk", 7) == 0);
+            if (part->kind == KIND_GUEST && strcmp(name, "acked_lost") == 0 &&
+                figure->value.number < lost)
+                figure->value.number = lost;
+        }
+    }
     return copy;
 }
 
@@ -35,17 +48,16 @@ static void take_app(const struct model *model, struct strip *strip)
     const struct world *world = model_world(model);
     const struct look *look = &model->look;
     const struct part *app = look_part_id(look, serving_app(model));
-    const struct guest_said *said = guest_said(world, app->id, 0);
+    uint64_t silent_ns = (uint64_t)look_number(look, app, "no_answer");
     const char *program = guest_program(world, app->id);
     inside_add(strip, STYLE_STRONG, inside_print("%s  ", app->name));
     inside_add(strip, STYLE_PLAIN,
                inside_print(model_say(model, WORD_SERVED_CONNECTIONS), program,
                             *program ? ", " : "", (int)look_number(look, app, "connections")));
     inside_add(strip, STYLE_PLAIN, "   ");
-    if (said && !said->answered_ns && world->now_ns - said->asked_ns > SLOW_NS)
+    if (silent_ns > SLOW_NS)
         inside_add(strip, STYLE_GONE,
-                   inside_print(model_say(model, WORD_SERVED_SILENT),
-                                inside_duration(world->now_ns - said->asked_ns)));
+                   inside_print(model_say(model, WORD_SERVED_SILENT), inside_duration(silent_ns)));
     else
         inside_add(strip, STYLE_PLAIN,
                    inside_print(model_say(model, WORD_SERVED_COMMANDS),
@@ -119,8 +131,8 @@ static void take_said(const struct model *model, struct table *table)
         struct entry *row = inside_row(table);
         row[0] = inside_words(STYLE_DIM, inside_clock(said->asked_ns, 1));
         row[1] = inside_words(STYLE_PLAIN, said->words);
-        row[2] = !said->answered_ns ? inside_words(STYLE_GONE, "...")
-                 : said->answered_ns - said->asked_ns > SLOW_NS
+        row[2] = !said->answered_ns ? inside_words(said->blocks ? STYLE_DIM : STYLE_GONE, "...")
+                 : !said->blocks && said->answered_ns - said->asked_ns > SLOW_NS
                      ? inside_words(STYLE_GONE, inside_duration(said->answered_ns - said->asked_ns))
                      : inside_words(STYLE_DIM, said->answer);
     }
@@ -139,7 +151,8 @@ static void take_running(const struct model *model, const struct served_keys *ke
                   [GUEST_KEY_WAS] = {WORD_SERVED_WAS, FILL_GONE},
                   [GUEST_KEY_BACK] = {WORD_SERVED_BACK, FILL_GONE}};
     bool guessed = serving_of(model)->guessed, broken = serving_stage(model) == SERVING_BROKEN;
-    uint32_t risk = keys->counts.at_risk + (broken ? keys->counts.lost : 0);
+    uint32_t returning = keys->counts.undelete + (broken ? keys->counts.back : 0);
+    uint32_t risk = keys->counts.at_risk + (broken ? keys->counts.lost : 0) + returning;
     take_said(model, &seen->said);
     seen->keys.columns[1] =
         (struct column){model_say(model, WORD_SERVED_KEYS), .share = {16, 24, 0}};
@@ -156,7 +169,8 @@ static void take_running(const struct model *model, const struct served_keys *ke
     }
     seen->count = (struct answer){
         stage_count(seen->stage, risk),
-        {model_say(model, WORD_SERVED_WOULD_GO), risk ? STYLE_RISK : STYLE_STRONG},
+        {model_say(model, returning ? WORD_SERVED_WOULD_DIFFER : WORD_SERVED_WOULD_GO),
+         risk ? STYLE_RISK : STYLE_STRONG},
         {model_say(model, broken ? WORD_SERVED_WHEN_BACK : WORD_SERVED_IF_NOW), STYLE_PLAIN}};
     if (!guessed)
         seen->count =
@@ -260,19 +274,6 @@ static void take_notes(const struct model *model, struct served_seen *seen)
     seen->notes = (struct phrase){inside_keep(words, text.used), STYLE_RISK};
 }
 
-/* The ledger stops counting a lost write when its key is written again; LOST must not. */
-static void keep_lost(struct stage *stage, const struct part *store, uint32_t lost)
-{
-    const struct look *look = stage->looks[0];
-    struct look *copy = store->kept.losses.lost < lost ? inside_keep(look, sizeof *look) : NULL;
-    if (!copy)
-        return;
-    for (struct part *part = copy->parts; part < copy->parts + copy->part_count; part++)
-        if (part->id == store->id)
-            part->kept.losses.lost = lost;
-    stage->looks[0] = copy;
-}
-
 void served_look(const struct model *model, struct served_seen *seen)
 {
     const struct part *store = serving_store(model);
@@ -285,7 +286,10 @@ void served_look(const struct model *model, struct served_seen *seen)
         seen->told.words = missing ? missing : model_say(model, WORD_SERVED_NONE);
         return;
     }
-    seen->pictured = serving_of(model)->guessed ? &model->look : without_risk(&model->look);
+    serving_keys(model, &keys);
+    seen->stage->looks[0] = as_shown(model, false, keys.counts.writes_lost);
+    seen->pictured = serving_of(model)->guessed ? seen->stage->looks[0]
+                                                : as_shown(model, true, keys.counts.writes_lost);
     take_app(model, &seen->app);
     take_store(model, store, &seen->store);
     if (stage == SERVING_WAITS) { /* what to type in another terminal */
@@ -298,8 +302,6 @@ void served_look(const struct model *model, struct served_seen *seen)
         return;
     }
     take_notes(model, seen);
-    serving_keys(model, &keys);
-    keep_lost(seen->stage, store, keys.counts.writes_lost);
     (back ? take_back : take_running)(model, &keys, seen);
     if (!seen->question) /* digits are the guess */
         take_actions(model, back && serving_offers_again(model), seen);

@@ -62,6 +62,8 @@ void view_served(const struct model *model, struct canvas *canvas)
     struct form form = {.picture = {picture_draw, &seen, {8, 0, 1}},
                         .answer = inside_answer(&seen.count, canvas),
                         .actions = &actions};
+    if (!canvas->large && model->message[0] && seen.action_count > 3)
+        form.spare_rows = -1; /* the rule above a message would cover the last action */
     if (seen.question)
         form.answer = (struct form_box){asked_draw, &seen, {canvas_digits_rows(canvas), 0, 0}};
     if (seen.again.count)

@@ -30,9 +30,11 @@ OWN_WORD(SERVED_OLDER, "older value", "옛 값만");
 OWN_WORD(SERVED_GONE, "gone", "없음");
 OWN_WORD(SERVED_WAS, "older value", "옛 값");
 OWN_WORD(SERVED_BACK, "back again", "되살아남");
-OWN_WORD(SERVED_IF_NOW, "If the power went now", "지금 전원이 나가면");
-OWN_WORD(SERVED_WHEN_BACK, "When it is back", "되살리면");
+OWN_WORD(SERVED_IF_NOW, "if the power went now", "(지금 전원이 나갈 경우)");
+OWN_WORD(SERVED_WHEN_BACK, "when Redis is back", "(Redis가 돌아왔을 때)");
 OWN_WORD(SERVED_WOULD_GO, "keys gone or older", "개가 사라지거나 옛 값이 됩니다");
+OWN_WORD(SERVED_WOULD_DIFFER, "keys gone, older, or back though deleted",
+         "개가 사라지거나, 옛 값이 되거나, 되살아납니다");
 OWN_WORD(SERVED_QUESTION,
          "Keys that your app was told OK for: %u. How many will be there, as last written?",
          "앱이 키 %u개를 쓰고 OK를 받았습니다. 마지막 값 그대로 남을 키는 몇 개일까요?");
