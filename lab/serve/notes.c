@@ -26,7 +26,9 @@ static void deaf_add(struct text *to, const struct serve_deaf *deaf, enum langua
         {"1 connection only listens", "{0} connections only listen", "구독만 하는 연결 {0}개"},
         {"1 connection waits in a command", "{0} connections wait in a command",
          "응답을 기다리는 연결 {0}개"},
-        {" and has not noticed the power cut.", " and have not noticed the power cut.",
+        {" and 1 waits in a command", " and {0} wait in a command",
+         "와 응답을 기다리는 연결 {0}개"},
+        {"; it has not noticed the power cut.", "; they have not noticed the power cut.",
          "는 정전이 난 줄 모릅니다."},
         {" 1 will: its keepalive timer ends in {1} s.",
          " {0} will: their keepalive timers end within {1} s.",
@@ -36,17 +38,19 @@ static void deaf_add(struct text *to, const struct serve_deaf *deaf, enum langua
         {" The lab cannot see the app's socket of 1 (a container?).",
          " The lab cannot see the app's sockets of {0} (a container?).",
          " {0}개는 앱의 소켓이 보이지 않습니다(컨테이너?)."}};
-    const uint32_t counts[] = {deaf->listen, deaf->wait,  deaf->listen + deaf->wait,
-                               deaf->timed,  deaf->never, deaf->unseen};
-    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
+    const uint32_t counts[] = {deaf->listen,
+                               deaf->listen ? 0 : deaf->wait,
+                               deaf->listen ? deaf->wait : 0,
+                               deaf->listen + deaf->wait,
+                               deaf->timed,
+                               deaf->never,
+                               deaf->unseen};
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
         counted_add(to, words[i], counts[i], (deaf->timer_ns + SECOND_NS - 1) / SECOND_NS,
                     language);
-        if (i == 0 && deaf->listen > 0 && deaf->wait > 0)
-            text_add(to, language == LANGUAGE_KO ? "와 " : ", ");
-    }
 }
 
-/* Of all stores the one that was asked for most. */
+/* An app sends each store the same commands: the longest list is shown. */
 static void missing_add(struct text *to, const struct world *world, enum language language)
 {
     const char *names = "";

@@ -245,7 +245,7 @@ static void deaf_connections_are_counted(void **state)
     says(lab, "SUBSCRIBE", "chat", NULL);
     serving_of(&lab->model)->deaf =
         (struct serve_deaf){.listen = 4, .timed = 3, .unseen = 1, .timer_ns = 27500 * MS_NS};
-    assert_shows(lab, "4 connections only listen and have not noticed");
+    assert_shows(lab, "4 connections only listen; they have not noticed");
     assert_shows(lab, "28 s");
     assert_shows(lab, "container");
     close_lab(lab);

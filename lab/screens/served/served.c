@@ -28,9 +28,10 @@ static void picture_draw(struct canvas *canvas, const void *what)
 {
     const struct served_seen *seen = what;
     bool tables = table_rows(&seen->keys) > 0 || table_rows(&seen->said) > 0;
-    int world = seen->pictured ? 4 : 0;
     int told = seen->told.words ? canvas_wrap(seen->told.words, canvas->columns, NULL, NULL) : 0;
     int notes = seen->notes.words ? canvas_wrap(seen->notes.words, canvas->columns, NULL, NULL) : 0;
+    /* On a small screen long notes take the place of the boxes, not of the keys. */
+    int world = seen->pictured && (notes < 2 || canvas->rows >= notes + 13) ? 4 : 0;
     const struct section sections[] = {
         {.draw = world_draw, .what = seen, .rows = {world, canvas->large ? world * 3 / 2 : 0, 0}},
         {&seen->app, strip_draw, &seen->store, .rows = {seen->store.count > 0, 0, 0}},
