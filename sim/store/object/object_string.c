@@ -1,10 +1,13 @@
 /*
- * Strings that grew: APPEND, SETRANGE.  All others stand in the journal as they were set.
+ * Strings that grew: APPEND, SETRANGE, bitmaps, HyperLogLogs.  All others stand in the journal as
+ * they were set.
  *
  * What sds.c of Redis 7.0 keeps free behind a string that grows counts as its memory: `packed` is
  * how much fits there.  `bulks` are the bytes in a snapshot, where digits are a number.
  */
 #include "sim/store/key_sizes.h"
+#include "sim/store/object/bitfield.h"
+#include "sim/store/object/hyperloglog.h"
 #include "sim/store/object/object.h"
 
 #define ROBJ_BYTES       16u
@@ -86,7 +89,98 @@ void object_set_text(struct region *region, struct object *string, struct string
     text_write(region, string, 0, text);
 }
 
-static void string_edit(struct region *region, struct object *object, const struct edit *edit)
+/* --- bits ------------------------------------------------------------------------------------- */
+
+/* Zeros up to so many bytes.  False: the region is full. */
+static bool text_reach(struct region *region, struct object *object, uint32_t bytes)
+{
+    if (object->packed == 0)
+        room_begin(object, bytes);
+    if (bytes > object->text_bytes)
+        text_write(region, object, bytes - 1, (struct string){"", 1});
+    return bytes <= object->text_bytes;
+}
+
+static void field_write(struct region *region, struct object *object, const struct bitfield *field)
+{
+    uint8_t window[BITFIELD_BYTES] = {0};
+    uint32_t first = field->offset / 8, bytes = bitfield_end(field) - first;
+    int64_t answer;
+    memcpy(window, (char *)arena_at(region, object->text) + first, bytes);
+    bitfield_run(field, window, &answer);
+    text_write(region, object, first, (struct string){(const char *)window, bytes});
+}
+
+/* The next operation of an edit that writes; SETBIT is one on a single bit. */
+static bool field_next(const struct edit *edit, const char **at, struct bitfield *field)
+{
+    do {
+        struct string words[BITFIELD_WORDS];
+        const char *ends[BITFIELD_WORDS], *next = *at;
+        uint32_t count = 0;
+        while (count < BITFIELD_WORDS && string_next(&next, edit->end, &words[count]))
+            ends[count++] = next;
+        if (count < 2)
+            return false;
+        if (edit->op == EDIT_SETBIT) {
+            *field = (struct bitfield){
+                .verb = BITFIELD_SET, .bits = 1, .number = words[1].at[0] == '1', .words = 2};
+            bit_offset_read(words[0], 0, &field->offset);
+        } else if (bitfield_read(words, count, field) != NULL) {
+            return false;
+        }
+        *at = ends[field->words - 1];
+    } while (!bitfield_writes(field));
+    return true;
+}
+
+/* The value grows once, for the farthest field. */
+static void bits_edit(struct region *region, struct object *object, const struct edit *edit)
+{
+    struct bitfield field = {0};
+    uint32_t end = 0;
+    for (const char *at = edit->words; field_next(edit, &at, &field);)
+        end = bitfield_end(&field) > end ? bitfield_end(&field) : end;
+    if (!text_reach(region, object, end))
+        return;
+    field = (struct bitfield){0};
+    for (const char *at = edit->words; field_next(edit, &at, &field);)
+        field_write(region, object, &field);
+}
+
+/* --- HyperLogLogs ----------------------------------------------------------------------------- */
+
+/* A sparse one can become shorter; a dense one gets memory of just its size. */
+static void hll_edit(struct region *region, struct object *object, const struct edit *edit)
+{
+    struct string value = {object->text == 0 ? "" : arena_at(region, object->text),
+                           object->text_bytes},
+                  element;
+    ref room = value.bytes == 0 || hll_is(value) ? arena_take(region, hll_room(value)) : 0;
+    if (room == 0)
+        return;
+    struct hll hll = hll_copy(arena_at(region, room), value);
+    if (object->packed == 0)
+        room_begin(object, hll.bytes);
+    for (const char *at = edit->words; string_next(&at, edit->end, &element);)
+        hll_add(&hll, element);
+    if (edit->op == EDIT_PFADD)
+        hll_forget_count(&hll);
+    else
+        hll_keep_count(&hll);
+    if (hll_is_dense(hll_value(&hll)))
+        room_begin(object, hll.bytes);
+    if (hll.bytes < value.bytes) {
+        memset((char *)arena_at(region, object->text) + hll.bytes, 0, value.bytes - hll.bytes);
+        object->text_bytes = hll.bytes;
+    }
+    text_write(region, object, 0, hll_value(&hll));
+    arena_give(region, room, hll_room(value));
+}
+
+/* --- the kind --------------------------------------------------------------------------------- */
+
+static void piece_edit(struct region *region, struct object *object, const struct edit *edit)
 {
     const char *at = edit->words;
     struct string word;
@@ -98,6 +192,16 @@ static void string_edit(struct region *region, struct object *object, const stru
     if (object->packed == 0)
         room_begin(object, (uint64_t)offset + word.bytes);
     text_write(region, object, (uint32_t)offset, word);
+}
+
+static void string_edit(struct region *region, struct object *object, const struct edit *edit)
+{
+    if (edit->op == EDIT_SETBIT || edit->op == EDIT_BITFIELD)
+        bits_edit(region, object, edit);
+    else if (edit->op == EDIT_PFADD || edit->op == EDIT_PFCOUNT)
+        hll_edit(region, object, edit);
+    else
+        piece_edit(region, object, edit);
 }
 
 static void string_sizes(const struct object *object, uint32_t key_bytes,

@@ -78,18 +78,21 @@ static const struct {
              {"MSETNX", "set"},         {"PSETEX", "set"},       {"RENAME", "rename_to"},
              {"RENAMENX", "rename_to"}, {"RPUSHX", "rpush"},     {"SETEX", "set"},
              {"SETNX", "set"},          {"ZINCRBY", "zincr"},    {"ZMPOP", "zpopmin"},
-             {"MOVE", "move_to"}};
+             {"MOVE", "move_to"},       {"BITFIELD", "setbit"},  {"BITOP", "set"},
+             {"GEOADD", "zadd"},        {"PFMERGE", "pfadd"}};
 
 /* Those that change two keys, or one end or the other: the edit says it. */
 static const char by_edit[] = " BLMOVE BLMPOP BRPOPLPUSH LMOVE LMPOP RPOPLPUSH SMOVE ";
 /* Those that only delete, whatever the key was. */
 static const char deletes[] =
+    " BITOP GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
     " COPY DEL EXPIRE EXPIREAT GETDEL GETEX PEXPIRE PEXPIREAT SDIFFSTORE SET SINTERSTORE "
     "SUNIONSTORE UNLINK ZDIFFSTORE ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
 
 /* Those that put another value in its place, or say nothing of single keys: that it went is no
  * event. */
 static const char replaces[] =
+    " GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
     " COPY FLUSHALL FLUSHDB RENAME SDIFFSTORE SINTERSTORE SORT SUNIONSTORE ZDIFFSTORE "
     "ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
 
@@ -119,7 +122,7 @@ static void value_words(struct text *text, const struct world *world,
         if (strcmp(names[i].command, name) == 0)
             name = names[i].event;
     text_clear(text);
-    text_add_lower(text, name);
+    text_add_lower(text, strncmp(name, "GEORADIUS", 9) == 0 ? "georadiusstore" : name);
 }
 
 static const char classes[] = {[OBJECT_STRING] = '$',
@@ -152,6 +155,8 @@ static void value_changed(struct world *world, uint32_t id, enum object_type bef
     if (strcmp(words, "rename_to") == 0 || strcmp(words, "copy_to") == 0 ||
         strcmp(words, "move_to") == 0)
         class = 'g';
+    if (strcmp(words, "pfcount") == 0) /* it only kept its count */
+        return;
     if (before == OBJECT_NONE)
         event_say(world, id, 'n', "new", entry->key);
     event_say(world, id, class, words, entry->key);

@@ -25,6 +25,7 @@
 #define TWO      1, 2, 1
 #define SECOND   2, 2, 1
 #define KEYS     1, -1, 1
+#define FROM_2   2, -1, 1
 #define PAIRS    1, -1, 2
 #define BUT_LAST 1, -2, 1
 
@@ -85,12 +86,26 @@ uint32_t command_numkeys(const struct redis_command *row)
     return end == NULL ? 0 : place;
 }
 
+/* The key behind the last STORE or STOREDIST of GEORADIUS; 0: there is none. */
+static uint32_t stored_place(const struct string *words, uint32_t count)
+{
+    uint32_t place = 0;
+    for (uint32_t i = 5; i + 1 < count; i++)
+        if (string_is(words[i], "STORE") || string_is(words[i], "STOREDIST"))
+            place = ++i;
+    return place;
+}
+
 bool command_key_next(const struct redis_command *row, const struct string *words, uint32_t count,
                       uint32_t *place)
 {
     uint32_t counted = command_numkeys(row), before = *place, step = (uint32_t)row->key_step;
     int last = row->last_key < 0 ? (int)count + row->last_key : row->last_key;
     int64_t keys;
+    if (before == 1 && row->run == redis_georadius && (row->flags & COMMAND_WRITES) != 0) {
+        *place = stored_place(words, count);
+        return *place != 0;
+    }
     if (row->first_key != 0 && (before == 0 || (int)(before + step) <= last)) {
         *place = before == 0 ? (uint32_t)row->first_key : before + step;
         return *place < count;
