@@ -70,7 +70,7 @@ static bool number_read(unsigned place, const char *words, uint64_t *value, stru
     const struct parameter *row = &store_parameters[place];
     int64_t number = 0;
     bool memory = row->unit == UNIT_REDIS || place == STORE_HASH_MAX_LISTPACK_VALUE ||
-                  place == STORE_ZSET_MAX_LISTPACK_VALUE;
+                  place == STORE_ZSET_MAX_LISTPACK_VALUE || place == STORE_STREAM_NODE_MAX_BYTES;
     if (memory ? !config_memory(words, value) : !string_number(string_of(words), &number)) {
         text_add(why, memory ? "argument must be a memory value"
                              : "argument couldn't be parsed into an integer");

@@ -237,10 +237,12 @@ void object_limit(const struct world *world, const struct keyspace *keys, struct
     static const enum store_parameter entries[OBJECT_TYPES] = {
         [OBJECT_HASH] = STORE_HASH_MAX_LISTPACK_ENTRIES,
         [OBJECT_SET] = STORE_SET_MAX_INTSET_ENTRIES,
-        [OBJECT_ZSET] = STORE_ZSET_MAX_LISTPACK_ENTRIES};
+        [OBJECT_ZSET] = STORE_ZSET_MAX_LISTPACK_ENTRIES,
+        [OBJECT_STREAM] = STORE_STREAM_NODE_MAX_ENTRIES};
     static const enum store_parameter values[OBJECT_TYPES] = {
         [OBJECT_HASH] = STORE_HASH_MAX_LISTPACK_VALUE,
-        [OBJECT_ZSET] = STORE_ZSET_MAX_LISTPACK_VALUE};
+        [OBJECT_ZSET] = STORE_ZSET_MAX_LISTPACK_VALUE,
+        [OBJECT_STREAM] = STORE_STREAM_NODE_MAX_BYTES};
     if (entries[object->type] != 0)
         object->entries_most = (uint32_t)parameter_get(world, keys->store, entries[object->type]);
     if (values[object->type] != 0)

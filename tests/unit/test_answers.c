@@ -168,7 +168,7 @@ static void a_sentinel_watches_another_master_as_the_real_one(void **unused)
 static void what_is_not_simulated_is_said(void **unused)
 {
     (void)unused;
-    static const char *const asked[] = {"XADD x * f 1", "CONFIG SET hz 100", "CONFIG GET tls-port",
+    static const char *const asked[] = {"MODULE LIST", "CONFIG SET hz 100", "CONFIG GET tls-port",
                                         "CONFIG SET tls-port 1"};
     struct world *world = guarded_world();
     for (unsigned i = 0; i < sizeof asked / sizeof asked[0]; i++) {

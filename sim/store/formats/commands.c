@@ -84,7 +84,9 @@ static void key_write(struct output *output, struct writing *writing, const stru
     uint64_t expire_ms = key_expire_ms(writing->world, keys, row);
     char numbered[KEY_NAME_BYTES];
     struct string name = key_name(writing->world, key, numbered);
-    if (object != NULL && object->type != OBJECT_STRING) {
+    if (object != NULL && object->type == OBJECT_STREAM) {
+        resp_stream(output, &writing->world->region, name, object);
+    } else if (object != NULL && object->type != OBJECT_STRING) {
         struct object_piece piece;
         piece.next = 0;
         while (object_kinds[object->type]->piece(&writing->world->region, object, &piece))

@@ -29,6 +29,17 @@ void rdb_word(struct output *output, struct string word); /* an integer takes le
 /* The kind of value and, after the key's name, the value. */
 unsigned rdb_type(const struct object *object);
 void rdb_object(struct output *output, const struct region *region, const struct object *object);
+/* A listpack: its head, which says the bytes of all elements, then these, then its end. */
+#define LISTPACK_END 0xffu
+uint32_t element_bytes(struct string word);
+void listpack_begin(struct output *output, uint64_t bytes, uint32_t elements);
+void element_write(struct output *output, struct string word);
+
+/* --- streams.c -------------------------------------------------------------------------------- */
+void rdb_stream(struct output *output, const struct region *region, const struct object *object);
+void resp_stream(struct output *output, const struct region *region, struct string name,
+                 const struct object *object);
+void resp_stream_edit(struct output *output, struct string name, const struct edit *edit);
 
 /* --- commands.c: as RESP writes them ---------------------------------------------------------- */
 void resp_head(struct output *output, uint64_t words);

@@ -53,6 +53,10 @@ static void edit_write(struct output *output, const struct writing *writing, uin
         edit_unpack(journal_text(writing->world, position), entry->value_bytes);
     uint64_t count = 0;
     struct string word;
+    if (edit_type(edit.op) == OBJECT_STREAM) {
+        resp_stream_edit(output, name, &edit);
+        return;
+    }
     if (edit.op == EDIT_LINSERT) {
         insert_write(output, name, &edit);
         return;

@@ -15,14 +15,14 @@ enum rdb_types {
     RDB_INTSET = 11,
     RDB_HASH_LISTPACK = 16,
     RDB_ZSET_LISTPACK = 17,
-    RDB_LIST = 18 /* of listpacks */
+    RDB_LIST = 18, /* of listpacks */
+    RDB_STREAM = 19
 };
 
 #define RDB_INT8        0xc0u
 #define RDB_INT16       0xc1u
 #define RDB_INT32       0xc2u
 #define NODE_OF_MANY    2u
-#define LISTPACK_END    0xffu
 #define LISTPACK_LENGTH UINT16_MAX /* of elements: as many, or more */
 
 /* --- words ------------------------------------------------------------------------------------ */
@@ -40,8 +40,8 @@ void rdb_length(struct output *output, uint64_t length)
     } else if (length < 16384) {
         number_high_first(output, 0x4000 | length, 2);
     } else {
-        output_byte(output, 0x80);
-        number_high_first(output, length, 4);
+        output_byte(output, length > UINT32_MAX ? 0x81 : 0x80);
+        number_high_first(output, length, length > UINT32_MAX ? 8 : 4);
     }
 }
 
@@ -137,14 +137,14 @@ static unsigned back_bytes(uint32_t length)
                                 : 5;
 }
 
-static uint32_t element_bytes(struct string word)
+uint32_t element_bytes(struct string word)
 {
     struct coded coded = code_of(word);
     uint32_t length = coded.head_bytes + coded.word_bytes;
     return length + back_bytes(length);
 }
 
-static void element_write(struct output *output, struct string word)
+void element_write(struct output *output, struct string word)
 {
     struct coded coded = code_of(word);
     uint32_t length = coded.head_bytes + coded.word_bytes;
@@ -154,7 +154,7 @@ static void element_write(struct output *output, struct string word)
         output_byte(output, (length >> 7 * i & 0x7f) | (i + 1 < first ? 0x80 : 0));
 }
 
-static void listpack_begin(struct output *output, uint64_t bytes, uint32_t elements)
+void listpack_begin(struct output *output, uint64_t bytes, uint32_t elements)
 {
     rdb_length(output, LISTPACK_EMPTY + bytes);
     output_number(output, LISTPACK_EMPTY + bytes, 4);
@@ -257,6 +257,8 @@ unsigned rdb_type(const struct object *object)
     switch (object == NULL ? OBJECT_STRING : (enum object_type)object->type) {
     case OBJECT_LIST:
         return RDB_LIST;
+    case OBJECT_STREAM:
+        return RDB_STREAM;
     case OBJECT_SET:
         return large ? RDB_SET : RDB_INTSET;
     case OBJECT_ZSET:
@@ -273,6 +275,9 @@ void rdb_object(struct output *output, const struct region *region, const struct
     switch (rdb_type(object)) {
     case RDB_LIST:
         list_write(output, region, object);
+        break;
+    case RDB_STREAM:
+        rdb_stream(output, region, object);
         break;
     case RDB_SET:
     case RDB_INTSET:

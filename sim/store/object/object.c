@@ -3,7 +3,7 @@
 
 const struct object_kind *const object_kinds[OBJECT_TYPES] = {
     [OBJECT_STRING] = &string_kind, [OBJECT_LIST] = &list_kind, [OBJECT_SET] = &set_kind,
-    [OBJECT_ZSET] = &zset_kind,     [OBJECT_HASH] = &hash_kind,
+    [OBJECT_ZSET] = &zset_kind,     [OBJECT_HASH] = &hash_kind, [OBJECT_STREAM] = &xstream_kind,
 };
 
 static const struct {

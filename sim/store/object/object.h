@@ -19,6 +19,7 @@ enum object_type {
     OBJECT_SET,
     OBJECT_ZSET,
     OBJECT_HASH,
+    OBJECT_STREAM,
     OBJECT_TYPES
 };
 
@@ -27,8 +28,16 @@ struct object {
     uint32_t large; /* it has the encoding for many or long elements, and keeps it */
     struct dict dict;
     struct sequence order;
-    ref text; /* of a string: so many bytes, closed by a NUL */
-    uint32_t text_bytes, text_limit;
+    union {
+        struct {
+            ref text; /* of a string: so many bytes, closed by a NUL */
+            uint32_t text_bytes, text_limit;
+        };
+        struct {
+            ref head;                  /* of a stream: struct xstream */
+            uint32_t length, commands; /* its entries, and its commands in a rewritten log */
+        };
+    };
     uint32_t longest; /* element that it ever had */
     /* With more elements, or longer ones, it becomes large: the store's settings, at each edit. */
     uint32_t entries_most, value_most;
@@ -41,6 +50,8 @@ struct object {
 
 static inline uint32_t object_count(const struct object *object)
 {
+    if (object->type == OBJECT_STREAM)
+        return object->length;
     return object->order.count != 0 ? object->order.count : object->dict.rows.count;
 }
 
@@ -95,7 +106,8 @@ struct object_kind {
 };
 void object_set_text(struct region *region, struct object *string, struct string text);
 extern const struct object_kind *const object_kinds[OBJECT_TYPES];
-extern const struct object_kind string_kind, list_kind, set_kind, zset_kind, hash_kind;
+extern const struct object_kind string_kind, list_kind, set_kind, zset_kind, hash_kind,
+    xstream_kind;
 
 /* --- listpack.c: elements in one piece of memory (listpack.c of Redis 7.0) ---------------------
  */

@@ -4,7 +4,7 @@
  * It is made anew by edits, so that a log, a replica and a start need nothing else.  All of them
  * belong to one command, which stands in the log as the client said it.
  */
-#include "sim/store/query/query.h"
+#include "sim/store/query/streams.h"
 
 static const char no_such_key[] = "ERR no such key";
 static const char same_objects[] = "ERR source and destination objects are the same";
@@ -30,7 +30,9 @@ static void value_give(struct query *query, const struct key_row *row, struct st
     uint64_t expire_ms = key_expire_ms(world, query_keys(query), row);
     const struct object *object = key_object(world, query_keys(query), row);
     uint16_t last = expire_ms == 0 ? flags : ENTRY_MORE;
-    if (object != NULL)
+    if (object != NULL && object->type == OBJECT_STREAM)
+        xstream_give(query, object, to, last);
+    else if (object != NULL)
         object_give(query, object, to, last);
     else
         query_set(query, to, key_string(world, query_keys(query), row), last | ENTRY_SAID);

@@ -64,7 +64,7 @@ static void reply_flags(struct reply *reply, const struct redis_command *row)
                 {COMMAND_GROWS, "denyoom"},    {COMMAND_PUSHES, "pubsub"},
                 {COMMAND_LOADING, "loading"},  {COMMAND_UNSEEN, "admin"},
                 {COMMAND_NO_MULTI, "no_multi"}};
-    bool movable = command_numkeys(row) != 0;
+    bool movable = command_numkeys(row) != 0 || row->run == redis_xread;
     uint32_t count = movable;
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
         count += (row->flags & rows[i].flag) != 0;
@@ -207,7 +207,7 @@ void redis_command_getkeys(struct query *query)
     row = part != NULL ? part : row;
     if (row == NULL) {
         reply_error(query->reply, "ERR Invalid command specified");
-    } else if (row->first_key == 0 && command_numkeys(row) == 0) {
+    } else if (row->first_key == 0 && command_numkeys(row) == 0 && row->run != redis_xread) {
         reply_error(query->reply, "ERR The command has no key arguments");
     } else if (row->arity < 0 ? count < -row->arity : count != row->arity) {
         reply_error(query->reply, "ERR Invalid number of arguments specified for command");

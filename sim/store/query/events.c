@@ -125,11 +125,8 @@ static void value_words(struct text *text, const struct world *world,
     text_add_lower(text, strncmp(name, "GEORADIUS", 9) == 0 ? "georadiusstore" : name);
 }
 
-static const char classes[] = {[OBJECT_STRING] = '$',
-                               [OBJECT_LIST] = 'l',
-                               [OBJECT_SET] = 's',
-                               [OBJECT_ZSET] = 'z',
-                               [OBJECT_HASH] = 'h'};
+static const char classes[] = {[OBJECT_STRING] = '$', [OBJECT_LIST] = 'l', [OBJECT_SET] = 's',
+                               [OBJECT_ZSET] = 'z',   [OBJECT_HASH] = 'h', [OBJECT_STREAM] = 't'};
 
 /* --- what happened ------------------------------------------------------------------------------
  */
@@ -141,6 +138,17 @@ enum object_type events_before(struct world *world, uint32_t id, const struct jo
                  parameter_text(world, id, STORE_NOTIFY)[0] != '\0';
     return heard ? key_type(world, &store->keys, key_row(world, &store->keys, entry->key))
                  : OBJECT_TYPES;
+}
+
+/* An edit of a stream names its event.  Deliveries have none, and a copy has one at its end. */
+static bool stream_words(struct text *event, const struct redis_command *command, enum edit_op op)
+{
+    if (command != NULL && command->name[0] != 'X')
+        return op == EDIT_XSETID;
+    text_clear(event);
+    text_add_lower(event, edit_command(op));
+    return op != EDIT_XCLAIM && op != EDIT_XACK &&
+           (op != EDIT_XGROUP_SETID || command == NULL || command->run == redis_xgroup_set);
 }
 
 static void value_changed(struct world *world, uint32_t id, enum object_type before,
@@ -159,7 +167,10 @@ static void value_changed(struct world *world, uint32_t id, enum object_type bef
         return;
     if (before == OBJECT_NONE)
         event_say(world, id, 'n', "new", entry->key);
-    event_say(world, id, class, words, entry->key);
+    if (key_type(world, keys, key_row(world, keys, entry->key)) != OBJECT_STREAM ||
+        stream_words(&event, command,
+                     edit_unpack(journal_text(world, position), entry->value_bytes).op))
+        event_say(world, id, class, words, entry->key);
 }
 
 /* A command that takes the last element says first what it took. */

@@ -362,7 +362,7 @@ void redis_sort(struct query *query)
         return;
     const struct key_row *row = query_row(query, query->words[1], NULL);
     enum object_type type = key_type(query->world, query_keys(query), row);
-    if (type == OBJECT_STRING || type == OBJECT_HASH) {
+    if (type == OBJECT_STRING || type == OBJECT_HASH || type == OBJECT_STREAM) {
         reply_error(query->reply, wrong_type);
         return;
     }

@@ -96,6 +96,16 @@ static uint32_t stored_place(const struct string *words, uint32_t count)
     return place;
 }
 
+/* XREAD and XREADGROUP: the first half of the words behind STREAMS. */
+static bool stream_key_next(const struct string *words, uint32_t count, uint32_t *place)
+{
+    uint32_t i = 1;
+    while (i < count && !string_is(words[i], "STREAMS"))
+        i += string_is(words[i], "GROUP") ? 3 : 1;
+    *place = *place == 0 ? i + 1 : *place + 1;
+    return i < count && *place <= i + (count - i - 1) / 2;
+}
+
 bool command_key_next(const struct redis_command *row, const struct string *words, uint32_t count,
                       uint32_t *place)
 {
@@ -106,6 +116,8 @@ bool command_key_next(const struct redis_command *row, const struct string *word
         *place = stored_place(words, count);
         return *place != 0;
     }
+    if (row->run == redis_xread)
+        return stream_key_next(words, count, place);
     if (row->first_key != 0 && (before == 0 || (int)(before + step) <= last)) {
         *place = before == 0 ? (uint32_t)row->first_key : before + step;
         return *place < count;

@@ -67,6 +67,8 @@ struct waiting {
     ref keys;                      /* u32: their numbers */
     uint32_t database;             /* of `tell` */
     uint32_t unused;
+    ref ids;            /* XREAD: for each key the ID behind which it reads; 0 none */
+    uint32_t needs_key; /* XREADGROUP: it gets an error when a key goes */
     uint64_t asked_ns;
     uint64_t until_ns; /* TIME_NEVER */
 };

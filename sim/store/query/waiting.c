@@ -5,6 +5,7 @@
  * log, with how long it took.
  */
 #include "sim/net/payload.h"
+#include "sim/store/object/sorted.h"
 #include "sim/store/query/query.h"
 
 static struct visitors *visitors_of(const struct world *world, uint32_t id)
@@ -145,6 +146,8 @@ static void waiting_remove(struct world *world, uint32_t id, ref at)
         awaited_remove(world, id, keys[i], at);
     if (waiting.key_count != 0)
         arena_give(&world->region, waiting.keys, waiting.key_count * sizeof *keys);
+    if (waiting.ids != 0)
+        arena_give(&world->region, waiting.ids, waiting.key_count * sizeof(struct xid));
     arena_give(&world->region, waiting.words, waiting.bytes);
     arena_give(&world->region, at, sizeof waiting);
     ref *first = vector_at(&world->region, rows, 0);
@@ -294,9 +297,12 @@ static void key_serve(struct world *world, uint32_t id, uint32_t key)
         enum object_type type = key_type(world, keys, change_lookup(world, id, key));
         ref at = *(ref *)vector_at(&world->region, line, i);
         const struct waiting *waiting = waiting_at(world, at);
-        if (type == OBJECT_NONE)
+        if (type == OBJECT_NONE && waiting->type != OBJECT_STREAM)
             return;
-        if (waiting->type != type || !waiting_run(world, id, at, word_of_key(world, waiting, key)))
+        if (waiting->type != type && waiting->needs_key != 0)
+            waiting_end(world, id, at, "UNBLOCKED the stream key no longer exists");
+        else if (waiting->type != type ||
+                 !waiting_run(world, id, at, word_of_key(world, waiting, key)))
             i++;
         if (!store_is_up(world, id))
             return;
