@@ -12,7 +12,7 @@ SENTINEL = os.environ.get("JOBS_SENTINEL")
 BROKER = f"sentinel://127.0.0.1:{SENTINEL}" if SENTINEL else f"redis://127.0.0.1:{os.environ['JOBS_PORT']}"
 
 app = Celery("jobs", broker=BROKER)
-app.conf.update(task_acks_late=True, worker_prefetch_multiplier=1, broker_transport_options={"master_name": "red"})
+app.conf.update(task_acks_late=True, broker_transport_options={"master_name": "red"})
 
 
 def note(file: str, number: int) -> None:
