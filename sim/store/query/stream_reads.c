@@ -51,7 +51,12 @@ static bool options_read(struct query *query, struct reading *reading)
     bool good = true;
     for (uint32_t i = 1; good && i < query->count && reading->keys == 0; i++) {
         uint32_t more = query->count - i - 1;
-        if (more > 0 && query_is(query, i, "BLOCK")) {
+        if (more > 0 && query_is(query, i, "BLOCK") && query->scripted) {
+            reply_error_of(query->reply,
+                           "ERR {0} command is not allowed with BLOCK option from scripts",
+                           query->words[0], query->words[0]);
+            good = false;
+        } else if (more > 0 && query_is(query, i, "BLOCK")) {
             good = block_read(query, ++i, reading);
         } else if (more > 0 && query_is(query, i, "COUNT")) {
             good = query_number(query, ++i, &reading->most);

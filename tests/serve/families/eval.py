@@ -20,7 +20,8 @@ WORDS = {"TEXT": TEXTS * 4 + WRONG, "SHA": NAMES + [NAMES[0].upper(), b"0" * 40,
 START = ["SCRIPT FLUSH", "SELECT 0"]
 WITH: list[str] = []
 CALLS = ["SET K V", "GET K", "INCR K", "RPUSH K +V", "LRANGE K N N", "DEL K", "BLMPOP 0 1 K LEFT", "BLPOP K 0",
-         "SELECT N", "PUBLISH K V", "MULTI", "CONFIG GET save", "PUBSUB NOTHING", "NOTHING", "EVAL V 0"]
+         "SELECT N", "PUBLISH K V", "MULTI", "CONFIG GET save", "PUBSUB NOTHING", "NOTHING", "EVAL V 0",
+         "XADD K 1-* F V", "XREAD ?BLOCK_0 STREAMS K 0", "PFCOUNT K"]
 TEMPLATES = "".join(f"BYTEXT TEXT 0|1_K|2_K_K {call}\nBYSHA SHA 0 {call}\n" for call in CALLS) + """
 EVAL TEXT N GET K
 SCRIPT LOAD TEXT
