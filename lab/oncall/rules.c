@@ -130,12 +130,14 @@ bool rules_tell_changes(const struct world *world, const struct command *command
     if (rules_is_sql(world, command))
         return sql_changes(command);
     unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
+    if (strcmp(command_word(command, 2), "-n") == 0) /* a database of Redis */
+        at = 4;
     for (size_t i = 0; i < sizeof changing / sizeof *changing; i++)
         if (text_same_key(command_word(command, at), changing[i][0]) &&
             (!changing[i][1] || text_same_key(command_word(command, at + 1), changing[i][1])))
             return true;
     uint32_t id = component_find(world, command_word(command, 1));
-    const struct redis_command *redis = command_find(string_of(command_word(command, 2)));
+    const struct redis_command *redis = command_find(string_of(command_word(command, at)));
     return id && component_at(world, id)->kind == KIND_STORE && redis &&
            (redis->flags & (COMMAND_WRITES | COMMAND_SCRIPT)) && !(redis->flags & COMMAND_READS);
 }
@@ -147,7 +149,7 @@ void rules_kind(const struct command *command, struct text *to)
     if (strcmp(command_word(command, 0), "tell") != 0)
         return;
     text_add_char(to, ' ');
-    text_add(to, command_word(command, 2));
+    text_add(to, command_word(command, strcmp(command_word(command, 2), "-n") == 0 ? 4 : 2));
 }
 
 uint32_t rules_part(const struct world *world, const struct command *command)

@@ -89,10 +89,14 @@ void listening_change(struct reply *reply, struct listening *to, const struct st
 {
     struct region *region = &reply->world->region;
     bool patterns = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "PUNSUBSCRIBE");
-    bool begins = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "SUBSCRIBE");
+    bool begins = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "SUBSCRIBE") ||
+                  string_is(words[0], "SSUBSCRIBE");
+    bool shards = string_is(words[0], "SSUBSCRIBE") || string_is(words[0], "SUNSUBSCRIBE");
     struct vector *list = patterns ? &to->patterns : &to->channels;
     const char *what = begins ? (patterns ? "psubscribe" : "subscribe")
                               : (patterns ? "punsubscribe" : "unsubscribe");
+    if (shards)
+        what = begins ? "ssubscribe" : "sunsubscribe";
     if (count == 1)
         end_all(reply, to, list, what);
     for (uint32_t i = 1; i < count; i++) {

@@ -23,7 +23,8 @@ static inline uint32_t listening_count(const struct listening *to)
 }
 void listening_end(struct region *region, struct listening *to);
 
-/* SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE and PUNSUBSCRIBE: does it, and answers once for each name. */
+/* SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE and PUNSUBSCRIBE: does it, and answers once for each name.
+ * SSUBSCRIBE and SUNSUBSCRIBE, too, with a `to` of their own. */
 void listening_change(struct reply *reply, struct listening *to, const struct string *words,
                       uint32_t count);
 

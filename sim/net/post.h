@@ -37,7 +37,7 @@ struct post {
     uint32_t others; /* ... and for another cause */
     uint32_t other;  /* that one */
     uint32_t said;   /* bytes of a channel and words that follow instead, packed; 0: of a room */
-    uint32_t unused;
+    uint32_t shard;  /* 1: by SPUBLISH */
 };
 
 static inline struct post *post_at(const struct world *world, ref post)

@@ -1,7 +1,7 @@
 /*
  * serverCron: what Redis looks after ten times a second (server.c, hz 10).
  */
-#include "sim/store/query/query.h"
+#include "sim/store/query/tracking.h"
 
 #define CRON_NS        (100 * MS_NS)
 #define CRONS_A_SECOND 10u
@@ -82,6 +82,7 @@ void cron_run(struct world *world, uint32_t id)
         return;
     if (store->repl.master == 0 && !pause_writes(world, id)) /* a replica: its master says DEL */
         expire_cycle(world, id);
+    tracking_send(world, id, true);
     if (store->keys.old_slots != 0 && store->keys.frozen == 0)
         keyspace_rehash(&store->keys, REHASH_BUCKETS);
     aof_advance(world, id);

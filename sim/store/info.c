@@ -6,6 +6,7 @@
 
 #include "sim/net/payload.h"
 #include "sim/store/query/scripts.h"
+#include "sim/store/query/tracking.h"
 
 void info_field(struct text *text, const char *name, uint64_t number)
 {
@@ -107,7 +108,7 @@ static void clients_add(const struct query *query, struct text *text)
     info_field(text, "blocked_clients",
                (uint64_t)store_at(world, id)->held.count + store_at(world, id)->repl.waiters.count +
                    store_at(world, id)->visitors.waiting.count);
-    info_field(text, "tracking_clients", 0);
+    info_field(text, "tracking_clients", tracking_counts(world, id).clients);
     info_field(text, "clients_in_timeout_table",
                store->repl.waiters.count + store->visitors.waiting.count);
 }
@@ -271,6 +272,9 @@ static void stats_add(struct world *world, uint32_t id, struct text *text)
     info_field(text, "keyspace_misses", store->misses);
     info_field(text, "latest_fork_usec", store->fork_usec);
     info_field(text, "total_forks", store->forks);
+    info_field(text, "tracking_total_keys", tracking_counts(world, id).keys);
+    info_field(text, "tracking_total_items", tracking_counts(world, id).items);
+    info_field(text, "tracking_total_prefixes", tracking_counts(world, id).prefixes);
     info_field(text, "total_error_replies", store->tools.calls.error_replies);
 }
 

@@ -15,7 +15,6 @@
 #define RING_FIRST  64u
 #define WRITE_BYTES 65536u /* NET_MAX_WRITES_PER_EVENT */
 #define WRITE_NS    3000u  /* write(2) to a subscriber, once a turn (pubsub.fanout.1) */
-#define DELIVERY_NS 250u   /* a message copied into its output buffer */
 
 static struct pubsub *pubsub_of(const struct world *world, uint32_t id)
 {
@@ -252,6 +251,8 @@ uint32_t pubsub_hear(struct world *world, uint32_t id, ref post)
         return 0;
     if (!post_said(world, post, &channel, &words))
         return room_hear(world, id, post);
+    if (post_at(world, post)->shard != 0)
+        return shards_hear(world, id, channel, words);
     uint32_t bytes =
         PUSH_BYTES + (uint32_t)(resp_bulk_bytes(channel.bytes) + resp_bulk_bytes(words.bytes));
     return channels_hear(world, id, channel, words) + servers_hear(world, id, channel, 0, bytes);
@@ -269,15 +270,28 @@ static uint32_t publish(struct world *world, uint32_t id, ref post, uint32_t byt
     return count;
 }
 
-uint32_t pubsub_tell(struct world *world, uint32_t id, struct string channel, struct string words)
+static uint32_t app_publish(struct world *world, uint32_t id, struct string channel,
+                            struct string words, bool shard)
 {
-    const struct string said[] = {{"PUBLISH", 7}, channel, words};
+    const struct string said[] = {string_of(shard ? "SPUBLISH" : "PUBLISH"), channel, words};
     ref post = post_new_said(world, channel, words);
     if (post == 0)
         return 0;
+    post_at(world, post)->shard = shard;
     uint32_t count = publish(world, id, post, words_said_bytes(said, 3));
     post_drop(world, post);
     return count;
+}
+
+uint32_t pubsub_tell(struct world *world, uint32_t id, struct string channel, struct string words)
+{
+    return app_publish(world, id, channel, words, false);
+}
+
+uint32_t pubsub_tell_shard(struct world *world, uint32_t id, struct string channel,
+                           struct string words)
+{
+    return app_publish(world, id, channel, words, true);
 }
 
 static struct message run_publish(struct world *world, uint32_t id, const struct message *request)

@@ -15,6 +15,8 @@
 #include "sim/net/message.h"
 #include "sim/net/redis_string.h"
 
+#define DELIVERY_NS 250u /* a message copied into an output buffer */
+
 struct subscriber {
     uint32_t connection;
     uint32_t unused;
@@ -46,6 +48,9 @@ uint32_t pubsub_hear(struct world *world, uint32_t id, ref post);
 void pubsub_room_words(struct world *world, ref post, struct string words[2]);
 /* An app publishes.  How many subscribers of this server get it. */
 uint32_t pubsub_tell(struct world *world, uint32_t id, struct string channel, struct string words);
+/* SPUBLISH: in a cluster only the master of its slot and that master's replicas hear it. */
+uint32_t pubsub_tell_shard(struct world *world, uint32_t id, struct string channel,
+                           struct string words);
 
 void pubsub_write(struct world *world, uint32_t id); /* what the sockets take */
 void pubsub_closed(struct world *world, uint32_t id, uint32_t connection);

@@ -53,7 +53,7 @@ static bool command_send(const struct shell_run *run, uint32_t id, unsigned at)
 
 bool shell_redis_cli(const struct shell_run *run)
 {
-    const char *name = "127.0.0.1", *mode = NULL, *pattern = "*", *word;
+    const char *name = "127.0.0.1", *mode = NULL, *pattern = "*", *database = "0", *word;
     uint64_t port = 6379;
     unsigned at = 1;
     bool raw = false;
@@ -65,6 +65,8 @@ bool shell_redis_cli(const struct shell_run *run)
             raw = true;
         else if (is_word(word, "--pattern"))
             pattern = command_word(run->words, at + 1);
+        else if (is_word(word, "-n"))
+            database = command_word(run->words, at + 1);
         else if (is_word(word, "-h"))
             name = command_word(run->words, at + 1);
         else if (!is_word(word, "-c") &&
@@ -86,8 +88,8 @@ bool shell_redis_cli(const struct shell_run *run)
     if ((!mode && at >= run->words->count) ||
         (part->kind != KIND_STORE && part->kind != KIND_SENTINEL))
         return false;
-    if (!mode)
-        return !raw && command_send(run, id, at);
-    redis_mode_run(run, id, mode, pattern, raw);
+    if (!mode) /* a command in another database goes by `tell NAME -n` */
+        return !raw && is_word(database, "0") && command_send(run, id, at);
+    redis_mode_run(run, id, mode, pattern, raw, database);
     return true;
 }

@@ -10,6 +10,6 @@ bool redis_refuses(const struct world *world, uint32_t id, bool writes);
 struct shell_run;
 /* --latency, --scan or --bigkeys, once it is connected. */
 void redis_mode_run(const struct shell_run *run, uint32_t id, const char *mode, const char *pattern,
-                    bool raw);
+                    bool raw, const char *database);
 
 #endif

@@ -38,6 +38,7 @@ static const struct {
 struct scan {
     const struct shell_run *run;
     uint32_t id;
+    const char *database;
     bool raw; /* as into a pipe */
     uint64_t all, seen, name_bytes;
     struct {
@@ -50,8 +51,10 @@ static void ask(const struct scan *scan, const struct command *words, struct tex
 {
     struct world *world = scan->run->world;
     struct error error;
+    struct command said; /* a Sentinel has no databases */
+    command_tail(&said, words, component_at(world, scan->id)->kind == KIND_STORE ? 0 : 2);
     text_clear(answer);
-    component_kind(world, scan->id)->tell(world, scan->id, words, answer, &error);
+    component_kind(world, scan->id)->tell(world, scan->id, &said, answer, &error);
     if (answer->used != 0 && answer->at[answer->used - 1] == '\n')
         answer->at[--answer->used] = 0;
 }
@@ -61,7 +64,7 @@ static uint64_t number_ask(const struct scan *scan, const char *verb, const char
     char answer[40];
     struct command words;
     uint64_t number = 0;
-    command_of(&words, verb, key, NULL);
+    command_of(&words, "-n", scan->database, verb, key, NULL);
     ask(scan, &words, &TEXT(answer));
     if (strncmp(answer, "(integer) ", 10) == 0)
         shell_number(answer + 10, UINT64_MAX, &number);
@@ -78,7 +81,7 @@ static void key_weigh(struct scan *scan, const char *key)
     char type[40];
     struct command words;
     size_t t = 0;
-    command_of(&words, "TYPE", key, NULL);
+    command_of(&words, "-n", scan->database, "TYPE", key, NULL);
     ask(scan, &words, &TEXT(type));
     while (t < TYPES && !is_word(type, types[t].name))
         t++;
@@ -105,7 +108,8 @@ static bool keys_each(struct scan *scan, const char *pattern,
     char cursor[24] = "0", page[PAGE_BYTES];
     struct command words;
     do {
-        command_of(&words, "SCAN", cursor, "MATCH", pattern, "COUNT", "50", NULL);
+        command_of(&words, "-n", scan->database, "SCAN", cursor, "MATCH", pattern, "COUNT", "50",
+                   NULL);
         ask(scan, &words, &TEXT(page));
         if (strncmp(page, "1) \"", 4) != 0) {
             SAY(scan->run->text, "SCAN error: {}\n",
@@ -150,9 +154,9 @@ static void bigkeys_add(struct scan *scan)
 }
 
 void redis_mode_run(const struct shell_run *run, uint32_t id, const char *mode, const char *pattern,
-                    bool raw)
+                    bool raw, const char *database)
 {
-    struct scan scan = {.run = run, .id = id, .raw = raw};
+    struct scan scan = {.run = run, .id = id, .raw = raw, .database = database};
     if (component_at(run->world, id)->paused) /* it would wait for ever */
         text_add(run->text, "^C\n");
     else if (is_word(mode, "--latency"))

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/language/language.h"
 #include "sim/net/way.h"
 #include "sim/reach.h"
 
@@ -138,22 +139,41 @@ static void session_refuse(struct job *job, const char *example)
 }
 
 /* --latency, --bigkeys and --scan are the client's own work, so a machine does it. */
-static void mode_run(struct job *job, uint32_t id, const char *mode, const char *pattern)
+static void mode_run(struct job *job, uint32_t id, const char *mode, const char *pattern,
+                     uint32_t database)
 {
     const struct command typed = job->words;
-    char port[12];
+    char port[12], number[12];
+    snprintf(number, sizeof number, "%u", (unsigned)database);
     snprintf(port, sizeof port, "%u", (unsigned)component_port(job->world, id));
     command_of(&job->words, "redis-cli", job->shell->filter_count ? "--raw" : "-c", "-h",
-               job_name(job, id), "-p", port, typed.bytes + (mode - job->words.bytes),
+               job_name(job, id), "-p", port, "-n", number, typed.bytes + (mode - job->words.bytes),
                pattern ? "--pattern" : NULL,
                pattern ? typed.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
     run_probe(job);
 }
 
+/* `tell cache -n 1 GET k` */
+static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t database)
+{
+    struct text line = TEXT(job->shell->line);
+    job_skip(job, from);
+    text_clear(&line);
+    text_add(&line, "tell ");
+    text_add(&line, job_name(job, id));
+    text_add(&line, " -n ");
+    text_add_u64(&line, database);
+    text_add_char(&line, ' ');
+    language_join(&line, &job->words);
+    job->shell->end = SHELL_RUNS;
+    if (line.cut)
+        job_refuses(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
+}
+
 void run_redis_cli(struct job *job)
 {
     const char *host = NULL, *mode = NULL, *pattern = NULL, *value;
-    uint32_t port = 0;
+    uint32_t port = 0, database = 0;
     unsigned i = 1;
     for (; job_word(job, i)[0] == '-'; i++) {
         const char *word = job_word(job, i);
@@ -161,6 +181,8 @@ void run_redis_cli(struct job *job)
             mode = word;
         } else if (strcmp(word, "--pattern") == 0 && i + 1 < job->words.count) {
             pattern = job_word(job, ++i);
+        } else if (strcmp(word, "-n") == 0 && word_number(job_word(job, i + 1), &database)) {
+            i++;
         } else if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
             host = value;
         } else if ((value = job_option(job, &i, "-p", "--port")) != NULL
@@ -175,9 +197,11 @@ void run_redis_cli(struct job *job)
     }
     uint32_t id = client_connect(job, &redis, host, port);
     if (id && mode)
-        mode_run(job, id, mode, pattern);
+        mode_run(job, id, mode, pattern, database);
     else if (id && i >= job->words.count)
         session_refuse(job, redis.example);
+    else if (id && database != 0)
+        database_run(job, id, i, database);
     else if (id)
         job_runs(job, "tell", id, i);
 }

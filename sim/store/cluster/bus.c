@@ -184,8 +184,15 @@ void bus_say_fail(struct world *world, uint32_t id, uint32_t about)
 void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
 {
     struct message message = {.bytes = HEAD_BYTES + bytes, .type = BUS_PUBLISH};
+    const struct cluster *cluster = cluster_of(world, id);
+    uint32_t of = node_self(world, cluster)->of, master = of != 0 ? of : 1;
+    bool all = post == 0 || post_at(world, post)->shard == 0;
     post_carry(&message, post);
-    say_all(world, id, &message);
+    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
+        const struct cluster_node *node = node_at(world, cluster, row);
+        if (node->link != 0 && (all || row == master || node->of == master))
+            tcp_send(world, node->link, id, &message);
+    }
 }
 
 void bus_ask_votes(struct world *world, uint32_t id)

@@ -30,6 +30,18 @@ static void moved(struct query *query, uint32_t slot, uint32_t to)
     reply_error(query->reply, words);
 }
 
+/* A shard's replicas serve its channels, too, and all do while the cluster is down
+ * (cluster-allow-pubsubshard-when-down). */
+static enum resp_type channel_refused(const struct query *query, uint32_t slot, uint32_t *to)
+{
+    const struct cluster *cluster = cluster_of(query->world, query->id);
+    uint32_t owner = cluster->owner[slot];
+    if (owner == 0)
+        return RESP_UNSERVED;
+    *to = node_at(query->world, cluster, owner)->component;
+    return owner == 1 || owner == node_self(query->world, cluster)->of ? RESP_OK : RESP_MOVED;
+}
+
 bool cluster_query_elsewhere(struct query *query)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);
@@ -42,7 +54,9 @@ bool cluster_query_elsewhere(struct query *query)
         return true;
     }
     bool read_only = cluster->read_only != 0 || query->visitor->reads_only != 0;
-    switch (cluster_refuses(query->world, query->id, slot, reads, read_only, &to)) {
+    bool channel = query->row->run == redis_ssubscribe || query->row->run == redis_spublish;
+    switch (channel ? channel_refused(query, slot, &to)
+                    : cluster_refuses(query->world, query->id, slot, reads, read_only, &to)) {
     case RESP_MOVED:
         moved(query, slot, to);
         return true;

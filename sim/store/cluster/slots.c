@@ -23,6 +23,8 @@ void slot_give(struct world *world, struct cluster *cluster, uint32_t slot, uint
         return;
     if (before != 0)
         node_at(world, cluster, before)->slots--;
+    if (before != 0 && (before == 1 || before == node_self(world, cluster)->of))
+        shards_slot_left(world, node_self(world, cluster)->component, slot);
     if (row != 0)
         node_at(world, cluster, row)->slots++;
     cluster->owner[slot] = (uint16_t)row;

@@ -1,8 +1,6 @@
 /* Channels of Pub/Sub that apps listen to (pubsub.c of Redis 7.0). */
 #include "sim/store/query/query.h"
 
-#define DELIVERY_NS 250u /* a message copied into an output buffer */
-
 /* Sentinels listen to their own channel (watched.c), simulated servers to a pattern (pubsub.c). */
 static const struct string hello = {"__sentinel__:hello", 18}, rooms = {"room:*", 6};
 
@@ -12,7 +10,9 @@ static const struct string hello = {"__sentinel__:hello", 18}, rooms = {"room:*"
 void subscriptions_forget(struct world *world, uint32_t id, struct visitor *visitor)
 {
     store_at(world, id)->visitors.listeners -= visitor_listens(visitor);
+    store_at(world, id)->visitors.shard_listeners -= visitor->shards.channels.count != 0;
     listening_end(&world->region, &visitor->listening);
+    listening_end(&world->region, &visitor->shards);
 }
 
 /* All four commands. */
@@ -176,20 +176,5 @@ void redis_pubsub_numsub(struct query *query)
         reply_word(query->reply, query->words[i]);
         reply_integer(query->reply, sentinels + listeners_of(query, query->words[i],
                                                              store->clients.count, false));
-    }
-}
-
-/* Channels of a slot (SSUBSCRIBE) are not simulated: there are none. */
-void redis_pubsub_shardchannels(struct query *query)
-{
-    reply_array(query->reply, 0);
-}
-
-void redis_pubsub_shardnumsub(struct query *query)
-{
-    reply_array(query->reply, 2 * (query->count - 2));
-    for (uint32_t i = 2; i < query->count; i++) {
-        reply_word(query->reply, query->words[i]);
-        reply_integer(query->reply, 0);
     }
 }

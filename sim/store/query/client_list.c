@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "sim/store/query/query.h"
+#include "sim/store/query/tracking.h"
 
 enum client_type { TYPE_ALL, TYPE_NORMAL, TYPE_REPLICA, TYPE_PUBSUB, TYPE_MASTER };
 
@@ -113,12 +113,16 @@ static void flags_add(const struct query *query, const struct store_client *clie
 {
     enum client_type type = type_of(query, client);
     const struct visitor *visitor = visitor_at(query, client);
+    const struct tracker *tracker = tracker_of(query->world, visitor);
     text_add(line, " flags=");
     size_t before = line->used;
     text_add(line, type == TYPE_REPLICA ? "S" : type == TYPE_PUBSUB ? "P" : "");
     if (visitor != NULL) {
         text_add(line, visitor->monitors != 0 ? "O" : "");
         text_add(line, visitor->multi != 0 ? "x" : "");
+        text_add(line, tracker != NULL ? "t" : "");
+        text_add(line, tracker != NULL && (tracker->modes & TRACK_BROKEN) != 0 ? "R" : "");
+        text_add(line, tracker != NULL && (tracker->modes & TRACK_BCAST) != 0 ? "B" : "");
         text_add(line, visitor->touched != 0 ? "d" : "");
         text_add(line, visitor->closes != 0 ? "c" : "");
         text_add(line, visitor->reads_only != 0 ? "r" : "");
@@ -181,7 +185,9 @@ static void client_add(const struct query *query, const struct store_client *cli
     text_add(line, " cmd=");
     const struct redis_command *last = visitor == NULL ? NULL : command_numbered(visitor->last);
     text_add_lower(line, last != NULL ? last->name : message_named(client->last));
-    text_add(line, " user=default redir=-1");
+    text_add(line, " user=default");
+    const struct tracker *tracker = tracker_of(world, visitor);
+    field_add(line, "redir", tracker == NULL ? -1 : (int64_t)tracker->redirect.number);
     field_add(line, "resp", visitor != NULL ? visitor->protocol : 2);
     text_add_char(line, '\n');
     line->at[line->used - 1] = '\n'; /* of a name that is too long for it, too */

@@ -1,5 +1,5 @@
 /* Commands about the connection itself (networking.c, server.c and acl.c of Redis 7.0). */
-#include "sim/store/query/query.h"
+#include "sim/store/query/tracking.h"
 
 /* Who subscribed gets a message, in version 2. */
 void redis_ping(struct query *query)
@@ -220,6 +220,7 @@ void redis_reset(struct query *query)
     struct visitor *visitor = query->visitor;
     transaction_forget(query->world, query->id, visitor);
     subscriptions_forget(query->world, query->id, visitor);
+    tracker_forget(query->world, query->id, visitor);
     store_at(query->world, query->id)->visitors.monitors -= visitor->monitors;
     visitor->monitors = visitor->reads_only = visitor->mute = visitor->database = 0;
     visitor->protocol = query->reply->protocol = 2;
@@ -253,12 +254,6 @@ void redis_client_no_evict(struct query *query)
         reply_status(query->reply, "OK");
     else
         reply_error(query->reply, syntax_error);
-}
-
-/* Nobody follows keys. */
-void redis_client_getredir(struct query *query)
-{
-    reply_integer(query->reply, -1);
 }
 
 /* --- PAUSE -------------------------------------------------------------------------------------

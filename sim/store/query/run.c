@@ -8,6 +8,7 @@
 #include "sim/store/query/missing.h"
 #include "sim/store/real_names.h"
 #include "sim/store/query/scripts.h"
+#include "sim/store/query/tracking.h"
 
 #define WORDS_AT_HAND 32u /* more of them are put into the arena */
 
@@ -156,7 +157,10 @@ void query_call(struct query *query)
     uint32_t begun = query->reply->used;
     query->dirty = store->dirty;
     store->commands++;
-    query->row->run(query);
+    if (store->visitors.tracked != 0)
+        tracking_run(query);
+    else
+        query->row->run(query);
     store->asked.command = outer;
     if (writes && repl->offset != offset)
         *(query->visitor->connection == 0 ? &repl->told_offset : &query->visitor->wrote_offset) =
@@ -243,12 +247,16 @@ static bool may_run(struct query *query)
 void query_run(struct query *query)
 {
     uint32_t begun = query->reply->used;
+    struct visitor *visitor = query->visitor;
+    tracking_send(query->world, query->id, false);
     if (may_run(query))
         query_call(query);
     else
         calls_answered(query, begun, false, 0);
     if (store_at(query->world, query->id)->tools.stuck == STUCK_NEW)
         stuck_begins(query);
+    if (visitor->caching != 0 && visitor->multi == MULTI_NO && !query_is(query, 0, "CLIENT"))
+        visitor->caching = 0;
 }
 
 /* --- `tell` --------------------------------------------------------------------------------------

@@ -2,7 +2,7 @@
  * Commands that look after the server: its files, its end, all of its keys, DEBUG (rdb.c, aof.c,
  * db.c, debug.c of Redis 7.0).
  */
-#include "sim/store/query/query.h"
+#include "sim/store/query/tracking.h"
 
 static const char busy_saving[] = "ERR Background save already in progress";
 static const char failed[] = "ERR";
@@ -134,6 +134,7 @@ void shutdown_failed(struct world *world, uint32_t id)
 static void database_flush(struct query *query, uint32_t left)
 {
     const struct key_row *row;
+    tracking_flushed(query->world, query->id);
     for (uint32_t key = UINT32_MAX;
          left != 0 && (row = key_next(query->world, query_keys(query), &key)) != NULL;) {
         if (row->holds == 0 || key_database(query->world, key) != query->visitor->database)

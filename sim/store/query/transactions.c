@@ -1,6 +1,7 @@
 /* MULTI, EXEC and WATCH (multi.c of Redis 7.0). */
 #include "sim/net/payload.h"
 #include "sim/store/query/scripts.h"
+#include "sim/store/query/tracking.h"
 
 /* --- WATCH --------------------------------------------------------------------------------------
  */
@@ -49,6 +50,8 @@ void watch_touched(struct world *world, uint32_t id, const struct journal_entry 
 {
     bool goes = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
                 entry->op == OP_FLUSH;
+    if (store_at(world, id)->visitors.tracked != 0)
+        tracking_changed(world, id, entry);
     for (uint32_t i = 0; i < watched_of(world, id)->count; i++) {
         struct watched *row = watched_at(world, id, i);
         const struct key_row *key = key_row(world, &store_at(world, id)->keys, row->key);

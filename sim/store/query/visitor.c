@@ -1,5 +1,5 @@
 /* What a store knows of a connection that speaks RESP in full.  See visitor.h. */
-#include "sim/store/query/query.h"
+#include "sim/store/query/tracking.h"
 
 struct visitor *visitor_of(const struct world *world, uint32_t id, uint32_t connection)
 {
@@ -29,6 +29,7 @@ static void visitor_forget(struct world *world, uint32_t id, ref at)
     struct visitor *visitor = arena_at(&world->region, at);
     transaction_forget(world, id, visitor);
     subscriptions_forget(world, id, visitor);
+    tracker_forget(world, id, visitor);
     store_at(world, id)->visitors.monitors -= visitor->monitors;
     if (visitor->name_bytes != 0)
         arena_give(&world->region, visitor->name, (uint64_t)visitor->name_bytes + 1);
@@ -55,5 +56,6 @@ void visitors_clear(struct world *world, uint32_t id)
         client->visitor = 0;
     }
     waiting_forget(world, id, UINT32_MAX);
+    shards_leave(world, id); /* gives its bits back */
     store->visitors = (struct visitors){0};
 }

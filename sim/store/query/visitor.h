@@ -92,6 +92,8 @@ struct visitors {
     uint32_t held_up;      /* an app's command holds the main thread up: answers come behind it */
     ref tracked;           /* what CLIENT TRACKING follows; 0: no connection has it on */
     uint32_t shard_listeners;
+    ref slots_left; /* a bit for each slot whose channels have to end; 0 none */
+    uint32_t unused;
     uint64_t until_ns; /* nobody's time is over before */
 };
 
@@ -121,6 +123,12 @@ static inline bool visitor_listens(const struct visitor *visitor)
 {
     return listening_count(&visitor->listening) + listening_count(&visitor->shards) != 0;
 }
+
+/* --- shard_channels.c ------------------------------------------------------------------------- */
+uint32_t shards_hear(struct world *world, uint32_t id, struct string channel, struct string words);
+/* The node no longer serves the slot: at shards_leave its listeners get `sunsubscribe`. */
+void shards_slot_left(struct world *world, uint32_t id, uint32_t slot);
+void shards_leave(struct world *world, uint32_t id);
 
 /* --- events.c: keyspace notifications ----------------------------------------------------------
  */

@@ -6,7 +6,7 @@
  */
 #include "sim/net/payload.h"
 #include "sim/store/object/sorted.h"
-#include "sim/store/query/query.h"
+#include "sim/store/query/tracking.h"
 
 static struct visitors *visitors_of(const struct world *world, uint32_t id)
 {
@@ -374,6 +374,10 @@ void waiting_check(struct world *world, uint32_t id)
 {
     struct visitors *visitors = visitors_of(world, id);
     waiting_serve(world, id);
+    if (visitors->tracked != 0)
+        tracking_send(world, id, true);
+    if (visitors->slots_left != 0)
+        shards_leave(world, id);
     if (visitors->waiting.count == 0 || world->now_ns < visitors->until_ns ||
         store_at(world, id)->tools.stuck != STUCK_NO)
         return;
