@@ -78,8 +78,8 @@ void app_say(struct session *session, uint32_t variant)
     char counts[2][24];
     struct text first = TEXT(counts[0]), second = TEXT(counts[1]);
     text_clear(&text);
-    text_add_grouped(&first, all);
-    text_add_grouped(&second, found.lost + found.at_risk + deleted);
+    text_add_grouped(&first, all - found.rewritten);
+    text_add_grouped(&second, found.lost + found.at_risk + deleted - found.rewritten);
     const char *const arguments[4] = {counts[0], counts[1]};
     if (all == 0)
         text_add(&text, korean(session) ? "앱이 OK를 받은 키가 아직 없습니다.\n"
@@ -90,6 +90,12 @@ void app_say(struct session *session, uint32_t variant)
                               ? "앱이 OK를 받은 키 {0}개, 그중 사라졌거나 사라질 수 있는 키 {1}개\n"
                               : "keys that an app was told OK for: {0}; gone or at risk: {1}\n",
                           arguments);
+    if (found.rewritten > 0) {
+        text_add(&text, korean(session) ? "장애로 잃은 뒤 앱이 다시 쓴 키: "
+                                        : "lost in a fault, and written again since: ");
+        text_add_grouped(&text, found.rewritten);
+        text_add_char(&text, '\n');
+    }
     for (uint32_t i = 0; i < all && i < ROWS_MOST; i++)
         row_add(session, &text, world, &keys[i]);
     if (all > ROWS_MOST)

@@ -118,6 +118,7 @@ struct guest_key {
 };
 struct guest_key_counts {
     uint32_t all, at_risk, lost;
+    uint32_t rewritten;      /* of `lost` and `back` */
     uint32_t writes_lost;    /* a key may have several */
     uint32_t back, undelete; /* of deleted ones, which are in none of the others */
 };

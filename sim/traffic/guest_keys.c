@@ -149,7 +149,7 @@ static void survey_begin(struct survey *survey, const struct world *world, uint3
 struct guest_key_counts guest_keys_since(const struct world *world, uint32_t guest,
                                          uint64_t since_ns, struct guest_key *keys, uint32_t most)
 {
-    uint32_t counts[NO_KEY + 1] = {0}, count = 0;
+    uint32_t counts[NO_KEY + 1] = {0}, count = 0, rewritten = 0;
     uint8_t groups[2 * LOOKED_AT];
     struct survey survey;
     struct guest_key key;
@@ -158,6 +158,7 @@ struct guest_key_counts guest_keys_since(const struct world *world, uint32_t gue
     for (uint32_t i = 0; i < survey.count; i++) {
         groups[i] = group_at(&survey, i, &key);
         counts[groups[i]]++;
+        rewritten += groups[i] != NO_KEY && key.rewritten;
     }
     uint32_t writes_lost = survey.writes_lost;
     for (uint32_t group = LOST; group < NO_KEY; group++)
@@ -168,6 +169,7 @@ struct guest_key_counts guest_keys_since(const struct world *world, uint32_t gue
                                      .at_risk = counts[AT_RISK],
                                      .lost = counts[LOST],
                                      .back = counts[BACK],
+                                     .rewritten = rewritten,
                                      .writes_lost = writes_lost,
                                      .undelete = counts[UNDELETE]};
 }
