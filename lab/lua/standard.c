@@ -152,9 +152,20 @@ static int by_length(lua_State *lua)
     return after_spending(lua, length_of_first(lua));
 }
 
+/* In each round of the sort, a string may be read to its end. */
 static int sort(lua_State *lua)
 {
-    return after_spending(lua, 4 * length_of_first(lua) * log2(length_of_first(lua) + 1));
+    luaL_checktype(lua, 1, LUA_TTABLE);
+    uint64_t round = 0, rounds = 0;
+    for (size_t i = lua_objlen(lua, 1); i > 0; i /= 2)
+        rounds++;
+    script_spend(lua_objlen(lua, 1));
+    for (int i = (int)lua_objlen(lua, 1); i > 0; i--) {
+        lua_rawgeti(lua, 1, i);
+        round += 4 + (lua_type(lua, -1) == LUA_TSTRING ? lua_objlen(lua, -1) / 64 : 0);
+        lua_pop(lua, 1);
+    }
+    return after_spending(lua, (double)(round * rounds));
 }
 
 static int repeat(lua_State *lua)

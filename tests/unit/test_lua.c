@@ -135,6 +135,7 @@ static void libraries_give_redis_bytes(void **state)
     answers("return cmsgpack.pack(127,128,-33,{1,'x'},{a=true})",
             "$13\r\n\x7f\xcc\x80\xd0\xdf\x92\x01\xa1x\x81\xa1"
             "a\xc3\r\n");
+    answers("local t={'b','C','a'} table.sort(t) return table.concat(t)", "$3\r\nCab\r\n");
     answers("return {cmsgpack.unpack_one('\\1\\2\\3',1)}", "*2\r\n:2\r\n:2\r\n");
     answers("return {struct.unpack('dLc0',struct.pack('dLc0',2,3,'abc'))}",
             "*3\r\n:2\r\n$3\r\nabc\r\n:20\r\n");
@@ -189,6 +190,7 @@ static void endless_scripts_stop(void **state)
         "return ('a'):rep(40):find(('a?'):rep(40)..('a'):rep(40)..'b')",
         "return (''):rep(2^31-1)",
         "table.insert({},-2^31,1)",
+        "local s,t=('x'):rep(2e4),{} for i=1,500 do t[i]=s end table.sort(t)",
         "local t={} for i=1,100 do t={t,t} end return t",
         "local t={} for i=1,100 do t={t,t} end return cjson.encode(t)",
         "local t={} for i=1,100 do t={t,t,t,t} end return cmsgpack.pack(t)",
