@@ -30,9 +30,8 @@ static uint64_t room_for(uint64_t wanted)
 
 /* sdsMakeRoomFor: twice what it needs, or a megabyte more; `packed` is what fits without it, and
  * `large` says that it grew. */
-static void room_note(struct object *object)
+static void room_note(struct object *object, uint64_t wanted)
 {
-    uint64_t wanted = object->text_bytes;
     if (wanted <= object->packed)
         return;
     wanted += wanted < SDS_MAX_PREALLOC ? wanted : SDS_MAX_PREALLOC;
@@ -76,7 +75,7 @@ static void text_write(struct region *region, struct object *object, uint32_t of
         object->text_bytes = end;
     object->bulks =
         rdb_word_bytes((struct string){arena_at(region, object->text), object->text_bytes});
-    room_note(object);
+    room_note(object, object->text_bytes);
 }
 
 /* It was set at once: what is free behind a longer one was given back, if it was more than a tenth
@@ -162,8 +161,11 @@ static void hll_edit(struct region *region, struct object *object, const struct 
     struct hll hll = hll_copy(arena_at(region, room), value);
     if (object->packed == 0)
         room_begin(object, hll.bytes);
-    for (const char *at = edit->words; string_next(&at, edit->end, &element);)
+    for (const char *at = edit->words; string_next(&at, edit->end, &element);) {
+        if (!hll_is_dense(hll_value(&hll)))
+            room_note(object, hll.bytes + 3); /* what one element can add */
         hll_add(&hll, element);
+    }
     if (edit->op == EDIT_PFADD)
         hll_forget_count(&hll);
     else

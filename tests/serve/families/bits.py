@@ -1,6 +1,6 @@
 """Bit commands, on strings that other commands made too."""
 
-# Where OVERFLOW FAIL stops each write, Redis lets the value grow and logs nothing: so a SET stands before it.
+# When OVERFLOW FAIL stops all writes, the value still grows; the lab logs that and Redis does not.  So a SET is first.
 TEMPLATES = """
 SETBIT K O 0|1|1|N
 SETBIT K O 1
