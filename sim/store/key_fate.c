@@ -29,11 +29,22 @@ static bool is_there(const struct world *world, uint32_t id, uint32_t key)
     return row != NULL && row->holds != 0 && (expire_ms == 0 || expire_ms > world->now_ns / MS_NS);
 }
 
+/* PFCOUNT only keeps its count in the value: the write before it is still the key's last. */
+static uint32_t before_counts(const struct world *world, uint32_t position)
+{
+    const struct journal_entry *entry;
+    while (position != 0 && (entry = journal_entry(world, position))->op == OP_EDIT &&
+           edit_unpack(journal_text(world, position), entry->value_bytes).op == EDIT_PFCOUNT)
+        position = entry->previous;
+    return position;
+}
+
 /* After the write only a time to live ended, which an app had set. */
 static bool expires_behind(const struct world *world, uint32_t tip, uint32_t position)
 {
     const struct journal_entry *last = journal_entry(world, tip);
-    return last->op == OP_EXPIRED && entry_is_asked(last) && last->previous == position;
+    return last->op == OP_EXPIRED && entry_is_asked(last) &&
+           before_counts(world, last->previous) == position;
 }
 
 /* SET with a time to live that is over by then. */
@@ -52,7 +63,7 @@ bool store_key_of(const struct world *world, uint64_t write, struct store_kept *
         return false;
     const struct journal_entry *entry = journal_entry(world, life.position);
     uint32_t id = life.service, position = (uint32_t)life.position;
-    uint32_t tip = key_tip(world, id, entry->key);
+    uint32_t tip = before_counts(world, key_tip(world, id, entry->key));
     if (tip != position && !expires_behind(world, tip, position))
         return false;
     /* Of a lost write an older value ran out, which had come back. */
