@@ -192,6 +192,9 @@ static void each_fault_has_its_own_losses(void **state)
     assert_shows(lab, "x gone (written");
     assert_shows(lab, "LOST  1 write");
     assert_shows(lab, "You said 1 would be there. Counted: 0");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_hides(lab, "x gone");
+    assert_shows(lab, "LOST  1 write");
     run(lab, "pause cache");
     run(lab, "run 1s");
     run(lab, "resume cache");

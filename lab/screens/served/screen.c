@@ -68,6 +68,7 @@ static bool press_served_seen(struct model *model, const struct key *key)
     if (serving_stage(model) != SERVING_BACK)
         return false;
     serving_of(model)->pulled_ns = 0;
+    serving_of(model)->seen_ns = model->look.now_ns;
     return true;
 }
 

@@ -53,11 +53,14 @@ static void keys_since(const struct model *model, uint64_t since_ns, struct serv
     keys->count = keys->count < SERVING_KEYS ? keys->count : SERVING_KEYS;
 }
 
-/* After a fault its own losses count, and none of earlier faults. */
+/* After a fault its own losses count, and none of earlier faults; Esc closes their list. */
 void serving_keys(const struct model *model, struct served_keys *keys)
 {
     uint64_t pulled_ns = serving_of(model)->pulled_ns;
-    keys_since(model, pulled_ns ? pulled_ns - 1 : 0, keys);
+    uint64_t seen_ns = serving_of(model)->seen_ns;
+    if (seen_ns > model->look.now_ns) /* the clock went back */
+        seen_ns = 0;
+    keys_since(model, pulled_ns ? pulled_ns - 1 : seen_ns, keys);
 }
 
 uint32_t serving_at_stake(const struct model *model)

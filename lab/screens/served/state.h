@@ -14,6 +14,7 @@ struct serving {
     uint32_t faults;        /* since the guess: it is about the first */
     struct serve_deaf deaf; /* lab.c keeps it up to date */
     uint64_t pulled_ns;     /* the last fault + 1; 0 none, or what it took was seen */
+    uint64_t seen_ns;       /* when its list of losses was closed */
     char line[LINE_BYTES];  /* the fault that waits for the guess */
 };
 
