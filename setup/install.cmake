@@ -9,6 +9,11 @@ file(GLOB PAGES README*.md CONTRIBUTING.md)
 install(FILES ${PAGES} DESTINATION ${DOCUMENTS})
 install(DIRECTORY docs DESTINATION ${DOCUMENTS})
 install(FILES LICENSE DESTINATION ${DOCUMENTS} RENAME copyright)
+if(HAS_LUA) # it is linked into the program, so no package of the system brings its licences
+  foreach(package liblua5.1-0-dev lua-cjson-dev lua-bitop-dev)
+    install(FILES /usr/share/doc/${package}/copyright DESTINATION ${DOCUMENTS} RENAME copyright.${package} OPTIONAL)
+  endforeach()
+endif()
 install(FILES setup/completions/outage.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME outage)
 # zsh looks below /usr/local in site-functions, and on Debian below /usr in vendor-completions.
 install(FILES setup/completions/_outage DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
