@@ -21,7 +21,7 @@
  */
 
 const HOME = '/home/lab';
-const PROGRAM = 'outage.wasm.xz';
+const PROGRAM = 'outage.xz';
 const DEFECT_STATUS = 3;
 
 /** What Emscripten made of the C sources; null while it loads. @type {any} */
@@ -163,10 +163,11 @@ function type(text) {
 
 // --- the start ---
 
-/** Unpacks and compiles while it downloads. @param {Promise<{packedBytes: number}>} glue */
+/** Unpacks while it downloads. @param {Promise<{packedBytes: number}>} glue */
 async function compile(glue) {
-  const [response, { XzReadableStream }, { packedBytes }] = await Promise.all([
-    fetch(new URL(PROGRAM, location.href)), import(new URL('xz.js', location.href).href), glue]);
+  const [response, { XzReadableStream }, { join }, { packedBytes }] = await Promise.all([
+    fetch(new URL(PROGRAM, location.href)), import(new URL('xz.js', location.href).href),
+    import(new URL('streams.js', location.href).href), glue]);
   if (!response.ok || !response.body) throw new Error(`${PROGRAM}: ${response.status} ${response.statusText}`);
   let done = 0;
   const counted = new TransformStream({
@@ -176,8 +177,8 @@ async function compile(glue) {
       stream.enqueue(piece);
     },
   });
-  const headers = { 'Content-Type': 'application/wasm' };
-  return WebAssembly.compileStreaming(new Response(new XzReadableStream(response.body.pipeThrough(counted)), { headers }));
+  const streams = await new Response(new XzReadableStream(response.body.pipeThrough(counted))).arrayBuffer();
+  return WebAssembly.compile(join(new Uint8Array(streams)));
 }
 
 /** @param {Record<string, string>} env */

@@ -22,6 +22,15 @@ mergeInto(LibraryManager.library, {
   worker_unsaved: function (unsaved) {
     Module.worker.unsaved(unsaved !== 0);
   },
+  worker_compose__deps: ['malloc'],
+  worker_compose: function (text, bytes, composedBytes) {
+    const signs = new TextDecoder('utf-8', { ignoreBOM: true }).decode(HEAPU8.slice(text >>> 0, (text >>> 0) + bytes));
+    const composed = new TextEncoder().encode(signs.normalize('NFC'));
+    const at = _malloc(composed.length + 1) >>> 0;
+    if (at) HEAPU8.set(composed, at);
+    HEAPU32[composedBytes >>> 2] = composed.length;
+    return at;
+  },
   worker_exit: function (status) {
     Module.worker.exit(status);
   },

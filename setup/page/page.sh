@@ -1,7 +1,7 @@
 # Sourced by ./play page and ./check page, after setup/packages.sh: builds the page into build/page.
 # OUTAGE_PAGE_CACHE names a folder for the libraries that several checkouts may share.
 
-PAGE_PACKAGES="emscripten make cmake libc6-dev tcl xz-utils bzip2 zip ca-certificates fonts-nanum python3-fonttools python3-brotli"
+PAGE_PACKAGES="emscripten make cmake libc6-dev patch tcl xz-utils bzip2 zip ca-certificates fonts-nanum python3-fonttools python3-brotli"
 PAGE_BYTES_MOST=1500000 # with gzip: all that is loaded before the lab works
 
 # A node from elsewhere brings its own npm, and Debian's would remove it.
@@ -19,8 +19,7 @@ page_steps() {
     page_modules &&
         make -s -j "${OUTAGE_JOBS:-$(nproc)}" -f setup/page/Makefile ${OUTAGE_PAGE_CACHE:+CACHE="$OUTAGE_PAGE_CACHE"} &&
         rm -rf $next && page/gather $next && page/font $next &&
-        cp $work/outage.wasm.xz page/worker.js $next/ &&
-        page/node_modules/.bin/terser --module --compress --mangle --output $next/outage.js -- $work/outage.js &&
+        cp $work/outage.xz $work/outage.js page/worker.js page/streams.js $next/ && node page/shorten.js $next &&
         rm -rf build/page build/page.zip && mv $next build/page &&
         (cd build/page && zip -q -9 -r -X ../page.zip .)
 }
@@ -29,7 +28,7 @@ page_steps() {
 build_page() {
     local log="$here/build/page.log"
     mkdir -p "$here/build"
-    [ -e "$here/build/page/outage.wasm.xz" ] || echo "Building the page, the first time takes a few minutes ..." >&2
+    [ -e "$here/build/page/outage.xz" ] || echo "Building the page, the first time takes a few minutes ..." >&2
     if ! (cd "$here" && page_steps) >"$log" 2>&1; then
         tail -n 40 "$log" >&2
         echo "The build failed; the whole log is $log" >&2
@@ -44,7 +43,7 @@ page_size() {
         bytes=$(gzip -9 <"$file" | wc -c)
         all=$((all + bytes))
         printf '%8d %s\n' "$bytes" "${file#"$here"/build/page/}"
-    done < <(find "$here/build/page" -type f \( -name '*.wasm.xz' -o -name '*.*js' -o -name '*.css' -o -name index.html \) | sort)
+    done < <(find "$here/build/page" -type f \( -name '*.xz' -o -name '*.*js' -o -name '*.css' -o -name index.html \) | sort)
     echo "   $all bytes with gzip, of at most $PAGE_BYTES_MOST"
     [ "$all" -le "$PAGE_BYTES_MOST" ]
 }

@@ -1,12 +1,19 @@
 // The native program, with a home of its own: as a command, and on a screen in tmux.
 import {execFile} from 'node:child_process';
-import {mkdtempSync} from 'node:fs';
+import {mkdtempSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {promisify} from 'node:util';
 import {scratch} from './browser.mjs';
 
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+
+/** A new home that has this file. */
+export function homeWith(name, text) {
+  const home = mkdtempSync(join(scratch, 'home-'));
+  writeFileSync(join(home, name), text);
+  return home;
+}
 
 export async function output(program, args, home = mkdtempSync(join(scratch, 'home-'))) {
   const env = {PATH: process.env.PATH, HOME: home, LANG: 'C.UTF-8', OUTAGE_DATA: ROOT};

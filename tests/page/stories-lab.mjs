@@ -148,10 +148,10 @@ export default {
 
   async 'a missing download and missing WebAssembly are explained'({open, profile}) {
     const offline = await profile(), old = await profile({locale: 'ko-KR'});
-    await offline.route('**/outage.wasm.xz', route => route.fulfill({status: 404}));
+    await offline.route('**/outage.xz', route => route.fulfill({status: 404}));
     const tab = await open('', offline);
     await tab.notice('could not be loaded');
-    await offline.unroute('**/outage.wasm.xz');
+    await offline.unroute('**/outage.xz');
     await tab.press('Enter', AT_HOME);
     await old.addInitScript(() => delete globalThis.WebAssembly);
     await (await open('', old)).notice('WebAssembly와');

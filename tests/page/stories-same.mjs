@@ -3,9 +3,31 @@ import assert from 'node:assert/strict';
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {until} from './browser.mjs';
-import {inTerminal, output, ROOT} from './native.mjs';
+import {homeWith, inTerminal, output, ROOT} from './native.mjs';
 
 const LESSONS = ['plug', 'save-point', 'log', 'copy', 'referees', 'slots', 'handshake', 'keep-alive'];
+
+/** Each with a piece of its answer. */
+const SCRIPTS = [
+  ["return cjson.encode(cjson.decode('[1.5,1e15,null,[true]]'))", '[1.5,1e+15,null,[true]]'],
+  ["return cjson.encode({one = 1, two = 2, three = 3, [4] = 'four'})", 'four'],
+  ["return table.concat({cmsgpack.pack({1, 2^40, -2^40, 0.1, {a = true}}):byte(1, -1)}, ' ')", '149 1 207 0 0 1 0'],
+  ["return cmsgpack.unpack(cmsgpack.pack(2^40 + 1))", '1099511627777'],
+  ["return table.concat({struct.pack('>lLhd', -2, 2^40, 7, 0.5):byte(1, -1)}, ' ')", '255 254 0 0 1 0'],
+  ['return {math.random(1000000), tostring(math.random())}', '396465'],
+  ["return string.format('%d %x %5.2f %s', 1700000000123, 2^40, 1 / 3, ('abc'):sub(2, 2^32))", '1700000000123 10000000000  0.33 bc'],
+  ['return {bit.tobit(2^32 + 5.5), bit.bnot(0), bit.band(7, 6, 12), bit.bor(1, 2), bit.bxor(5, 1), bit.lshift(1, 63), bit.rshift(-1, 28), ' +
+    'bit.arshift(-256, 4), bit.rol(0x80000001, 1), bit.ror(1, 0), bit.bswap(255), bit.tohex(-2), bit.tohex(0xabcdef, -4)}', 'CDEF'],
+  ["return select(2, pcall(bit.band, 1, {}))", 'number expected'],
+  ["redis.call('SET', 'k', 41) return redis.call('INCR', 'k') .. '!'", '42!'],
+  ["return coroutine.wrap(function() coroutine.yield(select(2, pcall(error, 'caught', 0))) end)()", 'caught'],
+  ["error('on purpose')", 'on purpose'],
+  ['return return', 'Error compiling script'],
+  ['local function f() return 1 + f() end return f()', 'stack overflow'],
+  ["local function f() return (('a'):gsub('a', f)) end return f()", 'C stack overflow'],
+  ["return #cjson.encode(cjson.decode(('['):rep(1000) .. (']'):rep(1000)))", '(integer) 2000'],
+  ['while true do end', 'it waits'],
+];
 
 /** In the page: its cells with their looks, and those of a second terminal that is shown `captured`. */
 async function cellsBeside(captured) {
@@ -59,6 +81,27 @@ export default {
       assert.match(JSON.parse(ours).digest, /^[0-9a-f]{16}$/);
       assert.deepEqual(JSON.parse(ours), JSON.parse(theirs), name);
     }
+  },
+
+  async 'scripts give the bytes of the native program'({open, native}) {
+    const world = ['machine m', 'add store cache on m', 'add client orders on m to=cache op=set rate=10/s',
+      ...SCRIPTS.flatMap(([script]) => [`tell cache EVAL "${script}" 0`, 'run 100ms']),
+      'run 10s', 'tell cache SCRIPT KILL', 'run 1s', 'tell cache EVAL "return 6 * 7 .. \'?\'" 0', 'run 1s', ''].join('\n');
+    const tab = await open('#one-redis');
+    const printed = [];
+    for (const args of [['run', 'scripts.lab', '--lang', 'en'], ['run', 'scripts.lab', '--json']]) {
+      const [ours, theirs] = await Promise.all([
+        tab.page.evaluate(async ([args, world]) => {
+          const files = {'/home/lab/scripts.lab': new TextEncoder().encode(world)};
+          const {out, err} = await (await import('./main/program.js')).command({args, files});
+          return out + err;
+        }, [args, world]),
+        output(native, args, homeWith('scripts.lab', world)),
+      ]);
+      assert.equal(ours, theirs);
+      printed.push(ours);
+    }
+    for (const piece of [...SCRIPTS.map(([, piece]) => piece), '42?']) assert.ok(printed[0].includes(piece), `${piece} in ${printed[0]}`);
   },
 
   'the same cells as the terminal, in English': stage => sameCells(stage, 'en', {width: 1280, height: 800}, 'redis-sentinel', ['.', 'ArrowDown', 'a']),

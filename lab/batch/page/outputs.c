@@ -1,0 +1,52 @@
+/* A page has no shell to ask `outage run` for files, so its download has no code that writes them.
+ */
+#include "lab/batch/outputs.h"
+
+bool outputs_begin(struct outputs *outputs, struct error *error)
+{
+    return true;
+}
+
+void outputs_record(struct outputs *outputs, int variant, struct world *world,
+                    const struct record *record)
+{
+}
+
+void outputs_segment(struct outputs *outputs, int variant, struct world *world,
+                     const struct wire_segment *segment)
+{
+}
+
+void outputs_rewound(struct outputs *outputs, int variant, const struct world *world)
+{
+}
+
+void outputs_closed(struct outputs *outputs, int variant)
+{
+}
+
+void outputs_acted(struct outputs *outputs, uint64_t time_ns, const struct command *command)
+{
+}
+
+void outputs_sample(struct outputs *outputs, struct session *session)
+{
+}
+
+void outputs_every(struct outputs *outputs, struct session *session)
+{
+}
+
+const char *outputs_full(const struct outputs *outputs)
+{
+    return NULL;
+}
+
+bool outputs_end(struct outputs *outputs, struct session *session, bool held, struct error *error)
+{
+    return true;
+}
+
+void outputs_drop(struct outputs *outputs)
+{
+}

@@ -1,0 +1,91 @@
+/* `bit` for a page: the functions of Lua BitOp, which the native program takes from the system. */
+#include <lauxlib.h>
+#include <lua.h>
+#include <stdint.h>
+#include <string.h>
+
+int luaopen_bit(lua_State *lua);
+
+enum operation {
+    TOBIT,
+    BNOT,
+    BSWAP,
+    BAND,
+    BOR,
+    BXOR,
+    LSHIFT,
+    RSHIFT,
+    ARSHIFT,
+    ROL,
+    ROR,
+    TOHEX,
+    OPERATIONS
+};
+static const char *const names[OPERATIONS] = {"tobit",   "bnot", "bswap",  "band",
+                                              "bor",     "bxor", "lshift", "rshift",
+                                              "arshift", "rol",  "ror",    "tohex"};
+
+/* Rounded to even, modulo 2^32: next to 1.5 * 2^52 a double's last bit is worth 1. */
+static uint32_t argument(lua_State *lua, int index)
+{
+    double shifted = luaL_checknumber(lua, index) + 0x1.8p52;
+    uint64_t bits;
+    memcpy(&bits, &shifted, sizeof bits);
+    return (uint32_t)bits;
+}
+
+static uint32_t shifted(enum operation operation, uint32_t bits, uint32_t by)
+{
+    uint32_t back = (32 - by) & 31;
+    return operation == LSHIFT    ? bits << by
+           : operation == RSHIFT  ? bits >> by
+           : operation == ARSHIFT ? (uint32_t)((int32_t)bits >> by)
+           : operation == ROL     ? bits << by | bits >> back
+                                  : bits >> by | bits << back;
+}
+
+/* A negative number of digits asks for capitals. */
+static int to_hex(lua_State *lua, uint32_t bits)
+{
+    int64_t asked = lua_isnone(lua, 2) ? 8 : (int32_t)argument(lua, 2);
+    const char *digits = asked < 0 ? "0123456789ABCDEF" : "0123456789abcdef";
+    size_t count = asked > 8 || asked < -8 ? 8 : (size_t)(asked < 0 ? -asked : asked);
+    char text[8];
+    for (size_t i = count; i-- > 0; bits >>= 4)
+        text[i] = digits[bits & 15];
+    lua_pushlstring(lua, text, count);
+    return 1;
+}
+
+static int operate(lua_State *lua)
+{
+    enum operation operation = (enum operation)lua_tointeger(lua, lua_upvalueindex(1));
+    uint32_t bits = argument(lua, 1);
+    if (operation == TOHEX)
+        return to_hex(lua, bits);
+    if (operation >= LSHIFT)
+        bits = shifted(operation, bits, argument(lua, 2) & 31);
+    else if (operation >= BAND)
+        for (int i = lua_gettop(lua); i > 1; i--) {
+            uint32_t other = argument(lua, i);
+            bits = operation == BAND  ? bits & other
+                   : operation == BOR ? bits | other
+                                      : bits ^ other;
+        }
+    else if (operation != TOBIT)
+        bits = operation == BNOT ? ~bits : __builtin_bswap32(bits);
+    lua_pushnumber(lua, (int32_t)bits);
+    return 1;
+}
+
+int luaopen_bit(lua_State *lua)
+{
+    static const luaL_Reg none[] = {{NULL, NULL}};
+    luaL_register(lua, "bit", none);
+    for (int operation = 0; operation < OPERATIONS; operation++) {
+        lua_pushinteger(lua, operation);
+        lua_pushcclosure(lua, operate, 1);
+        lua_setfield(lua, -2, names[operation]);
+    }
+    return 1;
+}
