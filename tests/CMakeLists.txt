@@ -194,6 +194,8 @@ if(REDIS_CLI)
   set_tests_properties(disk_files PROPERTIES LABELS "serve;large" TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
   add_test(NAME serve_bits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/serve/bits $<TARGET_FILE:outage>)
   set_tests_properties(serve_bits PROPERTIES LABELS "serve;large" TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
+  add_test(NAME serve_databases COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/serve/databases $<TARGET_FILE:outage>)
+  set_tests_properties(serve_databases PROPERTIES LABELS "serve;large" TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
   set_tests_properties(serve PROPERTIES LABELS serve TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 endif()
 

@@ -36,7 +36,7 @@ static void there_is_one_user_and_one_database(void **unused)
         {"AUTH default x", "+OK\r\n"},
         {"AUTH joe x", "-WRONGPASS invalid username-password pair or user is disabled.\r\n"},
         {"SELECT 0", "+OK\r\n"},
-        {"SELECT 1", "-ERR DB index is out of range\r\n"},
+        {"SELECT 16", "-ERR DB index is out of range\r\n"},
         {"SELECT x", "-ERR value is not an integer or out of range\r\n"},
         {"CLIENT SETINFO LIB-NAME ioredis", "+OK\r\n"},
         {"CLIENT SETNAME \"a b\"",

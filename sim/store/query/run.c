@@ -248,8 +248,9 @@ void query_run(struct query *query)
 {
     uint32_t begun = query->reply->used;
     struct visitor *visitor = query->visitor;
-    tracking_send(query->world, query->id, false);
-    if (may_run(query))
+    bool runs = may_run(query);
+    tracking_send(query->world, query->id, false); /* also of what was evicted for it */
+    if (runs)
         query_call(query);
     else
         calls_answered(query, begun, false, 0);
