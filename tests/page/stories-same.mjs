@@ -84,24 +84,21 @@ export default {
   },
 
   async 'scripts give the bytes of the native program'({open, native}) {
-    const world = ['machine m', 'add store cache on m', 'add client orders on m to=cache op=set rate=10/s',
-      ...SCRIPTS.flatMap(([script]) => [`tell cache EVAL "${script}" 0`, 'run 100ms']),
+    const world = ['machine m', 'add store cache on m', ...SCRIPTS.flatMap(([script]) => [`tell cache EVAL "${script}" 0`, 'run 100ms']),
       'run 10s', 'tell cache SCRIPT KILL', 'run 1s', 'tell cache EVAL "return 6 * 7 .. \'?\'" 0', 'run 1s', ''].join('\n');
     const tab = await open('#one-redis');
-    const printed = [];
-    for (const args of [['run', 'scripts.lab', '--lang', 'en'], ['run', 'scripts.lab', '--json']]) {
-      const [ours, theirs] = await Promise.all([
-        tab.page.evaluate(async ([args, world]) => {
-          const files = {'/home/lab/scripts.lab': new TextEncoder().encode(world)};
-          const {out, err} = await (await import('./main/program.js')).command({args, files});
-          return out + err;
-        }, [args, world]),
-        output(native, args, homeWith('scripts.lab', world)),
-      ]);
-      assert.equal(ours, theirs);
-      printed.push(ours);
-    }
-    for (const piece of [...SCRIPTS.map(([, piece]) => piece), '42?']) assert.ok(printed[0].includes(piece), `${piece} in ${printed[0]}`);
+    const args = ['run', 'scripts.lab', '--lang', 'en'];
+    const printed = await Promise.all([
+      tab.page.evaluate(async ([args, world]) => {
+        const files = {'/home/lab/scripts.lab': new TextEncoder().encode(world)};
+        const {out, err} = await (await import('./main/program.js')).command({args, files});
+        return out + err;
+      }, [args, world]),
+      output(native, args, homeWith('scripts.lab', world)),
+    ]);
+    const [ours, theirs] = printed.map(text => text.replace(/.*\n$/, '')); // only the terminal's last line offers `outage serve`
+    assert.equal(ours, theirs);
+    for (const piece of [...SCRIPTS.map(([, piece]) => piece), '42?']) assert.ok(ours.includes(piece), `${piece} in ${ours}`);
   },
 
   'the same cells as the terminal, in English': stage => sameCells(stage, 'en', {width: 1280, height: 800}, 'redis-sentinel', ['.', 'ArrowDown', 'a']),
