@@ -10,7 +10,7 @@ static void settings_are_pairs(void **unused)
     (void)unused;
     struct world *world = guest_world("save= appendonly=no");
     gets(world, 1, "CONFIG GET append* databases",
-         "*6\r\n$9\r\ndatabases\r\n$1\r\n1\r\n$10\r\nappendonly\r\n$2\r\nno\r\n$11\r\nappendfsync"
+         "*6\r\n$9\r\ndatabases\r\n$2\r\n16\r\n$10\r\nappendonly\r\n$2\r\nno\r\n$11\r\nappendfsync"
          "\r\n$8\r\neverysec\r\n");
     gets(world, 1, "CONFIG SET maxmemory 100mb appendfsync always", "+OK\r\n");
     says(world, 1, "HELLO 3");
