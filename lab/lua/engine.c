@@ -52,6 +52,9 @@ static struct {
     struct script_call call;
     jmp_buf escape;
     uint64_t steps, limit;
+    /* These count against the limit, but take no simulated time: Lua's structures are smaller in
+     * WebAssembly, and a run has to be the same in every build. */
+    uint64_t memory_steps;
     time_t second, first_cpu_second;
 } machine;
 
@@ -63,7 +66,7 @@ struct script_call *script_call(void)
 void script_spend(uint64_t steps)
 {
     machine.steps += steps;
-    if (machine.steps > machine.limit)
+    if (machine.steps + machine.memory_steps > machine.limit)
         longjmp(machine.escape, AT_LIMIT);
 }
 
@@ -79,7 +82,7 @@ static void *resize(void *user, void *old, size_t old_size, size_t size)
     void *piece = lua_block_resize(user, old, old_size, size);
     if (size && !piece)
         longjmp(machine.escape, OUT_OF_MEMORY);
-    machine.steps += size / BYTES_OF_A_STEP;
+    machine.memory_steps += size / BYTES_OF_A_STEP;
     return piece;
 }
 
@@ -214,7 +217,7 @@ static enum script_end execute(lua_State *lua, const struct script_job *job)
 {
     set_words(lua, "KEYS", job->words, 0, job->keys);
     set_words(lua, "ARGV", job->words, job->keys, job->arguments);
-    machine.steps = 0;
+    machine.steps = machine.memory_steps = 0;
     machine.limit = job->instruction_limit;
     machine.second = time(NULL);
     machine.first_cpu_second = -1;
@@ -263,7 +266,7 @@ static enum script_end in_turn(struct script_job *job, const struct script_host 
 {
     take_turn();
     machine.call = (struct script_call){.job = job, .host = host, .protocol = 2};
-    machine.steps = 0;
+    machine.steps = machine.memory_steps = 0;
     machine.limit = UINT64_MAX;
     job->instructions = 0;
     job->line = 1;

@@ -101,6 +101,22 @@ export default {
     for (const piece of [...SCRIPTS.map(([, piece]) => piece), '42?']) assert.ok(ours.includes(piece), `${piece} in ${ours}`);
   },
 
+  async 'a script holds up clients as long as in the native program'({open, native}) {
+    const script = "local t = {} for i = 1, 20000 do t[i] = {id = i .. ''} end return redis.call('SET', 'k', cjson.encode(t))";
+    const world = ['machine m', 'add store cache on m', 'add client c on m to=cache rate=1000/s', 'run 1s', `tell cache EVAL "${script}" 0`, 'run 1s', ''].join('\n');
+    const tab = await open('#one-redis');
+    const args = ['run', 'scripts.lab', '--json'];
+    const [ours, theirs] = await Promise.all([
+      tab.page.evaluate(async ([args, world]) => {
+        const files = {'/home/lab/scripts.lab': new TextEncoder().encode(world)};
+        return (await (await import('./main/program.js')).command({args, files})).out;
+      }, [args, world]),
+      output(native, args, homeWith('scripts.lab', world)),
+    ]);
+    assert.match(JSON.parse(ours).digest, /^[0-9a-f]{16}$/);
+    assert.equal(JSON.parse(ours).digest, JSON.parse(theirs).digest);
+  },
+
   'the same cells as the terminal, in English': stage => sameCells(stage, 'en', {width: 1280, height: 800}, 'redis-sentinel', ['.', 'ArrowDown', 'a']),
   'the same cells as the terminal, in Korean': stage => sameCells(stage, 'ko', {width: 640, height: 420}, 'two-web', ['ArrowDown', 'e']),
 
