@@ -79,11 +79,26 @@ static void all_flushed(struct world *world, uint32_t id, uint32_t position)
     }
 }
 
+/* To WATCH and CLIENT TRACKING a stream is its entries: its groups and its last ID are no change.
+ */
+static bool only_bookkeeping(const struct world *world, uint32_t id,
+                             const struct journal_entry *entry, uint32_t position)
+{
+    const struct store *store = store_at(world, id);
+    if (entry->op != OP_EDIT ||
+        (store->visitors.watched.count == 0 && store->visitors.tracked == 0) ||
+        key_type(world, &store->keys, key_row(world, &store->keys, entry->key)) != OBJECT_STREAM)
+        return false;
+    enum edit_op op = edit_unpack(journal_text(world, position), entry->value_bytes).op;
+    return op != EDIT_XADD && op != EDIT_XDEL && op != EDIT_XTRIM;
+}
+
 static void applied(struct world *world, uint32_t id, uint32_t position)
 {
     const struct journal_entry entry = *journal_entry(world, position);
     enum object_type before = events_before(world, id, &entry);
-    watch_touched(world, id, &entry);
+    if (!only_bookkeeping(world, id, &entry, position))
+        watch_touched(world, id, &entry);
     switch ((enum journal_op)entry.op) {
     case OP_SET:
     case OP_INCR:
@@ -101,6 +116,7 @@ static void applied(struct world *world, uint32_t id, uint32_t position)
         break;
     case OP_FLUSH:
         all_flushed(world, id, position);
+        awaited_flushed(world, id);
         break;
     case OP_EXEC:
     case OP_NONE:

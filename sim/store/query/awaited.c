@@ -80,3 +80,15 @@ void awaited_touched(struct world *world, uint32_t id, uint32_t key)
     if (row != NULL)
         *row = key;
 }
+
+/* Every awaited key is gone, which ends the wait of a group's readers. */
+void awaited_flushed(struct world *world, uint32_t id)
+{
+    struct region *region = &world->region;
+    struct visitors *visitors = visitors_of(world, id);
+    for (uint32_t i = 0; i < visitors->awaited.rows.count; i++) {
+        uint32_t *row = vector_push(region, &visitors->came, sizeof *row);
+        if (row != NULL)
+            memcpy(row, dict_word(region, dict_at(region, &visitors->awaited, i)).at, sizeof *row);
+    }
+}

@@ -68,32 +68,29 @@ static void event_say(struct world *world, uint32_t id, char class, const char *
 /* Most events have the name of their command. */
 static const struct {
     const char *command, *event;
-} names[] = {{"BLMOVE", "lpop"},        {"BLMPOP", "lpop"},      {"BRPOPLPUSH", "rpop"},
-             {"LMOVE", "lpop"},         {"LMPOP", "lpop"},       {"RPOPLPUSH", "rpop"},
-             {"SMOVE", "srem"},         {"BLPOP", "lpop"},       {"BRPOP", "rpop"},
-             {"BZMPOP", "zpopmin"},     {"BZPOPMAX", "zpopmax"}, {"BZPOPMIN", "zpopmin"},
-             {"COPY", "copy_to"},       {"DECR", "incrby"},      {"DECRBY", "incrby"},
-             {"GETSET", "set"},         {"HMSET", "hset"},       {"HSETNX", "hset"},
-             {"INCR", "incrby"},        {"LPUSHX", "lpush"},     {"MSET", "set"},
-             {"MSETNX", "set"},         {"PSETEX", "set"},       {"RENAME", "rename_to"},
-             {"RENAMENX", "rename_to"}, {"RPUSHX", "rpush"},     {"SETEX", "set"},
-             {"SETNX", "set"},          {"ZINCRBY", "zincr"},    {"ZMPOP", "zpopmin"},
-             {"MOVE", "move_to"},       {"BITFIELD", "setbit"},  {"BITOP", "set"},
-             {"GEOADD", "zadd"},        {"PFMERGE", "pfadd"}};
+} names[] = {
+    {"BLMOVE", "lpop"}, {"BLMPOP", "lpop"},    {"BRPOPLPUSH", "rpop"},  {"LMOVE", "lpop"},
+    {"LMPOP", "lpop"},  {"RPOPLPUSH", "rpop"}, {"SMOVE", "srem"},       {"BLPOP", "lpop"},
+    {"BRPOP", "rpop"},  {"BZMPOP", "zpopmin"}, {"BZPOPMAX", "zpopmax"}, {"BZPOPMIN", "zpopmin"},
+    {"DECR", "incrby"}, {"DECRBY", "incrby"},  {"GETSET", "set"},       {"HMSET", "hset"},
+    {"HSETNX", "hset"}, {"INCR", "incrby"},    {"LPUSHX", "lpush"},     {"MSET", "set"},
+    {"MSETNX", "set"},  {"PSETEX", "set"},     {"RPUSHX", "rpush"},     {"SETEX", "set"},
+    {"SETNX", "set"},   {"ZINCRBY", "zincr"},  {"ZMPOP", "zpopmin"},    {"BITFIELD", "setbit"},
+    {"BITOP", "set"},   {"GEOADD", "zadd"},    {"PFMERGE", "pfadd"}};
 
 /* Those that change two keys, or one end or the other: the edit says it. */
 static const char by_edit[] = " BLMOVE BLMPOP BRPOPLPUSH LMOVE LMPOP RPOPLPUSH SMOVE ";
 /* Those that only delete, whatever the key was. */
 static const char deletes[] =
     " BITOP GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
-    " COPY DEL EXPIRE EXPIREAT GETDEL GETEX PEXPIRE PEXPIREAT SDIFFSTORE SET SINTERSTORE "
+    " DEL EXPIRE EXPIREAT GETDEL GETEX PEXPIRE PEXPIREAT SDIFFSTORE SET SINTERSTORE "
     "SUNIONSTORE UNLINK ZDIFFSTORE ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
 
 /* Those that put another value in its place, or say nothing of single keys: that it went is no
  * event. */
 static const char replaces[] =
     " GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
-    " COPY FLUSHALL FLUSHDB RENAME SDIFFSTORE SINTERSTORE SORT SUNIONSTORE ZDIFFSTORE "
+    " FLUSHALL FLUSHDB SDIFFSTORE SINTERSTORE SORT SUNIONSTORE ZDIFFSTORE "
     "ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
 
 static bool is_in(const char *list, const char *name)
@@ -140,11 +137,9 @@ enum object_type events_before(struct world *world, uint32_t id, const struct jo
                  : OBJECT_TYPES;
 }
 
-/* An edit of a stream names its event.  Deliveries have none, and a copy has one at its end. */
+/* An edit of a stream names its event.  Deliveries have none. */
 static bool stream_words(struct text *event, const struct redis_command *command, enum edit_op op)
 {
-    if (command != NULL && command->name[0] != 'X')
-        return op == EDIT_XSETID;
     text_clear(event);
     text_add_lower(event, edit_command(op));
     return op != EDIT_XCLAIM && op != EDIT_XACK &&
@@ -160,9 +155,6 @@ static void value_changed(struct world *world, uint32_t id, enum object_type bef
     struct text event = TEXT(words);
     value_words(&event, world, command, entry, position);
     char class = classes[key_type(world, keys, key_row(world, keys, entry->key))];
-    if (strcmp(words, "rename_to") == 0 || strcmp(words, "copy_to") == 0 ||
-        strcmp(words, "move_to") == 0)
-        class = 'g';
     if (strcmp(words, "pfcount") == 0) /* it only kept its count */
         return;
     if (before == OBJECT_NONE)
@@ -180,26 +172,45 @@ static void key_deleted(struct world *world, uint32_t id, enum object_type befor
     const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
     char words[32];
     struct text event = TEXT(words);
-    bool renames = command != NULL && strncmp(command->name, "RENAME", 6) == 0;
     if (command != NULL && (entry->flags & ENTRY_MORE) != 0 && is_in(replaces, command->name))
         return;
     if (command != NULL && command->run == redis_flushall)
         return;
-    if (command != NULL && command->run == redis_move) {
-        event_say(world, id, 'g', "move_from", entry->key);
-        return;
-    }
-    if (command != NULL && !renames && !is_in(deletes, command->name)) {
+    if (command != NULL && !is_in(deletes, command->name)) {
         value_words(&event, world, command, &(struct journal_entry){.op = OP_DEL}, 0);
         event_say(world, id, classes[before], words, entry->key);
     }
-    event_say(world, id, 'g', renames ? "rename_from" : "del", entry->key);
+    event_say(world, id, 'g', "del", entry->key);
+}
+
+/* RENAME, MOVE and COPY build the new key from many entries, and have their events at the last.
+ * That of RENAME and MOVE deletes the old key.  False: the entry is not of such a command. */
+static bool key_copied(struct world *world, uint32_t id, enum object_type before,
+                       const struct journal_entry *entry, uint32_t position)
+{
+    const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
+    if (command == NULL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
+        (command->run != redis_rename && command->run != redis_move && command->run != redis_copy))
+        return false;
+    if (before == OBJECT_NONE)
+        event_say(world, id, 'n', "new", entry->key);
+    if ((entry->flags & ENTRY_MORE) != 0)
+        return true;
+    if (command->run == redis_copy) {
+        event_say(world, id, 'g', "copy_to", entry->key);
+        return true;
+    }
+    bool moves = command->run == redis_move;
+    event_say(world, id, 'g', moves ? "move_from" : "rename_from", entry->key);
+    event_say(world, id, 'g', moves ? "move_to" : "rename_to",
+              journal_entry(world, position - 1)->key);
+    return true;
 }
 
 void events_after(struct world *world, uint32_t id, enum object_type before,
                   const struct journal_entry *entry, uint32_t position)
 {
-    if (before == OBJECT_TYPES)
+    if (before == OBJECT_TYPES || key_copied(world, id, before, entry, position))
         return;
     switch ((enum journal_op)entry->op) {
     case OP_SET:

@@ -160,6 +160,7 @@ void awaited_add(struct world *world, uint32_t id, uint32_t key, ref waiting);
 void awaited_remove(struct world *world, uint32_t id, uint32_t key, ref waiting);
 /* An entry of the log changed this key. */
 void awaited_touched(struct world *world, uint32_t id, uint32_t key);
+void awaited_flushed(struct world *world, uint32_t id);
 
 /* --- lookup.c: keys and their values -----------------------------------------------------------
  */
