@@ -30,23 +30,25 @@ static void sockets_of_a_machine(void **unused)
     tell(world, "tell web-1 ss -tan",
          "State  Recv-Q Send-Q Local Address:Port Peer Address:Port\n"
          "LISTEN 0      100          0.0.0.0:80        0.0.0.0:*\n"
-         "ESTAB  0      0           10.0.0.1:80       10.0.0.2:32768\n");
+         "ESTAB  0      0           10.0.0.1:80       10.0.0.2:32768\n"
+         "LISTEN 0      128          0.0.0.0:22        0.0.0.0:*\n");
     tell(world, "tell app-1 ss -tan",
          "State     Recv-Q Send-Q Local Address:Port  Peer Address:Port\n"
          "ESTAB     0      0           10.0.0.2:32768     10.0.0.1:80\n"
-         "TIME-WAIT 0      0           10.0.0.2:32770     10.0.0.1:80\n");
+         "TIME-WAIT 0      0           10.0.0.2:32770     10.0.0.1:80\n"
+         "LISTEN    0      128          0.0.0.0:22         0.0.0.0:*\n");
     tell(world, "tell app-1 ss -tan state time-wait",
          "Recv-Q Send-Q Local Address:Port  Peer Address:Port\n"
          "0      0           10.0.0.2:32770     10.0.0.1:80\n");
     tell(world, "tell app-1 ss -s",
-         "Total: 1\n"
-         "TCP:   2 (estab 1, closed 1, orphaned 0, timewait 1)\n"
+         "Total: 2\n"
+         "TCP:   3 (estab 1, closed 1, orphaned 0, timewait 1)\n"
          "\n"
          "Transport Total     IP        IPv6\n"
          "RAW\t  0         0         0        \n"
          "UDP\t  0         0         0        \n"
-         "TCP\t  1         1         0        \n"
-         "INET\t  1         1         0        \n"
+         "TCP\t  2         2         0        \n"
+         "INET\t  2         2         0        \n"
          "FRAG\t  0         0         0        \n");
     tell(world, "tell app-1 nstat",
          "#kernel\n"
@@ -71,7 +73,8 @@ static void a_full_listener(void **unused)
     plain_run_ms(world, 500);
     tell(world, "tell web-1 ss -tan state listening",
          "Recv-Q Send-Q Local Address:Port Peer Address:Port\n"
-         "3      2            0.0.0.0:80        0.0.0.0:*\n");
+         "3      2            0.0.0.0:80        0.0.0.0:*\n"
+         "0      128          0.0.0.0:22        0.0.0.0:*\n");
     assert_true(plain_metric(world, "web-1.tcp_listen_overflows") > 0);
     plain_close(world);
 }
