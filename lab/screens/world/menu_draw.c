@@ -138,7 +138,8 @@ void menu_draw(const struct model *model, struct canvas *canvas)
         .answer = {list_box_draw, &seen, {wanted < most ? wanted : most, wanted + 3, 1}},
         .bare = true,
         .leads = true};
+    static const struct phrase nothing;
     if (model->look.part_count == 0)
-        form.picture = (struct form_box){text_draw, &(struct phrase){0}, {0, 1, 0}};
+        form.picture = (struct form_box){text_draw, &nothing, {0, 1, 0}};
     form_draw(&stage, &form, canvas);
 }
