@@ -10,7 +10,8 @@ set(HOT_FILES
   machine/commit machine/cpu machine/departures machine/file machine/memory machine/meter monitor/samples
   net/deliveries net/http net/neighbour net/payload net/resp net/tcp/tcp net/tcp/tcp_ack net/tcp/tcp_cubic
   net/tcp/tcp_flight net/tcp/tcp_input net/tcp/tcp_listen net/tcp/tcp_memory net/tcp/tcp_options net/tcp/tcp_output
-  net/tcp/tcp_owner net/tcp/tcp_ports net/tcp/tcp_recovery net/tcp/tcp_timer net/tcp/tcp_window net/tls_server net/way
+  net/tcp/tcp_owner net/tcp/tcp_ports net/tcp/tcp_recovery net/tcp/tcp_short
+  net/tcp/tcp_timer net/tcp/tcp_window net/tls_server net/way
   queue/amqp queue/broker queue/broker_channels queue/broker_index queue/broker_letters queue/broker_queue
   queue/broker_remote queue/raft_nodes queue/track server/accept server/answer server/calls server/channel
   server/fanout server/heap server/lifetime server/rooms server/server server/subscription server/walls server/work

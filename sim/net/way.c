@@ -151,24 +151,6 @@ static enum wire_fate lost_on_the_way(struct way *way, uint32_t kinds)
     return cut ? WIRE_CUT : dropped ? WIRE_DROPPED : unlucky ? WIRE_LOST : WIRE_LEFT;
 }
 
-/* When the wire and the way beyond it are done with a packet; never before the packet before it.
- * The wire takes the bits as the card sends them: the slower of both decides, not their sum. */
-static uint64_t arrival_of(struct way *way, uint32_t bytes, const struct card_turn *card)
-{
-    uint64_t start_ns = way->free_ns > card->begin_ns ? way->free_ns : card->begin_ns;
-    uint64_t bits = (uint64_t)bytes * 8;
-    way->free_ns = start_ns + bits * SECOND_NS / way->values[LINK_BANDWIDTH];
-    if (way->free_ns < card->end_ns)
-        way->free_ns = card->end_ns;
-    uint64_t arrival = way->free_ns + way->values[LINK_LATENCY];
-    if (way->values[LINK_JITTER] != 0)
-        arrival += stream_below(&way->jitter, way->values[LINK_JITTER] + 1);
-    if (arrival < way->arrival_ns)
-        arrival = way->arrival_ns;
-    way->arrival_ns = arrival;
-    return arrival;
-}
-
 /* Through the card that all ways of the machine share. */
 static bool card_sends(struct world *world, uint32_t machine, uint32_t bytes,
                        struct card_turn *turn)
@@ -210,7 +192,7 @@ bool way_send(struct world *world, uint32_t index, uint32_t bytes, uint32_t kind
         trip->fate = WIRE_QUEUE_FULL;
         return way_drop(world, way, bytes);
     }
-    trip->arrival_ns = arrival_of(way, bytes, &turn);
+    trip->arrival_ns = way_arrival(way, bytes, &turn);
     if (!departures_push(world, &way->leaving, way->free_ns))
         return false;
     way->left++;

@@ -83,8 +83,8 @@ static uint32_t curve(const struct tcp_cubic *cubic, uint32_t now_ms, uint32_t r
 }
 
 /* Linux bictcp_update: how many ACKs a packet more takes. */
-static void rate_of_growth(const struct world *world, struct tcp_cubic *cubic, uint32_t cwnd,
-                           uint32_t acked, uint32_t rtt_us)
+TCP_APART static void rate_of_growth(const struct world *world, struct tcp_cubic *cubic,
+                                     uint32_t cwnd, uint32_t acked, uint32_t rtt_us)
 {
     uint32_t now_ms = time_ms(world);
     cubic->acked += acked;
@@ -215,7 +215,7 @@ void tcp_hystart(const struct world *world, struct tcp_end *end, struct tcp_flig
 
 /* cwnd is halved for each RTO of silence and never falls below the initial window; what it was is
  * remembered as ssthresh (Linux tcp_cwnd_restart; TRUTH net.slowstart.after_idle). */
-void tcp_idle_restart(const struct world *world, uint32_t index, unsigned e)
+TCP_APART void tcp_idle_restart(const struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     uint64_t rto_ns = tcp_rto_base(end), idle_ns = since_ns(world, end->sent_ms);

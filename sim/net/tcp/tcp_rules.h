@@ -1,0 +1,217 @@
+/*
+ * TCP: the small rules that the long path and the short one (tcp_short.c) share.
+ */
+#ifndef SIM_NET_TCP_TCP_RULES_H
+#define SIM_NET_TCP_TCP_RULES_H
+
+#include "sim/net/tcp/tcp_inside.h"
+#include "sim/net/way.h"
+
+/* An end with what is around it, looked up once.  Valid until an owner is told of something. */
+struct tcp_site {
+    uint32_t index; /* of the connection */
+    unsigned e;
+    struct connection *connection;
+    struct tcp_end *end, *peer;
+    uint32_t machine;
+    struct machine_state *kernel;
+    const uint64_t *settings; /* the machine's parameters */
+};
+
+static inline struct tcp_site tcp_site_on(const struct world *world, uint32_t index, unsigned e,
+                                          uint32_t machine)
+{
+    struct connection *connection = tcp_at(world, index);
+    return (struct tcp_site){.index = index,
+                             .e = e,
+                             .connection = connection,
+                             .end = &connection->ends[e],
+                             .peer = &connection->ends[1 - e],
+                             .machine = machine,
+                             .kernel = component_state(world, machine),
+                             .settings =
+                                 arena_at(&world->region, component_at(world, machine)->running)};
+}
+
+static inline struct tcp_site tcp_site(const struct world *world, uint32_t index, unsigned e)
+{
+    return tcp_site_on(world, index, e, way_at(world, tcp_at(world, index)->ways[e])->from);
+}
+
+/* --- sending ---------------------------------------------------------------------------- */
+
+static inline uint32_t way_mss(const struct way *way)
+{
+    return way->from == way->to ? TCP_MSS_LOOPBACK_BYTES : TCP_MSS_BYTES;
+}
+
+/* Linux tcp_event_data_sent: data within 40 ms after data is an answer that carries the ACKs. */
+static inline void note_answer(const struct world *world, struct tcp_end *end)
+{
+    end->sent_ms = time_ms(world);
+    if (end_is(end, END_DATA) && end->sent_ms - end->received_ms < TCP_DELAYED_ACK_NS / MS_NS)
+        end_set(end, END_INTERACTIVE);
+}
+
+static inline bool window_allows(const struct tcp_end *end, uint32_t length)
+{
+    return length == 0 || !seq_before(end->snd_una + end->snd_wnd, end->snd_nxt + length);
+}
+
+/* Linux tcp_nagle_check with Minshall's change: one small segment at a time is on its way. */
+static inline bool nagle_holds(const struct tcp_end *end, const struct tcp_flight *flight,
+                               uint32_t length, uint32_t mss, bool fin)
+{
+    return length < mss && !fin && !end_is(end, END_NODELAY) && flight->sent_count > 0 &&
+           seq_before(end->snd_una, flight->small_seq);
+}
+
+/* Linux tcp_cwnd_validate: how full cwnd was in this round trip. */
+static inline void note_usage(const struct tcp_end *end, struct tcp_flight *flight)
+{
+    bool limited = tcp_in_flight(flight) >= end->cwnd;
+    if (seq_before(end->snd_una, flight->usage_seq) && !limited &&
+        (flight->cwnd_limited || flight->sent_count <= flight->packets_most))
+        return;
+    flight->cwnd_limited = limited;
+    flight->packets_most = flight->sent_count;
+    flight->usage_seq = end->snd_nxt;
+}
+
+/* A segment leaves that carries an ACK: what was owed is paid.  `flight` may be NULL. */
+static inline void tcp_ack_paid(struct tcp_end *end, struct tcp_flight *flight)
+{
+    end->rcv_acked = end->rcv_nxt;
+    end_clear(end, END_ACK);
+    end_clear(end, END_ACK_NOW);
+    if (flight != NULL)
+        flight->ack_at_ns = 0;
+    if (end->quick_acks > 0)
+        end->quick_acks--;
+}
+
+/* --- the window ------------------------------------------------------------------------- */
+
+/* Does the process take bytes as they come? */
+static inline bool end_reads(const struct world *world, const struct tcp_end *end)
+{
+    const struct socket_owner *owner = tcp_owner_find(world, end->component);
+    return end_is(end, END_OWNED) && !end_is(end, END_IDLE_READER) &&
+           (owner == NULL || owner->paused == 0);
+}
+
+/* The buffer grows past what a socket begins with only as the program reads: to twice what comes in
+ * a round trip and 16 segments (Linux tcp_rcv_space_adjust).  What comes is what the peer has on
+ * its way, so that a bulk transfer never waits for it, and a chat leaves it small (TRUTH
+ * ws.slow.kernel-buffers). */
+static inline uint32_t receive_room(const struct world *world, const struct tcp_site *site)
+{
+    const struct tcp_end *end = site->end;
+    uint64_t most = site->settings[MACHINE_TCP_RMEM];
+    uint64_t room = TCP_UNREAD_MOST;
+    uint64_t grown = (2 * (uint64_t)site->peer->cwnd + 16) * end->receive_mss;
+    if (grown > room && end_reads(world, end))
+        room = grown;
+    return (uint32_t)(room < most ? room : most);
+}
+
+/* The window for a segment that leaves now; never takes back what was offered. */
+static inline uint32_t tcp_window_select(const struct world *world, const struct tcp_site *site)
+{
+    const struct tcp_end *end = site->end;
+    uint32_t room = receive_room(world, site);
+    uint32_t unread = end->rcv_nxt - end->rcv_read;
+    uint32_t window = unread < room ? room - unread : 0;
+    if (window < end->receive_mss || window < room / 16)
+        window = 0; /* no silly window: RFC 9293 3.8.6.2.2 */
+    uint32_t offered = end->rcv_acked + end->rcv_wnd - end->rcv_nxt;
+    if ((int32_t)offered > 0 && window < offered)
+        window = offered;
+    return window;
+}
+
+/* --- receiving -------------------------------------------------------------------------- */
+
+/* Linux tcp_incr_quickack: half of what the window holds, at most 16. */
+static inline void quick_acks(struct tcp_end *end)
+{
+    uint32_t quick = end->rcv_wnd / (2u * end->receive_mss);
+    quick = quick < 2 ? 2 : quick > TCP_QUICK_ACKS ? TCP_QUICK_ACKS : quick;
+    if (quick > end->quick_acks)
+        end->quick_acks = (uint8_t)quick;
+}
+
+/* Linux tcp_event_data_recv: the first data, and data after a long silence, is acknowledged
+ * quickly. */
+static inline void note_data(const struct world *world, struct tcp_end *end, uint32_t length)
+{
+    uint64_t silent_ns = since_ns(world, end->received_ms);
+    end->received_ms = time_ms(world);
+    if (!end_is(end, END_DATA) || (silent_ns > TCP_RTO_LEAST_NS && silent_ns > tcp_rto(end)))
+        quick_acks(end);
+    end_set(end, END_DATA);
+    if (length > end->receive_mss)
+        end->receive_mss =
+            (uint16_t)(length < TCP_MSS_LOOPBACK_BYTES ? length : TCP_MSS_LOOPBACK_BYTES);
+}
+
+/* Which messages of the other end are whole by now; how many more. */
+static inline uint32_t messages_become_whole(const struct world *world, struct tcp_flight *writer,
+                                             uint32_t rcv_nxt)
+{
+    uint32_t before = writer->whole;
+    while (writer->fresh != 0) {
+        const struct tcp_message *message = tcp_message_at(world, writer->fresh);
+        if (seq_before(rcv_nxt, message->end_seq))
+            break;
+        writer->whole++;
+        writer->fresh = message->next;
+    }
+    return writer->whole - before;
+}
+
+/* At once: in quick mode, after more than one full segment, and where nothing can carry it. */
+static inline bool ack_is_due(const struct tcp_end *end)
+{
+    if (end_is(end, END_ACK_NOW) || (end->quick_acks > 0 && !end_is(end, END_INTERACTIVE)))
+        return true;
+    if (end->state == TCP_CLOSING || end->state == TCP_TIME_WAIT)
+        return true;
+    return end->rcv_nxt - end->rcv_acked > end->receive_mss;
+}
+
+/* Where no data ever came the delay is none, which a timer of ticks makes the next tick (Linux
+ * tcp_send_delayed_ack with ato 0): a program that answers a FIN sooner saves the ACK. */
+static inline uint64_t ack_at(const struct world *world, const struct tcp_end *end)
+{
+    if (end_is(end, END_DATA))
+        return world->now_ns + TCP_DELAYED_ACK_NS;
+    return world->now_ns - world->now_ns % TCP_TICK_NS + TCP_TICK_NS;
+}
+
+static inline void tcp_ack_or_delay(struct world *world, uint32_t index, unsigned e,
+                                    struct tcp_end *end)
+{
+    if (!end_is(end, END_ACK))
+        return;
+    if (ack_is_due(end)) {
+        tcp_send_ack(world, index, e);
+        return;
+    }
+    struct tcp_flight *flight = tcp_flight_need(world, end);
+    if (flight != NULL && flight->ack_at_ns == 0)
+        flight->ack_at_ns = ack_at(world, end);
+}
+
+/* Whose socket function hears of the end. */
+static inline const struct kind *tcp_owner_kind(const struct world *world,
+                                                const struct connection *connection, unsigned e)
+{
+    if (is_exporter(connection, e))
+        return catalog[KIND_MONITOR];
+    unsigned kind = component_at(world, connection->ends[e].component)->kind;
+    /* A machine's own sockets are its kubelet's: sim/probe. */
+    return catalog[kind == KIND_MACHINE && catalog[KIND_WORLD] != NULL ? KIND_WORLD : kind];
+}
+
+#endif
