@@ -195,6 +195,10 @@ struct kind {
     const struct map_rows *(*on_map)(struct world *world, uint32_t id);
     /* It is at one of its limits now: requests to it wait. */
     bool (*is_full)(const struct world *world, uint32_t id);
+    /* An event will soon come to it, in a world too large for the processor's caches: it asks for
+     * the memory that the event needs (sim/ahead.h).  Step 0 may read the state, which was asked
+     * for before, and step 1 what step 0 asked for. */
+    void (*ask_ahead)(const struct world *world, uint32_t id, unsigned step);
     /* Who asks gets no answers now. */
     bool (*is_dark)(const struct world *world, uint32_t id);
     const struct over_time *over_time; /* ends with a NULL metric; may be NULL */
@@ -206,30 +210,32 @@ struct kind {
                                               * with NULL; may be NULL */
 };
 
-/* What every component has, in SLAB_COMPONENT. */
+/* What every component has, in SLAB_COMPONENT.  What events ask for is in the first cache line. */
 struct component {
-    char name[NAME_BYTES];
-    uint16_t kind;    /* enum kind_id; 0 free */
-    uint8_t up;       /* the process runs; of a machine: it has power */
-    uint8_t paused;   /* 1 SIGSTOP; 2 the same, and a SIGTERM waits for SIGCONT */
-    uint32_t machine; /* where it runs; a machine: itself; a link: 0 */
-    uint32_t life;    /* counts the starts of its process */
-    uint32_t order;   /* in which it was added */
-    uint32_t pid;     /* 0: component_pid makes one of its life */
-    uint32_t unused;
+    uint32_t order;      /* in which it was added */
+    uint16_t kind;       /* enum kind_id; 0 free */
+    uint8_t up;          /* the process runs; of a machine: it has power */
+    uint8_t paused;      /* 1 SIGSTOP; 2 the same, and a SIGTERM waits for SIGCONT */
+    uint32_t machine;    /* where it runs; a machine: itself; a link: 0 */
+    uint32_t life;       /* counts the starts of its process */
     ref running;         /* u64[parameter_count]: what the process goes by */
-    ref file;            /* the same in its configuration file: what the next start goes by */
     ref state;           /* kind's state_bytes */
-    ref log;             /* its log in the real program's words (component_log) */
-    uint64_t began_ns;   /* first start of its process */
-    uint64_t stopped_ns; /* while it does not run, or is paused: since when */
-    uint64_t out_ns;     /* how long it was so before; component_out_ns has it all */
+    uint32_t pid;        /* 0: component_pid makes one of its life */
+    ref file;            /* as `running`, in its configuration file: what the next start goes by */
     uint64_t cpu_ns;     /* CPU time that its process got (sim/machine/cpu.c), ... */
     uint64_t cpu_second; /* ... and in this second and the one before */
     uint64_t cpu_now_ns, cpu_before_ns;
+    char name[NAME_BYTES];
+    ref log; /* its log in the real program's words (component_log) */
+    uint32_t unused;
+    uint64_t began_ns;   /* first start of its process */
+    uint64_t stopped_ns; /* while it does not run, or is paused: since when */
+    uint64_t out_ns;     /* how long it was so before; component_out_ns has it all */
     uint64_t written[PARAMETERS_MOST / 64]; /* a bit for each parameter that a command gave */
     struct restart restart;
+    uint64_t padding[5];
 };
+_Static_assert(sizeof(struct component) % REGION_LINE_BYTES == 0, "each begins a cache line");
 
 /* The catalog: one table, one row a kind (sim/kinds.def). */
 extern const struct kind *const catalog[KIND_COUNT];

@@ -1,9 +1,7 @@
 /*
- * Arrays of keys in the arena, small sorts, and the 4-ary heap.
+ * Arrays of keys in the arena, and the 4-ary heap.
  */
 #include "sim/engine/queue_key.h"
-
-#include <string.h>
 
 bool keys_reserve(struct region *region, struct queue_keys *keys, uint64_t count)
 {
@@ -80,21 +78,5 @@ void heap_order(struct key *keys, uint32_t count)
             at = least;
         }
         keys[at] = key;
-    }
-}
-
-/* Each key goes to the place that is the number of keys before it.  No
- * branch depends on the keys, which are in random order. */
-void keys_sort(struct key *keys, uint32_t count)
-{
-    struct key copy[SORT_MAX];
-    memcpy(copy, keys, count * sizeof *keys);
-    for (uint32_t i = 0; i < count; i++) {
-        struct key key = copy[i];
-        uint32_t place = 0;
-        for (uint32_t j = 0; j < count; j++) {
-            place += key_before(copy[j], key);
-        }
-        keys[place] = key;
     }
 }

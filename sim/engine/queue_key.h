@@ -12,7 +12,6 @@
 #define SLOT_MASK    (((uint64_t)1 << SLOT_BITS) - 1)
 #define KEY_BYTES    16
 #define KEYS_IN_LINE 4
-#define SORT_MAX     48  /* keys that keys_sort takes */
 #define KEYS_FIRST   253 /* of a new array: 4 KiB with the padding */
 
 /* Kept out of the hot paths, whose registers it would take. */
@@ -50,16 +49,8 @@ static inline struct key *keys_at(const struct region *region, const struct queu
     return (struct key *)arena_at(region, keys->at) + (KEYS_IN_LINE - 1);
 }
 
-static inline uint32_t keys_waiting(const struct queue_keys *keys)
-{
-    return keys->count - keys->first;
-}
-
 /* Makes room for `count` keys; false when the arena is full. */
 bool keys_reserve(struct region *region, struct queue_keys *keys, uint64_t count);
-
-/* Sorts at most SORT_MAX keys. */
-void keys_sort(struct key *keys, uint32_t count);
 
 /* Makes a heap of any keys. */
 void heap_order(struct key *keys, uint32_t count);

@@ -45,24 +45,7 @@ uint64_t wheel_count(const struct region *region, const struct wheel_slot *slot,
     return count;
 }
 
-struct key *wheel_unload(struct region *region, struct queue *queue, unsigned level, unsigned digit,
-                         struct key *to)
-{
-    for (ref at = wheel_detach(queue, level, digit); at != 0;) {
-        const struct chunk *chunk = arena_at(region, at);
-        ref next = chunk->next;
-        chunk_prefetch(region, next);
-        memcpy(to, chunk->keys, chunk->count * sizeof *to);
-        to += chunk->count;
-        arena_give(region, at, sizeof *chunk);
-        at = next;
-    }
-    return to;
-}
-
-/* Puts the keys of a slot anew, as seen from another base. */
-static bool slot_move(struct region *region, struct queue *queue, unsigned level, unsigned digit,
-                      uint64_t base_ns)
+bool wheel_spread(struct region *region, struct queue *queue, unsigned level, unsigned digit)
 {
     for (ref list = wheel_detach(queue, level, digit); list != 0;) {
         /* Given back before its keys are put, so that the arena is hardly ever asked for more. */
@@ -71,32 +54,11 @@ static bool slot_move(struct region *region, struct queue *queue, unsigned level
         chunk_prefetch(region, chunk.next);
         arena_give(region, list, sizeof chunk);
         for (uint32_t i = 0; i < chunk.count; i++) {
-            if (!wheel_put(region, queue, base_ns, chunk.keys[i])) {
+            if (!wheel_put(region, queue, level - 1, chunk.keys[i])) {
                 return false;
             }
         }
         list = chunk.next;
-    }
-    return true;
-}
-
-bool wheel_spread(struct region *region, struct queue *queue, unsigned level, unsigned digit)
-{
-    const struct chunk *head = arena_at(region, queue->wheel[level][digit].first);
-    uint64_t first_ns = slot_last_ns(head->keys[0].time_ns, level) ^ slot_last_ns(0, level);
-    return slot_move(region, queue, level, digit, first_ns);
-}
-
-bool wheel_rise(struct region *region, struct queue *queue, uint64_t from_ns, uint64_t to_ns)
-{
-    unsigned common = wheel_level(from_ns, to_ns);
-    for (unsigned level = 0; level < common; level++) {
-        while (queue->wheel_bits[level] != 0) {
-            unsigned digit = (unsigned)__builtin_ctzll(queue->wheel_bits[level]);
-            if (!slot_move(region, queue, level, digit, to_ns)) {
-                return false;
-            }
-        }
     }
     return true;
 }

@@ -2,7 +2,8 @@
  * The far wheel: 11 levels of 64 slots, each a list of chunks of keys in the arena.
  *
  * Level l, slot s is digit s at place l of the time in base 64, where l is the highest place at
- * which the time and the base (the horizon, or the start of a slot that is spread) differ.  It
+ * which the time and the horizon differ, or the place below that of a slot that was spread.  The
+ * keys of a slot are in the order in which they were put in.  The wheel
  * holds keys and not the events, because the events of a large world are not in the cache.
  * Inside of the event queue; queue.h is what the rest of the world sees.
  */
@@ -11,8 +12,9 @@
 
 #include "sim/engine/queue_key.h"
 
-#define DIGIT_BITS 6
-#define CHUNK_KEYS 15
+#define DIGIT_BITS   6
+#define CHUNK_KEYS   15
+#define LEVEL_LOWEST 2 /* a slot of it fills the calendar with buckets of one nanosecond */
 
 struct chunk {
     ref next;
@@ -40,17 +42,17 @@ static inline uint64_t slot_last_ns(uint64_t time_ns, unsigned level)
 /* Adds an empty chunk to a slot's list; false when the arena is full. */
 bool wheel_extend(struct region *region, struct queue *queue, unsigned level, unsigned digit);
 
-/* The highest digit in which two times differ. */
+/* The highest digit in which two times differ, but not below the lowest level in use. */
 static inline unsigned wheel_level(uint64_t a_ns, uint64_t b_ns)
 {
-    return (63u - (unsigned)__builtin_clzll((a_ns ^ b_ns) | 1)) / DIGIT_BITS;
+    uint64_t lowest = (uint64_t)1 << (LEVEL_LOWEST * DIGIT_BITS);
+    return (63u - (unsigned)__builtin_clzll((a_ns ^ b_ns) | lowest)) / DIGIT_BITS;
 }
 
-/* Puts a key where it stands as seen from base_ns; false when the arena is full. */
-static inline bool wheel_put(struct region *region, struct queue *queue, uint64_t base_ns,
+/* Puts a key into its slot of a level; false when the arena is full. */
+static inline bool wheel_put(struct region *region, struct queue *queue, unsigned level,
                              struct key key)
 {
-    unsigned level = wheel_level(key.time_ns, base_ns);
     unsigned digit = (unsigned)(key.time_ns >> (level * DIGIT_BITS)) % WHEEL_SLOTS;
     const struct wheel_slot *slot = &queue->wheel[level][digit];
     struct chunk *chunk = arena_at(region, slot->last);
@@ -70,16 +72,8 @@ ref wheel_detach(struct queue *queue, unsigned level, unsigned digit);
 /* Keys in a slot; stops counting past `most`. */
 uint64_t wheel_count(const struct region *region, const struct wheel_slot *slot, uint64_t most);
 
-/* Moves the keys of a slot to `to` and empties it; where the next key would go. */
-struct key *wheel_unload(struct region *region, struct queue *queue, unsigned level, unsigned digit,
-                         struct key *to);
-
-/* Moves the keys of a slot one or more levels down; false when the arena is full. */
+/* Moves the keys of a slot one level down; false when the arena is full. */
 bool wheel_spread(struct region *region, struct queue *queue, unsigned level, unsigned digit);
-
-/* The base goes back, perhaps out of the slot in which it lies: keys that stood low as seen from
- * there stand higher from here.  False when the arena is full. */
-bool wheel_rise(struct region *region, struct queue *queue, uint64_t from_ns, uint64_t to_ns);
 
 /* Drops the keys of cancelled events. */
 void wheel_sweep(struct region *region, struct queue *queue);

@@ -17,7 +17,8 @@ void meter_start(struct meter *meter, uint64_t now_ns)
     *meter = (struct meter){.start_ns = now_ns, .since_ns = now_ns};
 }
 
-void meter_set(struct meter *meter, uint64_t now_ns, uint64_t level)
+/* Notes the area at the end of each step that has ended since the level was set. */
+__attribute__((noinline)) static void steps_end(struct meter *meter, uint64_t now_ns)
 {
     uint64_t step = meter->since_ns / STEP_NS + 1;
     const uint64_t last = now_ns / STEP_NS;
@@ -27,6 +28,13 @@ void meter_set(struct meter *meter, uint64_t now_ns, uint64_t level)
     for (; step <= last; step++)
         meter->ring[step & (METER_STEPS - 1)] =
             meter->area + meter->level * (step * STEP_NS - meter->since_ns);
+    meter->step_ends_ns = (last + 1) * STEP_NS;
+}
+
+void meter_set(struct meter *meter, uint64_t now_ns, uint64_t level)
+{
+    if (now_ns >= meter->step_ends_ns)
+        steps_end(meter, now_ns);
     meter->area += meter->level * (now_ns - meter->since_ns);
     meter->since_ns = now_ns;
     meter->level = level;

@@ -247,19 +247,23 @@ static void what_comes_next_is_guessed(void **state)
     (void)state;
     struct fixture *fixture = fixture_open(EVENTS, 0);
     struct region *region = &fixture->region;
-    struct event event, guess;
+    struct event event;
+    const struct event *guesses[8];
     for (uint32_t i = 1; i <= 5; i++) {
-        queue_push(region, &fixture->queue, (10 - i) * SECOND, 7, i, &(struct payload){.u64 = {i}});
+        queue_push(region, &fixture->queue, SECOND + (10 - i) / 2 * 10000, 7, i,
+                   &(struct payload){.u64 = {i}});
     }
     assert_true(queue_pop(region, &fixture->queue, &event));
-    assert_false(queue_guess(region, &fixture->queue, 4, &guess));
-    assert_true(queue_guess(region, &fixture->queue, 1, &guess));
-    assert_true(queue_pop(region, &fixture->queue, &event));
-    assert_true(queue_pop(region, &fixture->queue, &event));
-    assert_int_equal(event.who, 3);
-    assert_int_equal(guess.who, event.who);
-    assert_int_equal(guess.kind, event.kind);
-    assert_memory_equal(&guess.payload, &event.payload, sizeof event.payload);
+    assert_int_equal(queue_guess(region, &fixture->queue, guesses, 2), 2);
+    assert_int_equal(queue_guess(region, &fixture->queue, guesses, 8), 4);
+    for (uint32_t i = 0; i < 4; i++) {
+        const struct event guess = *guesses[i];
+        assert_true(queue_pop(region, &fixture->queue, &event));
+        assert_int_equal(guess.who, event.who);
+        assert_int_equal(guess.kind, event.kind);
+        assert_memory_equal(&guess.payload, &event.payload, sizeof event.payload);
+    }
+    assert_int_equal(queue_guess(region, &fixture->queue, guesses, 8), 0);
     free(fixture);
 }
 
