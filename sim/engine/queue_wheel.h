@@ -2,8 +2,7 @@
  * The far wheel: 11 levels of 64 slots, each a list of chunks of keys in the arena.
  *
  * Level l, slot s is digit s at place l of the time in base 64, where l is the highest place at
- * which the time and the horizon differ, or the place below that of a slot that was spread.  The
- * keys of a slot are in the order in which they were put in.  The wheel
+ * which the time and the horizon differ, or the place below that of a slot that was spread.  It
  * holds keys and not the events, because the events of a large world are not in the cache.
  * Inside of the event queue; queue.h is what the rest of the world sees.
  */
