@@ -156,6 +156,7 @@ bool history_input(struct history *history, struct world *world, const struct gu
     if (room) {
         *done = world_input(world, &kept.input);
         history->heard++;
+        history->tried_events--; /* an input takes as long to repeat as an event */
         tip_here(history, world);
     }
     free(hidden);

@@ -32,7 +32,7 @@ struct mark {
 struct history {
     struct history_pool *pool;
     uint64_t every_events; /* 0: by the size of the world */
-    uint64_t tried_events; /* where a checkpoint was taken last, or had no room */
+    uint64_t tried_events; /* at the last checkpoint, or try for one; less the inputs since */
     struct checkpoint **checkpoints;
     uint32_t checkpoint_count, checkpoint_limit;
     struct action *actions;

@@ -119,12 +119,12 @@ static void on_said(void *user, uint32_t number, const char *at, size_t bytes)
     while (line->open && !line->wrong &&
            (found = split_next(&line->split, &at, end)) != SPLIT_MORE) {
         if (!many && at < end)
-            many = input(serve, GUEST_WRITES, number);
+            many = input(serve, GUEST_PIPES, number);
         if (!line_found(serve, number, found))
             return;
     }
     if (many)
-        input(serve, GUEST_WRITES, number);
+        input(serve, GUEST_PIPES, number);
     if (line->wrong || line->owed_bytes > OWED_BYTES_MAX) {
         sockets_hear(serve->sockets, number, false);
         line_wait(serve, number);

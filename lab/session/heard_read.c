@@ -224,7 +224,8 @@ static bool kind_read(const struct command *command, unsigned word, struct guest
         enum guest_input_kind kind;
     } kinds[] = {{"opens", GUEST_OPENS},   {"says", GUEST_SAYS},     {"inline", GUEST_SAYS},
                  {"reads", GUEST_READS},   {"rests", GUEST_RESTS},   {"closes", GUEST_CLOSES},
-                 {"writes", GUEST_WRITES}, {"leaves", GUEST_LEAVES}, {"probes", GUEST_PROBES}};
+                 {"writes", GUEST_WRITES}, {"leaves", GUEST_LEAVES}, {"probes", GUEST_PROBES},
+                 {"pipes", GUEST_PIPES}};
     if (word >= command->count)
         return missing(command, error);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
@@ -233,8 +234,8 @@ static bool kind_read(const struct command *command, unsigned word, struct guest
             return true;
     }
     return error_set(error, ERROR_NOT_A_CHOICE, (uint16_t)word, command_word(command, word),
-                     "opens, says, inline, reads, rests, closes, leaves, writes, probes", NULL,
-                     NULL);
+                     "opens, says, inline, reads, rests, closes, leaves, pipes, writes, probes",
+                     NULL, NULL);
 }
 
 /* What is said from this word on; *end: the first word behind it, or 0 when the rest are words of a

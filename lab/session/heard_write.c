@@ -166,7 +166,8 @@ static void input_write(struct speeches *speeches, const struct speech *speech,
     static const char *const kinds[] = {
         [GUEST_SERVES] = "serves", [GUEST_DATE] = "date",     [GUEST_OPENS] = "opens",
         [GUEST_READS] = "reads",   [GUEST_WRITES] = "writes", [GUEST_RESTS] = "rests",
-        [GUEST_CLOSES] = "closes", [GUEST_LEAVES] = "leaves", [GUEST_PROBES] = "probes"};
+        [GUEST_CLOSES] = "closes", [GUEST_LEAVES] = "leaves", [GUEST_PROBES] = "probes",
+        [GUEST_PIPES] = "pipes"};
     const struct guest_input *input = &heard->input;
     struct command command = {.count = 0};
     word_put(&command, "heard");

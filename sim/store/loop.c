@@ -231,6 +231,17 @@ static bool last_send(struct world *world, uint32_t id, const struct letter *let
     return tcp_send_last(world, letter->connection, id, &letter->message);
 }
 
+/* Redis writes a client's output buffer at once, so the answers to a pipeline share segments.  The
+ * tag of an answer says that its request came in one (GUEST_PIPES). */
+static bool is_written_with_next(const struct world *world, const struct letters *outbox,
+                                 uint32_t i)
+{
+    const struct letter *letter = letter_at(world, outbox, i);
+    return letter->message.type == RESP_ANSWER && letter->message.reply.tag != 0 &&
+           i + 1 < outbox->count &&
+           letter_at(world, outbox, i + 1)->connection == letter->connection;
+}
+
 /* What a connection's send buffer has no room for stays, in order (the client's output buffer). */
 static void outbox_send(struct world *world, uint32_t id)
 {
@@ -243,7 +254,9 @@ static void outbox_send(struct world *world, uint32_t id)
         bool last = letter.link != 0;
         bool sent = letter.connection != 0 &&
                     (last ? last_send(world, id, &letter)
-                          : tcp_send(world, letter.connection, id, &letter.message));
+                     : is_written_with_next(world, &store->outbox, i)
+                         ? tcp_send_more(world, letter.connection, id, &letter.message)
+                         : tcp_send(world, letter.connection, id, &letter.message));
         store->net_out += sent ? letter.message.bytes : 0;
         if (letter.connection != 0 && !sent && tcp_unacked(world, letter.connection, id) > 0) {
             *letter_at(world, &store->outbox, kept++) = letter;

@@ -234,7 +234,8 @@ static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
                      const struct guest_input *input)
 {
     struct guest *guest = guest_of(world, id);
-    struct message message = {.bytes = input->wire_bytes, .type = RESP_QUERY};
+    struct message message = {
+        .bytes = input->wire_bytes, .type = RESP_QUERY, .command.tag = line->writes == GUEST_PIPES};
     char *to = payload_write(world, &message, input->bytes);
     if (to == NULL)
         return false;
@@ -286,7 +287,8 @@ bool guest_input(struct world *world, const struct guest_input *input)
     case GUEST_SAYS:
         return line_say(world, id, line, input);
     case GUEST_WRITES:
-        line->writes = !line->writes;
+    case GUEST_PIPES:
+        line->writes = line->writes != 0 ? 0 : input->kind;
         if (!line->writes)
             unsent_send(world, id, line);
         return true;

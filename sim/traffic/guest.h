@@ -19,9 +19,11 @@ enum guest_input_kind {
     GUEST_READS,  /* it takes answers again, */
     GUEST_RESTS,  /* or none: its buffers are full */
     GUEST_CLOSES, /* with every answer: in another world it waits for those that come later */
-    GUEST_WRITES, /* what it says up to the next one of these was written at once: a pipeline */
+    GUEST_WRITES, /* as GUEST_PIPES, but each answer is a write() of its own: in older shared runs
+                   */
     GUEST_LEAVES, /* closes at once, whatever is still to come */
-    GUEST_PROBES  /* its kernel sent a keepalive probe */
+    GUEST_PROBES, /* its kernel sent a keepalive probe */
+    GUEST_PIPES   /* what it says up to the next one of these was written at once: a pipeline */
 };
 
 /* `number` is the connection's, from 1: given by who hears the app, and used again after a close.

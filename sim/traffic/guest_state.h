@@ -15,7 +15,7 @@ struct guest_line {
     uint32_t to;
     uint64_t asked, answered; /* requests */
     struct vector unsent;     /* struct message: the socket had no room, or more is to come */
-    uint32_t writes;          /* 1: more is to come in the same write() */
+    uint32_t writes;          /* GUEST_PIPES or GUEST_WRITES: more is to come in this write() */
     uint32_t mute;            /* enum guest_mute */
     uint32_t closes;          /* 1: once the last answer is there */
     uint32_t greetings;       /* its first requests, as far as they only set the connection up */

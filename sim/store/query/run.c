@@ -425,6 +425,7 @@ struct message query_heard(struct world *world, uint32_t id, uint32_t connection
     if (reply.used != 0 &&
         (query.pushes || (visitor->mute != MUTE_THIS && visitor->mute != MUTE_ALL)))
         answer = answer_of(world, &store->asked, &reply);
+    answer.reply.tag = request->command.tag;
     visitor->mute = visitor->mute == MUTE_THIS ? MUTE_NOTHING : visitor->mute;
     store->asked = (struct asked){0};
     reply_release(&reply);
