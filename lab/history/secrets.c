@@ -91,7 +91,7 @@ char *secrets_hide(struct guest_input *input)
     if (input->kind != GUEST_SAYS || !string_next(&at, input->words + input->bytes, &command))
         return NULL;
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
-        may = may || string_is(command, commands[i]);
+        may = may || ((command.at[0] & ~0x20) == commands[i][0] && string_is(command, commands[i]));
     if (!may)
         return NULL;
     char *copy = malloc(input->bytes);

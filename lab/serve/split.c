@@ -89,7 +89,7 @@ static enum split_found request(struct split *split)
     if (split->long_one)
         name_long_one(split);
     else if (split->bytes > 0 && string_next(&at, split->words + split->bytes, &first) &&
-             (string_is(first, "post") || string_is(first, "host:")))
+             first.bytes >= 4 && (string_is(first, "post") || string_is(first, "host:")))
         return SPLIT_FOREIGN;
     return split->bytes > 0 ? SPLIT_REQUEST : SPLIT_MORE;
 }
@@ -287,6 +287,43 @@ static enum split_found argument_take(struct split *split, const char **at, cons
     return --split->arguments == 0 ? request(split) : SPLIT_MORE;
 }
 
+/* --- the usual request: an array that came in one piece --------------------------------------- */
+
+/* "$5" or "*3" and the end of its line; returns what follows.  NULL: it is not all here, or not a
+ * plain number of at most five digits. */
+static const char *head_read(const char *c, const char *end, char sign, uint32_t *number)
+{
+    if (end - c < 4 || *c != sign || c[1] < '0' || c[1] > '9')
+        return NULL;
+    const char *last = c[1] == '0' ? c + 2 : end - c < 8 ? end - 2 : c + 6;
+    uint32_t sum = (uint32_t)(c[1] - '0');
+    for (c += 2; c < last && *c >= '0' && *c <= '9'; c++)
+        sum = sum * 10 + (uint32_t)(*c - '0');
+    *number = sum;
+    return *c == '\r' ? c + 2 : NULL;
+}
+
+/* False: nothing is taken, and the steps above read the request, find its error or make room. */
+static bool array_whole(struct split *split, const char **at, const char *end)
+{
+    uint32_t count, bytes;
+    const char *c = head_read(*at, end, '*', &count);
+    char *to = split->words;
+    if (!c || count == 0)
+        return false;
+    for (; count > 0; count--, c += bytes + 2) {
+        c = head_read(c, end, '$', &bytes);
+        /* Packed words are shorter than those on the wire. */
+        if (!c || end - c < bytes + 2 || c + bytes - *at > split->room)
+            return false;
+        to = string_pack(to, (struct string){c, bytes});
+    }
+    split->bytes = (uint32_t)(to - split->words);
+    split->wire_bytes = (uint32_t)(c - *at);
+    *at = c;
+    return true;
+}
+
 enum split_found split_next(struct split *split, const char **at, const char *end)
 {
     enum split_found found = SPLIT_MORE;
@@ -297,6 +334,8 @@ enum split_found split_next(struct split *split, const char **at, const char *en
             found = argument_take(split, at, end);
         else if (split->arguments > 0)
             found = argument_begin(split, at, end);
+        else if (split->line_bytes == 0 && array_whole(split, at, end))
+            found = request(split);
         else if ((split->line_bytes > 0 ? *split->line : **at) == '*')
             found = array_begin(split, at, end);
         else

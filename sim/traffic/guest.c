@@ -207,16 +207,14 @@ static bool line_open(struct world *world, uint32_t id, const struct guest_input
 }
 
 /* Will an answer come to this request? */
-static bool is_answered(struct guest_line *line, const struct guest_input *input)
+static bool is_answered(struct guest_line *line, const struct guest_request *request)
 {
-    const char *at = input->words, *end = at + input->bytes;
-    struct string client = {0}, reply = {0}, how = {0};
     bool hears = line->mute == GUEST_HEARS_ALL;
     line->mute = line->mute == GUEST_SKIPS_NEXT ? GUEST_HEARS_ALL : line->mute;
-    if (!string_next(&at, end, &client) || !string_is(client, "CLIENT") ||
-        !string_next(&at, end, &reply) || !string_is(reply, "REPLY") ||
-        !string_next(&at, end, &how))
+    if (request->verb != VERB_CLIENT || request->count < 3 ||
+        !string_is(request->words[1], "REPLY"))
         return hears;
+    const struct string how = request->words[2];
     if (string_is(how, "ON")) {
         line->mute = GUEST_HEARS_ALL;
         return true;
@@ -240,14 +238,15 @@ static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
     if (to == NULL)
         return false;
     memcpy(to, input->words, input->bytes);
-    bool blocks = guest_blocks(input);
-    guest_note_said(world, id, input->number, input, blocks);
-    guest_line_asks(line, input);
+    struct guest_request request;
+    guest_request_read(&request, input);
+    guest_note_said(world, id, input->number, &request);
+    guest_line_asks(line, &request);
     guest->commands++;
-    if (is_answered(line, input)) {
+    if (is_answered(line, &request)) {
         line->asked++;
         guest->in_flight++;
-        if (line->patient > 0 || blocks) {
+        if (line->patient > 0 || request.verb == VERB_BLOCKS) {
             line->patient++;
             guest->patient++;
         } else if (guest->waits_ns == 0) {

@@ -7,47 +7,72 @@
 #include "sim/net/tcp/tcp_half_open.h"
 #include "sim/store/real_names.h"
 
-static bool is_one_of(struct string word, const char *const *names)
+#define VERB(name, verb)                                                                           \
+    {                                                                                              \
+        name, sizeof(name) - 1, verb                                                               \
+    }
+
+static enum guest_verb verb_of(struct string command)
 {
-    while (*names != NULL && !string_is(word, *names))
-        names++;
-    return *names != NULL;
+    static const struct {
+        const char *name;
+        uint32_t bytes;
+        enum guest_verb verb;
+    } verbs[] = {/* the shortest first */
+                 VERB("AUTH", VERB_SECRET),           VERB("HELLO", VERB_SECRET),
+                 VERB("RESET", VERB_RESET),           VERB("BLPOP", VERB_BLOCKS),
+                 VERB("BRPOP", VERB_BLOCKS),          VERB("XREAD", VERB_XREAD),
+                 VERB("CLIENT", VERB_CLIENT),         VERB("BLMOVE", VERB_BLOCKS),
+                 VERB("BLMPOP", VERB_BLOCKS),         VERB("BZMPOP", VERB_BLOCKS),
+                 VERB("MONITOR", VERB_MONITOR),       VERB("BZPOPMIN", VERB_BLOCKS),
+                 VERB("BZPOPMAX", VERB_BLOCKS),       VERB("SUBSCRIBE", VERB_SUBSCRIBES),
+                 VERB("PSUBSCRIBE", VERB_SUBSCRIBES), VERB("SSUBSCRIBE", VERB_SUBSCRIBES),
+                 VERB("BRPOPLPUSH", VERB_BLOCKS),     VERB("XREADGROUP", VERB_XREAD)};
+    for (size_t i = 0; i < sizeof verbs / sizeof *verbs && verbs[i].bytes <= command.bytes; i++)
+        if (verbs[i].bytes == command.bytes && string_is(command, verbs[i].name))
+            return verbs[i].verb;
+    return VERB_OTHER;
 }
 
-void guest_line_asks(struct guest_line *line, const struct guest_input *input)
+static bool has_block(const struct guest_input *input)
 {
-    static const char *const greetings[] = {"HELLO", "AUTH",    "CLIENT",   "SELECT", "INFO",
-                                            "PING",  "COMMAND", "READONLY", NULL};
-    static const char *const subscriptions[] = {"SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", NULL};
-    const char *at = input->words;
-    struct string command;
-    if (!string_next(&at, input->words + input->bytes, &command))
-        return;
-    if (line->greetings == line->asked && is_one_of(command, greetings))
-        line->greetings++;
-    else if (is_one_of(command, subscriptions))
-        line->subscribed = 1;
-    else if (string_is(command, "MONITOR"))
-        line->listens = 1;
-    else if (string_is(command, "RESET"))
-        line->listens = line->subscribed = 0;
-}
-
-bool guest_blocks(const struct guest_input *input)
-{
-    static const char *const blocking[] = {"BLPOP",    "BRPOP",    "BRPOPLPUSH", "BLMOVE", "BLMPOP",
-                                           "BZPOPMIN", "BZPOPMAX", "BZMPOP",     NULL};
-    static const char *const reading[] = {"XREAD", "XREADGROUP", NULL};
     const char *at = input->words, *end = at + input->bytes;
     struct string word;
-    if (!string_next(&at, end, &word) || word.bytes < 5)
-        return false;
-    if (!is_one_of(word, reading))
-        return is_one_of(word, blocking);
     while (string_next(&at, end, &word) && !string_is(word, "STREAMS"))
         if (string_is(word, "BLOCK"))
             return true;
     return false;
+}
+
+void guest_request_read(struct guest_request *request, const struct guest_input *input)
+{
+    request->count =
+        strings_unpack(input->words, input->bytes, request->words, GUEST_REQUEST_WORDS);
+    request->verb = request->count == 0 ? VERB_OTHER : verb_of(request->words[0]);
+    if (request->verb == VERB_XREAD && has_block(input))
+        request->verb = VERB_BLOCKS;
+}
+
+static bool is_greeting(struct string command)
+{
+    static const char *const greetings[] = {"HELLO", "AUTH", "CLIENT",  "SELECT",
+                                            "INFO",  "PING", "COMMAND", "READONLY"};
+    for (size_t i = 0; i < sizeof greetings / sizeof *greetings; i++)
+        if (string_is(command, greetings[i]))
+            return true;
+    return false;
+}
+
+void guest_line_asks(struct guest_line *line, const struct guest_request *request)
+{
+    if (line->greetings == line->asked && request->count > 0 && is_greeting(request->words[0]))
+        line->greetings++;
+    else if (request->verb == VERB_SUBSCRIBES)
+        line->subscribed = 1;
+    else if (request->verb == VERB_MONITOR)
+        line->listens = 1;
+    else if (request->verb == VERB_RESET)
+        line->listens = line->subscribed = 0;
 }
 
 static bool begins(struct string answer, const char *words)

@@ -21,24 +21,31 @@ const char *guest_program(const struct world *world, uint32_t guest)
     return guest_of(world, guest)->program;
 }
 
-/* Letters that a terminal shows; others are a dot.  No text here is longer than `shown`. */
+/* Letters that a terminal shows; others are a dot. */
 static void word_add(struct text *text, struct string word)
 {
-    char shown[GUEST_SAID_BYTES];
-    uint32_t bytes = word.bytes < sizeof shown ? word.bytes : (uint32_t)sizeof shown;
-    for (uint32_t i = 0; i < bytes; i++) {
-        unsigned char c = (unsigned char)word.at[i];
-        shown[i] = (char)(c < ' ' || c == 127 ? '.' : c);
+    char *to = text->at + text->used;
+    size_t room = text->bytes - 1 - text->used, bytes = word.bytes;
+    if (text->cut)
+        return;
+    if (bytes > room) {
+        text->cut = true;
+        for (bytes = room; bytes > 0 && ((unsigned char)word.at[bytes] & 0xC0) == 0x80;)
+            bytes--; /* never half of a UTF-8 character */
     }
-    if (!text->cut)
-        text_add_bytes(text, shown, bytes);
+    for (size_t i = 0; i < bytes; i++) {
+        unsigned char c = (unsigned char)word.at[i];
+        to[i] = (char)(c < ' ' || c == 127 ? '.' : c);
+    }
+    to[bytes] = '\0';
+    text->used += bytes;
 }
 
 /* CLIENT SETNAME shop; CLIENT SETINFO LIB-NAME ioredis, LIB-VER 5.6.1 */
 static void program_note(struct guest *guest, const struct string words[4], uint32_t count)
 {
     struct text text = TEXT(guest->program);
-    if (count < 3 || !string_is(words[0], "CLIENT"))
+    if (count < 3)
         return;
     if (string_is(words[1], "SETNAME") ||
         (count == 4 && string_is(words[1], "SETINFO") && string_is(words[2], "LIB-NAME"))) {
@@ -54,25 +61,27 @@ static void program_note(struct guest *guest, const struct string words[4], uint
 }
 
 void guest_note_said(struct world *world, uint32_t id, uint32_t number,
-                     const struct guest_input *input, bool blocks)
+                     const struct guest_request *request)
 {
     struct guest *guest = guest_of(world, id);
+    struct guest_line *line = guest_line(world, id, number);
     struct guest_said *said = said_at(guest, guest->said_count++);
-    struct string words[4];
-    uint32_t count = strings_unpack(input->words, input->bytes, words, 4);
+    uint32_t shown = request->verb == VERB_SECRET           ? 1
+                     : request->count < GUEST_REQUEST_WORDS ? request->count
+                                                            : GUEST_REQUEST_WORDS;
     *said = (struct guest_said){.asked_ns = world->now_ns,
                                 .line = number,
-                                .blocks = blocks,
-                                .place = guest_line(world, id, number)->asked};
+                                .blocks = request->verb == VERB_BLOCKS,
+                                .place = line->asked};
+    line->said_count = (uint32_t)guest->said_count;
     struct text text = TEXT(said->words);
-    for (uint32_t i = 0; i < count && i < 4; i++) {
-        text_add(&text, i > 0 ? " " : "");
-        word_add(&text, words[i]);
-        if (i == 0 && (string_is(words[0], "AUTH") || string_is(words[0], "HELLO")))
-            break;
+    for (uint32_t i = 0; i < shown; i++) {
+        if (i > 0 && text.used + 1 < text.bytes)
+            said->words[text.used++] = ' ';
+        word_add(&text, request->words[i]);
     }
-    if (count > 1 && string_is(words[0], "CLIENT"))
-        program_note(guest, words, count);
+    if (request->verb == VERB_CLIENT)
+        program_note(guest, request->words, request->count);
 }
 
 void guest_note_silent(struct world *world, uint32_t id)
@@ -81,11 +90,16 @@ void guest_note_silent(struct world *world, uint32_t id)
     said_at(guest, guest->said_count - 1)->answered_ns = world->now_ns;
 }
 
-static struct guest_said *said_find(struct guest *guest, uint32_t number, uint64_t place)
+/* The oldest request of a connection that has no answer yet.  The search passes over what came
+ * after the connection's last request, and over its other unanswered ones. */
+static struct guest_said *said_find(struct guest *guest, const struct guest_line *line,
+                                    uint32_t number)
 {
-    for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < GUEST_SAID; i--) {
-        struct guest_said *said = said_at(guest, i - 1);
-        if (said->line == number && said->place == place)
+    uint64_t newer = (uint32_t)((uint32_t)guest->said_count - line->said_count) +
+                     (line->asked - line->answered - 1);
+    for (; newer < GUEST_SAID && newer < guest->said_count; newer++) {
+        struct guest_said *said = said_at(guest, guest->said_count - 1 - newer);
+        if (said->line == number && said->place == line->answered)
             return said;
     }
     return NULL;
@@ -117,7 +131,7 @@ void guest_note_answer(struct world *world, uint32_t id, uint32_t number,
                        const struct message *answer)
 {
     struct guest *guest = guest_of(world, id);
-    struct guest_said *said = said_find(guest, number, guest_line(world, id, number)->answered);
+    struct guest_said *said = said_find(guest, guest_line(world, id, number), number);
     const char *bytes = payload_of(world, answer);
     if (said == NULL || bytes == NULL)
         return;

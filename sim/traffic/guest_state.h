@@ -20,9 +20,9 @@ struct guest_line {
     uint32_t closes;          /* 1: once the last answer is there */
     uint32_t greetings;       /* its first requests, as far as they only set the connection up */
     uint32_t patient;         /* unanswered requests that may wait: BLPOP, and those behind it */
-    uint32_t unused;
-    uint32_t subscribed; /* 1: it sent a SUBSCRIBE of any kind */
-    uint32_t listens;    /* 1: to a channel, or as a MONITOR */
+    uint32_t said_count;      /* that of the guest after its last request, the lower half */
+    uint32_t subscribed;      /* 1: it sent a SUBSCRIBE of any kind */
+    uint32_t listens;         /* 1: to a channel, or as a MONITOR */
 };
 
 /* A write that it was told OK for. */
@@ -60,10 +60,30 @@ static inline struct guest_line *guest_line(const struct world *world, uint32_t 
                : vector_at(&world->region, &guest->lines, number - 1);
 }
 
+/* The commands that mean something to the app's side. */
+enum guest_verb {
+    VERB_OTHER,
+    VERB_SECRET, /* its words may have a password */
+    VERB_CLIENT,
+    VERB_SUBSCRIBES,
+    VERB_MONITOR,
+    VERB_RESET,
+    VERB_BLOCKS, /* it may wait for data as long as the app wishes */
+    VERB_XREAD   /* which does so with BLOCK */
+};
+
+/* A request, taken apart once. */
+#define GUEST_REQUEST_WORDS 4u
+struct guest_request {
+    struct string words[GUEST_REQUEST_WORDS]; /* the first ones */
+    uint32_t count;                           /* of all */
+    enum guest_verb verb;                     /* XREAD with BLOCK is VERB_BLOCKS */
+};
+
 /* --- guest_said.c -------------------------------------------------------------------------------
  */
 void guest_note_said(struct world *world, uint32_t id, uint32_t number,
-                     const struct guest_input *input, bool blocks);
+                     const struct guest_request *request);
 void guest_note_answer(struct world *world, uint32_t id, uint32_t number,
                        const struct message *answer);
 /* Its last request has no answer. */
@@ -74,10 +94,9 @@ void guest_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t
 void guest_note_end(struct world *world, uint32_t id, uint32_t number, const char *words);
 
 /* --- guest_lines.c: what a connection is used for --- */
+void guest_request_read(struct guest_request *request, const struct guest_input *input);
 /* Before the request is counted in `asked`. */
-void guest_line_asks(struct guest_line *line, const struct guest_input *input);
-/* The command may wait for data as long as the app wishes. */
-bool guest_blocks(const struct guest_input *input);
+void guest_line_asks(struct guest_line *line, const struct guest_request *request);
 /* Before the answer is counted in `answered`.  True: it is an error that a real Redis of this
  * version gives, too, while a library tries out what the server can do. */
 bool guest_line_hears(struct guest *guest, struct guest_line *line, struct string answer);

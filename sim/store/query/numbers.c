@@ -26,7 +26,8 @@ static void add(struct query *query, int64_t more, bool edit)
     if (edit)
         query_edit_number(query, query->words[1], EDIT_INCRBY, more, NULL, 0);
     else
-        change_incr(query->world, query->id, query_key(query, query->words[1], true), 0);
+        change_incr(query->world, query->id,
+                    row != NULL ? key : query_key(query, query->words[1], true), 0);
     reply_integer(query->reply, number + more);
 }
 

@@ -22,11 +22,11 @@ static const char debug_refused[] =
 /* --- why not ------------------------------------------------------------------------------------
  */
 
-static const char *refused_by_disk(struct query *query, char *words, size_t room)
+static const char *refused_by_disk(struct query *query, unsigned flags, char *words, size_t room)
 {
     struct world *world = query->world;
     struct text text = {.at = words, .bytes = room};
-    bool asks = (transaction_flags(query) & COMMAND_WRITES) != 0 || query->row->run == redis_ping;
+    bool asks = (flags & COMMAND_WRITES) != 0 || query->row->run == redis_ping;
     if (!asks || store_denies(world, query->id) == RESP_OK)
         return NULL;
     if (store_at(world, query->id)->bgsave_failed != 0 && save_rules_on(world, query->id))
@@ -36,10 +36,9 @@ static const char *refused_by_disk(struct query *query, char *words, size_t room
     return words;
 }
 
-static const char *refused_by_role(struct query *query)
+static const char *refused_by_role(struct query *query, unsigned flags)
 {
     enum resp_type why;
-    unsigned flags = transaction_flags(query);
     if ((flags & COMMAND_READS) != 0 && repl_refuses_read(query->world, query->id))
         return "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
     if ((flags & COMMAND_WRITES) == 0 || !repl_refuses_write(query->world, query->id, &why))
@@ -48,14 +47,18 @@ static const char *refused_by_role(struct query *query)
                                   : "READONLY You can't write against a read only replica.";
 }
 
+static bool may_debug(const struct query *query)
+{
+    uint64_t debug = parameter_get(query->world, query->id, STORE_ENABLE_DEBUG);
+    return debug != DEBUG_NO && (debug != DEBUG_LOCAL || query->visitor->connection == 0);
+}
+
 static const char *refusal(struct query *query, char *words, size_t room)
 {
     unsigned flags = transaction_flags(query);
     bool queued = query->visitor->multi != 0 && (flags & COMMAND_AT_ONCE) == 0;
     struct store *store = store_at(query->world, query->id);
-    uint64_t debug = parameter_get(query->world, query->id, STORE_ENABLE_DEBUG);
-    if ((flags & COMMAND_DEBUGS) != 0 &&
-        (debug == DEBUG_NO || (debug == DEBUG_LOCAL && query->visitor->connection != 0)))
+    if ((flags & COMMAND_DEBUGS) != 0 && !may_debug(query))
         return debug_refused;
     if (store->loading != LOADING_NO)
         return (flags & COMMAND_LOADING) != 0 ? NULL
@@ -65,8 +68,8 @@ static const char *refusal(struct query *query, char *words, size_t room)
     query->no_room = !evict_for_room(query->world, query->id);
     if (query->no_room && ((flags & COMMAND_GROWS) != 0 || queued))
         return "OOM command not allowed when used memory > 'maxmemory'.";
-    const char *why = refused_by_disk(query, words, room);
-    return why != NULL ? why : refused_by_role(query);
+    const char *why = refused_by_disk(query, flags, words, room);
+    return why != NULL ? why : refused_by_role(query, flags);
 }
 
 /* Who subscribed in version 2 hears messages, and could not tell an answer from them; who listens
@@ -178,10 +181,18 @@ static void refuse_unknown(struct query *query)
     reply_unknown(query->reply, query->words, query->count);
 }
 
+/* Apps repeat their commands: the connection's last one is tried before the table. */
+static const struct redis_command *row_named(const struct query *query)
+{
+    const struct redis_command *last = command_at(query->visitor->last - 1u);
+    return last != NULL && string_is(query->words[0], last->name) ? last
+                                                                  : command_find(query->words[0]);
+}
+
 /* The command's row, or its subcommand's; NULL: there is none, and the answer says so. */
 static const struct redis_command *row_find(struct query *query)
 {
-    const struct redis_command *row = query->row = command_find(query->words[0]);
+    const struct redis_command *row = query->row = row_named(query);
     if (row == NULL) {
         refuse_unknown(query);
     } else if ((row->flags & COMMAND_HAS_PARTS) != 0 && query->count > 1) {

@@ -132,7 +132,7 @@ void redis_set(struct query *query)
 {
     struct string name = query->words[1], value = query->words[2];
     unsigned options;
-    uint32_t time;
+    uint32_t time, key;
     uint64_t expire_ms = 0;
     if (!options_read(query, 3, OF_SET, &options, &time)) {
         reply_error(query->reply, syntax_error);
@@ -142,16 +142,19 @@ void redis_set(struct query *query)
         return;
     if ((options & SET_GET) != 0 && !value_reply(query, 1))
         return;
-    bool there = query_row(query, name, NULL) != NULL, gets = (options & SET_GET) != 0;
+    bool there = query_row(query, name, &key) != NULL, gets = (options & SET_GET) != 0;
     if ((options & (there ? SET_NX : SET_XX)) != 0) {
         if (!gets)
             reply_nil(query->reply);
         return;
     }
+    uint16_t flags = (options & SET_KEEPTTL) != 0 ? ENTRY_KEEPTTL : 0;
     if (time != 0)
         set_until(query, name, value, expire_ms);
+    else if (there)
+        change_set_text(query->world, query->id, key, value, flags, 0);
     else
-        query_set(query, name, value, (options & SET_KEEPTTL) != 0 ? ENTRY_KEEPTTL : 0);
+        query_set(query, name, value, flags);
     if (!gets)
         reply_status(query->reply, "OK");
 }

@@ -156,9 +156,10 @@ const struct redis_command *command_meant(const struct string *words, uint32_t c
 
 uint32_t command_number(const struct redis_command *row)
 {
-    return row == NULL                      ? 0
-           : strchr(row->name, '|') != NULL ? (uint32_t)(row - parts) + COMMANDS + 1
-                                            : (uint32_t)(row - commands) + 1;
+    bool is_part = (uintptr_t)row - (uintptr_t)parts < sizeof parts;
+    return row == NULL ? 0
+           : is_part   ? (uint32_t)(row - parts) + COMMANDS + 1
+                       : (uint32_t)(row - commands) + 1;
 }
 
 const struct redis_command *command_numbered(uint32_t number)
