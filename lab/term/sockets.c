@@ -221,13 +221,6 @@ void sockets_reset(struct sockets *sockets, uint32_t number)
 
 /* --- all of them ------------------------------------------------------------------------------ */
 
-static void timer_read(struct sockets *sockets)
-{
-    uint64_t times;
-    sockets->wakes_ns = 0;
-    (void)!read(sockets->timer, &times, sizeof times);
-}
-
 void sockets_turn(struct sockets *sockets)
 {
     struct epoll_event events[EVENTS];
@@ -235,7 +228,7 @@ void sockets_turn(struct sockets *sockets)
     for (int i = 0; i < count; i++) {
         uint32_t who = events[i].data.u32;
         if (who == TIMER)
-            timer_read(sockets);
+            sockets->wakes_ns = 0; /* not read: setting it again empties it, too */
         else if (who >= FIRST_PORT)
             sockets_accept(sockets, who - FIRST_PORT);
         else if (connection_of(sockets, who) && (events[i].events & EPOLLOUT))

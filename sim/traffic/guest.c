@@ -6,7 +6,7 @@
 #include "sim/net/payload.h"
 #include "sim/net/process.h"
 #include "sim/net/redis_string.h"
-#include "sim/net/resp.h"
+#include "sim/net/resp_answer.h"
 #include "sim/net/served.h"
 #include "sim/net/way.h"
 
@@ -40,13 +40,14 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
 {
     struct guest *guest = guest_of(world, id);
     struct guest_line *line = guest_line(world, id, number);
-    const char *bytes = payload_of(world, answer);
+    const char *bytes = resp_answer_of(world, answer);
+    const struct string said = {bytes, answer->payload != 0 ? answer->payload_bytes : answer->bytes};
     bool asked = answer->flags == 0 && line->answered < line->asked;
     bool usual = bytes != NULL &&
-                 guest_line_hears(guest, line, (struct string){bytes, answer->payload_bytes});
+                 guest_line_hears(guest, line, said);
     writes_acked(world, id, line->to, answer);
     if (asked) { /* else it is a message of a channel */
-        guest_note_answer(world, id, number, answer);
+        guest_note_answer(world, id, number, said);
         line->answered++;
         guest->in_flight--;
         if (line->patient > line->asked - line->answered) {
@@ -58,7 +59,7 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
     }
     guest->waits_ns = guest->in_flight == guest->patient ? 0 : world->now_ns;
     if (bytes != NULL)
-        output(world, &(struct guest_output){GUEST_HEARS, number, answer->payload_bytes, bytes});
+        output(world, &(struct guest_output){GUEST_HEARS, number, said.bytes, bytes});
 }
 
 /* --- connections --------------------------------------------------------------------------------

@@ -1,7 +1,6 @@
 /* What an app said and heard lately, as people read it. */
 #include "sim/traffic/guest_state.h"
 
-#include "sim/net/payload.h"
 #include "sim/net/redis_string.h"
 
 static struct guest_said *said_at(struct guest *guest, uint64_t place)
@@ -128,16 +127,15 @@ static void answer_words(struct text *text, const char *at, uint32_t bytes)
 }
 
 void guest_note_answer(struct world *world, uint32_t id, uint32_t number,
-                       const struct message *answer)
+                       struct string answer)
 {
     struct guest *guest = guest_of(world, id);
     struct guest_said *said = said_find(guest, guest_line(world, id, number), number);
-    const char *bytes = payload_of(world, answer);
-    if (said == NULL || bytes == NULL)
+    if (said == NULL || answer.at == NULL)
         return;
     struct text text = TEXT(said->answer);
     said->answered_ns = world->now_ns;
-    answer_words(&text, bytes, answer->payload_bytes);
+    answer_words(&text, answer.at, answer.bytes);
 }
 
 void guest_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to)

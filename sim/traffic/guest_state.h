@@ -84,8 +84,8 @@ struct guest_request {
  */
 void guest_note_said(struct world *world, uint32_t id, uint32_t number,
                      const struct guest_request *request);
-void guest_note_answer(struct world *world, uint32_t id, uint32_t number,
-                       const struct message *answer);
+/* answer.at is NULL if the message had no bytes of RESP. */
+void guest_note_answer(struct world *world, uint32_t id, uint32_t number, struct string answer);
 /* Its last request has no answer. */
 void guest_note_silent(struct world *world, uint32_t id);
 /* A connection goes on with another number. */

@@ -72,6 +72,10 @@ static const struct {
     {SAID("*2\r\n$3\r\nGET\r\n$0\r\n\r\nPING\r\n"), "|GET|\n|PING\n"},
     {SAID("PING\r\n\r\n\nset  a \"b c\\x41\\n\\\"\" 'it\\'s' \"\"\r\nget a\n"),
      "|PING\n|set|a|b cA\n\"|it's|\n|get|a\n"},
+    /* Behind a first request there is room, and one that is whole is read in one step. */
+    {SAID("*1\r\n$1\r\na\r\n*2\r\n$10\r\n0123456789\r\n$0\r\n\r\n*1\r\n$01\r\nb\r\n"),
+     "|a\n|0123456789|\nProtocol error: invalid bulk length\n"},
+    {SAID("*1\r\n$1\r\na\r\n*1\r\n$4\r\nPOST\r\n"), "|a\nforeign\n"},
     {SAID("*0\r\n*-1\r\nping\r\n"), "|ping\n"},
     {SAID("se\"t a\" b\r\n"), "|set a|b\n"},
     {SAID("set \"a\"b\r\nping\r\n"), "Protocol error: unbalanced quotes in request\n"},

@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "sim/net/payload.h"
+#include "sim/net/resp_answer.h"
 #include "sim/store/query/missing.h"
 #include "sim/store/real_names.h"
 #include "sim/store/query/scripts.h"
@@ -399,9 +399,7 @@ static struct message answer_of(struct world *world, const struct asked *asked,
     struct message answer = {.bytes = reply->used,
                              .type = RESP_ANSWER,
                              .reply = {.write = asked->first_write, .position = asked->writes}};
-    void *to = payload_write(world, &answer, reply->used);
-    if (to != NULL)
-        memcpy(to, reply_bytes(reply), reply->used);
+    resp_answer_write(world, &answer, reply_bytes(reply));
     return answer;
 }
 

@@ -1,0 +1,34 @@
+/*
+ * The bytes of a RESP_ANSWER.  Most are as short as "+OK" or ":17": they travel in the message
+ * itself, since each hop takes, copies and frees a payload.
+ */
+#ifndef SIM_NET_RESP_ANSWER_H
+#define SIM_NET_RESP_ANSWER_H
+
+#include <string.h>
+
+#include "sim/net/payload.h"
+#include "sim/net/resp.h"
+
+static inline bool resp_answer_is_short(const struct message *answer)
+{
+    return answer->type == RESP_ANSWER && answer->bytes != 0 &&
+           answer->bytes <= sizeof answer->reply.unused;
+}
+
+/* Copies answer->bytes from `at`.  If the region is full, the answer has none. */
+static inline void resp_answer_write(struct world *world, struct message *answer, const char *at)
+{
+    void *to = resp_answer_is_short(answer) ? &answer->reply.unused
+                                            : payload_write(world, answer, answer->bytes);
+    if (to != NULL)
+        memcpy(to, at, answer->bytes);
+}
+
+/* As many as answer->bytes, valid as long as `answer` is; NULL: it has none. */
+static inline const char *resp_answer_of(const struct world *world, const struct message *answer)
+{
+    return answer->payload == 0 && resp_answer_is_short(answer) ? (const char *)&answer->reply.unused : payload_of(world, answer);
+}
+
+#endif
