@@ -135,13 +135,18 @@ static bool is_gone(const struct world *world, uint32_t id, const struct log_nod
                world->now_ns;
 }
 
+static bool is_removed(const struct world *world, uint32_t id, const struct log_node *node)
+{
+    return node->component != 0 && node->component != id &&
+           peers_find(world, id, node->component) == 0;
+}
+
 static bool sessions_end(struct world *world, uint32_t id, uint32_t version)
 {
     bool changed = false;
     for (uint32_t i = 1; i <= log_version(world, version)->nodes; i++) {
         struct log_node *node = log_node_at(world, version, i);
-        bool removed = node->component != id && peers_find(world, id, node->component) == 0;
-        if (removed && node->component != 0) { /* another part may get its number */
+        if (is_removed(world, id, node)) { /* another part may get its number */
             node->component = 0;
             fences(world, version, i);
             changed = true;
@@ -237,21 +242,21 @@ static uint32_t draft(struct world *world, uint32_t id, uint32_t more_nodes)
                            last.places > wanted ? last.places : wanted);
 }
 
-static void finish(struct world *world, uint32_t id, uint32_t version, bool changed)
+/* False: nothing had to change, and the draft is dropped. */
+static bool finish(struct world *world, uint32_t id, uint32_t version, bool changed)
 {
     uint32_t last = log_of(world, id)->last;
-    if (version == 0)
-        return;
     changed |= partitions(world, id, version);
     changed |= elects_all(world, id, version);
     if (!changed) {
         log_version_drop(world, version);
-        return;
+        return false;
     }
     uint32_t without = offline(world, version);
     if (without > offline(world, last))
         trace(world, id, TRACE_LOG_OFFLINE, without, 0);
     quorum_propose(world, id, version);
+    return true;
 }
 
 void controller_begin(struct world *world, uint32_t id)
@@ -262,15 +267,42 @@ void controller_begin(struct world *world, uint32_t id)
         log_peer_at(world, b, i)->beat_ns = world->now_ns; /* sessions begin anew */
 }
 
+static struct log_plan plan_of(const struct world *world, uint32_t id)
+{
+    return (struct log_plan){.version = log_of(world, id)->last,
+                             .partitions = (uint32_t)parameter_get(world, id, LOG_PARTITIONS),
+                             .copies = (uint32_t)parameter_get(world, id, LOG_REPLICATION_FACTOR),
+                             .unclean = (uint32_t)parameter_get(world, id, LOG_UNCLEAN)};
+}
+
+/* Is a broker gone that the last version still has? */
+static bool misses_one(const struct world *world, uint32_t id)
+{
+    uint32_t last = log_of(world, id)->last;
+    for (uint32_t i = 1; i <= log_version(world, last)->nodes; i++) {
+        const struct log_node *node = log_node_at(world, last, i);
+        if (is_removed(world, id, node) || (node->fenced == 0 && is_gone(world, id, node)))
+            return true;
+    }
+    return false;
+}
+
 void controller_tick(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
-    uint32_t version = b->role == QUORUM_LEADER ? draft(world, id, 0) : 0;
+    struct log *b = log_of(world, id);
+    if (b->role != QUORUM_LEADER)
+        return;
+    const struct log_plan plan = plan_of(world, id);
+    if (memcmp(&plan, &b->fulfilled, sizeof plan) == 0 &&
+        b->balance_ns + BALANCE_NS > world->now_ns && !misses_one(world, id))
+        return; /* a look at each partition would find what the last one found */
+    uint32_t version = draft(world, id, 0);
     if (version == 0)
         return;
     bool changed = sessions_end(world, id, version);
     changed |= balances(world, id, version);
-    finish(world, id, version, changed);
+    if (!finish(world, id, version, changed))
+        b->fulfilled = plan;
 }
 
 /* --- what brokers say ------------------------------------------------------------------------- */
@@ -380,7 +412,8 @@ void controller_welcome(struct world *world, uint32_t id)
         return;
     uint32_t node = log_version(world, version)->nodes;
     *log_node_at(world, version, node) = (struct log_node){.component = id, .life = 1};
-    for (uint32_t i = 0; is_empty(world, id) && i < log_version(world, version)->places; i++) {
+    bool empty = is_empty(world, id);
+    for (uint32_t i = 0; empty && i < log_version(world, version)->places; i++) {
         struct log_place *p = log_place_at(world, version, i); /* laid out anew over all of them */
         *p = (struct log_place){.epoch = p->epoch, .version = p->version + 1};
     }

@@ -9,41 +9,54 @@
 
 #define BACKOFF_NS (100 * MS_NS) /* after an error; replica.fetch.backoff.ms is 1 s */
 
-/* Has it something to say of this partition to that leader? */
-static bool is_news(const struct world *world, const struct log_peer *peer, const struct replica *r)
+/* Which partitions it follows there: after a change of roles or logs, and for a new connection. */
+static void peer_count(const struct world *world, const struct log *b, struct log_peer *peer)
 {
-    return r->role == REPLICA_FOLLOWS && r->leader == peer->component &&
-           (peer->all != 0 || r->told != replica_end(r) ||
-            r->told_epoch != replica_last_epoch(world, r));
+    places_clear(&peer->untold);
+    for (uint32_t place = 0; place < b->replicas.count; place++) {
+        const struct replica *r = replica_at(world, b, place);
+        if (r->role == REPLICA_FOLLOWS && r->leader == peer->component)
+            places_add(&peer->untold, place);
+    }
+    peer->follows = peer->untold.count;
+    peer->counted = 1;
+}
+
+/* Keeps those of which it has something to say. */
+static void untold_sift(const struct world *world, const struct log *b, struct log_peer *peer)
+{
+    PLACES_EACH (place, &peer->untold) {
+        const struct replica *r = replica_at(world, b, place);
+        if (r->told == replica_end(r) && r->told_epoch == replica_last_epoch(world, r))
+            places_drop(&peer->untold, place);
+    }
 }
 
 void follower_fetch(struct world *world, uint32_t id, uint32_t number)
 {
     const struct log *b = log_of(world, id);
     struct log_peer *peer = log_peer_at(world, b, number);
-    struct message fetch = kafka_message(KAFKA_FETCH);
-    uint32_t follows = 0, count = 0;
     if (peer->up == 0 || peer->fetches != 0 || peer->fetch_ns > world->now_ns)
         return;
-    for (uint32_t place = 0; place < b->replicas.count; place++) {
-        const struct replica *r = replica_at(world, b, place);
-        follows += r->role == REPLICA_FOLLOWS && r->leader == peer->component;
-        count += is_news(world, peer, r);
-    }
-    if (follows == 0)
+    if (peer->counted == 0)
+        peer_count(world, b, peer);
+    if (peer->follows == 0)
         return;
-    struct kafka_wish *wishes =
-        count == 0 ? NULL
-                   : payload_write(world, &fetch, count * (uint32_t)sizeof(struct kafka_wish));
-    for (uint32_t place = 0, i = 0; wishes != NULL && place < b->replicas.count; place++) {
-        struct replica *r = replica_at(world, b, place);
-        if (!is_news(world, peer, r))
-            continue;
-        r->told = replica_end(r);
-        r->told_epoch = replica_last_epoch(world, r);
-        wishes[i++] =
-            (struct kafka_wish){.place = place, .epoch = r->told_epoch, .offset = r->told};
-    }
+    if (peer->all == 0)
+        untold_sift(world, b, peer);
+    struct message fetch = kafka_message(KAFKA_FETCH);
+    uint32_t count = peer->untold.count;
+    struct kafka_wish *wish =
+        count == 0 ? NULL : payload_write(world, &fetch, count * (uint32_t)sizeof *wish);
+    if (wish != NULL)
+        PLACES_EACH (place, &peer->untold) {
+            struct replica *r = replica_at(world, b, place);
+            r->told = replica_end(r);
+            r->told_epoch = replica_last_epoch(world, r);
+            *wish++ =
+                (struct kafka_wish){.place = place, .epoch = r->told_epoch, .offset = r->told};
+        }
+    places_clear(&peer->untold);
     fetch.bytes += 20 * count;
     fetch.flags = peer->all != 0 ? KAFKA_ALL : 0;
     peer->all = 0;
@@ -74,6 +87,7 @@ static bool part_heard(struct world *world, uint32_t id, struct log_peer *peer,
     struct replica *r = replica_at(world, b, part->place);
     if (r->role != REPLICA_FOLLOWS || r->leader != peer->component)
         return true;
+    places_add(&peer->untold, part->place);
     if (part->error == KAFKA_DIVERGING) {
         const struct epoch_start own = replica_epoch_end(world, r, part->epoch);
         replica_cut(world, id, part->place, own.offset < part->offset ? own.offset : part->offset,

@@ -89,7 +89,7 @@ void leader_high(struct world *world, uint32_t id, uint32_t place)
     }
     if (high > r->high) {
         r->high = high;
-        log_news(b, place);
+        log_news(world, b, place, LOG_FOR_CONSUMERS);
     }
     waits_end(world, id, place, r->high, KAFKA_OK);
 }
@@ -247,7 +247,7 @@ void leader_produce(struct world *world, uint32_t id, uint32_t channel, const st
     }
     if (!again && !appends(world, id, c->socket, what))
         return;
-    log_news(b, place);
+    log_news(world, b, place, LOG_FOR_FOLLOWERS);
     if (acks == KAFKA_ACKS_LEADER)
         wait_answer(world, id, place, &wait, KAFKA_OK);
     if (acks == KAFKA_ACKS_ALL)
@@ -264,7 +264,7 @@ bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t fi
         if (!replica_append(world, id, place, first + i, r->epoch))
             return false;
     }
-    log_news(log_of(world, id), place);
+    log_news(world, log_of(world, id), place, LOG_FOR_FOLLOWERS);
     if (wait != NULL)
         wait_put(world, id, place, wait);
     else
@@ -303,41 +303,68 @@ void leader_end(struct world *world, uint32_t id, uint32_t place)
 
 /* --- fetching --------------------------------------------------------------------------------- */
 
+void leader_follower_wake(const struct world *world, const struct log *b, struct log_channel *c,
+                          uint32_t place)
+{
+    places_add(&c->moving, place);
+    if (!places_has(&c->resting, place))
+        return;
+    struct log_follower *f = follower_at(world, replica_at(world, b, place), c->follower);
+    places_drop(&c->resting, place);
+    f->caught_ns = f->fetch_ns = c->fetch_ns;
+}
+
+void leader_follower_wake_all(const struct world *world, const struct log *b, struct log_channel *c)
+{
+    PLACES_EACH (place, &c->resting)
+        leader_follower_wake(world, b, c, place);
+}
+
 /* A follower asks for what comes next: it has all before. */
-static void follower_says(struct world *world, uint32_t id, uint32_t node,
-                          const struct kafka_wish *wish)
+static void follower_says(struct world *world, uint32_t id, struct log_channel *c, uint32_t place)
 {
     const struct log *b = log_of(world, id);
-    struct replica *r = replica_at(world, b, wish->place);
-    struct log_follower *f = follower_at(world, r, node);
+    const struct kafka_wish *wish = log_wish_at(world, c, place);
+    struct replica *r = place < b->replicas.count ? replica_at(world, b, place) : NULL;
+    if (wish->offset == KAFKA_NO_OFFSET || r == NULL || r->role != REPLICA_LEADS) {
+        places_drop(&c->moving, place);
+        return;
+    }
+    struct log_follower *f = follower_at(world, r, c->follower);
     const struct epoch_start same = replica_epoch_end(world, r, wish->epoch);
     if (f == NULL || same.epoch != wish->epoch || wish->offset > same.offset)
         return; /* its log went another way: it hears so */
-    if (wish->offset >= replica_end(r))
+    bool has_all = wish->offset >= replica_end(r), more = wish->offset != f->end;
+    if (has_all)
         f->caught_ns = world->now_ns;
     else if (wish->offset >= f->end_then && f->fetch_ns > f->caught_ns)
         f->caught_ns = f->fetch_ns;
-    bool more = wish->offset != f->end;
     f->end = wish->offset;
     f->fetch_ns = world->now_ns;
     f->end_then = replica_end(r);
-    if ((r->isr & 1u << (node - 1)) == 0)
-        isr_grow(world, id, wish->place, node);
+    if ((r->isr & 1u << (c->follower - 1)) == 0) {
+        isr_grow(world, id, place, c->follower);
+    } else if (has_all) {
+        places_drop(&c->moving, place);
+        places_add(&c->resting, place);
+    }
     if (more && r->high < replica_end(r))
-        leader_high(world, id, wish->place);
+        leader_high(world, id, place);
 }
 
 void leader_follower_says(struct world *world, uint32_t id, uint32_t channel)
 {
-    const struct log *b = log_of(world, id);
-    for (uint32_t place = 0; place < b->replicas.count; place++) {
-        const struct log_channel *c = log_channel_at(world, b, channel);
-        if (place >= c->wishes.count || c->follower == 0)
-            return;
-        const struct kafka_wish wish =
-            *(struct kafka_wish *)vector_at(&world->region, &c->wishes, place);
-        if (wish.offset != KAFKA_NO_OFFSET && replica_at(world, b, place)->role == REPLICA_LEADS)
-            follower_says(world, id, c->follower, &wish);
+    struct log *b = log_of(world, id);
+    struct log_channel *c = log_channel_at(world, b, channel);
+    uint32_t before = b->fetches_on[c->follower - 1];
+    if (before != channel && before != 0 && before <= b->channels.count)
+        leader_follower_wake_all(world, b, log_channel_at(world, b, before));
+    b->fetches_on[c->follower - 1] = channel;
+    c->fetch_ns = world->now_ns;
+    PLACES_EACH (place, &c->moving) {
+        follower_says(world, id, c, place);
+        if (channel > b->channels.count)
+            return; /* its process is gone */
     }
 }
 

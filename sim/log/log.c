@@ -12,9 +12,17 @@
 #define CLEAN_NS   (300 * SECOND_NS) /* log.retention.check.interval.ms */
 #define LEAVE_NS   (5 * SECOND_NS)   /* for a controller that does not answer a broker that ends */
 
-void log_news(struct log *b, uint32_t place)
+void log_news(struct world *world, struct log *b, uint32_t place, enum log_audience whom)
 {
     b->news = b->news == 0 || b->news == place + 1 ? place + 1 : LOG_NEWS_MANY;
+    leader_changed(world, b, place, whom);
+}
+
+void log_upset(struct world *world, struct log *b, uint32_t place)
+{
+    leader_changed(world, b, place, LOG_FOR_ALL);
+    for (uint32_t i = 1; i <= b->peers.count; i++)
+        log_peer_at(world, b, i)->counted = 0;
 }
 
 void log_say(struct world *world, uint32_t id, const char *words, uint32_t about)

@@ -11,6 +11,7 @@
 #define SIM_LOG_LOG_H
 
 #include "sim/log/kafka.h"
+#include "sim/log/places.h"
 #include "sim/log/shared.h"
 #include "sim/queue/track.h"
 
@@ -92,8 +93,9 @@ static inline uint64_t replica_end(const struct replica *r)
 /* --- connections ------------------------------------------------------------------------------ */
 
 enum log_channel_flag {
-    LOG_CHANNEL_BUSY = 1,   /* what it brought costs CPU time just now */
-    LOG_CHANNEL_FETCHES = 2 /* a fetch waits for records */
+    LOG_CHANNEL_BUSY = 1,    /* what it brought costs CPU time just now */
+    LOG_CHANNEL_FETCHES = 2, /* a fetch waits for records */
+    LOG_CHANNEL_BROKER = 4   /* a broker fetches on it, whether or not the metadata have its node */
 };
 
 /* Who connected to the broker. */
@@ -104,6 +106,13 @@ struct log_channel {
     uint32_t follower;    /* its node, when it is a broker */
     struct vector wishes; /* struct kafka_wish by place; offset KAFKA_NO_OFFSET: none */
     uint64_t until_ns;    /* of the fetch that waits */
+    uint64_t fetch_ns;    /* of a follower's last one */
+    uint32_t version;     /* of the metadata that `follower` was looked up in */
+    uint32_t unused;
+    struct places news; /* wishes that there may be something to say of; of others there is not */
+    /* A follower's wishes.  It rests where it is in sync and has all: a fetch would only renew its
+     * times there, so they are taken from fetch_ns when the rest ends. */
+    struct places moving, resting;
 };
 
 /* A broker of the same cluster, and the connection to it. */
@@ -121,6 +130,9 @@ struct log_peer {
     uint64_t heard_ns;      /* an answer about the metadata: a leader needs most of them */
     uint64_t beat_ns;       /* its last heartbeat as a broker */
     uint64_t fetch_ns;      /* no fetch before */
+    uint32_t counted;       /* 1: `follows` and `untold` are up to date */
+    uint32_t follows;       /* partitions that it leads, and this one follows */
+    struct places untold;   /* those of them that the next fetch may have to name */
 };
 
 /* --- groups of consumers ---------------------------------------------------------------------- */
@@ -153,6 +165,11 @@ struct log_group {
 enum log_state { LOG_DOWN, LOG_BOOTS, LOG_UP, LOG_ENDS };
 enum quorum_role { QUORUM_FOLLOWER, QUORUM_CANDIDATE, QUORUM_LEADER };
 
+/* What a controller lays partitions out by. */
+struct log_plan {
+    uint32_t version, partitions, copies, unclean;
+};
+
 struct log {
     uint64_t appended; /* records, its own and copies */
     uint32_t state;    /* enum log_state */
@@ -181,7 +198,9 @@ struct log {
     uint32_t node;                /* its own in the metadata; 0: none yet */
     uint32_t asker, asker_serial; /* the channel of the controller that awaits a sync */
     struct stream draws;
-    struct vector missed; /* struct late_event */
+    struct vector missed;                /* struct late_event */
+    struct log_plan fulfilled;           /* controller.c: its last look found nothing to change */
+    uint32_t fetches_on[LOG_NODES_MOST]; /* by node - 1: the channel of its last fetch */
 };
 #define LOG_NEWS_MANY UINT32_MAX
 
@@ -202,22 +221,27 @@ static inline struct log *log_of(const struct world *world, uint32_t id)
 static inline struct replica *replica_at(const struct world *world, const struct log *b,
                                          uint32_t place)
 {
-    return vector_at(&world->region, &b->replicas, place);
+    return vector_at_sized(&world->region, &b->replicas, place, sizeof(struct replica));
 }
 static inline uint32_t replica_record(const struct world *world, const struct replica *r,
                                       uint64_t offset)
 {
-    return *(uint32_t *)vector_at(&world->region, &r->records, (uint32_t)(offset - r->start));
+    return ((const uint32_t *)arena_at(&world->region, r->records.at))[offset - r->start];
 }
 static inline struct log_channel *log_channel_at(const struct world *world, const struct log *b,
                                                  uint32_t channel)
 {
-    return vector_at(&world->region, &b->channels, channel - 1);
+    return vector_at_sized(&world->region, &b->channels, channel - 1, sizeof(struct log_channel));
+}
+static inline struct kafka_wish *log_wish_at(const struct world *world, const struct log_channel *c,
+                                             uint32_t place)
+{
+    return vector_at_sized(&world->region, &c->wishes, place, sizeof(struct kafka_wish));
 }
 static inline struct log_peer *log_peer_at(const struct world *world, const struct log *b,
                                            uint32_t peer)
 {
-    return vector_at(&world->region, &b->peers, peer - 1);
+    return vector_at_sized(&world->region, &b->peers, peer - 1, sizeof(struct log_peer));
 }
 static inline bool log_serves(const struct world *world, uint32_t id)
 {
@@ -226,8 +250,12 @@ static inline bool log_serves(const struct world *world, uint32_t id)
 
 /* --- log.c: its life -------------------------------------------------------------------------- */
 
-void log_news(struct log *b,
-              uint32_t place); /* who waits for it is looked at when the event ends */
+/* Followers hear of appended records, and consumers of a higher watermark. */
+enum log_audience { LOG_FOR_FOLLOWERS = 1, LOG_FOR_CONSUMERS = 2, LOG_FOR_ALL = 3 };
+/* The place has more to read: fetches that wait are looked at when the event ends. */
+void log_news(struct world *world, struct log *b, uint32_t place, enum log_audience whom);
+/* Its role changes, or records are taken away: the next fetches, in and out, look at it anew. */
+void log_upset(struct world *world, struct log *b, uint32_t place);
 void log_halt(struct world *world, uint32_t id); /* its disk takes nothing any more */
 /* A line of its log: `words` with a component's name in the place of {0}. */
 void log_say(struct world *world, uint32_t id, const char *words, uint32_t about);
@@ -336,6 +364,11 @@ bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t fi
                    const struct log_wait *wait);
 /* A follower has asked again: how far it is in each partition. */
 void leader_follower_says(struct world *world, uint32_t id, uint32_t channel);
+/* The follower's next fetch on this channel looks at the place again, or at all. */
+void leader_follower_wake(const struct world *world, const struct log *b, struct log_channel *c,
+                          uint32_t place);
+void leader_follower_wake_all(const struct world *world, const struct log *b,
+                              struct log_channel *c);
 void leader_high(struct world *world, uint32_t id, uint32_t place);
 void leader_begin(struct world *world, uint32_t id, uint32_t place);
 void leader_end(struct world *world, uint32_t id, uint32_t place);
@@ -344,6 +377,9 @@ void leader_tick(struct world *world, uint32_t id); /* slow followers */
 /* --- fetch.c: what followers and consumers get ------------------------------------------------ */
 
 void leader_fetch(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
+/* The place changed: each channel that wishes for it has news. */
+void leader_changed(const struct world *world, const struct log *b, uint32_t place,
+                    enum log_audience whom);
 void leader_serve(struct world *world, uint32_t id); /* fetches that wait for the news */
 void leader_list(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
 

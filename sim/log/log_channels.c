@@ -25,8 +25,9 @@ void log_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t ser
 
 /* --- coming and going ------------------------------------------------------------------------- */
 
-static void channel_clear(struct world *world, struct log_channel *c)
+static void channel_clear(struct world *world, uint32_t id, struct log_channel *c)
 {
+    leader_follower_wake_all(world, log_of(world, id), c);
     vector_clear(&world->region, &c->wishes);
     *c = (struct log_channel){0};
 }
@@ -54,7 +55,7 @@ void log_channels_close(struct world *world, uint32_t id, uint32_t channel)
     struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
     uint32_t socket = c->socket;
     track_over(world, socket, TRACK_TO_BROKER);
-    channel_clear(world, c);
+    channel_clear(world, id, c);
     tcp_close(world, socket, id);
 }
 
@@ -65,7 +66,7 @@ void log_channels_forget(struct world *world, uint32_t id)
         struct log_channel *c = log_channel_at(world, b, i);
         if (c->socket != 0)
             track_over(world, c->socket, TRACK_TO_BROKER);
-        channel_clear(world, c);
+        channel_clear(world, id, c);
     }
     vector_clear(&world->region, &b->channels);
 }
@@ -95,6 +96,27 @@ static void metadata_tell(struct world *world, uint32_t id, uint32_t channel,
     log_answer(world, id, channel, log_channel_at(world, b, channel)->serial, &answer);
 }
 
+/* Which node fetches on this channel. */
+static void follower_find(const struct world *world, const struct log *b, struct log_channel *c,
+                          uint32_t from)
+{
+    uint32_t node = c->follower;
+    c->flags |= LOG_CHANNEL_BROKER;
+    if (c->version == b->now)
+        return;
+    c->version = b->now;
+    for (uint32_t i = 1; i <= log_version(world, b->now)->nodes; i++)
+        node = log_node_at(world, b->now, i)->component == from ? i : node;
+    if (node == c->follower)
+        return;
+    leader_follower_wake_all(world, b, c);
+    c->follower = node;
+    for (uint32_t place = 0; place < c->wishes.count; place++) {
+        places_add(&c->news, place);
+        places_add(&c->moving, place);
+    }
+}
+
 static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
                          const struct message *what)
 {
@@ -114,8 +136,7 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
         break;
     case KAFKA_FETCH:
         if (component_at(world, from)->kind == KIND_KAFKA)
-            for (uint32_t i = 1; i <= log_version(world, b->now)->nodes; i++)
-                c->follower = log_node_at(world, b->now, i)->component == from ? i : c->follower;
+            follower_find(world, b, c, from);
         leader_fetch(world, id, channel, what);
         break;
     case KAFKA_LIST_OFFSETS:
@@ -183,10 +204,10 @@ bool log_channels_socket(struct world *world, uint32_t id, uint32_t socket, enum
         break;
     case SOCKET_RESET:
         track_over(world, socket, TRACK_TO_BROKER);
-        channel_clear(world, log_channel_at(world, b, channel));
+        channel_clear(world, id, log_channel_at(world, b, channel));
         break;
     case SOCKET_WRITABLE:
-        log_news(b, LOG_NEWS_MANY - 1);
+        b->news = LOG_NEWS_MANY;
         break;
     default:
         break;

@@ -156,6 +156,7 @@ bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket
     switch (what) {
     case SOCKET_CONNECTED:
         peer->up = peer->all = 1;
+        peer->counted = 0;
         peer->asked_ns = TIME_NEVER;
         b->append_ns = 0; /* a controller has news for it */
         follower_fetch(world, id, number);

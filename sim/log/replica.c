@@ -154,6 +154,7 @@ void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
 {
     struct replica *r = replica_at(world, log_of(world, id), place);
     uint64_t before = replica_end(r);
+    log_upset(world, log_of(world, id), place);
     while (replica_end(r) > end && r->records.count != 0) {
         uint32_t record = replica_record(world, r, replica_end(r) - 1);
         const struct log_record *what = log_record(world, record);
@@ -209,6 +210,7 @@ void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledge
 {
     struct replica *r = replica_at(world, log_of(world, id), place);
     bool files = cause != LOST_DISK;
+    log_upset(world, log_of(world, id), place);
     for (uint32_t i = 0; i < r->records.count; i++)
         record_drop(world, r, replica_record(world, r, r->start + i), cause);
     for (uint32_t i = 0; files && i < r->segments.count; i++)
@@ -301,6 +303,7 @@ void replica_clean(struct world *world, uint32_t id)
         deleted += r->role == REPLICA_LEADS ? start - r->start : 0;
         vector_clear(&world->region, &r->segments);
         r->segments = kept;
+        log_upset(world, log_of(world, id), place);
         cut_front(world, r, start, LOST_TTL);
     }
     if (deleted != 0)

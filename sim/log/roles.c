@@ -14,6 +14,7 @@ static void role_put(struct world *world, uint32_t id, uint32_t place, enum repl
 {
     struct replica *r = replica_at(world, log_of(world, id), place);
     bool same = r->role == role && r->epoch == epoch && r->leader == leader;
+    log_upset(world, log_of(world, id), place); /* its in-sync set may change, too */
     if (same)
         return;
     if (r->role == REPLICA_LEADS)
@@ -90,7 +91,7 @@ void roles_take(struct world *world, uint32_t id, uint32_t version)
     sets_tell(world, id, version, out, in);
     for (uint32_t i = 1; i <= b->peers.count; i++)
         follower_fetch(world, id, i);
-    log_news(b, LOG_NEWS_MANY - 1);
+    b->news = LOG_NEWS_MANY;
 }
 
 void roles_drop(struct world *world, uint32_t id)

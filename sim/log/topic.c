@@ -9,12 +9,6 @@
 
 #define LOST_NS (5 * SECOND_NS) /* a record that is not there by then was never appended */
 
-static struct topic_part *part_at(const struct world *world, const struct topic_link *link,
-                                  uint32_t i)
-{
-    return vector_at(&world->region, &link->parts, i);
-}
-
 void topic_begin(struct world *world, uint32_t id, struct topic_link *link, bool reads)
 {
     link->reads = reads;
@@ -74,7 +68,7 @@ void topic_forget(struct world *world, struct topic_link *link)
         if (post != 0)
             post_drop(world, post);
     view_forget(world, &link->view);
-    vector_clear(&world->region, &link->parts);
+    fetcher_forget(world, &link->fetcher);
     vector_clear(&world->region, &link->records);
     link->first = link->reads = 0;
 }
@@ -91,58 +85,6 @@ void topic_end(struct world *world, uint32_t id, struct topic_link *link)
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static void places_learn(struct world *world, struct topic_link *link)
-{
-    while (link->parts.count < view_partitions(&link->view))
-        if (vector_push(&world->region, &link->parts, sizeof(struct topic_part)) == NULL)
-            return;
-}
-
-/* The end of a partition, where it begins. */
-static void place_ask(struct world *world, uint32_t id, struct topic_link *link, uint32_t place,
-                      uint32_t leader)
-{
-    struct message ask = kafka_message(KAFKA_LIST_OFFSETS);
-    ask.kafka.place = place;
-    ask.kafka.first = 1;
-    if (view_say(world, id, &link->view, leader, &ask, true))
-        part_at(world, link, place - 1)->known = 2;
-}
-
-static bool wants(const struct world *world, const struct topic_link *link, uint32_t i,
-                  uint32_t leader)
-{
-    const struct topic_part *part = part_at(world, link, i);
-    return part->known == 1 && part->asked == 0 && view_leader(world, &link->view, i + 1) == leader;
-}
-
-/* One fetch at a time from each broker. */
-static void fetch_from(struct world *world, uint32_t id, struct topic_link *link, uint32_t leader)
-{
-    struct message fetch = kafka_message(KAFKA_FETCH);
-    uint32_t count = 0, used = 0;
-    for (uint32_t i = 0; i < link->parts.count; i++) {
-        if (part_at(world, link, i)->asked == leader)
-            return;
-        count += wants(world, link, i, leader);
-    }
-    struct kafka_wish *wishes =
-        count == 0 ? NULL : payload_write(world, &fetch, count * (uint32_t)sizeof *wishes);
-    if (wishes == NULL)
-        return;
-    for (uint32_t i = 0; i < link->parts.count; i++)
-        if (wants(world, link, i, leader))
-            wishes[used++] =
-                (struct kafka_wish){.place = i + 1, .offset = part_at(world, link, i)->next};
-    fetch.flags = KAFKA_ALL;
-    fetch.bytes += 20 * count;
-    if (!view_say(world, id, &link->view, leader, &fetch, true))
-        return;
-    for (uint32_t i = 0; i < link->parts.count; i++)
-        if (wants(world, link, i, leader))
-            part_at(world, link, i)->asked = leader;
-}
-
 static bool has_read_all(const struct topic_link *link)
 {
     return link->first == link->records.count;
@@ -151,45 +93,33 @@ static bool has_read_all(const struct topic_link *link)
 void topic_look(struct world *world, uint32_t id, struct topic_link *link, const char *names)
 {
     for (uint32_t broker; (broker = view_silent(world, id, &link->view)) != 0;)
-        for (uint32_t i = 0; i < link->parts.count; i++)
-            if (part_at(world, link, i)->asked == broker)
-                part_at(world, link, i)->asked = 0;
+        fetcher_cut_off(world, &link->fetcher, broker);
     view_look(world, id, &link->view, names);
-    places_learn(world, link);
-    for (uint32_t i = 0; link->reads != 0 && i < link->parts.count; i++) {
-        struct topic_part *part = part_at(world, link, i);
-        uint32_t leader = view_leader(world, &link->view, i + 1);
-        if (part->asked != 0 && part->asked != leader)
-            part->asked = 0; /* another one leads now */
-        if (leader == 0)
-            view_doubt(world, &link->view);
-        else if (part->known == 0)
-            place_ask(world, id, link, i + 1, leader);
-        else if (has_read_all(link) && wants(world, link, i, leader))
-            fetch_from(world, id, link, leader);
-    }
+    fetcher_assign(world, &link->fetcher, 1, view_partitions(&link->view));
+    if (link->reads != 0)
+        fetcher_look(world, id, &link->fetcher, &link->view,
+                     FETCHER_LATEST | (has_read_all(link) ? FETCHER_FETCHES : 0));
 }
 
 bool topic_stands(const struct world *world, const struct topic_link *link)
 {
-    for (uint32_t i = 0; i < link->parts.count; i++)
-        if (part_at(world, link, i)->known != 1)
+    for (uint32_t place = 1; place <= link->fetcher.parts.count; place++)
+        if (fetcher_part(world, &link->fetcher, place)->position != POSITION_KNOWN)
             return false;
-    return link->parts.count != 0;
+    return link->fetcher.parts.count != 0;
 }
 
 static void part_fetched(struct world *world, struct topic_link *link, const struct kafka_part *got,
                          const uint32_t *records)
 {
-    struct topic_part *part =
-        got->place > link->parts.count ? NULL : part_at(world, link, got->place - 1);
+    struct fetcher_part *part = fetcher_part(world, &link->fetcher, got->place);
     if (part == NULL)
         return;
     if (got->error == KAFKA_OFFSET_OUT_OF_RANGE)
-        part->known = 0;
+        part->position = POSITION_UNKNOWN;
     else if (got->error != KAFKA_OK)
         view_doubt(world, &link->view);
-    else if (part->known == 1 && got->offset == part->next)
+    else if (part->position == POSITION_KNOWN && got->offset == part->next)
         for (uint32_t i = 0; i < got->count; i++, part->next++) {
             uint32_t *row = vector_push(&world->region, &link->records, sizeof *row);
             if (row == NULL)
@@ -199,6 +129,7 @@ static void part_fetched(struct world *world, struct topic_link *link, const str
             if (post != 0 && !owed_settle(world, link, got->place, records[i], 0))
                 post_hold(world, post);
         }
+    fetcher_changed(world, &link->fetcher, &link->view, got->place);
 }
 
 static void fetched(struct world *world, struct topic_link *link, uint32_t from,
@@ -210,25 +141,23 @@ static void fetched(struct world *world, struct topic_link *link, uint32_t from,
         at += kafka_part_bytes(got->count);
         part_fetched(world, link, got, (const uint32_t *)(const void *)(got + 1));
     }
-    for (uint32_t i = 0; i < link->parts.count; i++) {
-        if (part_at(world, link, i)->asked != from)
-            continue;
-        part_at(world, link, i)->asked = 0;
-        if (what->payload_bytes == 0 && world->now_ns > LOST_NS) /* it has read all there is */
-            owed_settle(world, link, i + 1, 0, world->now_ns - LOST_NS);
-    }
+    const struct places *asked = fetcher_asked(world, &link->fetcher, from);
+    bool all = what->payload_bytes == 0 && world->now_ns > LOST_NS; /* it has read all there is */
+    if (all && asked != NULL && link->owed.count != 0)
+        PLACES_EACH (place, asked)
+            owed_settle(world, link, place, 0, world->now_ns - LOST_NS);
+    fetcher_answered(world, &link->fetcher, from);
 }
 
 static void placed(struct world *world, struct topic_link *link, const struct message *what)
 {
-    if (what->kafka.place == 0 || what->kafka.place > link->parts.count)
+    struct fetcher_part *part = fetcher_part(world, &link->fetcher, what->kafka.place);
+    if (part == NULL || part->position != POSITION_ASKED)
         return;
-    struct topic_part *part = part_at(world, link, what->kafka.place - 1);
-    if (part->known != 2)
-        return;
-    part->known = what->kafka.error == KAFKA_OK;
+    part->position = what->kafka.error == KAFKA_OK ? POSITION_KNOWN : POSITION_UNKNOWN;
     part->next = what->kafka.offset;
-    if (part->known == 0)
+    fetcher_changed(world, &link->fetcher, &link->view, what->kafka.place);
+    if (part->position == POSITION_UNKNOWN)
         view_doubt(world, &link->view);
 }
 
@@ -300,10 +229,9 @@ bool topic_socket(struct world *world, uint32_t id, struct topic_link *link, uin
 {
     uint32_t broker = 0;
     enum view_news news = view_socket(world, id, &link->view, socket, what, &broker);
-    for (uint32_t i = 0; news == VIEW_DOWN && i < link->parts.count; i++) {
-        struct topic_part *part = part_at(world, link, i);
-        part->asked = part->asked == broker ? 0 : part->asked;
-        part->known = part->known == 2 ? 0 : part->known;
+    if (news == VIEW_DOWN) {
+        fetcher_cut_off(world, &link->fetcher, broker);
+        fetcher_ask_again(world, &link->fetcher, &link->view);
     }
     return broker != 0;
 }

@@ -8,13 +8,7 @@
 #ifndef SIM_LOG_TOPIC_H
 #define SIM_LOG_TOPIC_H
 
-#include "sim/log/view.h"
-
-struct topic_part {
-    uint32_t known; /* 1: its position is; 2: it was asked for */
-    uint32_t asked; /* the broker that it is fetched from; 0: none */
-    uint64_t next;  /* offset */
-};
+#include "sim/log/fetcher.h"
 
 /* A record that was written, and that it has not read: it holds the record's post. */
 struct topic_owed {
@@ -23,11 +17,11 @@ struct topic_owed {
 
 struct topic_link {
     struct log_view view;
-    struct vector parts;   /* struct topic_part by place - 1 */
     struct vector records; /* uint32_t: fetched, and not heard yet */
     struct vector owed;    /* struct topic_owed, in their order */
     uint32_t first;        /* of `records` */
     uint32_t reads;        /* 1: it reads, too */
+    struct fetcher fetcher;
 };
 
 void topic_begin(struct world *world, uint32_t id, struct topic_link *link, bool reads);

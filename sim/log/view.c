@@ -200,6 +200,7 @@ static void told(struct world *world, struct log_view *view, const struct messag
     uint32_t count = what->payload_bytes / (uint32_t)sizeof(struct kafka_leader);
     view->asked = 0;
     view->told_ns = world->now_ns;
+    view->answers++;
     if (count <= 1) { /* there is no topic yet */
         view->stale = 0;
         view_doubt(world, view);

@@ -29,8 +29,8 @@ struct log_view {
     uint32_t turn;         /* of the names: who is asked next */
     uint32_t asked;        /* the component that was asked; 0: none */
     uint32_t pending;      /* 1: it will be asked when it is connected */
-    uint32_t unused;
-    uint32_t stale; /* 1: it has to ask */
+    uint32_t answers;      /* so far: with each the leaders may be others */
+    uint32_t stale;        /* 1: it has to ask */
     uint32_t tries;
     uint64_t ask_ns;  /* not before */
     uint64_t told_ns; /* the last answer */

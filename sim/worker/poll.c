@@ -17,18 +17,14 @@ static struct reader *reader_of(const struct world *world, uint32_t id)
     return &worker_of(world, id)->reader;
 }
 
-static struct reader_part *part_at(const struct world *world, const struct reader *r, uint32_t i)
-{
-    return vector_at(&world->region, &r->parts, i);
-}
-
+/* NULL: it does not read that one. */
 static struct reader_part *part_of(const struct world *world, const struct reader *r,
                                    uint32_t place)
 {
-    for (uint32_t i = 0; i < r->parts.count; i++)
-        if (part_at(world, r, i)->place == place)
-            return part_at(world, r, i);
-    return NULL;
+    uint32_t i = place - r->fetcher.first;
+    return i >= r->parts.count
+               ? NULL
+               : vector_at_sized(&world->region, &r->parts, i, sizeof(struct reader_part));
 }
 
 /* --- positions -------------------------------------------------------------------------------- */
@@ -38,6 +34,9 @@ void poll_forget(struct world *world, uint32_t id)
     struct reader *r = reader_of(world, id);
     vector_clear(&world->region, &r->parts);
     vector_clear(&world->region, &r->records);
+    fetcher_forget(world, &r->fetcher);
+    places_clear(&r->undone);
+    places_clear(&r->uncommitted);
     r->first = r->committing = r->holds = 0;
 }
 
@@ -61,18 +60,22 @@ void poll_assign(struct world *world, uint32_t id, uint32_t first, uint32_t coun
     struct reader *r = reader_of(world, id);
     poll_forget(world, id);
     takeover_note(world, id);
-    for (uint32_t i = 0; i < count; i++) {
-        struct reader_part *part = vector_push(&world->region, &r->parts, sizeof *part);
-        if (part != NULL)
-            part->place = first + i;
-    }
+    fetcher_assign(world, &r->fetcher, first, count);
+    while (r->parts.count < r->fetcher.parts.count)
+        if (vector_push(&world->region, &r->parts, sizeof(struct reader_part)) == NULL)
+            return;
 }
 
-static void part_begin(struct reader_part *part, uint64_t offset)
+static void part_begin(struct world *world, struct reader *r, uint32_t place, uint64_t offset,
+                       uint64_t committed)
 {
-    part->known = 1;
-    part->fetched = part->polled = part->done = offset;
-    part->committed = KAFKA_NO_OFFSET;
+    struct fetcher_part *fetched = fetcher_part(world, &r->fetcher, place);
+    fetched->position = POSITION_KNOWN;
+    fetched->next = offset;
+    fetcher_changed(world, &r->fetcher, &r->view, place);
+    *part_of(world, r, place) =
+        (struct reader_part){.polled = offset, .done = offset, .committed = committed};
+    places_add(&r->uncommitted, place);
 }
 
 void poll_positions(struct world *world, uint32_t id, const struct message *what)
@@ -80,124 +83,73 @@ void poll_positions(struct world *world, uint32_t id, const struct message *what
     struct reader *r = reader_of(world, id);
     for (uint32_t i = 0; i < what->kafka.count && i < r->parts.count; i++) {
         uint64_t offset = ((const uint64_t *)payload_of(world, what))[i];
-        if (offset == KAFKA_NO_OFFSET)
-            continue;
-        part_begin(part_at(world, r, i), offset);
-        part_at(world, r, i)->committed = offset;
+        if (offset != KAFKA_NO_OFFSET)
+            part_begin(world, r, r->fetcher.first + i, offset, offset);
     }
     r->stage = READER_READS;
-}
-
-/* A group without a valid position begins at the end, and skips all before (kafka.offset-reset.1).
- */
-static void resets(struct world *world, uint32_t id, struct reader_part *part, uint32_t leader)
-{
-    struct message ask = kafka_message(KAFKA_LIST_OFFSETS);
-    ask.kafka.place = part->place;
-    ask.kafka.first = parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_LATEST;
-    if (view_say(world, id, &reader_of(world, id)->view, leader, &ask, true))
-        part->known = 2;
 }
 
 void poll_placed(struct world *world, uint32_t id, const struct message *what)
 {
     struct reader *r = reader_of(world, id);
-    struct reader_part *part = part_of(world, r, what->kafka.place);
-    if (part == NULL || part->known != 2)
+    uint32_t place = what->kafka.place;
+    struct fetcher_part *part = fetcher_part(world, &r->fetcher, place);
+    if (part_of(world, r, place) == NULL || part->position != POSITION_ASKED)
         return;
-    part->known = 0;
     if (what->kafka.error != KAFKA_OK) {
+        part->position = POSITION_UNKNOWN;
+        fetcher_changed(world, &r->fetcher, &r->view, place);
         view_doubt(world, &r->view);
         return;
     }
-    part_begin(part, what->kafka.offset);
-    trace(world, id, TRACE_OFFSET_RESET, part->place - 1, what->kafka.offset);
+    part_begin(world, r, place, what->kafka.offset, KAFKA_NO_OFFSET);
+    trace(world, id, TRACE_OFFSET_RESET, place - 1, what->kafka.offset);
 }
 
 /* --- fetching --------------------------------------------------------------------------------- */
 
-static bool wants(const struct world *world, const struct reader *r, const struct reader_part *part,
-                  uint32_t leader)
-{
-    return part->known == 1 && part->buffered == 0 && part->asked == 0 &&
-           view_leader(world, &r->view, part->place) == leader;
-}
-
-static void fetch_from(struct world *world, uint32_t id, uint32_t leader)
-{
-    struct reader *r = reader_of(world, id);
-    struct message fetch = kafka_message(KAFKA_FETCH);
-    uint32_t count = 0, used = 0;
-    for (uint32_t i = 0; i < r->parts.count; i++) {
-        if (part_at(world, r, i)->asked == leader)
-            return; /* one fetch at a time */
-        count += wants(world, r, part_at(world, r, i), leader);
-    }
-    struct kafka_wish *wishes = payload_write(world, &fetch, count * (uint32_t)sizeof *wishes);
-    for (uint32_t i = 0; wishes != NULL && i < r->parts.count; i++)
-        if (wants(world, r, part_at(world, r, i), leader))
-            wishes[used++] = (struct kafka_wish){.place = part_at(world, r, i)->place,
-                                                 .offset = part_at(world, r, i)->fetched};
-    fetch.flags = KAFKA_ALL;
-    fetch.bytes += 20 * count;
-    bool said = view_say(world, id, &r->view, leader, &fetch, true);
-    for (uint32_t i = 0; said && i < r->parts.count; i++)
-        if (wants(world, r, part_at(world, r, i), leader))
-            part_at(world, r, i)->asked = leader;
-}
-
 void poll_fetch(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
-    for (uint32_t i = 0; r->stage == READER_READS && i < r->parts.count; i++) {
-        struct reader_part *part = part_at(world, r, i);
-        uint32_t leader = view_leader(world, &r->view, part->place);
-        if (part->asked != 0 && part->asked != leader)
-            part->asked = 0; /* another one leads now */
-        if (leader == 0)
-            view_doubt(world, &r->view);
-        else if (part->known == 0)
-            resets(world, id, part, leader);
-        else if (wants(world, r, part, leader))
-            fetch_from(world, id, leader);
-    }
+    bool latest = parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_LATEST;
+    if (r->stage == READER_READS)
+        fetcher_look(world, id, &r->fetcher, &r->view,
+                     FETCHER_FETCHES | (latest ? FETCHER_LATEST : 0));
 }
 
 static void part_fetched(struct world *world, struct reader *r, const struct kafka_part *got,
                          const uint32_t *records)
 {
-    struct reader_part *part = part_of(world, r, got->place);
-    if (part == NULL)
-        return;
+    struct fetcher_part *part = fetcher_part(world, &r->fetcher, got->place);
     if (got->error == KAFKA_OFFSET_OUT_OF_RANGE)
-        part->known = 0;
+        part->position = POSITION_UNKNOWN;
     else if (got->error != KAFKA_OK)
         view_doubt(world, &r->view);
-    else if (part->known == 1 && got->offset == part->fetched)
+    else if (part->position == POSITION_KNOWN && got->offset == part->next)
         for (uint32_t i = 0; i < got->count; i++) {
             struct reader_record *row = vector_push(&world->region, &r->records, sizeof *row);
             if (row == NULL)
                 return;
-            *row = (struct reader_record){records[i], got->place, part->fetched++};
+            *row = (struct reader_record){records[i], got->place, part->next++};
             part->buffered++;
         }
+    fetcher_changed(world, &r->fetcher, &r->view, got->place);
 }
 
 void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *what)
 {
     struct reader *r = reader_of(world, id);
-    uint32_t at = 0;
-    while (r->stage == READER_READS && at < what->payload_bytes) {
+    const struct places *asked = fetcher_asked(world, &r->fetcher, from);
+    if (asked == NULL)
+        return;
+    for (uint32_t at = 0; r->stage == READER_READS && at < what->payload_bytes;) {
         const struct kafka_part *got =
             (const void *)((const unsigned char *)payload_of(world, what) + at);
         at += kafka_part_bytes(got->count);
-        const struct reader_part *part = part_of(world, r, got->place);
-        if (part != NULL && part->asked == from)
+        if (places_has(asked, got->place)) /* it stays with this source, so `asked` stays, too */
             part_fetched(world, r, got, (const uint32_t *)(const void *)(got + 1));
     }
-    for (uint32_t i = 0; i < r->parts.count; i++)
-        if (part_at(world, r, i)->asked == from)
-            part_at(world, r, i)->asked = 0;
+    fetcher_answered(world, &r->fetcher, from);
 }
 
 /* --- committing ------------------------------------------------------------------------------- */
@@ -206,28 +158,33 @@ void poll_uncommitted(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
     r->committing = 0;
-    for (uint32_t i = 0; i < r->parts.count; i++)
-        part_at(world, r, i)->committed = KAFKA_NO_OFFSET;
+    for (uint32_t place = r->fetcher.first; place < r->fetcher.first + r->parts.count; place++) {
+        part_of(world, r, place)->committed = KAFKA_NO_OFFSET;
+        places_add(&r->uncommitted, place);
+    }
 }
 
 void poll_commit(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
-    struct message commit = kafka_message(KAFKA_COMMIT);
-    uint32_t count = 0, used = 0;
-    for (uint32_t i = 0; i < r->parts.count; i++)
-        count += part_at(world, r, i)->known == 1 &&
-                 part_at(world, r, i)->done != part_at(world, r, i)->committed;
-    if (count == 0 || r->committing != 0)
+    if (r->uncommitted.count == 0 || r->committing != 0)
         return;
-    struct kafka_position *rows = payload_write(world, &commit, count * (uint32_t)sizeof *rows);
-    for (uint32_t i = 0; rows != NULL && i < r->parts.count; i++) {
-        struct reader_part *part = part_at(world, r, i);
-        if (part->known != 1 || part->done == part->committed)
-            continue;
-        rows[used++] = (struct kafka_position){.place = part->place, .offset = part->done};
+    PLACES_EACH (place, &r->uncommitted)
+        if (fetcher_part(world, &r->fetcher, place)->position != POSITION_KNOWN ||
+            part_of(world, r, place)->done == part_of(world, r, place)->committed)
+            places_drop(&r->uncommitted, place);
+    struct message commit = kafka_message(KAFKA_COMMIT);
+    uint32_t count = r->uncommitted.count;
+    struct kafka_position *row =
+        count == 0 ? NULL : payload_write(world, &commit, count * (uint32_t)sizeof *row);
+    if (row == NULL)
+        return;
+    PLACES_EACH (place, &r->uncommitted) {
+        struct reader_part *part = part_of(world, r, place);
+        *row++ = (struct kafka_position){.place = place, .offset = part->done};
         part->committed = part->done;
     }
+    places_clear(&r->uncommitted);
     commit.bytes += 30 * count;
     if (reader_say(world, id, &commit, true))
         r->committing = view_leader(world, &r->view, 0);
@@ -250,17 +207,23 @@ void poll_committed(struct world *world, uint32_t id, enum kafka_error error)
 
 void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset)
 {
-    struct reader_part *part = part_of(world, reader_of(world, id), place);
+    struct reader *r = reader_of(world, id);
+    struct reader_part *part = part_of(world, r, place);
     if (part == NULL || parameter_get(world, id, WORKER_COMMIT) != COMMIT_AFTER)
         return;
     part->done = offset + 1;
+    places_add(&r->undone, place);
+    places_add(&r->uncommitted, place);
     poll_commit(world, id);
 }
 
 static void all_polled_is_done(const struct world *world, struct reader *r)
 {
-    for (uint32_t i = 0; i < r->parts.count; i++)
-        part_at(world, r, i)->done = part_at(world, r, i)->polled;
+    PLACES_EACH (place, &r->undone) {
+        part_of(world, r, place)->done = part_of(world, r, place)->polled;
+        places_add(&r->uncommitted, place);
+    }
+    places_clear(&r->undone);
 }
 
 /* --- polling ---------------------------------------------------------------------------------- */
@@ -271,9 +234,10 @@ static void takes(struct world *world, uint32_t id)
     for (uint32_t i = 0; i < POLL_RECORDS && r->first < r->records.count; i++) {
         const struct reader_record row =
             *(struct reader_record *)vector_at(&world->region, &r->records, r->first++);
-        struct reader_part *part = part_of(world, r, row.place);
-        part->polled = row.offset + 1;
-        part->buffered--;
+        part_of(world, r, row.place)->polled = row.offset + 1;
+        places_add(&r->undone, row.place);
+        if (--fetcher_part(world, &r->fetcher, row.place)->buffered == 0)
+            fetcher_changed(world, &r->fetcher, &r->view, row.place);
         tasks_read(world, id, row.record, row.place, row.offset);
     }
     if (r->first == r->records.count && r->records.count != 0) { /* its room is used again */

@@ -169,11 +169,8 @@ static void heard(struct world *world, uint32_t id, uint32_t from, const struct 
 static void link_lost(struct world *world, uint32_t id, uint32_t broker)
 {
     struct reader *r = reader_of(world, id);
-    for (uint32_t i = 0; i < r->parts.count; i++) {
-        struct reader_part *part = vector_at(&world->region, &r->parts, i);
-        part->asked = part->asked == broker ? 0 : part->asked;
-        part->known = part->known == 2 ? 0 : part->known;
-    }
+    fetcher_cut_off(world, &r->fetcher, broker);
+    fetcher_ask_again(world, &r->fetcher, &r->view);
     if (r->committing == broker)
         poll_uncommitted(world, id);
     if (view_leader(world, &r->view, 0) != broker)

@@ -4,7 +4,7 @@
 #ifndef SIM_WORKER_READER_H
 #define SIM_WORKER_READER_H
 
-#include "sim/log/view.h"
+#include "sim/log/fetcher.h"
 
 enum reader_stage {
     READER_OUT,   /* it has to join */
@@ -13,13 +13,8 @@ enum reader_stage {
     READER_READS
 };
 
-/* A partition that it reads. */
+/* A partition that it reads, behind the fetches. */
 struct reader_part {
-    uint32_t place;
-    uint32_t known;     /* 1: its position is; 2: it was asked for */
-    uint32_t asked;     /* the broker that it is fetched from; 0: none */
-    uint32_t buffered;  /* records that no poll has taken */
-    uint64_t fetched;   /* the next to fetch */
     uint64_t polled;    /* the next that a poll takes */
     uint64_t done;      /* the next to work on after a death */
     uint64_t committed; /* the last that was sent */
@@ -42,9 +37,12 @@ struct reader {
     uint32_t first;        /* of `records`: what comes before was polled */
     uint32_t joins_at;     /* the coordinator that it has asked */
     uint32_t closing;      /* 1: it said goodbye, and waits for an answer; 2: that is over */
-    struct vector parts;   /* struct reader_part */
+    struct vector parts;   /* struct reader_part, in the order of the fetcher's */
     struct vector records; /* struct reader_record */
     uint64_t polled_ns, beat_ns, commit_ns, join_ns;
+    struct fetcher fetcher;
+    struct places undone;      /* parts whose `polled` and `done` may differ */
+    struct places uncommitted; /* parts whose `done` and `committed` may differ */
 };
 
 #endif

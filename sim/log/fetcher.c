@@ -1,0 +1,223 @@
+/* The fetches of a consumer: partitions sorted by leader, so that a look skips the quiet ones. */
+#include "sim/log/fetcher.h"
+
+#include "sim/net/payload.h"
+
+#define WISH_BYTES 20u /* on the wire */
+
+struct source {
+    uint32_t broker;
+    uint32_t remembers; /* 1: the broker has an earlier fetch of this connection */
+    uint32_t refused;   /* 1: a fetch could not be sent in this look */
+    uint32_t unused;
+    struct places wanted;  /* the position is known, and no records are buffered */
+    struct places asked;   /* by the fetch under way */
+    struct places changed; /* since the last fetch */
+};
+
+static struct source *source_at(const struct world *world, const struct fetcher *f, uint32_t row)
+{
+    return vector_at_sized(&world->region, &f->sources, row - 1, sizeof(struct source));
+}
+
+static uint32_t source_find(const struct world *world, const struct fetcher *f, uint32_t broker)
+{
+    uint32_t row = f->sources.count;
+    while (row != 0 && source_at(world, f, row)->broker != broker)
+        row--;
+    return row;
+}
+
+/* --- sorting the parts ------------------------------------------------------------------------ */
+
+static void part_move(struct world *world, struct fetcher *f, uint32_t place, uint32_t leader)
+{
+    struct fetcher_part *part = fetcher_part(world, f, place);
+    if (part->source != 0) {
+        places_drop(&source_at(world, f, part->source)->wanted, place);
+        places_add(&source_at(world, f, part->source)->changed, place);
+    }
+    part->source = source_find(world, f, leader);
+    if (part->source != 0 || leader == 0)
+        return;
+    struct source *s = vector_push(&world->region, &f->sources, sizeof *s);
+    if (s == NULL)
+        return;
+    s->broker = leader;
+    part->source = f->sources.count;
+}
+
+void fetcher_changed(struct world *world, struct fetcher *f, const struct log_view *view,
+                     uint32_t place)
+{
+    const struct fetcher_part *part = fetcher_part(world, f, place);
+    uint32_t leader = view_leader(world, view, place);
+    struct source *s = part->source == 0 ? NULL : source_at(world, f, part->source);
+    if (s == NULL || (s->broker != leader && !places_has(&s->asked, place))) {
+        part_move(world, f, place, leader);
+        s = part->source == 0 ? NULL : source_at(world, f, part->source);
+    }
+    places_put(&f->unsure, place,
+               s == NULL || s->broker != leader || part->position == POSITION_UNKNOWN);
+    if (s == NULL)
+        return;
+    places_put(&s->wanted, place, part->position == POSITION_KNOWN && part->buffered == 0);
+    places_add(&s->changed, place);
+}
+
+void fetcher_assign(struct world *world, struct fetcher *f, uint32_t first, uint32_t count)
+{
+    f->first = first;
+    while (f->parts.count < count) {
+        if (vector_push(&world->region, &f->parts, sizeof(struct fetcher_part)) == NULL)
+            return;
+        places_add(&f->unsure, first + f->parts.count - 1);
+    }
+}
+
+void fetcher_forget(struct world *world, struct fetcher *f)
+{
+    vector_clear(&world->region, &f->parts);
+    vector_clear(&world->region, &f->sources);
+    *f = (struct fetcher){0};
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+static void fetch_from(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
+                       struct source *s)
+{
+    struct message fetch = kafka_message(KAFKA_FETCH);
+    const struct places *named = s->remembers != 0 ? &s->changed : &s->wanted;
+    if (named->count != 0) {
+        struct kafka_wish *wish =
+            payload_write(world, &fetch, named->count * (uint32_t)sizeof *wish);
+        if (wish == NULL)
+            return;
+        PLACES_EACH (place, named)
+            *wish++ = (struct kafka_wish){.place = place,
+                                          .offset = places_has(&s->wanted, place)
+                                                        ? fetcher_part(world, f, place)->next
+                                                        : KAFKA_NO_OFFSET};
+    }
+    if (s->remembers == 0)
+        fetch.flags = KAFKA_ALL;
+    fetch.bytes += WISH_BYTES * s->wanted.count;
+    s->refused = !view_say(world, id, view, s->broker, &fetch, true);
+    if (s->refused != 0)
+        return;
+    s->remembers = 1;
+    s->asked = s->wanted;
+    places_clear(&s->changed);
+}
+
+static bool may_fetch(const struct source *s)
+{
+    return s->asked.count == 0 && s->refused == 0;
+}
+
+/* Without a valid position it begins at the end, and skips all before (kafka.offset-reset.1). */
+static void position_ask(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
+                         uint32_t place, bool latest)
+{
+    struct message ask = kafka_message(KAFKA_LIST_OFFSETS);
+    ask.kafka.place = place;
+    ask.kafka.first = latest;
+    if (!view_say(world, id, view, view_leader(world, view, place), &ask, true))
+        return;
+    fetcher_part(world, f, place)->position = POSITION_ASKED;
+    fetcher_changed(world, f, view, place);
+}
+
+static void unsure_look(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
+                        uint32_t place, bool latest)
+{
+    const struct fetcher_part *part = fetcher_part(world, f, place);
+    uint32_t leader = view_leader(world, view, place);
+    if (part->source != 0 && source_at(world, f, part->source)->broker != leader) {
+        places_drop(&source_at(world, f, part->source)->asked, place); /* another one leads now */
+        fetcher_changed(world, f, view, place);
+    }
+    if (leader == 0)
+        view_doubt(world, view);
+    else if (part->position == POSITION_UNKNOWN)
+        position_ask(world, id, f, view, place, latest);
+}
+
+/* The first place from this one on that a fetch could be sent for; *of: its source. */
+static uint32_t wanted_from(const struct world *world, const struct fetcher *f, uint32_t from,
+                            struct source **of)
+{
+    uint32_t first = PLACES_END;
+    for (uint32_t row = 1; row <= f->sources.count; row++) {
+        struct source *s = source_at(world, f, row);
+        uint32_t place = may_fetch(s) ? places_from(&s->wanted, from) : PLACES_END;
+        *of = place < first ? s : *of;
+        first = place < first ? place : first;
+    }
+    return first;
+}
+
+void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
+                  unsigned flags)
+{
+    for (uint32_t i = 0; f->answers != view->answers && i < f->parts.count; i++)
+        places_add(&f->unsure, f->first + i); /* each may have another leader */
+    f->answers = view->answers;
+    PLACES_EACH (place, &f->unsure)
+        fetcher_changed(world, f, view, place);
+    bool refused = false;
+    for (uint32_t from = 0;;) {
+        struct source *s = NULL;
+        uint32_t unsure = places_from(&f->unsure, from);
+        uint32_t wanted =
+            (flags & FETCHER_FETCHES) != 0 ? wanted_from(world, f, from, &s) : PLACES_END;
+        if (unsure != PLACES_END && unsure <= wanted) {
+            unsure_look(world, id, f, view, unsure, (flags & FETCHER_LATEST) != 0);
+            from = places_has(&f->unsure, unsure) ? unsure + 1 : unsure; /* it may be wanted now */
+        } else if (s != NULL) {
+            fetch_from(world, id, f, view, s);
+            refused = refused || s->refused != 0;
+            from = wanted + 1;
+        } else {
+            break;
+        }
+    }
+    for (uint32_t row = 1; refused && row <= f->sources.count; row++)
+        source_at(world, f, row)->refused = 0;
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+const struct places *fetcher_asked(const struct world *world, const struct fetcher *f,
+                                   uint32_t broker)
+{
+    uint32_t row = source_find(world, f, broker);
+    return row == 0 ? NULL : &source_at(world, f, row)->asked;
+}
+
+void fetcher_answered(struct world *world, struct fetcher *f, uint32_t broker)
+{
+    uint32_t row = source_find(world, f, broker);
+    if (row != 0)
+        source_at(world, f, row)->asked = (struct places){0};
+}
+
+void fetcher_cut_off(struct world *world, struct fetcher *f, uint32_t broker)
+{
+    uint32_t row = source_find(world, f, broker);
+    fetcher_answered(world, f, broker);
+    if (row != 0)
+        source_at(world, f, row)->remembers = 0;
+}
+
+void fetcher_ask_again(struct world *world, struct fetcher *f, const struct log_view *view)
+{
+    for (uint32_t place = f->first; place < f->first + f->parts.count; place++) {
+        struct fetcher_part *part = fetcher_part(world, f, place);
+        if (part->position != POSITION_ASKED)
+            continue;
+        part->position = POSITION_UNKNOWN;
+        fetcher_changed(world, f, view, place);
+    }
+}
