@@ -3,6 +3,7 @@
 # instructions.  A release compiles them as one, so that such calls go away: runs take a fifth less time.
 # Not all of sim/, since that is done at each link, and tests are linked without it.
 set(HOT_FILES
+  balance/next_upstream server/admit server/call_steps server/intake server/resident server/spoiled traffic/direct
   balance/back balance/backends balance/balancer balance/front balance/relay engine/component engine/histogram
   engine/queue engine/queue_key engine/queue_wheel engine/random engine/region engine/text engine/trace engine/world
   ledger/ledger ledger/ledger_accounts ledger/ledger_check ledger/ledger_members log/fetch log/fetcher log/follower log/group

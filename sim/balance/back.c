@@ -10,6 +10,23 @@ static struct row_links idle_links(const struct world *world, const struct balan
     return ROW_LINKS(struct back, idle, back_at(world, b, 1));
 }
 
+COLD static uint32_t back_open(struct world *world, uint32_t id, uint32_t front, uint32_t server)
+{
+    struct balancer *b = balancer_of(world, id);
+    uint32_t back = rows_take(&world->region, &b->backs, sizeof(struct back));
+    if (back == 0)
+        return 0; /* the region is full: the world stops */
+    struct back *k = back_at(world, b, back);
+    *k = (struct back){
+        .front = front, .server = server, .state = BACK_CONNECTS, .since_ns = world->now_ns};
+    k->socket = connector_connect(world, id, b->backends[server - 1].component);
+    if (k->socket != 0)
+        tcp_set_cookie(world, k->socket, id, (uint64_t)SOCKET_BACK << 32 | back);
+    b->backends[server - 1].current++;
+    front_timer_start(world, id, front, parameter_get(world, id, BALANCER_TIMEOUT_CONNECT));
+    return back;
+}
+
 uint32_t back_take(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
@@ -28,18 +45,7 @@ uint32_t back_take(struct world *world, uint32_t id, uint32_t front)
         front_connected(world, id, front);
         return back;
     }
-    back = rows_take(&world->region, &b->backs, sizeof(struct back));
-    if (back == 0)
-        return 0; /* the region is full: the world stops */
-    struct back *k = back_at(world, b, back);
-    *k = (struct back){
-        .front = front, .server = server, .state = BACK_CONNECTS, .since_ns = world->now_ns};
-    k->socket = connector_connect(world, id, b->backends[server - 1].component);
-    if (k->socket != 0)
-        tcp_set_cookie(world, k->socket, id, (uint64_t)SOCKET_BACK << 32 | back);
-    b->backends[server - 1].current++;
-    front_timer_start(world, id, front, parameter_get(world, id, BALANCER_TIMEOUT_CONNECT));
-    return back;
+    return back_open(world, id, front, server);
 }
 
 /* --- how long they may idle ----------------------------------------------------------------- */
@@ -52,7 +58,7 @@ static uint64_t idle_limit(const struct world *world, uint32_t id)
 
 /* A timer for the one that has idled the longest; one that was used meanwhile lets it fire in vain.
  */
-static void idle_arm(struct world *world, uint32_t id)
+COLD static void idle_arm(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct balancer *b = balancer_of(world, id);
@@ -71,7 +77,7 @@ static void idle_arm(struct world *world, uint32_t id)
                              BALANCER_EVENT_IDLE, &nothing);
 }
 
-void back_time_out(struct world *world, uint32_t id)
+COLD void back_time_out(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
     uint64_t limit_ns = idle_limit(world, id);
@@ -98,7 +104,7 @@ void back_idle_changed(struct world *world, uint32_t id)
 
 /* --- they come and go ----------------------------------------------------------------------- */
 
-void back_drop(struct world *world, uint32_t id, uint32_t back, bool abort)
+COLD void back_drop(struct world *world, uint32_t id, uint32_t back, bool abort)
 {
     struct balancer *b = balancer_of(world, id);
     struct back *k = back_at(world, b, back);
@@ -129,16 +135,18 @@ void back_rest(struct world *world, uint32_t id, uint32_t back)
     }
     struct backend *backend = &b->backends[k->server - 1];
     backend->current--;
-    front_queue_moves(world, id);
+    if (b->queued != 0)
+        front_queue_moves(world, id);
     k->front = 0;
     k->state = BACK_IDLE;
     k->since_ns = world->now_ns;
     idle_put(idle_links(world, b), &backend->idle, back);
-    idle_arm(world, id);
+    if (b->idle_timer == 0 && idle_limit(world, id) != 0)
+        idle_arm(world, id);
 }
 
 /* The socket is gone, without its client's answer. */
-static void back_lost(struct world *world, uint32_t id, uint32_t back, bool connecting)
+COLD static void back_lost(struct world *world, uint32_t id, uint32_t back, bool connecting)
 {
     struct balancer *b = balancer_of(world, id);
     struct back *k = back_at(world, b, back);

@@ -249,7 +249,7 @@ static bool backup_waits(const struct world *world, uint32_t id, const struct ba
     return false;
 }
 
-bool backend_usable(const struct world *world, uint32_t id, const struct backend *backend)
+COLD bool backend_usable(const struct world *world, uint32_t id, const struct backend *backend)
 {
     return backend_ready(world, id, backend) &&
            !(backend->backup && backup_waits(world, id, backend));
@@ -299,7 +299,7 @@ uint64_t backends_up(const struct balancer *b)
     return count;
 }
 
-uint32_t backends_lead_to(const struct world *world, uint32_t id, uint32_t i)
+COLD uint32_t backends_lead_to(const struct world *world, uint32_t id, uint32_t i)
 {
     const struct balancer *b = balancer_of(world, id);
     for (uint32_t place = 0; place < b->backend_count; place++)
@@ -318,27 +318,35 @@ static uint64_t turn_end(const struct backend *backend)
 
 /* Is the one better than the best so far?  The first in the list wins a tie; with leastconn who was
  * chosen longest ago. */
-static bool better(const struct backend *one, const struct backend *best, uint64_t policy)
+static inline bool better(const struct backend *one, const struct backend *best, uint64_t policy)
 {
     if (policy == BALANCER_LEASTCONN) {
         uint64_t a = (uint64_t)one->current * best->weight,
                  b = (uint64_t)best->current * one->weight;
         return a != b ? a < b : one->picked < best->picked;
     }
+    if (one->weight == best->weight) /* no division */
+        return one->served < best->served;
     return turn_end(one) < turn_end(best);
+}
+
+static inline bool is_plainly_usable(const struct world *world, const struct backend *backend)
+{
+    return backend->up && backend->fails == 0 && !backend->backup && backend_offered(backend) &&
+           !part_is_unready(world, backend->component);
 }
 
 static uint32_t pick_best(const struct world *world, uint32_t id, uint64_t policy, uint32_t but)
 {
     const struct balancer *b = balancer_of(world, id);
-    uint32_t best = 0;
+    const struct backend *best = NULL;
     for (uint32_t i = 0; i < b->backend_count; i++) {
         const struct backend *one = &b->backends[i];
-        if (backend_usable(world, id, one) && !backend_full(one) && i + 1 != but &&
-            (best == 0 || better(one, &b->backends[best - 1], policy)))
-            best = i + 1;
+        if (one->weight != 0 && (!best || better(one, best, policy)) && i + 1 != but &&
+            !backend_full(one) && (is_plainly_usable(world, one) || backend_usable(world, id, one)))
+            best = one;
     }
-    return best;
+    return best ? (uint32_t)(best - b->backends) + 1 : 0;
 }
 
 /* Whose turn it is and who is passed over has had it (HAProxy fwrr_get_next_server; TRUTH
@@ -356,7 +364,7 @@ static uint32_t pick_turn(const struct world *world, uint32_t id, uint64_t polic
 
 /* A retry comes to the same server again: hash-type map-based avoids none (HAProxy
  * map_get_server_hash). */
-static uint32_t pick_source(const struct world *world, uint32_t id, uint64_t address)
+COLD static uint32_t pick_source(const struct world *world, uint32_t id, uint64_t address)
 {
     const struct balancer *b = balancer_of(world, id);
     uint64_t sum = 0;
@@ -380,7 +388,7 @@ static bool has_refused(const struct front *front, uint32_t place)
 
 /* The sum is that of nginx's ip_hash, over all four bytes: the machines here share the first three.
  * 0: it met none that could take the request. */
-static uint32_t pick_hash(const struct world *world, uint32_t id, const struct front *front)
+COLD static uint32_t pick_hash(const struct world *world, uint32_t id, const struct front *front)
 {
     const struct balancer *b = balancer_of(world, id);
     uint64_t sum = 0, hash = 89;
@@ -402,7 +410,7 @@ static uint32_t pick_hash(const struct world *world, uint32_t id, const struct f
 
 /* nginx goes on to a backup server once each of the others has refused this very request, though
  * they are not out yet.  0: it is not so far. */
-static uint32_t pick_backup(const struct world *world, uint32_t id, const struct front *front)
+COLD static uint32_t pick_backup(const struct world *world, uint32_t id, const struct front *front)
 {
     const struct balancer *b = balancer_of(world, id);
     uint32_t best = 0;
@@ -418,7 +426,7 @@ static uint32_t pick_backup(const struct world *world, uint32_t id, const struct
 }
 
 /* Who drains still gets those who stay with it. */
-static uint32_t pick_cookie(const struct world *world, uint32_t id, const struct front *front)
+COLD static uint32_t pick_cookie(const struct world *world, uint32_t id, const struct front *front)
 {
     const struct balancer *b = balancer_of(world, id);
     uint32_t place = http_cookie(&front->request);

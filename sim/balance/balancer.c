@@ -45,28 +45,25 @@ void back_note(struct world *world, uint32_t id, uint32_t back)
     row_queue_push(back_links(world, b), &b->noted_backs, back);
 }
 
-static bool settle_front(struct world *world, uint32_t id)
+static void settle_front(struct world *world, uint32_t id, struct balancer *b)
 {
-    struct balancer *b = balancer_of(world, id);
     uint32_t front = row_queue_pop(front_links(world, b), &b->noted_fronts);
-    if (front == 0)
-        return false;
     struct front *f = front_at(world, b, front);
     f->flags = (uint16_t)(f->flags & ~FRONT_NOTED);
     front_settle(world, id, front);
-    return true;
 }
 
-static bool settle_back(struct world *world, uint32_t id)
+static void settle_back(struct world *world, uint32_t id, struct balancer *b)
 {
-    struct balancer *b = balancer_of(world, id);
     uint32_t back = row_queue_pop(back_links(world, b), &b->noted_backs);
-    if (back == 0)
-        return false;
     struct back *k = back_at(world, b, back);
     k->flags = (uint16_t)(k->flags & ~BACK_NOTED);
     back_settle(world, id, back);
-    return true;
+}
+
+static inline bool has_work(const struct balancer *b)
+{
+    return (b->noted_backs.first | b->noted_fronts.first | b->may_accept) != 0;
 }
 
 void balancer_settle(struct world *world, uint32_t id)
@@ -76,9 +73,13 @@ void balancer_settle(struct world *world, uint32_t id)
     if (!component->up || component->paused || b->settling != 0)
         return;
     b->settling = 1;
-    while (!world->region.full &&
-           (settle_back(world, id) || settle_front(world, id) || front_accept(world, id)))
-        ;
+    while (has_work(b) && !world->region.full)
+        if (b->noted_backs.first != 0)
+            settle_back(world, id, b);
+        else if (b->noted_fronts.first != 0)
+            settle_front(world, id, b);
+        else if (!front_accept(world, id))
+            break;
     b->settling = 0;
 }
 
@@ -158,6 +159,7 @@ static void balancer_signal(struct world *world, uint32_t id, enum signal signal
 {
     static const struct process process = {
         .start = balancer_start, .gone = balancer_gone, .thaw = balancer_thaw};
+    balancer_of(world, id)->may_accept = 1; /* it heard of no connection while it was paused */
     if (signal == SIGNAL_TERM && component_at(world, id)->up)
         standby_resign(world, id);
     process_signal(world, id, signal, &process);
@@ -184,7 +186,8 @@ static void balancer_event(struct world *world, uint32_t id, const struct event 
         standby_event(world, id, event);
         break;
     }
-    balancer_settle(world, id);
+    if (has_work(balancer_of(world, id)))
+        balancer_settle(world, id);
 }
 
 static void balancer_socket(struct world *world, uint32_t id, uint32_t connection,
@@ -203,6 +206,7 @@ static void balancer_socket(struct world *world, uint32_t id, uint32_t connectio
         health_socket(world, id, row, connection, what);
         break;
     default:
+        balancer_of(world, id)->may_accept = 1;
         break;
     }
     balancer_settle(world, id);

@@ -11,6 +11,7 @@
 
 #include "sim/balance/balancer.h"
 #include "sim/balance/nginx.h"
+#include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/machine/machine.h"
@@ -147,7 +148,8 @@ struct balancer {
     uint64_t picks;
     struct backend backends[BACKENDS_MAX];
     uint32_t backend_count;
-    uint32_t settling;
+    uint16_t settling;
+    uint16_t may_accept; /* 0: no connection waits */
     struct rows fronts, backs;
     struct row_list noted_fronts, noted_backs; /* balancer_settle looks at them */
     event_id idle_timer;                       /* of the back that has been idle the longest */
@@ -256,7 +258,8 @@ void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused)
 void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status);
 void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t status, bool closes);
 void front_close(struct world *world, uint32_t id, uint32_t front);
-void front_rest(struct world *world, uint32_t id, uint32_t front);    /* until its next request */
+/* Until its next request; `looks`: something may have come on it meanwhile. */
+void front_rest(struct world *world, uint32_t id, uint32_t front, bool looks);
 void front_connect(struct world *world, uint32_t id, uint32_t front); /* to its server */
 /* The server has its connection, or could not be reached; waits: before that server is tried again
  * it gets time, as it may be starting. */

@@ -40,12 +40,13 @@ void front_timer_start(struct world *world, uint32_t id, uint32_t front, uint64_
 
 /* --- they come and go ----------------------------------------------------------------------- */
 
-bool front_accept(struct world *world, uint32_t id)
+COLD bool front_accept(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
     if (b->connections >= parameter_get(world, id, BALANCER_MAXCONN))
         return false;
     uint32_t socket = tcp_accept(world, id);
+    b->may_accept = socket != 0;
     if (socket == 0)
         return false;
     if (!workers_make_room(world, id)) {
@@ -78,7 +79,7 @@ static void let_go(struct world *world, uint32_t id, struct front *f)
         back_drop(world, id, back, true);
 }
 
-void front_drop(struct world *world, uint32_t id, uint32_t front)
+COLD void front_drop(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
@@ -102,19 +103,24 @@ void front_drop(struct world *world, uint32_t id, uint32_t front)
         rows_give(&world->region, &b->fronts, sizeof *f, front);
 }
 
-void front_rest(struct world *world, uint32_t id, uint32_t front)
+void front_rest(struct world *world, uint32_t id, uint32_t front, bool looks)
 {
-    front_at(world, balancer_of(world, id), front)->state = FRONT_IDLE;
-    limits_leave(world, id, front);
-    workers_idle(world, id, front, true);
-    front_note(world, id, front);
+    struct balancer *b = balancer_of(world, id);
+    struct front *f = front_at(world, b, front);
+    f->state = FRONT_IDLE;
+    if ((f->flags & (FRONT_COUNTED | FRONT_UPSTREAM)) != 0)
+        limits_leave(world, id, front);
+    if (b->nginx.room != 0)
+        workers_idle(world, id, front, true);
+    if (looks)
+        front_note(world, id, front);
 }
 
 /* --- who takes it --------------------------------------------------------------------------- */
 
 /* HAProxy's queue: as long as `timeout queue`, which is `timeout connect` where it is not given.
  * server: the one that its cookie or its address names; 0: any. */
-static void front_queue(struct world *world, uint32_t id, uint32_t front, uint32_t server)
+COLD static void front_queue(struct world *world, uint32_t id, uint32_t front, uint32_t server)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
@@ -131,7 +137,7 @@ static bool front_may_go(const struct world *world, uint32_t id, const struct fr
                           : !backend_full(&balancer_of(world, id)->backends[f->server - 1]);
 }
 
-void front_queue_moves(struct world *world, uint32_t id)
+COLD void front_queue_moves(struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
     uint32_t next = 0;
@@ -191,7 +197,7 @@ static void front_choose(struct world *world, uint32_t id, uint32_t front, uint3
     front_connect(world, id, front);
 }
 
-static void front_dequeue(struct world *world, uint32_t id, uint32_t front)
+COLD static void front_dequeue(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
@@ -241,7 +247,7 @@ static void front_again(struct world *world, uint32_t id, uint32_t front)
     front_connect(world, id, front);
 }
 
-void front_refused(struct world *world, uint32_t id, uint32_t front, bool waits)
+COLD void front_refused(struct world *world, uint32_t id, uint32_t front, bool waits)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
@@ -275,7 +281,7 @@ void front_refused(struct world *world, uint32_t id, uint32_t front, bool waits)
     }
 }
 
-void front_timer(struct world *world, uint32_t id, uint32_t front)
+COLD void front_timer(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
     f->timer = 0;
@@ -338,13 +344,13 @@ void front_costed(struct world *world, uint32_t id, uint32_t front)
         return;
     }
     f->state = FRONT_CHOOSES;
-    if (limits_pass(world, id, front))
+    if ((f->due_ns == 0 && f->refusal == 0) || limits_pass(world, id, front))
         front_choose(world, id, front, 0);
 }
 
 /* True: it was about TLS. */
-static bool front_secured(struct world *world, uint32_t id, uint32_t front,
-                          const struct message *message)
+COLD static bool front_secured(struct world *world, uint32_t id, uint32_t front,
+                               const struct message *message)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
     struct tls_side side = {.version = (uint16_t)f->tls,
@@ -369,14 +375,18 @@ static bool front_secured(struct world *world, uint32_t id, uint32_t front,
 static void front_message(struct world *world, uint32_t id, uint32_t front,
                           const struct message *message)
 {
-    if (front_secured(world, id, front, message) || stream_message(world, id, front, message))
-        return;
     struct front *f = front_at(world, balancer_of(world, id), front);
+    bool usual = message->type == HTTP_REQUEST &&
+                 (f->flags & (FRONT_SECURE | FRONT_STREAMS)) == FRONT_SECURE;
+    if (!usual &&
+        (front_secured(world, id, front, message) || stream_message(world, id, front, message)))
+        return;
     bool asks = message->type == HTTP_REQUEST || message->type == WS_UPGRADE ||
                 message->type == POSITION_ASK || message->type == POSITION_AWAIT;
     payload_drop(world, &f->request);
     f->request = *message;
-    f->request.bytes = (uint32_t)tls_data_bytes((enum tls_version)f->tls, message->bytes);
+    if (f->tls != TLS_NO)
+        f->request.bytes = (uint32_t)tls_data_bytes((enum tls_version)f->tls, message->bytes);
     payload_keep(world, message);
     if (!asks || http_version_of(message) == HTTP_2) {
         front_fail(world, id, front, 400);

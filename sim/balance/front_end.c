@@ -38,7 +38,7 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
                                     .tag = f->request.http.tag}};
     if (f->connection == 0 && !closes &&
         tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &page, false)) {
-        front_rest(world, id, front);
+        front_rest(world, id, front, true);
         return;
     }
     if (f->connection != 0)

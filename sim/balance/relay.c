@@ -19,7 +19,10 @@ static void answer_over(struct world *world, uint32_t id, uint32_t front, uint32
         front_drop(world, id, front);
         return;
     }
-    front_rest(world, id, front);
+    const struct balancer *b = balancer_of(world, id);
+    bool alone = b->noted_backs.first == 0 && b->noted_fronts.first == 0;
+    front_rest(world, id, front,
+               !alone || (f->flags & FRONT_ENDED) != 0 || tcp_waiting(world, f->socket, id) != 0);
 }
 
 /* The piece as the client gets it: whether the connection ends is between the two of them. */
@@ -37,7 +40,8 @@ static bool pass_on(struct world *world, uint32_t id, const struct front *f, str
     piece->flags = (uint16_t)(piece->flags & ~HTTP_FLAG_CLOSE);
     if ((f->flags & FRONT_LAST) != 0)
         piece->flags = (uint16_t)(piece->flags | HTTP_FLAG_CLOSE);
-    return tls_side_send(world, f->socket, id, tls, piece, closes);
+    return tls == TLS_NO && !closes ? tcp_send(world, f->socket, id, piece)
+                                    : tls_side_send(world, f->socket, id, tls, piece, closes);
 }
 
 void relay_patience(struct world *world, uint32_t id, uint32_t front)
@@ -52,7 +56,7 @@ void relay_patience(struct world *world, uint32_t id, uint32_t front)
 }
 
 /* After a 101 the two belong to each other for life, as with mode=tcp (HAProxy's tunnel). */
-static void switched(struct world *world, uint32_t id, uint32_t front)
+COLD static void switched(struct world *world, uint32_t id, uint32_t front)
 {
     front_at(world, balancer_of(world, id), front)->state = FRONT_TUNNEL;
     relay_patience(world, id, front);
@@ -100,7 +104,7 @@ void relay_answer(struct world *world, uint32_t id, uint32_t back)
     }
 }
 
-void relay_end(struct world *world, uint32_t id, uint32_t front)
+COLD void relay_end(struct world *world, uint32_t id, uint32_t front)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
     uint32_t back = f->back;
@@ -126,7 +130,7 @@ static bool pour(struct world *world, uint32_t id, uint32_t from, uint32_t to, b
     return false;
 }
 
-void relay_tunnel(struct world *world, uint32_t id, uint32_t front)
+COLD void relay_tunnel(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);

@@ -18,7 +18,7 @@ static void turn_away(struct world *world, uint32_t id)
         tcp_close(world, socket, id);
 }
 
-static bool may_accept(struct world *world, uint32_t id)
+static bool is_below_limits(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     if (v->accepting != 0 || v->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS))
@@ -34,15 +34,18 @@ static bool may_accept(struct world *world, uint32_t id)
     return false;
 }
 
-bool accept_settle(struct world *world, uint32_t id)
+COLD bool accept_settle(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
-    if (!may_accept(world, id))
+    if (!is_below_limits(world, id))
         return false;
     uint32_t socket = tcp_accept(world, id);
     if (socket != 0)
         tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1); /* as nginx and Tomcat do */
-    else if ((socket = quic_accept(world, id)) == 0)
+    else
+        socket = quic_accept(world, id);
+    v->may_accept = socket != 0;
+    if (socket == 0)
         return false;
     uint32_t channel = rows_take(&world->region, &v->channels, sizeof(struct channel));
     if (channel == 0)
@@ -70,7 +73,7 @@ bool accept_settle(struct world *world, uint32_t id)
     return true;
 }
 
-void accept_done(struct world *world, uint32_t id)
+COLD void accept_done(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     uint32_t channel = v->accepting;

@@ -48,7 +48,7 @@ static bool sets_session(const struct job *j)
     return j->status == 200 && j->type == HTTP_REQUEST && (j->flags & HTTP_FLAG_SESSION) != 0;
 }
 
-void answer_begin(struct world *world, uint32_t id, uint32_t job, uint32_t status)
+COLD static void answer_in_pieces(struct world *world, uint32_t id, uint32_t job, uint32_t status)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
@@ -79,6 +79,55 @@ void answer_begin(struct world *world, uint32_t id, uint32_t job, uint32_t statu
     answer_continue(world, id, j->channel);
 }
 
+uint32_t answer_page_bytes(const struct world *world, uint32_t id)
+{
+    enum http_version newest = (enum http_version)parameter_get(world, id, SERVER_HTTP);
+    uint64_t bytes = http_response_bytes(HTTP_1_1, 200, body_bytes(world, id, 200), true);
+    bool keeps = parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT) != 0;
+    return http_common(HTTP_1_1, newest) == HTTP_1_1 && keeps && bytes <= HTTP_PIECE_BYTES
+               ? (uint32_t)bytes
+               : 0;
+}
+
+/* The usual page, in one piece, on an HTTP/1.1 connection that stays and has nothing else to say.
+ */
+static inline bool is_usual(const struct world *world, uint32_t id, const struct server *v,
+                            const struct channel *s, const struct job *j)
+{
+    const unsigned asked = HTTP_VERSION_BITS | HTTP_FLAG_CLOSE | HTTP_FLAG_SESSION;
+    const unsigned unusual = CHANNEL_ENDED | CHANNEL_LAST | CHANNEL_STREAMS | CHANNEL_FULL;
+    return j->type == HTTP_REQUEST && (j->flags & asked) == HTTP_1_1 && v->usual.page_bytes != 0 &&
+           v->draining == 0 && s->socket != 0 && (s->flags & unusual) == 0 &&
+           s->writing.jobs.first == 0 &&
+           s->requests < parameter_get(world, id, SERVER_KEEPALIVE_REQUESTS);
+}
+
+void answer_begin(struct world *world, uint32_t id, uint32_t job, uint32_t status)
+{
+    struct server *v = server_of(world, id);
+    struct job *j = job_at(world, v, job);
+    const struct channel *s = channel_at(world, v, j->channel);
+    if (status == 200 && is_usual(world, id, v, s, j)) {
+        enum tls_version tls = (enum tls_version)s->tls;
+        uint32_t bytes = v->usual.page_bytes;
+        const struct message page = {
+            .bytes = tls == TLS_NO ? bytes : (uint32_t)tls_record_bytes(tls, bytes),
+            .type = HTTP_RESPONSE,
+            .flags = HTTP_FLAG_LAST,
+            .http = {.number = j->number,
+                     .body_bytes = body_bytes(world, id, 200),
+                     .status = 200,
+                     .wrote = (uint32_t)j->wrote,
+                     .tag = j->tag}};
+        j->status = 200;
+        if (tcp_send(world, s->socket, id, &page)) {
+            work_answered(world, id, job);
+            return;
+        }
+    }
+    answer_in_pieces(world, id, job, status);
+}
+
 /* The last piece of the last answer: the socket is closed behind it. */
 static bool send_last(struct world *world, uint32_t id, const struct channel *s,
                       const struct message *piece)
@@ -101,7 +150,7 @@ static bool send_last(struct world *world, uint32_t id, const struct channel *s,
 }
 
 /* Hands the next piece over; false when the kernel takes no more. */
-static bool answer_piece(struct world *world, uint32_t id, uint32_t channel, uint32_t job)
+COLD static bool answer_piece(struct world *world, uint32_t id, uint32_t channel, uint32_t job)
 {
     struct server *v = server_of(world, id);
     struct channel *s = channel_at(world, v, channel);

@@ -34,7 +34,7 @@ void audiences_clear(struct world *world, struct rows *audiences);
 
 const char *sessions_store(const struct world *world, uint32_t id); /* "": no store has them */
 /* The request comes from a visitor, and logins live somewhere. */
-bool sessions_wanted(const struct world *world, uint32_t id, const struct job *job);
+bool sessions_wanted(const struct job *job); /* of a server that keeps sessions */
 /* In this server's memory: 200, or 401.  0: a store is asked. */
 uint32_t sessions_look(struct world *world, uint32_t id, struct job *job);
 void sessions_ask(struct world *world, uint32_t id, const struct line *line, const struct job *job);

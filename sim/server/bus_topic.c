@@ -83,7 +83,7 @@ void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum so
         if (job != 0 && (error == KAFKA_OK || error == KAFKA_MESSAGE_TOO_LARGE))
             calls_over(world, id, job, error == KAFKA_OK ? 0 : REFUSED_ERROR);
         else if (job != 0) /* another broker leads now */
-            job_push(world, v, &v->calls[POOL_BUS].calling, job);
+            call_waits(world, v, POOL_BUS, job);
     }
     look(world, id);
 }

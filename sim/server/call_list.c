@@ -27,12 +27,6 @@ bool calls_take_list(unsigned parameter)
     return parameter >= SERVER_CALLS_OP && parameter <= SERVER_CALLS_TIMEOUT;
 }
 
-bool call_writes(const struct call_settings *call)
-{
-    return call->op != SERVER_CALL_GET && call->op != SERVER_CALL_SELECT &&
-           call->op != SERVER_CALL_HTTP;
-}
-
 /* --- names ------------------------------------------------------------------------------------ */
 
 static bool is_among(const char *names, const char *name)

@@ -27,7 +27,7 @@ void calls_send(struct world *world, uint32_t id, uint32_t job)
     j->node = j->moved = 0;
     if (calls_by_slots(v, j->pool))
         calls_draw_key(world, id, j);
-    job_push(world, v, &v->calls[j->pool].calling, job);
+    call_waits(world, v, j->pool, job);
 }
 
 void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_pool pool)
@@ -37,7 +37,7 @@ void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_poo
     v->calls_made += pool >= POOL_CALLS;
     j->pool = (uint8_t)pool;
     j->state = JOB_CALLS;
-    if (call_cures_begin(world, id, job))
+    if (v->pools.cures.on && call_cures_begin(world, id, job))
         return;
     cures_of(world, id)->attempts += pool >= POOL_CALLS;
     calls_patience(world, id, job, v->calls[pool].as.timeout_ns);
@@ -109,7 +109,7 @@ void calls_attempt_failed(struct world *world, uint32_t id, const struct job *jo
 }
 
 /* The status that the request goes on with. */
-static uint32_t call_failed(struct world *world, uint32_t id, struct job *j, unsigned why)
+COLD static uint32_t call_failed(struct world *world, uint32_t id, struct job *j, unsigned why)
 {
     struct server *v = server_of(world, id);
     calls_attempt_failed(world, id, j, why);
@@ -124,7 +124,7 @@ static uint32_t call_failed(struct world *world, uint32_t id, struct job *j, uns
     return 200;
 }
 
-static void start_goes_on(struct world *world, uint32_t id, uint32_t job, bool well)
+COLD static void start_goes_on(struct world *world, uint32_t id, uint32_t job, bool well)
 {
     struct server *v = server_of(world, id);
     if (well && calls_next(world, id, job))
@@ -178,7 +178,7 @@ static bool reads_later(const struct server *v, uint32_t pool)
     return false;
 }
 
-static void database_ask(struct world *world, uint32_t id, uint32_t job)
+COLD static void database_ask(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
@@ -195,7 +195,7 @@ static void database_ask(struct world *world, uint32_t id, uint32_t job)
     j->line = pools_ask(world, id, &ask);
 }
 
-static bool database_answered(struct world *world, uint32_t id)
+COLD static bool database_answered(struct world *world, uint32_t id)
 {
     struct pool_end end;
     if (!pools_next(world, id, &end))
@@ -231,7 +231,7 @@ static bool has_connection(const struct world *world, uint32_t id, const char *n
 }
 
 /* A program that starts does not wait for its pool to try again (initializationFailTimeout). */
-static bool start_gives_up(struct world *world, uint32_t id)
+COLD static bool start_gives_up(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     const struct job *j = job_at(world, v, v->starter);
@@ -251,8 +251,6 @@ static bool call_settle(struct world *world, uint32_t id, struct server *v, uint
 {
     struct call *call = &v->calls[pool];
     uint32_t first = call->calling.jobs.first;
-    if (first == 0)
-        return false;
     if (call->as.sql) {
         database_ask(world, id, job_pop(world, v, &call->calling));
         return true;
@@ -262,16 +260,25 @@ static bool call_settle(struct world *world, uint32_t id, struct server *v, uint
     return calls_get_line(world, id, (enum server_pool)pool);
 }
 
+/* Those of calls= come first, then bus, logins and cache. */
+static bool queues_settle(struct world *world, uint32_t id, struct server *v)
+{
+    v->may_call = 0;
+    for (uint32_t i = POOL_CALLS; i < v->calls_ever + POOL_CALLS; i++) {
+        uint32_t pool = i < v->calls_ever ? i : i - v->calls_ever;
+        if (v->calls[pool].calling.jobs.first == 0)
+            continue;
+        v->may_call = 1;
+        if (call_settle(world, id, v, pool))
+            return true;
+    }
+    return false;
+}
+
 bool calls_settle(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
-    if (call_cures_settle(world, id))
-        return true;
-    for (uint32_t pool = POOL_CALLS; pool < v->calls_ever; pool++)
-        if (call_settle(world, id, v, pool))
-            return true;
-    for (uint32_t pool = 0; pool < POOL_CALLS; pool++)
-        if (call_settle(world, id, v, pool))
-            return true;
-    return database_answered(world, id) || (v->starter != 0 && start_gives_up(world, id));
+    return (cure_has_next(world, id) && call_cures_settle(world, id)) ||
+           queues_settle(world, id, v) || (v->pools.to_do != 0 && database_answered(world, id)) ||
+           (v->starter != 0 && start_gives_up(world, id));
 }

@@ -28,7 +28,7 @@ static struct call *pool_of_line(const struct world *world, struct server *v, ui
     return &v->calls[line_at(world, v, line)->pool];
 }
 
-static void line_drop(struct world *world, uint32_t id, uint32_t line)
+COLD static void line_drop(struct world *world, uint32_t id, uint32_t line)
 {
     struct server *v = server_of(world, id);
     struct line *l = line_at(world, v, line);
@@ -86,7 +86,7 @@ static struct connecting connecting_of(const struct world *world, uint32_t id, u
                                .cookie = (uint64_t)SERVER_SOCKET_LINE << 32 | line};
 }
 
-bool calls_open_line(struct world *world, uint32_t id, uint32_t job)
+COLD bool calls_open_line(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     const uint32_t line = rows_take(&world->region, &v->lines, sizeof(struct line));
@@ -109,7 +109,7 @@ bool calls_open_line(struct world *world, uint32_t id, uint32_t job)
 /* --- the end of a call ---------------------------------------------------------------------- */
 
 /* The line is gone, or goes: its call came to nothing. */
-static void line_fail(struct world *world, uint32_t id, uint32_t line, unsigned why)
+COLD static void line_fail(struct world *world, uint32_t id, uint32_t line, unsigned why)
 {
     const struct line *l = line_at(world, server_of(world, id), line);
     uint32_t job = l->job;
@@ -136,7 +136,7 @@ static void queue_leave(struct world *world, struct server *v, struct job_queue 
     *queue = others;
 }
 
-void calls_time_out(struct world *world, uint32_t id, uint32_t job)
+COLD void calls_time_out(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
@@ -312,7 +312,7 @@ static void line_readable(struct world *world, uint32_t id, uint32_t line, uint3
         line_answered(world, id, line, &message);
 }
 
-static void line_ended(struct world *world, uint32_t id, uint32_t line, bool closed)
+COLD static void line_ended(struct world *world, uint32_t id, uint32_t line, bool closed)
 {
     struct line *l = line_at(world, server_of(world, id), line);
     bool connecting = l->state == LINE_CONNECTS;
@@ -324,7 +324,8 @@ static void line_ended(struct world *world, uint32_t id, uint32_t line, bool clo
 }
 
 /* To a RabbitMQ: a handshake before the first message, and a confirm for each. */
-static void line_exchange(struct world *world, uint32_t id, uint32_t line, enum socket_event what)
+COLD static void line_exchange(struct world *world, uint32_t id, uint32_t line,
+                               enum socket_event what)
 {
     struct line *l = line_at(world, server_of(world, id), line);
     uint32_t job = l->job;

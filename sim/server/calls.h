@@ -11,6 +11,7 @@
 #include "sim/engine/depend.h"
 #include "sim/net/connector.h"
 #include "sim/pool/pool.h"
+#include "sim/server/server.h"
 
 #define CALLS_MOST PARAMETER_LIST_MOST
 
@@ -88,7 +89,11 @@ bool calls_take_list(unsigned parameter);
 bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
 void calls_read(struct world *world, uint32_t id);         /* at its start, and after each change */
 bool calls_wanted(const struct world *world, uint32_t id); /* by a request */
-bool call_writes(const struct call_settings *call);
+static inline bool call_writes(const struct call_settings *call)
+{
+    return call->op != SERVER_CALL_GET && call->op != SERVER_CALL_SELECT &&
+           call->op != SERVER_CALL_HTTP;
+}
 bool calls_write(const struct world *world, uint32_t id); /* to a part that keeps data */
 uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t i);
 uint32_t call_leads_to(const struct world *world, uint32_t id, const struct call *call, uint32_t i);

@@ -112,6 +112,6 @@ bool call_nodes_redirected(struct world *world, uint32_t id, uint32_t job,
     j->moved++;
     j->node = answer->moved.to;
     j->line = 0;
-    job_push(world, v, &v->calls[v->via_call].calling, job);
+    call_waits(world, v, v->via_call, job);
     return true;
 }

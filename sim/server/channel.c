@@ -25,8 +25,9 @@ void channel_busy(struct world *world, uint32_t id, uint32_t channel)
 void channel_idle(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
-    channel_busy(world, id, channel);
     struct channel *s = channel_at(world, v, channel);
+    if ((s->flags & CHANNEL_IDLE) != 0)
+        channel_busy(world, id, channel);
     s->since_ns = world->now_ns;
     s->flags = (uint16_t)(s->flags | CHANNEL_IDLE);
     row_list_put_last(channel_links(world, v), &v->idle, channel);
@@ -38,7 +39,7 @@ static uint64_t idle_limit(const struct world *world, uint32_t id)
     return limit_ns != 0 ? limit_ns : FIRST_REQUEST_NS;
 }
 
-void idle_arm(struct world *world, uint32_t id)
+COLD void idle_arm(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct server *v = server_of(world, id);
@@ -73,7 +74,7 @@ static void drop_answers(struct world *world, uint32_t id, uint32_t channel)
     }
 }
 
-void channel_drop(struct world *world, uint32_t id, uint32_t channel)
+COLD void channel_drop(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
     struct channel *s = channel_at(world, v, channel);
@@ -95,7 +96,7 @@ void channel_drop(struct world *world, uint32_t id, uint32_t channel)
     channel_job_over(world, id, channel);
 }
 
-void channel_close(struct world *world, uint32_t id, uint32_t channel)
+COLD void channel_close(struct world *world, uint32_t id, uint32_t channel)
 {
     struct channel *s = channel_at(world, server_of(world, id), channel);
     uint32_t socket = s->socket;
@@ -173,7 +174,7 @@ static void channel_preface(struct world *world, uint32_t id, uint32_t channel)
     tcp_send(world, s->socket, id, &settings);
 }
 
-void channel_upgrade(struct world *world, uint32_t id, uint32_t channel, uint32_t job)
+COLD void channel_upgrade(struct world *world, uint32_t id, uint32_t channel, uint32_t job)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
     struct ws_who who = j->who;
@@ -206,11 +207,11 @@ static void channel_frame(struct world *world, uint32_t id, uint32_t channel,
         channel_goodbye(world, id, channel);
 }
 
-static void channel_message(struct world *world, uint32_t id, uint32_t channel,
-                            const struct message *message)
+COLD static void channel_message(struct world *world, uint32_t id, uint32_t channel,
+                                 const struct message *message)
 {
     struct channel *s = channel_at(world, server_of(world, id), channel);
-    if (secure_message(world, id, channel, message))
+    if (message_protocol(message) == PROTOCOL_TLS && secure_message(world, id, channel, message))
         return;
     if ((s->flags & CHANNEL_WS) != 0) {
         channel_frame(world, id, channel, message);
@@ -238,33 +239,35 @@ static bool channel_reads(const struct channel *s)
 void channel_settle(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
-    if (channel_at(world, v, channel)->state == CHANNEL_FREE) {
+    const struct channel *s = channel_at(world, v, channel);
+    if (s->state == CHANNEL_FREE) {
         rows_give(&world->region, &v->channels, sizeof(struct channel), channel);
         return;
     }
-    if (channel_at(world, v, channel)->state == CHANNEL_ACCEPTING)
+    if (s->state == CHANNEL_ACCEPTING)
         return;
-    if ((channel_at(world, v, channel)->flags & CHANNEL_WS) != 0)
+    if ((s->flags & CHANNEL_WS) != 0)
         fanout_writable(world, id, channel);
-    else
+    else if (s->writing.jobs.first != 0)
         answer_continue(world, id, channel);
     struct message message;
-    while (channel_reads(channel_at(world, v, channel)) &&
-           socket_receive(world, channel_at(world, v, channel)->socket, id, &message))
-        channel_message(world, id, channel, &message);
-    const struct channel *s = channel_at(world, v, channel);
-    if (channel_reads(s) && s->jobs == 0 && (s->flags & CHANNEL_ENDED) != 0)
+    while (channel_reads(s = channel_at(world, v, channel)) &&
+           socket_receive(world, s->socket, id, &message))
+        if (message.type == HTTP_REQUEST && s->state == CHANNEL_OPEN &&
+            (s->flags & CHANNEL_WS) == 0 && v->draining == 0)
+            work_request(world, id, channel, &message);
+        else
+            channel_message(world, id, channel, &message);
+    if ((s->flags & CHANNEL_ENDED) != 0 && channel_reads(s) && s->jobs == 0)
         channel_close(world, id, channel);
-    else
+    else if (v->draining != 0)
         lifetime_leave(world, id, channel);
 }
 
-void channel_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
+void channel_socket(struct world *world, uint32_t id, uint32_t channel, uint32_t connection,
+                    enum socket_event what)
 {
     struct server *v = server_of(world, id);
-    if (what == SOCKET_ACCEPTABLE)
-        return; /* server_settle accepts */
-    uint32_t channel = (uint32_t)socket_cookie(world, connection, id);
     if (channel == 0 || channel > v->channels.used)
         return;
     struct channel *s = channel_at(world, v, channel);

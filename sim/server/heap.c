@@ -149,7 +149,7 @@ static void out_of_memory(struct world *world, uint32_t id)
     trace(world, id, TRACE_HEAP_FULL, heap_live(heap), 0);
 }
 
-bool heap_settle(struct world *world, uint32_t id)
+COLD bool heap_settle(struct world *world, uint32_t id)
 {
     struct heap *heap = heap_of(world, id);
     if (heap_stands(heap))

@@ -23,8 +23,8 @@ static void request_got(struct world *world, uint32_t id, struct job *j, struct 
     trace(world, id, TRACE_REQUEST_GOT, j->number, socket_peer(world, s->socket, id));
 }
 
-static void frame_got(struct world *world, uint32_t id, struct job *j,
-                      const struct message *message)
+COLD static void frame_got(struct world *world, uint32_t id, struct job *j,
+                           const struct message *message)
 {
     if (message->type != WS_TEXT)
         return;
@@ -33,8 +33,8 @@ static void frame_got(struct world *world, uint32_t id, struct job *j,
     j->room = message->ws.room;
     j->sent_ns = message->ws.sent_ns;
     j->body = ws_data_bytes(message->bytes, true);
-    if (bus_takes(world, id)) {
-        const struct server *v = server_of(world, id);
+    const struct server *v = server_of(world, id);
+    if (v->usual.publishes || v->usual.subscribes) {
         const struct post post = {.audience = audience_at(world, v, j->audience)->client,
                                   .body = (uint32_t)j->body,
                                   .who = j->who,
@@ -48,7 +48,7 @@ static void frame_got(struct world *world, uint32_t id, struct job *j,
 }
 
 /* The queue is full.  Tomcat's executor throws, and its connector closes the socket. */
-static void refuse(struct world *world, uint32_t id, uint32_t job)
+COLD static void refuse(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     v->refused++;
@@ -91,6 +91,8 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
         answer_begin(world, id, job, 503);
         return;
     }
+    if (work_at_once(world, id, job))
+        return;
     work_queue(world, id, job);
     if (!work_settle(world, id) && !frame)
         trace(world, id, TRACE_REQUEST_WAITS, j->number, v->queued - 1);

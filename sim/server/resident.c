@@ -16,9 +16,8 @@ uint64_t resident_threads(const struct world *world, uint32_t id)
                                                                     : v->threads_made;
 }
 
-void resident_settle(struct world *world, uint32_t id)
+void resident_settle(struct world *world, uint32_t id, struct server *v)
 {
-    struct server *v = server_of(world, id);
     uint64_t wanted = parameter_get(world, id, SERVER_BASE_MEMORY) + v->heap.touched +
                       resident_threads(world, id) * parameter_get(world, id, SERVER_THREAD_MEMORY);
     uint64_t held = v->resident;

@@ -27,7 +27,7 @@ void channel_note(struct world *world, uint32_t id, uint32_t channel)
     row_queue_push(noted_links(world, v), &v->noted, channel);
 }
 
-static uint32_t noted_pop(struct world *world, uint32_t id)
+static inline uint32_t noted_pop(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     uint32_t channel = row_queue_pop(noted_links(world, v), &v->noted);
@@ -38,17 +38,40 @@ static uint32_t noted_pop(struct world *world, uint32_t id)
     return channel;
 }
 
-static bool settle_noted(struct world *world, uint32_t id)
+/* One step of what can go on, in this order; false: nothing can.  Each is asked only when it may
+ * have something to do. */
+static inline bool settle_step(struct world *world, uint32_t id, struct server *v)
 {
-    uint32_t channel = noted_pop(world, id);
-    if (channel != 0)
-        channel_settle(world, id, channel);
-    return channel != 0;
+    if (heap_stands(&v->heap) || (v->heap.due != 0 && heap_settle(world, id)))
+        return false;
+    if (v->noted.first != 0) {
+        channel_settle(world, id, noted_pop(world, id));
+        return true;
+    }
+    if ((v->waiting.jobs.first != 0 || v->loop_count != 0) && work_settle(world, id))
+        return true;
+    if ((v->may_call || v->pools.cures.ready.first != 0 || v->pools.to_do != 0 ||
+         v->starter != 0) &&
+        calls_settle(world, id))
+        return true;
+    if (v->subscription.state == SUBSCRIPTION_STANDS && subscription_settle(world, id))
+        return true;
+    return v->may_accept && accept_settle(world, id);
+}
+
+static inline bool timer_is_early_enough(const struct world *world, uint32_t id,
+                                         const struct server *v)
+{
+    if (v->pinged.first != 0)
+        return false;
+    return v->idle.first == 0 ||
+           (v->timer != 0 && v->timer_ns <= channel_at(world, v, v->idle.first)->since_ns +
+                                                parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT));
 }
 
 /* What came after an OutOfMemoryError stays in the kernel: the thread that wanted to read it died.
  */
-static void forget_noted(struct world *world, uint32_t id)
+COLD static void forget_noted(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     bool tried = false;
@@ -76,18 +99,17 @@ void server_settle(struct world *world, uint32_t id)
     if (!component->up || component->paused || v->settling != 0)
         return;
     v->settling = 1;
-    while (!world->region.full && !heap_settle(world, id) &&
-           (settle_noted(world, id) || work_settle(world, id) || calls_settle(world, id) ||
-            subscription_settle(world, id) || accept_settle(world, id)))
+    while (!world->region.full && settle_step(world, id, v))
         ;
     if (v->heap.out != 0)
         forget_noted(world, id);
-    else if (!server_collects(world, id))
+    else if (v->heap.threads == 0 && !timer_is_early_enough(world, id, v))
         idle_arm(world, id);
     v->settling = 0;
-    walls_settle(world, id);
-    resident_settle(world, id);
-    lifetime_settle(world, id);
+    walls_settle(world, id, v);
+    resident_settle(world, id, v);
+    if (v->draining != 0)
+        lifetime_settle(world, id);
 }
 
 /* Threads and loops are made when the process starts. */
@@ -120,9 +142,20 @@ static void server_init(struct world *world, uint32_t id)
     cures_init(world, id, SERVER_CURES, SERVER_RETRY, SERVER_EVENT_CURE);
 }
 
+static void usual_read(struct world *world, uint32_t id)
+{
+    struct server *v = server_of(world, id);
+    v->usual.page_bytes = answer_page_bytes(world, id);
+    v->usual.sessions = !text_same_key(parameter_text(world, id, SERVER_SESSIONS), "no");
+    v->usual.publishes = bus_publishes(world, id);
+    v->usual.subscribes = bus_subscribes(world, id);
+    v->may_accept = 1; /* its limits may be others */
+}
+
 static void server_start(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
+    usual_read(world, id);
     v->accepted_before = v->accepted;
     v->requests_before = v->requests;
     admit_begin(world, id);
@@ -178,6 +211,7 @@ static void server_signal(struct world *world, uint32_t id, enum signal signal)
                                            .gone = server_gone,
                                            .thaw = server_thaw,
                                            .is_deaf = server_collects};
+    server_of(world, id)->may_accept = 1; /* it heard of no connection while it was paused */
     if (signal == SIGNAL_KILL)
         walls_killed(world, id);
     if (signal == SIGNAL_TERM)
@@ -187,14 +221,13 @@ static void server_signal(struct world *world, uint32_t id, enum signal signal)
     server_settle(world, id);
 }
 
-static void server_event(struct world *world, uint32_t id, const struct event *event)
+COLD static void other_event(struct world *world, uint32_t id, const struct event *event)
 {
     switch ((enum server_event)event_what(event)) {
     case SERVER_EVENT_ACCEPTED:
         accept_done(world, id);
         break;
     case SERVER_EVENT_WORKED:
-        work_worked(world, id, event->payload.u32[0]);
         break;
     case SERVER_EVENT_EXTERNAL:
         work_external(world, id, event->payload.u32[0]);
@@ -222,6 +255,7 @@ static void server_event(struct world *world, uint32_t id, const struct event *e
         fanout_stuck(world, id, event->payload.u32[0]);
         break;
     case SERVER_EVENT_COLLECTED:
+        server_of(world, id)->may_accept = 1; /* it heard of no connection meanwhile */
         heap_collected(world, id);
         break;
     case SERVER_EVENT_LIFE:
@@ -243,29 +277,49 @@ static void server_event(struct world *world, uint32_t id, const struct event *e
         pools_event(world, id, event);
         break;
     }
+}
+
+static void server_event(struct world *world, uint32_t id, const struct event *event)
+{
+    if (event_what(event) == SERVER_EVENT_WORKED)
+        work_worked(world, id, event->payload.u32[0]);
+    else
+        other_event(world, id, event);
     server_settle(world, id);
+}
+
+/* Of a pool, a cluster's table or the bus. */
+COLD static void other_socket(struct world *world, uint32_t id, uint64_t cookie,
+                              uint32_t connection, enum socket_event what)
+{
+    if (cookie >> 63 != 0 && pools_socket(world, id, connection, what))
+        return;
+    bool hears = server_of(world, id)->heap.out == 0;
+    if (cookie >> 32 == SERVER_SOCKET_SLOTS) {
+        call_nodes_socket(world, id, connection, what);
+    } else if (cookie >> 32 == SERVER_SOCKET_BUS) {
+        if (hears)
+            subscription_socket(world, id, connection, what);
+    } else {
+        if (cookie == 0 && hears)
+            bus_topic_socket(world, id, connection, what);
+        channel_socket(world, id, (uint32_t)socket_cookie(world, connection, id), connection, what);
+    }
 }
 
 static void server_socket(struct world *world, uint32_t id, uint32_t connection,
                           enum socket_event what)
 {
+    struct server *v = server_of(world, id);
     uint64_t cookie = what != SOCKET_ACCEPTABLE ? socket_cookie(world, connection, id) : 0;
-    bool line = cookie >> 32 == SERVER_SOCKET_LINE, slots = cookie >> 32 == SERVER_SOCKET_SLOTS;
-    bool bus = cookie >> 32 == SERVER_SOCKET_BUS;
-    if (cookie >> 63 != 0 && pools_socket(world, id, connection, what)) {
-        server_settle(world, id);
-        return;
-    }
-    if (slots)
-        call_nodes_socket(world, id, connection, what);
-    if (line && server_of(world, id)->heap.out == 0)
+    if (what == SOCKET_ACCEPTABLE)
+        v->may_accept = 1;
+    else if (cookie >> 32 == SERVER_SOCKET_CHANNEL && cookie != 0)
+        channel_socket(world, id, (uint32_t)cookie, connection, what);
+    else if (cookie >> 32 != SERVER_SOCKET_LINE)
+        other_socket(world, id, cookie, connection, what);
+    else if (v->heap.out == 0)
         calls_socket(world, id, (uint32_t)cookie, connection, what);
-    if (bus && server_of(world, id)->heap.out == 0)
-        subscription_socket(world, id, connection, what);
-    if (cookie == 0 && what != SOCKET_ACCEPTABLE && server_of(world, id)->heap.out == 0)
-        bus_topic_socket(world, id, connection, what);
-    if (!line && !slots && !bus)
-        channel_socket(world, id, connection, what);
     server_settle(world, id);
 }
 
@@ -273,6 +327,7 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     if (parameter == SERVER_CALLS_CONNECTIONS || parameter == SERVER_POOL + POOL_MAXIMUM_SIZE)
         server_of(world, id)->sized_by_calls = parameter == SERVER_CALLS_CONNECTIONS;
+    usual_read(world, id);
     cures_changed(world, id, parameter);
     calls_read(world, id);
     if (parameter == SERVER_CALLS_AT_START)

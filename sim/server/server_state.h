@@ -10,6 +10,7 @@
 #define SIM_SERVER_SERVER_STATE_H
 
 #include "sim/engine/histogram.h"
+#include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/machine/machine.h"
@@ -25,6 +26,7 @@
 #include "sim/server/calls_nodes.h"
 #include "sim/server/heap.h"
 #include "sim/server/server.h"
+#include "sim/server/usual.h"
 
 enum channel_state {
     CHANNEL_FREE,
@@ -165,6 +167,9 @@ struct loop {
 
 struct server {
     struct pools pools; /* first: sim/pool/pool.h */
+    struct usual usual;
+    uint8_t may_accept; /* 0: no connection waits, and it is below its limits */
+    uint8_t may_call;   /* 0: no job waits for a line */
     uint64_t requests, responses, errors, accepted, refused;
     uint64_t messages_in, deliveries, closed_slow;
     uint64_t kept_bytes;                       /* frames of all channels that wait in the process */
@@ -296,8 +301,23 @@ static inline bool calls_by_slots(const struct server *v, uint32_t pool)
 {
     return v->by_slots != 0 && pool == v->via_call;
 }
-void job_push(struct world *world, struct server *v, struct job_queue *queue, uint32_t job);
-uint32_t job_pop(struct world *world, struct server *v, struct job_queue *queue);
+static inline void job_push(struct world *world, struct server *v, struct job_queue *queue,
+                            uint32_t job)
+{
+    row_queue_push(ROW_LINKS(struct job, next, job_at(world, v, 1)), &queue->jobs, job);
+    queue->count++;
+}
+static inline uint32_t job_pop(struct world *world, struct server *v, struct job_queue *queue)
+{
+    uint32_t job = row_queue_pop(ROW_LINKS(struct job, next, job_at(world, v, 1)), &queue->jobs);
+    queue->count -= job != 0;
+    return job;
+}
+static inline void call_waits(struct world *world, struct server *v, uint32_t pool, uint32_t job)
+{
+    job_push(world, v, &v->calls[pool].calling, job);
+    v->may_call = 1;
+}
 
 /* --- server.c ------------------------------------------------------------------------------- */
 
@@ -330,7 +350,7 @@ void lifetime_settle(struct world *world, uint32_t id);
 
 /* --- walls.c: which wall was hit -------------------------------------------------------------- */
 
-void walls_settle(struct world *world, uint32_t id);
+void walls_settle(struct world *world, uint32_t id, struct server *v);
 bool walls_full(const struct world *world, uint32_t id); /* one of them is met now */
 void walls_killed(struct world *world, uint32_t id);     /* SIGKILL came, maybe of the OOM killer */
 
@@ -340,7 +360,7 @@ void walls_killed(struct world *world, uint32_t id);     /* SIGKILL came, maybe 
 uint64_t resident_threads(const struct world *world, uint32_t id);
 /* Takes and gives what has changed; the kernel may kill the process (the caller returns at once).
  */
-void resident_settle(struct world *world, uint32_t id);
+void resident_settle(struct world *world, uint32_t id, struct server *v);
 
 /* --- accept.c: connections come ------------------------------------------------------------- */
 
@@ -352,7 +372,8 @@ void accept_done(struct world *world, uint32_t id);   /* its CPU time is spent *
 void channel_settle(struct world *world, uint32_t id, uint32_t channel);
 /* It has answered or was accepted: it waits for a request, and its time runs. */
 void channel_idle(struct world *world, uint32_t id, uint32_t channel);
-void channel_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what);
+void channel_socket(struct world *world, uint32_t id, uint32_t channel, uint32_t connection,
+                    enum socket_event what);
 /* It has a request. */
 void channel_busy(struct world *world, uint32_t id, uint32_t channel);
 /* The socket is closed or gone; the row too, once no job holds it. */
@@ -382,6 +403,7 @@ void work_request(struct world *world, uint32_t id, uint32_t channel,
 bool work_is_full(const struct world *world, uint32_t id, const struct channel *s);
 /* A job that is new waits for a thread, or for its loop. */
 void work_queue(struct world *world, uint32_t id, uint32_t job);
+bool work_at_once(struct world *world, uint32_t id, uint32_t job); /* false: it has to queue */
 /* Gives its thread or turn back, and goes on without. */
 void work_park(struct world *world, uint32_t id, uint32_t job);
 /* Gives the thread or the turn back and forgets the job. */
@@ -400,6 +422,7 @@ void work_back(struct world *world, uint32_t id, uint32_t job, uint32_t status);
 
 /* --- answer.c: responses leave -------------------------------------------------------------- */
 
+uint32_t answer_page_bytes(const struct world *world, uint32_t id); /* for struct usual */
 void answer_begin(struct world *world, uint32_t id, uint32_t job, uint32_t status);
 void answer_continue(struct world *world, uint32_t id, uint32_t channel);
 

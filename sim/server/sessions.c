@@ -23,10 +23,10 @@ const char *sessions_store(const struct world *world, uint32_t id)
     return text_same_key(place, "no") || text_same_key(place, "memory") ? "" : place;
 }
 
-bool sessions_wanted(const struct world *world, uint32_t id, const struct job *job)
+bool sessions_wanted(const struct job *job)
 {
     return job->type == HTTP_REQUEST && (job->flags & HTTP_FLAG_HEALTH) == 0 &&
-           job->visitor.client != 0 && !text_same_key(place_of(world, id), "no");
+           job->visitor.client != 0;
 }
 
 /* A login that begins is answered with a cookie. */

@@ -39,23 +39,28 @@ static void hit(const struct world *world, struct server *v, enum server_wall wa
         v->wall_ns[wall] = world->now_ns != 0 ? world->now_ns : 1;
 }
 
-void walls_settle(struct world *world, uint32_t id)
+COLD static void look_at_shares(struct world *world, uint32_t id, struct server *v)
 {
-    struct server *v = server_of(world, id);
-    hit(world, v, WALL_CONNECTIONS,
-        v->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS));
-    hit(world, v, WALL_FILES, v->files_full != 0);
+    v->looked_ns = world->now_ns;
+    hit(world, v, WALL_CPU, world->now_ns >= SECOND_NS && cpu_share(world, id) >= CPU_FULL);
+    hit(world, v, WALL_GC, heap_share(world, id) >= GC_HALF);
+}
+
+void walls_settle(struct world *world, uint32_t id, struct server *v)
+{
+    if (v->may_accept) {
+        hit(world, v, WALL_CONNECTIONS,
+            v->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS));
+        hit(world, v, WALL_FILES, v->files_full != 0);
+    }
     if (v->queued == 0 || v->threads_busy < threads_limit(world, id))
         v->pressed_ns = world->now_ns;
     else if (v->wall_ns[WALL_THREADS] == 0 && world->now_ns - v->pressed_ns >= SECOND_NS)
         v->wall_ns[WALL_THREADS] = v->pressed_ns + SECOND_NS;
     hit(world, v, WALL_HEAP, v->heap.out != 0);
     v->kills_seen = machine_of(world, id)->oom_kills;
-    if (world->now_ns < v->looked_ns + LOOK_NS)
-        return;
-    v->looked_ns = world->now_ns;
-    hit(world, v, WALL_CPU, world->now_ns >= SECOND_NS && cpu_share(world, id) >= CPU_FULL);
-    hit(world, v, WALL_GC, heap_share(world, id) >= GC_HALF);
+    if (world->now_ns >= v->looked_ns + LOOK_NS)
+        look_at_shares(world, id, v);
 }
 
 void walls_killed(struct world *world, uint32_t id)

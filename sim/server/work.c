@@ -10,25 +10,7 @@
 #include "sim/net/resp.h"
 #include "sim/server/server_state.h"
 
-/* --- queues --------------------------------------------------------------------------------- */
-
-static struct row_links job_links(const struct world *world, const struct server *v)
-{
-    return ROW_LINKS(struct job, next, job_at(world, v, 1));
-}
-
-void job_push(struct world *world, struct server *v, struct job_queue *queue, uint32_t job)
-{
-    row_queue_push(job_links(world, v), &queue->jobs, job);
-    queue->count++;
-}
-
-uint32_t job_pop(struct world *world, struct server *v, struct job_queue *queue)
-{
-    uint32_t job = row_queue_pop(job_links(world, v), &queue->jobs);
-    queue->count -= job != 0;
-    return job;
-}
+/* --- loops ---------------------------------------------------------------------------------- */
 
 static bool is_eventloop(const struct server *v)
 {
@@ -86,7 +68,7 @@ void work_end(struct world *world, uint32_t id)
 
 /* --- a thread, or a turn of a loop ------------------------------------------------------------ */
 
-static void thread_take(struct world *world, struct server *v, uint32_t job)
+static inline void thread_take(struct world *world, struct server *v, uint32_t job)
 {
     job_at(world, v, job)->thread = 1;
     v->threads_busy++;
@@ -96,7 +78,7 @@ static void thread_take(struct world *world, struct server *v, uint32_t job)
         loop_of(world, v, channel_of(world, v, job))->busy = job;
 }
 
-static void thread_give(struct world *world, struct server *v, uint32_t job)
+static inline void thread_give(struct world *world, struct server *v, uint32_t job)
 {
     if (job_at(world, v, job)->thread == 0)
         return;
@@ -107,7 +89,7 @@ static void thread_give(struct world *world, struct server *v, uint32_t job)
 }
 
 /* It waits for something outside: that holds a thread, and a loop only when it is told to. */
-static void job_away(struct world *world, uint32_t id, uint32_t job)
+static inline void job_away(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     if (is_eventloop(v) && parameter_get(world, id, SERVER_EXTERNAL_BLOCKS) == 0)
@@ -115,12 +97,16 @@ static void job_away(struct world *world, uint32_t id, uint32_t job)
 }
 
 /* A time that takes this long, always or on average. */
-static uint64_t time_drawn(struct world *world, uint32_t id, enum server_parameter parameter)
+static inline uint64_t time_drawn(struct world *world, uint32_t id, enum server_parameter parameter)
 {
     uint64_t mean_ns = parameter_get(world, id, parameter);
     if (parameter_get(world, id, SERVER_SERVICE_DISTRIBUTION) == SERVER_CONSTANT)
         return mean_ns;
-    return stream_exponential(&server_of(world, id)->services, mean_ns);
+    struct stream *draws = &server_of(world, id)->services;
+    if (mean_ns != 0)
+        return stream_exponential(draws, mean_ns);
+    stream_next(draws); /* the same draws follow, whatever the mean */
+    return 0;
 }
 
 static uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
@@ -143,21 +129,21 @@ static uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
 }
 
 /* A message that a bus has, or that nobody took. */
-static void message_over(struct world *world, uint32_t id, uint32_t job, uint32_t status)
+COLD static void message_over(struct world *world, uint32_t id, uint32_t job, uint32_t status)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
     if (status != 200)
         post_fails(world, j->post, j->pool == POOL_BUS ? MISSED_BUS : MISSED_FAILED);
-    else if (!bus_publishes(world, id) && !calls_wanted(world, id))
+    else if (!server_of(world, id)->usual.publishes && !calls_wanted(world, id))
         post_fails(world, j->post, MISSED_BUS);
     work_over(world, id, job);
 }
 
 /* All that it needed is there, or its call came to nothing. */
-static void job_finish(struct world *world, uint32_t id, uint32_t job, uint32_t status)
+COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint32_t status)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
-    if (j->type == HTTP_REQUEST && !bus_publishes(world, id))
+    if (j->type == HTTP_REQUEST && !server_of(world, id)->usual.publishes)
         post_fails(world, j->post, MISSED_BUS);
     if (j->type != WS_TEXT && status == 200)
         status = spoiled_status(world, id);
@@ -193,21 +179,24 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
     if (j->pool == POOL_SESSIONS && status == 200) {
         job_at(world, server_of(world, id), job)->state = JOB_WORKS;
         job_work(world, id, job);
-    } else if (status == 200 && calls_next(world, id, job)) {
+    } else if (status == 200 && j->step != STEP_NONE && calls_next(world, id, job)) {
         job_away(world, id, job);
-    } else if (j->pool == POOL_CALLS && status == 200 && j->post != 0 && bus_publishes(world, id)) {
+    } else if (j->pool == POOL_CALLS && status == 200 && j->post != 0 &&
+               server_of(world, id)->usual.publishes) {
         calls_begin(world, id, job, POOL_BUS);
         job_away(world, id, job);
+    } else if (j->type == HTTP_REQUEST && j->post == 0) {
+        answer_begin(world, id, job, status == 200 ? spoiled_status(world, id) : status);
     } else {
         job_finish(world, id, job, status);
     }
 }
 
 /* False: it waits for a store, or is answered. */
-static bool visitor_known(struct world *world, uint32_t id, uint32_t job)
+COLD static bool visitor_known(struct world *world, uint32_t id, uint32_t job)
 {
     struct job *j = job_at(world, server_of(world, id), job);
-    uint32_t status = sessions_wanted(world, id, j) ? sessions_look(world, id, j) : 200;
+    uint32_t status = sessions_wanted(j) ? sessions_look(world, id, j) : 200;
     if (status == 0) {
         calls_begin(world, id, job, POOL_SESSIONS);
         job_away(world, id, job);
@@ -232,7 +221,7 @@ static void job_start(struct world *world, uint32_t id, uint32_t job)
     j->heap_bytes = j->type == WS_PONG ? 0 : heap_work(world, id);
     if (v->heap.lacking != 0)
         return; /* an OutOfMemoryError follows */
-    if (visitor_known(world, id, job))
+    if (!v->usual.sessions || visitor_known(world, id, job))
         job_work(world, id, job);
 }
 
@@ -244,7 +233,7 @@ static uint64_t threads_most(const struct world *world, uint32_t id)
                : parameter_get(world, id, SERVER_MAX_THREADS);
 }
 
-static bool settle_loops(struct world *world, uint32_t id)
+COLD static bool settle_loops(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     bool started = false;
@@ -291,6 +280,18 @@ bool work_is_full(const struct world *world, uint32_t id, const struct channel *
     return v->queued > 0 || v->threads_busy >= threads_most(world, id);
 }
 
+bool work_at_once(struct world *world, uint32_t id, uint32_t job)
+{
+    struct server *v = server_of(world, id);
+    if (is_eventloop(v) || v->waiting.jobs.first != 0 ||
+        v->threads_busy >= threads_most(world, id) ||
+        parameter_get(world, id, SERVER_QUEUE_TIMEOUT) != 0)
+        return false;
+    v->queued++;
+    job_start(world, id, job);
+    return true;
+}
+
 void work_queue(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
@@ -311,9 +312,10 @@ static bool asks_health(const struct job *j)
  * leaves messages to others, and nothing else: not that somebody connects, or checks its health. */
 static void job_call(struct world *world, uint32_t id, uint32_t job)
 {
-    const struct job *j = job_at(world, server_of(world, id), job);
-    bool only_holds = bus_subscribes(world, id) && !bus_publishes(world, id);
-    if (asks_health(j) || !calls_wanted(world, id) || (only_holds && j->post == 0)) {
+    const struct server *v = server_of(world, id);
+    const struct job *j = job_at(world, v, job);
+    bool only_holds = v->usual.subscribes && !v->usual.publishes;
+    if (asks_health(j) || v->requests_call == 0 || (only_holds && j->post == 0)) {
         work_back(world, id, job, 200);
         return;
     }
@@ -402,13 +404,14 @@ void work_park(struct world *world, uint32_t id, uint32_t job)
 void work_over(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
-    uint32_t channel = job_at(world, v, job)->channel;
-    ref post = job_at(world, v, job)->post;
+    const struct job *j = job_at(world, v, job);
+    uint32_t channel = j->channel;
+    ref post = j->post;
     thread_give(world, v, job);
-    admit_over(world, id, job_at(world, v, job));
-    heap_worked(world, id, job_at(world, v, job)->heap_bytes);
-    rows_give(&world->region, &v->jobs, sizeof(struct job), job);
+    admit_over(world, id, j);
+    heap_worked(world, id, j->heap_bytes);
     subscription_goes_on(world, id, job);
+    rows_give(&world->region, &v->jobs, sizeof(struct job), job);
     if (post != 0)
         post_drop(world, post);
     channel_job_over(world, id, channel);

@@ -91,7 +91,7 @@ static void arrival_users(struct world *world, uint32_t id)
 }
 
 /* The closed loop opens all its connections at its start; a person opens one to ask. */
-static void arrival_open_all(struct world *world, uint32_t id)
+COLD static void arrival_open_all(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     uint32_t limit = pool_limit(world, id);
@@ -123,7 +123,8 @@ void arrival_fired(struct world *world, uint32_t id)
         return;
     request_due(world, id, false);
     c->ahead_ns = arrival_gap(world, id);
-    arrival_go_on(world, id);
+    if (c->state == CLIENT_RUNNING && arrival_count_left(world, id))
+        arrival_schedule(world, id, world->now_ns + c->ahead_ns);
 }
 
 /* From now on the other rate: what is left of the present gap is left of it at the new rate too. */

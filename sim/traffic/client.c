@@ -88,6 +88,7 @@ static void client_begin(struct world *world, uint32_t id)
     c->nowhere = client_has_nowhere(world, id);
     if (c->nowhere != 0) { /* it has not run yet: client_check lets nobody take `to` away */
         client_resolve_connections(world, id);
+        c->asking.direct = 0;
         c->state = CLIENT_RUNNING;
         return;
     }
@@ -101,6 +102,7 @@ static void client_begin(struct world *world, uint32_t id)
     c->queries = query_op(parameter_get(world, id, CLIENT_OP));
     client_resolve_connections(world, id);
     query_aim(world, id);
+    asking_read(world, id);
     c->state = CLIENT_RUNNING;
     if (c->is_crowd)
         crowd_begin(world, id);
@@ -149,9 +151,12 @@ static void client_thaw(struct world *world, uint32_t id)
 }
 
 /* A crowd has no requests that wait for a connection. */
-static void client_settle(struct world *world, uint32_t id)
+static inline void client_settle(struct world *world, uint32_t id)
 {
-    if (!client_of(world, id)->is_crowd)
+    const struct client *c = client_of(world, id);
+    if (c->asking.direct)
+        direct_settle(world, id);
+    else if (!c->is_crowd)
         pool_settle(world, id);
 }
 
@@ -168,7 +173,7 @@ static void client_signal(struct world *world, uint32_t id, enum signal signal)
     client_settle(world, id);
 }
 
-static void client_timer(struct world *world, uint32_t id)
+COLD static void client_timer(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     c->timer = 0;
@@ -217,12 +222,16 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
 static void client_socket(struct world *world, uint32_t id, uint32_t connection,
                           enum socket_event what)
 {
-    if (client_of(world, id)->is_crowd) {
+    const struct client *c = client_of(world, id);
+    if (c->is_crowd) {
         crowd_socket(world, id, connection, what);
         return;
     }
-    pool_socket(world, id, connection, what);
-    pool_settle(world, id);
+    if (c->asking.direct && what == SOCKET_READABLE)
+        direct_readable(world, id, connection);
+    else
+        pool_socket(world, id, connection, what);
+    client_settle(world, id);
 }
 
 static bool client_turns(const struct world *world, uint32_t id)
@@ -259,6 +268,7 @@ static void client_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct client *c = client_of(world, id);
     cures_changed(world, id, parameter);
+    asking_read(world, id);
     if (parameter == CLIENT_TO || parameter == CLIENT_VIA)
         ledger_left(world, id);
     if (c->state != CLIENT_DOWN && client_turns(world, id)) {

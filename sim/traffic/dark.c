@@ -22,7 +22,7 @@ static void second_passes(struct dark *dark)
 }
 
 /* After a second in which nothing happened each is like it. */
-static void dark_reach(struct dark *dark, uint64_t second)
+COLD static void seconds_pass(struct dark *dark, uint64_t second)
 {
     for (unsigned i = 0; i < 2 && dark->second < second; i++)
         second_passes(dark);
@@ -33,19 +33,25 @@ static void dark_reach(struct dark *dark, uint64_t second)
     dark->second = second;
 }
 
+static inline void dark_reach(struct dark *dark, uint64_t second)
+{
+    if (dark->second != second)
+        seconds_pass(dark, second);
+}
+
 struct dark *dark_of_all(const struct world *world)
 {
     return component_state(world, world->self);
 }
 
-static void due(struct dark *dark, uint64_t second)
+static inline void due(struct dark *dark, uint64_t second)
 {
     dark_reach(dark, second);
     dark->now.due++;
     dark->now.open++;
 }
 
-static void ended(struct dark *dark, uint64_t second, uint64_t due_second, bool acked)
+static inline void ended(struct dark *dark, uint64_t second, uint64_t due_second, bool acked)
 {
     dark_reach(dark, second);
     struct due_second *of = due_second == second       ? &dark->now
@@ -57,25 +63,41 @@ static void ended(struct dark *dark, uint64_t second, uint64_t due_second, bool 
         (of != NULL ? of : &dark->now)->acked++;
 }
 
+/* dark_follow, when a request has begun or ended and both are at the present second. */
+static inline void follow_users(struct world *world, uint32_t client, struct client *c)
+{
+    bool closed = client_closed_loop(world, client);
+    if (!closed && c->dark.waiting == 0)
+        return;
+    if (c->is_crowd) {
+        dark_follow(world, client);
+        return;
+    }
+    uint64_t waiting = closed && c->state == CLIENT_RUNNING ? c->in_flight : 0;
+    dark_of_all(world)->waiting += waiting - c->dark.waiting;
+    c->dark.waiting = waiting;
+}
+
 void dark_due(struct world *world, uint32_t client)
 {
+    struct client *c = client_of(world, client);
     uint64_t second = world->now_ns / SECOND_NS;
-    due(&client_of(world, client)->dark, second);
+    due(&c->dark, second);
     due(dark_of_all(world), second);
     if (client_closed_loop(world, client))
-        dark_follow(world, client);
+        follow_users(world, client, c);
 }
 
 void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
 {
+    struct client *c = client_of(world, client);
     uint64_t second = world->now_ns / SECOND_NS;
-    ended(&client_of(world, client)->dark, second, due_ns / SECOND_NS, acked);
+    ended(&c->dark, second, due_ns / SECOND_NS, acked);
     ended(dark_of_all(world), second, due_ns / SECOND_NS, acked);
-    if (client_closed_loop(world, client) || client_of(world, client)->dark.waiting != 0)
-        dark_follow(world, client);
+    follow_users(world, client, c);
 }
 
-void dark_follow(struct world *world, uint32_t client)
+COLD void dark_follow(struct world *world, uint32_t client)
 {
     struct client *c = client_of(world, client);
     struct dark *dark = &c->dark, *all = dark_of_all(world);

@@ -5,11 +5,6 @@
 
 #define PLACES_FIRST 4u
 
-static struct row_links place_links(const struct world *world, const struct client *c)
-{
-    return ROW_LINKS(struct place, before, place_at(world, c, 1));
-}
-
 void place_put_first(struct world *world, struct client *c, struct row_list *list, uint32_t place)
 {
     row_list_put_first(place_links(world, c), list, place);

@@ -12,6 +12,16 @@ static inline struct place *place_at(const struct world *world, const struct cli
     return (struct place *)arena_at(&world->region, c->places) + (place - 1);
 }
 
+static inline struct row_links place_links(const struct world *world, const struct client *c)
+{
+    return ROW_LINKS(struct place, before, place_at(world, c, 1));
+}
+/* Of the queue that a request stands in: a target's, or a place's. */
+static inline struct row_links request_queue_links(const struct world *world)
+{
+    return ROW_LINKS(struct request, next, request_at(world, 1));
+}
+
 void place_put_first(struct world *world, struct client *c, struct row_list *list, uint32_t place);
 void place_put_last(struct world *world, struct client *c, struct row_list *list, uint32_t place);
 void place_take_out(struct world *world, struct client *c, struct row_list *list, uint32_t place);

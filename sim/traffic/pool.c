@@ -40,7 +40,7 @@ static bool by_sentinel(const struct world *world, uint32_t id)
 
 static void pool_connected(struct world *world, uint32_t id, uint32_t place);
 
-void pool_open(struct world *world, uint32_t id, uint32_t target)
+COLD void pool_open(struct world *world, uint32_t id, uint32_t target)
 {
     struct client *c = client_of(world, id);
     uint32_t place = place_take(world, c);
@@ -128,7 +128,7 @@ static void pool_drop(struct world *world, uint32_t id, uint32_t place, enum req
     arrival_users_done(world, id, users);
 }
 
-void pool_close(struct world *world, uint32_t id, uint32_t place, enum request_outcome how)
+COLD void pool_close(struct world *world, uint32_t id, uint32_t place, enum request_outcome how)
 {
     speak_close(world, id, place_at(world, client_of(world, id), place));
     pool_drop(world, id, place, how);
@@ -233,7 +233,7 @@ static void pool_hand_out(struct world *world, uint32_t id)
         target_settle(world, id, people_next_stirred(world, c));
 }
 
-void pool_settle(struct world *world, uint32_t id)
+COLD void pool_settle(struct world *world, uint32_t id)
 {
     const struct client *c = client_of(world, id);
     if (c->state != CLIENT_RUNNING)
@@ -387,8 +387,8 @@ static void pool_answered(struct world *world, uint32_t id, uint32_t place,
     arrival_users_done(world, id, users);
 }
 
-static void pool_heard(struct world *world, uint32_t id, uint32_t place,
-                       const struct message *message)
+COLD void pool_heard(struct world *world, uint32_t id, uint32_t place,
+                     const struct message *message)
 {
     switch (speak_hear(world, id, place_at(world, client_of(world, id), place), message)) {
     case HEARD_NOTHING:
@@ -443,7 +443,7 @@ static void pool_goes_on(struct world *world, uint32_t id, uint32_t place)
         place_make_roomy(world, id, place);
 }
 
-void pool_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
+COLD void pool_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
 {
     struct client *c = client_of(world, id);
     if (client_produces(world, id)) {

@@ -25,18 +25,8 @@ static uint32_t recent_old(const struct world *world, const struct recent *recen
     return low;
 }
 
-static void recent_drop_old(struct world *world, struct recent *recent)
-{
-    while (recent->count != 0 &&
-           recent_at(world, recent, 0)->time_ns + SECOND_NS <= world->now_ns) {
-        *recent_at(world, recent, 0) = (struct ack){0, 0};
-        recent->head = (recent->head + 1) & (recent->limit - 1);
-        recent->count--;
-    }
-}
-
 /* Twice the room, in order from the first item on. */
-static bool recent_grow(struct world *world, struct recent *recent)
+COLD static bool recent_grow(struct world *world, struct recent *recent)
 {
     uint32_t limit = recent->limit == 0 ? RECENT_FIRST : recent->limit * 2;
     ref ring = arena_take(&world->region, (uint64_t)limit * sizeof(struct ack));
@@ -53,13 +43,20 @@ static bool recent_grow(struct world *world, struct recent *recent)
     return true;
 }
 
+/* Old acks stay until their room is needed: who reads passes over them. */
 void recent_add(struct world *world, struct recent *recent, uint64_t latency_ns)
 {
-    recent_drop_old(world, recent);
-    if (recent->count == recent->limit && !recent_grow(world, recent))
-        return;
+    if (recent->count == recent->limit) {
+        if (recent->limit != 0 &&
+            recent_at(world, recent, 0)->time_ns + SECOND_NS <= world->now_ns) {
+            recent->head = (recent->head + 1) & (recent->limit - 1);
+            recent->count--;
+        } else if (!recent_grow(world, recent)) {
+            return;
+        }
+    }
+    *recent_at(world, recent, recent->count) = (struct ack){world->now_ns, latency_ns};
     recent->count++;
-    *recent_at(world, recent, recent->count - 1) = (struct ack){world->now_ns, latency_ns};
 }
 
 uint32_t recent_count(const struct world *world, const struct recent *recent)

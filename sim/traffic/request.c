@@ -18,13 +18,7 @@ _Static_assert(sizeof(struct request) == CLIENT_REQUEST_BYTES, "the catalog's it
 
 /* --- lists ------------------------------------------------------------------------------------ */
 
-/* The queue that a request stands in. */
-static struct row_links queue_links(const struct world *world)
-{
-    return ROW_LINKS(struct request, next, request_at(world, 1));
-}
-
-/* The client's list that it stands in. */
+/* The client's list that a request stands in. */
 static struct row_links list_links(const struct world *world)
 {
     return ROW_LINKS(struct request, before, request_at(world, 1));
@@ -32,12 +26,12 @@ static struct row_links list_links(const struct world *world)
 
 void request_push(struct world *world, struct row_list *queue, uint32_t request)
 {
-    row_queue_push(queue_links(world), queue, request);
+    row_queue_push(request_queue_links(world), queue, request);
 }
 
 uint32_t request_pop(struct world *world, struct row_list *queue)
 {
-    return row_queue_pop(queue_links(world), queue);
+    return row_queue_pop(request_queue_links(world), queue);
 }
 
 /* Mostly it is the first. */
@@ -57,16 +51,6 @@ void request_take(struct world *world, struct row_list *queue, uint32_t request)
 }
 
 /* --- due and tried --------------------------------------------------------------------------- */
-
-static uint16_t request_type(uint64_t op)
-{
-    static const uint16_t types[] = {[CLIENT_SET] = RESP_SET,
-                                     [CLIENT_GET] = RESP_GET,
-                                     [CLIENT_INCR] = RESP_INCR,
-                                     [CLIENT_DEL] = RESP_DEL,
-                                     [CLIENT_OP_HTTP] = HTTP_REQUEST};
-    return types[op];
-}
 
 /* A read of unique keys asks for one of those written so far. */
 static uint64_t request_key(struct world *world, uint32_t id, uint64_t write)
@@ -109,7 +93,16 @@ static void request_hold(struct world *world, uint32_t id, uint32_t request)
     row_list_put_last(list_links(world), &client_of(world, id)->delayed, request);
 }
 
-static void request_try(struct world *world, uint32_t id, uint32_t request)
+static inline void attempt_begin(struct world *world, struct client *c, uint32_t request)
+{
+    struct request *r = request_at(world, request);
+    c->pools.cures.attempts++;
+    r->tries++;
+    r->attempt_ns = world->now_ns;
+    row_list_put_last(list_links(world), &c->open, request);
+}
+
+COLD static void request_try(struct world *world, uint32_t id, uint32_t request)
 {
     struct client *c = client_of(world, id);
     struct request *r = request_at(world, request);
@@ -120,10 +113,7 @@ static void request_try(struct world *world, uint32_t id, uint32_t request)
         request_hold(world, id, request);
         return;
     }
-    c->pools.cures.attempts++;
-    r->tries++;
-    r->attempt_ns = world->now_ns;
-    row_list_put_last(list_links(world), &c->open, request);
+    attempt_begin(world, c, request);
     request_send(world, id, request);
 }
 
@@ -137,25 +127,25 @@ void request_due(struct world *world, uint32_t id, bool user)
     r->client = id;
     r->user = user;
     r->due_ns = world->now_ns;
-    const struct operation *brought = client_operation(parameter_get(world, id, CLIENT_OP));
-    r->type = brought ? brought->message : request_type(parameter_get(world, id, CLIENT_OP));
-    r->value_bytes = r->type == RESP_SET ? (uint32_t)parameter_get(world, id, CLIENT_VALUE) : 0;
-    bool reads = r->type == RESP_GET || r->type == HTTP_REQUEST;
-    if (brought) {
-        r->value_bytes =
-            brought->bytes != 0 ? brought->bytes : (uint32_t)parameter_get(world, id, CLIENT_VALUE);
-        reads = !brought->writes;
-    }
-    if (c->people.count != 0)
+    r->type = c->asking.type;
+    r->value_bytes = c->asking.value_bytes;
+    if (!c->asking.direct && c->people.count != 0)
         r->person = people_take(world, id);
     c->sent++;
     c->in_flight++;
     dark_due(world, id);
-    r->write = reads ? 0 : ledger_write(world, id);
+    r->write = c->asking.writes ? ledger_write(world, id) : 0;
     r->key = r->type == HTTP_REQUEST ? c->sent : request_key(world, id, r->write);
     if (r->write != 0)
         trace(world, id, TRACE_WRITE_SENT, r->write, r->key);
-    request_try(world, id, request);
+    if (!c->asking.direct) {
+        request_try(world, id, request);
+        return;
+    }
+    attempt_begin(world, c, request);
+    r->state = REQUEST_WAITING;
+    row_queue_push(request_queue_links(world), &c->first.waiting, request);
+    c->first.waiting_count++;
 }
 
 /* --- delays ------------------------------------------------------------------------------ */
@@ -170,7 +160,7 @@ static void request_delay(struct world *world, uint32_t id, uint32_t request,
     row_list_put_last(list_links(world), &client_of(world, id)->delayed, request);
 }
 
-void request_think(struct world *world, uint32_t id, uint32_t users, uint64_t delay_ns)
+COLD void request_think(struct world *world, uint32_t id, uint32_t users, uint64_t delay_ns)
 {
     uint32_t request = slab_take(&world->region, SLAB_REQUEST);
     if (request == 0)
@@ -206,7 +196,7 @@ static void request_end_delay(struct world *world, uint32_t id, uint32_t request
     request_try(world, id, request);
 }
 
-void request_delay_over(struct world *world, uint32_t id, uint32_t request)
+COLD void request_delay_over(struct world *world, uint32_t id, uint32_t request)
 {
     request_at(world, request)->event = 0;
     if (client_of(world, id)->state == CLIENT_RUNNING)
@@ -227,8 +217,8 @@ void request_thaw(struct world *world, uint32_t id)
 
 /* --- ends -------------------------------------------------------------------------------- */
 
-static void request_end(struct world *world, uint32_t id, uint32_t request,
-                        enum request_outcome how)
+COLD static void request_end(struct world *world, uint32_t id, uint32_t request,
+                             enum request_outcome how)
 {
     struct client *c = client_of(world, id);
     struct request *r = request_at(world, request);
@@ -277,7 +267,13 @@ uint32_t request_ack(struct world *world, uint32_t id, uint32_t request, uint32_
         trace(world, id, TRACE_REQUEST_DONE, r->key, latency_ns);
     }
     row_list_take_out(list_links(world), &c->open, request);
-    request_end(world, id, request, REQUEST_ACKED);
+    if (!c->asking.direct) {
+        request_end(world, id, request, REQUEST_ACKED);
+        return user;
+    }
+    c->in_flight--;
+    dark_ended(world, id, r->due_ns, true);
+    slab_give(&world->region, SLAB_REQUEST, request);
     return user;
 }
 
@@ -389,7 +385,7 @@ void request_throw_for_good(struct world *world, uint32_t id, uint32_t request)
 
 /* One timer for all: attempts stand in the order in which they began, and `timeout` is the same for
  * all, so the first in the list has the first deadline. */
-void request_arm(struct world *world, uint32_t id)
+COLD void request_arm(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct client *c = client_of(world, id);
@@ -411,7 +407,7 @@ void request_arm(struct world *world, uint32_t id)
     c->timer = world_at(world, deadline_ns, id, CLIENT_EVENT_TIMER, &nothing);
 }
 
-void request_time_out(struct world *world, uint32_t id)
+COLD void request_time_out(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     uint64_t timeout_ns = parameter_get(world, id, CLIENT_TIMEOUT), begun_ns = world->now_ns;

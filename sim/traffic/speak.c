@@ -17,9 +17,10 @@ static bool speaks_http(const struct world *world, uint32_t id)
     return parameter_get(world, id, CLIENT_OP) == CLIENT_OP_HTTP;
 }
 
-static uint32_t secured(const struct place *place, uint32_t bytes)
+static inline uint32_t secured(const struct place *place, uint32_t bytes)
 {
-    return (uint32_t)tls_record_bytes((enum tls_version)place->tls, bytes);
+    enum tls_version version = (enum tls_version)place->tls;
+    return version == TLS_NO ? bytes : (uint32_t)tls_record_bytes(version, bytes);
 }
 
 struct tcp_options speak_options(const struct world *world, uint32_t id)
@@ -86,8 +87,9 @@ static struct browser *browser_of(const struct world *world, uint32_t id, struct
     return c->people.count != 0 ? &person_at(world, c, place->target)->browser : &place->browser;
 }
 
-static struct message http_request(const struct world *world, uint32_t id, struct place *place,
-                                   const struct request *r, uint32_t tag)
+static inline struct message http_request(const struct world *world, uint32_t id,
+                                          struct place *place, const struct request *r,
+                                          uint32_t tag)
 {
     static const uint16_t flags[] = {
         [HTTP_NO_HEADER] = 0, [HTTP_KEEP_ALIVE] = HTTP_FLAG_KEEP, [HTTP_CLOSE] = HTTP_FLAG_CLOSE};
@@ -113,7 +115,7 @@ static struct message http_request(const struct world *world, uint32_t id, struc
 }
 
 /* What another kind brings is as long as its row says. */
-static struct message resp_request(const struct request *r, uint32_t tag)
+static inline struct message resp_request(const struct request *r, uint32_t tag)
 {
     bool known = r->type <= RESP_DEL;
     return (struct message){
@@ -145,6 +147,19 @@ bool speak_ask(struct world *world, uint32_t id, struct place *place, uint32_t r
     }
     return more && !quic_is(place->on.socket) ? tcp_send_more(world, place->on.socket, id, &message)
                                               : socket_send(world, place->on.socket, id, &message);
+}
+
+bool speak_ask_one(struct world *world, uint32_t id, struct place *place, uint32_t request)
+{
+    struct request *r = request_at(world, request);
+    r->heard = r->wait = 0;
+    const struct message message = r->type == HTTP_REQUEST
+                                       ? http_request(world, id, place, r, request)
+                                       : resp_request(r, request);
+    place->flags |= PLACE_SPOKEN;
+    if (r->type == HTTP_REQUEST)
+        trace(world, id, TRACE_REQUEST_ASKED, r->key, place->on.to);
+    return tcp_send(world, place->on.socket, id, &message);
 }
 
 uint32_t speak_room(const struct world *world, uint32_t id, const struct place *place)
