@@ -122,8 +122,9 @@ bool ledger_are_kin(const struct world *world, uint32_t member, uint32_t other);
 /* It can answer, or not any more: since when and why. */
 void ledger_service(struct world *world, uint32_t id, bool answers, enum ledger_cause cause);
 
-/* The member took the write from its client, not from another member. */
-void ledger_taken(struct world *world, uint32_t member, uint64_t write, uint32_t place);
+/* The member took the write from its client, not from another member.  True: no member took it
+ * before and its client still waits, so the ledger needs no ledger_changed for it. */
+bool ledger_taken(struct world *world, uint32_t member, uint64_t write, uint32_t place);
 /* What became of a write at a member was `was` and is `is` from now on. */
 void ledger_changed(struct world *world, uint32_t member, uint64_t write, struct ledger_fate was,
                     struct ledger_fate is);

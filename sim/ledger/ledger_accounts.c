@@ -28,25 +28,11 @@ uint32_t account_need(struct world *world, const struct ledger_account *like)
     return row->account;
 }
 
-uint32_t account_sums_place(const struct world *world, const struct ledger_account *account,
-                            uint32_t member)
-{
-    const struct vector *sums = &ledger_root(world)->sums;
-    uint32_t place = account->sums;
-    while (place != 0) {
-        const struct ledger_sums *row = vector_at(&world->region, sums, place - 1);
-        if (row->member == member)
-            break;
-        place = row->next;
-    }
-    return place;
-}
-
 static struct ledger_sums *sums_find(const struct world *world,
                                      const struct ledger_account *account, uint32_t member)
 {
     uint32_t place = account_sums_place(world, account, member);
-    return place == 0 ? NULL : vector_at(&world->region, &ledger_root(world)->sums, place - 1);
+    return place == 0 ? NULL : sums_at(world, place);
 }
 
 struct ledger_sums account_sums(const struct world *world, const struct ledger_account *account,
@@ -56,14 +42,11 @@ struct ledger_sums account_sums(const struct world *world, const struct ledger_a
     return sums == NULL ? (struct ledger_sums){0} : *sums;
 }
 
-static struct ledger_sums *sums_need(struct world *world, uint32_t number, uint32_t member)
+static COLD struct ledger_sums *sums_add(struct world *world, struct ledger_account *account,
+                                         uint32_t member)
 {
-    struct ledger_account *account = account_at(world, number);
-    struct ledger_sums *sums = sums_find(world, account, member);
-    if (sums != NULL)
-        return sums;
-    struct ledger_root *root = ledger_root(world);
-    sums = vector_push(&world->region, &root->sums, sizeof *sums);
+    struct ledger_root *root = root_of(world);
+    struct ledger_sums *sums = vector_push(&world->region, &root->sums, sizeof *sums);
     if (sums == NULL)
         return NULL;
     *sums = (struct ledger_sums){.member = member, .next = account->sums};
@@ -71,7 +54,14 @@ static struct ledger_sums *sums_need(struct world *world, uint32_t number, uint3
     return sums;
 }
 
-void account_count(struct world *world, uint32_t account, uint32_t member,
+static inline struct ledger_sums *sums_need(struct world *world, struct ledger_account *account,
+                                            uint32_t member)
+{
+    struct ledger_sums *sums = sums_find(world, account, member);
+    return sums != NULL ? sums : sums_add(world, account, member);
+}
+
+void account_count(struct world *world, struct ledger_account *account, uint32_t member,
                    enum ledger_outcome outcome, struct ledger_fate fate, bool add)
 {
     struct ledger_sums *sums =
@@ -90,7 +80,7 @@ void account_count(struct world *world, uint32_t account, uint32_t member,
     }
 }
 
-void account_twice(struct world *world, uint32_t account, uint32_t member)
+void account_twice(struct world *world, struct ledger_account *account, uint32_t member)
 {
     struct ledger_sums *sums = sums_need(world, account, member);
     if (sums != NULL)

@@ -35,62 +35,81 @@ static bool in_block(const struct block *block, uint32_t place)
 
 /* --- adding up -------------------------------------------------------------------------------- */
 
-static void add_client(struct block *block, uint32_t place, enum ledger_outcome outcome)
+static void add_client(struct block *block, uint32_t place, enum ledger_outcome outcome,
+                       uint64_t count)
 {
     if (!in_block(block, place))
         return;
     struct ledger_client *sums = &block->clients[place - block->first];
-    sums->writes++;
-    sums->acked += outcome == LEDGER_ACKED;
-    sums->refused += outcome == LEDGER_REFUSED;
-    sums->timed_out += outcome == LEDGER_TIMED_OUT;
+    sums->writes += count;
+    sums->acked += outcome == LEDGER_ACKED ? count : 0;
+    sums->refused += outcome == LEDGER_REFUSED ? count : 0;
+    sums->timed_out += outcome == LEDGER_TIMED_OUT ? count : 0;
 }
 
 static void add_fate(struct ledger_sums *sums, enum ledger_outcome outcome, struct ledger_fate fate)
 {
-    if (outcome != LEDGER_ACKED)
+    if (outcome != LEDGER_ACKED) {
         sums->unacked_kept += fate_is_good(fate);
-    else if (fate.state == WRITE_GONE)
+    } else if (fate.state == WRITE_GONE) {
         sums->lost[fate.cause]++;
-    else
+    } else {
         sums->there++;
-    sums->done += outcome == LEDGER_ACKED && fate.state == WRITE_DONE;
-    sums->away += outcome == LEDGER_ACKED && fate.state == WRITE_AWAY;
+        sums->done += fate.state == WRITE_DONE;
+        sums->away += fate.state == WRITE_AWAY;
+    }
 }
 
+/* Writes from .. to - 1 whose records say the same: they share all rows. */
+struct alike {
+    uint64_t from, to;
+    uint32_t bits;
+};
+
 /* False: a member has the write, and no sums of the account. */
-static bool add_account(const struct world *world, struct block *block, uint64_t write,
-                        uint32_t number)
+HOT bool add_account(const struct world *world, struct block *block, struct alike alike,
+                     uint32_t number)
 {
-    const struct ledger_record *record = ledger_record(world, write);
-    enum ledger_outcome outcome = RECORD_OUTCOME(record->bits);
+    const struct ledger_account *own = account_at(world, RECORD_ACCOUNT(alike.bits));
+    enum ledger_outcome outcome = RECORD_OUTCOME(alike.bits);
+    if (outcome == LEDGER_OPEN)
+        return true;
     if (outcome == LEDGER_ACKED && in_block(block, number - 1)) {
         struct ledger_account *sums = &block->accounts[number - 1 - block->first];
-        sums->acked++;
-        sums->placed += RECORD_TIMES(record->bits) > 0;
+        sums->acked += alike.to - alike.from;
+        sums->placed += RECORD_TIMES(alike.bits) > 0 ? alike.to - alike.from : 0;
     }
-    for (uint32_t member = ledger_first_knower(world, record); member != 0;
-         member = ledger_next_knower(world, record, member)) {
-        struct ledger_fate fate = member_keeper(world, member)->fate(world, member, write);
+    for (uint32_t member = first_knower(alike.bits, own); member != 0;
+         member = next_knower(world, alike.bits, own, member)) {
+        const struct ledger_keeper *keeper = member_keeper(world, member);
         uint32_t place = account_sums_place(world, account_at(world, number), member);
-        if (fate.state == WRITE_UNKNOWN || outcome == LEDGER_OPEN)
+        if (place != 0 && !in_block(block, place - 1))
             continue;
-        if (place == 0)
-            return false;
-        if (in_block(block, place - 1))
+        for (uint64_t write = alike.from; write < alike.to; write++) {
+            struct ledger_fate fate = keeper->fate(world, member, write);
+            if (fate.state == WRITE_UNKNOWN)
+                continue;
+            if (place == 0)
+                return false;
             add_fate(&block->sums[place - 1 - block->first], outcome, fate);
+        }
     }
     return true;
 }
 
 static bool add_all(const struct world *world, struct block *block)
 {
-    for (uint64_t write = 1; write <= world->writes_of.count; write++) {
-        const struct ledger_record *record = ledger_record(world, write);
-        add_client(block, account_at(world, RECORD_ACCOUNT(record->bits))->client,
-                   RECORD_OUTCOME(record->bits));
-        if (!add_account(world, block, write, RECORD_ACCOUNT(record->bits)) ||
-            (record->user != 0 && !add_account(world, block, write, record->user)))
+    uint64_t end = (uint64_t)world->writes_of.count + 1;
+    for (struct alike alike = {.from = 1}; alike.from < end; alike.from = alike.to) {
+        const struct ledger_record *first = record_at(world, alike.from), *next = first + 1;
+        alike.bits = first->bits;
+        for (alike.to = alike.from + 1;
+             alike.to < end && next->bits == first->bits && next->user == first->user; next++)
+            alike.to++;
+        add_client(block, account_at(world, RECORD_ACCOUNT(alike.bits))->client,
+                   RECORD_OUTCOME(alike.bits), alike.to - alike.from);
+        if (!add_account(world, block, alike, RECORD_ACCOUNT(alike.bits)) ||
+            (first->user != 0 && !add_account(world, block, alike, first->user)))
             return false;
     }
     return true;

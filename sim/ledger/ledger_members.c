@@ -80,26 +80,6 @@ void ledger_service(struct world *world, uint32_t id, bool answers, enum ledger_
     member->answers = answers;
 }
 
-/* --- who may know a write --------------------------------------------------------------------- */
-
-uint32_t ledger_first_knower(const struct world *world, const struct ledger_record *record)
-{
-    if (RECORD_TIMES(record->bits) == 0)
-        return 0;
-    return (record->bits & RECORD_SPREAD) != 0
-               ? 1
-               : account_at(world, RECORD_ACCOUNT(record->bits))->member;
-}
-
-uint32_t ledger_next_knower(const struct world *world, const struct ledger_record *record,
-                            uint32_t member)
-{
-    if ((record->bits & RECORD_SPREAD) != 0)
-        return member < ledger_members(world) ? member + 1 : 0;
-    uint32_t next = member_at(world, member)->next;
-    return next == account_at(world, RECORD_ACCOUNT(record->bits))->member ? 0 : next;
-}
-
 /* --- the authority ---------------------------------------------------------------------------- */
 
 /* Looks for the member of a group to which a client would write now. */

@@ -13,16 +13,19 @@ static uint32_t clock_ms(const struct world *world)
 
 /* --- what an entry does to the store that applies it ------------------------------------------ */
 
-static void value_applied(struct world *world, uint32_t id, const struct journal_entry *entry,
-                          uint32_t position)
+static bool op_writes_value(uint8_t op)
+{
+    return op == OP_SET || op == OP_INCR || op == OP_EDIT;
+}
+
+HOT void value_applied(struct world *world, uint32_t id, struct key_row *row,
+                       const struct journal_entry *entry, uint32_t position)
 {
     struct store *store = store_at(world, id);
-    struct key_row *row = key_need(world, &store->keys, entry->key);
-    if (row == NULL)
-        return;
     bool existed = row->holds != 0;
-    cow_touch(world, id, entry->key, existed);
-    key_apply(world, &store->keys, position);
+    if (store->cow.bits != 0)
+        cow_touch(world, id, entry->key, existed);
+    key_row_apply(world, &store->keys, row, entry, position);
     if (row->counted != entry->previous)
         journal_hold(world, id, entry->previous, row->counted, position, LOST_COMMAND);
     row->counted = position;
@@ -93,9 +96,11 @@ static bool only_bookkeeping(const struct world *world, uint32_t id,
     return op != EDIT_XADD && op != EDIT_XDEL && op != EDIT_XTRIM;
 }
 
-static void applied(struct world *world, uint32_t id, uint32_t position)
+static COLD void applied(struct world *world, uint32_t id, uint32_t position)
 {
     const struct journal_entry entry = *journal_entry(world, position);
+    struct keyspace *keys = &store_at(world, id)->keys;
+    struct key_row *row;
     enum object_type before = events_before(world, id, &entry);
     if (!only_bookkeeping(world, id, &entry, position))
         watch_touched(world, id, &entry);
@@ -103,7 +108,9 @@ static void applied(struct world *world, uint32_t id, uint32_t position)
     case OP_SET:
     case OP_INCR:
     case OP_EDIT:
-        value_applied(world, id, &entry, position);
+        row = key_need(world, keys, entry.key);
+        if (row != NULL)
+            value_applied(world, id, row, &entry, position);
         break;
     case OP_DEL:
     case OP_EXPIRED:
@@ -126,8 +133,16 @@ static void applied(struct world *world, uint32_t id, uint32_t position)
         entry.op != OP_EXEC)
         awaited_touched(world, id, entry.key);
     if (entry.write != 0)
-        journal_applied(world, id, entry.write, position);
+        journal_applied(world, keys->member, &entry, position);
     events_after(world, id, before, &entry, position);
+}
+
+/* An app may have to hear of a change: WATCH, CLIENT TRACKING, keyspace events, blocked commands.
+ */
+static bool apps_follow_keys(const struct store *store)
+{
+    const struct visitors *apps = &store->visitors;
+    return (apps->watched.count | apps->tracked | apps->listeners | apps->awaited.rows.count) != 0;
 }
 
 void change_take(struct world *world, uint32_t id, uint32_t position)
@@ -171,30 +186,52 @@ struct said {
     uint32_t bytes; /* of the client's command in the log */
 };
 
+/* False: it has no entry before it. */
+static bool op_has_previous(uint8_t op)
+{
+    return op != OP_FLUSH && op != OP_EXPIRE && op != OP_PERSIST;
+}
+
 static uint32_t change(struct world *world, uint32_t id, const struct journal_entry *entry,
                        const struct said *said)
 {
     struct journal_entry next = *entry;
-    struct asked *asked = &store_at(world, id)->asked;
-    if (entry->op != OP_FLUSH && entry->op != OP_EXPIRE && entry->op != OP_PERSIST)
-        next.previous = key_tip(world, id, entry->key);
-    next.write = asked_write(world, id, entry);
+    struct store *store = store_at(world, id);
+    struct keyspace *keys = &store->keys;
+    struct asked *asked = &store->asked;
+    if (keys->member == 0)
+        return 0;
+    struct key_row *row = op_writes_value(next.op) ? key_need(world, keys, next.key) : NULL;
+    if (row != NULL)
+        next.previous = key_row_tip(world, keys, row, next.key);
+    else if (op_has_previous(next.op))
+        next.previous = key_tip(world, id, next.key);
+    if (asked->guest != 0)
+        next.write = asked_write(world, id, entry);
     next.flags |= asked->open != 0 ? ENTRY_OPEN : 0;
-    next.flags |= app_wants(world, id, entry) ? ENTRY_ASKED : 0;
-    uint32_t position = journal_append(world, id, &next);
+    next.flags |= row == NULL && app_wants(world, id, entry) ? ENTRY_ASKED : 0;
+    uint32_t position = journal_append(world, keys->member, &next);
     if (position == 0)
         return 0;
     if (said != NULL)
         journal_keep_text(world, position, said->text, said->bytes);
-    applied(world, id, position);
+    if (row == NULL || apps_follow_keys(store)) {
+        applied(world, id, position);
+    } else {
+        value_applied(world, id, row, &next, position);
+        if (next.write != 0)
+            journal_applied(world, keys->member, &next, position);
+    }
     if (next.write != 0)
         trace(world, id, TRACE_WRITE_APPLIED, next.write, position);
     if (asked->open != 0) {
         asked->opened = asked->opened == 0 ? position : asked->opened;
         return position;
     }
-    aof_feed(world, id, position);
-    repl_feed(world, id, position);
+    if (store->aof.state != AOF_OFF)
+        aof_feed(world, id, position);
+    if (store->repl.backlog.active != 0)
+        repl_feed(world, id, position);
     return position;
 }
 
@@ -214,7 +251,8 @@ void change_exec(struct world *world, uint32_t id)
     if (entry_command_first(world, last) <= first)
         journal_close_alone(world, first, last);
     else
-        last = journal_append(world, id, &(struct journal_entry){.op = OP_EXEC});
+        last = journal_append(world, store_at(world, id)->keys.member,
+                              &(struct journal_entry){.op = OP_EXEC});
     for (uint32_t position = first; position <= last; position++) {
         aof_feed(world, id, position);
         repl_feed(world, id, position);

@@ -15,17 +15,22 @@
 static struct store_client *client_at(const struct world *world, const struct store *store,
                                       uint32_t i)
 {
-    return vector_at(&world->region, &store->clients, i);
+    return vector_at_sized(&world->region, &store->clients, i, sizeof(struct store_client));
+}
+
+HOT struct store_client *client_of(const struct world *world, const struct store *store,
+                                   uint32_t id, uint32_t connection)
+{
+    uint64_t place = connection == 0 ? 0 : tcp_cookie(world, connection, id) >> COOKIE_PLACE_SHIFT;
+    if (place - 1 >= store->clients.count)
+        return NULL;
+    struct store_client *client = client_at(world, store, (uint32_t)place - 1);
+    return client->connection == connection ? client : NULL;
 }
 
 struct store_client *client_find(const struct world *world, uint32_t id, uint32_t connection)
 {
-    const struct store *store = store_at(world, id);
-    uint64_t place = connection == 0 ? 0 : tcp_cookie(world, connection, id) >> COOKIE_PLACE_SHIFT;
-    if (place == 0 || place > store->clients.count)
-        return NULL;
-    struct store_client *client = client_at(world, store, (uint32_t)place - 1);
-    return client->connection == connection ? client : NULL;
+    return client_of(world, store_at(world, id), id, connection);
 }
 
 /* --- who may come ------------------------------------------------------------------------------
@@ -119,14 +124,18 @@ static uint64_t beyond_own(uint64_t bytes)
     return bytes > OWN_BUFFER_BYTES ? bytes - OWN_BUFFER_BYTES : 0;
 }
 
-void client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more)
+bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more)
 {
-    struct store_client *client = client_find(world, id, connection);
+    struct store *store = store_at(world, id);
+    struct store_client *client = client_of(world, store, id, connection);
     if (client == NULL)
-        return;
-    uint64_t before = beyond_own(client->output);
-    client->output += (uint64_t)more;
-    store_at(world, id)->output_bytes += beyond_own(client->output) - before;
+        return false;
+    uint64_t before = client->output, after = before + (uint64_t)more;
+    client->output = after;
+    if (before <= OWN_BUFFER_BYTES && after <= OWN_BUFFER_BYTES)
+        return false;
+    store->output_bytes += beyond_own(after) - beyond_own(before);
+    return after > OWN_BUFFER_BYTES;
 }
 
 void client_limit_check(struct world *world, uint32_t id, uint32_t connection)

@@ -22,8 +22,9 @@ void client_accept(struct world *world, uint32_t id, uint32_t connection);
 void client_remove(struct world *world, uint32_t id, uint32_t connection);
 void clients_clear(struct world *world, uint32_t id);
 void client_heard(struct world *world, uint32_t id, uint32_t connection, uint32_t type);
-/* So many bytes more (or fewer) wait for it. */
-void client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more);
+/* So many bytes more (or fewer) wait for it.  True: more than its own buffer holds, so a limit may
+ * apply. */
+bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more);
 void client_limit_check(struct world *world, uint32_t id, uint32_t connection); /* may close it */
 /* Logs that the client is closed for `output` bytes that wait. */
 void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output);

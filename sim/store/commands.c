@@ -34,8 +34,8 @@ enum resp_type store_denies(const struct world *world, uint32_t id)
     return denied_by_disk(world, id) ? RESP_MISCONF : RESP_OK;
 }
 
-static struct message answer_of(const struct message *request, enum resp_type type,
-                                uint64_t value_bytes, uint64_t position)
+HOT struct message answer_of(const struct message *request, enum resp_type type,
+                             uint64_t value_bytes, uint64_t position)
 {
     return (struct message){.bytes = resp_answer_bytes(type, value_bytes),
                             .type = (uint16_t)type,
@@ -71,8 +71,8 @@ static struct message run_set(struct world *world, uint32_t id, const struct mes
     return answer_of(request, RESP_OK, 0, position);
 }
 
-static struct message run_incr(struct world *world, uint32_t id, const struct message *request,
-                               uint32_t key)
+static COLD struct message run_incr(struct world *world, uint32_t id, const struct message *request,
+                                    uint32_t key)
 {
     struct store *store = store_at(world, id);
     const struct key_row *row = change_lookup(world, id, key);
@@ -83,25 +83,44 @@ static struct message run_incr(struct world *world, uint32_t id, const struct me
     return answer_of(request, RESP_OK, 0, position);
 }
 
-static struct message run_del(struct world *world, uint32_t id, const struct message *request,
-                              uint32_t key)
+static COLD struct message run_del(struct world *world, uint32_t id, const struct message *request,
+                                   uint32_t key)
 {
     change_lookup(world, id, key);
     uint32_t position = change_delete(world, id, key, (uint32_t)request->command.write, OP_DEL, 0);
     return answer_of(request, RESP_OK, 0, position);
 }
 
-/* A client's key as the keyspace numbers it. */
-static uint32_t key_asked(struct world *world, uint64_t number, bool make)
+/* A client's key whose number is too high for the keyspace: it goes by its name. */
+static COLD uint32_t key_named(struct world *world, uint64_t number, bool make)
 {
-    if (number < KEY_NUMBERED_MAX)
-        return (uint32_t)number;
     char name[32];
     struct text text = TEXT(name);
     text_clear(&text);
     text_add(&text, "k:");
     text_add_u64(&text, number);
     return key_of(world, string_of(name), make);
+}
+
+static struct message run_on_key(struct world *world, uint32_t id, const struct message *request)
+{
+    enum resp_type type = (enum resp_type)request->type;
+    uint64_t number = request->command.key;
+    uint32_t key =
+        number < KEY_NUMBERED_MAX ? (uint32_t)number : key_named(world, number, type != RESP_GET);
+    switch (type) {
+    case RESP_SET:
+        return run_set(world, id, request, key);
+    case RESP_GET:
+        return key == UINT32_MAX ? answer_of(request, RESP_NIL, 0, 0)
+                                 : run_get(world, id, request, key);
+    case RESP_INCR:
+        return run_incr(world, id, request, key);
+    case RESP_DEL:
+        return run_del(world, id, request, key);
+    default:
+        return answer_of(request, RESP_ERROR, 0, 0);
+    }
 }
 
 /* Why a read or a write is refused; RESP_OK: it is not.  `room`: maxmemory allows more. */
@@ -199,25 +218,12 @@ static struct message run_any(struct world *world, uint32_t id, uint32_t connect
     enum resp_type denied = refusal(world, id, type, room);
     if (denied != RESP_OK)
         return answer_of(request, denied, 0, 0);
-    uint32_t key = key_asked(world, request->command.key, type != RESP_GET);
-    switch (type) {
-    case RESP_SET:
-        return run_set(world, id, request, key);
-    case RESP_GET:
-        return key == UINT32_MAX ? answer_of(request, RESP_NIL, 0, 0)
-                                 : run_get(world, id, request, key);
-    case RESP_INCR:
-        return run_incr(world, id, request, key);
-    case RESP_DEL:
-        return run_del(world, id, request, key);
-    default:
-        return answer_of(request, RESP_ERROR, 0, 0);
-    }
+    return run_on_key(world, id, request);
 }
 
 /* A script does not end: only replicas are served. */
-static struct message run_stuck(struct world *world, uint32_t id, uint32_t connection,
-                                const struct message *request)
+static COLD struct message run_stuck(struct world *world, uint32_t id, uint32_t connection,
+                                     const struct message *request)
 {
     struct message answer;
     if (request->type != RESP_PSYNC && run_replica(world, id, connection, request, &answer))
@@ -226,12 +232,18 @@ static struct message run_stuck(struct world *world, uint32_t id, uint32_t conne
     return answer_of(request, RESP_BUSY, 0, 0);
 }
 
-struct message command_run(struct world *world, uint32_t id, uint32_t connection,
-                           const struct message *request)
+static void answer_count(struct world *world, uint32_t id, uint16_t type, uint16_t answer)
+{
+    if (answer == RESP_OK || answer == RESP_NIL)
+        store_at(world, id)->tools.calls.heard[calls_place(type)]++;
+    else if (answer != RESP_NONE || type == RESP_WAIT || type == RESP_ACK || type == RESP_PSYNC)
+        calls_heard_error(world, id, type, answer);
+}
+
+static COLD struct message run_checked(struct world *world, uint32_t id, uint32_t connection,
+                                       const struct message *request)
 {
     uint16_t type = request->type;
-    if (type == RESP_QUERY)
-        return query_heard(world, id, connection, request);
     if (store_at(world, id)->tools.stuck != STUCK_NO)
         return run_stuck(world, id, connection, request);
     if (pause_all(world, id) && repl_replica_of(world, id, connection) == NULL) {
@@ -239,10 +251,32 @@ struct message command_run(struct world *world, uint32_t id, uint32_t connection
         return (struct message){0};
     }
     const struct message answer = run_any(world, id, connection, request);
-    if (answer.type == RESP_OK || answer.type == RESP_NIL)
-        store_at(world, id)->tools.calls.heard[calls_place(type)]++;
-    else if (answer.type != RESP_NONE || type == RESP_WAIT || type == RESP_ACK ||
-             type == RESP_PSYNC)
-        calls_heard_error(world, id, type, answer.type);
+    answer_count(world, id, type, answer.type);
+    return answer;
+}
+
+/* Nothing is on that could hold, refuse or redirect a command on a key, or evict for it.  A new
+ * reason in run_checked needs a term here. */
+static bool runs_freely(const struct world *world, uint32_t id, const struct store *store)
+{
+    return (store->tools.stuck | store->tools.pause_until_ns | store->tools.takeover.state |
+            store->repl.shutdown_until_ns | store->repl.master | store->cluster |
+            store->bgsave_failed | store->aof.write_error | store->aof.bio_error |
+            parameter_get(world, id, STORE_MAXMEMORY) |
+            parameter_get(world, id, STORE_MIN_REPLICAS_TO_WRITE)) == 0;
+}
+
+struct message command_run(struct world *world, uint32_t id, uint32_t connection,
+                           const struct message *request)
+{
+    struct store *store = store_at(world, id);
+    uint16_t type = request->type;
+    if (type == RESP_QUERY)
+        return query_heard(world, id, connection, request);
+    if (type < RESP_SET || type > RESP_DEL || !runs_freely(world, id, store))
+        return run_checked(world, id, connection, request);
+    store->commands++;
+    const struct message answer = run_on_key(world, id, request);
+    answer_count(world, id, type, answer.type);
     return answer;
 }

@@ -53,7 +53,7 @@ static void cow_release(struct world *world, uint32_t id)
 }
 
 /* What was copied since the last look. */
-static bool copies_follow(struct world *world, uint32_t id)
+static COLD bool copies_follow(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     cow_release(world, id);
@@ -72,10 +72,10 @@ static bool copies_follow(struct world *world, uint32_t id)
 bool footprint_follow(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
-    if (!copies_follow(world, id))
+    if ((store->cow.bits != 0 || store->cow.taken != 0) && !copies_follow(world, id))
         return false;
     uint64_t used = used_memory(world, id);
-    uint64_t wanted = resident_bytes(world, id);
+    uint64_t wanted = used - EMPTY_USED_BYTES + EMPTY_RESIDENT_BYTES;
     if (used > store->peak_memory)
         store->peak_memory = used;
     if (wanted > store->resident) {

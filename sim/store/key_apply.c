@@ -8,6 +8,7 @@
 #include "sim/store/store.h"
 #include "sim/net/resp.h"
 
+#define NUMBER_BYTES_MOST 20u /* -9223372036854775808 */
 #define TABLE_FIRST_SLOTS 4u
 /* While a child saves, a table grows only when it is this many times too full (dict.c,
  * dict_force_resize_ratio), and is not rehashed. */
@@ -214,8 +215,8 @@ static struct object *object_need(struct world *world, struct keyspace *keys, st
 }
 
 /* An INCRBY: an integer stays one. */
-static void apply_delta(struct world *world, struct keyspace *keys, struct key_row *row,
-                        uint32_t key, int64_t delta, uint32_t position)
+static COLD void apply_delta(struct world *world, struct keyspace *keys, struct key_row *row,
+                             uint32_t key, int64_t delta, uint32_t position)
 {
     int64_t number = 0;
     if (row->holds != 0) {
@@ -249,8 +250,8 @@ void object_limit(const struct world *world, const struct keyspace *keys, struct
         object->value_most = (uint32_t)parameter_get(world, keys->store, values[object->type]);
 }
 
-static void apply_edit(struct world *world, struct keyspace *keys, struct key_row *row,
-                       const struct journal_entry *entry, uint32_t position)
+static COLD void apply_edit(struct world *world, struct keyspace *keys, struct key_row *row,
+                            const struct journal_entry *entry, uint32_t position)
 {
     const struct edit edit = edit_unpack(journal_text(world, position), entry->value_bytes);
     const char *at = edit.words;
@@ -281,16 +282,37 @@ static void apply_edit(struct world *world, struct keyspace *keys, struct key_ro
 /* --- strings, and the end of a key -------------------------------------------------------------
  */
 
-static void apply_set(struct world *world, struct keyspace *keys, struct key_row *row,
-                      const struct journal_entry *entry, uint32_t position)
+static bool text_is_number(const struct world *world, const struct journal_entry *entry,
+                           uint32_t position, int64_t *number)
 {
-    bool was = row->holds != 0;
-    bool plain = (row->use & KEY_FLAGS) == 0 && (entry->flags & ENTRY_TEXT) == 0;
-    if (was && plain && key_value_bytes(world, keys, row) == entry->value_bytes) {
-        row->holds = position;
-        return;
+    return (entry->flags & ENTRY_TEXT) != 0 && entry->value_bytes <= NUMBER_BYTES_MOST &&
+           string_number((struct string){journal_text(world, position), entry->value_bytes},
+                         number);
+}
+
+/* Neither the old value nor the new one is an integer or an object, or has a time to live. */
+static void apply_plain_set(struct world *world, struct keyspace *keys, struct key_row *row,
+                            const struct journal_entry *entry, uint32_t position)
+{
+    uint32_t held = row->holds;
+    row->holds = position;
+    if (held == 0) {
+        key_added(world, keys, entry->key);
+    } else {
+        uint32_t old_bytes = journal_entry(world, held)->value_bytes;
+        if (old_bytes == entry->value_bytes)
+            return;
+        struct key_sizes old = plain_key_sizes(key_bytes(world, entry->key), old_bytes);
+        sizes_take(keys, &old);
     }
-    if (was) {
+    struct key_sizes now = plain_key_sizes(key_bytes(world, entry->key), entry->value_bytes);
+    sizes_add(keys, &now);
+}
+
+static COLD void apply_set(struct world *world, struct keyspace *keys, struct key_row *row,
+                           const struct journal_entry *entry, uint32_t position)
+{
+    if (row->holds != 0) {
         struct key_sizes old = row_sizes(world, keys, row, entry->key);
         sizes_take(keys, &old);
         object_drop(world, keys, row);
@@ -302,16 +324,15 @@ static void apply_set(struct world *world, struct keyspace *keys, struct key_row
     row->use &= ~KEY_INTEGER;
     row->holds = position;
     int64_t number;
-    if ((entry->flags & ENTRY_TEXT) != 0 &&
-        string_number((struct string){journal_text(world, position), entry->value_bytes}, &number))
+    if (text_is_number(world, entry, position, &number))
         row_number(world, keys, row, entry->key, number);
     extra_drop(world, keys, row);
     struct key_sizes now = row_sizes(world, keys, row, entry->key);
     sizes_add(keys, &now);
 }
 
-static void apply_delete(struct world *world, struct keyspace *keys, struct key_row *row,
-                         uint32_t key)
+static COLD void apply_delete(struct world *world, struct keyspace *keys, struct key_row *row,
+                              uint32_t key)
 {
     if (row->holds == 0)
         return;
@@ -326,8 +347,8 @@ static void apply_delete(struct world *world, struct keyspace *keys, struct key_
     named_count(world, keys, key, -1, 0);
 }
 
-static void apply_time(struct world *world, struct keyspace *keys, struct key_row *row,
-                       const struct journal_entry *entry)
+static COLD void apply_time(struct world *world, struct keyspace *keys, struct key_row *row,
+                            const struct journal_entry *entry)
 {
     if (row->holds == 0)
         return;
@@ -367,6 +388,43 @@ void keyspace_forget(struct world *world, struct keyspace *keys)
     memset(keys->named, 0, sizeof keys->named);
 }
 
+void key_row_apply(struct world *world, struct keyspace *keys, struct key_row *row,
+                   const struct journal_entry *entry, uint32_t position)
+{
+    int64_t number;
+    if (entry->op != OP_EXPIRE && entry->op != OP_PERSIST && position > row->last)
+        row->last = position;
+    if (keys->old_slots != 0 && keys->frozen == 0)
+        keyspace_rehash(keys, REHASH_STEPS_PER_CHANGE);
+    switch ((enum journal_op)entry->op) {
+    case OP_SET:
+        if ((row->use & KEY_FLAGS) == 0 && !text_is_number(world, entry, position, &number))
+            apply_plain_set(world, keys, row, entry, position);
+        else
+            apply_set(world, keys, row, entry, position);
+        break;
+    case OP_INCR:
+        apply_delta(world, keys, row, entry->key, 1, position);
+        break;
+    case OP_EDIT:
+        apply_edit(world, keys, row, entry, position);
+        break;
+    case OP_EXPIRE:
+    case OP_PERSIST:
+        apply_time(world, keys, row, entry);
+        break;
+    case OP_DEL:
+    case OP_EXPIRED:
+    case OP_EVICT:
+        apply_delete(world, keys, row, entry->key);
+        break;
+    case OP_FLUSH:
+    case OP_EXEC:
+    case OP_NONE:
+        break;
+    }
+}
+
 void key_apply(struct world *world, struct keyspace *keys, uint32_t position)
 {
     const struct journal_entry entry = *journal_entry(world, position);
@@ -377,34 +435,6 @@ void key_apply(struct world *world, struct keyspace *keys, uint32_t position)
     if (entry.op == OP_EXEC) /* the end of a transaction has no key */
         return;
     struct key_row *row = key_need(world, keys, entry.key);
-    if (row == NULL)
-        return;
-    if (entry.op != OP_EXPIRE && entry.op != OP_PERSIST && position > row->last)
-        row->last = position;
-    if (keys->old_slots != 0 && keys->frozen == 0)
-        keyspace_rehash(keys, REHASH_STEPS_PER_CHANGE);
-    switch ((enum journal_op)entry.op) {
-    case OP_SET:
-        apply_set(world, keys, row, &entry, position);
-        break;
-    case OP_INCR:
-        apply_delta(world, keys, row, entry.key, 1, position);
-        break;
-    case OP_EDIT:
-        apply_edit(world, keys, row, &entry, position);
-        break;
-    case OP_EXPIRE:
-    case OP_PERSIST:
-        apply_time(world, keys, row, &entry);
-        break;
-    case OP_DEL:
-    case OP_EXPIRED:
-    case OP_EVICT:
-        apply_delete(world, keys, row, entry.key);
-        break;
-    case OP_FLUSH:
-    case OP_EXEC:
-    case OP_NONE:
-        break;
-    }
+    if (row != NULL)
+        key_row_apply(world, keys, row, &entry, position);
 }

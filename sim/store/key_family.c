@@ -13,14 +13,26 @@ static uint32_t last_at(const struct world *world, uint32_t member, uint32_t key
     return row == NULL ? 0 : row->last;
 }
 
-uint32_t key_tip(const struct world *world, uint32_t store, uint32_t key)
+static COLD uint32_t kin_tip(const struct world *world, uint32_t first, uint32_t key, uint32_t tip)
 {
-    uint32_t first = ledger_member(world, store), tip = last_at(world, first, key);
     for (uint32_t i = ledger_next_kin(world, first); i != first; i = ledger_next_kin(world, i)) {
         uint32_t last = last_at(world, i, key);
         tip = last > tip ? last : tip;
     }
     return tip;
+}
+
+uint32_t key_tip(const struct world *world, uint32_t store, uint32_t key)
+{
+    uint32_t first = ledger_member(world, store);
+    return kin_tip(world, first, key, last_at(world, first, key));
+}
+
+uint32_t key_row_tip(const struct world *world, const struct keyspace *keys,
+                     const struct key_row *row, uint32_t key)
+{
+    bool alone = ledger_next_kin(world, keys->member) == keys->member;
+    return alone ? row->last : kin_tip(world, keys->member, key, row->last);
 }
 
 void key_families_join(struct world *world, uint32_t store, uint32_t other)

@@ -31,7 +31,8 @@ static struct key_row *row_at(const struct world *world, const struct keyspace *
                               uint32_t place, uint32_t key)
 {
     uint32_t row = (place - 1) * KEY_BLOCK_ROWS + key % KEY_BLOCK_ROWS;
-    const ref *chunk = vector_at(&world->region, &keys->chunks, row / KEY_CHUNK_ROWS);
+    const ref *chunk =
+        vector_at_sized(&world->region, &keys->chunks, row / KEY_CHUNK_ROWS, sizeof(ref));
     return (struct key_row *)arena_at(&world->region, *chunk) + row % KEY_CHUNK_ROWS;
 }
 
@@ -45,7 +46,7 @@ struct key_row *key_row(const struct world *world, const struct keyspace *keys, 
     return place == 0 ? NULL : row_at(world, keys, place, key);
 }
 
-static bool index_grow(struct world *world, struct keyspace *keys)
+static COLD bool index_grow(struct world *world, struct keyspace *keys)
 {
     struct keyspace old = *keys;
     uint32_t count = old.index_count == 0 ? INDEX_FIRST : old.index_count * 2;
@@ -64,7 +65,7 @@ static bool index_grow(struct world *world, struct keyspace *keys)
     return true;
 }
 
-static bool chunks_grow(struct world *world, struct keyspace *keys)
+static COLD bool chunks_grow(struct world *world, struct keyspace *keys)
 {
     ref chunk = arena_take(&world->region, KEY_CHUNK_BYTES);
     ref *row = vector_push(&world->region, &keys->chunks, sizeof(ref));
@@ -77,28 +78,31 @@ static bool chunks_grow(struct world *world, struct keyspace *keys)
 /* The slot of a block that has its rows now; its place is 0 when the region is full. */
 static struct key_slot block_need(struct world *world, struct keyspace *keys, uint32_t block)
 {
-    struct key_slot slot = {0};
-    if (keys->index_count != 0)
-        slot = slots_of(world, keys)[slot_find(world, keys, block)];
-    if (slot.place != 0)
-        return slot;
-    if ((keys->blocks >= keys->index_count / 4 * 3 && !index_grow(world, keys)) ||
-        (keys->blocks % (KEY_CHUNK_ROWS / KEY_BLOCK_ROWS) == 0 && !chunks_grow(world, keys)))
-        return slot;
-    slot = (struct key_slot){block, ++keys->blocks};
-    slots_of(world, keys)[slot_find(world, keys, block)] = slot;
-    return slot;
+    uint32_t at = keys->index_count == 0 ? 0 : slot_find(world, keys, block);
+    if (keys->index_count != 0 && slots_of(world, keys)[at].place != 0)
+        return slots_of(world, keys)[at];
+    if (keys->blocks >= keys->index_count / 4 * 3) {
+        if (!index_grow(world, keys))
+            return (struct key_slot){0};
+        at = slot_find(world, keys, block);
+    }
+    if (keys->blocks % (KEY_CHUNK_ROWS / KEY_BLOCK_ROWS) == 0 && !chunks_grow(world, keys))
+        return (struct key_slot){0};
+    return slots_of(world, keys)[at] = (struct key_slot){block, ++keys->blocks};
+}
+
+static COLD void block_turn_to(struct world *world, struct keyspace *keys, uint32_t key)
+{
+    keys->last = block_need(world, keys, key >> KEY_BLOCK_SHIFT);
+    uint32_t *reach = &keys->reach[key >> KEY_FAMILY_SHIFT];
+    if ((key & KEY_NUMBER_MASK) >= *reach)
+        *reach = ((key & KEY_NUMBER_MASK) / KEY_REACH + 1) * KEY_REACH;
 }
 
 struct key_row *key_need(struct world *world, struct keyspace *keys, uint32_t key)
 {
-    uint32_t block = key >> KEY_BLOCK_SHIFT;
-    if (block != keys->last.block || keys->last.place == 0) {
-        keys->last = block_need(world, keys, block);
-        uint32_t *reach = &keys->reach[key >> KEY_FAMILY_SHIFT];
-        if ((key & KEY_NUMBER_MASK) >= *reach)
-            *reach = ((key & KEY_NUMBER_MASK) / KEY_REACH + 1) * KEY_REACH;
-    }
+    if (key >> KEY_BLOCK_SHIFT != keys->last.block || keys->last.place == 0)
+        block_turn_to(world, keys, key);
     return keys->last.place == 0 ? NULL : row_at(world, keys, keys->last.place, key);
 }
 

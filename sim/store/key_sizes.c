@@ -43,7 +43,7 @@ uint64_t resp_bulk_bytes(uint64_t bytes)
     return 1 + resp_digits(bytes) + 2 + bytes + 2;
 }
 
-static uint64_t value_memory(const struct key_shape *shape)
+HOT uint64_t value_memory(const struct key_shape *shape)
 {
     if (shape->integer)
         return shape->number >= 0 && shape->number < SHARED_INTEGERS ? 0 : ROBJ_BYTES;
@@ -53,7 +53,7 @@ static uint64_t value_memory(const struct key_shape *shape)
     return ROBJ_BYTES + jemalloc_bytes(header + shape->value_bytes + 1);
 }
 
-static uint64_t value_rdb(const struct key_shape *shape)
+HOT uint64_t value_rdb(const struct key_shape *shape)
 {
     if (shape->integer && shape->number >= INT32_MIN && shape->number <= INT32_MAX) {
         if (shape->number >= INT8_MIN && shape->number <= INT8_MAX)
@@ -71,7 +71,7 @@ void key_sizes_time(struct key_sizes *sizes, uint32_t key_bytes)
         4 + resp_bulk_bytes(9) + resp_bulk_bytes(key_bytes) + resp_bulk_bytes(EXPIRE_MS_DIGITS);
 }
 
-struct key_sizes key_sizes_of(const struct key_shape *shape)
+HOT struct key_sizes shape_sizes(const struct key_shape *shape)
 {
     struct key_sizes sizes = {
         .data_bytes = DICT_ENTRY_BYTES + sds_bytes(shape->key_bytes) + value_memory(shape),
@@ -81,6 +81,16 @@ struct key_sizes key_sizes_of(const struct key_shape *shape)
     if (shape->expires)
         key_sizes_time(&sizes, shape->key_bytes);
     return sizes;
+}
+
+struct key_sizes key_sizes_of(const struct key_shape *shape)
+{
+    return shape_sizes(shape);
+}
+
+struct key_sizes plain_key_sizes(uint32_t key_bytes, uint32_t value_bytes)
+{
+    return shape_sizes(&(struct key_shape){.key_bytes = key_bytes, .value_bytes = value_bytes});
 }
 
 struct key_sizes object_key_sizes(const struct object *object, uint32_t key_bytes, bool expires)
@@ -213,11 +223,27 @@ static uint64_t own_bytes(const struct world *world, const struct journal_entry 
     return 0;
 }
 
-uint64_t entry_command_bytes(const struct world *world, uint32_t position)
+static COLD uint64_t any_entry_bytes(const struct world *world, const struct journal_entry *entry,
+                                     uint32_t position)
 {
-    const struct journal_entry *entry = journal_entry(world, position);
     if ((entry->flags & (ENTRY_MORE | ENTRY_UNLOGGED)) != 0)
         return 0;
     return own_bytes(world, entry, position) +
            ((entry->flags & ENTRY_OPEN) != 0 ? inner_select_bytes(world, position) : 0);
+}
+
+uint64_t entry_bytes(const struct world *world, const struct journal_entry *entry,
+                     uint32_t position, bool joined)
+{
+    if (entry->op != OP_SET || (entry->flags & ~ENTRY_TEXT) != 0 || joined)
+        return any_entry_bytes(world, entry, position);
+    return 4 + resp_bulk_bytes(3) + resp_bulk_bytes(key_bytes(world, entry->key)) +
+           resp_bulk_bytes(entry->value_bytes);
+}
+
+uint64_t entry_command_bytes(const struct world *world, uint32_t position)
+{
+    bool joined;
+    const struct journal_entry *entry = journal_entry_joined(world, position, &joined);
+    return entry_bytes(world, entry, position, joined);
 }

@@ -59,7 +59,7 @@ uint32_t key_frequency(const struct world *world, uint32_t id, const struct key_
 }
 
 /* The higher the counter, the rarer does a use raise it. */
-static void count_use(struct world *world, uint32_t id, struct key_row *row)
+static COLD void count_use(struct world *world, uint32_t id, struct key_row *row)
 {
     uint32_t counter = key_frequency(world, id, row);
     uint64_t above = counter > COUNTER_FIRST ? counter - COUNTER_FIRST : 0;

@@ -9,6 +9,7 @@
 #ifndef SIM_STORE_KEYSPACE_H
 #define SIM_STORE_KEYSPACE_H
 
+#include "sim/engine/hot.h"
 #include "sim/store/key_number.h"
 #include "sim/store/journal/journal.h"
 #include "sim/store/object/object.h"
@@ -67,19 +68,20 @@ struct keyspace {
     uint32_t blocks;
     struct key_slot last; /* that key_need found: a command asks for its key more than once */
     uint32_t reach[FAMILY_COUNT]; /* all numbers of its keys are below: whole KEY_REACHes */
-    struct vector extras;
-    uint32_t extras_free;
+    uint32_t member;              /* the store's number in the ledger and the journal */
     uint32_t store;
+    uint32_t extras_free;
     uint64_t keys;
-    uint64_t expires;    /* keys with a time to live */
     uint64_t data_bytes; /* of dict entries, keys and values */
     uint64_t rdb_bytes;  /* of the pairs in a snapshot */
     uint64_t aof_bytes;  /* of the pairs in a rewritten log */
     uint64_t slots;      /* of the hash table */
     uint64_t old_slots;  /* of the table that is being rehashed, 0 none */
-    uint64_t rehash_left;
     uint64_t expire_slots;
-    uint64_t frozen; /* a child saves: tables do not grow (dict.c, dict_can_resize) */
+    uint64_t rehash_left;
+    uint64_t frozen;  /* a child saves: tables do not grow (dict.c, dict_can_resize) */
+    uint64_t expires; /* keys with a time to live */
+    struct vector extras;
     struct database_count named[DATABASES]; /* of FAMILY_NAMED: database_count has the sums */
 };
 
@@ -98,6 +100,9 @@ struct key_row *key_next(const struct world *world, const struct keyspace *keys,
 /* The last entry of a key that a store, or one that ever copied it or was copied, knows; 0 none:
  * the entry before the next one.  And before two such families become one: their entries, too. */
 uint32_t key_tip(const struct world *world, uint32_t store, uint32_t key);
+/* key_tip, when the store's own row of the key is at hand. */
+uint32_t key_row_tip(const struct world *world, const struct keyspace *keys,
+                     const struct key_row *row, uint32_t key);
 void key_families_join(struct world *world, uint32_t store, uint32_t other);
 /* The store is removed: another one of its family knows its last entries from now on. */
 void key_family_leave(struct world *world, uint32_t store);
@@ -153,6 +158,9 @@ bool key_expire_is_asked(const struct world *world, const struct keyspace *keys,
 
 /* --- changes: what the entry at `position` does, live or at a load ---------------------------- */
 void key_apply(struct world *world, struct keyspace *keys, uint32_t position);
+/* The same for an entry that has a key, when both the entry and the key's row are at hand. */
+void key_row_apply(struct world *world, struct keyspace *keys, struct key_row *row,
+                   const struct journal_entry *entry, uint32_t position);
 /* All that the process knew is gone: rows keep what the ledger counted. */
 void keyspace_forget(struct world *world, struct keyspace *keys);
 /* Until when an object keeps its small encoding: the store's settings. */
@@ -172,6 +180,9 @@ uint64_t rdb_length_bytes(uint64_t length);
 /* Bytes of the command that ends with this entry, as the append only file and the replication
  * stream have it; 0 for an entry that is not its last. */
 uint64_t entry_command_bytes(const struct world *world, uint32_t position);
+/* The same of an entry at hand; joined: as journal_entry_joined says. */
+uint64_t entry_bytes(const struct world *world, const struct journal_entry *entry,
+                     uint32_t position, bool joined);
 uint32_t entry_command_first(const struct world *world, uint32_t position); /* of its entries */
 /* What counts together with the command or the transaction that ends here: its first entry, and
  * all bytes. */

@@ -1,32 +1,19 @@
 /* Messages that a store put aside.  See letters.h. */
 #include "sim/store/letters.h"
 
-#include "sim/net/payload.h"
+#include "sim/engine/hot.h"
 #include "sim/net/resp.h"
 
-bool letter_push(struct world *world, struct letters *letters, const struct letter *letter)
+COLD bool letters_grow(struct world *world, struct letters *letters)
 {
-    if (letters->count == letters->limit) {
-        uint32_t limit = letters->limit == 0 ? 64 : letters->limit * 2;
-        ref at = arena_grow(&world->region, letters->at, letters->limit * sizeof(struct letter),
-                            limit * sizeof(struct letter));
-        if (at == 0)
-            return false;
-        letters->at = at;
-        letters->limit = limit;
-    }
-    ((struct letter *)arena_at(&world->region, letters->at))[letters->count++] = *letter;
-    payload_keep(world, &letter->message);
+    uint32_t limit = letters->limit == 0 ? 4 : letters->limit * 2;
+    ref at = arena_grow(&world->region, letters->at, letters->limit * sizeof(struct letter),
+                        limit * sizeof(struct letter));
+    if (at == 0)
+        return false;
+    letters->at = at;
+    letters->limit = limit;
     return true;
-}
-
-struct letter letter_take(struct world *world, struct letters *letters, uint32_t i)
-{
-    struct letter *letter = letter_at(world, letters, i);
-    const struct letter taken = *letter;
-    letter->message.payload = 0;
-    payload_drop(world, &taken.message);
-    return taken;
 }
 
 void letters_clear(struct world *world, struct letters *letters)

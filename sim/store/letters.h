@@ -5,6 +5,7 @@
 #define SIM_STORE_LETTERS_H
 
 #include "sim/net/message.h"
+#include "sim/net/payload.h"
 
 /* A message and its connection (0: closed meanwhile). */
 struct letter {
@@ -19,15 +20,37 @@ struct letters {
     uint32_t unused;
 };
 
-/* Puts a message aside with its payload; false: the region is full. */
-bool letter_push(struct world *world, struct letters *letters, const struct letter *letter);
 static inline struct letter *letter_at(const struct world *world, const struct letters *letters,
                                        uint32_t i)
 {
     return (struct letter *)arena_at(&world->region, letters->at) + i;
 }
+bool letters_grow(struct world *world, struct letters *letters);
+/* Puts a message aside with its payload; false: the region is full. */
+static inline bool letter_push(struct world *world, struct letters *letters, uint32_t connection,
+                               bool link, const struct message *message)
+{
+    if (letters->count == letters->limit && !letters_grow(world, letters))
+        return false;
+    struct letter *letter = letter_at(world, letters, letters->count++);
+    letter->connection = connection;
+    letter->link = link;
+    letter->message = *message;
+    if (message->payload != 0)
+        payload_keep(world, message);
+    return true;
+}
 /* The message is done with at the end of this event; its row stays. */
-struct letter letter_take(struct world *world, struct letters *letters, uint32_t i);
+static inline struct letter letter_take(struct world *world, struct letters *letters, uint32_t i)
+{
+    struct letter *letter = letter_at(world, letters, i);
+    const struct letter taken = *letter;
+    if (taken.message.payload != 0) {
+        payload_drop(world, &letter->message);
+        letter->message.payload = 0;
+    }
+    return taken;
+}
 void letters_clear(struct world *world, struct letters *letters);
 /* The connection is closed: its messages stay without it. */
 void letters_forget(struct world *world, struct letters *letters, uint32_t connection);

@@ -41,7 +41,7 @@ uint64_t loop_payloads(const struct world *world, uint32_t id)
 /* --- connections ------------------------------------------------------------------------------ */
 
 /* Redis reads its files and answers from time to time (processEventsWhileBlocked). */
-static void answer_loading(struct world *world, uint32_t id, uint32_t connection)
+static COLD void answer_loading(struct world *world, uint32_t id, uint32_t connection)
 {
     struct message request;
     while (tcp_receive(world, connection, id, &request)) {
@@ -151,8 +151,7 @@ void loop_unblock(struct world *world, uint32_t id, uint32_t connection)
 
 void loop_hold(struct world *world, uint32_t id, uint32_t connection, const struct message *request)
 {
-    const struct letter letter = {.connection = connection, .message = *request};
-    letter_push(world, &store_at(world, id)->held, &letter);
+    letter_push(world, &store_at(world, id)->held, connection, false, request);
     loop_block(world, id, connection);
 }
 
@@ -170,11 +169,11 @@ static bool turn_read(struct world *world, uint32_t id, uint32_t connection, uin
     struct store *store = store_at(world, id);
     struct message message;
     uint32_t bytes = 0;
-    while (bytes < READ_BYTES && tcp_receive(world, connection, id, &message)) {
-        const struct letter letter = {.connection = connection,
-                                      .link = repl_is_link(world, id, connection),
-                                      .message = message};
-        if (!letter_push(world, &store->inbox, &letter))
+    bool more = true;
+    while (more && bytes < READ_BYTES && tcp_receive(world, connection, id, &message)) {
+        more = tcp_waiting(world, connection, id) > 0;
+        if (!letter_push(world, &store->inbox, connection, store->repl.link == connection,
+                         &message))
             return false;
         bytes += message.bytes;
         letter_received(world, id, &message);
@@ -186,7 +185,7 @@ static bool turn_read(struct world *world, uint32_t id, uint32_t connection, uin
     }
     store->net_in += bytes;
     *cost_ps += CONNECTION_NS * 1000u + (uint64_t)bytes * TURN_BYTE_PS;
-    return tcp_waiting(world, connection, id) > 0;
+    return more && tcp_waiting(world, connection, id) > 0;
 }
 
 static void turn_begin(struct world *world, uint32_t id)
@@ -222,7 +221,7 @@ static void turn_begin(struct world *world, uint32_t id)
 }
 
 /* QUIT: the store forgets the connection, and the kernel does the rest. */
-static bool last_send(struct world *world, uint32_t id, const struct letter *letter)
+static COLD bool last_send(struct world *world, uint32_t id, const struct letter *letter)
 {
     if (!tcp_writable(world, letter->connection, id))
         return false;
@@ -263,23 +262,22 @@ static void outbox_send(struct world *world, uint32_t id)
             continue;
         }
         client_output(world, id, letter.connection, -(int64_t)letter.message.bytes);
-        payload_drop(world, &letter.message);
+        if (letter.message.payload != 0)
+            payload_drop(world, &letter.message);
     }
     store->outbox.count = kept;
 }
 
-static void outbox_push(struct world *world, uint32_t id, uint32_t connection,
-                        const struct message *answer)
+HOT void outbox_push(struct world *world, uint32_t id, uint32_t connection,
+                     const struct message *answer)
 {
     const struct visitor *visitor =
         answer->type == RESP_ANSWER ? visitor_of(world, id, connection) : NULL;
-    const struct letter reply = {.connection = connection,
-                                 .link = visitor != NULL && visitor->closes != 0,
-                                 .message = *answer};
-    if (!letter_push(world, &store_at(world, id)->outbox, &reply))
+    bool last = visitor != NULL && visitor->closes != 0;
+    if (!letter_push(world, &store_at(world, id)->outbox, connection, last, answer))
         return;
-    client_output(world, id, connection, answer->bytes);
-    if (answer->type != RESP_ANSWER || answer->flags == 0)
+    if (client_output(world, id, connection, answer->bytes) &&
+        (answer->type != RESP_ANSWER || answer->flags == 0))
         client_limit_check(world, id, connection); /* else a command runs yet: the cron does it */
 }
 
@@ -294,7 +292,8 @@ void loop_turn_reply(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     outbox_send(world, id);
-    pubsub_write(world, id);
+    if (store->pubsub.first != store->pubsub.next)
+        pubsub_write(world, id);
     store->busy = BUSY_NO;
     repl_before_sleep(world, id);
     loop_next(world, id);
@@ -315,7 +314,8 @@ static void letter_run(struct world *world, uint32_t id, const struct letter *le
     client_heard(world, id, letter->connection, letter->message.type);
     struct message answer = command_run(world, id, letter->connection, &letter->message);
     slowlog_heard(world, id, letter->connection, &letter->message);
-    monitor_heard_message(world, id, letter->connection, &letter->message);
+    if (store->visitors.monitors != 0)
+        monitor_heard_message(world, id, letter->connection, &letter->message);
     if (answer.type != RESP_NONE)
         outbox_push(world, id, letter->connection, &answer);
 }
@@ -383,25 +383,42 @@ static void inbox_run(struct world *world, uint32_t id)
     store->inbox.count = kept;
 }
 
+/* Is there anything for waiting_check: blocked apps, CLIENT TRACKING, channels of slots that left?
+ */
+static bool apps_wait(const struct visitors *apps)
+{
+    return (apps->waiting.count | apps->released.count | apps->came.count | apps->tracked |
+            apps->slots_left) != 0;
+}
+
 void loop_turn_done(struct world *world, uint32_t id)
 {
+    const struct store *store = store_at(world, id);
     uint32_t life = component_at(world, id)->life;
     inbox_run(world, id);
-    waiting_check(world, id);
-    cluster_before_sleep(world, id);
-    if (life_panicked(world, id))
+    if (apps_wait(&store->visitors))
+        waiting_check(world, id);
+    if (store->cluster != 0)
+        cluster_before_sleep(world, id);
+    if (store->wants != 0 && life_panicked(world, id))
         return;
     if (!footprint_follow(world, id) || component_at(world, id)->life != life)
         return;
-    if (aof_flush(world, id, false) && aof_turn_end(world, id))
+    if (store->aof.state == AOF_OFF || (aof_flush(world, id, false) && aof_turn_end(world, id)))
         loop_turn_reply(world, id);
 }
 
-void loop_next(struct world *world, uint32_t id)
+static bool is_free(const struct world *world, uint32_t id, const struct store *store)
+{
+    const struct component *process = component_at(world, id);
+    return store->busy == BUSY_NO && !store->loading && process->up && process->paused == 0;
+}
+
+/* All that the main thread has to do, the most urgent first. */
+static COLD void chores_run(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
-    while (component_at(world, id)->up && component_at(world, id)->paused == 0 &&
-           store->busy == BUSY_NO && !store->loading) {
+    while (is_free(world, id, store)) {
         if (life_panicked(world, id))
             return;
         if (store->tools.stuck != STUCK_NO) {
@@ -441,6 +458,15 @@ void loop_next(struct world *world, uint32_t id)
     }
 }
 
+void loop_next(struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    if ((store->wants | store->tools.stuck | store->stall_ns | store->visitors.held_up) != 0)
+        chores_run(world, id);
+    else if (store->ready.count > 0 && is_free(world, id, store))
+        turn_begin(world, id);
+}
+
 void loop_clear(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
@@ -460,8 +486,8 @@ void loop_clear(struct world *world, uint32_t id)
 
 void loop_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
 {
-    bool bus = what != SOCKET_ACCEPTABLE && (tcp_cookie(world, connection, id) & COOKIE_BUS) != 0;
-    if (bus && what != SOCKET_READABLE) {
+    if (what != SOCKET_READABLE && what != SOCKET_ACCEPTABLE &&
+        (tcp_cookie(world, connection, id) & COOKIE_BUS) != 0) {
         bus_socket(world, id, connection, what);
         return;
     }

@@ -121,16 +121,11 @@ void slowlog_saved(struct world *world, uint32_t id)
     tools->saves = SAVE_OF_ITSELF;
 }
 
-void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,
-                   const struct message *request)
+static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t connection,
+                                   const struct message *request, uint64_t value, uint64_t ns)
 {
     static const char *const names[] = {
         [RESP_SET] = "set", [RESP_GET] = "get", [RESP_INCR] = "incr", [RESP_DEL] = "del"};
-    uint64_t value = request->type == RESP_SET ? request->command.value_bytes : 0;
-    uint64_t ns = TURN_COMMAND_NS + value * TURN_BYTE_PS / 1000;
-    if (request->type < RESP_SET || request->type > RESP_DEL || connection == 0 ||
-        !is_slow(world, id, ns))
-        return;
     char key[24];
     struct text text = TEXT(key);
     text_clear(&text);
@@ -142,6 +137,16 @@ void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,
     if (value > 0 && row != NULL && row->holds != 0) /* the value that it just wrote */
         words[2] = key_string(world, keys, row);
     slow_push(world, id, connection, words, value > 0 ? 3 : 2, ns);
+}
+
+void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,
+                   const struct message *request)
+{
+    uint64_t value = request->type == RESP_SET ? request->command.value_bytes : 0;
+    uint64_t ns = TURN_COMMAND_NS + value * TURN_BYTE_PS / 1000;
+    if (is_slow(world, id, ns) && request->type >= RESP_SET && request->type <= RESP_DEL &&
+        connection != 0)
+        slow_message_push(world, id, connection, request, value, ns);
 }
 
 /* --- LATENCY ---------------------------------------------------------------------------------- */

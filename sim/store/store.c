@@ -17,7 +17,7 @@ static void store_init(struct world *world, uint32_t id)
     store->sampling = stream_of(world->seed, component_at(world, id)->name, "eviction");
     store->choices = stream_of(world->seed, component_at(world, id)->name, "choices");
     store->repl.ids = stream_of(world->seed, component_at(world, id)->name, "replication id");
-    journal_open(world, id);
+    store->keys.member = journal_open(world, id);
 }
 
 static void file_event(struct world *world, uint32_t id, const struct event *event)

@@ -107,14 +107,14 @@ struct child {
 /* Pages that were shared at the fork and written to since. */
 struct cow {
     ref bits;
-    uint32_t words;                                                /* u64 of bits */
+    uint32_t words; /* u64 of bits */
+    uint64_t taken; /* bytes that the machine counts already */
     uint32_t value_first, entry_first, object_first, bucket_first; /* first page of each kind */
     uint32_t pages_all;
     uint32_t unused;
     uint64_t span;  /* key numbers at the fork, over which the pages are spread */
     uint64_t pages; /* copied pages that the child still holds */
     uint64_t most;  /* the highest value of `pages` so far */
-    uint64_t taken; /* bytes that the machine counts already */
     /* u32[COW_PARTS]: copied pages that the child frees after it writes each part */
     ref parts;
     uint32_t saved; /* parts of the keys that it has written */
@@ -134,12 +134,12 @@ struct aof {
     uint64_t written;      /* last position in the file */
     uint64_t fsync_offset; /* length up to which an fsync was asked for */
     uint64_t last_fsync_s;
+    uint64_t postponed_s; /* + 1 */
+    uint64_t current_size;
     uint64_t fsync_began_ns; /* of the one that runs in the thread */
-    uint64_t postponed_s;    /* + 1 */
     uint64_t delayed;        /* aof_delayed_fsync */
     uint64_t waits;          /* writes that waited for the disk's journal */
     uint64_t base_size;      /* aof_rewrite_base_size */
-    uint64_t current_size;
     uint64_t error_log_s;
     uint64_t failures;       /* of rewrites, in a row */
     uint64_t retry_s;        /* no rewrite before this second */
@@ -196,15 +196,30 @@ struct asked {
 #define SECONDS_NONE UINT64_MAX
 
 struct store {
-    struct keyspace keys;
+    /* What each turn touches comes first: in a world of many stores each cache line counts. */
+    uint32_t busy;         /* enum store_busy */
+    uint32_t wants;        /* enum store_want */
+    uint32_t loading;      /* enum store_loading */
+    ref cluster;           /* struct cluster; 0: cluster-enabled no */
+    uint64_t stall_ns;     /* what the main thread owes */
+    uint64_t extra_ns;     /* CPU time of copied pages, for the next turn */
+    struct vector ready;   /* u32: connections with messages */
+    struct vector clients; /* struct store_client: connections that were accepted */
     struct letters inbox, outbox;
+    uint64_t commands, net_in, net_out, hits, misses, bytes_written; /* metrics */
+    uint64_t dirty;
+    uint64_t resident; /* bytes taken from the machine */
+    uint64_t peak_memory;
+    uint64_t output_bytes; /* answers that wait beyond the clients' own buffers */
+    uint64_t bgsave_failed;
+    struct asked asked;
+    struct vector aof_runs; /* struct aof_segment: what the buffer holds, offsets in the buffer */
+    struct keyspace keys;
+    struct aof aof;
+    struct cow cow;
     struct letters held; /* writes that wait while it shuts down */
-    struct vector ready; /* u32: connections with messages */
     event_id cron;
     uint32_t pid, pids;
-    uint32_t busy;      /* enum store_busy */
-    uint32_t wants;     /* enum store_want */
-    uint32_t loading;   /* enum store_loading */
     uint32_t term;      /* SIGTERM waits for the next cron */
     uint32_t exit_how;  /* SHUTDOWN's words: bits of enum shutdown */
     uint32_t exiting;   /* on its way out */
@@ -212,45 +227,33 @@ struct store {
     uint32_t save_file;
     uint64_t save_position, save_dirty;
     uint64_t save_again;      /* and once more when this one is done */
-    uint64_t stall_ns;        /* what the main thread owes */
-    uint64_t extra_ns;        /* CPU time of copied pages, for the next turn */
     struct child children[2]; /* its child, and one that outlived its parent */
-    struct cow cow;
-    struct aof aof;
-    struct vector aof_runs; /* struct aof_segment: what the buffer holds, offsets in the buffer */
     struct load load;
     /* persistence */
-    uint64_t dirty, dirty_before;
+    uint64_t dirty_before;
     uint64_t lastsave_s, save_try_s;
-    uint64_t bgsave_failed;
     uint64_t bgsave_scheduled, rewrite_scheduled;
     uint64_t bgsave_seconds, rewrite_seconds; /* SECONDS_NONE before the first */
     uint64_t load_keys, load_expired;         /* of the snapshot that its start read */
     uint64_t started_ns;
-    uint64_t resident;        /* bytes taken from the machine */
-    uint64_t output_bytes;    /* answers that wait beyond the clients' own buffers */
     uint64_t expire_cursor;   /* how far the search for expired keys is */
     struct vector losses;     /* struct store_loss: since it is down, in their order */
     uint64_t down_ns;         /* when it ended */
     uint64_t down_appendonly; /* the process's parameter when it ended */
     uint64_t down;            /* 1: it served, and does not */
     /* metrics, counted since its start */
-    uint64_t commands, connections_received, connected;
-    uint64_t rdb_saves, fsyncs, bytes_written;
-    uint64_t fork_usec, forks, rdb_cow, aof_cow, load_ns, peak_memory;
-    uint64_t evicted, expired, hits, misses, rewrites;
-    uint64_t net_in, net_out, rejected;
+    uint64_t connections_received, connected, rejected;
+    uint64_t rdb_saves, fsyncs;
+    uint64_t fork_usec, forks, rdb_cow, aof_cow, load_ns;
+    uint64_t evicted, expired, rewrites;
     struct stream sampling;
     struct stream choices; /* of commands that answer with something random */
     struct evict_pool pool;
     struct repl repl;
-    ref cluster; /* struct cluster; 0: cluster-enabled no */
     struct tools tools;
     uint64_t cron_loops, runid;
-    struct vector clients;     /* struct store_client: connections that were accepted */
     struct vector subscribers; /* u32: of them, those that hear hellos */
     struct pubsub pubsub;
-    struct asked asked;
     struct visitors visitors;
 };
 

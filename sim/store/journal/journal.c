@@ -14,24 +14,25 @@ static struct journal *journal_need(struct world *world)
                            : vector_push(&world->region, &world->journal, sizeof *journal);
 }
 
-void journal_open(struct world *world, uint32_t store)
+uint32_t journal_open(struct world *world, uint32_t store)
 {
     ledger_open(world, store);
     uint32_t writer = ledger_member(world, store);
     struct journal *journal = journal_need(world);
     while (journal != NULL && journal->logs.count < writer)
         if (vector_push(&world->region, &journal->logs, sizeof(struct log)) == NULL)
-            return;
+            return 0;
     while (journal != NULL && journal->writers.count <= store)
         if (vector_push(&world->region, &journal->writers, sizeof(uint32_t)) == NULL)
-            return;
+            return 0;
     struct log *log = log_of_writer(world, writer);
     if (log == NULL)
-        return;
+        return 0;
     *(uint32_t *)vector_at(&world->region, &journal->writers, store) = writer;
     log->store = store;
     log->writer = writer;
     log_make_kin(world, log, writer);
+    return writer;
 }
 
 void journal_close(struct world *world, uint32_t store)
@@ -91,6 +92,15 @@ uint32_t journal_next(const struct world *world, uint32_t writer, uint64_t posit
                : *(uint32_t *)vector_at(&world->region, &log->own, number);
 }
 
+const uint32_t *journal_own_from(const struct world *world, uint32_t writer, uint64_t position,
+                                 uint32_t *count)
+{
+    const struct log *log = log_of_writer(world, writer);
+    uint32_t number = log == NULL ? 0 : log_own_before(world, log, position);
+    *count = log == NULL ? 0 : log->own.count - number;
+    return *count == 0 ? NULL : vector_at(&world->region, &log->own, number);
+}
+
 uint64_t journal_count(const struct world *world, uint32_t writer, uint64_t from, uint64_t to)
 {
     const struct log *log = log_of_writer(world, writer);
@@ -101,11 +111,9 @@ uint64_t journal_count(const struct world *world, uint32_t writer, uint64_t from
 
 /* --- the journal ------------------------------------------------------------------------------ */
 
-/* Room for one more entry. */
-static bool journal_grow(struct world *world, struct journal *journal)
+/* The last chunk is full. */
+static COLD bool journal_grow(struct world *world, struct journal *journal)
 {
-    if (journal->end % LOG_CHUNK_ENTRIES != 0)
-        return true;
     ref chunk = arena_take(&world->region, LOG_CHUNK_BYTES);
     ref *row = vector_push(&world->region, &journal->chunks, sizeof(ref));
     if (chunk == 0 || row == NULL)
@@ -138,11 +146,9 @@ static bool writes_between(const struct world *world, uint32_t writer, uint32_t 
 }
 
 /* Its own entries follow: an open interval stands at the end of the lineage. */
-static void lineage_open(struct world *world, struct log *log, uint32_t position)
+static COLD void lineage_open(struct world *world, struct log *log, uint32_t position)
 {
     struct journal_interval *last = lineage_last(world, log);
-    if (last != NULL && last->to == UINT32_MAX)
-        return;
     if (last != NULL && last->writer == log->writer &&
         !writes_between(world, log->writer, last->to, position)) {
         last->to = UINT32_MAX;
@@ -153,29 +159,35 @@ static void lineage_open(struct world *world, struct log *log, uint32_t position
         *last = (struct journal_interval){position, UINT32_MAX, log->writer};
 }
 
-uint32_t journal_append(struct world *world, uint32_t store, const struct journal_entry *entry)
+static COLD void flush_note(struct world *world, struct log *log, uint32_t position)
 {
-    struct log *log = log_of(world, store);
-    struct journal *journal = journal_of(world);
-    if (log == NULL || journal->end == UINT32_MAX - 1 || !journal_grow(world, journal))
+    log_flushes(world, log);
+    uint32_t *row = vector_push(&world->region, &journal_at(world)->flushes, sizeof(uint32_t));
+    if (row != NULL)
+        *row = position;
+}
+
+uint32_t journal_append(struct world *world, uint32_t member, struct journal_entry *entry)
+{
+    struct log *log = log_at(world, member);
+    struct journal *journal = journal_at(world);
+    uint32_t position = journal->end + 1;
+    if (position == UINT32_MAX ||
+        (journal->end % LOG_CHUNK_ENTRIES == 0 && !journal_grow(world, journal)))
         return 0;
-    if (entry->op == OP_FLUSH)
-        log_flushes(world, log);
-    uint32_t position = ++journal->end;
     struct journal_entry *to = entry_at(world, position);
     uint32_t *own = vector_push(&world->region, &log->own, sizeof(uint32_t));
     if (own == NULL)
         return 0;
-    *own = position;
+    if (entry->op == OP_FLUSH)
+        flush_note(world, log, position);
+    entry->writer = (uint16_t)member;
+    entry->number = log->own.count - 1;
     *to = *entry;
-    to->writer = (uint16_t)log->writer;
-    to->number = log->own.count - 1;
-    if (entry->op == OP_FLUSH) {
-        uint32_t *row = vector_push(&world->region, &journal->flushes, sizeof(uint32_t));
-        if (row != NULL)
-            *row = position;
-    }
-    lineage_open(world, log, position);
+    *own = journal->end = position;
+    const struct journal_interval *last = lineage_last(world, log);
+    if (last == NULL || last->to != UINT32_MAX)
+        lineage_open(world, log, position);
     log->end = position;
     return position;
 }
@@ -227,6 +239,17 @@ const struct journal_entry *journal_entry(const struct world *world, uint64_t po
     if (journal == NULL || position == 0 || position > journal->end)
         return NULL;
     return entry_at(world, (uint32_t)position);
+}
+
+const struct journal_entry *journal_entry_joined(const struct world *world, uint32_t position,
+                                                 bool *joined)
+{
+    const struct journal_entry *entry = entry_at(world, position);
+    if ((position - 1) % LOG_CHUNK_ENTRIES != 0)
+        *joined = (entry[-1].flags & ENTRY_MORE) != 0;
+    else
+        *joined = position > 1 && (entry_at(world, position - 1)->flags & ENTRY_MORE) != 0;
+    return entry;
 }
 
 uint64_t journal_end(const struct world *world)

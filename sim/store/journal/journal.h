@@ -82,20 +82,27 @@ struct journal_interval {
     uint32_t writer;
 };
 
-void journal_open(struct world *world, uint32_t store);  /* and makes it a member of the ledger */
+/* Makes it a member of the ledger, too: returns its number, 0 when the region is full. */
+uint32_t journal_open(struct world *world, uint32_t store);
 void journal_close(struct world *world, uint32_t store); /* it is removed: its part stays */
 uint32_t journal_store(const struct world *world, uint32_t member); /* 0: it was removed */
-/* Appends what the store did: sets writer and number.  0: the region is full. */
-uint32_t journal_append(struct world *world, uint32_t store, const struct journal_entry *entry);
+/* Appends what a member did, and sets the entry's writer and number.  0: the region is full. */
+uint32_t journal_append(struct world *world, uint32_t member, struct journal_entry *entry);
 /* These entries count by themselves: their transaction has no other. */
 void journal_close_alone(struct world *world, uint32_t from, uint32_t to);
 /* The store applies an entry that another one wrote: it is in its lineage now. */
 void journal_take(struct world *world, uint32_t store, uint32_t position);
 const struct journal_entry *journal_entry(const struct world *world, uint64_t position);
+/* An entry that is there, and whether the one before it has ENTRY_MORE. */
+const struct journal_entry *journal_entry_joined(const struct world *world, uint32_t position,
+                                                 bool *joined);
 /* Two chains of entries of one key, each from its last one back, become one. */
 void journal_merge(struct world *world, uint32_t one, uint32_t other);
 /* A writer's first position from `position` on; UINT32_MAX: there is none. */
 uint32_t journal_next(const struct world *world, uint32_t writer, uint64_t position);
+/* The same and all its later ones, until the journal grows: *count of them. */
+const uint32_t *journal_own_from(const struct world *world, uint32_t writer, uint64_t position,
+                                 uint32_t *count);
 /* How many entries a writer made from `from` to `to`. */
 uint64_t journal_count(const struct world *world, uint32_t writer, uint64_t from, uint64_t to);
 /* The last position that the store ever held, and the last of all. */
@@ -147,9 +154,10 @@ uint32_t journal_holder(const struct world *world, uint32_t store, uint32_t tip,
  * LOST_CAUSES: the cause that journal_lose was told for each position. */
 void journal_hold(struct world *world, uint32_t store, uint32_t tip, uint32_t before,
                   uint32_t after, enum ledger_cause cause);
-/* The entry at `position` was applied by the store (its own, or taken over): it is the write's
+/* The entry at `position` was applied by the member (its own, or taken over): it is the write's
  * place there now. */
-void journal_applied(struct world *world, uint32_t store, uint32_t write, uint32_t position);
+void journal_applied(struct world *world, uint32_t member, const struct journal_entry *entry,
+                     uint32_t position);
 /* What is missing of the positions from+1..to since the last journal_set_lineage or OP_FLUSH, and
  * was not told yet, is lost by this: when and why. */
 void journal_lose(struct world *world, uint32_t store, uint64_t from, uint64_t to, uint64_t at_ns,

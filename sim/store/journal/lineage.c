@@ -7,13 +7,7 @@
 
 bool log_in_lineage(const struct world *world, const struct log *log, uint32_t position)
 {
-    uint32_t writer = position == 0 ? 0 : entry_at(world, position)->writer;
-    for (uint32_t i = log->lineage.count; i-- > 0;) {
-        const struct journal_interval *row = vector_at(&world->region, &log->lineage, i);
-        if (position >= row->from && position <= row->to && writer == row->writer)
-            return true;
-    }
-    return false;
+    return log_holds(world, log, position, position == 0 ? 0 : entry_at(world, position)->writer);
 }
 
 uint32_t journal_picture_take(struct world *world, uint32_t store, uint64_t position)

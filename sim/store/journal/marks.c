@@ -7,16 +7,6 @@
  */
 #include "sim/store/journal/journal_state.h"
 
-struct shelf *log_shelf(const struct world *world, const struct log *log, uint32_t writer)
-{
-    for (uint32_t i = 0; i < log->shelves.count; i++) {
-        struct shelf *shelf = vector_at(&world->region, &log->shelves, i);
-        if (shelf->writer == writer)
-            return shelf;
-    }
-    return NULL;
-}
-
 void log_make_kin(struct world *world, struct log *log, uint32_t writer)
 {
     if (log_shelf(world, log, writer) != NULL)
@@ -28,25 +18,45 @@ void log_make_kin(struct world *world, struct log *log, uint32_t writer)
 
 /* --- marks ------------------------------------------------------------------------------------ */
 
+/* Where a store keeps the mark and the bit of an entry. */
+struct spot {
+    struct shelf *shelf; /* NULL: it never held an entry of that writer */
+    uint32_t number;
+};
+
+HOT struct spot spot_of(const struct world *world, const struct log *log, uint32_t position)
+{
+    if (position == 0)
+        return (struct spot){0};
+    const struct journal_entry *entry = entry_at(world, position);
+    return (struct spot){log_shelf(world, log, entry->writer), entry->number};
+}
+
+HOT unsigned spot_mark(const struct world *world, struct spot spot)
+{
+    return spot.shelf == NULL || spot.number >= spot.shelf->marks.count
+               ? 0
+               : ((const uint8_t *)arena_at(&world->region, spot.shelf->marks.at))[spot.number];
+}
+
+HOT void spot_set(struct world *world, struct spot spot, unsigned mark)
+{
+    if (spot.shelf == NULL)
+        return;
+    while (spot.shelf->marks.count <= spot.number)
+        if (vector_push(&world->region, &spot.shelf->marks, 1) == NULL)
+            return;
+    ((uint8_t *)arena_at(&world->region, spot.shelf->marks.at))[spot.number] = (uint8_t)mark;
+}
+
 static unsigned mark_at(const struct world *world, const struct log *log, uint32_t position)
 {
-    const struct journal_entry *entry = position == 0 ? NULL : entry_at(world, position);
-    const struct shelf *shelf = entry == NULL ? NULL : log_shelf(world, log, entry->writer);
-    return shelf == NULL || entry->number >= shelf->marks.count
-               ? 0
-               : *(uint8_t *)vector_at(&world->region, &shelf->marks, entry->number);
+    return spot_mark(world, spot_of(world, log, position));
 }
 
 static void mark_set(struct world *world, struct log *log, uint32_t position, unsigned mark)
 {
-    const struct journal_entry *entry = entry_at(world, position);
-    struct shelf *shelf = log_shelf(world, log, entry->writer);
-    if (shelf == NULL)
-        return;
-    while (shelf->marks.count <= entry->number)
-        if (vector_push(&world->region, &shelf->marks, 1) == NULL)
-            return;
-    *(uint8_t *)vector_at(&world->region, &shelf->marks, entry->number) = (uint8_t)mark;
+    spot_set(world, spot_of(world, log, position), mark);
 }
 
 unsigned log_mark(const struct world *world, const struct log *log, uint64_t write)
@@ -56,11 +66,9 @@ unsigned log_mark(const struct world *world, const struct log *log, uint64_t wri
 
 static struct ledger_fate fate_of(unsigned mark)
 {
-    struct ledger_fate fate = {.cause = (uint8_t)(mark >> MARK_CAUSE_SHIFT)};
-    fate.state = log_mark_is(mark, MARK_THERE)  ? WRITE_THERE
-                 : log_mark_is(mark, MARK_GONE) ? WRITE_GONE
-                                                : WRITE_UNKNOWN;
-    return fate;
+    static const uint8_t states[MARK_STATE + 1] = {
+        [MARK_THERE] = WRITE_THERE, [MARK_GONE] = WRITE_GONE};
+    return (struct ledger_fate){states[mark & MARK_STATE], (uint8_t)(mark >> MARK_CAUSE_SHIFT)};
 }
 
 /* --- places: they differ from the ledger's only for what was applied more than once ----------- */
@@ -82,18 +90,21 @@ static uint32_t place_row(const struct world *world, const struct log *log, uint
 
 uint32_t log_place(const struct world *world, const struct log *log, uint64_t write)
 {
-    if (log->places.count == 0)
-        return ledger_place(world, write);
     uint32_t at = place_row(world, log, write);
     const struct log_place *row =
         at < log->places.count ? vector_at(&world->region, &log->places, at) : NULL;
     return row != NULL && row->write == write ? row->position : ledger_place(world, write);
 }
 
+HOT uint32_t place_of(const struct world *world, const struct log *log, uint64_t write)
+{
+    return log->places.count == 0 ? ledger_place(world, write) : log_place(world, log, write);
+}
+
 /* Its mark goes along. */
 void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_t position)
 {
-    uint32_t before = log_place(world, log, write);
+    uint32_t before = place_of(world, log, write);
     if (before == position)
         return;
     unsigned mark = mark_at(world, log, before);
@@ -116,30 +127,30 @@ void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_
 
 /* --- sums ------------------------------------------------------------------------------------- */
 
-static bool bits_reach(struct world *world, struct shelf *shelf, uint32_t number)
+static COLD bool bits_reach(struct world *world, struct shelf *shelf, uint32_t number)
 {
-    while (shelf->bits.count <= number >> 6)
-        if (vector_push(&world->region, &shelf->bits, sizeof(uint64_t)) == NULL)
-            return false;
     while (shelf->blocks.count <= number >> LOG_BLOCK_SHIFT)
         if (vector_push(&world->region, &shelf->blocks, sizeof(uint32_t)) == NULL)
+            return false;
+    while (shelf->bits.count <= number >> 6)
+        if (vector_push(&world->region, &shelf->bits, sizeof(uint64_t)) == NULL)
             return false;
     return true;
 }
 
-static void set_bit(struct world *world, struct log *log, uint32_t position, bool set)
+HOT void set_bit(struct world *world, struct spot spot, bool set)
 {
-    const struct journal_entry *entry = entry_at(world, position);
-    struct shelf *shelf = log_shelf(world, log, entry->writer);
-    if (shelf == NULL || !bits_reach(world, shelf, entry->number))
+    struct shelf *shelf = spot.shelf;
+    uint32_t number = spot.number;
+    if (shelf == NULL || (number >> 6 >= shelf->bits.count && !bits_reach(world, shelf, number)))
         return;
-    uint64_t *word = vector_at(&world->region, &shelf->bits, entry->number >> 6);
-    uint32_t *block = vector_at(&world->region, &shelf->blocks, entry->number >> LOG_BLOCK_SHIFT);
-    uint64_t bit = (uint64_t)1 << (entry->number & 63);
+    uint64_t *word = (uint64_t *)arena_at(&world->region, shelf->bits.at) + (number >> 6);
+    uint32_t *blocks = arena_at(&world->region, shelf->blocks.at);
+    uint64_t bit = (uint64_t)1 << (number & 63);
     if (((*word & bit) != 0) == set)
         return;
     *word ^= bit;
-    *block += set ? 1u : UINT32_MAX;
+    blocks[number >> LOG_BLOCK_SHIFT] += set ? 1u : UINT32_MAX;
 }
 
 /* Bits of a shelf from this number on. */
@@ -196,8 +207,8 @@ static void revived_remove(struct world *world, struct log *log, uint32_t write)
 
 /* Puts the weight of an acked write, which stands at `place`, into the log's sums, or takes it out.
  */
-static void weigh(struct world *world, struct log *log, uint32_t write, uint32_t place,
-                  uint32_t holder, bool there)
+static COLD void weigh(struct world *world, struct log *log, uint32_t write, uint32_t place,
+                       uint32_t holder, bool there)
 {
     log->there += there ? 1u : UINT64_MAX;
     unsigned mark = there ? 0 : mark_at(world, log, place);
@@ -207,7 +218,7 @@ static void weigh(struct world *world, struct log *log, uint32_t write, uint32_t
         return;
     }
     if (!there || log_in_lineage(world, log, place)) {
-        set_bit(world, log, place, there);
+        set_bit(world, spot_of(world, log, place), there);
         return;
     }
     struct log_revived *row = vector_push(&world->region, &log->revived, sizeof *row);
@@ -218,16 +229,16 @@ static void weigh(struct world *world, struct log *log, uint32_t write, uint32_t
 
 void log_unrevive(struct world *world, struct log *log, uint32_t write)
 {
-    uint32_t place = log_place(world, log, write);
+    uint32_t place = place_of(world, log, write);
     mark_set(world, log, place, mark_at(world, log, place) & ~MARK_REVIVED);
-    set_bit(world, log, place, true);
+    set_bit(world, spot_of(world, log, place), true);
 }
 
 /* --- what happens to it ----------------------------------------------------------------------- */
 
 void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t holder)
 {
-    uint32_t place = log_place(world, log, write);
+    uint32_t place = place_of(world, log, write);
     unsigned mark = mark_at(world, log, place), now = MARK_THERE | (mark & MARK_TWICE);
     if (log_mark_is(mark, MARK_THERE))
         return;
@@ -239,7 +250,7 @@ void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t hol
 
 void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_cause cause)
 {
-    uint32_t place = log_place(world, log, write);
+    uint32_t place = place_of(world, log, write);
     unsigned mark = mark_at(world, log, place);
     if (!log_mark_is(mark, MARK_THERE))
         return;
@@ -250,14 +261,11 @@ void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_
     ledger_changed(world, log->writer, write, fate_of(mark), fate_of(now));
 }
 
-void journal_applied(struct world *world, uint32_t store, uint32_t write, uint32_t position)
+/* A write that came from a master, came again, or came after its client gave up. */
+static COLD void applied_known(struct world *world, struct log *log, uint32_t write,
+                               uint32_t position)
 {
-    struct log *log = log_of(world, store);
-    if (log == NULL)
-        return;
-    if (entry_at(world, position)->writer == log->writer)
-        ledger_taken(world, log->writer, write, position);
-    uint32_t place = log_place(world, log, write);
+    uint32_t place = place_of(world, log, write);
     unsigned mark = mark_at(world, log, place);
     if (!log_mark_is(mark, MARK_THERE)) {
         if (place != position)
@@ -272,21 +280,39 @@ void journal_applied(struct world *world, uint32_t store, uint32_t write, uint32
     mark_set(world, log, place, mark | MARK_TWICE);
 }
 
+void journal_applied(struct world *world, uint32_t member, const struct journal_entry *entry,
+                     uint32_t position)
+{
+    struct log *log = log_at(world, member);
+    if (entry->writer == member && ledger_taken(world, member, entry->write, position))
+        spot_set(world, (struct spot){log_shelf(world, log, member), entry->number}, MARK_THERE);
+    else
+        applied_known(world, log, entry->write, position);
+}
+
 /* --- what the ledger asks --------------------------------------------------------------------- */
 
 struct ledger_fate journal_fate(const struct world *world, uint32_t member, uint64_t write)
 {
-    return fate_of(log_mark(world, log_of_writer(world, member), write));
+    const struct log *log = log_at(world, member);
+    return fate_of(spot_mark(world, spot_of(world, log, place_of(world, log, write))));
 }
 
 struct ledger_fate journal_acked(struct world *world, uint32_t member, uint64_t write)
 {
-    struct log *log = log_of_writer(world, member);
-    uint32_t place = log_place(world, log, write);
-    unsigned mark = mark_at(world, log, place);
-    if (log_mark_is(mark, MARK_THERE))
+    struct log *log = log_at(world, member);
+    uint32_t place = place_of(world, log, write);
+    struct spot spot = spot_of(world, log, place);
+    unsigned mark = spot_mark(world, spot);
+    if (!log_mark_is(mark, MARK_THERE))
+        return fate_of(mark);
+    if (log_holds(world, log, place, spot.shelf->writer)) {
+        log->there++;
+        set_bit(world, spot, true);
+    } else {
         weigh(world, log, (uint32_t)write, place, place, true);
-    return fate_of(mark);
+    }
+    return fate_of(MARK_THERE);
 }
 
 uint32_t journal_place(const struct world *world, uint32_t member, uint64_t write)
@@ -313,11 +339,11 @@ bool journal_check(const struct world *world, uint32_t member, struct text *why)
                 *(uint64_t *)vector_at(&world->region, &shelf->bits, word));
         for (uint32_t block = 0; block < shelf->blocks.count; block++)
             blocks += *(uint32_t *)vector_at(&world->region, &shelf->blocks, block);
-        for (uint32_t n = 0; n < shelf->marks.count; n++) {
-            uint32_t position = *(uint32_t *)vector_at(&world->region, &writer->own, n);
-            there += log_mark_is(mark_at(world, log, position), MARK_THERE) &&
-                     ledger_is_acked(world, entry_at(world, position)->write);
-        }
+        const uint8_t *marks = arena_at(&world->region, shelf->marks.at);
+        const uint32_t *own = arena_at(&world->region, writer->own.at);
+        for (uint32_t n = 0; n < shelf->marks.count; n++)
+            there += log_mark_is(marks[n], MARK_THERE) &&
+                     ledger_is_acked(world, entry_at(world, own[n])->write);
     }
     return !ledger_differs(why, "journal: blocks", blocks, bits) &&
            !ledger_differs(why, "journal: there", there, log->there) &&

@@ -36,20 +36,20 @@ void aof_reset(struct world *world, uint32_t id)
     vector_clear(&world->region, &store->aof_runs);
 }
 
-/* The run of the buffer that the command which ends here belongs to; select: as in a segment. */
-static struct aof_segment *run_need(struct world *world, uint32_t id, uint32_t position,
-                                    uint16_t select)
+/* The run of the buffer that the command which begins at `first` belongs to; select: as in a
+ * segment. */
+static struct aof_segment *run_need(struct world *world, struct store *store, uint32_t first,
+                                    uint32_t writer, uint16_t select)
 {
-    struct store *store = store_at(world, id);
     struct aof *aof = &store->aof;
-    uint32_t writer = journal_entry(world, position)->writer, count = store->aof_runs.count;
+    uint32_t count = store->aof_runs.count;
     struct aof_segment *last =
         count == 0 ? NULL : vector_at(&world->region, &store->aof_runs, count - 1);
     if (last != NULL && last->writer == writer && select == 0 && aof->broken == 0)
         return last;
     last = vector_push(&world->region, &store->aof_runs, sizeof *last);
     if (last != NULL)
-        *last = (struct aof_segment){.from = entry_command_first(world, position),
+        *last = (struct aof_segment){.from = first,
                                      .writer = writer,
                                      .select = select,
                                      .joins = aof->broken == 0,
@@ -59,32 +59,36 @@ static struct aof_segment *run_need(struct world *world, uint32_t id, uint32_t p
 }
 
 /* Inside a transaction a SELECT is among the bytes of its command. */
-static uint16_t select_needed(const struct world *world, struct aof *aof, uint32_t position)
+static uint16_t select_needed(const struct world *world, struct aof *aof,
+                              const struct journal_entry *entry, uint32_t first)
 {
-    const struct journal_entry *entry = journal_entry(world, position);
     uint16_t select = (uint16_t)(entry_database(world, entry) + 1);
     if (select == aof->selected || entry->op == OP_EXEC)
         return 0;
-    uint32_t first = entry_command_first(world, position);
     aof->selected = select;
     return first > 1 && (journal_entry(world, first - 1)->flags & ENTRY_OPEN) != 0 ? 0 : select;
 }
 
 void aof_feed(struct world *world, uint32_t id, uint32_t position)
 {
-    struct aof *aof = &store_at(world, id)->aof;
-    if (!feeds(world, id) ||
-        (journal_entry(world, position)->flags & (ENTRY_UNLOGGED | ENTRY_MORE)) != 0)
+    struct store *store = store_at(world, id);
+    struct aof *aof = &store->aof;
+    if (!feeds(world, id))
+        return;
+    bool joined;
+    const struct journal_entry *entry = journal_entry_joined(world, position, &joined);
+    if ((entry->flags & (ENTRY_UNLOGGED | ENTRY_MORE)) != 0)
         return;
     aof->broken |= aof->selected == 0; /* a new file, or a new process */
-    uint16_t select = select_needed(world, aof, position);
-    struct aof_segment *run = run_need(world, id, position, select);
+    uint32_t first = joined ? entry_command_first(world, position) : position;
+    uint16_t select = select_needed(world, aof, entry, first);
+    struct aof_segment *run = run_need(world, store, first, entry->writer, select);
     if (run == NULL)
         return;
     run->to = position;
     if (select != 0)
         aof->buffer_bytes += select_bytes(select - 1u);
-    aof->buffer_bytes += entry_command_bytes(world, position);
+    aof->buffer_bytes += entry_bytes(world, entry, position, joined);
 }
 
 /* --- errors ----------------------------------------------------------------------------------- */
@@ -111,7 +115,7 @@ static void log_short_write(struct world *world, uint32_t id, uint64_t written)
 }
 
 /* False: the process exited. */
-static bool write_failed(struct world *world, uint32_t id, uint64_t written, bool full)
+static COLD bool write_failed(struct world *world, uint32_t id, uint64_t written, bool full)
 {
     struct aof *aof = &store_at(world, id)->aof;
     aof->error_full = full;
@@ -152,7 +156,7 @@ static bool buffer_write(struct world *world, uint32_t id)
         aof_segment_write(world, aof->file, run, offset);
         aof->written = run.to;
     }
-    aof_unbuffer(world, id);
+    aof->buffer_bytes = store->aof_runs.count = 0;
     journal_mark(world, id, STAGE_LOGGED, aof->written);
     trace(world, id, TRACE_WRITTEN, aof->written, 0);
     return true;
@@ -164,7 +168,7 @@ static bool fsync_held_back(const struct world *world, uint32_t id)
            child_active(world, id);
 }
 
-static void try_fsync(struct world *world, uint32_t id)
+static COLD void try_fsync(struct world *world, uint32_t id)
 {
     struct aof *aof = &store_at(world, id)->aof;
     if (fsync_held_back(world, id) || clock_s(world) <= aof->last_fsync_s)
@@ -179,11 +183,9 @@ static void try_fsync(struct world *world, uint32_t id)
 }
 
 /* True: the write waits for the fsync that runs. */
-static bool put_off(struct world *world, uint32_t id)
+static COLD bool put_off(struct world *world, uint32_t id)
 {
     struct aof *aof = &store_at(world, id)->aof;
-    if (aof->fsync_runs == 0)
-        return false;
     if (aof->postponed_s == 0) {
         aof->postponed_s = clock_s(world) + 1;
         return true;
@@ -203,7 +205,8 @@ static bool log_write(struct world *world, uint32_t id)
     const struct aof *aof = &store_at(world, id)->aof;
     if (!buffer_write(world, id))
         return false;
-    if (parameter_get(world, id, STORE_APPENDFSYNC) == FSYNC_EVERYSEC && aof->buffer_bytes == 0)
+    if (world->now_ns >= (aof->last_fsync_s + 1) * SECOND_NS && aof->buffer_bytes == 0 &&
+        parameter_get(world, id, STORE_APPENDFSYNC) == FSYNC_EVERYSEC)
         try_fsync(world, id);
     return true;
 }
@@ -220,7 +223,7 @@ bool aof_flush(struct world *world, uint32_t id, bool force)
             try_fsync(world, id);
         return true;
     }
-    if (everysec && !force && put_off(world, id))
+    if (everysec && !force && aof->fsync_runs != 0 && put_off(world, id))
         return true;
     if (!force && file_write_waits(world, id, aof->file, EVENT_LOG_WRITE)) {
         store_at(world, id)->busy = BUSY_LOG_WRITE;

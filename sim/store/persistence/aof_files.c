@@ -148,14 +148,17 @@ static bool segment_reaches(const struct world *world, const struct aof_segment 
             return false;
         *end = at;
     }
-    for (p = journal_next(world, segment->writer, p); p <= segment->to;
-         p = journal_next(world, segment->writer, p + 1)) {
-        at += entry_command_bytes(world, (uint32_t)p);
+    uint32_t count;
+    const uint32_t *own = journal_own_from(world, segment->writer, p, &count);
+    for (uint32_t i = 0; i < count && own[i] <= segment->to; i++) {
+        bool joined;
+        const struct journal_entry *entry = journal_entry_joined(world, own[i], &joined);
+        at += entry_bytes(world, entry, own[i], joined);
         if (at > length)
             return false;
-        if ((journal_entry(world, p)->flags & (ENTRY_MORE | ENTRY_OPEN)) != 0)
+        if ((entry->flags & (ENTRY_MORE | ENTRY_OPEN)) != 0)
             continue;
-        *position = p;
+        *position = own[i];
         *end = at;
     }
     return true;

@@ -17,7 +17,7 @@ bool child_active(const struct world *world, uint32_t id)
     return store_at(world, id)->children[OWN].type != CHILD_NONE;
 }
 
-static struct payload payload_of(const struct child *child, unsigned which)
+static struct payload child_payload(const struct child *child, unsigned which)
 {
     return (struct payload){.u64 = {which, child->pid}};
 }
@@ -53,7 +53,7 @@ static void piece_begin(struct world *world, uint32_t id, unsigned which)
     struct child *child = &store_at(world, id)->children[which];
     uint64_t left = child->bytes - child->written;
     if (left == 0 && child->type == CHILD_SOCKET) {
-        struct payload payload = payload_of(child, which);
+        struct payload payload = child_payload(child, which);
         child->leaving = 1;
         /* What the fork copied is torn down. */
         cpu_run(world, id, fork_ns(world, id), EVENT_CHILD_CPU, &payload);
@@ -68,7 +68,7 @@ static void piece_begin(struct world *world, uint32_t id, unsigned which)
     child->piece = child->bytes / pieces + 1;
     if (child->piece > left)
         child->piece = left;
-    struct payload payload = payload_of(child, which);
+    struct payload payload = child_payload(child, which);
     uint64_t cost_ns = share(whole_ns, child->piece, child->bytes) + 1;
     if (child->type == CHILD_SOCKET && child->written == 0)
         cost_ns += fork_ns(world, id); /* it begins when the fork is done */

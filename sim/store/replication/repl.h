@@ -88,31 +88,31 @@ struct waiter {
 };
 
 struct repl {
+    /* what each turn asks */
+    uint32_t master;            /* component, 0: it is one itself */
+    uint32_t link;              /* connection */
+    uint64_t shutdown_until_ns; /* 0: it does not wait for replicas */
+    struct vector replicas;     /* struct replica */
+    struct vector waiters;      /* struct waiter */
+    struct repl_backlog backlog;
+    uint32_t get_ack;
+    uint32_t selected; /* the database of the stream's last SELECT + 1; 0 none */
     /* its own history */
     uint64_t replid, replid2; /* 0: none */
     uint64_t offset;          /* master_repl_offset */
     uint64_t second_offset;   /* replid2 counts up to here; UINT64_MAX: it does not */
-    struct repl_backlog backlog;
-    uint32_t selected; /* the database of the stream's last SELECT + 1; 0 none */
-    uint32_t get_ack;
-    uint64_t told_offset;   /* after the last write of `tell`: what its WAIT asks for (c->woff) */
-    struct vector replicas; /* struct replica */
-    struct vector waiters;  /* struct waiter */
-    uint64_t good;          /* replicas that are near enough */
-    uint64_t none_since_s;  /* without a replica */
-    uint64_t loops;         /* of replicationCron */
+    uint64_t told_offset;     /* after the last write of `tell`: what its WAIT asks for (c->woff) */
+    uint64_t good;            /* replicas that are near enough */
+    uint64_t none_since_s;    /* without a replica */
+    uint64_t loops;           /* of replicationCron */
     /* its master */
-    uint32_t master; /* component, 0: it is one itself */
     uint32_t state;  /* enum link_state */
-    uint32_t link;   /* connection */
     uint32_t oks;    /* answers that LINK_REPLCONF still waits for */
     uint32_t cached; /* 1: it may ask to go on from cached_offset */
     uint32_t asked;  /* 1: its master asked it to be the master (PSYNC FAILOVER) */
     uint64_t cached_id, cached_offset;
     uint64_t heard_s, down_since_s; /* down_since_s: 0 while the link is up */
     struct transfer transfer;
-    /* shutdown */
-    uint64_t shutdown_until_ns; /* 0: it does not wait for replicas */
     /* metrics */
     uint64_t sync_full, partial_ok, partial_err;
     struct stream ids;

@@ -242,7 +242,7 @@ uint64_t repl_under_way(const struct world *world, uint32_t id)
     return most;
 }
 
-void repl_before_sleep(struct world *world, uint32_t id)
+static COLD void replicas_serve(struct world *world, uint32_t id)
 {
     struct repl *repl = &store_at(world, id)->repl;
     if (repl->waiters.count > 0)
@@ -257,4 +257,12 @@ void repl_before_sleep(struct world *world, uint32_t id)
         return;
     repl_send(world, id);
     repl_limit_check(world, id);
+}
+
+void repl_before_sleep(struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    if ((store->repl.replicas.count | store->repl.waiters.count | store->repl.get_ack |
+         store->visitors.for_replicas | store->tools.takeover.state) != 0)
+        replicas_serve(world, id);
 }
