@@ -10,6 +10,7 @@ set(HOT_FILES
   log/kafka log/leader log/log log/log_channels log/log_peers log/replica log/shared log/view machine/answer
   machine/commit machine/cpu machine/departures machine/file machine/memory machine/meter monitor/samples
   net/deliveries net/http net/neighbour net/payload net/resp net/tcp/tcp net/tcp/tcp_ack net/tcp/tcp_cubic
+  net/tcp/tcp_deadline
   net/tcp/tcp_flight net/tcp/tcp_input net/tcp/tcp_listen net/tcp/tcp_memory net/tcp/tcp_options net/tcp/tcp_output
   net/tcp/tcp_owner net/tcp/tcp_ports net/tcp/tcp_recovery net/tcp/tcp_short
   net/tcp/tcp_timer net/tcp/tcp_window net/tls_server net/way

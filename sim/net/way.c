@@ -215,15 +215,18 @@ bool way_arrives(struct world *world, uint32_t index, uint32_t bytes, uint32_t e
 
 /* The receiver's card works on a packet that is there.  True: it is done.  If not, the event comes
  * once more, behind those of the packets before it: one that is dropped, too. */
-static bool card_gives(struct world *world, uint32_t machine, uint32_t bytes,
+static bool card_gives(struct world *world, struct way *way, uint32_t bytes,
                        const struct event *event)
 {
+    uint32_t machine = way->to;
     struct card_turn turn;
     uint64_t now_ns = world->now_ns, before_ns = card_done_ns(world, machine);
     bool room = card_take(world, machine, CARD_IN, bytes, &turn);
     if (room && turn.end_ns <= now_ns && before_ns < now_ns)
         return true;
     uint64_t time_ns = room ? turn.end_ns : before_ns;
+    if (way->held_ns < time_ns)
+        way->held_ns = time_ns;
     uint8_t what = (uint8_t)(event_what(event) | (room ? WAY_KEPT : WAY_OVERFLOWED));
     return world_at(world, time_ns > now_ns ? time_ns : now_ns, event->who, what,
                     &event->payload) == 0;
@@ -239,7 +242,7 @@ unsigned way_delivers(struct world *world, uint32_t index, uint32_t bytes, uint3
         return WIRE_QUEUE_FULL;
     }
     if (way->from != way->to && card_of(world, way->to)->lines != 0 &&
-        (event_what(event) & WAY_KEPT) == 0 && !card_gives(world, way->to, bytes, event))
+        (event_what(event) & WAY_KEPT) == 0 && !card_gives(world, way, bytes, event))
         return WIRE_LEFT;
     return way_arrives(world, index, bytes, epoch) ? WIRE_ARRIVED : WIRE_CUT;
 }

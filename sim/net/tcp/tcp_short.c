@@ -231,5 +231,7 @@ bool tcp_short_input(struct world *world, const struct event *event)
     site.connection->in_flight--;
     if (end->state == TCP_CLOSED) /* its owner has reset it */
         tcp_release(world, index);
+    else
+        tcp_timers_review(world, index);
     return true;
 }

@@ -1,9 +1,7 @@
 /*
- * TCP: round trip estimate, time-outs, tail loss probes, delayed ACKs, keepalive; one timer an end.
+ * TCP: round trip estimate, time-outs, tail loss probes.
  *
- * A busy end moves its deadlines with each segment and leaves its timer where it is: it fires
- * early, finds nothing due and is set again.  RFC 6298, Linux tcp_input.c (tcp_rtt_estimator),
- * tcp_timer.c.
+ * RFC 6298, Linux tcp_input.c (tcp_rtt_estimator), tcp_timer.c.
  */
 #include "sim/net/tcp/tcp_inside.h"
 
@@ -155,7 +153,7 @@ bool tcp_gave_up(const struct world *world, uint32_t index, unsigned e)
 
 /* A packet leaves for somebody who may be gone.  Returns when the kernel gives up to ask for the
  * address, 0: the packet does not wait for it. */
-static uint64_t neighbour_tried(struct world *world, uint32_t index, unsigned e)
+uint64_t tcp_neighbour_tried(struct world *world, uint32_t index, unsigned e)
 {
     const struct connection *connection = tcp_at(world, index);
     return neighbour_sent(world, connection->ways[e], connection->ways[1 - e]);
@@ -222,7 +220,7 @@ void tcp_ask(struct world *world, uint32_t index, bool again)
     uint64_t wait_ns =
         again ? tcp_within_patience(world, end, syn_wait(world, index, 0)) : tcp_rto(end);
     tcp_send_syn(world, index, 0, again);
-    uint64_t gone_ns = neighbour_tried(world, index, 0);
+    uint64_t gone_ns = tcp_neighbour_tried(world, index, 0);
     bool first = gone_ns != 0 && gone_ns <= world->now_ns + wait_ns;
     transmit_set(tcp_flight(world, end), first ? TIMER_ADDRESS : TIMER_RTO,
                  first ? gone_ns : world->now_ns + wait_ns);
@@ -304,7 +302,7 @@ static void loss_probe(struct world *world, uint32_t index, unsigned e)
     tcp_rto_rearm(world, end);
 }
 
-static void transmit_due(struct world *world, uint32_t index, unsigned e)
+void tcp_transmit_due(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     struct tcp_flight *flight = tcp_flight(world, end);
@@ -314,7 +312,7 @@ static void transmit_due(struct world *world, uint32_t index, unsigned e)
         connect_timeout(world, index, use);
         return;
     }
-    neighbour_tried(world, index, e);
+    tcp_neighbour_tried(world, index, e);
     if (end->state == TCP_SYN_RECEIVED)
         accept_timeout(world, index, e);
     else if (use == TIMER_LOSS_PROBE)
@@ -325,139 +323,4 @@ static void transmit_due(struct world *world, uint32_t index, unsigned e)
         tcp_window_probe(world, index, e);
     else
         data_timeout(world, index, e);
-}
-
-/* --- keepalive -------------------------------------------------------------------------- */
-
-/* Only while nothing is under way that the peer has to answer. */
-static bool keeps_alive(const struct world *world, const struct tcp_end *end)
-{
-    const struct tcp_flight *flight = tcp_flight(world, end);
-    return end_is(end, END_KEEPALIVE) && end->snd_nxt == end->snd_end &&
-           (flight == NULL || flight->sent_count == 0) &&
-           (end->state == TCP_ESTABLISHED || end->state == TCP_CLOSE_WAIT);
-}
-
-/* Linux tcp_keepalive_timer: counted from the last segment that came. */
-static uint64_t keepalive_due(const struct world *world, const struct tcp_end *end)
-{
-    struct tcp_keepalive options = tcp_keepalive_of(world, end);
-    uint64_t wait_ns = options.idle_s + (uint64_t)options.interval_s * end->probes;
-    return world->now_ns - since_ns(world, end->heard_ms) + wait_ns * SECOND_NS;
-}
-
-static void keepalive(struct world *world, uint32_t index, unsigned e)
-{
-    struct tcp_end *end = &tcp_at(world, index)->ends[e];
-    if (!keeps_alive(world, end) || keepalive_due(world, end) > world->now_ns)
-        return;
-    struct tcp_keepalive options = tcp_keepalive_of(world, end);
-    bool over = end->probes >= options.count;
-    if (options.user_timeout_ms != 0) /* it decides in place of the count */
-        over = end->probes > 0 && since_ns(world, end->heard_ms) >= options.user_timeout_ms * MS_NS;
-    if (over) {
-        tcp_send_reset(world, index, e);
-        tcp_end_fail(world, index, e, SOCKET_RESET, TCP_TIMED_OUT);
-        return;
-    }
-    end->probes++;
-    neighbour_tried(world, index, e);
-    tcp_send_stale(world, index, e);
-}
-
-/* --- the timer -------------------------------------------------------------------------- */
-
-static void earlier(uint64_t *due, uint64_t at_ns)
-{
-    if (at_ns != 0 && (*due == 0 || at_ns < *due))
-        *due = at_ns;
-}
-
-static void timer_set(struct world *world, uint32_t index, unsigned e, uint64_t at_ns)
-{
-    struct tcp_end *end = &tcp_at(world, index)->ends[e];
-    struct payload payload = {.u32 = {index, e}};
-    world_cancel(world, end->timer);
-    end->timer = world_at(world, at_ns, world->network, TCP_EVENT_TIMER, &payload);
-    end->timer_at_ns = at_ns;
-}
-
-static bool is_lingering(const struct tcp_end *end)
-{
-    return end->state == TCP_TIME_WAIT || (end->state == TCP_FIN_WAIT_2 && !end_is(end, END_OWNED));
-}
-
-void tcp_end_lingers(struct world *world, uint32_t index, unsigned e, uint64_t delay_ns)
-{
-    tcp_flight_clear(world, &tcp_at(world, index)->ends[e]);
-    timer_set(world, index, e, world->now_ns + delay_ns);
-}
-
-/* Linux keeps tcp_max_tw_buckets of them: half as many as its table of connections has rows, one
- * for 128 KiB of memory, rounded up to a power of two (tcp_init, inet_twsk_alloc). */
-static uint64_t time_waits_most(const struct world *world, uint32_t machine)
-{
-    uint64_t most = parameter_get(world, machine, MACHINE_TCP_MAX_TW_BUCKETS);
-    uint64_t rows = 1, wanted = parameter_get(world, machine, MACHINE_RAM) / (128 << 10);
-    while (rows < wanted && rows < 512 << 10)
-        rows *= 2;
-    return most != 0 ? most : rows / 2;
-}
-
-void tcp_time_wait_begin(struct world *world, uint32_t index, unsigned e)
-{
-    uint32_t machine = end_machine(world, index, e);
-    if (tcp_time_wait(world, machine) <= time_waits_most(world, machine)) {
-        tcp_end_lingers(world, index, e, TCP_TIME_WAIT_NS);
-        return;
-    }
-    tcp_add(world, index, e, TCP_TIME_WAIT_OVERFLOWS);
-    component_log_often(world, machine, "TCP: time wait bucket table overflow");
-    tcp_end_gone(world, index, e);
-}
-
-void tcp_timer_arm(struct world *world, uint32_t index, unsigned e)
-{
-    const struct tcp_end *end = &tcp_at(world, index)->ends[e];
-    const struct tcp_flight *flight = tcp_flight(world, end);
-    uint64_t due = 0;
-    if (is_lingering(end))
-        return;
-    if (flight != NULL) {
-        earlier(&due, flight->transmit_at_ns);
-        earlier(&due, flight->ack_at_ns);
-    }
-    if (keeps_alive(world, end))
-        earlier(&due, keepalive_due(world, end));
-    if (due != 0 && (end->timer == 0 || end->timer_at_ns > due))
-        timer_set(world, index, e, due);
-}
-
-static void deadlines(struct world *world, uint32_t index, unsigned e)
-{
-    struct tcp_end *end = &tcp_at(world, index)->ends[e];
-    struct tcp_flight *flight = tcp_flight(world, end);
-    if (flight != NULL && flight->ack_at_ns != 0 && flight->ack_at_ns <= world->now_ns) {
-        end_clear(end, END_INTERACTIVE); /* the answer takes longer */
-        tcp_send_ack(world, index, e);
-    }
-    if (flight != NULL && flight->transmit_at_ns != 0 && flight->transmit_at_ns <= world->now_ns)
-        transmit_due(world, index, e);
-    tcp_flight_settle(world, end);
-    keepalive(world, index, e);
-}
-
-void tcp_timer(struct world *world, uint32_t index, unsigned e)
-{
-    struct connection *connection = tcp_at(world, index);
-    struct tcp_end *end = &connection->ends[e];
-    end->timer = 0;
-    connection->in_flight++;
-    if (!end_has_power(world, index, e) || is_lingering(end))
-        tcp_end_gone(world, index, e);
-    else
-        deadlines(world, index, e);
-    tcp_timer_arm(world, index, e);
-    connection->in_flight--;
-    tcp_release(world, index);
 }

@@ -1,0 +1,194 @@
+/*
+ * TCP: the one timer of an end, for all its deadlines: time-outs, delayed ACK, keepalive,
+ * TIME_WAIT.
+ *
+ * A busy end moves its deadlines with each segment and leaves its timer where it is: it fires
+ * early, finds nothing due and is set again.
+ *
+ * A quiet end gets its ACK long before the time-out, so its timer would fire for nothing.  A timer
+ * is therefore only reserved at first (queue_reserve).  It stays out of the queue while it would do
+ * nothing, or while a segment of the connection arrives before it: that segment's event decides
+ * again.  A timer that enters the queue late fires exactly when it would have fired.
+ */
+#include "sim/net/tcp/tcp_inside.h"
+
+#include "sim/machine/machine.h"
+#include "sim/net/way.h"
+
+/* --- keepalive -------------------------------------------------------------------------- */
+
+/* Only while nothing is under way that the peer has to answer. */
+static bool keeps_alive(const struct world *world, const struct tcp_end *end)
+{
+    const struct tcp_flight *flight = tcp_flight(world, end);
+    return end_is(end, END_KEEPALIVE) && end->snd_nxt == end->snd_end &&
+           (flight == NULL || flight->sent_count == 0) &&
+           (end->state == TCP_ESTABLISHED || end->state == TCP_CLOSE_WAIT);
+}
+
+/* Linux tcp_keepalive_timer: counted from the last segment that came. */
+static uint64_t keepalive_due(const struct world *world, const struct tcp_end *end)
+{
+    struct tcp_keepalive options = tcp_keepalive_of(world, end);
+    uint64_t wait_ns = options.idle_s + (uint64_t)options.interval_s * end->probes;
+    return world->now_ns - since_ns(world, end->heard_ms) + wait_ns * SECOND_NS;
+}
+
+static void keepalive(struct world *world, uint32_t index, unsigned e)
+{
+    struct tcp_end *end = &tcp_at(world, index)->ends[e];
+    if (!keeps_alive(world, end) || keepalive_due(world, end) > world->now_ns)
+        return;
+    struct tcp_keepalive options = tcp_keepalive_of(world, end);
+    bool over = end->probes >= options.count;
+    if (options.user_timeout_ms != 0) /* it decides in place of the count */
+        over = end->probes > 0 && since_ns(world, end->heard_ms) >= options.user_timeout_ms * MS_NS;
+    if (over) {
+        tcp_send_reset(world, index, e);
+        tcp_end_fail(world, index, e, SOCKET_RESET, TCP_TIMED_OUT);
+        return;
+    }
+    end->probes++;
+    tcp_neighbour_tried(world, index, e);
+    tcp_send_stale(world, index, e);
+}
+
+/* --- the timer -------------------------------------------------------------------------- */
+
+static void earlier(uint64_t *due, uint64_t at_ns)
+{
+    if (at_ns != 0 && (*due == 0 || at_ns < *due))
+        *due = at_ns;
+}
+
+static void timer_reserve(struct world *world, struct tcp_end *end, uint64_t at_ns)
+{
+    world_cancel(world, end->timer);
+    end->timer = queue_reserve(&world->queue);
+    end->timer_at_ns = at_ns;
+}
+
+void tcp_timer_queue(struct world *world, uint32_t index, unsigned e)
+{
+    struct tcp_end *end = &tcp_at(world, index)->ends[e];
+    const struct event event = {.time_ns = end->timer_at_ns > world->now_ns ? end->timer_at_ns
+                                                                            : world->now_ns,
+                                .kind = KIND_NETWORK << 8 | TCP_EVENT_TIMER,
+                                .who = world->network,
+                                .payload = {.u32 = {index, e}}};
+    end->timer = queue_push_reserved(&world->region, &world->queue, end->timer, &event);
+}
+
+/* Only a reserved timer that had nothing to do can pass. */
+static bool timer_passed(const struct world *world, const struct tcp_end *end)
+{
+    return queue_passed(&world->queue, end->timer, end->timer_at_ns, world->now_ns);
+}
+
+/* Will tcp_timers_review run for the connection before that time? */
+static bool reviewed_before(const struct world *world, uint32_t index, uint64_t time_ns)
+{
+    const struct connection *connection = tcp_at(world, index);
+    return connection->in_flight > 0 && way_is_clear_before(world, connection->ways[0], time_ns) &&
+           way_is_clear_before(world, connection->ways[1], time_ns);
+}
+
+void tcp_timer_review(struct world *world, uint32_t index, unsigned e)
+{
+    struct tcp_end *end = &tcp_at(world, index)->ends[e];
+    if (end->flight == 0 && end->state == TCP_ESTABLISHED && !end_is(end, END_KEEPALIVE))
+        return; /* it would do nothing; a new deadline comes by tcp_timer_arm */
+    if (timer_passed(world, end))
+        end->timer = 0;
+    else if (!reviewed_before(world, index, end->timer_at_ns))
+        tcp_timer_queue(world, index, e);
+}
+
+static bool is_lingering(const struct tcp_end *end)
+{
+    return end->state == TCP_TIME_WAIT || (end->state == TCP_FIN_WAIT_2 && !end_is(end, END_OWNED));
+}
+
+void tcp_end_lingers(struct world *world, uint32_t index, unsigned e, uint64_t delay_ns)
+{
+    struct tcp_end *end = &tcp_at(world, index)->ends[e];
+    tcp_flight_clear(world, end);
+    timer_reserve(world, end, world->now_ns + delay_ns);
+    tcp_timer_queue(world, index, e);
+}
+
+/* Linux keeps tcp_max_tw_buckets of them: half as many as its table of connections has rows, one
+ * for 128 KiB of memory, rounded up to a power of two (tcp_init, inet_twsk_alloc). */
+static uint64_t time_waits_most(const struct world *world, uint32_t machine)
+{
+    uint64_t most = parameter_get(world, machine, MACHINE_TCP_MAX_TW_BUCKETS);
+    uint64_t rows = 1, wanted = parameter_get(world, machine, MACHINE_RAM) / (128 << 10);
+    while (rows < wanted && rows < 512 << 10)
+        rows *= 2;
+    return most != 0 ? most : rows / 2;
+}
+
+void tcp_time_wait_begin(struct world *world, uint32_t index, unsigned e)
+{
+    uint32_t machine = end_machine(world, index, e);
+    if (tcp_time_wait(world, machine) <= time_waits_most(world, machine)) {
+        tcp_end_lingers(world, index, e, TCP_TIME_WAIT_NS);
+        return;
+    }
+    tcp_add(world, index, e, TCP_TIME_WAIT_OVERFLOWS);
+    component_log_often(world, machine, "TCP: time wait bucket table overflow");
+    tcp_end_gone(world, index, e);
+}
+
+void tcp_timer_arm(struct world *world, uint32_t index, unsigned e)
+{
+    struct tcp_end *end = &tcp_at(world, index)->ends[e];
+    const struct tcp_flight *flight = tcp_flight(world, end);
+    uint64_t due = 0;
+    if (is_lingering(end))
+        return;
+    if (flight != NULL) {
+        earlier(&due, flight->transmit_at_ns);
+        earlier(&due, flight->ack_at_ns);
+    }
+    if (keeps_alive(world, end))
+        earlier(&due, keepalive_due(world, end));
+    if (due == 0)
+        return;
+    bool reserved = event_is_reserved(end->timer);
+    if (end->timer == 0 || end->timer_at_ns > due || (reserved && timer_passed(world, end)))
+        timer_reserve(world, end, due);
+    else if (!reserved)
+        return;
+    if (!reviewed_before(world, index, end->timer_at_ns))
+        tcp_timer_queue(world, index, e);
+}
+
+static void deadlines(struct world *world, uint32_t index, unsigned e)
+{
+    struct tcp_end *end = &tcp_at(world, index)->ends[e];
+    struct tcp_flight *flight = tcp_flight(world, end);
+    if (flight != NULL && flight->ack_at_ns != 0 && flight->ack_at_ns <= world->now_ns) {
+        end_clear(end, END_INTERACTIVE); /* the answer takes longer */
+        tcp_send_ack(world, index, e);
+    }
+    if (flight != NULL && flight->transmit_at_ns != 0 && flight->transmit_at_ns <= world->now_ns)
+        tcp_transmit_due(world, index, e);
+    tcp_flight_settle(world, end);
+    keepalive(world, index, e);
+}
+
+void tcp_timer(struct world *world, uint32_t index, unsigned e)
+{
+    struct connection *connection = tcp_at(world, index);
+    struct tcp_end *end = &connection->ends[e];
+    end->timer = 0;
+    connection->in_flight++;
+    if (!end_has_power(world, index, e) || is_lingering(end))
+        tcp_end_gone(world, index, e);
+    else
+        deadlines(world, index, e);
+    tcp_timer_arm(world, index, e);
+    connection->in_flight--;
+    tcp_release(world, index);
+}
