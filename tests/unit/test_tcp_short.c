@@ -1,7 +1,7 @@
 /*
  * TCP's short path leaves the world as the long path does: two worlds get the same random traffic
  * and faults, and their bytes are compared after each step.  One has a listener on its wire, which
- * keeps it on the long path.
+ * keeps it on the long path.  In the same way: timers that are only reserved change no segment.
  */
 #include "tests/unit/net_fixture.h"
 
@@ -24,6 +24,10 @@ struct twin {
     struct stream dice;
     uint32_t connections[SESSIONS]; /* 0: its client holds none */
     struct taken *taken;
+    bool queues_timers; /* each enters the queue at once */
+    bool in_ticks;      /* steps begin at whole ticks, so that many events have equal times */
+    uint64_t timers;    /* that fired */
+    uint64_t segments;  /* a hash of those that came, with their times, in order */
 };
 
 static struct twin *twin; /* the one that runs now */
@@ -167,14 +171,38 @@ static void step_link(uint32_t from, uint32_t to)
     }
 }
 
+static uint64_t next_event_ns(struct world *world)
+{
+    for (uint32_t i = 1; twin->queues_timers && i < world->region.slabs[SLAB_CONNECTION].used; i++)
+        for (unsigned e = 0; e < 2; e++)
+            if (event_is_reserved(tcp_at(world, i)->ends[e].timer))
+                tcp_timer_queue(world, i, e);
+    return queue_next(&world->region, &world->queue);
+}
+
+static void note_event(const struct event *event)
+{
+    struct segment s;
+    memcpy(&s, &event->payload, sizeof s);
+    const uint64_t words[] = {event->time_ns, s.connection, s.seq, s.ack, s.flags, s.window, s.to};
+    if (event_what(event) == TCP_EVENT_TIMER)
+        twin->timers++;
+    else
+        for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+            twin->segments = (twin->segments ^ words[i]) * 0x100000001b3;
+}
+
 static void run(uint64_t for_ns)
 {
     struct world *world = twin->world;
     uint64_t until_ns = world->now_ns + for_ns;
     struct event event;
-    while (queue_next(&world->region, &world->queue) <= until_ns) {
+    if (twin->in_ticks)
+        until_ns -= until_ns % TCP_TICK_NS;
+    while (next_event_ns(world) <= until_ns) {
         assert_true(queue_pop(&world->region, &world->queue, &event));
         world->now_ns = event.time_ns;
+        note_event(&event);
         bool segment = event_what(&event) == TCP_EVENT_SEGMENT;
         twin->taken->inputs += segment;
         if (segment && tcp_short_input(world, &event))
@@ -262,8 +290,34 @@ static void test_both_paths_leave_the_same_world(void **state)
     assert_true(slow.again > 100 * SEEDS);
 }
 
+static void test_reserved_timers_change_no_segment(void **state)
+{
+    (void)state;
+    static struct twin twins[2];
+    static struct taken taken;
+    uint64_t saved = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        twin_open(&twins[0], seed, &taken);
+        twin_open(&twins[1], seed, &taken);
+        twins[0].in_ticks = twins[1].in_ticks = seed % 2 == 0;
+        twins[1].queues_timers = true;
+        for (unsigned i = 0; i < STEPS; i++) {
+            for (twin = twins; twin < twins + 2; twin++)
+                step();
+            if (twins[0].segments != twins[1].segments ||
+                twins[0].world->digest != twins[1].world->digest)
+                fail_msg("seed %u: the segments differ after step %u", (unsigned)seed, i);
+        }
+        saved += twins[1].timers - twins[0].timers;
+        free(twins[0].world);
+        free(twins[1].world);
+    }
+    assert_in_range(saved, 10 * SEEDS, STEPS * SEEDS);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_both_paths_leave_the_same_world)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_both_paths_leave_the_same_world),
+                                       cmocka_unit_test(test_reserved_timers_change_no_segment)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
