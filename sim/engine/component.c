@@ -57,10 +57,9 @@ static bool name_insert(struct world *world, uint32_t id)
     uint32_t place = name_place(world, component_at(world, id)->name, &found);
     if (!vector_push(&world->region, &world->by_name, sizeof id))
         return false;
-    for (uint32_t i = world->by_name.count - 1; i > place; i--)
-        memcpy(vector_at(&world->region, &world->by_name, i),
-               vector_at(&world->region, &world->by_name, i - 1), sizeof id);
-    memcpy(vector_at(&world->region, &world->by_name, place), &id, sizeof id);
+    uint32_t *ids = vector_at(&world->region, &world->by_name, place);
+    memmove(ids + 1, ids, (world->by_name.count - 1 - place) * sizeof id);
+    *ids = id;
     return true;
 }
 

@@ -31,7 +31,8 @@ static uint64_t bucket_middle(uint32_t bucket)
     return first + (((uint64_t)1 << octave) - 1) / 2;
 }
 
-static bool hold_bucket(struct region *region, struct histogram *histogram, uint32_t bucket)
+__attribute__((noinline)) static bool hold_bucket(struct region *region,
+                                                  struct histogram *histogram, uint32_t bucket)
 {
     uint32_t limit = histogram->limit == 0 ? BUCKETS_MIN : histogram->limit;
     while (limit <= bucket) {
@@ -69,9 +70,11 @@ static inline void record(struct region *region, struct histogram *histogram, ui
 
 void histogram_record(struct region *region, struct histogram *histogram, uint64_t value)
 {
-    record(region, histogram, value);
-    if (histogram->since != 0) {
-        record(region, arena_at(region, histogram->since), value);
+    for (;; histogram = arena_at(region, histogram->since)) {
+        record(region, histogram, value);
+        if (histogram->since == 0) {
+            return;
+        }
     }
 }
 

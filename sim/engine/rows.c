@@ -3,7 +3,8 @@
 
 #define ROWS_FIRST 16u
 
-static bool rows_grow(struct region *region, struct rows *rows, uint32_t bytes)
+__attribute__((noinline)) static bool rows_grow(struct region *region, struct rows *rows,
+                                                uint32_t bytes)
 {
     uint32_t limit = rows->limit == 0 ? ROWS_FIRST : rows->limit * 2;
     ref at = rows->at == 0 ? arena_take(region, (uint64_t)limit * bytes)

@@ -32,13 +32,19 @@ static uint64_t fold(uint64_t a, uint64_t b)
     return (uint64_t)product ^ (uint64_t)(product >> 64);
 }
 
-void trace(struct world *world, uint32_t who, enum trace_id what, uint64_t a, uint64_t b)
+__attribute__((noinline)) static void tell(struct world *world, uint32_t who, enum trace_id what,
+                                           uint64_t a, uint64_t b)
 {
     struct record record = {world->now_ns, who, (uint16_t)what, 0, a, b};
-    uint64_t digest = fold(world->digest ^ record.time_ns, (uint64_t)who << 16 | (uint64_t)what);
+    world->outside->listener(world->outside->user, world, &record);
+}
+
+void trace(struct world *world, uint32_t who, enum trace_id what, uint64_t a, uint64_t b)
+{
+    uint64_t digest = fold(world->digest ^ world->now_ns, (uint64_t)who << 16 | (uint64_t)what);
     world->digest = fold(digest ^ a, b + ++world->records);
     if (world->outside && world->outside->listener)
-        world->outside->listener(world->outside->user, world, &record);
+        tell(world, who, what, a, b);
 }
 
 void trace_listen(struct world *world, trace_listener *listener, void *user)

@@ -83,7 +83,7 @@ static uint64_t next_begins_ns(const struct commits *commits)
     return at_ns > commits->ends_ns ? at_ns : commits->ends_ns;
 }
 
-void commit_settle(struct world *world, uint32_t machine)
+SELDOM static void stages_pass(struct world *world, uint32_t machine)
 {
     struct commits *commits = commits_at(world, machine);
 
@@ -102,6 +102,15 @@ void commit_settle(struct world *world, uint32_t machine)
                      commits->planned_ns == TIME_NEVER ? COMMIT_DATA : COMMIT_INODES, at_ns);
         commits->planned_ns = TIME_NEVER;
     }
+}
+
+void commit_settle(struct world *world, uint32_t machine)
+{
+    const struct commits *commits = commits_at(world, machine);
+
+    if ((commits->stage != COMMIT_NONE ? commits->ends_ns : next_begins_ns(commits)) <=
+        world->now_ns)
+        stages_pass(world, machine);
 }
 
 bool commit_holds_inodes(struct world *world, uint32_t machine)

@@ -29,44 +29,16 @@ static struct row_links work_links(const struct world *world)
     return ROW_LINKS(struct work, previous, work_at(world, 1));
 }
 
-/* Linux counts who runs or wants to each 5 s, and lets the averages go towards that by e^(-5 s/1
- * min) and so on (kernel/sched/loadavg.c). */
-#define LOAD_NS (5 * SECOND_NS)
-
-static void load_reach(struct load_average *load, uint64_t tick)
+static inline void load_follow(const struct world *world, struct cpu *cpu, uint64_t more,
+                               uint64_t less)
 {
-    static const uint64_t keeps[3] = {1884, 2014, 2037}; /* of 2048 */
-    for (; load->tick < tick; load->tick++) {
-        uint64_t change = 0;
-        for (unsigned i = 0; i < 3; i++) {
-            const uint64_t to = load->active * 2048, old = load->average[i];
-            const uint64_t sum = old * keeps[i] + to * (2048 - keeps[i]);
-            load->average[i] = (sum + (to >= old ? 2047 : 0)) / 2048;
-            change |= load->average[i] ^ old;
-        }
-        if (change == 0)
-            load->tick = tick - 1; /* it stays so */
-    }
-}
-
-static void load_follow(const struct world *world, struct cpu *cpu, uint64_t more, uint64_t less)
-{
-    const uint64_t tick = world->now_ns / LOAD_NS;
-
-    if (cpu->load.tick < tick)
-        load_reach(&cpu->load, tick);
+    if (world->now_ns - cpu->load.tick * LOAD_NS >= LOAD_NS)
+        load_reach(&cpu->load, world->now_ns / LOAD_NS);
     cpu->load.active += more - less;
 }
 
-struct load_average machine_load(const struct world *world, uint32_t machine)
-{
-    struct load_average load = machine_at(world, machine)->cpu.load;
-
-    load_reach(&load, world->now_ns / LOAD_NS);
-    return load;
-}
-
-static void list_append(struct world *world, struct cpu *cpu, enum work_list name, uint32_t id)
+static inline void list_append(struct world *world, struct cpu *cpu, enum work_list name,
+                               uint32_t id)
 {
     work_at(world, id)->list = (uint16_t)name;
     row_list_put_last(work_links(world), list_of(cpu, (uint16_t)name), id);
@@ -74,13 +46,18 @@ static void list_append(struct world *world, struct cpu *cpu, enum work_list nam
     load_follow(world, cpu, name != WORK_STOPPED, 0);
 }
 
+static inline void list_leave(struct world *world, struct cpu *cpu, enum work_list name,
+                              uint32_t id)
+{
+    row_list_take_out(work_links(world), list_of(cpu, (uint16_t)name), id);
+    cpu->busy -= name == WORK_RUNNING;
+    load_follow(world, cpu, 0, name != WORK_STOPPED);
+    work_at(world, id)->list = WORK_NONE;
+}
+
 static void list_take_out(struct world *world, struct cpu *cpu, uint32_t id)
 {
-    struct work *work = work_at(world, id);
-    row_list_take_out(work_links(world), list_of(cpu, work->list), id);
-    cpu->busy -= work->list == WORK_RUNNING;
-    load_follow(world, cpu, 0, work->list != WORK_STOPPED);
-    work->list = WORK_NONE;
+    list_leave(world, cpu, work_at(world, id)->list, id);
 }
 
 /* --- time ----------------------------------------------------------------------------------- */
@@ -126,12 +103,12 @@ static uint64_t turn_end_ns(const struct work *work)
     return work->since_ns + (rest_ns > WAKEUP_NS ? rest_ns : WAKEUP_NS);
 }
 
-static void cpu_measure(const struct world *world, struct cpu *cpu)
+static inline void cpu_measure(const struct world *world, struct cpu *cpu)
 {
     const uint64_t busy = cpu->busy < cpu->cores ? cpu->busy : cpu->cores;
+    const uint64_t shares = busy * SHARE_ALL + (cpu->cores - busy) * cpu->burnt;
 
-    meter_set(&cpu->meter, world->now_ns,
-              (busy * SHARE_ALL + (cpu->cores - busy) * cpu->burnt) / cpu->cores);
+    meter_set(&cpu->meter, world->now_ns, shares != 0 ? shares / cpu->cores : 0);
 }
 
 /* --- running -------------------------------------------------------------------------------- */
@@ -152,23 +129,17 @@ static void work_schedule(struct world *world, uint32_t machine, uint32_t id)
     work->event = world_at(world, due_ns, machine, MACHINE_WORK_DUE, &payload);
 }
 
-/* For top(1): in all, in this second and in the one before.  Work that ran since an earlier second
- * is shared out among them. */
-static void process_got(struct world *world, const struct work *work, uint64_t ns)
+/* For top(1). */
+static inline void process_got(struct world *world, const struct work *work, uint64_t ns)
 {
     struct component *process = component_at(world, work->component);
-    const uint64_t second = world->now_ns / SECOND_NS, begin_ns = second * SECOND_NS;
+    const uint64_t begin_ns = process->cpu_second * SECOND_NS;
 
-    if (process->cpu_second != second) {
-        process->cpu_before_ns = process->cpu_second + 1 == second ? process->cpu_now_ns : 0;
-        process->cpu_now_ns = 0;
-        process->cpu_second = second;
+    if (work->since_ns < begin_ns || world->now_ns - begin_ns >= SECOND_NS) {
+        process_got_across(world, work, ns);
+        return;
     }
     process->cpu_ns += ns;
-    if (work->since_ns < begin_ns) {
-        process->cpu_before_ns += got_in_last_second(world, work, ns);
-        ns = scale(ns, world->now_ns - begin_ns, world->now_ns - work->since_ns);
-    }
     process->cpu_now_ns += ns;
 }
 
@@ -229,7 +200,7 @@ static void cpu_slice(struct world *world, uint32_t machine)
 }
 
 /* Gives free cores to those who wait the longest. */
-static void cpu_fill(struct world *world, uint32_t machine)
+SELDOM static void cpu_fill(struct world *world, uint32_t machine)
 {
     struct cpu *cpu = &machine_at(world, machine)->cpu;
 
@@ -287,62 +258,102 @@ static void work_continue(struct world *world, uint32_t machine, uint32_t id)
     cpu_fill(world, machine);
 }
 
-uint32_t cpu_run(struct world *world, uint32_t component, uint64_t cost_ns, uint8_t what,
-                 const struct payload *payload)
+/* Finds a new piece of work its place, whatever else goes on. */
+SELDOM static void work_place(struct world *world, uint32_t component, uint32_t id)
 {
     const struct component *process = component_at(world, component);
     struct cpu *cpu = &machine_at(world, process->machine)->cpu;
-    const uint32_t id = slab_take(&world->region, SLAB_WORK);
-    struct work *work;
 
-    if (id == 0)
-        return 0;
-    work = work_at(world, id);
-    work->component = component;
-    work->what = what;
-    work->left_ns = cost_ns;
-    if (payload != NULL)
-        work->payload = *payload;
     if (process->paused)
         list_append(world, cpu, WORK_STOPPED, id);
     else if (cpu->held == component)
         work_continue(world, process->machine, id);
     else
         work_wake(world, process->machine, id);
+}
+
+/* Work runs to its end at full speed: none waits, and nothing else eats of the cores. */
+static inline bool cpu_is_calm(const struct cpu *cpu)
+{
+    return (cpu->ready.first | cpu->sliced | cpu->burnt) == 0;
+}
+
+uint32_t cpu_run(struct world *world, uint32_t component, uint64_t cost_ns, uint8_t what,
+                 const struct payload *payload)
+{
+    const struct component *process = component_at(world, component);
+    struct cpu *cpu = &machine_at(world, process->machine)->cpu;
+    const uint32_t id = slab_take_sized(&world->region, SLAB_WORK, sizeof(struct work));
+    struct work *work = work_at(world, id);
+
+    if (id == 0)
+        return 0;
+    work->component = component;
+    work->what = what;
+    work->left_ns = cost_ns;
+    if (payload != NULL)
+        work->payload = *payload;
+    if (process->paused || !cpu_is_calm(cpu) || (cpu->held != component && !core_is_free(cpu))) {
+        work_place(world, component, id);
+        return id;
+    }
+    if (cpu->held == component) {
+        cpu->held = 0;
+        work->ran_ns = cpu->held_ran_ns;
+    }
+    work->since_ns = world->now_ns;
+    list_append(world, cpu, WORK_RUNNING, id);
+    cpu_measure(world, cpu);
+    work->event = world_after(world, cost_ns, process->machine, MACHINE_WORK_DUE,
+                              &(struct payload){.u32 = {id}});
     return id;
 }
 
 /* Its work is done: the component hears of it while its core is held for it. */
-static void work_end(struct world *world, uint32_t machine, uint32_t id)
+static inline void work_end(struct world *world, uint32_t machine, struct cpu *cpu, uint32_t id)
 {
-    struct cpu *cpu = &machine_at(world, machine)->cpu;
-    const struct work work = *work_at(world, id);
+    const struct work *work = work_at(world, id);
+    const struct payload payload = work->payload;
+    const uint8_t what = (uint8_t)work->what;
 
-    list_take_out(world, cpu, id);
-    slab_give(&world->region, SLAB_WORK, id);
-    cpu->held = work.component;
-    cpu->held_ran_ns = work.ran_ns;
-    machine_answer(world, work.component, (uint8_t)work.what, &work.payload);
+    cpu->held = work->component;
+    cpu->held_ran_ns = turn_ns(world, work);
+    process_got(world, work, work->left_ns);
+    list_leave(world, cpu, WORK_RUNNING, id);
+    slab_give_sized(&world->region, SLAB_WORK, id, sizeof *work);
+    machine_answer(world, cpu->held, what, &payload);
     cpu->held = 0;
+    if (cpu_is_calm(cpu))
+        cpu_measure(world, cpu);
+    else
+        cpu_fill(world, machine);
+}
+
+/* Its slice is over, its work is not. */
+SELDOM static void slice_end(struct world *world, uint32_t machine, struct cpu *cpu, uint32_t id)
+{
+    struct work *work = work_at(world, id);
+
+    work->event = 0;
+    work_account(world, cpu, work);
+    if (cpu->ready.first == 0) {
+        work_schedule(world, machine, id);
+        return;
+    }
+    list_take_out(world, cpu, id);
+    work_wait(world, cpu, id);
     cpu_fill(world, machine);
 }
 
 void cpu_due(struct world *world, uint32_t machine, uint32_t id)
 {
     struct cpu *cpu = &machine_at(world, machine)->cpu;
-    struct work *work = work_at(world, id);
+    const struct work *work = work_at(world, id);
 
-    work->event = 0;
-    work_account(world, cpu, work);
-    if (work->left_ns == 0) {
-        work_end(world, machine, id);
-    } else if (cpu->ready.first == 0) {
-        work_schedule(world, machine, id);
-    } else {
-        list_take_out(world, cpu, id);
-        work_wait(world, cpu, id);
-        cpu_fill(world, machine);
-    }
+    if (work_got_ns(world, cpu, work) == work->left_ns)
+        work_end(world, machine, cpu, id);
+    else
+        slice_end(world, machine, cpu, id);
 }
 
 /* --- what is taken away --------------------------------------------------------------------- */
@@ -350,7 +361,7 @@ void cpu_due(struct world *world, uint32_t machine, uint32_t id)
 static void work_drop(struct world *world, struct cpu *cpu, uint32_t id)
 {
     work_stop(world, cpu, id);
-    slab_give(&world->region, SLAB_WORK, id);
+    slab_give_sized(&world->region, SLAB_WORK, id, sizeof(struct work));
 }
 
 /* Drops all work of one list, or that of one component. */

@@ -3,7 +3,32 @@
 
 #include "sim/machine/inside.h"
 
-uint64_t got_in_last_second(const struct world *world, const struct work *work, uint64_t ns)
+void load_reach(struct load_average *load, uint64_t tick)
+{
+    static const uint64_t keeps[3] = {1884, 2014, 2037}; /* of 2048 */
+    for (; load->tick < tick; load->tick++) {
+        uint64_t change = 0;
+        for (unsigned i = 0; i < 3; i++) {
+            const uint64_t to = load->active * 2048, old = load->average[i];
+            const uint64_t sum = old * keeps[i] + to * (2048 - keeps[i]);
+            load->average[i] = (sum + (to >= old ? 2047 : 0)) / 2048;
+            change |= load->average[i] ^ old;
+        }
+        if (change == 0)
+            load->tick = tick - 1; /* it stays so */
+    }
+}
+
+struct load_average machine_load(const struct world *world, uint32_t machine)
+{
+    struct load_average load = machine_at(world, machine)->cpu.load;
+
+    load_reach(&load, world->now_ns / LOAD_NS);
+    return load;
+}
+
+/* Of `ns` that running work got since it runs, what fell into the last whole second. */
+static uint64_t got_in_last_second(const struct world *world, const struct work *work, uint64_t ns)
 {
     const uint64_t end_ns = world->now_ns / SECOND_NS * SECOND_NS;
 
@@ -11,6 +36,24 @@ uint64_t got_in_last_second(const struct world *world, const struct work *work, 
         return 0;
     const uint64_t ran_ns = end_ns - work->since_ns;
     return scale(ns, ran_ns < SECOND_NS ? ran_ns : SECOND_NS, world->now_ns - work->since_ns);
+}
+
+void process_got_across(struct world *world, const struct work *work, uint64_t ns)
+{
+    struct component *process = component_at(world, work->component);
+    const uint64_t second = world->now_ns / SECOND_NS, begin_ns = second * SECOND_NS;
+
+    if (process->cpu_second != second) {
+        process->cpu_before_ns = process->cpu_second + 1 == second ? process->cpu_now_ns : 0;
+        process->cpu_now_ns = 0;
+        process->cpu_second = second;
+    }
+    process->cpu_ns += ns;
+    if (work->since_ns < begin_ns) {
+        process->cpu_before_ns += got_in_last_second(world, work, ns);
+        ns = scale(ns, world->now_ns - begin_ns, world->now_ns - work->since_ns);
+    }
+    process->cpu_now_ns += ns;
 }
 
 uint64_t process_cpu(const struct world *world, uint32_t id)

@@ -270,13 +270,18 @@ void memory_check(struct world *world, uint32_t machine)
         ;
 }
 
-void memory_grown(struct world *world, uint32_t machine)
+SELDOM static void killer_call(struct world *world, uint32_t machine)
 {
-    static const struct payload nothing;
     struct machine_state *state = machine_at(world, machine);
 
-    if (state->killer == 0 && state->tenants.count != 0 && is_out(world, machine))
-        state->killer = world_at(world, world->now_ns, machine, MACHINE_KILLER, &nothing);
+    if (state->killer == 0 && state->tenants.count != 0)
+        state->killer = world_at(world, world->now_ns, machine, MACHINE_KILLER, NULL);
+}
+
+void memory_grown(struct world *world, uint32_t machine)
+{
+    if (is_out(world, machine))
+        killer_call(world, machine);
 }
 
 /* One at a time: the kernel waits for what the victim's sockets give back. */
