@@ -31,3 +31,17 @@ void memory_release(void *region, uint64_t bytes)
 {
     munmap(region, (size_t)bytes);
 }
+
+void memory_prefer_large_pages(void *from, uint64_t bytes)
+{
+#ifdef MADV_HUGEPAGE
+    const uint64_t page = (uint64_t)2 << 20;
+    uint64_t skipped = -(uintptr_t)from % page;
+    if (bytes >= skipped + page)
+        (void)madvise((char *)from + skipped, (size_t)((bytes - skipped) / page * page),
+                      MADV_HUGEPAGE);
+#else
+    (void)from;
+    (void)bytes;
+#endif
+}

@@ -14,6 +14,9 @@ uint64_t memory_addresses(void);
  * written.  NULL: there are not so many. */
 void *memory_reserve(uint64_t bytes);
 void memory_release(void *region, uint64_t bytes);
+/* Advice: this part of a region, if it is ever written, is better had in the system's large pages.
+ */
+void memory_prefer_large_pages(void *from, uint64_t bytes);
 
 /* So little is left that the kernel will soon end a program for it.  `taken`: bytes that this one
  * has. */

@@ -67,6 +67,12 @@ void memory_release(void *region, uint64_t bytes)
     spares = spare;
 }
 
+void memory_prefer_large_pages(void *from, uint64_t bytes)
+{
+    (void)from;
+    (void)bytes;
+}
+
 bool memory_is_short(uint64_t *taken)
 {
     *taken = taken_now();
