@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "sim/engine/hot.h"
+
 #define OCTAVE_BITS    6
 #define OCTAVE_BUCKETS 64u
 #define BUCKETS_MIN    1024u /* 8 KiB: up to 2 ms */
@@ -31,8 +33,7 @@ static uint64_t bucket_middle(uint32_t bucket)
     return first + (((uint64_t)1 << octave) - 1) / 2;
 }
 
-__attribute__((noinline)) static bool hold_bucket(struct region *region,
-                                                  struct histogram *histogram, uint32_t bucket)
+static COLD bool hold_bucket(struct region *region, struct histogram *histogram, uint32_t bucket)
 {
     uint32_t limit = histogram->limit == 0 ? BUCKETS_MIN : histogram->limit;
     while (limit <= bucket) {

@@ -1,10 +1,11 @@
 /* Rows of one size in the arena, with a list of free ones. */
 #include "sim/engine/rows.h"
 
+#include "sim/engine/hot.h"
+
 #define ROWS_FIRST 16u
 
-__attribute__((noinline)) static bool rows_grow(struct region *region, struct rows *rows,
-                                                uint32_t bytes)
+static COLD bool rows_grow(struct region *region, struct rows *rows, uint32_t bytes)
 {
     uint32_t limit = rows->limit == 0 ? ROWS_FIRST : rows->limit * 2;
     ref at = rows->at == 0 ? arena_take(region, (uint64_t)limit * bytes)

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/engine/hot.h"
+
 __extension__ typedef unsigned __int128 u128;
 
 /* The roles as traces.def writes them. */
@@ -32,8 +34,7 @@ static uint64_t fold(uint64_t a, uint64_t b)
     return (uint64_t)product ^ (uint64_t)(product >> 64);
 }
 
-__attribute__((noinline)) static void tell(struct world *world, uint32_t who, enum trace_id what,
-                                           uint64_t a, uint64_t b)
+static COLD void tell(struct world *world, uint32_t who, enum trace_id what, uint64_t a, uint64_t b)
 {
     struct record record = {world->now_ns, who, (uint16_t)what, 0, a, b};
     world->outside->listener(world->outside->user, world, &record);

@@ -83,7 +83,7 @@ static uint64_t next_begins_ns(const struct commits *commits)
     return at_ns > commits->ends_ns ? at_ns : commits->ends_ns;
 }
 
-SELDOM static void stages_pass(struct world *world, uint32_t machine)
+static COLD void stages_pass(struct world *world, uint32_t machine)
 {
     struct commits *commits = commits_at(world, machine);
 

@@ -200,7 +200,7 @@ static void cpu_slice(struct world *world, uint32_t machine)
 }
 
 /* Gives free cores to those who wait the longest. */
-SELDOM static void cpu_fill(struct world *world, uint32_t machine)
+static COLD void cpu_fill(struct world *world, uint32_t machine)
 {
     struct cpu *cpu = &machine_at(world, machine)->cpu;
 
@@ -259,7 +259,7 @@ static void work_continue(struct world *world, uint32_t machine, uint32_t id)
 }
 
 /* Finds a new piece of work its place, whatever else goes on. */
-SELDOM static void work_place(struct world *world, uint32_t component, uint32_t id)
+static COLD void work_place(struct world *world, uint32_t component, uint32_t id)
 {
     const struct component *process = component_at(world, component);
     struct cpu *cpu = &machine_at(world, process->machine)->cpu;
@@ -330,7 +330,7 @@ static inline void work_end(struct world *world, uint32_t machine, struct cpu *c
 }
 
 /* Its slice is over, its work is not. */
-SELDOM static void slice_end(struct world *world, uint32_t machine, struct cpu *cpu, uint32_t id)
+static COLD void slice_end(struct world *world, uint32_t machine, struct cpu *cpu, uint32_t id)
 {
     struct work *work = work_at(world, id);
 

@@ -3,11 +3,11 @@
  */
 #include "sim/machine/departures.h"
 
-#include "sim/machine/inside.h"
+#include "sim/engine/hot.h"
 
 #define FIRST_LIMIT 16u
 
-SELDOM static bool grow(struct world *world, struct departures *departures)
+static COLD bool grow(struct world *world, struct departures *departures)
 {
     uint32_t limit = departures->limit == 0 ? FIRST_LIMIT : departures->limit * 2;
     ref larger = arena_take(&world->region, (uint64_t)limit * sizeof(uint64_t));

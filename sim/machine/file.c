@@ -103,7 +103,7 @@ static bool over_background(const struct world *world, uint32_t machine)
  * goes by the age of the inode: all its dirty pages go along, young ones too (fs-writeback.c
  * queue_io; measured on a log that grew all the time: everything was on the disk after 31, 62 and
  * 93 s). */
-SELDOM static void writeback_look(struct world *world, uint32_t machine, bool all)
+static COLD void writeback_look(struct world *world, uint32_t machine, bool all)
 {
     const uint64_t expire_ns = parameter_get(world, machine, MACHINE_DIRTY_EXPIRE);
 

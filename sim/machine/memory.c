@@ -270,7 +270,7 @@ void memory_check(struct world *world, uint32_t machine)
         ;
 }
 
-SELDOM static void killer_call(struct world *world, uint32_t machine)
+static COLD void killer_call(struct world *world, uint32_t machine)
 {
     struct machine_state *state = machine_at(world, machine);
 

@@ -18,7 +18,7 @@ void meter_start(struct meter *meter, uint64_t now_ns)
 }
 
 /* Notes the area at the end of each step that has ended since the level was set. */
-SELDOM static void steps_end(struct meter *meter, uint64_t now_ns)
+static COLD void steps_end(struct meter *meter, uint64_t now_ns)
 {
     uint64_t step = meter->since_ns / STEP_NS + 1;
     const uint64_t last = now_ns / STEP_NS;
