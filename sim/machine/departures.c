@@ -28,8 +28,7 @@ bool departures_push(struct world *world, struct departures *departures, uint64_
 {
     if (departures->count == departures->limit && !grow(world, departures))
         return false;
-    uint64_t *times = arena_at(&world->region, departures->times);
-    times[(departures->first + departures->count++) & (departures->limit - 1)] = time_ns;
+    departures_put(world, departures, time_ns);
     return true;
 }
 

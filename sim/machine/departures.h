@@ -24,6 +24,13 @@ static inline uint32_t departures_after(const struct world *world, struct depart
     }
     return departures->count;
 }
+/* Only while count < limit; departures_push makes room. */
+static inline void departures_put(const struct world *world, struct departures *departures,
+                                  uint64_t time_ns)
+{
+    uint64_t *times = arena_at(&world->region, departures->times);
+    times[(departures->first + departures->count++) & (departures->limit - 1)] = time_ns;
+}
 /* False: the region is full. */
 bool departures_push(struct world *world, struct departures *departures, uint64_t time_ns);
 void departures_give(struct world *world, struct departures *departures);

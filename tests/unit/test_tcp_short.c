@@ -5,7 +5,7 @@
  */
 #include "tests/unit/net_fixture.h"
 
-#include "sim/net/tcp/tcp_inside.h"
+#include "sim/net/tcp/tcp_rules.h"
 #include "sim/net/wire.h"
 
 #define MACHINES 3
@@ -51,7 +51,8 @@ static void send_one(uint32_t connection, uint32_t id)
     if (!tcp_send_more(world, connection, id, &message))
         return;
     twin->taken->outputs++;
-    if (tcp_short_output(world, connection, id == server))
+    struct tcp_site site = tcp_site(world, connection, id == server);
+    if (tcp_short_output(world, &site))
         twin->taken->short_outputs++;
     else
         tcp_output(world, connection, id == server);

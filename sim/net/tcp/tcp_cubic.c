@@ -4,7 +4,7 @@
  *
  * Times are milliseconds, as with HZ=1000.
  */
-#include "sim/net/tcp/tcp_inside.h"
+#include "sim/net/tcp/tcp_rules.h"
 
 #include "sim/machine/machine.h"
 
@@ -83,8 +83,8 @@ static uint32_t curve(const struct tcp_cubic *cubic, uint32_t now_ms, uint32_t r
 }
 
 /* Linux bictcp_update: how many ACKs a packet more takes. */
-TCP_APART static void rate_of_growth(const struct world *world, struct tcp_cubic *cubic,
-                                     uint32_t cwnd, uint32_t acked, uint32_t rtt_us)
+static void rate_of_growth(const struct world *world, struct tcp_cubic *cubic, uint32_t cwnd,
+                           uint32_t acked, uint32_t rtt_us)
 {
     uint32_t now_ms = time_ms(world);
     cubic->acked += acked;
@@ -121,14 +121,7 @@ static void grow_by(struct tcp_end *end, struct tcp_cubic *cubic, uint32_t acked
     cubic->credit %= cubic->per_packet;
 }
 
-/* Linux tcp_is_cwnd_limited: a window that is not used does not grow. */
-static bool window_is_used(const struct tcp_end *end, const struct tcp_flight *flight)
-{
-    return flight->cwnd_limited ||
-           (end->cwnd < end->ssthresh && end->cwnd < 2 * flight->packets_most);
-}
-
-void tcp_cubic_acked(struct world *world, struct tcp_end *end, uint32_t packets)
+COLD void tcp_cubic_acked(struct world *world, struct tcp_end *end, uint32_t packets)
 {
     const struct tcp_flight *flight = tcp_flight(world, end);
     if (!window_is_used(end, flight))
@@ -177,7 +170,7 @@ void tcp_cubic_give(struct world *world, struct tcp_end *end)
 
 /* A queue begins to stand somewhere: the ACKs of a round come one after the other for half a round
  * trip, or its first ones come late by an eighth. */
-static bool queue_grows(const struct world *world, struct tcp_flight *flight, uint32_t rtt_us)
+COLD static bool queue_grows(const struct world *world, struct tcp_flight *flight, uint32_t rtt_us)
 {
     uint64_t now_ns = world->now_ns;
     uint64_t least_ns = (uint64_t)flight->rtt_least_us * US_NS;
@@ -215,7 +208,7 @@ void tcp_hystart(const struct world *world, struct tcp_end *end, struct tcp_flig
 
 /* cwnd is halved for each RTO of silence and never falls below the initial window; what it was is
  * remembered as ssthresh (Linux tcp_cwnd_restart; TRUTH net.slowstart.after_idle). */
-TCP_APART void tcp_idle_restart(const struct world *world, uint32_t index, unsigned e)
+COLD void tcp_idle_restart(const struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     uint64_t rto_ns = tcp_rto_base(end), idle_ns = since_ns(world, end->sent_ms);

@@ -178,7 +178,7 @@ static void deadlines(struct world *world, uint32_t index, unsigned e)
     keepalive(world, index, e);
 }
 
-void tcp_timer(struct world *world, uint32_t index, unsigned e)
+COLD void tcp_timer(struct world *world, uint32_t index, unsigned e)
 {
     struct connection *connection = tcp_at(world, index);
     struct tcp_end *end = &connection->ends[e];

@@ -13,27 +13,35 @@ struct tcp_site {
     unsigned e;
     struct connection *connection;
     struct tcp_end *end, *peer;
+    struct way *way; /* to the peer */
     uint32_t machine;
     struct machine_state *kernel;
     const uint64_t *settings; /* the machine's parameters */
 };
 
-static inline struct tcp_site tcp_site_on(const struct world *world, uint32_t index, unsigned e,
-                                          uint32_t machine)
+/* As &connection->ends[e], which gcc computes anew at each use. */
+static inline struct tcp_end *tcp_end_at(struct connection *connection, unsigned e)
+{
+    return e == 0 ? &connection->ends[0] : &connection->ends[1];
+}
+
+HOT struct tcp_site tcp_site_on(const struct world *world, uint32_t index, unsigned e,
+                                uint32_t machine)
 {
     struct connection *connection = tcp_at(world, index);
     return (struct tcp_site){.index = index,
                              .e = e,
                              .connection = connection,
-                             .end = &connection->ends[e],
-                             .peer = &connection->ends[1 - e],
+                             .end = tcp_end_at(connection, e),
+                             .peer = tcp_end_at(connection, e ^ 1),
+                             .way = way_at(world, connection->ways[e]),
                              .machine = machine,
                              .kernel = component_state(world, machine),
                              .settings =
                                  arena_at(&world->region, component_at(world, machine)->running)};
 }
 
-static inline struct tcp_site tcp_site(const struct world *world, uint32_t index, unsigned e)
+HOT struct tcp_site tcp_site(const struct world *world, uint32_t index, unsigned e)
 {
     return tcp_site_on(world, index, e, way_at(world, tcp_at(world, index)->ways[e])->from);
 }
@@ -88,6 +96,20 @@ static inline void tcp_ack_paid(struct tcp_end *end, struct tcp_flight *flight)
         flight->ack_at_ns = 0;
     if (end->quick_acks > 0)
         end->quick_acks--;
+}
+
+/* Linux tcp_is_cwnd_limited: a window that is not used does not grow. */
+static inline bool window_is_used(const struct tcp_end *end, const struct tcp_flight *flight)
+{
+    return flight->cwnd_limited ||
+           (end->cwnd < end->ssthresh && end->cwnd < 2 * flight->packets_most);
+}
+
+/* May silence have changed cwnd?  Not where it never grew (tcp_idle_restart). */
+static inline bool may_restart(const struct world *world, const struct tcp_end *end)
+{
+    return (end->cwnd > TCP_INITIAL_WINDOW || end->ssthresh < end->cwnd || end->cubic != 0) &&
+           since_ns(world, end->sent_ms) > TCP_RTO_LEAST_NS;
 }
 
 /* --- the window ------------------------------------------------------------------------- */

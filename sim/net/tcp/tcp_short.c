@@ -31,8 +31,9 @@ static inline bool is_at_rest(const struct world *world, const struct tcp_end *e
 static inline __attribute__((always_inline)) void segment_leaves(struct world *world,
                                                                  const struct tcp_site *site,
                                                                  struct tcp_flight *flight,
-                                                                 struct way *way, uint32_t length)
+                                                                 uint32_t length)
 {
+    struct way *way = site->way;
     struct tcp_end *end = site->end;
     struct segment segment = {.connection = site->index,
                               .seq = end->snd_nxt,
@@ -64,7 +65,7 @@ bool tcp_short_ack(struct world *world, uint32_t index, unsigned e)
     struct tcp_flight *flight = tcp_flight(world, site.end);
     if (!is_at_rest(world, site.end, flight))
         return false;
-    segment_leaves(world, &site, flight, way_at(world, site.connection->ways[e]), 0);
+    segment_leaves(world, &site, flight, 0);
     return true;
 }
 
@@ -79,15 +80,13 @@ static inline uint32_t sendable(const struct tcp_end *end, const struct tcp_flig
 }
 
 /* The long path sets the time-out for each segment; at rest the loss probe always replaces it. */
-bool tcp_short_output(struct world *world, uint32_t index, unsigned e)
+COLD bool tcp_short_output(struct world *world, const struct tcp_site *site)
 {
-    struct tcp_site site = tcp_site(world, index, e);
-    struct tcp_end *end = site.end;
+    struct tcp_end *end = site->end;
     struct tcp_flight *flight = tcp_flight(world, end);
-    struct way *way = way_at(world, site.connection->ways[e]);
     if (flight == NULL || !is_at_rest(world, end, flight))
         return false;
-    uint32_t mss = way_mss(way), length = sendable(end, flight, mss);
+    uint32_t mss = way_mss(site->way), length = sendable(end, flight, mss);
     struct tcp_sent *sent = length == 0 ? NULL : tcp_sent_push(world, flight);
     if (sent == NULL)
         return false;
@@ -97,24 +96,23 @@ bool tcp_short_output(struct world *world, uint32_t index, unsigned e)
             .time_ns = world->now_ns, .seq = end->snd_nxt, .end = end->snd_nxt + length};
         if (length < mss)
             flight->small_seq = sent->end;
-        segment_leaves(world, &site, flight, way, length);
+        segment_leaves(world, site, flight, length);
         length = sendable(end, flight, mss);
     } while (length != 0 && (sent = tcp_sent_push(world, flight)) != NULL);
     note_usage(end, flight);
-    tcp_transmit_rearm(world, index, e, false);
-    tcp_timer_arm(world, index, e);
+    tcp_loss_probe_set(world->now_ns, end, flight, tcp_sent_at(world, flight, 0)->time_ns);
+    tcp_timer_arm(world, site->index, site->e);
     return true;
 }
 
 /* --- segments come ---------------------------------------------------------------------- */
 
-/* The next in order, with no flag but ACK, which is not older than the last one.  At sequence
- * number 0 tcp_end_unacked counts otherwise. */
+/* The next in order, with no flag but ACK, which is not older than the last one.  The long path
+ * takes it where the sequence numbers wrap. */
 static inline bool is_expected(const struct tcp_end *end, const struct segment *segment)
 {
     return segment->flags == SEGMENT_ACK && segment->sacks == 0 && segment->seq == end->rcv_nxt &&
-           segment->ack - end->snd_una <= end->snd_nxt - end->snd_una && segment->ack != 0 &&
-           end->snd_una != 0;
+           end->snd_una != 0 && end->snd_una <= segment->ack && segment->ack <= end->snd_nxt;
 }
 
 /* Its owner reads, hears of data at once, and waits for nothing else. */
@@ -134,14 +132,12 @@ static inline bool reaches_kernel(const struct world *world, const struct tcp_si
 }
 
 /* The ACK covers whole segments, at least one. */
-static inline void take_ack(struct world *world, const struct tcp_site *site,
-                            struct tcp_flight *flight, uint32_t ack)
+COLD static void take_ack(struct world *world, struct tcp_end *end, struct tcp_flight *flight,
+                          uint32_t ack)
 {
-    struct tcp_end *end = site->end;
     struct tcp_sent *sent = tcp_sent_at(world, flight, 0);
     uint64_t rtt_ns = world->now_ns - sent->time_ns;
     uint32_t packets = 0;
-    site->kernel->tcp_bytes -= ack - end->snd_una;
     end->snd_una = ack;
     flight->retrans_ns = 0;
     for (;; sent = tcp_sent_at(world, flight, 0)) {
@@ -155,8 +151,12 @@ static inline void take_ack(struct world *world, const struct tcp_site *site,
     flight->rack_rtt_us = (uint32_t)((world->now_ns - flight->rack_ns) / US_NS);
     tcp_rtt_sample(end, flight, rtt_ns);
     tcp_hystart(world, end, flight, (uint32_t)(rtt_ns / US_NS));
-    tcp_transmit_rearm(world, site->index, site->e, true);
-    tcp_cubic_acked(world, end, packets);
+    if (flight->sent_count == 0)
+        transmit_set(flight, TIMER_NONE, 0);
+    else
+        tcp_loss_probe_set(world->now_ns, end, flight, world->now_ns);
+    if (window_is_used(end, flight))
+        tcp_cubic_acked(world, end, packets);
 }
 
 /* True: a message has become whole. */
@@ -198,13 +198,13 @@ static inline void output_waiting(struct world *world, const struct tcp_site *si
         tcp_timer_arm(world, site->index, site->e);
 }
 
-bool tcp_short_input(struct world *world, const struct event *event)
+COLD bool tcp_short_input(struct world *world, const struct event *event)
 {
     struct segment segment;
     memcpy(&segment, &event->payload, sizeof segment);
     uint32_t index = segment.connection;
-    unsigned e = segment.to;
-    struct way *way = way_at(world, tcp_at(world, index)->ways[1 - e]);
+    unsigned e = segment.to != 0;
+    struct way *way = way_at(world, tcp_at(world, index)->ways[e ^ 1]);
     struct tcp_site site = tcp_site_on(world, index, e, way->to);
     struct tcp_end *end = site.end;
     struct tcp_flight *flight = tcp_flight(world, end);
@@ -219,8 +219,9 @@ bool tcp_short_input(struct world *world, const struct event *event)
     end->heard_ms = time_ms(world);
     end->probes = 0;
     end->snd_wnd = segment.window;
+    site.kernel->tcp_bytes -= segment.ack - end->snd_una;
     if (advances)
-        take_ack(world, &site, flight, segment.ack);
+        take_ack(world, end, flight, segment.ack);
     bool readable = segment.length > 0 && take_data(world, &site, segment.length);
     tcp_ack_or_delay(world, index, e, end);
     output_waiting(world, &site);

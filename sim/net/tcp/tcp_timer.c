@@ -9,52 +9,6 @@
 #include "sim/net/neighbour.h"
 
 #define DOUBLINGS_MOST 10 /* 200 ms doubled ten times is past the largest RTO */
-#define RTO_LEAST_US   (uint32_t)(TCP_RTO_LEAST_NS / US_NS)
-
-/* --- the estimate ----------------------------------------------------------------------- */
-
-/* Jacobson's, with Linux's two changes: the variance is never below 200 ms, rises at once and sinks
- * by a quarter once a round trip. */
-void tcp_rtt_sample(struct tcp_end *end, struct tcp_flight *flight, uint64_t rtt_ns)
-{
-    uint64_t most_us = UINT32_MAX / 16;
-    uint64_t rtt_us = rtt_ns / US_NS;
-    uint32_t r = (uint32_t)(rtt_us == 0 ? 1 : rtt_us < most_us ? rtt_us : most_us);
-    if (flight->rtt_least_us == 0 || r < flight->rtt_least_us)
-        flight->rtt_least_us = r;
-    if (end->srtt == 0) {
-        end->srtt = r << 3;
-        end->mdev = r << 1;
-        end->rttvar = end->mdev_max = end->mdev > RTO_LEAST_US ? end->mdev : RTO_LEAST_US;
-        flight->rtt_seq = end->snd_nxt;
-        return;
-    }
-    int32_t error = (int32_t)r - (int32_t)(end->srtt >> 3);
-    end->srtt = (uint32_t)((int32_t)end->srtt + error);
-    int32_t change = (error < 0 ? -error : error) - (int32_t)(end->mdev >> 2);
-    if (error < 0 && change > 0)
-        change >>= 3; /* a shorter round trip is no reason to wait longer */
-    end->mdev = (uint32_t)((int32_t)end->mdev + change);
-    if (end->mdev > end->mdev_max) {
-        end->mdev_max = end->mdev;
-        if (end->mdev_max > end->rttvar)
-            end->rttvar = end->mdev_max;
-    }
-    if (!seq_before(flight->rtt_seq, end->snd_una))
-        return;
-    if (end->mdev_max < end->rttvar)
-        end->rttvar -= (end->rttvar - end->mdev_max) >> 2;
-    flight->rtt_seq = end->snd_nxt;
-    end->mdev_max = RTO_LEAST_US;
-}
-
-uint64_t tcp_rto_base(const struct tcp_end *end)
-{
-    if (end->srtt == 0)
-        return TCP_RTO_FIRST_NS;
-    uint64_t rto = ((uint64_t)(end->srtt >> 3) + end->rttvar) * US_NS;
-    return rto < TCP_RTO_MOST_NS ? rto : TCP_RTO_MOST_NS;
-}
 
 uint64_t tcp_rto(const struct tcp_end *end)
 {
@@ -64,12 +18,6 @@ uint64_t tcp_rto(const struct tcp_end *end)
 }
 
 /* --- the transmit timer ----------------------------------------------------------------- */
-
-static void transmit_set(struct tcp_flight *flight, enum tcp_timer_use use, uint64_t at_ns)
-{
-    flight->transmit_for = (uint8_t)use;
-    flight->transmit_at_ns = at_ns;
-}
 
 /* When the oldest segment has waited for an RTO; not before now (Linux tcp_rto_delta_us). */
 static uint64_t oldest_due(const struct world *world, const struct tcp_end *end,
@@ -92,27 +40,14 @@ void tcp_rto_rearm(struct world *world, struct tcp_end *end)
     transmit_set(flight, TIMER_RTO, at_ns);
 }
 
-/* RFC 8985 7.2 as Linux tcp_schedule_loss_probe: two round trips, never after the time-out; a
- * single segment may wait for a delayed ACK.  False: none is right. */
-static bool loss_probe_arm(struct world *world, struct tcp_end *end, bool advancing)
-{
-    struct tcp_flight *flight = tcp_flight(world, end);
-    if (flight->sent_count == 0 || flight->recovery != RECOVERY_OPEN || end->backoff != 0)
-        return false;
-    uint64_t wait_ns = TCP_RTO_FIRST_NS;
-    if (end->srtt != 0)
-        wait_ns = 2 * (uint64_t)(end->srtt >> 3) * US_NS +
-                  (flight->sent_count == 1 ? TCP_RTO_LEAST_NS : TCP_TIMEOUT_LEAST_NS);
-    uint64_t latest_ns = advancing ? world->now_ns + tcp_rto(end) : oldest_due(world, end, flight);
-    uint64_t at_ns = world->now_ns + wait_ns;
-    transmit_set(flight, TIMER_LOSS_PROBE, at_ns < latest_ns ? at_ns : latest_ns);
-    return true;
-}
-
 void tcp_transmit_rearm(struct world *world, uint32_t index, unsigned e, bool advancing)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
-    if (!loss_probe_arm(world, end, advancing) && advancing)
+    struct tcp_flight *flight = tcp_flight(world, end);
+    if (flight->sent_count > 0 && flight->recovery == RECOVERY_OPEN && end->backoff == 0)
+        tcp_loss_probe_set(world->now_ns, end, flight,
+                           advancing ? world->now_ns : tcp_sent_at(world, flight, 0)->time_ns);
+    else if (advancing)
         tcp_rto_rearm(world, end);
 }
 
