@@ -79,6 +79,8 @@ struct history *history_open(struct history_pool *pool, struct world *world, uin
     history->every_events = every;
     pool_join(pool, history);
     tip_here(history, world);
+    if (every == HISTORY_NO_PAST)
+        return history;
     checkpoint_take(history, world);
     if (history->checkpoint_count == 0) {
         history_close(history);

@@ -27,6 +27,9 @@ uint64_t history_pool_peak(const struct history_pool *pool);  /* at most so far 
 /* What apps outside said may take so much in all; 256 MiB when nothing is said. */
 void history_pool_tape(struct history_pool *pool, uint64_t most_bytes);
 
+/* As every_events: there is no checkpoint, not even a first one.  Such a history only runs on. */
+#define HISTORY_NO_PAST UINT64_MAX
+
 /* Begins where the world stands.  Not the owner of world and pool.  every_events 0: by the size of
  * the world, so that taking checkpoints costs a small part of running. */
 struct history *history_open(struct history_pool *pool, struct world *world, uint64_t every_events);

@@ -75,6 +75,7 @@ static void clients_count(const struct crew *crew, const struct spof_run *run)
 struct turn {
     struct spof_try try;
     struct spof_run run;
+    struct session *spent; /* of the turn before: the next copy takes over its memory */
 };
 
 /* False with the error; turn_end follows in any case. */
@@ -83,6 +84,8 @@ static bool turn_begin(struct crew *crew, uint32_t which, struct turn *turn, str
     struct spof *spof = crew->spof;
     struct spof_run *run = &turn->run;
     turn->try = crew->try;
+    turn->try.spent = turn->spent;
+    turn->spent = NULL;
     *run = (struct spof_run){.islands = &crew->islands,
                              .here = memory(1 + crew->islands.count, sizeof *run->here),
                              .log = crew->log,
@@ -105,29 +108,31 @@ static void turn_end(const struct crew *crew, struct turn *turn, bool tried)
 {
     if (tried)
         clients_count(crew, &turn->run);
-    session_close(turn->try.session);
+    session_close(turn->spent);
+    if (!crew->try.from)
+        session_close(turn->try.session);
     free(turn->run.watches);
     free(turn->run.here);
-    *turn = (struct turn){0};
+    *turn = (struct turn){.spent = crew->try.from ? turn->try.session : NULL};
 }
 
-static bool run_number(struct crew *crew, uint32_t which, struct error *error)
+static bool run_number(struct crew *crew, uint32_t which, struct turn *turn, struct error *error)
 {
-    struct turn turn;
-    enum spof_step step = turn_begin(crew, which, &turn, error) ? SPOF_MORE : SPOF_FAILED;
+    enum spof_step step = turn_begin(crew, which, turn, error) ? SPOF_MORE : SPOF_FAILED;
     while (step == SPOF_MORE)
-        step = spof_run_step(crew->spof, &turn.try, &turn.run, 0, error);
-    turn_end(crew, &turn, step == SPOF_DONE);
+        step = spof_run_step(crew->spof, &turn->try, &turn->run, 0, error);
+    turn_end(crew, turn, step == SPOF_DONE);
     return step == SPOF_DONE;
 }
 
 static void *work(void *user)
 {
     struct crew *crew = user;
+    struct turn turn = {0};
     uint32_t which;
     while (take_next(crew, &which)) {
         struct error error;
-        bool tried = run_number(crew, which, &error);
+        bool tried = run_number(crew, which, &turn, &error);
         pthread_mutex_lock(&crew->lock);
         crew->done++;
         if (!tried) {
@@ -136,8 +141,9 @@ static void *work(void *user)
         }
         pthread_mutex_unlock(&crew->lock);
         if (which == 0 && crew->log)
-            return NULL; /* the others look into its log */
+            break; /* the others look into its log */
     }
+    session_close(turn.spent);
     return NULL;
 }
 
@@ -196,14 +202,13 @@ static void runs_share(struct crew *crew)
  * only where nothing is scheduled that could act on several. */
 static void runs_plan(struct crew *crew)
 {
-    static const struct command any;
     const struct spof *spof = crew->spof;
     uint64_t looks =
         (spof->settle_ns + SPOF_LOOK_NS - 1) / SPOF_LOOK_NS + SPOF_GOES_ON_NS / SPOF_LOOK_NS + 1;
     const struct spof_try *try = &crew->try;
     crew->looks = (uint32_t)looks;
     crew->islands.count = 1;
-    if (try->from && session_first(try->session, &any) == TIME_NEVER)
+    if (try->from && !session_has_plans(try->session))
         islands_find(world_then(try), &crew->islands);
     if (looks * (1 + crew->islands.count) * sizeof *crew->log > LOG_MOST)
         islands_free(&crew->islands);
@@ -277,6 +282,12 @@ static bool open_it(struct spof_try *try, struct error *error)
     if (taken_ns == TIME_NEVER) {
         if (!spof_open(try, error))
             return false;
+        session_build(try->session);
+        uint64_t end_ns = session_plain_end(try->session);
+        if (end_ns != TIME_NEVER && end_ns / 2 > 0) { /* it need not run to tell how long it is */
+            try->taken_ns = end_ns / 2;
+            return true;
+        }
         enum session_state state = session_finish(try->session, TIME_NEVER);
         taken_ns = session_now(try->session) / 2;
         *error = *session_error(try->session);
@@ -405,6 +416,7 @@ uint32_t spof_search_runs(const struct spof_search *search, uint32_t *done)
 void spof_search_close(struct spof_search *search)
 {
     turn_end(&search->crew, &search->turn, false);
+    session_close(search->turn.spent);
     islands_free(&search->crew.islands);
     free(search->crew.log);
     if (search->open)

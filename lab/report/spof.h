@@ -4,7 +4,7 @@
  *
  * Each try is the same run in a session and a thread of its own, so that nothing but the part
  * differs.  It goes on from a copy of the world as it stands when parts are taken away; where lines
- * of the file are still to come then, it begins anew.
+ * that change the world are still to come then, it begins anew.
  */
 #ifndef LAB_REPORT_SPOF_H
 #define LAB_REPORT_SPOF_H
@@ -118,6 +118,13 @@ enum spof_step spof_search_step(struct spof_search *search, uint64_t budget, str
 /* How many runs it takes; 0: not known yet. */
 uint32_t spof_search_runs(const struct spof_search *search, uint32_t *done);
 void spof_search_close(struct spof_search *search);
+
+/* Equal searches are made once: spof_memory.c; from any thread.  spof_recall fills a zeroed `spof`;
+ * false: this search is not among the last few. */
+bool spof_recall(struct spof *spof, const char *script, size_t bytes,
+                 const struct spof_options *options);
+void spof_remember(const struct spof *spof, const char *script, size_t bytes,
+                   const struct spof_options *options);
 
 /* The parts of a world that can be taken away: spof_parts.c.  Fills names, kinds, commands. */
 uint32_t spof_parts(const struct world *world, struct spof_part *parts, uint32_t room);

@@ -6,10 +6,26 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 
-static int64_t number_of(struct world *world, uint32_t id, const char *metric)
+enum figure { DELIVERIES, MISSED, ACKED, REFUSED, TIMED_OUT, IN_FLIGHT, CALLS_FAILED, FIGURES };
+
+/* -1: the kind has none.  Figures are read ten times a second, so a name is looked up once. */
+static int row_of(const struct world *world, uint32_t id, enum figure figure)
+{
+    static const char *const names[FIGURES] = {"deliveries", "missed",    "acked",       "refused",
+                                               "timed_out",  "in_flight", "calls_failed"};
+    static _Thread_local bool known[KIND_COUNT][FIGURES];
+    static _Thread_local int rows[KIND_COUNT][FIGURES];
+    unsigned kind = component_at(world, id)->kind;
+    if (!known[kind][figure])
+        rows[kind][figure] = metric_find(component_kind(world, id), names[figure]);
+    known[kind][figure] = true;
+    return rows[kind][figure];
+}
+
+static int64_t number_of(struct world *world, uint32_t id, enum figure figure)
 {
     struct value value;
-    int row = metric_find(component_kind(world, id), metric);
+    int row = row_of(world, id, figure);
     return row >= 0 && metric_read(world, id, (unsigned)row, &value) ? value.number : 0;
 }
 
@@ -38,11 +54,11 @@ struct heard heard_exchange(const struct heard *all, const struct heard *out,
 
 static struct heard heard_by(struct world *world, uint32_t id)
 {
-    int64_t came = number_of(world, id, "deliveries"), missed = number_of(world, id, "missed");
-    return (struct heard){.acked = number_of(world, id, "acked") + came,
-                          .refused = number_of(world, id, "refused") + missed,
-                          .timed_out = number_of(world, id, "timed_out"),
-                          .in_flight = number_of(world, id, "in_flight"),
+    int64_t came = number_of(world, id, DELIVERIES), missed = number_of(world, id, MISSED);
+    return (struct heard){.acked = number_of(world, id, ACKED) + came,
+                          .refused = number_of(world, id, REFUSED) + missed,
+                          .timed_out = number_of(world, id, TIMED_OUT),
+                          .in_flight = number_of(world, id, IN_FLIGHT),
                           .expected = (int64_t)deliveries_of(world, id).expected,
                           .came = came,
                           .missed = missed};
@@ -77,7 +93,7 @@ void heard_take(struct world *world, const struct islands *islands, bool losses,
         count_at(islands, id, &one, rows);
     }
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
-        const struct heard one = {.calls_failed = number_of(world, id, "calls_failed")};
+        const struct heard one = {.calls_failed = number_of(world, id, CALLS_FAILED)};
         count_at(islands, id, &one, rows);
     }
     if (losses)

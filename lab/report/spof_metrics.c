@@ -106,17 +106,27 @@ static void search_keep(struct session_search *search)
     search->kept = NULL;
 }
 
+static bool search_whole(struct session_search *search)
+{
+    struct spof *spof = &search->kept->spof;
+    const struct script *script = &search->script;
+    struct error error;
+    if (spof_recall(spof, script->at, script->used, &search->options))
+        return true;
+    if (!spof_find(spof, script->at, script->used, &search->options, &error))
+        return false;
+    spof_remember(spof, script->at, script->used, &search->options);
+    return true;
+}
+
 const struct spof *session_spof(struct session *session, uint32_t variant)
 {
     struct session_search search;
-    struct error error;
     if (session->options.alone)
         return NULL;
     if (still_there(session, variant))
         return &session->spof->spof;
-    bool done = search_begin(&search, session, variant) &&
-                spof_find(&search.kept->spof, search.script.at, search.script.used, &search.options,
-                          &error);
+    bool done = search_begin(&search, session, variant) && search_whole(&search);
     if (done)
         search_keep(&search);
     free(search.kept);

@@ -1,6 +1,7 @@
 /* One run in which parts are taken away, and what it says of each of them. */
 #include <string.h>
 
+#include "lab/history/history.h"
 #include "lab/report/spof_run.h"
 
 #define TRIES_MOST 10000 /* of going on after a line of the file that failed */
@@ -40,7 +41,8 @@ struct world *spof_world(const struct spof_try *try)
 static bool leaves_out(void *user, const struct command *command)
 {
     struct spof_try *try = user;
-    if (!try->session || session_now(try->session) < try->taken_ns)
+    if (!try->session || session_now(try->session) < try->taken_ns ||
+        session_only_looks(command_word(command, 0)))
         return false;
     try->acts_then = true;
     if (try->notes)
@@ -62,7 +64,11 @@ struct session *spof_open(struct spof_try *try, struct error *error)
     if (try->from) { /* seed and settings are in that world */
         options.seed = 0;
         options.sets = NULL;
-        try->session = session_copy(try->from, try->options->variant, &options, error);
+        if (!session_has_plans(try->from)) /* then no command can ask for the past */
+            options.history_every = HISTORY_NO_PAST;
+        try->session =
+            session_copy_over(try->spent, try->from, try->options->variant, &options, error);
+        try->spent = NULL;
     } else {
         try->session = session_open(try->script, try->bytes, &options, error);
     }

@@ -54,6 +54,7 @@ struct spof_try {
     const struct spof_part *part; /* NULL: nobody touches it */
     struct spof *notes;           /* gets the script's own faults; NULL: another try records them */
     const struct session *from;   /* stands where parts are taken away; NULL: from the start */
+    struct session *spent;        /* of an earlier try from there, for its memory; may be NULL */
     struct session *session;
     bool acts_then; /* a command acts at the very instant at which parts are taken away */
 };

@@ -111,9 +111,20 @@ void session_close(struct session *session);
  * there acts here, too; the past, the file's lines to come and what is hidden stay behind. */
 struct session *session_copy(const struct session *from, uint32_t variant,
                              const struct session_options *options, struct error *error);
-/* No line of the file and no action of a shared run is to come: a copy goes on as this one would.
- */
+/* The same in the memory of a session that is done with, whose pages are there already.  `spent`
+ * (NULL: none) is closed in any case. */
+struct session *session_copy_over(struct session *spent, const struct session *from,
+                                  uint32_t variant, const struct session_options *options,
+                                  struct error *error);
+/* The command with this name leaves the world's course alone: `run`, `expect`, `print` ... */
+bool session_only_looks(const char *name);
+/* No other line of the file, and no action of a shared run, is to come: a copy goes on as this one
+ * would. */
 bool session_is_told(struct session *session);
+bool session_has_plans(const struct session *session); /* a command is scheduled */
+/* Of a built session in which only time is to pass: where session_finish will end.  TIME_NEVER:
+ * there is more to it, and one has to run it. */
+uint64_t session_plain_end(struct session *session);
 
 enum session_state {
     SESSION_BUILT,   /* stands before the first run (or the end of the file) */

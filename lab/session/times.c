@@ -343,3 +343,30 @@ bool act_rewind(struct session *session, struct call *call)
     return rewind_range(session, command, time_ns, call->error) &&
            session_rewind_from(session, time_ns, call->source) && (!anew || session_part(session));
 }
+
+bool session_has_plans(const struct session *session)
+{
+    static const struct command any;
+    for (uint32_t i = 0; i < session->variant_count; i++)
+        if (world_first_scheduled(session->variants[i].world, &any) != TIME_NEVER)
+            return true;
+    return false;
+}
+
+uint64_t session_plain_end(struct session *session)
+{
+    uint64_t end_ns = session_now(session), takes_ns;
+    struct command command;
+    struct error error;
+    if (session->failed || session->moved || session->made_with[0] || !session_is_told(session) ||
+        session_has_plans(session))
+        return TIME_NEVER;
+    for (uint32_t i = session->cursor; i < session->line_count; i++) {
+        command_unpack(&command, session->lines[i]);
+        if (strcmp(command_word(&command, 0), "run") != 0 || command.count != 2 ||
+            !duration_word(&command, 1, 0, &takes_ns, &error) || takes_ns > TIME_NEVER / 2 - end_ns)
+            return TIME_NEVER;
+        end_ns += takes_ns;
+    }
+    return session->has_run ? end_ns : session_usual_end(session);
+}

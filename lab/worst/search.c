@@ -48,14 +48,14 @@ static void set_make(const struct worst_search *search, uint32_t which, struct w
 }
 
 /* With time between its faults a run is longer, and one of them may then be enough. */
-static bool shrink(struct worst_search *search, struct worst_set *set)
+static bool shrink(struct worst_search *search, struct worst_set *set, struct session **spent)
 {
     uint64_t gap_ns = search->gaps_ns[search->gap];
     for (unsigned i = 0; i < 2; i++) {
         struct worst_set alone = {.settle_ns = set->settle_ns + (i ? 0 : gap_ns),
                                   .place = set->place};
         part_add(search, &alone, set->parts[i], i ? gap_ns : 0);
-        if (!worst_try(search, &alone))
+        if (!worst_try(search, &alone, spent))
             return false;
         if (alone.judged.count) {
             *set = alone;
@@ -115,6 +115,7 @@ static void round_sum(struct worst_search *search)
 static void *work(void *user)
 {
     struct worst_search *search = user;
+    struct session *spent = NULL;
     struct worst_set set;
     for (;;) {
         pthread_mutex_lock(&search->lock);
@@ -122,9 +123,9 @@ static void *work(void *user)
         if (more)
             set_make(search, search->next++, &set);
         pthread_mutex_unlock(&search->lock);
-        if (!more || !worst_try(search, &set) ||
-            (set.judged.count && search->gap && !shrink(search, &set)))
-            return NULL;
+        if (!more || !worst_try(search, &set, &spent) ||
+            (set.judged.count && search->gap && !shrink(search, &set, &spent)))
+            break;
         pthread_mutex_lock(&search->lock);
         search->worst->tried++;
         search->worst->not_tried--;
@@ -132,6 +133,8 @@ static void *work(void *user)
             set_keep(search->worst, &set);
         pthread_mutex_unlock(&search->lock);
     }
+    session_close(spent);
+    return NULL;
 }
 
 /* The tries of the rounds of pairs from this one on, if no more pair breaks a goal. */
@@ -178,7 +181,7 @@ static bool untouched_holds(struct worst_search *search)
 {
     struct worst *worst = search->worst;
     struct worst_set none = {.settle_ns = search->options->spof->settle_ns};
-    if (!worst_try(search, &none))
+    if (!worst_try(search, &none, NULL))
         return false;
     worst->untouched = none.availability;
     if (search->given.count)
@@ -201,7 +204,7 @@ static void given_try(struct worst_search *search)
     struct worst *worst = search->worst;
     search->given.settle_ns = search->options->spof->settle_ns;
     worst->not_tried = 1;
-    if (!worst_try(search, &search->given) || !untouched_holds(search))
+    if (!worst_try(search, &search->given, NULL) || !untouched_holds(search))
         return;
     set_keep(worst, &search->given);
     worst->tried = 1;

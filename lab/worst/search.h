@@ -41,7 +41,9 @@ bool worst_refuse(struct worst_search *search, const char *place, const char *en
 
 /* Both are false when the search has ended. */
 bool worst_go_to(struct worst_search *search, struct session *session, uint64_t until_ns);
-bool worst_try(struct worst_search *search, struct worst_set *set); /* fills what came of it */
+/* Fills what came of it.  A thread that tries many keeps a session in *spent (at first NULL), whose
+ * memory each try takes over, and closes it at the end; `spent` may be NULL. */
+bool worst_try(struct worst_search *search, struct worst_set *set, struct session **spent);
 
 /* --- pairs.c ---------------------------------------------------------------------------------- */
 

@@ -94,16 +94,20 @@ static bool try_in(struct worst_search *search, struct session *session, struct 
     return true;
 }
 
-bool worst_try(struct worst_search *search, struct worst_set *set)
+bool worst_try(struct worst_search *search, struct worst_set *set, struct session **spent)
 {
     const struct session_options options = {.alone = true};
     struct error error;
     if (!worst_goes_on(search))
         return false;
-    struct session *session = session_copy(search->settled, 0, &options, &error);
+    struct session *session =
+        session_copy_over(spent ? *spent : NULL, search->settled, 0, &options, &error);
+    if (spent)
+        *spent = session;
     if (!session)
         return worst_fail(search, search->options->spof->file, &error);
     bool tried = try_in(search, session, set);
-    session_close(session);
+    if (!spent)
+        session_close(session);
     return tried;
 }

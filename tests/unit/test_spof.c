@@ -11,6 +11,8 @@
     "add client orders on app-1 to=cache op=set rate=100/s arrival=constant\n"                     \
     "add client more on app-1 to=other op=set rate=10/s arrival=constant\n"
 
+#define SETS_THE_SAME "set redis-1 cores=2\n"
+
 static const struct world_limits limits = {64, 2048, 65536, 16384};
 
 static uint32_t runs; /* that the last one took, with the one that nobody touches */
@@ -193,20 +195,67 @@ static void faults_of_the_run_itself_are_told(void **state)
 }
 
 /* Idle stores have nothing to do with the others, so that their machine, each of them, and each of
- * the three parts of the others share three runs.  A line that is still to come has each part go
- * alone, in a run from the start. */
+ * the three parts of the others share three runs.  A line that is still to come and may change
+ * the world has each part go alone, in a run from the start. */
 static void shared_runs_and_runs_from_the_start_find_the_same(void **state)
 {
     (void)state;
     struct spof *one = found(TWO "run 20s\n", 1);
     assert_int_equal(runs, 4);
-    struct spof *many = found(TWO "run 15s\nrun 5s\n", 8);
+    struct spof *many = found(TWO "run 15s\n" SETS_THE_SAME "run 5s\n", 8);
     assert_int_equal(runs, 7);
     assert_int_equal(one->count, many->count);
     for (uint32_t i = 0; i < one->count; i++)
         assert_memory_equal(&one->parts[i], &many->parts[i], sizeof one->parts[i]);
     free(one);
     free(many);
+}
+
+/* Copies go on, one after the other in the same memory, whether or not the file had to be run to
+ * tell its length, and whatever lines only look at the world. */
+static void copies_find_what_runs_from_the_start_find(void **state)
+{
+#define SHOP                                                                                       \
+    "machine redis-1\nmachine app-1\nmachine users-1\nadd store cache on redis-1\n"                \
+    "add server web-1 on app-1 calls=cache calls_op=set\nadd server web-2 on app-1\n"              \
+    "add balancer lb on users-1 to=web-1,web-2\n"                                                  \
+    "add client users on users-1 to=lb op=http rate=20/s timeout=1s\n"
+    static const char *const scripts[] = {
+        SHOP "run 15s\nrun 5s\n",
+        SHOP "run 10s\nexpect users.failed == 0\nrun 10s\nprint users.in_flight.peak\n",
+        SHOP "at 12s print users.in_flight.peak\nrun 20s\n"};
+    (void)state;
+    struct spof *anew = found(SHOP "run 15s\n" SETS_THE_SAME "run 5s\n", 2);
+    assert_true(anew->spofs > 0 && anew->spofs < anew->count);
+    for (unsigned i = 0; i < sizeof scripts / sizeof *scripts; i++) {
+        struct spof *copied = found(scripts[i], 1 + i % 2);
+        assert_int_equal(copied->taken_ns, anew->taken_ns);
+        assert_int_equal(copied->count, anew->count);
+        assert_int_equal(copied->untouched, anew->untouched);
+        assert_memory_equal(copied->parts, anew->parts, anew->count * sizeof *anew->parts);
+        free(copied);
+    }
+    free(anew);
+}
+
+static void only_the_same_search_is_recalled(void **state)
+{
+    static const char script[] = TWO "run 20s\n", other[] = TWO "run 21s\n";
+    const struct spof_options options = {.settle_ns = SPOF_SETTLE_NS, .taken_ns = TIME_NEVER};
+    struct spof_options sooner = options, second = options;
+    struct spof *spof = found(script, 1), *again = calloc(1, sizeof *again);
+    (void)state;
+    assert_non_null(again);
+    sooner.taken_ns = SECOND_NS;
+    second.variant = 1;
+    spof_remember(spof, script, strlen(script), &options);
+    assert_false(spof_recall(again, other, strlen(other), &options));
+    assert_false(spof_recall(again, script, strlen(script), &sooner));
+    assert_false(spof_recall(again, script, strlen(script), &second));
+    assert_true(spof_recall(again, script, strlen(script), &options));
+    assert_memory_equal(again, spof, sizeof *spof);
+    free(spof);
+    free(again);
 }
 
 /* Neither what the file schedules nor its later lines bring a part back that is gone for good. */
@@ -305,6 +354,8 @@ int main(void)
         cmocka_unit_test(a_bus_is_a_single_point),
         cmocka_unit_test(faults_of_the_run_itself_are_told),
         cmocka_unit_test(shared_runs_and_runs_from_the_start_find_the_same),
+        cmocka_unit_test(copies_find_what_runs_from_the_start_find),
+        cmocka_unit_test(only_the_same_search_is_recalled),
         cmocka_unit_test(for_good_is_for_good),
         cmocka_unit_test(the_time_to_recover_is_counted),
         cmocka_unit_test(a_script_asks_for_it_like_for_any_metric),
