@@ -44,7 +44,7 @@ static struct limit_entry *entry_of(struct limit_bench *bench, const struct limi
         const struct limit_step *old = &bench->entries[i]->step;
         if (old->load == step->load && old->seed == step->seed && old->look == step->look &&
             bench->entries[i]->changes == changes && old->wave.peak == step->wave.peak &&
-            old->wave.down == step->wave.down)
+            old->wave.down == step->wave.down && old->enough_ns == step->enough_ns)
             return bench->entries[i];
     }
     struct limit_entry *entry = calloc(1, sizeof *entry);
@@ -70,13 +70,14 @@ const struct limit_verdict *limit_ask(struct limit_bench *bench, const struct li
     return entry->state == STEP_DONE ? &entry->verdict : NULL;
 }
 
-void limit_foresee(struct limit_bench *bench, const struct limit_step *step)
+const struct limit_verdict *limit_foresee(struct limit_bench *bench, const struct limit_step *step)
 {
     struct limit_entry *entry = entry_of(bench, step);
     if (!limit_bench_wants(bench, entry)) {
         entry->foreseen_in = bench->pass;
         entry->place = bench->places++;
     }
+    return entry->state == STEP_DONE ? &entry->verdict : NULL;
 }
 
 void limit_bench_begin_pass(struct limit_bench *bench)

@@ -9,10 +9,11 @@
 
 #define GROWN_LEAST      50   /* messages: fewer come and go by chance */
 #define UNANSWERED_LEAST 1000 /* requests, of which a tenth without an answer is no chance */
+#define CHANCE_ASKED     50   /* requests that a slow client may have missed by chance so far */
 
 struct goals_part {
     uint32_t id;
-    int64_t asked, failed, lost, waiting;
+    int64_t asked, failed, lost, waiting, slow;
 };
 
 int64_t goals_figure(struct world *world, uint32_t id, const char *metric)
@@ -136,6 +137,14 @@ static bool p99_find(const struct world *world, uint32_t client, struct metric_r
     return world_metric(world, name, metric, &error);
 }
 
+/* Its answers so far that were too slow, whatever the histogram's error of 1 % did to them. */
+static int64_t slow_answers(struct world *world, uint32_t client)
+{
+    const struct histogram *all = &client_of(world, client)->latency;
+    uint64_t slow_ns = (uint64_t)goals_slowest_ns(world, client) / 100 * 103;
+    return (int64_t)(all->count - histogram_up_to(&world->region, all, slow_ns));
+}
+
 bool goals_begin(struct goals_count *count, const struct goals *goals, struct session *session)
 {
     struct world *world = session_variant(session, 0)->world;
@@ -156,6 +165,7 @@ bool goals_begin(struct goals_count *count, const struct goals *goals, struct se
         part->asked = goals_asked(world, id);
         part->failed = goals_failed(world, id);
         part->lost = goals_figure(world, id, "acked_lost");
+        part->slow = slow_answers(world, id);
         if (p99_find(world, id, &p99))
             world_watch_peak(world, p99);
     }
@@ -275,4 +285,37 @@ void goals_judge(const struct goals_count *count, struct session *session,
             queue_judge(world, &count->parts[i], judged->asked * 1000 / counted_ms, judged);
     for (uint32_t i = 0; i < count->goals->count; i++)
         own_judge(&count->goals->own[i], i, session, judged);
+}
+
+/* --- before the time is over ------------------------------------------------------------------ */
+
+bool goals_are_lost(const struct goals_count *count, struct world *world, uint64_t planned_ns)
+{
+    int64_t counted_ms = (int64_t)((world->now_ns - count->began_ns) / MS_NS);
+    for (uint32_t i = 0; counted_ms && !count->goals->count && i < count->part_count; i++) {
+        const struct goals_part *part = &count->parts[i];
+        if (component_at(world, part->id)->kind != KIND_CLIENT ||
+            parameter_get(world, part->id, CLIENT_RATE) == CLIENT_RATE_MAX)
+            continue; /* a closed loop may speed up */
+        int64_t asked = goals_asked(world, part->id) - part->asked;
+        int64_t most =
+            (asked + asked / 4 + CHANCE_ASKED) * (int64_t)(planned_ns / MS_NS) / counted_ms;
+        if ((slow_answers(world, part->id) - part->slow) * 100 > most ||
+            (goals_failed(world, part->id) - part->failed) * GOALS_FAIL_ONE_IN >= most)
+            return true;
+    }
+    return false;
+}
+
+bool goals_hold_easily(const struct goals_count *count, struct world *world,
+                       const struct goals_judged *judged)
+{
+    if (count->goals->count || judged->count || judged->failed ||
+        judged->p99_ns > (int64_t)GOALS_P99_NS / 2)
+        return false;
+    for (uint32_t i = 0; i < count->part_count; i++)
+        if (component_is_process(world, count->parts[i].id) &&
+            goals_waiting(world, count->parts[i].id) > 0)
+            return false;
+    return true;
 }

@@ -77,6 +77,14 @@ void goals_judge(const struct goals_count *count, struct session *session,
                  struct goals_judged *judged);
 void goals_end(struct goals_count *count);
 
+/* Both are for a steady load and the usual goals; with own goals they are false.
+ * So many answers were slow or have failed that a goal breaks after `planned_ns`, even if all
+ * further ones are good. */
+bool goals_are_lost(const struct goals_count *count, struct world *world, uint64_t planned_ns);
+/* As judged now, nothing has failed, p99 is within half its goal, and no message waits. */
+bool goals_hold_easily(const struct goals_count *count, struct world *world,
+                       const struct goals_judged *judged);
+
 /* What the usual goals look at, as it is now.  A metric that a part has not, or not yet, is 0. */
 int64_t goals_figure(struct world *world, uint32_t id, const char *metric);
 bool goals_is_crowd(const struct world *world, uint32_t client); /* its connections are people */

@@ -6,6 +6,7 @@
 #include "lab/limit/wall.h"
 
 #define GAP_PERCENT   4
+#define AHEAD_MOST    3          /* steps that are begun before they are needed */
 #define HELPS_MOST    8          /* so often the load generator gets more */
 #define BELOW_MOST    12         /* steps below the limit that another seed tries */
 #define WITHOUT_CURES UINT32_MAX /* in place of the number of walls that were moved */
@@ -31,14 +32,19 @@ static uint64_t load_next(const struct gap *gap, uint64_t start, uint64_t most)
     return sum / 2 + (sum % 4 == 3); /* a half goes to the even number */
 }
 
-/* Whichever way this step ends, the next one may begin now. */
-static void next_foresee(struct limit_bench *bench, const struct gap *gap, struct limit_step step)
+/* Other cores go on as if this step held: if it breaks, it mostly does so soon, and little of their
+ * work is in vain.  While the load doubles they go only one step ahead, since worlds grow with it.
+ */
+static void next_foresee(struct limit_bench *bench, struct gap gap, struct limit_step step)
 {
-    const struct gap after[] = {{.low = step.load, .high = gap->high},
-                                {.low = gap->low, .high = step.load}};
-    for (unsigned i = 0; i < 2; i++)
-        if ((step.load = load_next(&after[gap->high ? !i : i], 0, bench->setup.raised.most)))
-            limit_foresee(bench, &step);
+    gap.low = step.load;
+    for (unsigned unknown = 0; unknown < (gap.high ? AHEAD_MOST : 1);) {
+        if (!(step.load = load_next(&gap, 0, bench->setup.raised.most)))
+            return;
+        const struct limit_verdict *verdict = limit_foresee(bench, &step);
+        *(!verdict || verdict->held ? &gap.low : &gap.high) = step.load;
+        unknown += !verdict;
+    }
 }
 
 static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved, struct gap *gap)
@@ -51,14 +57,16 @@ static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved
         const struct limit_verdict *verdict = limit_ask(&search->bench, &step);
         if (!verdict) {
             result->trying = result->trying ? result->trying : step.load;
-            next_foresee(&search->bench, gap, step);
+            next_foresee(&search->bench, *gap, step);
             return false;
         }
         *(verdict->held ? &gap->low : &gap->high) = step.load;
         *(verdict->held ? &gap->held : &gap->broke) = verdict;
-        if (verdict->refused)
+        /* Behind a wall the search begins at twice what held: that much may be refused. */
+        bool too_bold = moved && moved != WITHOUT_CURES && step.load == start;
+        if (verdict->refused ? !too_bold : gap->broke && gap->broke->refused)
             break;
-        if (moved != WITHOUT_CURES && result->tried_count < LIMIT_TRIED_MAX)
+        if (!verdict->refused && moved != WITHOUT_CURES && result->tried_count < LIMIT_TRIED_MAX)
             result->tried[result->tried_count++] =
                 (struct limit_tried){step.load, moved, verdict->held, verdict->judged};
     }
@@ -196,13 +204,15 @@ static bool seeds_try(struct limit_search *search)
 static bool walls_move(struct limit_search *search)
 {
     struct limit_result *result = &search->result;
-    uint64_t start = result->limit;
+    uint64_t held = result->limit;
     for (uint32_t moved = 1; moved < search->walls && moved <= result->wall_count; moved++) {
         struct limit_wall *wall = &result->walls[moved - 1];
         struct gap gap;
         if (wall->moved.count == 0)
             break;
         changes_join(&search->changes, &wall->moved);
+        /* What held before the wall was moved is tried only if twice as much breaks. */
+        uint64_t start = held * 2 <= result->raised.most ? held * 2 : held;
         enum found found = wall_reach(search, start, moved, &gap);
         if (found == FOUND_NOTHING)
             return false;
@@ -210,7 +220,7 @@ static bool walls_move(struct limit_search *search)
         wall->breaks_at = outcome_of(&search->bench.setup, &gap) == LIMIT_FOUND ? gap.high : 0;
         if (found == FOUND_GAP)
             return false;
-        start = gap.low;
+        held = gap.low;
     }
     return true;
 }

@@ -48,6 +48,7 @@ struct limit_runner {
 
     struct limit_step step;
     struct session *session;
+    struct session *spent; /* of the last step: the next one takes over its memory */
     enum phase phase;
     uint64_t until_ns, began_ns, planned_ns;
     int64_t asked;
@@ -250,6 +251,23 @@ static void time_plan(struct limit_runner *runner)
         runner->planned_ns = takes_ns > COUNT_LEAST_NS ? takes_ns : COUNT_LEAST_NS;
 }
 
+/* Is the verdict known before the planned time?  Only where the rest of it brings nothing new: no
+ * scheduled fault, no spike. */
+static bool is_decided(struct limit_runner *runner)
+{
+    struct limit_verdict *verdict = &runner->verdict;
+    struct world *world = world_of(runner->session);
+    if (runner->setup->later.count || world->shapes.count ||
+        verdict->counted_ns < COUNT_LEAST_NS / 2)
+        return false;
+    bool lost = goals_are_lost(&runner->count, world, runner->planned_ns);
+    if (!lost && verdict->counted_ns != runner->step.enough_ns)
+        return false;
+    goals_judge(&runner->count, runner->session, &verdict->judged);
+    verdict->held = goals_hold_easily(&runner->count, world, &verdict->judged);
+    return verdict->held || (lost && verdict->judged.count);
+}
+
 static void count_tick(struct limit_runner *runner)
 {
     struct limit_verdict *verdict = &runner->verdict;
@@ -263,6 +281,7 @@ static void count_tick(struct limit_runner *runner)
         verdict->held = verdict->judged.count == 0;
         over = true;
     }
+    over = over || is_decided(runner);
     if (over || verdict->counted_ns % SECOND_NS == 0)
         look(runner);
     if (over)
@@ -342,7 +361,9 @@ static void branch(struct limit_runner *runner)
 {
     const struct session_options options = {.alone = true};
     runner->is_settled = true;
-    runner->session = session_copy(runner->settled, 0, &options, &runner->verdict.error);
+    runner->session =
+        session_copy_over(runner->spent, runner->settled, 0, &options, &runner->verdict.error);
+    runner->spent = NULL;
     if (!runner->session) {
         refuse(runner);
     } else if (runner->setup->raised.unit == LIMIT_PEOPLE) {
@@ -373,7 +394,7 @@ static void step_end(struct limit_runner *runner)
 {
     goals_end(&runner->count);
     if (runner->session)
-        session_close(runner->session);
+        runner->spent = runner->session;
     runner->session = NULL;
 }
 
@@ -427,8 +448,8 @@ void limit_runner_close(struct limit_runner *runner)
     if (!runner)
         return;
     step_end(runner);
-    if (runner->settled)
-        session_close(runner->settled);
+    session_close(runner->spent);
+    session_close(runner->settled);
     free(runner->voices);
     free(runner);
 }

@@ -49,6 +49,8 @@ struct limit_step {
     uint32_t seed;                       /* 0: the first; 1, 2, ...: the others */
     const struct limit_changes *changes; /* copied; NULL: none */
     struct limit_wave wave;
+    uint64_t
+        enough_ns; /* whole seconds: it has held if the goals hold easily then; 0: no such time */
     enum limit_purpose purpose;
     /* Called when counting begins (`counted_ns` 0), each second, and at the end, from any thread.
      * It may only read; `notes` are LIMIT_NOTES_BYTES, zero at first, and end up in the verdict.
@@ -92,8 +94,9 @@ struct limit_bench;
 /* The verdict, which stays where it is; NULL: it is not known yet, and will be worked on.  Asking
  * for several before giving up lets them run side by side. */
 const struct limit_verdict *limit_ask(struct limit_bench *bench, const struct limit_step *step);
-/* It may be asked for next: a core that has nothing to do begins with it. */
-void limit_foresee(struct limit_bench *bench, const struct limit_step *step);
+/* It may be asked for next: a core that has nothing to do begins with it.  The verdict, if
+ * there is one, may only choose what else is foreseen: whether it is there depends on the cores. */
+const struct limit_verdict *limit_foresee(struct limit_bench *bench, const struct limit_step *step);
 
 /* The world as it is built, with --set and --with, at 0 s: to read its parts and settings. */
 struct world *limit_bench_world(const struct limit_bench *bench);

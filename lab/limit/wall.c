@@ -9,13 +9,18 @@
 
 #include <stdlib.h>
 
+/* Where requests queue up within half of this time, a setting that keeps all calm for all of it has
+ * helped.  What fills slowly, or makes requests fail, takes a whole step. */
+#define ENOUGH_NS (6 * SECOND_NS)
+
 enum answer { UNKNOWN, BREAKS, HOLDS };
 
 struct naming {
     struct limit_bench *bench;
     struct wall_groups *groups;
-    uint64_t load;
-    const struct wall_signs *signs; /* of the last step */
+    uint64_t load, enough_ns;
+    const struct limit_verdict *last; /* step */
+    const struct wall_signs *signs;   /* of that one */
     struct limit_changes changes;
 };
 
@@ -32,11 +37,13 @@ static enum answer try_it(struct naming *naming)
                 group->raised = wall_group_add(groups, group, &naming->changes);
     const struct limit_step step = {.load = naming->load,
                                     .changes = &naming->changes,
+                                    .enough_ns = naming->enough_ns,
                                     .purpose = LIMIT_FOR_WALL,
                                     .look = wall_signs_look};
     const struct limit_verdict *verdict = limit_ask(naming->bench, &step);
     if (verdict == NULL)
         return UNKNOWN;
+    naming->last = verdict;
     naming->signs = (const struct wall_signs *)(const void *)verdict->notes;
     return verdict->held && !verdict->refused ? HOLDS : BREAKS;
 }
@@ -111,6 +118,13 @@ static void moved_take(const struct wall_groups *groups, struct limit_wall *wall
             (void)wall_group_add(groups, group, &wall->moved); /* it had room in the step */
 }
 
+static bool queued_at_once(const struct limit_verdict *verdict)
+{
+    const struct goals_judged *judged = &verdict->judged;
+    return judged->count && !judged->failed && verdict->counted_ns <= ENOUGH_NS / 2 &&
+           (judged->broken[0].kind == GOAL_PILES_UP || judged->broken[0].kind == GOAL_SLOW);
+}
+
 static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall *wall,
                     bool *of_generator)
 {
@@ -125,6 +139,7 @@ static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall
     const struct wall_signs *as_it_is = naming->signs;
     for (struct wall_group *group = groups->list; group < groups->list + groups->count; group++)
         group->hint = wall_signs_show(as_it_is, groups, group) ? group->row->hint : HINT_NONE;
+    naming->enough_ns = queued_at_once(naming->last) ? ENOUGH_NS : 0;
     answer = raise_enough(naming);
     if (answer == BREAKS && !wall_words_of_signs(wall, groups, naming->signs))
         (void)wall_words_of_signs(wall, groups, as_it_is);

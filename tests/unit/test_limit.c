@@ -85,6 +85,38 @@ static void only_what_builds_the_world_counts(void **state)
         usual);
 }
 
+/* Were its own load in the world that steps are copied from, each would begin behind a queue. */
+static void too_much_in_the_file_leaves_no_queue(void **state)
+{
+    (void)state;
+    uint64_t usual = found(WEB, (struct limit_options){0})->limit;
+    const struct limit_result *result =
+        found(WEB, (struct limit_options){.sets = LIST("users.rate=256/s")});
+    assert_false(result->tried[0].held);
+    assert_int_equal(result->limit, usual);
+}
+
+/* An own goal that says the same as the usual one is judged only when the step's time is over. */
+static void a_step_ends_early_only_if_it_would_break(void **state)
+{
+    static const char script[] =
+        "machine a\nmachine b\nadd server web on a maxThreads=1 external=5ms\n"
+        "add client users on b to=web op=http rate=40/s arrival=constant\n";
+    static struct limit_result early;
+    (void)state;
+    early = *found(script, (struct limit_options){0});
+    const struct limit_result *whole =
+        found(script, (struct limit_options){.untils = LIST("users.latency_p99 > 200ms")});
+    assert_int_equal(early.tried_count, whole->tried_count);
+    for (uint32_t i = 0; i < early.tried_count; i++) {
+        assert_int_equal(early.tried[i].load, whole->tried[i].load);
+        assert_int_equal(early.tried[i].held, whole->tried[i].held);
+    }
+    assert_int_equal(early.broke.broken[0].kind, GOAL_SLOW);
+    assert_true(early.broke.asked < whole->broke.asked);
+    assert_int_equal(early.held.asked, whole->held.asked);
+}
+
 static void own_goals_replace_the_usual_ones(void **state)
 {
     (void)state;
@@ -169,6 +201,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(slices_and_cores_find_the_same),
                                        cmocka_unit_test(only_what_builds_the_world_counts),
+                                       cmocka_unit_test(too_much_in_the_file_leaves_no_queue),
+                                       cmocka_unit_test(a_step_ends_early_only_if_it_would_break),
                                        cmocka_unit_test(own_goals_replace_the_usual_ones),
                                        cmocka_unit_test(people_who_stay_outside_end_it),
                                        cmocka_unit_test(a_growing_queue_ends_it),
