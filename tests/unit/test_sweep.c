@@ -50,6 +50,19 @@ static void a_line_is_the_run_that_it_names(void **state)
                      0);
 }
 
+/* Settings act from the start, so runs with the same seed have no beginning in common. */
+static void each_setting_has_a_run_of_its_own(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        sh("for sync in everysec always; do "
+           "$O run w.lab --json --seed 2 --set cache.appendfsync=$sync |"
+           "sed 's/.*\"digest\":\"\\([0-9a-f]*\\).*/\\1/'; done > alone;"
+           "sed -n 4,5p one | cut -d, -f12 | cmp - alone && sort -u alone | grep -c ."),
+        0);
+    assert_string_equal(output, "2\n");
+}
+
 static void parts_are_joined_in_any_order(void **state)
 {
     (void)state;
@@ -182,6 +195,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_lines_are_the_same_on_any_number_of_threads),
         cmocka_unit_test(a_line_is_the_run_that_it_names),
+        cmocka_unit_test(each_setting_has_a_run_of_its_own),
         cmocka_unit_test(parts_are_joined_in_any_order),
         cmocka_unit_test(what_is_no_line_is_said_with_its_place),
         cmocka_unit_test(wrong_words_are_said_first),
