@@ -339,6 +339,9 @@ static bool kafka_check(struct world *world, uint32_t id, const uint64_t *values
 
 static void kafka_init(struct world *world, uint32_t id)
 {
+    uint32_t machine = component_at(world, id)->machine;
+    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
+        log_of(world, id)->inherits |= file_at(world, file)->owner == id;
     ledger_open(world, id);
     log_name_cluster(world, id);
     log_take_settings(world, id);

@@ -186,16 +186,18 @@ struct log {
     struct vector peers;
     struct vector replicas; /* by place */
     struct vector channels;
-    struct vector groups;         /* struct log_group by number - 1 */
-    uint64_t beat_ns;             /* its last heartbeat to the controller */
-    uint64_t isr_ns;              /* its last look at slow followers */
-    uint64_t clean_ns;            /* its last look at old segments */
-    uint64_t ends_ns;             /* when it was told to end */
-    uint64_t opened_ns;           /* its files were looked at */
-    uint32_t closing;             /* files that a clean end still syncs */
-    uint32_t closes;              /* 1: it does */
-    uint32_t news;                /* place + 1 that changed; LOG_NEWS_MANY: several */
-    uint32_t node;                /* its own in the metadata; 0: none yet */
+    struct vector groups; /* struct log_group by number - 1 */
+    uint64_t beat_ns;     /* its last heartbeat to the controller */
+    uint64_t isr_ns;      /* its last look at slow followers */
+    uint64_t clean_ns;    /* its last look at old segments */
+    uint64_t ends_ns;     /* when it was told to end */
+    uint64_t opened_ns;   /* its files were looked at */
+    uint32_t closing;     /* files that a clean end still syncs */
+    uint32_t closes;      /* 1: it does */
+    uint32_t news;        /* place + 1 that changed; LOG_NEWS_MANY: several */
+    uint32_t node;        /* its own in the metadata; 0: none yet */
+    uint32_t inherits;    /* 1: a removed part with its number has left files on the machine */
+    uint32_t unused;
     uint32_t asker, asker_serial; /* the channel of the controller that awaits a sync */
     struct stream draws;
     struct vector missed;                /* struct late_event */

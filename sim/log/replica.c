@@ -14,7 +14,7 @@
 static struct log_segment *segment_at(const struct world *world, const struct replica *r,
                                       uint32_t i)
 {
-    return vector_at(&world->region, &r->segments, i);
+    return vector_at_sized(&world->region, &r->segments, i, sizeof(struct log_segment));
 }
 
 static void vector_pop(const struct world *world, struct vector *vector)
@@ -35,7 +35,7 @@ uint64_t replica_bytes(const struct world *world, const struct replica *r)
 
 static struct epoch_start *epoch_at(const struct world *world, const struct replica *r, uint32_t i)
 {
-    return vector_at(&world->region, &r->epochs, i);
+    return vector_at_sized(&world->region, &r->epochs, i, sizeof(struct epoch_start));
 }
 
 uint32_t replica_last_epoch(const struct world *world, const struct replica *r)
@@ -95,7 +95,10 @@ static bool segment_new(struct world *world, uint32_t id, uint32_t place)
     }
     text_add_u64(&name, ++r->number);
     text_add(&name, ".log");
-    *s = (struct log_segment){.base = replica_end(r), .file = file_create(world, id, words)};
+    bool may_exist =
+        log_of(world, id)->inherits != 0 || name.used >= sizeof((struct file *)0)->name;
+    *s = (struct log_segment){.base = replica_end(r),
+                              .file = (may_exist ? file_create : file_add)(world, id, words)};
     return s->file != 0;
 }
 

@@ -54,17 +54,22 @@ static void name_set(struct file *file, const char *name)
 
 uint32_t file_create(struct world *world, uint32_t component, const char *name)
 {
+    const uint32_t id = file_find(world, component, name);
+
+    if (id == 0)
+        return file_add(world, component, name);
+    file_truncate(world, id, 0);
+    file_at(world, id)->modified_ns = world->now_ns;
+    return id;
+}
+
+uint32_t file_add(struct world *world, uint32_t component, const char *name)
+{
     const uint32_t machine = component_at(world, component)->machine;
     struct machine_state *state = machine_at(world, machine);
-    uint32_t id = file_find(world, component, name);
+    const uint32_t id = slab_take(&world->region, SLAB_FILE);
     struct file *file;
 
-    if (id != 0) {
-        file_truncate(world, id, 0);
-        file_at(world, id)->modified_ns = world->now_ns;
-        return id;
-    }
-    id = slab_take(&world->region, SLAB_FILE);
     if (id == 0)
         return 0;
     file = file_at(world, id);
