@@ -16,17 +16,21 @@ static struct log_follower *follower_at(const struct world *world, const struct 
     return node > r->followers.count ? NULL : vector_at(&world->region, &r->followers, node - 1);
 }
 
-static uint32_t count_of(uint32_t set)
+/* Has the set at least so many? */
+static bool has_at_least(uint32_t set, uint64_t count)
 {
-    return (uint32_t)__builtin_popcount(set);
+    for (; set != 0 && count != 0; count--)
+        set &= set - 1;
+    return count == 0;
 }
 
+/* min.insync.replicas are in sync, or as many as there are copies. */
 static bool enough(const struct world *world, uint32_t id, uint32_t place, const struct replica *r)
 {
-    const struct log *b = log_of(world, id);
-    uint32_t copies = count_of(log_place_at(world, b->now, place)->replicas);
-    uint64_t least = place == 0 ? 1 : parameter_get(world, id, LOG_MIN_INSYNC);
-    return count_of(r->isr) >= (least < copies ? least : copies);
+    if (has_at_least(r->isr, place == 0 ? 1 : parameter_get(world, id, LOG_MIN_INSYNC)))
+        return true;
+    uint32_t copies = log_place_at(world, log_of(world, id)->now, place)->replicas;
+    return has_at_least(r->isr, (uint64_t)__builtin_popcount(copies));
 }
 
 /* --- answers that wait ------------------------------------------------------------------------ */
@@ -91,7 +95,8 @@ void leader_high(struct world *world, uint32_t id, uint32_t place)
         r->high = high;
         log_news(world, b, place, LOG_FOR_CONSUMERS);
     }
-    waits_end(world, id, place, r->high, KAFKA_OK);
+    if (r->waits.count != 0)
+        waits_end(world, id, place, r->high, KAFKA_OK);
 }
 
 /* --- in-sync sets ----------------------------------------------------------------------------- */

@@ -10,13 +10,14 @@ const char *log_cluster(const struct world *world, uint32_t id)
 
 uint32_t log_root(const struct world *world, uint32_t id)
 {
-    uint32_t root = component_find(world, log_cluster(world, id));
+    const char *join = parameter_text(world, id, LOG_JOIN);
+    uint32_t root = join[0] == 0 ? id : component_find(world, join);
     return root != 0 && component_at(world, root)->kind == KIND_KAFKA ? root : id;
 }
 
 bool log_together(const struct world *world, uint32_t one, uint32_t other)
 {
-    return strcmp(log_cluster(world, one), log_cluster(world, other)) == 0;
+    return one == other || strcmp(log_cluster(world, one), log_cluster(world, other)) == 0;
 }
 
 uint32_t log_next(const struct world *world, uint32_t id, uint32_t after)

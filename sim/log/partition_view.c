@@ -5,8 +5,8 @@
 
 uint32_t partitions_count(const struct world *world, uint32_t log)
 {
-    uint32_t places = log_version(world, log_newest(world, log))->places;
-    while (places > 1 && log_place_at(world, log_newest(world, log), places - 1)->replicas == 0)
+    uint32_t version = log_newest(world, log), places = log_version(world, version)->places;
+    while (places > 1 && log_place_at(world, version, places - 1)->replicas == 0)
         places--;
     return places == 0 ? 0 : places - 1;
 }
@@ -23,17 +23,21 @@ uint32_t partition_broker(const struct world *world, uint32_t log, uint32_t i)
                                                   : 0;
 }
 
+static uint64_t end_of(const struct world *world, uint32_t log, uint32_t place)
+{
+    uint32_t leader = log_best_of(world, log, place);
+    return leader == 0 ? 0 : replica_end(replica_at(world, log_of(world, leader), place));
+}
+
 struct partition_seat partition_seat(const struct world *world, uint32_t log, uint32_t partition)
 {
     const struct log_place *p = log_place_at(world, log_newest(world, log), partition + 1);
-    uint32_t leader = log_best_of(world, log, partition + 1);
     return (struct partition_seat){
         .leader = p->leader == 0 ? 0 : partition_broker(world, log, p->leader - 1),
         .first = partition_broker(world, log, p->first - 1),
         .replicas = p->replicas,
         .isr = p->isr,
-        .end =
-            leader == 0 ? 0 : replica_end(replica_at(world, log_of(world, leader), partition + 1))};
+        .end = end_of(world, log, partition + 1)};
 }
 
 bool partitions_have_majority(const struct world *world, uint32_t log)
@@ -85,7 +89,6 @@ struct partition_reader partition_reader(const struct world *world, uint32_t log
                                          uint32_t partition)
 {
     const struct log_group *g = group_of(world, log, group);
-    const struct partition_seat seat = partition_seat(world, log, partition);
     struct partition_reader reader = {0};
     uint32_t place = partition + 1;
     if (g == NULL)
@@ -103,7 +106,8 @@ struct partition_reader partition_reader(const struct world *world, uint32_t log
                       ? *(uint64_t *)vector_at(&world->region, &g->positions, place)
                       : 0;
     reader.known = at != 0;
-    reader.lag = at != 0 && seat.end + 1 > at ? seat.end + 1 - at : 0;
+    uint64_t end = at == 0 ? 0 : end_of(world, log, place);
+    reader.lag = at != 0 && end + 1 > at ? end + 1 - at : 0;
     reader.since_ns = reader.lag != 0 ? record_time(world, log, place, at - 1) : 0;
     return reader;
 }

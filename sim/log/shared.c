@@ -13,7 +13,7 @@ struct log_root {
 
 static struct log_root *root_of(const struct world *world)
 {
-    return vector_at(&world->region, &world->logs, 0);
+    return arena_at(&world->region, world->logs.at);
 }
 
 static struct log_root *root_need(struct world *world)
@@ -27,7 +27,7 @@ static struct log_root *root_need(struct world *world)
 
 struct log_record *log_record(const struct world *world, uint32_t record)
 {
-    return vector_at(&world->region, &root_of(world)->records, record - 1);
+    return (struct log_record *)arena_at(&world->region, root_of(world)->records.at) + (record - 1);
 }
 
 uint32_t log_record_new(struct world *world, uint32_t count)

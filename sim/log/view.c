@@ -56,7 +56,7 @@ uint32_t view_leader(const struct world *world, const struct log_view *view, uin
 
 static struct view_link *link_at(const struct world *world, const struct log_view *view, uint32_t i)
 {
-    return vector_at(&world->region, &view->links, i);
+    return vector_at_sized(&world->region, &view->links, i, sizeof(struct view_link));
 }
 
 static struct view_link *link_to(const struct world *world, const struct log_view *view,

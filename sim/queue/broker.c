@@ -266,9 +266,9 @@ static void broker_event(struct world *world, uint32_t id, const struct event *e
 static void broker_socket(struct world *world, uint32_t id, uint32_t connection,
                           enum socket_event what)
 {
-    if (!letters_socket(world, id, connection, what) && !mesh_socket(world, id, connection, what) &&
-        !remote_socket(world, id, connection, what))
-        channels_socket(world, id, connection, what);
+    if (!channels_socket(world, id, connection, what) &&
+        !letters_socket(world, id, connection, what) && !mesh_socket(world, id, connection, what))
+        remote_socket(world, id, connection, what);
     memory_settle(world, id);
 }
 

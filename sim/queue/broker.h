@@ -238,12 +238,12 @@ static inline struct broker *broker_of(const struct world *world, uint32_t id)
 static inline struct entry *entry_at(const struct world *world, const struct broker *b,
                                      uint32_t entry)
 {
-    return vector_at(&world->region, &b->entries, entry - 1);
+    return vector_at_sized(&world->region, &b->entries, entry - 1, sizeof(struct entry));
 }
 static inline struct channel *channel_at(const struct world *world, const struct broker *b,
                                          uint32_t channel)
 {
-    return vector_at(&world->region, &b->channels, channel - 1);
+    return vector_at_sized(&world->region, &b->channels, channel - 1, sizeof(struct channel));
 }
 static inline struct row_links entry_links(const struct world *world, const struct broker *b)
 {
@@ -290,7 +290,8 @@ void queue_expired(struct world *world, uint32_t id);
 
 /* --- broker_channels.c: connections ----------------------------------------------------------- */
 
-void channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+/* False: the socket is no channel's. */
+bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void channels_read(struct world *world, uint32_t id, const struct payload *payload);
 void channels_go_on(struct world *world, uint32_t id); /* those that stopped reading */
 void channels_beat(struct world *world, uint32_t id, const struct payload *payload);

@@ -175,8 +175,9 @@ static void channel_write(struct world *world, uint32_t id, uint32_t channel)
 
 uint32_t channels_consumer(struct world *world, struct broker *b)
 {
+    uint32_t channel = b->channels.count == 0 ? 0 : b->turn % b->channels.count;
     for (uint32_t i = 0; i < b->channels.count; i++) {
-        uint32_t channel = 1 + (b->turn + i) % b->channels.count;
+        channel = channel == b->channels.count ? 1 : channel + 1;
         const struct channel *c = channel_at(world, b, channel);
         bool takes = c->socket != 0 && (c->flags & CHANNEL_CONSUMES) != 0 &&
                      (c->flags & CHANNEL_CLOSED) == 0;
@@ -402,18 +403,18 @@ void channels_block(struct world *world, uint32_t id, bool block)
         channels_go_on(world, id);
 }
 
-void channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
 {
     const struct broker *b = broker_of(world, id);
     if (what == SOCKET_ACCEPTABLE) {
         for (uint32_t next; (next = tcp_accept(world, id)) != 0;)
             channel_open(world, id, next);
-        return;
+        return true;
     }
     uint32_t channel = (uint32_t)tcp_cookie(world, socket, id);
     if (channel == 0 || channel > b->channels.count ||
         channel_at(world, b, channel)->socket != socket)
-        return;
+        return false;
     switch (what) {
     case SOCKET_READABLE:
         channel_read(world, id, channel);
@@ -438,6 +439,7 @@ void channels_socket(struct world *world, uint32_t id, uint32_t socket, enum soc
     default:
         break;
     }
+    return true;
 }
 
 /* --- silent connections, and consumers that never ack ----------------------------------------- */

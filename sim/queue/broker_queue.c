@@ -276,10 +276,10 @@ static void expire(struct world *world, uint32_t id)
     static const struct payload nothing;
     struct broker *b = broker_of(world, id);
     uint64_t ttl_ns = parameter_get(world, id, BROKER_MESSAGE_TTL);
-    while (ttl_ns != 0 && b->ready.first != 0 &&
+    while (b->ready.first != 0 &&
            entry_at(world, b, b->ready.first)->since_ns + ttl_ns <= world->now_ns)
         drop_first(world, id, LOST_TTL);
-    if (ttl_ns != 0 && b->ready.first != 0 && b->expires == 0)
+    if (b->ready.first != 0 && b->expires == 0)
         b->expires = world_at(world, entry_at(world, b, b->ready.first)->since_ns + ttl_ns, id,
                               BROKER_EVENT_EXPIRES, &nothing);
 }
@@ -326,9 +326,13 @@ void queue_turn(struct world *world, uint32_t id)
     if (b->syncs != 0 || (b->state != BROKER_UP && b->state != BROKER_ENDS))
         return;
     mail_read(world, id);
-    expire(world, id);
-    hand_out(world, id);
-    expire(world, id);
+    bool expires = parameter_get(world, id, BROKER_MESSAGE_TTL) != 0;
+    if (expires)
+        expire(world, id);
+    if (b->ready.first != 0)
+        hand_out(world, id);
+    if (expires)
+        expire(world, id);
     index_see_to(world, id);
     if (b->starved != 0 && b->mail_count < MAIL_MOST && !remote_is(world, id)) {
         b->starved = 0;

@@ -23,7 +23,8 @@ static const char *root_name(const struct world *world, uint32_t id)
 
 uint32_t raft_root(const struct world *world, uint32_t id)
 {
-    uint32_t root = component_find(world, root_name(world, id));
+    const char *join = parameter_text(world, id, BROKER_JOIN);
+    uint32_t root = join[0] == 0 ? id : component_find(world, join);
     return root != 0 ? root : id; /* it was removed */
 }
 

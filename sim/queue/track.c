@@ -46,15 +46,15 @@ struct track_root {
 
 static struct track_root *root_of(const struct world *world)
 {
-    return world->messages.count == 0 ? NULL : vector_at(&world->region, &world->messages, 0);
+    return world->messages.count == 0 ? NULL : arena_at(&world->region, world->messages.at);
 }
 
 static struct tracked *row_of(const struct world *world, uint64_t write)
 {
     const struct track_root *root = root_of(world);
-    if (root == NULL || write < root->first || write - root->first >= root->rows.count)
+    if (root == NULL || write - root->first >= root->rows.count)
         return NULL;
-    return vector_at(&world->region, &root->rows, (uint32_t)(write - root->first));
+    return (struct tracked *)arena_at(&world->region, root->rows.at) + (write - root->first);
 }
 
 static struct track_root *root_need(struct world *world)
@@ -117,9 +117,9 @@ static struct ledger_fate fate_of(const struct tracked *row)
     return (struct ledger_fate){.state = row->away == row->copies ? WRITE_AWAY : WRITE_THERE};
 }
 
-static void change(struct world *world, uint64_t write, struct ledger_fate was)
+static inline void change(struct world *world, uint64_t write, const struct tracked *row,
+                          struct ledger_fate was)
 {
-    const struct tracked *row = row_of(world, write);
     const struct ledger_fate is = fate_of(row);
     if (was.state != is.state || was.cause != is.cause)
         ledger_changed(world, row->member, write, was, is);
@@ -140,7 +140,7 @@ void track_publish(struct world *world, uint32_t broker, uint64_t write)
     ledger_taken(world, row->member, write, (uint32_t)write);
     if (again)
         ledger_twice(world, row->member, write);
-    change(world, write, was);
+    change(world, write, row, was);
 }
 
 void track_copy(struct world *world, uint64_t write)
@@ -148,9 +148,13 @@ void track_copy(struct world *world, uint64_t write)
     struct tracked *row = row_of(world, write);
     if (row == NULL)
         return;
+    if (row->copies > row->away) { /* it was there already */
+        row->copies++;
+        return;
+    }
     const struct ledger_fate was = fate_of(row);
     row->copies++;
-    change(world, write, was);
+    change(world, write, row, was);
 }
 
 void track_drop(struct world *world, uint64_t write, enum ledger_cause cause)
@@ -163,7 +167,7 @@ void track_drop(struct world *world, uint64_t write, enum ledger_cause cause)
         row->cause = (uint8_t)cause;
         row->since_ns = world->now_ns;
     }
-    change(world, write, was);
+    change(world, write, row, was);
 }
 
 void track_append(struct world *world, uint32_t log, uint64_t write, bool again)
@@ -191,7 +195,7 @@ void track_replica(struct world *world, uint64_t write, int copies, int away,
         row->cause = (uint8_t)cause;
         row->since_ns = world->now_ns;
     }
-    change(world, write, was);
+    change(world, write, row, was);
 }
 
 uint32_t track_copies(const struct world *world, uint64_t write, uint32_t *away)
@@ -301,7 +305,7 @@ bool track_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t
         return true;
     }
     row->done = 1;
-    change(world, write, was);
+    change(world, write, row, was);
     ledger_done(world, write, false, late);
     return true;
 }
@@ -315,7 +319,7 @@ bool track_done(struct world *world, uint64_t write, uint64_t key, bool keyed)
     uint8_t times = row->done;
     bool late = times == 0 && keyed && is_late(world, write, key, 0);
     row->done = (uint8_t)(times < 2 ? times + 1 : times);
-    change(world, write, was);
+    change(world, write, row, was);
     if (times < 2)
         ledger_done(world, write, times == 1, late);
     return times == 0;
@@ -327,13 +331,19 @@ static struct wire *wire_of(const struct world *world, uint32_t socket, enum tra
 {
     const struct track_root *root = root_of(world);
     uint32_t i = socket * TRACK_WAYS + (uint32_t)way;
-    return root == NULL || i >= root->wires.count ? NULL
-                                                  : vector_at(&world->region, &root->wires, i);
+    return root == NULL || i >= root->wires.count
+               ? NULL
+               : vector_at_sized(&world->region, &root->wires, i, sizeof(struct wire));
 }
 
 static struct row_links transit_links(const struct world *world)
 {
     return ROW_LINKS(struct transit, next, arena_at(&world->region, root_of(world)->transits.at));
+}
+
+static struct transit *transit_at(const struct world *world, uint32_t row)
+{
+    return (struct transit *)arena_at(&world->region, root_of(world)->transits.at) + (row - 1);
 }
 
 void track_open(struct world *world, uint32_t socket)
@@ -371,8 +381,7 @@ void track_put(struct world *world, uint32_t socket, enum track_way way, uint64_
         row = root->transits.count;
     if (row == 0)
         return; /* the region is full: the world stops */
-    struct transit *transit = vector_at(&world->region, &root->transits, row - 1);
-    *transit = (struct transit){.write = (uint32_t)write};
+    *transit_at(world, row) = (struct transit){.write = (uint32_t)write};
     row_queue_push(transit_links(world), &wire->queue, row);
 }
 
@@ -380,7 +389,7 @@ static uint32_t wire_pop(struct world *world, struct wire *wire)
 {
     struct track_root *root = root_of(world);
     uint32_t row = row_queue_pop(transit_links(world), &wire->queue);
-    struct transit *transit = vector_at(&world->region, &root->transits, row - 1);
+    struct transit *transit = transit_at(world, row);
     uint32_t write = transit->write;
     *transit = (struct transit){.next = root->free};
     root->free = row;
@@ -390,11 +399,8 @@ static uint32_t wire_pop(struct world *world, struct wire *wire)
 bool track_take(struct world *world, uint32_t socket, enum track_way way, uint64_t write)
 {
     struct wire *wire = wire_of(world, socket, way);
-    if (wire == NULL || wire->queue.first == 0)
-        return false;
-    const struct transit *first =
-        vector_at(&world->region, &root_of(world)->transits, wire->queue.first - 1);
-    if (first->write != write)
+    if (wire == NULL || wire->queue.first == 0 ||
+        transit_at(world, wire->queue.first)->write != write)
         return false;
     wire_pop(world, wire);
     return true;

@@ -325,13 +325,16 @@ uint64_t produce_deadline(const struct world *world, uint32_t id)
 /* What was asked there, or has no answer for so long, goes out again. */
 static void lost(struct world *world, uint32_t id, uint32_t broker, uint64_t before_ns)
 {
-    const struct producer *p = producer_of(world, id);
+    struct producer *p = producer_of(world, id);
+    p->sent_ns = world->now_ns;
     for (uint32_t place = 0; place < p->lanes.count; place++)
         for (uint32_t i = lane_at(world, p, place)->batches.first; i != 0;
              i = batch_at(world, p, i)->after) {
             const struct batch *batch = batch_at(world, p, i);
             if (batch->to != 0 && (batch->to == broker || batch->sent_ns <= before_ns))
                 batch_again(world, id, i);
+            else if (batch->to != 0 && batch->sent_ns < p->sent_ns)
+                p->sent_ns = batch->sent_ns;
         }
 }
 
@@ -340,7 +343,7 @@ void produce_time_out(struct world *world, uint32_t id)
     struct producer *p = producer_of(world, id);
     for (uint32_t broker; (broker = view_silent(world, id, &p->view)) != 0;)
         lost(world, id, broker, 0);
-    if (world->now_ns >= VIEW_REQUEST_NS)
+    if (world->now_ns >= p->sent_ns + VIEW_REQUEST_NS)
         lost(world, id, 0, world->now_ns - VIEW_REQUEST_NS);
 }
 

@@ -46,6 +46,7 @@ struct producer {
     uint32_t serials;
     uint32_t id, epoch; /* 0: it is not idempotent */
     uint32_t begun;     /* 1: the app could make it, and it connects */
+    uint64_t sent_ns;   /* no batch that is under way was sent before */
 };
 
 static inline struct lane *lane_at(const struct world *world, const struct producer *p,

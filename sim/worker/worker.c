@@ -118,7 +118,6 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
                           enum socket_event what)
 {
     struct worker *w = worker_of(world, id);
-    const struct message header = amqp_message(AMQP_HEADER);
     if (pools_socket(world, id, connection, what) ||
         worker_calls_socket(world, id, connection, what)) {
         worker_calls_settle(world, id);
@@ -131,9 +130,11 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
     if (connection != w->on.socket)
         return;
     switch (what) {
-    case SOCKET_CONNECTED:
+    case SOCKET_CONNECTED: {
+        const struct message header = amqp_message(AMQP_HEADER);
         tcp_send(world, connection, id, &header);
         break;
+    }
     case SOCKET_READABLE:
         hears(world, id);
         break;

@@ -115,7 +115,7 @@ static bool read_partitions(struct world *world, uint32_t id, struct value *valu
 static uint64_t log_waits_since(const struct world *world, uint32_t log, uint32_t group)
 {
     uint64_t since_ns = TIME_NEVER;
-    for (uint32_t i = 0; i < partitions_count(world, log); i++) {
+    for (uint32_t i = 0, count = partitions_count(world, log); i < count; i++) {
         const struct partition_reader reader = partition_reader(world, log, group, i);
         if (reader.lag != 0 && reader.since_ns < since_ns)
             since_ns = reader.since_ns;

@@ -7,7 +7,7 @@
 
 static struct task *task_at(const struct world *world, const struct worker *w, uint32_t task)
 {
-    return vector_at(&world->region, &w->tasks, task - 1);
+    return vector_at_sized(&world->region, &w->tasks, task - 1, sizeof(struct task));
 }
 
 static struct row_links task_links(const struct world *world, const struct worker *w)

@@ -356,6 +356,28 @@ static void a_broker_can_be_removed(void **unused)
     plain_close(world);
 }
 
+/* The broker keeps what a consumer has asked for, and a follower's times where it has all. */
+static void the_most_partitions_outlive_a_broker(void **unused)
+{
+    (void)unused;
+    struct world *world = open_three("partitions=1000 replication.factor=3", "rate=200/s keys=40");
+    plain_say(world, "add worker one on work-1 from=k1,k2,k3 group=mail work=1ms commit=after "
+                     "auto-offset-reset=earliest");
+    plain_run_ms(world, 8000);
+    plain_say(world, "restart k2");
+    plain_run_ms(world, 30000);
+    plain_say(world, "set orders rate=0/s");
+    plain_run_ms(world, 80000);
+    same(world, "one.partitions", 1000);
+    same(world, "one.lag", 0);
+    same(world, "one.done", plain_metric(world, "orders.acked"));
+    assert_true(plain_metric(world, "orders.acked") > 5900);
+    same(world, "k1.under_replicated", 0);
+    same(world, "k3.under_replicated", 0);
+    plain_check(world);
+    plain_close(world);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -375,6 +397,7 @@ int main(void)
         cmocka_unit_test(a_quick_restart_waits_for_its_former_self),
         cmocka_unit_test(a_full_disk_ends_the_broker),
         cmocka_unit_test(a_broker_can_be_removed),
+        cmocka_unit_test(the_most_partitions_outlive_a_broker),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
