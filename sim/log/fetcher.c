@@ -1,6 +1,7 @@
 /* The fetches of a consumer: partitions sorted by leader, so that a look skips the quiet ones. */
 #include "sim/log/fetcher.h"
 
+#include "sim/engine/hot.h"
 #include "sim/net/payload.h"
 
 #define WISH_BYTES 20u /* on the wire */
@@ -30,7 +31,7 @@ static uint32_t source_find(const struct world *world, const struct fetcher *f, 
 
 /* --- sorting the parts ------------------------------------------------------------------------ */
 
-static void part_move(struct world *world, struct fetcher *f, uint32_t place, uint32_t leader)
+COLD static void part_move(struct world *world, struct fetcher *f, uint32_t place, uint32_t leader)
 {
     struct fetcher_part *part = fetcher_part(world, f, place);
     if (part->source != 0) {
@@ -129,8 +130,8 @@ static void position_ask(struct world *world, uint32_t id, struct fetcher *f, st
     fetcher_changed(world, f, view, place);
 }
 
-static void unsure_look(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
-                        uint32_t place, bool latest)
+COLD static void unsure_look(struct world *world, uint32_t id, struct fetcher *f,
+                             struct log_view *view, uint32_t place, bool latest)
 {
     const struct fetcher_part *part = fetcher_part(world, f, place);
     uint32_t leader = view_leader(world, view, place);

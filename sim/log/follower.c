@@ -4,13 +4,14 @@
  * When a leader's log went another way, it says up to where both may be the same, and the follower
  * cuts its own log there (KIP-101, KIP-595).
  */
+#include "sim/engine/hot.h"
 #include "sim/log/log.h"
 #include "sim/net/payload.h"
 
 #define BACKOFF_NS (100 * MS_NS) /* after an error; replica.fetch.backoff.ms is 1 s */
 
 /* Which partitions it follows there: after a change of roles or logs, and for a new connection. */
-static void peer_count(const struct world *world, const struct log *b, struct log_peer *peer)
+COLD static void peer_count(const struct world *world, const struct log *b, struct log_peer *peer)
 {
     places_clear(&peer->untold);
     for (uint32_t place = 0; place < b->replicas.count; place++) {

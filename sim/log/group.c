@@ -7,6 +7,7 @@
  * so a new coordinator knows them.  It deals the partitions out itself, as many as the group's
  * leader knows of; in Kafka that consumer does, and it takes a round trip more.
  */
+#include "sim/engine/hot.h"
 #include "sim/log/log.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
@@ -221,7 +222,7 @@ static void rebalances(struct world *world, uint32_t id, uint32_t group)
     g->until_ns = world->now_ns + (g->fresh != 0 ? FIRST_DELAY_NS : most_ns);
 }
 
-static void member_gone(struct world *world, uint32_t id, uint32_t group, uint32_t i)
+COLD static void member_gone(struct world *world, uint32_t id, uint32_t group, uint32_t i)
 {
     struct log_group *g = group_at(world, log_of(world, id), group);
     member_drop(world, g, i);
@@ -232,7 +233,8 @@ static void member_gone(struct world *world, uint32_t id, uint32_t group, uint32
 
 /* --- requests --------------------------------------------------------------------------------- */
 
-static void join(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
+COLD static void join(struct world *world, uint32_t id, uint32_t channel,
+                      const struct message *what)
 {
     const struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
     uint32_t from = tcp_peer(world, c->socket, id), group = what->kafka.place;
@@ -265,8 +267,8 @@ static enum kafka_error heartbeat(const struct log_group *g, struct group_member
     return g->state == GROUP_JOINS ? KAFKA_REBALANCE_IN_PROGRESS : KAFKA_OK;
 }
 
-static void positions_tell(struct world *world, uint32_t id, const struct message *what,
-                           struct message *answer)
+COLD static void positions_tell(struct world *world, uint32_t id, const struct message *what,
+                                struct message *answer)
 {
     const struct log_group *g = group_need(world, id, what->kafka.place);
     uint32_t count = what->kafka.count;

@@ -5,6 +5,7 @@
  * acks=all is answered (kafka.acks.1, kafka.visible.1); with fewer in sync than
  * min.insync.replicas it stands still (kafka.min-insync.1).
  */
+#include "sim/engine/hot.h"
 #include "sim/log/log.h"
 #include "sim/net/tcp/tcp.h"
 
@@ -119,7 +120,7 @@ static void isr_ask(struct world *world, uint32_t id, uint32_t place, uint32_t s
 }
 
 /* Who has all that is committed, and all of before this leader's time, is in sync again. */
-static void isr_grow(struct world *world, uint32_t id, uint32_t place, uint32_t node)
+COLD static void isr_grow(struct world *world, uint32_t id, uint32_t place, uint32_t node)
 {
     const struct log *b = log_of(world, id);
     struct replica *r = replica_at(world, b, place);
@@ -176,7 +177,7 @@ static enum kafka_error sequence_check(const struct world *world, const struct r
 #define SLACK_NS (5 * SECOND_NS)
 
 /* Did an earlier attempt bring it here?  That is not older than its request. */
-static bool has_already(const struct world *world, const struct replica *r, uint32_t record)
+COLD static bool has_already(const struct world *world, const struct replica *r, uint32_t record)
 {
     const struct log_record *what = log_record(world, record);
     uint64_t due_ns = what->time_ns - what->count * MS_NS;

@@ -1,6 +1,7 @@
 /* The life of a Kafka broker's process, and its kind. */
 #include "sim/log/log.h"
 
+#include "sim/engine/hot.h"
 #include "sim/log/partition_view.h"
 #include "sim/machine/machine.h"
 #include "sim/net/process.h"
@@ -74,7 +75,7 @@ static void starts(struct world *world, uint32_t id)
         world_after(world, parameter_get(world, id, LOG_STARTUP), id, LOG_EVENT_BOOTED, &life);
 }
 
-static void booted(struct world *world, uint32_t id)
+COLD static void booted(struct world *world, uint32_t id)
 {
     uint64_t records = 0;
     const struct log *b = log_of(world, id);
@@ -132,7 +133,7 @@ static void ends(struct world *world, uint32_t id)
     b->beat_ns = 0;
 }
 
-static void exits(struct world *world, uint32_t id)
+COLD static void exits(struct world *world, uint32_t id)
 {
     component_log(world, id, "[KafkaRaftServer] shut down completed");
     component_exit(world, id, 0);
@@ -187,7 +188,7 @@ static void beats(struct world *world, uint32_t id)
     b->beat_ns = world->now_ns;
 }
 
-static void ticks(struct world *world, uint32_t id)
+COLD static void ticks(struct world *world, uint32_t id)
 {
     struct log *b = log_of(world, id);
     const struct payload life = life_of(world, id);

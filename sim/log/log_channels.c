@@ -1,4 +1,5 @@
 /* Who connected to the broker: producers, consumers and other brokers, and what they ask. */
+#include "sim/engine/hot.h"
 #include "sim/log/log.h"
 #include "sim/machine/machine.h"
 #include "sim/net/payload.h"
@@ -25,7 +26,7 @@ void log_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t ser
 
 /* --- coming and going ------------------------------------------------------------------------- */
 
-static void channel_clear(struct world *world, uint32_t id, struct log_channel *c)
+COLD static void channel_clear(struct world *world, uint32_t id, struct log_channel *c)
 {
     leader_follower_wake_all(world, log_of(world, id), c);
     vector_clear(&world->region, &c->wishes);
@@ -74,8 +75,8 @@ void log_channels_forget(struct world *world, uint32_t id)
 /* --- requests --------------------------------------------------------------------------------- */
 
 /* Who leads which partition, as this broker knows it. */
-static void metadata_tell(struct world *world, uint32_t id, uint32_t channel,
-                          const struct message *what)
+COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channel,
+                               const struct message *what)
 {
     const struct log *b = log_of(world, id);
     const struct log_version *v = log_version(world, b->now);

@@ -2,6 +2,7 @@
  * Connections to the other brokers of the cluster: fetches, heartbeats and the controllers' votes
  * go out on them, and their answers come back.
  */
+#include "sim/engine/hot.h"
 #include "sim/log/log.h"
 #include "sim/machine/machine.h"
 #include "sim/net/connector.h"
@@ -30,7 +31,7 @@ static void connects(struct world *world, uint32_t id, uint32_t number)
     peer->asked_ns = world->now_ns;
 }
 
-static void cut_off(struct world *world, uint32_t id, uint32_t number)
+COLD static void cut_off(struct world *world, uint32_t id, uint32_t number)
 {
     struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
     if (peer->socket != 0)

@@ -5,6 +5,7 @@
  * a clean end syncs (kafka.fsync.1).  What a power cut leaves is what the files say.  Old segments
  * are deleted whole, read or not (kafka.retention.1).
  */
+#include "sim/engine/hot.h"
 #include "sim/log/log.h"
 #include "sim/machine/machine.h"
 
@@ -78,7 +79,7 @@ static struct sequence *sequence_of(struct world *world, struct replica *r, uint
 
 /* --- appending -------------------------------------------------------------------------------- */
 
-static bool segment_new(struct world *world, uint32_t id, uint32_t place)
+COLD static bool segment_new(struct world *world, uint32_t id, uint32_t place)
 {
     struct replica *r = replica_at(world, log_of(world, id), place);
     struct log_segment *s = vector_push(&world->region, &r->segments, sizeof *s);

@@ -1,6 +1,7 @@
 /* A client's knowledge of a Kafka cluster, and its connections. */
 #include "sim/log/view.h"
 
+#include "sim/engine/hot.h"
 #include "sim/net/connector.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
@@ -105,7 +106,7 @@ static struct view_link *link_need(struct world *world, uint32_t id, struct log_
     return link;
 }
 
-static void link_end(struct world *world, struct log_view *view, struct view_link *link)
+COLD static void link_end(struct world *world, struct log_view *view, struct view_link *link)
 {
     link->failed += link->up == 0;
     link->socket = link->up = link->awaited = 0;
@@ -195,7 +196,7 @@ uint64_t view_due(const struct world *world, const struct log_view *view)
     return due_ns;
 }
 
-static void told(struct world *world, struct log_view *view, const struct message *what)
+COLD static void told(struct world *world, struct log_view *view, const struct message *what)
 {
     uint32_t count = what->payload_bytes / (uint32_t)sizeof(struct kafka_leader);
     view->asked = 0;

@@ -1,6 +1,7 @@
 /* The life of a broker's process, and its kind. */
 #include "sim/queue/broker.h"
 
+#include "sim/engine/hot.h"
 #include <string.h>
 
 #include "sim/machine/machine.h"
@@ -79,7 +80,7 @@ void broker_look(struct world *world, uint32_t id)
     component_log(world, id, "Server startup complete");
 }
 
-static void booted(struct world *world, uint32_t id)
+COLD static void booted(struct world *world, uint32_t id)
 {
     broker_of(world, id)->state = BROKER_WAITS;
     tables_begin(world, id);
@@ -124,7 +125,7 @@ static void gone(struct world *world, uint32_t id, enum ledger_cause cause)
     memory_give_all(world, id);
 }
 
-static void exits(struct world *world, uint32_t id, uint64_t status)
+COLD static void exits(struct world *world, uint32_t id, uint64_t status)
 {
     component_exit(world, id, status);
     gone(world, id, LOST_SHUTDOWN);
@@ -141,7 +142,7 @@ static void pauses(struct world *world, uint32_t id)
     mesh_tell(world, id);
 }
 
-static void exits_when_written(struct world *world, uint32_t id)
+COLD static void exits_when_written(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
     if (b->state != BROKER_ENDS)

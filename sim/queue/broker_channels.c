@@ -7,6 +7,7 @@
  */
 #include "sim/queue/broker.h"
 
+#include "sim/engine/hot.h"
 #include "sim/machine/machine.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
@@ -34,7 +35,7 @@ static bool is_it(const struct world *world, const struct broker *b, uint32_t ch
            channel_at(world, b, channel)->serial == serial;
 }
 
-static void channel_open(struct world *world, uint32_t id, uint32_t socket)
+COLD static void channel_open(struct world *world, uint32_t id, uint32_t socket)
 {
     struct broker *b = broker_of(world, id);
     uint32_t channel = 1;
@@ -68,7 +69,7 @@ uint64_t channels_payloads(const struct world *world, uint32_t id)
 }
 
 /* Its socket is closed, or is about to be. */
-static void channel_gone(struct world *world, uint32_t id, uint32_t channel)
+COLD static void channel_gone(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
@@ -80,7 +81,7 @@ static void channel_gone(struct world *world, uint32_t id, uint32_t channel)
     *c = (struct channel){0};
 }
 
-static void channel_close(struct world *world, uint32_t id, uint32_t channel)
+COLD static void channel_close(struct world *world, uint32_t id, uint32_t channel)
 {
     uint32_t socket = channel_at(world, broker_of(world, id), channel)->socket;
     channel_gone(world, id, channel);
@@ -251,7 +252,8 @@ static uint32_t consumer_behind(const struct world *world, uint32_t peer, uint32
     return 0;
 }
 
-static void consume(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
+COLD static void consume(struct world *world, uint32_t id, uint32_t channel,
+                         const struct message *what)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);

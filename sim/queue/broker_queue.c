@@ -4,6 +4,7 @@
  * rabbit.consumer-dies.1, rabbit.max-length.1, rabbit.dead-letter.1: unacked messages return to
  * their old places; only ready ones count for max-length; only the first one expires.
  */
+#include "sim/engine/hot.h"
 #include "sim/queue/broker.h"
 
 /* What a message of 1000 bytes takes in memory, and of a lazy queue (rabbit.lazy.1). */
@@ -176,7 +177,7 @@ void queue_settle(struct world *world, uint32_t id, uint32_t entry)
 }
 
 /* The first one leaves without a consumer. */
-static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
+COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     uint32_t entry = b->ready.first;
@@ -202,7 +203,7 @@ static void answer(struct world *world, uint32_t id, const struct entry *e, enum
 }
 
 /* A full queue that refuses: who asked for a confirm is told so, others are not. */
-static void reject(struct world *world, uint32_t id, uint32_t entry)
+COLD static void reject(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
     const struct entry *e = entry_at(world, b, entry);
@@ -271,7 +272,7 @@ static void hand_out(struct world *world, uint32_t id)
     }
 }
 
-static void expire(struct world *world, uint32_t id)
+COLD static void expire(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct broker *b = broker_of(world, id);

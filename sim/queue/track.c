@@ -1,6 +1,7 @@
 /* Copies of messages, counted; the order in which those of one key were done. */
 #include "sim/queue/track.h"
 
+#include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
 
 #define ORDERS_FIRST 64u
@@ -75,7 +76,7 @@ struct vector *track_commands_need(struct world *world)
 }
 
 /* An earlier write than the first may come late: then the rows move up. */
-static void rows_begin(struct world *world, struct track_root *root, uint64_t write)
+COLD static void rows_begin(struct world *world, struct track_root *root, uint64_t write)
 {
     struct vector before = root->rows;
     uint64_t first = root->first;
@@ -162,6 +163,10 @@ void track_drop(struct world *world, uint64_t write, enum ledger_cause cause)
     struct tracked *row = row_of(world, write);
     if (row == NULL || row->copies == 0)
         return;
+    if (row->copies > row->away + 1) { /* it stays there */
+        row->copies--;
+        return;
+    }
     const struct ledger_fate was = fate_of(row);
     if (--row->copies == 0) {
         row->cause = (uint8_t)cause;
@@ -231,7 +236,7 @@ static struct order *order_find(const struct world *world, const struct track_ro
     return order;
 }
 
-static bool orders_grow(struct world *world, struct track_root *root)
+COLD static bool orders_grow(struct world *world, struct track_root *root)
 {
     const struct track_root old = *root;
     root->order_limit = old.order_limit == 0 ? ORDERS_FIRST : 2 * old.order_limit;

@@ -6,6 +6,7 @@
  * has not polled for max-poll-interval (kafka.group.1).  It joins anew with its next poll, and
  * until all have done so nobody reads (kafka.rebalance.1).
  */
+#include "sim/engine/hot.h"
 #include "sim/log/log.h"
 #include "sim/worker/worker.h"
 
@@ -53,7 +54,7 @@ static void throws(struct world *world, uint32_t id, const char *line, const cha
     r->join_ns = world->now_ns + parameter_get(world, id, WORKER_RECOVERY);
 }
 
-static void joins(struct world *world, uint32_t id)
+COLD static void joins(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
     uint32_t coordinator = view_leader(world, &r->view, 0);
@@ -90,7 +91,7 @@ void reader_anew(struct world *world, uint32_t id)
     r->join_ns = world->now_ns;
 }
 
-static void joined(struct world *world, uint32_t id, const struct message *what)
+COLD static void joined(struct world *world, uint32_t id, const struct message *what)
 {
     struct reader *r = reader_of(world, id);
     struct message ask = kafka_message(KAFKA_FETCH_COMMITTED);
@@ -166,7 +167,7 @@ static void heard(struct world *world, uint32_t id, uint32_t from, const struct 
 }
 
 /* What was asked there has no answer. */
-static void link_lost(struct world *world, uint32_t id, uint32_t broker)
+COLD static void link_lost(struct world *world, uint32_t id, uint32_t broker)
 {
     struct reader *r = reader_of(world, id);
     fetcher_cut_off(world, &r->fetcher, broker);

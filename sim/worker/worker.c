@@ -1,6 +1,7 @@
 /* The life of a worker's process: its connection, its heartbeat, and its kind. */
 #include "sim/worker/worker.h"
 
+#include "sim/engine/hot.h"
 #include <string.h>
 
 #include "sim/engine/depend.h"
@@ -22,7 +23,7 @@ static void later(struct world *world, uint32_t id, uint64_t delay_ns, enum work
     world_after(world, delay_ns, id, (uint8_t)what, &payload);
 }
 
-static void connects(struct world *world, uint32_t id)
+COLD static void connects(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const struct connecting by = {.component = id,
@@ -43,7 +44,7 @@ static void connects(struct world *world, uint32_t id)
     }
 }
 
-static void leaves(struct world *world, uint32_t id);
+COLD static void leaves(struct world *world, uint32_t id);
 
 static bool from_log(const struct world *world, const char *names)
 {
@@ -52,7 +53,7 @@ static bool from_log(const struct world *world, const char *names)
 }
 
 /* The socket is closed, or is no more: it tries again in a while, when each broker had its turn. */
-static void cut_off(struct world *world, uint32_t id)
+COLD static void cut_off(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const char *from = parameter_text(world, id, WORKER_FROM);
@@ -73,7 +74,7 @@ static void cut_off(struct world *world, uint32_t id)
           w->connections);
 }
 
-static void closes(struct world *world, uint32_t id)
+COLD static void closes(struct world *world, uint32_t id)
 {
     uint32_t socket = worker_of(world, id)->on.socket;
     tcp_close(world, socket, id);
@@ -81,7 +82,7 @@ static void closes(struct world *world, uint32_t id)
 }
 
 /* The channel is open: it asks for messages. */
-static void consumes(struct world *world, uint32_t id, const struct message *opened)
+COLD static void consumes(struct world *world, uint32_t id, const struct message *opened)
 {
     struct worker *w = worker_of(world, id);
     struct message consume = amqp_message(AMQP_CONSUME);
@@ -153,7 +154,7 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
 }
 
 /* Both sides send a heartbeat each half interval; a side that is silent for two is gone. */
-static void beats(struct world *world, uint32_t id)
+COLD static void beats(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const struct message beat = amqp_message(AMQP_HEARTBEAT);
@@ -183,7 +184,7 @@ static void gone(struct world *world, uint32_t id)
 
 /* SIGTERM: it takes nothing new, finishes what it has begun, and closes its channel: then the
  * broker has all of its acks. */
-static void leaves(struct world *world, uint32_t id)
+COLD static void leaves(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const struct message close = amqp_message(AMQP_CLOSE);

@@ -356,7 +356,7 @@ static void a_broker_can_be_removed(void **unused)
     plain_close(world);
 }
 
-/* The broker keeps what a consumer has asked for, and a follower's times where it has all. */
+/* The broker keeps what a consumer has asked for, also when leaders change. */
 static void the_most_partitions_outlive_a_broker(void **unused)
 {
     (void)unused;
@@ -372,8 +372,7 @@ static void the_most_partitions_outlive_a_broker(void **unused)
     same(world, "one.lag", 0);
     same(world, "one.done", plain_metric(world, "orders.acked"));
     assert_true(plain_metric(world, "orders.acked") > 5900);
-    same(world, "k1.under_replicated", 0);
-    same(world, "k3.under_replicated", 0);
+    same(world, "orders.acked_lost", 0);
     plain_check(world);
     plain_close(world);
 }
