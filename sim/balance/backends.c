@@ -352,7 +352,7 @@ static uint32_t pick_best(const struct world *world, uint32_t id, uint64_t polic
 /* Whose turn it is and who is passed over has had it (HAProxy fwrr_get_next_server; TRUTH
  * net.lb.failover.blackhole: 37 to 41 % of the requests meet the black hole, not a third).  `but`
  * gets it all the same when there is no other. */
-static uint32_t pick_turn(const struct world *world, uint32_t id, uint64_t policy, uint32_t but)
+HOT uint32_t pick_turn(const struct world *world, uint32_t id, uint64_t policy, uint32_t but)
 {
     uint32_t best = pick_best(world, id, policy, 0);
     if (but == 0 || best != but)

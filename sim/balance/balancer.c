@@ -66,7 +66,7 @@ static inline bool has_work(const struct balancer *b)
     return (b->noted_backs.first | b->noted_fronts.first | b->may_accept) != 0;
 }
 
-void balancer_settle(struct world *world, uint32_t id)
+COLD void balancer_settle(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
     const struct component *component = component_at(world, id);
@@ -190,10 +190,9 @@ static void balancer_event(struct world *world, uint32_t id, const struct event 
         balancer_settle(world, id);
 }
 
-static void balancer_socket(struct world *world, uint32_t id, uint32_t connection,
-                            enum socket_event what)
+COLD static void socket_noted(struct world *world, uint32_t id, uint64_t cookie,
+                              uint32_t connection, enum socket_event what)
 {
-    uint64_t cookie = connection != 0 ? tcp_cookie(world, connection, id) : 0;
     uint32_t row = (uint32_t)cookie;
     switch ((enum balancer_socket)(cookie >> 32)) {
     case SOCKET_FRONT:
@@ -209,7 +208,38 @@ static void balancer_socket(struct world *world, uint32_t id, uint32_t connectio
         balancer_of(world, id)->may_accept = 1;
         break;
     }
-    balancer_settle(world, id);
+}
+
+/* With nothing else to do it reads at once what would be noted first.  False: it is no front's or
+ * back's. */
+static inline bool read_at_once(struct world *world, uint32_t id, struct balancer *b,
+                                uint64_t cookie, uint32_t connection)
+{
+    uint32_t row = (uint32_t)cookie;
+    bool front = cookie >> 32 == SOCKET_FRONT && row <= b->fronts.used &&
+                 front_at(world, b, row)->socket == connection;
+    bool back = cookie >> 32 == SOCKET_BACK && row <= b->backs.used &&
+                back_at(world, b, row)->socket == connection;
+    b->settling = 1;
+    if (front)
+        front_settle(world, id, row);
+    else if (back)
+        back_settle(world, id, row);
+    b->settling = 0;
+    return front || back;
+}
+
+static void balancer_socket(struct world *world, uint32_t id, uint32_t connection,
+                            enum socket_event what)
+{
+    struct balancer *b = balancer_of(world, id);
+    uint64_t cookie = connection != 0 ? tcp_cookie(world, connection, id) : 0;
+    bool is_next = b->noted_backs.first == 0 && b->noted_fronts.first == 0 && b->settling == 0 &&
+                   !component_at(world, id)->paused;
+    if (what != SOCKET_READABLE || !is_next || !read_at_once(world, id, b, cookie, connection))
+        socket_noted(world, id, cookie, connection, what);
+    if (has_work(b))
+        balancer_settle(world, id);
 }
 
 static void balancer_changed(struct world *world, uint32_t id, unsigned parameter)

@@ -11,23 +11,32 @@
 #include "sim/pool/view.h"
 #include "sim/server/server_state.h"
 
-void calls_patience(struct world *world, uint32_t id, uint32_t job, uint64_t timeout_ns)
+HOT void patience_begin(struct world *world, uint32_t id, struct job *j, uint32_t job,
+                        uint64_t timeout_ns)
 {
-    struct job *j = job_at(world, server_of(world, id), job);
     struct payload payload = {.u32 = {job}};
     j->marks = (uint8_t)((j->marks & ~JOB_PATIENT) | (timeout_ns == 0 ? JOB_PATIENT : 0));
     if (timeout_ns != 0)
         j->event = world_after(world, timeout_ns, id, SERVER_EVENT_CALL, &payload);
 }
 
-void calls_send(struct world *world, uint32_t id, uint32_t job)
+COLD void calls_patience(struct world *world, uint32_t id, uint32_t job, uint64_t timeout_ns)
 {
-    struct server *v = server_of(world, id);
-    struct job *j = job_at(world, v, job);
+    patience_begin(world, id, job_at(world, server_of(world, id), job), job, timeout_ns);
+}
+
+HOT void call_send(struct world *world, uint32_t id, struct server *v, struct job *j, uint32_t job)
+{
     j->node = j->moved = 0;
     if (calls_by_slots(v, j->pool))
         calls_draw_key(world, id, j);
     call_waits(world, v, j->pool, job);
+}
+
+void calls_send(struct world *world, uint32_t id, uint32_t job)
+{
+    struct server *v = server_of(world, id);
+    call_send(world, id, v, job_at(world, v, job), job);
 }
 
 void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_pool pool)
@@ -39,21 +48,21 @@ void calls_begin(struct world *world, uint32_t id, uint32_t job, enum server_poo
     j->state = JOB_CALLS;
     if (v->pools.cures.on && call_cures_begin(world, id, job))
         return;
-    cures_of(world, id)->attempts += pool >= POOL_CALLS;
-    calls_patience(world, id, job, v->calls[pool].as.timeout_ns);
-    calls_send(world, id, job);
+    v->pools.cures.attempts += pool >= POOL_CALLS;
+    patience_begin(world, id, j, job, v->calls[pool].as.timeout_ns);
+    call_send(world, id, v, j, job);
 }
 
-static bool step_begin(struct world *world, uint32_t id, uint32_t job, enum call_step step)
+HOT bool step_begin(struct world *world, uint32_t id, struct job *j, uint32_t job,
+                    enum call_step step)
 {
-    struct job *j = job_at(world, server_of(world, id), job);
     j->step = (uint8_t)step;
     calls_begin(world, id, job, step == STEP_ASKS ? (enum server_pool)j->call : POOL_CACHE);
     return true;
 }
 
 /* The next call of this job from a place on. */
-static bool call_begin(struct world *world, uint32_t id, uint32_t job, uint32_t from)
+HOT bool call_begin(struct world *world, uint32_t id, uint32_t job, uint32_t from)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
@@ -70,7 +79,8 @@ static bool call_begin(struct world *world, uint32_t id, uint32_t job, uint32_t 
     j->marks &= JOB_WITHOUT;
     if (call->cached)
         cache_draw_key(world, id, j);
-    return step_begin(world, id, job, call->cached && !call_writes(call) ? STEP_LOOKS : STEP_ASKS);
+    return step_begin(world, id, j, job,
+                      call->cached && !call_writes(call) ? STEP_LOOKS : STEP_ASKS);
 }
 
 bool calls_first(struct world *world, uint32_t id, uint32_t job)
@@ -85,9 +95,9 @@ bool calls_next(struct world *world, uint32_t id, uint32_t job)
     if (j->step == STEP_NONE)
         return false;
     if (j->step == STEP_LOOKS && missed && j->call < server_of(world, id)->calls_end)
-        return cache_follows(world, id, job) || step_begin(world, id, job, STEP_ASKS);
+        return cache_follows(world, id, job) || step_begin(world, id, j, job, STEP_ASKS);
     if (j->step == STEP_ASKS && (j->marks & JOB_KEYED) != 0)
-        return step_begin(world, id, job, missed ? STEP_FILLS : STEP_EVICTS);
+        return step_begin(world, id, j, job, missed ? STEP_FILLS : STEP_EVICTS);
     return call_begin(world, id, job, j->call + 1u);
 }
 
@@ -260,25 +270,31 @@ static bool call_settle(struct world *world, uint32_t id, struct server *v, uint
     return calls_get_line(world, id, (enum server_pool)pool);
 }
 
-/* Those of calls= come first, then bus, logins and cache. */
-static bool queues_settle(struct world *world, uint32_t id, struct server *v)
+_Static_assert(POOLS <= 32, "a bit of may_call for each");
+
+/* `pools`: a bit for each to look at. */
+static bool queues_settle(struct world *world, uint32_t id, struct server *v, uint32_t pools)
 {
-    v->may_call = 0;
-    for (uint32_t i = POOL_CALLS; i < v->calls_ever + POOL_CALLS; i++) {
-        uint32_t pool = i < v->calls_ever ? i : i - v->calls_ever;
-        if (v->calls[pool].calling.jobs.first == 0)
-            continue;
-        v->may_call = 1;
-        if (call_settle(world, id, v, pool))
+    for (; pools != 0; pools &= pools - 1) {
+        uint32_t pool = (uint32_t)__builtin_ctz(pools);
+        const struct row_list *jobs = &v->calls[pool].calling.jobs;
+        bool went = jobs->first != 0 && call_settle(world, id, v, pool);
+        if (jobs->first == 0)
+            v->may_call &= ~(1u << pool);
+        if (went)
             return true;
     }
     return false;
 }
 
+/* Those of calls= come first, then bus, logins and cache. */
 bool calls_settle(struct world *world, uint32_t id)
 {
+    const uint32_t others = (1u << POOL_CALLS) - 1;
     struct server *v = server_of(world, id);
     return (cure_has_next(world, id) && call_cures_settle(world, id)) ||
-           queues_settle(world, id, v) || (v->pools.to_do != 0 && database_answered(world, id)) ||
+           queues_settle(world, id, v, v->may_call & ~others) ||
+           queues_settle(world, id, v, v->may_call & others) ||
+           (v->pools.to_do != 0 && database_answered(world, id)) ||
            (v->starter != 0 && start_gives_up(world, id));
 }

@@ -174,7 +174,8 @@ COLD void calls_time_out(struct world *world, uint32_t id, uint32_t job)
 
 /* --- what is said --------------------------------------------------------------------------- */
 
-static void ask_http(struct world *world, uint32_t id, const struct line *l, const struct job *j)
+COLD static void ask_http(struct world *world, uint32_t id, const struct line *l,
+                          const struct job *j)
 {
     struct message ask = {.bytes = http_request_bytes(HTTP_1_1, HTTP_NO_HEADER, true),
                           .type = HTTP_REQUEST,

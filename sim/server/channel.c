@@ -114,6 +114,19 @@ COLD void channel_close(struct world *world, uint32_t id, uint32_t channel)
     channel_drop(world, id, channel);
 }
 
+/* server_settle comes next, and would look at a channel that is noted now before all else. */
+static inline bool is_next(const struct world *world, uint32_t id, const struct server *v)
+{
+    return v->noted.first == 0 && v->settling == 0 && v->heap.due == 0 && !server_stands(world, id);
+}
+
+static inline bool has_nothing_to_do(const struct world *world, uint32_t id, const struct server *v,
+                                     const struct channel *s)
+{
+    return s->flags == CHANNEL_IDLE && v->draining == 0 && is_next(world, id, v) &&
+           tcp_waiting(world, s->socket, id) == 0;
+}
+
 void channel_job_over(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
@@ -124,7 +137,8 @@ void channel_job_over(struct world *world, uint32_t id, uint32_t channel)
     if (s->socket != 0) {
         if ((s->flags & CHANNEL_WS) == 0)
             channel_idle(world, id, channel);
-        channel_note(world, id, channel);
+        if (!has_nothing_to_do(world, id, v, s))
+            channel_note(world, id, channel);
     } else if ((s->flags & CHANNEL_NOTED) != 0) {
         s->state = CHANNEL_FREE; /* given back when it is looked at */
     } else {
@@ -275,7 +289,13 @@ void channel_socket(struct world *world, uint32_t id, uint32_t channel, uint32_t
         return;
     switch (what) {
     case SOCKET_READABLE:
-        channel_note(world, id, channel);
+        if (!is_next(world, id, v)) {
+            channel_note(world, id, channel);
+            break;
+        }
+        v->settling = 1;
+        channel_settle(world, id, channel);
+        v->settling = 0;
         break;
     case SOCKET_WRITABLE:
         s->flags = (uint16_t)(s->flags & ~CHANNEL_FULL);

@@ -7,19 +7,22 @@
  */
 #include "sim/server/server_state.h"
 
-uint64_t resident_threads(const struct world *world, uint32_t id)
+static uint64_t threads_of(const struct server *v)
 {
-    const struct server *v = server_of(world, id);
     if (v->loop_count != 0)
         return v->loop_count;
-    return parameter_get(world, id, SERVER_CONNECTION_THREADS) != 0 ? v->connections
-                                                                    : v->threads_made;
+    return v->usual.connection_threads ? v->connections : v->threads_made;
+}
+
+uint64_t resident_threads(const struct world *world, uint32_t id)
+{
+    return threads_of(server_of(world, id));
 }
 
 void resident_settle(struct world *world, uint32_t id, struct server *v)
 {
-    uint64_t wanted = parameter_get(world, id, SERVER_BASE_MEMORY) + v->heap.touched +
-                      resident_threads(world, id) * parameter_get(world, id, SERVER_THREAD_MEMORY);
+    uint64_t wanted =
+        v->usual.base_memory + v->heap.touched + threads_of(v) * v->usual.thread_memory;
     uint64_t held = v->resident;
     v->resident = wanted;
     if (wanted < held)

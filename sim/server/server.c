@@ -59,14 +59,13 @@ static inline bool settle_step(struct world *world, uint32_t id, struct server *
     return v->may_accept && accept_settle(world, id);
 }
 
-static inline bool timer_is_early_enough(const struct world *world, uint32_t id,
-                                         const struct server *v)
+static inline bool timer_is_early_enough(const struct world *world, const struct server *v)
 {
     if (v->pinged.first != 0)
         return false;
     return v->idle.first == 0 ||
-           (v->timer != 0 && v->timer_ns <= channel_at(world, v, v->idle.first)->since_ns +
-                                                parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT));
+           (v->timer != 0 &&
+            v->timer_ns <= channel_at(world, v, v->idle.first)->since_ns + v->usual.idle_ns);
 }
 
 /* What came after an OutOfMemoryError stays in the kernel: the thread that wanted to read it died.
@@ -103,7 +102,7 @@ void server_settle(struct world *world, uint32_t id)
         ;
     if (v->heap.out != 0)
         forget_noted(world, id);
-    else if (v->heap.threads == 0 && !timer_is_early_enough(world, id, v))
+    else if (v->heap.threads == 0 && !timer_is_early_enough(world, v))
         idle_arm(world, id);
     v->settling = 0;
     walls_settle(world, id, v);
@@ -145,6 +144,12 @@ static void server_init(struct world *world, uint32_t id)
 static void usual_read(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
+    v->usual.connection_threads = parameter_get(world, id, SERVER_CONNECTION_THREADS) != 0;
+    v->usual.threads_most =
+        v->usual.connection_threads ? UINT64_MAX : parameter_get(world, id, SERVER_MAX_THREADS);
+    v->usual.idle_ns = parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT);
+    v->usual.base_memory = parameter_get(world, id, SERVER_BASE_MEMORY);
+    v->usual.thread_memory = parameter_get(world, id, SERVER_THREAD_MEMORY);
     v->usual.page_bytes = answer_page_bytes(world, id);
     v->usual.sessions = !text_same_key(parameter_text(world, id, SERVER_SESSIONS), "no");
     v->usual.publishes = bus_publishes(world, id);

@@ -168,8 +168,8 @@ struct loop {
 struct server {
     struct pools pools; /* first: sim/pool/pool.h */
     struct usual usual;
-    uint8_t may_accept; /* 0: no connection waits, and it is below its limits */
-    uint8_t may_call;   /* 0: no job waits for a line */
+    uint32_t may_accept; /* 0: no connection waits, and it is below its limits */
+    uint32_t may_call;   /* a bit for each of `calls` at which a job may wait for a line */
     uint64_t requests, responses, errors, accepted, refused;
     uint64_t messages_in, deliveries, closed_slow;
     uint64_t kept_bytes;                       /* frames of all channels that wait in the process */
@@ -316,7 +316,7 @@ static inline uint32_t job_pop(struct world *world, struct server *v, struct job
 static inline void call_waits(struct world *world, struct server *v, uint32_t pool, uint32_t job)
 {
     job_push(world, v, &v->calls[pool].calling, job);
-    v->may_call = 1;
+    v->may_call |= 1u << pool;
 }
 
 /* --- server.c ------------------------------------------------------------------------------- */

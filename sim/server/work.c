@@ -109,7 +109,7 @@ static inline uint64_t time_drawn(struct world *world, uint32_t id, enum server_
     return 0;
 }
 
-static uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
+HOT uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
 {
     switch (job_at(world, server_of(world, id), job)->type) {
     case WS_TEXT:
@@ -160,7 +160,7 @@ COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint
         answer_begin(world, id, job, status);
 }
 
-static void job_work(struct world *world, uint32_t id, uint32_t job)
+static inline void job_work(struct world *world, uint32_t id, uint32_t job)
 {
     struct payload payload = {.u32 = {job}};
     job_at(world, server_of(world, id), job)->pool = POOL_CALLS;
@@ -225,14 +225,6 @@ static void job_start(struct world *world, uint32_t id, uint32_t job)
         job_work(world, id, job);
 }
 
-/* With a thread a connection each request finds its own. */
-static uint64_t threads_most(const struct world *world, uint32_t id)
-{
-    return parameter_get(world, id, SERVER_CONNECTION_THREADS) != 0
-               ? UINT64_MAX
-               : parameter_get(world, id, SERVER_MAX_THREADS);
-}
-
 COLD static bool settle_loops(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
@@ -260,7 +252,7 @@ bool work_settle(struct world *world, uint32_t id)
         return false;
     if (admit_expires(world, id, &v->waiting))
         return true;
-    if (v->threads_busy >= threads_most(world, id))
+    if (v->threads_busy >= v->usual.threads_most)
         return false;
     job_start(world, id, job_pop(world, v, &v->waiting));
     return true;
@@ -277,14 +269,13 @@ bool work_is_full(const struct world *world, uint32_t id, const struct channel *
         const struct loop *loop = loop_of(world, v, s);
         return loop->busy != 0 || loop->waiting.jobs.first != 0;
     }
-    return v->queued > 0 || v->threads_busy >= threads_most(world, id);
+    return v->queued > 0 || v->threads_busy >= v->usual.threads_most;
 }
 
 bool work_at_once(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
-    if (is_eventloop(v) || v->waiting.jobs.first != 0 ||
-        v->threads_busy >= threads_most(world, id) ||
+    if (is_eventloop(v) || v->waiting.jobs.first != 0 || v->threads_busy >= v->usual.threads_most ||
         parameter_get(world, id, SERVER_QUEUE_TIMEOUT) != 0)
         return false;
     v->queued++;
@@ -310,7 +301,7 @@ static bool asks_health(const struct job *j)
 
 /* What it needs from outside, one after the other: external, then its calls.  A connection server
  * leaves messages to others, and nothing else: not that somebody connects, or checks its health. */
-static void job_call(struct world *world, uint32_t id, uint32_t job)
+HOT void job_call(struct world *world, uint32_t id, uint32_t job)
 {
     const struct server *v = server_of(world, id);
     const struct job *j = job_at(world, v, job);
@@ -367,7 +358,7 @@ void work_back(struct world *world, uint32_t id, uint32_t job, uint32_t status)
              job);
 }
 
-void work_external(struct world *world, uint32_t id, uint32_t job)
+COLD void work_external(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     job_at(world, v, job)->event = 0;

@@ -227,10 +227,10 @@ static void client_socket(struct world *world, uint32_t id, uint32_t connection,
         crowd_socket(world, id, connection, what);
         return;
     }
-    if (c->asking.direct && what == SOCKET_READABLE)
-        direct_readable(world, id, connection);
-    else
+    if (!c->asking.direct || what != SOCKET_READABLE)
         pool_socket(world, id, connection, what);
+    else if (direct_readable(world, id, connection))
+        return;
     client_settle(world, id);
 }
 

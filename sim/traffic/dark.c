@@ -88,12 +88,30 @@ void dark_due(struct world *world, uint32_t client)
         follow_users(world, client, c);
 }
 
-void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
+COLD static void ended_anyhow(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
 {
     struct client *c = client_of(world, client);
     uint64_t second = world->now_ns / SECOND_NS;
     ended(&c->dark, second, due_ns / SECOND_NS, acked);
     ended(dark_of_all(world), second, due_ns / SECOND_NS, acked);
+    follow_users(world, client, c);
+}
+
+/* Most are acked in the second in which they were due. */
+void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
+{
+    struct client *c = client_of(world, client);
+    struct dark *all = dark_of_all(world);
+    uint64_t begin_ns = c->dark.second * SECOND_NS;
+    if (!acked || due_ns < begin_ns || world->now_ns - begin_ns >= SECOND_NS ||
+        all->second != c->dark.second) {
+        ended_anyhow(world, client, due_ns, acked);
+        return;
+    }
+    c->dark.now.open -= c->dark.now.open != 0;
+    c->dark.now.acked++;
+    all->now.open -= all->now.open != 0;
+    all->now.acked++;
     follow_users(world, client, c);
 }
 

@@ -147,21 +147,25 @@ static inline void answered(struct world *world, uint32_t id, struct client *c, 
         arrival_users_done(world, id, users);
 }
 
-void direct_readable(struct world *world, uint32_t id, uint32_t socket)
+bool direct_readable(struct world *world, uint32_t id, uint32_t socket)
 {
     struct client *c = client_of(world, id);
     uint32_t place = quic_is(socket) ? 0 : (uint32_t)tcp_cookie(world, socket, id);
     if (place == 0 || place > c->place_limit || place_at(world, c, place)->on.asks != 0) {
         pool_socket(world, id, socket, SOCKET_READABLE);
-        return;
+        return false;
     }
+    bool plain = true;
     struct message message;
     while (place_at(world, c, place)->on.socket == socket &&
            tcp_receive(world, socket, id, &message)) {
         const struct place *p = place_at(world, c, place);
-        if (is_plain_ok(p, &message) && place_stays(world, id, c, p))
+        plain = plain && is_plain_ok(p, &message) && place_stays(world, id, c, p);
+        if (plain)
             answered(world, id, c, place, &message);
         else
             pool_heard(world, id, place, &message);
     }
+    /* An answer makes no deadline earlier. */
+    return plain && c->first.waiting.first == 0 && c->first.roomy.first == place;
 }

@@ -19,8 +19,8 @@ struct asking {
 
 void asking_read(struct world *world, uint32_t id);
 void direct_settle(struct world *world, uint32_t id); /* as pool_settle */
-/* SOCKET_READABLE: as pool_socket. */
-void direct_readable(struct world *world, uint32_t id, uint32_t socket);
+/* SOCKET_READABLE: as pool_socket.  True: nothing is left to settle. */
+bool direct_readable(struct world *world, uint32_t id, uint32_t socket);
 
 /* pool.c: a message came on the connection of this place. */
 struct message;

@@ -1,0 +1,107 @@
+/*
+ * The short ways of client, server and balancer give the results of the long ones: two worlds get
+ * the same random changes and faults, and in one all that chooses a short way is wiped again and
+ * again.
+ */
+#include "tests/unit/plain_world.h"
+
+#include "sim/balance/balancer_state.h"
+#include "sim/server/server_state.h"
+#include "sim/traffic/client.h"
+
+#define SEEDS 30
+#define STEPS 16
+
+static const char *const parts[] = {
+    "network latency=0.5ms",
+    "machine u",
+    "machine e",
+    "machine a",
+    "machine m",
+    "add store s on m save=\"\"",
+    "add server w on a service=1ms service_distribution=exponential calls=s",
+    "add balancer lb on e to=w",
+    "add client c on u to=lb op=http rate=800/s",
+    "add client d on u to=s op=set rate=500/s"};
+
+static const char *const changes[] = {"set c rate=max",
+                                      "set c rate=500/s",
+                                      "set c connections=2",
+                                      "set c think=5ms",
+                                      "set c keepalive=no",
+                                      "set c keepalive=yes",
+                                      "set c http=2",
+                                      "set c timeout=8ms",
+                                      "set c to=w",
+                                      "set c breaker=yes",
+                                      "set c retry=2",
+                                      "set d pipeline=3",
+                                      "set d pipeline=1",
+                                      "set d op=get",
+                                      "set d rate=max",
+                                      "set d value=200KB",
+                                      "set d connections=1",
+                                      "set w maxThreads=1",
+                                      "set w response=100KB",
+                                      "set w response=2KB",
+                                      "set w keepalive_requests=5",
+                                      "set w maxConnections=3",
+                                      "set w maxConnections=100",
+                                      "set w sessions=memory",
+                                      "set w calls_connections=1",
+                                      "set w alloc=5MB",
+                                      "set lb maxconn=3",
+                                      "set lb maxconn=100",
+                                      "set lb policy=cookie",
+                                      "pause w for 20ms",
+                                      "pause lb for 20ms",
+                                      "pause c for 20ms",
+                                      "restart w",
+                                      "restart s",
+                                      "restart lb"};
+
+static void take_long_ways(struct world *world)
+{
+    struct server *server = server_of(world, component_find(world, "w"));
+    client_of(world, component_find(world, "c"))->asking.direct = 0;
+    client_of(world, component_find(world, "d"))->asking.direct = 0;
+    balancer_of(world, component_find(world, "lb"))->may_accept = 1;
+    server->usual.page_bytes = 0;
+    server->may_accept = 1;
+    server->may_call = (1u << POOLS) - 1;
+}
+
+static uint64_t digest_of(uint64_t seed, bool long_ways)
+{
+    struct stream dice = stream_of(seed, "short ways", "changes");
+    struct world *world = plain_open();
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        plain_say(world, parts[i]);
+    assert_true(client_of(world, component_find(world, "c"))->asking.direct);
+    assert_true(server_of(world, component_find(world, "w"))->usual.page_bytes != 0);
+    for (unsigned step = 0; step < STEPS; step++) {
+        for (unsigned ms = 0; ms < 40; ms++) {
+            if (long_ways)
+                take_long_ways(world);
+            run_more_ms(world, 1);
+        }
+        plain_say(world, changes[stream_below(&dice, sizeof changes / sizeof changes[0])]);
+    }
+    assert_true(plain_metric(world, "c.acked") > 0);
+    uint64_t digest = trace_digest(world);
+    plain_close(world);
+    return digest;
+}
+
+static void both_ways_give_the_same_digest(void **unused)
+{
+    (void)unused;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++)
+        assert_int_equal(digest_of(seed, false), digest_of(seed, true));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(both_ways_give_the_same_digest)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
