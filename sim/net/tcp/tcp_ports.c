@@ -16,7 +16,8 @@
 #define CHUNKS      256u
 #define CHUNK_PORTS 256u
 #define CHUNK_BYTES (CHUNK_PORTS * sizeof(uint32_t))
-#define TW_REUSE_NS SECOND_NS /* Linux tcp_tw_reuse_delay */
+#define END_GONE    (1u << 31) /* in an entry: the end is closed, so a search needs not look at it */
+#define TW_REUSE_NS SECOND_NS  /* Linux tcp_tw_reuse_delay */
 
 /* The ports of a machine towards one server: a list hangs on the way to it. */
 struct port_set {
@@ -104,7 +105,7 @@ static uint32_t port_connection(const struct world *world, const struct port_set
                                 uint32_t port)
 {
     const uint32_t *entry = port_entry(world, set, port);
-    return entry == NULL ? 0 : *entry;
+    return entry == NULL ? 0 : *entry & ~END_GONE;
 }
 
 static void port_note(struct world *world, struct port_set *set, uint32_t port, uint32_t index)
@@ -128,12 +129,10 @@ static void port_note(struct world *world, struct port_set *set, uint32_t port, 
 static bool port_may_be_had(const struct world *world, const struct port_set *set, uint32_t port,
                             bool reuse)
 {
-    uint32_t holder = port_connection(world, set, port);
-    if (holder == 0)
+    const uint32_t *entry = port_entry(world, set, port);
+    if (entry == NULL || *entry == 0 || (*entry & END_GONE) != 0)
         return true;
-    const struct tcp_end *end = &tcp_at(world, holder)->ends[0];
-    if (end->state == TCP_CLOSED)
-        return true;
+    const struct tcp_end *end = &tcp_at(world, *entry)->ends[0];
     return reuse && end->state == TCP_TIME_WAIT &&
            end->timer_at_ns + TW_REUSE_NS <= world->now_ns + TCP_TIME_WAIT_NS;
 }
@@ -162,7 +161,8 @@ static uint32_t port_of_parity(const struct world *world, const struct port_set 
     uint32_t steps = (last - first) / 2 + 1;
     uint32_t start = set->last >= first && set->last <= last ? (set->last - first) / 2 + 1 : 0;
     for (uint32_t i = 0; i < steps;) {
-        uint32_t port = first + (start + i) % steps * 2, chunk = port / CHUNK_PORTS;
+        uint32_t step = start + i < steps ? start + i : start + i - steps;
+        uint32_t port = first + step * 2, chunk = port / CHUNK_PORTS;
         if (full == NULL || (full[chunk / 64] >> chunk % 64 & 1) == 0) {
             if (port_may_be_had(world, set, port, full == NULL))
                 return port;
@@ -170,7 +170,7 @@ static uint32_t port_of_parity(const struct world *world, const struct port_set 
             continue;
         }
         uint32_t of_chunk = (CHUNK_PORTS - 1 - port % CHUNK_PORTS) / 2 + 1;
-        uint32_t of_round = steps - (start + i) % steps;
+        uint32_t of_round = steps - step;
         i += of_chunk < of_round ? of_chunk : of_round;
     }
     return 0;
@@ -280,8 +280,12 @@ void tcp_port_free(struct world *world, uint32_t index)
 {
     struct port_set *set = set_of(world, index);
     uint32_t port = tcp_at(world, index)->ends[0].port, chunk = port / CHUNK_PORTS;
-    if (set != NULL) /* the others are as full as they were */
-        set->full[(port - set->first_port) & 1][chunk / 64] &= ~((uint64_t)1 << chunk % 64);
+    if (set == NULL)
+        return;
+    if (port_connection(world, set, port) == index)
+        *port_entry(world, set, port) |= END_GONE;
+    /* The other chunks are as full as they were. */
+    set->full[(port - set->first_port) & 1][chunk / 64] &= ~((uint64_t)1 << chunk % 64);
 }
 
 void tcp_port_forget(struct world *world, uint32_t index)
