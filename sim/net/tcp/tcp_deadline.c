@@ -140,7 +140,7 @@ void tcp_time_wait_begin(struct world *world, uint32_t index, unsigned e)
     tcp_end_gone(world, index, e);
 }
 
-void tcp_timer_arm(struct world *world, uint32_t index, unsigned e)
+COLD void tcp_timer_arm_any(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     const struct tcp_flight *flight = tcp_flight(world, end);
