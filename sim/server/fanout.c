@@ -14,14 +14,38 @@
  * wire. */
 #define SLICE 64u
 
+/* The channels and connections of a room lie anywhere in memory.  Asked for together, their cache
+ * misses overlap: first the channels, while the CPU works, then the connections that they name. */
+static void ask_channel(const struct world *world, const struct server *v, uint32_t channel)
+{
+    const struct channel *s = channel_at(world, v, channel);
+    __builtin_prefetch(&s->socket);
+    __builtin_prefetch(&s->writing);
+    __builtin_prefetch(&s->kept);
+}
+
+static void ask_connections(const struct world *world, const struct server *v, const struct job *j)
+{
+    for (uint32_t i = j->at; i < j->until; i++) {
+        uint32_t channel = room_channel(world, v, j->audience, j->room.first + i);
+        if (channel != 0)
+            tcp_ask_socket(world, channel_at(world, v, channel)->socket);
+    }
+}
+
 uint64_t fanout_slice(const struct world *world, uint32_t id, uint32_t job)
 {
     const struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
     uint32_t there = 0;
     j->until = j->room.count - j->at > SLICE ? j->at + SLICE : j->room.count;
-    for (uint32_t i = j->at; i < j->until; i++)
-        there += room_channel(world, v, j->audience, j->room.first + i) != 0;
+    for (uint32_t i = j->at; i < j->until; i++) {
+        uint32_t channel = room_channel(world, v, j->audience, j->room.first + i);
+        if (channel == 0)
+            continue;
+        ask_channel(world, v, channel);
+        there++;
+    }
     uint64_t cost_ns = there * parameter_get(world, id, SERVER_DELIVERY_COST);
     return j->at == 0 ? cost_ns + parameter_get(world, id, SERVER_MESSAGE_COST) : cost_ns;
 }
@@ -216,6 +240,7 @@ void fanout_write(struct world *world, uint32_t id, uint32_t job)
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
     j->state = JOB_WRITES;
+    ask_connections(world, v, j);
     for (; j->at < j->until; j->at++) {
         uint32_t channel = room_channel(world, v, j->audience, j->room.first + j->at);
         if (channel != 0 && !write_to(world, id, job, channel))

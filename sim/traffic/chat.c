@@ -44,12 +44,25 @@ void chat_opened(struct world *world, uint32_t id, uint32_t number)
     wait_for_next(world, id, number);
 }
 
+#define ASKED_MOST 16u
+
+/* Each delivery will read its member, and the server asks who is away: these misses overlap with
+ * that of the sender's connection. */
+static void ask_room(const struct world *world, const struct client *c, struct ws_room room)
+{
+    for (uint32_t i = 0; i < room.count && i < ASKED_MOST && room.first + i <= c->crowd.limit; i++)
+        __builtin_prefetch(member_at(world, c, room.first + i));
+}
+
 void chat_due(struct world *world, uint32_t id, uint32_t number)
 {
     struct client *c = client_of(world, id);
     const struct member *m = member_at(world, c, number);
+    tcp_ask_socket(world, m->socket);
     uint32_t host = seat_host(world, id), seat = seat_number(world, id, number);
     struct ws_room room = seat_room(world, host, seat);
+    if (host == id)
+        ask_room(world, c, room);
     struct ws_who who = member_who(world, id, number);
     struct message text = {
         .bytes = (uint32_t)ws_frame_bytes(parameter_get(world, id, CLIENT_VALUE), true),
