@@ -122,12 +122,11 @@ static void wake_for_next(struct serve *serve)
     sockets_wake(serve->sockets, wakes_ns);
 }
 
-/* What apps say is said now: the world is brought there first.  Answers that are ready leave before requests are read, so that apps work meanwhile. */
+/* What apps say is said now: the world is brought there first.  Answers leave in one go. */
 bool serve_turn(struct serve *serve)
 {
     find_clock(serve);
     bool goes = catch_up(serve);
-    sockets_flush(serve->sockets);
     sockets_turn(serve->sockets);
     goes = goes && catch_up(serve);
     lines_settle(serve);
