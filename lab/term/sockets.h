@@ -37,7 +37,8 @@ void sockets_close(struct sockets *sockets); /* open connections are reset */
 
 /* Readable when sockets_turn has something to do, or the time of sockets_wake has come. */
 int sockets_descriptor(const struct sockets *sockets);
-/* By the monotonic clock.  Call it after each turn: a time that has come keeps the descriptor readable. */
+/* By the monotonic clock.  Call it after each turn: a time that has come keeps the descriptor
+ * readable. */
 void sockets_wake(struct sockets *sockets, uint64_t wall_ns);
 void sockets_turn(struct sockets *sockets);
 void sockets_flush(struct sockets *sockets);

@@ -28,7 +28,9 @@ static inline void resp_answer_write(struct world *world, struct message *answer
 /* As many as answer->bytes, valid as long as `answer` is; NULL: it has none. */
 static inline const char *resp_answer_of(const struct world *world, const struct message *answer)
 {
-    return answer->payload == 0 && resp_answer_is_short(answer) ? (const char *)&answer->reply.unused : payload_of(world, answer);
+    return answer->payload == 0 && resp_answer_is_short(answer)
+               ? (const char *)&answer->reply.unused
+               : payload_of(world, answer);
 }
 
 #endif

@@ -41,10 +41,10 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
     struct guest *guest = guest_of(world, id);
     struct guest_line *line = guest_line(world, id, number);
     const char *bytes = resp_answer_of(world, answer);
-    const struct string said = {bytes, answer->payload != 0 ? answer->payload_bytes : answer->bytes};
+    const struct string said = {bytes,
+                                answer->payload != 0 ? answer->payload_bytes : answer->bytes};
     bool asked = answer->flags == 0 && line->answered < line->asked;
-    bool usual = bytes != NULL &&
-                 guest_line_hears(guest, line, said);
+    bool usual = bytes != NULL && guest_line_hears(guest, line, said);
     writes_acked(world, id, line->to, answer);
     if (asked) { /* else it is a message of a channel */
         guest_note_answer(world, id, number, said);

@@ -126,8 +126,7 @@ static void answer_words(struct text *text, const char *at, uint32_t bytes)
     }
 }
 
-void guest_note_answer(struct world *world, uint32_t id, uint32_t number,
-                       struct string answer)
+void guest_note_answer(struct world *world, uint32_t id, uint32_t number, struct string answer)
 {
     struct guest *guest = guest_of(world, id);
     struct guest_said *said = said_find(guest, guest_line(world, id, number), number);

@@ -29,11 +29,14 @@ static struct world *connected(void)
 
 static uint64_t events_of(enum guest_input_kind kind)
 {
-    static const char *const lines[] = {"SET a 9998", "INCR a", "INCR a", "INCR a", "GET a", "GET b", "SET b 12", "GET b", "NOPE", "DEL a b", NULL};
+    static const char *const lines[] = {"SET a 9998", "INCR a",  "INCR a",   "INCR a",
+                                        "GET a",      "GET b",   "SET b 12", "GET b",
+                                        "NOPE",       "DEL a b", NULL};
     struct world *world = connected();
     uint64_t before = world->events;
-    assert_string_equal(piped(world, kind, lines), OK ":9999\r\n:10000\r\n:10001\r\n$5\r\n10001\r\n$-1\r\n" OK "$2\r\n12\r\n"
-        "-ERR unknown command 'NOPE', with args beginning with: \r\n:2\r\n");
+    assert_string_equal(piped(world, kind, lines),
+                        OK ":9999\r\n:10000\r\n:10001\r\n$5\r\n10001\r\n$-1\r\n" OK "$2\r\n12\r\n"
+                           "-ERR unknown command 'NOPE', with args beginning with: \r\n:2\r\n");
     same(world, "app.in_flight", 0);
     same(world, "app.refused", 1);
     uint64_t events = world->events - before;
@@ -51,11 +54,16 @@ static void answers_before_a_wait_or_quit_are_not_held_back(void **unused)
 {
     (void)unused;
     struct world *world = connected();
-    assert_string_equal(piped(world, GUEST_PIPES, (const char *const[]){"SET a 1", "SET b 2", "BLPOP l 0", "GET a", NULL}), OK OK);
+    assert_string_equal(
+        piped(world, GUEST_PIPES,
+              (const char *const[]){"SET a 1", "SET b 2", "BLPOP l 0", "GET a", NULL}),
+        OK OK);
     gets(world, 2, "RPUSH l x", ":1\r\n");
     run_more_ms(world, 10);
     assert_string_equal(guest_heard[1].at, OK OK "*2\r\n$1\r\nl\r\n$1\r\nx\r\n$1\r\n1\r\n");
-    assert_string_equal(piped(world, GUEST_PIPES, (const char *const[]){"SET a 3", "QUIT", "SET a 4", NULL}), OK OK);
+    assert_string_equal(
+        piped(world, GUEST_PIPES, (const char *const[]){"SET a 3", "QUIT", "SET a 4", NULL}),
+        OK OK);
     assert_true(guest_heard[1].closed);
     gets(world, 2, "GET a", "$1\r\n3\r\n");
     plain_close(world);
