@@ -1,6 +1,5 @@
 /*
- * TCP: the one timer of an end, for all its deadlines: time-outs, delayed ACK, keepalive,
- * TIME_WAIT.
+ * TCP: the one timer of an end, for time-outs, delayed ACKs, keepalive and TIME_WAIT.
  *
  * A busy end moves its deadlines with each segment and leaves its timer where it is: it fires
  * early, finds nothing due and is set again.
