@@ -19,6 +19,7 @@
 #include "sim/traffic/crowd.h"
 #include "sim/traffic/people.h"
 #include "sim/traffic/query.h"
+#include "sim/traffic/client_ahead.h"
 
 static bool is_crowd_op(uint64_t op)
 {
@@ -458,5 +459,6 @@ const struct kind client_kind = {
     .removed = client_removed,
     .leads_to = client_leads_to,
     .is_connected = seat_is_open,
+    .ask_ahead = client_ask_ahead,
     .is_dark = dark_now,
 };
