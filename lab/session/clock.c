@@ -99,13 +99,15 @@ static void deed_do(struct session *session, uint32_t i, const struct shared_dee
         heard_repeat(session, i, deed->heard);
 }
 
-/* The next action of a shared run is one more `variant`, here. */
+/* The next action of a shared run is one more `variant`, here.  Another version may have counted
+ * more events up to this time. */
 static bool forks_on(struct session *session)
 {
     const struct shared_action *action = session->fork_open ? shared_next(session, 0) : NULL;
     return action && strcmp(command_word(&action->command, 0), "variant") == 0 &&
            action->time_ns <= now_of(session, 0) &&
-           action->events <= session->variants[0].world->events;
+           (action->events <= session->variants[0].world->events ||
+            world_next(session->variants[0].world) > action->time_ns);
 }
 
 /* Runs one variant to a time, at most `budget` events (UINT64_MAX any).  True when it stands there
