@@ -115,7 +115,7 @@ static void a_chat_between_the_fields_presses_no_key(void **state)
     enter(lab);
     paste_three(
         lab, 0, "all is gone", "OK is no promise",
-        "outage guess | Hyunwoo | 01-plug | kept | round 1 | 5 | v0.5.0 | seed 7 | check 0000");
+        "outage guess | Hyunwoo | 01-plug | kept | round 1 | 5 | v0.6.0 | seed 7 | check 0000");
     assert_shows(lab, "2 to take");
     press(lab, KEY_CODE_ENTER);
     for (int i = 0; i < 3 && lab->model.asking == FIELD_SAW; i++)

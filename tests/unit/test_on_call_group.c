@@ -110,7 +110,7 @@ static void look_back(struct lab *lab, enum form form)
 {
     assert_shows(lab, "현우: What helped?");
     CHAT(lab, form, "minsu",
-         "outage night | minsu | a | changed nothing | v0.5.0 | seed 1 | check 0000");
+         "outage night | minsu | a | changed nothing | v0.6.0 | seed 1 | check 0000");
     assert_shows(lab, "paste it after the questions");
     press(lab, KEY_CODE_ESCAPE);
     CHAT(lab, form, "minsu", "an alert on the list", "현우", "the stats page", "jiyeon",

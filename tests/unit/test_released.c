@@ -121,6 +121,7 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
         {"0.3.0", "mq.max-length  0  500\n", "add worker mail-3 on mail-c from=mq work=20ms"},
         {"0.4.0", "5  writes sent\n             5  acked\n",
          "1 says RPUSH list:가 a \"b \\\"c\\\"\" d%0Ae"},
+        {"0.5.0", "9,050  answered\n", "add server web on web-1 maxThreads=4 external=20ms"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
@@ -162,6 +163,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
         {"0.3.0", "4291e13173bd632367a55ab7f26c585c2206878fe4e2a1408cc7cdefb9119df8",
          "web-down  web.up == 0\n"},
         {"0.4.0", "d43765a3b67755b6c9d9f442b2e2d28f1bacfbc361ec25cf0d0fb424e9bd7a0d",
+         "Customers call: their order ends with an error."},
+        {"0.5.0", "b6f27aa55f4f37f29d93315db845caa184cb589770f771dc7f7d4385f6d79a93",
          "Customers call: their order ends with an error."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
