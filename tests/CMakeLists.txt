@@ -209,6 +209,10 @@ add_test(NAME waits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/spof/waits $<TARGET_FILE
          ${CMAKE_CURRENT_SOURCE_DIR}/spof/waits.tsv)
 set_tests_properties(waits PROPERTIES LABELS lesson TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 
+# The command that `outage limit` prints breaks the goal.
+add_test(NAME limit_breaks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/limit/breaks $<TARGET_FILE:outage>)
+set_tests_properties(limit_breaks PROPERTIES LABELS large TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
+
 # The limits of worlds that were measured.
 add_test(NAME limits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/limit/measured $<TARGET_FILE:outage> quick)
 set_tests_properties(limits PROPERTIES LABELS large TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")

@@ -112,6 +112,7 @@ static void limit_put(struct limit_search *search, const struct gap *gap)
     result->helped = search->changes;
     if (gap->broke) {
         result->broke = gap->broke->judged;
+        result->breaks_within_ns = gap->broke->plain_run_ns;
         result->error = gap->broke->error;
     }
     if (!gap->held)

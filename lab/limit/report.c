@@ -166,6 +166,9 @@ static void run_add(struct rows *rows, const struct limit_options *options)
     set_add(rows->text, raised->part, raised->key, value);
     if (raised->with_people)
         set_add(rows->text, raised->part, "people", value);
+    snprintf(value, sizeof value, " --seed %u --until %llus", LIMIT_SEED_FIRST,
+             (unsigned long long)((result->breaks_within_ns + SECOND_NS - 1) / SECOND_NS));
+    text_add(rows->text, value);
     for (const char *const *with = options->withs; with && *with; with++) {
         row_begin(rows, "", "");
         column(rows, LABEL_CELLS);

@@ -103,7 +103,7 @@ static bool script_take(struct opening *opening, char *rest)
 static struct session *session_of(const struct limit_setup *setup, uint32_t seed,
                                   struct error *error)
 {
-    const struct session_options options = {.seed = seed + 1u,
+    const struct session_options options = {.seed = LIMIT_SEED_FIRST + seed,
                                             .limits = &setup->limits,
                                             .arena_bytes = setup->arena_bytes,
                                             .alone = true};

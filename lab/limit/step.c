@@ -45,6 +45,7 @@ struct limit_runner {
     const struct limit_kept *changes;
     struct voice *voices;
     uint32_t voice_count;
+    uint64_t lead_ns; /* until all clients have started and a fault is noticed */
 
     struct limit_step step;
     struct session *session;
@@ -156,7 +157,8 @@ static void settle_begin(struct limit_runner *runner)
         set(runner, runner->settled, setup->raised.part, "count", "unlimited");
     if (setup->raised.unit == LIMIT_PEOPLE)
         load_set(runner, runner->settled, 1);
-    runner->until_ns = silence(runner) + (setup->has_faults ? SETTLE_FAULT_NS : SETTLE_NS);
+    runner->lead_ns = silence(runner) + (setup->has_faults ? SETTLE_FAULT_NS : 0);
+    runner->until_ns = runner->lead_ns + (setup->has_faults ? 0 : SETTLE_NS);
 }
 
 static void voices_return(struct limit_runner *runner)
@@ -284,8 +286,13 @@ static void count_tick(struct limit_runner *runner)
     over = over || is_decided(runner);
     if (over || verdict->counted_ns % SECOND_NS == 0)
         look(runner);
-    if (over)
-        runner->phase = PHASE_OVER;
+    if (!over)
+        return;
+    /* The planned time, not the counted one: a plain run has other random moments, and may need
+     * longer to break than a step that ended early. */
+    uint64_t connects_ns = runner->began_ns - session_now(runner->settled);
+    verdict->plain_run_ns = runner->lead_ns + connects_ns + runner->planned_ns;
+    runner->phase = PHASE_OVER;
 }
 
 /* --- a wave ----------------------------------------------------------------------------------- */

@@ -17,6 +17,7 @@
 
 #define LIMIT_CHANGES_MAX 256
 #define LIMIT_NOTES_BYTES 1024
+#define LIMIT_SEED_FIRST  1u /* as `--seed` takes it; all steps of the search itself have it */
 
 /* set PART KEY=VALUE */
 struct limit_change {
@@ -64,6 +65,7 @@ struct limit_verdict {
     struct error error;
     struct goals_judged judged;
     uint64_t counted_ns;    /* less than planned when it ended early */
+    uint64_t plain_run_ns;  /* a run with the load from 0 s on needs so long to count as much */
     uint64_t well_after_ns; /* of a wave: since the load went down; TIME_NEVER: not within 30 s */
     uint64_t free_ports;    /* the fewest that the client had */
     _Alignas(8) unsigned char notes[LIMIT_NOTES_BYTES];
