@@ -19,7 +19,7 @@ set(HOT_FILES
   server/fanout server/heap server/lifetime server/rooms server/server server/subscription server/walls server/work
   sim store/changes store/clients store/commands store/footprint store/journal/journal store/journal/lineage
   store/journal/marks store/key_apply store/key_family store/key_rows store/key_sizes store/key_use store/keyspace
-  store/letters store/life store/loop store/persistence/aof store/persistence/aof_files store/pubsub
+  store/letters store/life store/loop store/loop_sockets store/persistence/aof store/persistence/aof_files store/pubsub
   store/query/events store/query/waiting store/replication/repl_stream store/slow traffic/arrival traffic/chat
   traffic/client traffic/crowd traffic/dark traffic/places traffic/pool traffic/pool_wait traffic/produce
   traffic/publish traffic/recent traffic/request traffic/seats traffic/speak worker/poll worker/reader worker/worker
