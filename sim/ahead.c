@@ -14,19 +14,8 @@
 #include "sim/net/tcp/tcp_ahead.h"
 
 #define EVENTS_AHEAD 6
-#define STATE_BYTES                                                                                \
-    512 /* that are asked for of each kind; ask_ahead of the kind knows the rest                   \
-         */
-
-COLD void ahead_of_connections(const struct world *world)
-{
-    const struct event *next[3];
-    uint32_t known = queue_guess(&world->region, &world->queue, next, 3);
-    if (known > 2 && event_is_of_tcp(next[2]))
-        tcp_ask_connection(world, next[2]);
-    if (known > 0 && event_is_of_tcp(next[0]))
-        tcp_ask_flights(world, next[0]);
-}
+/* Asked for of each part; its kind's ask_ahead knows the rest. */
+#define STATE_BYTES 512
 
 HOT void part_step(const struct world *world, uint32_t id, unsigned step)
 {

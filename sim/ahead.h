@@ -5,15 +5,13 @@
 #include "sim/engine/world.h"
 #include "sim/net/quic/quic.h"
 
-#define CONNECTIONS_MANY 4096 /* a MiB of them */
-#define COMPONENTS_MANY  400  /* the same, of what their events touch */
+#define COMPONENTS_MANY 400 /* their events touch about a MiB */
 
 static inline bool event_is_of_tcp(const struct event *event)
 {
     return event->kind >> 8 == KIND_NETWORK && event_what(event) < QUIC_EVENT_FIRST;
 }
 
-void ahead_of_connections(const struct world *world);
 void ahead_of_parts(const struct world *world);
 
 /* Before each event, for those that follow it. */
@@ -21,8 +19,6 @@ static inline void ask_ahead(const struct world *world)
 {
     if (world->region.slabs[SLAB_COMPONENT].live >= COMPONENTS_MANY)
         ahead_of_parts(world);
-    else if (world->region.slabs[SLAB_CONNECTION].live >= CONNECTIONS_MANY)
-        ahead_of_connections(world);
 }
 
 #endif
