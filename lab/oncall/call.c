@@ -73,6 +73,9 @@ void call_clear(struct oncall *oncall)
     for (uint32_t i = 0; i < oncall->said_count; i++)
         free(oncall->said[i].words);
     free(oncall->said);
+    for (uint32_t i = 0; i < oncall->history_count; i++)
+        free(oncall->history[i]);
+    free(oncall->history);
     free(oncall->moments);
     free(oncall->tallies);
     free(oncall->heard);

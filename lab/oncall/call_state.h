@@ -164,6 +164,8 @@ struct oncall {
 
     struct said *said;
     uint32_t said_count, said_limit;
+    char **history; /* the lines as they were typed: `said` has each command of a chain */
+    uint32_t history_count, history_limit;
     struct text *capture; /* who takes what the session prints; NULL: nobody */
 
     uint64_t script_end_ns; /* of the learner's file; TIME_NEVER: it goes on */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/files/grow.h"
 #include "lab/language/help.h"
 #include "lab/session/shell.h"
 #include "sim/engine/need.h"
@@ -327,10 +328,15 @@ static void typed_cut(struct oncall *oncall, const char *rest)
 static const char *typed_next(const void *owner, uint32_t *place)
 {
     const struct oncall *oncall = owner;
-    while (*place < oncall->said_count)
-        if (oncall->said[(*place)++].kind == ONCALL_TYPED)
-            return oncall->said[*place - 1].words;
-    return NULL;
+    return *place < oncall->history_count ? oncall->history[(*place)++] : NULL;
+}
+
+static void typed_keep(struct oncall *oncall, const char *line)
+{
+    oncall->history = array_grow(oncall->history, oncall->history_count, &oncall->history_limit,
+                                 sizeof *oncall->history);
+    if ((oncall->history[oncall->history_count++] = strdup(line)) == NULL)
+        abort();
 }
 
 /* As engineers type it: the shell makes a command of it, or answers itself. */
@@ -395,6 +401,7 @@ static bool chain_takes(struct oncall *oncall, const char *line)
     struct text text = {rest, LINE_MAX_BYTES, used, false};
     text_add(&text, "; ");
     text_add(&text, line);
+    typed_keep(oncall, line);
     return true;
 }
 
@@ -434,6 +441,7 @@ bool oncall_type(struct oncall *oncall, const char *line)
         session_shell(oncall->session)->directory[0] = 0;
     snprintf(oncall->chain.who, sizeof oncall->chain.who, "%s", oncall->speaker);
     snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");
+    typed_keep(oncall, line);
     line_type(oncall, line);
     typing_go_on(oncall);
     return true;

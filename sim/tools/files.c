@@ -31,7 +31,28 @@ struct listed {
     uint32_t source; /* the part, or the file; 0 of a folder */
     char name[NAME_BYTES + 48];
     uint64_t bytes, modified_ns;
+    const char *mode; /* with links and owners; NULL: those of a part's file or a folder */
 };
+
+/* Debian's own in /var/log.  The world begins on the first of a month, when logrotate has just
+ * emptied the logs.  The two with records of logins are binary. */
+static const struct debian_log {
+    const char *name, *mode;
+    uint64_t bytes;
+} debian_logs[] = {{"alternatives.log", "-rw-r--r-- 1 root root ", 0},
+                   {"btmp", "-rw-rw---- 1 root utmp ", 0},
+                   {"dpkg.log", "-rw-r--r-- 1 root root ", 0},
+                   {"lastlog", "-rw-rw-r-- 1 root utmp ", 292},
+                   {"wtmp", "-rw-rw-r-- 1 root utmp ", 2304}};
+#define DEBIAN_LOGS "alternatives.log apt btmp dpkg.log journal lastlog wtmp"
+
+static const struct debian_log *debian_log_find(const char *name)
+{
+    for (size_t i = 0; i < sizeof debian_logs / sizeof *debian_logs; i++)
+        if (is_word(debian_logs[i].name, name))
+            return &debian_logs[i];
+    return NULL;
+}
 
 static bool folder_next(const struct shell_run *run, const struct directory *directory,
                         struct listed *file)
@@ -42,7 +63,9 @@ static bool folder_next(const struct shell_run *run, const struct directory *dir
     for (uint32_t i = 0; i < file->place; i++)
         if (!text_list_next(&list, file->name, sizeof file->name))
             return false;
-    file->bytes = 4096;
+    const struct debian_log *log = debian_log_find(file->name);
+    file->bytes = log != NULL ? log->bytes : 4096;
+    file->mode = log != NULL ? log->mode : NULL;
     file->modified_ns = booted_ns(run->world, run->machine);
     return true;
 }
@@ -75,6 +98,7 @@ static bool listed_next(const struct shell_run *run, const struct directory *dir
 {
     const struct world *world = run->world;
     file->place++;
+    file->mode = NULL;
     if (file->source == 0 && folder_next(run, directory, file))
         return true;
     if (directory->content == REDIS_LOG || directory->content == REDIS_CONF)
@@ -145,8 +169,9 @@ static void directory_add(const struct shell_run *run, const struct directory *d
         if (best.place == 0)
             return;
         if (options->of['l']) {
-            text_add(run->text,
-                     best.source != 0 ? "-rw-r--r-- 1 root root " : "drwxr-xr-x 2 root root ");
+            text_add(run->text, best.mode != NULL  ? best.mode
+                                : best.source != 0 ? "-rw-r--r-- 1 root root "
+                                                   : "drwxr-xr-x 2 root root ");
             size_add(run->text, width, best.bytes, human);
             shell_date(run->text, " %b %e %H:%M ", best.modified_ns);
         }
@@ -193,7 +218,7 @@ bool shell_ls(const struct shell_run *run)
         directory.folders = "backups cache lib local log mail opt spool tmp";
     } else if (is_word(path, "/var/log")) {
         directory.content = LOGS;
-        directory.folders = redis ? "journal redis" : "journal";
+        directory.folders = redis ? DEBIAN_LOGS " redis" : DEBIAN_LOGS;
     } else if (redis && (is_word(path, "/var/log/redis") || is_word(path, "/etc/redis"))) {
         directory.content = path[1] == 'v' ? REDIS_LOG : REDIS_CONF;
     } else if (strncmp(path, "/var/lib", 8) == 0) {
@@ -243,6 +268,13 @@ static enum found content_add(const struct shell_run *run, const char *path)
         shell_log_add(run->world, id, run->text, &modified_ns);
         return FILE_ADDED;
     }
+    const char *below = strncmp(path, "/var/log/", 9) == 0 ? path + 9 : path;
+    const struct debian_log *log = debian_log_find(below);
+    if (log != NULL)
+        return log->bytes == 0 ? FILE_ADDED : FILE_NOT_SIMULATED;
+    if (shell_among(below, "apt journal") || strncmp(below, "apt/", 4) == 0 ||
+        strncmp(below, "journal/", 8) == 0)
+        return FILE_NOT_SIMULATED;
     command_of(&cat, "cat", path, NULL);
     store_tell_machine(run->world, run->machine, &cat, run->text);
     if (strncmp(run->text->at + from, "cat: ", 5) != 0)

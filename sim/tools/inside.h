@@ -122,6 +122,7 @@ bool shell_process_next(const struct shell_run *run, uint32_t *place, struct pro
 bool shell_process_after(const struct shell_run *run, struct process_order order,
                          struct process *last);
 void shell_part_process(const struct world *world, uint32_t id, struct process *process);
+uint32_t shell_login_pid(const struct world *world, uint32_t machine); /* of the user's sshd */
 uint64_t shell_resident(const struct world *world, uint32_t id);
 /* What the processes show beyond the memory that is simulated. */
 uint64_t shell_fixed_memory(const struct world *world, uint32_t machine);

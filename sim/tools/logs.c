@@ -173,6 +173,59 @@ static char first_role(const struct world *world, uint32_t id, const struct writ
     return store_at(world, id)->repl.master != 0 ? 'S' : 'M';
 }
 
+static void field_copy(struct text *value, const char *words, const char *key, const char *ends)
+{
+    const char *at = strstr(words, key);
+    at = at != NULL ? at + strlen(key) : "";
+    text_add_bytes(value, at, strcspn(at, ends));
+}
+
+/* Redis prints all of CLIENT LIST's line for a client that it closes; the log keeps four fields.
+ * A replica's age and last command follow from earlier lines.  The lab keeps no descriptors. */
+static void closed_client_add(const struct world *world, uint32_t id, struct text *text,
+                              const struct written *lines, size_t at)
+{
+    const char *words = lines[at].words, *flags = strstr(words, " flags=");
+    char address[24], peer[40], bytes[24];
+    uint64_t output = 0, since_ns = lines[0].time_ns;
+    bool replica = flags[7] == 'S', subscriber = flags[7] == 'P', syncs = false;
+    field_copy(&TEXT(address), words, " addr=", ": ");
+    field_copy(&TEXT(bytes), words, " omem=", " ");
+    shell_number(bytes, INT64_MAX, &output);
+    SAY(&TEXT(peer), "eplica {}:", W(address));
+    for (size_t i = 0; i < at; i++) {
+        bool named = replica && strstr(lines[i].words, peer) != NULL;
+        bool asks =
+            named && shell_has_any(lines[i].words, "asks for synchronization|resync requested");
+        if (asks || strstr(lines[i].words, "just started") != NULL)
+            since_ns = lines[i].time_ns;
+        syncs = asks || (syncs && !(named && strstr(lines[i].words, "succeeded") != NULL));
+    }
+    uint64_t age_s = (lines[at].time_ns - since_ns) / SECOND_NS;
+    text_add_bytes(text, words, (size_t)(flags - words));
+    SAY(text, " laddr={a}:{} fd=8 name= age={} idle={}",
+        N(tcp_address(world, component_at(world, id)->machine)), N(component_port(world, id)),
+        N(age_s), N(syncs ? age_s : 0));
+    text_add_bytes(text, flags, 8);
+    SAY(text,
+        " db=0 sub=0 psub={} ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=1024 "
+        "rbp=0 obl=0 oll={} omem={} tot-mem={} events={} cmd={} user=default redir=-1 resp=2{}",
+        N(subscriber), N((output + 20503) / 20504), N(output), N(output + 1800),
+        W(syncs ? "r" : "rw"),
+        W(syncs        ? "psync"
+          : replica    ? "replconf"
+          : subscriber ? "psubscribe"
+                       : "get"),
+        W(strstr(words, " scheduled to be closed")));
+}
+
+static bool closes_client(const char *words)
+{
+    const char *flags = strstr(words, " flags=");
+    return strncmp(words, "Client id=", 10) == 0 && flags != NULL &&
+           strstr(flags, " scheduled to be closed") != NULL;
+}
+
 uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text,
                        uint64_t *modified_ns)
 {
@@ -181,13 +234,16 @@ uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text
     struct redis_writer writer = {.role = first_role(world, id, lines, count)};
     uint64_t bytes = 0;
     for (size_t i = 0; i < count; i++) {
-        char words[640];
+        char words[800];
         struct text line = TEXT(words);
         head_add(world, id, &line, &writer, lines[i]);
         if (lines[i].again != 0) /* as rsyslog folds them */
-            SAY(&line, "message repeated {} times: [ {}]\n", N(lines[i].again), W(lines[i].words));
+            SAY(&line, "message repeated {} times: [ {}]", N(lines[i].again), W(lines[i].words));
+        else if (closes_client(lines[i].words))
+            closed_client_add(world, id, &line, lines, i);
         else
-            SAY(&line, "{}\n", W(lines[i].words));
+            text_add(&line, lines[i].words);
+        text_add_char(&line, '\n');
         bytes += line.used;
         if (text != NULL)
             text_add(text, words);

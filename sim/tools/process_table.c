@@ -72,18 +72,23 @@ void shell_part_process(const struct world *world, uint32_t id, struct process *
 }
 
 /* Its pids lie between those of the last part and of the next one that is added. */
+uint32_t shell_login_pid(const struct world *world, uint32_t machine)
+{
+    uint32_t first = FIRST_PID;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lives_on(world, id, machine) && component_pid(world, id) > first)
+            first = component_pid(world, id);
+    return first + PIDS_OF_ONE / 2;
+}
+
 static void login_process(const struct shell_run *run, uint32_t which, struct process *process)
 {
     static const struct process login[] = {
         {0, 0, "root", "Ss", "sshd", "sshd: root@pts/0", .virtual_kib = 17724, .kib = 10752},
         {0, 0, "root", "Ss", "bash", "-bash", .virtual_kib = 7196, .kib = 3840, .terminal = true},
         {0, 0, "root", "R+", "", "", .virtual_kib = 11084, .kib = 4352, .terminal = true}};
-    uint32_t first = FIRST_PID;
-    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;)
-        if (lives_on(run->world, id, run->machine) && component_pid(run->world, id) > first)
-            first = component_pid(run->world, id);
     *process = login[which];
-    process->pid = first + PIDS_OF_ONE / 2 + which;
+    process->pid = shell_login_pid(run->world, run->machine) + which;
     process->parent = which == LOGIN_SSHD ? SSHD_PID : process->pid - 1;
     process->started_ns = run->world->now_ns;
     if (which != LOGIN_TOOL)

@@ -1,7 +1,7 @@
 /* Services and their logs: systemctl and journalctl of systemd 252. */
 #include "sim/tools/inside.h"
 
-#include "sim/store/store.h"
+#include "sim/store/store_state.h"
 
 #define JOURNAL_LINES 200u
 
@@ -14,6 +14,20 @@ static const char *unit_of(const struct world *world, uint32_t id)
                : part->name;
 }
 
+static bool is_packaged(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_STORE &&
+           is_word(unit_of(world, id), "redis-server");
+}
+
+#define REDIS_DESCRIPTION "Advanced key-value store"
+
+/* What follows a unit's name where systemd names it with its description. */
+static const char *title_of(const struct world *world, uint32_t id)
+{
+    return is_packaged(world, id) ? " - " REDIS_DESCRIPTION : "";
+}
+
 static void start_line_add(struct text *text, const struct world *world, uint32_t id)
 {
     const char *file = component_at(world, id)->kind == KIND_STORE
@@ -21,6 +35,7 @@ static void start_line_add(struct text *text, const struct world *world, uint32_
                            : "";
     SAY(text, "ExecStart=/usr/bin/{}{}{}", W(component_program(world, id)), W(*file ? " " : ""),
         W(file));
+    text_add(text, is_packaged(world, id) ? " --supervised systemd --daemonize no" : "");
 }
 
 /* --- the journal ------------------------------------------------------------------------------ */
@@ -52,7 +67,8 @@ static void manager_add(struct text *text, const struct world *world, uint32_t i
     const struct component *part = component_at(world, id);
     unsigned exited = part->restart.exited;
     if (line == LINE_STARTED)
-        SAY(text, "systemd[1]: Started {}.service.\n", W(unit_of(world, id)));
+        SAY(text, "systemd[1]: Started {}.service{}.\n", W(unit_of(world, id)),
+            W(title_of(world, id)));
     else if (!has_failed(part))
         SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n", W(unit_of(world, id)));
     else if (line == LINE_RESULT)
@@ -266,14 +282,20 @@ static void end_add(struct text *text, unsigned exited, enum unit_state state)
         SAY(text, "(code=killed, signal={})\n", W(state == SERVICE_DEAD ? "TERM" : "KILL"));
 }
 
-/* The unit has no TasksAccounting: threads are not counted. */
+/* Redis 7.0 has five threads; the other units have no TasksAccounting.  The limit is 15% of
+ * kernel.threads-max, which allows one thread for each 128 KiB of memory. */
 static void running_add(const struct shell_run *run, uint32_t id)
 {
     struct process process;
     shell_part_process(run->world, id, &process);
     unsigned power = process.kib >= MIB ? 2 : process.kib >= 1024 ? 1 : 0;
-    SAY(run->text, "   Main PID: {} ({})\n     Memory: {.1}{}\n", N(process.pid), W(process.name),
-        N(process.kib * 10 >> 10 * power),
+    SAY(run->text, "   Main PID: {} ({})\n", N(process.pid), W(process.name));
+    if (is_packaged(run->world, id))
+        SAY(run->text, "     Status: \"{}\"\n      Tasks: 5 (limit: {})\n",
+            W(store_at(run->world, id)->loading != LOADING_NO ? "Redis is loading..."
+                                                              : "Ready to accept connections"),
+            N((parameter_get(run->world, run->machine, MACHINE_RAM) >> 17) * 15 / 100));
+    SAY(run->text, "     Memory: {.1}{}\n", N(process.kib * 10 >> 10 * power),
         W(power == 2   ? "G"
           : power == 1 ? "M"
                        : "K"));
@@ -293,11 +315,12 @@ static void status_add(const struct shell_run *run, uint32_t id)
     enum unit_state state = unit_state(world, id);
     unsigned exited = part->restart.exited;
     SAY(run->text,
-        "{} {}.service\n"
-        "     Loaded: loaded (/etc/systemd/system/{}.service; enabled; preset: enabled)\n"
+        "{} {}.service{}\n"
+        "     Loaded: loaded (/{}/systemd/system/{}.service; enabled; preset: enabled)\n"
         "     Active: {}{}",
-        W(states[state].sign), W(unit_of(world, id)), W(unit_of(world, id)),
-        W(states[state].active), W(states[state].detail));
+        W(states[state].sign), W(unit_of(world, id)), W(title_of(world, id)),
+        W(is_packaged(world, id) ? "lib" : "etc"), W(unit_of(world, id)), W(states[state].active),
+        W(states[state].detail));
     if (part->life == 0) { /* it never ran */
         text_add_char(run->text, '\n');
         return;
@@ -306,6 +329,9 @@ static void status_add(const struct shell_run *run, uint32_t id)
         SAY(run->text, " (Result: {})", W(exited != 0 ? "exit-code" : "signal"));
     since_add(run->text, " since", part->up ? part->restart.started_ns : part->stopped_ns,
               world->now_ns);
+    if (is_packaged(world, id))
+        text_add(run->text, "       Docs: http://redis.io/documentation,\n"
+                            "             man:redis-server(1)\n");
     if (part->up) {
         running_add(run, id);
     } else {
@@ -330,7 +356,14 @@ static void unit_file_add(const struct shell_run *run, uint32_t id)
     const struct world *world = run->world;
     const struct kind *kind = component_kind(world, id);
     int first = parameter_find(kind, "restart");
-    SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n", W(unit_of(world, id)));
+    bool packaged = is_packaged(world, id);
+    if (packaged)
+        text_add(run->text, "# /lib/systemd/system/redis-server.service\n[Unit]\n"
+                            "Description=" REDIS_DESCRIPTION "\nAfter=network.target\n"
+                            "Documentation=http://redis.io/documentation, man:redis-server(1)\n\n"
+                            "[Service]\nType=notify\n");
+    else
+        SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n", W(unit_of(world, id)));
     start_line_add(run->text, world, id);
     text_add_char(run->text, '\n');
     for (unsigned i = 0; first >= 0 && i < sizeof keys / sizeof *keys; i++) {
@@ -341,7 +374,11 @@ static void unit_file_add(const struct shell_run *run, uint32_t id)
                       parameter_get(world, id, (unsigned)first + i));
         text_add_char(run->text, '\n');
     }
+    text_add(run->text, packaged ? "PIDFile=/run/redis/redis-server.pid\nTimeoutStopSec=0\n"
+                                   "User=redis\nGroup=redis\nLimitNOFILE=65535\n"
+                                 : "TasksAccounting=no\n");
     text_add(run->text, "\n[Install]\nWantedBy=multi-user.target\n");
+    text_add(run->text, packaged ? "Alias=redis.service\n" : "");
 }
 
 static void machine_status_add(const struct shell_run *run)
@@ -386,7 +423,8 @@ static void units_add(const struct shell_run *run, const char *only, bool all)
             continue;
         SAY(&TEXT(unit), "{}.service", W(unit_of(run->world, id)));
         SAY(run->text, "{} {-24} loaded {-10} {-12} {}\n", W(state == SERVICE_FAILED ? "●" : " "),
-            W(unit), W(states[state].active), W(subs[state]), W(unit));
+            W(unit), W(states[state].active), W(subs[state]),
+            W(is_packaged(run->world, id) ? REDIS_DESCRIPTION : unit));
         count++;
     }
     SAY(run->text, "{}{} loaded units listed.\n", W(count ? "\n" : ""), N(count));

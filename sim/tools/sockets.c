@@ -30,7 +30,7 @@ static void socket_pass(void *user, const struct ss_row *row)
         sockets->take(sockets->user, row);
 }
 
-/* With sshd and the page of a monitor, which no part connects to. */
+/* With sshd, the user's login and the page of a monitor, which no part connects to. */
 static void sockets_each(const struct shell_run *run, const char *filter, row_taker *take,
                          void *user)
 {
@@ -45,12 +45,21 @@ static void sockets_each(const struct shell_run *run, const char *filter, row_ta
     row = (struct ss_row){{"LISTEN", "0", "128", "0.0.0.0:", "22", "0.0.0.0:", "*"}, run->machine};
     if (!filter || shell_among(filter, "listening"))
         take(user, &row);
+    row = (struct ss_row){{"ESTAB", "0", "0", "", "22", "10.0.0.254:", "51234"}, run->machine};
+    SAY(&TEXT(row.words[SS_LOCAL]), "{a}:", N(tcp_address(run->world, run->machine)));
+    if (!filter || shell_among(filter, "established"))
+        take(user, &row);
 }
 
 static bool is_sshds(const struct world *world, const struct ss_row *row)
 {
     return component_at(world, row->owner)->kind == KIND_MACHINE &&
            is_word(row->words[SS_LOCAL_PORT], "22");
+}
+
+static bool is_login(const struct world *world, const struct ss_row *row)
+{
+    return is_sshds(world, row) && is_word(row->words[SS_STATE], "ESTAB");
 }
 
 /* The exporter answers the monitor, whichever part it is asked about. */
@@ -70,7 +79,8 @@ static const char *owner_name(const struct world *world, const struct ss_row *ro
 
 static uint32_t owner_pid(const struct world *world, const struct ss_row *row)
 {
-    return is_sshds(world, row)       ? SSHD_PID
+    return is_login(world, row)       ? shell_login_pid(world, row->owner)
+           : is_sshds(world, row)     ? SSHD_PID
            : is_exporters(world, row) ? EXPORTER_PID
                                       : component_pid(world, row->owner);
 }
@@ -99,7 +109,8 @@ static void netstat_row(void *user, const struct ss_row *row)
         W(listens ? "0" : row->words[SS_SEND]), W(local), W(peer), W(name));
     bool owned = component_at(world, row->owner)->up && !is_word(name, "TIME_WAIT");
     if (owned)
-        SAY(&TEXT(program), "{}/{}", N(owner_pid(world, row)), W(owner_name(world, row)));
+        SAY(&TEXT(program), "{}/{}", N(owner_pid(world, row)),
+            W(is_login(world, row) ? "sshd: root@pts/0" : owner_name(world, row)));
     SAY(netstat->run->text, netstat->options.of['p'] ? " {-20}\n" : "\n", W(owned ? program : "-"));
 }
 
@@ -161,7 +172,8 @@ static void print(void *user, const struct ss_row *row)
              !is_word(row->words[SS_STATE], "TIME-WAIT"))
         SAY(table->text, " users:((\"{}\",pid={},fd={}))", W(owner_name(table->world, row)),
             N(owner_pid(table->world, row)),
-            N(is_sshds(table->world, row)       ? 3
+            N(is_login(table->world, row)       ? 4
+              : is_sshds(table->world, row)     ? 3
               : is_exporters(table->world, row) ? table->exporters++
                                                 : table->descriptor++));
     text_add_char(table->text, '\n');

@@ -31,24 +31,26 @@ static void sockets_of_a_machine(void **unused)
          "State  Recv-Q Send-Q Local Address:Port Peer Address:Port\n"
          "LISTEN 0      100          0.0.0.0:80        0.0.0.0:*\n"
          "ESTAB  0      0           10.0.0.1:80       10.0.0.2:32768\n"
-         "LISTEN 0      128          0.0.0.0:22        0.0.0.0:*\n");
+         "LISTEN 0      128          0.0.0.0:22        0.0.0.0:*\n"
+         "ESTAB  0      0           10.0.0.1:22     10.0.0.254:51234\n");
     tell(world, "tell app-1 ss -tan",
          "State     Recv-Q Send-Q Local Address:Port  Peer Address:Port\n"
          "ESTAB     0      0           10.0.0.2:32768     10.0.0.1:80\n"
          "TIME-WAIT 0      0           10.0.0.2:32770     10.0.0.1:80\n"
-         "LISTEN    0      128          0.0.0.0:22         0.0.0.0:*\n");
+         "LISTEN    0      128          0.0.0.0:22         0.0.0.0:*\n"
+         "ESTAB     0      0           10.0.0.2:22      10.0.0.254:51234\n");
     tell(world, "tell app-1 ss -tan state time-wait",
          "Recv-Q Send-Q Local Address:Port  Peer Address:Port\n"
          "0      0           10.0.0.2:32770     10.0.0.1:80\n");
     tell(world, "tell app-1 ss -s",
-         "Total: 2\n"
-         "TCP:   3 (estab 1, closed 1, orphaned 0, timewait 1)\n"
+         "Total: 3\n"
+         "TCP:   4 (estab 2, closed 1, orphaned 0, timewait 1)\n"
          "\n"
          "Transport Total     IP        IPv6\n"
          "RAW\t  0         0         0        \n"
          "UDP\t  0         0         0        \n"
-         "TCP\t  2         2         0        \n"
-         "INET\t  2         2         0        \n"
+         "TCP\t  3         3         0        \n"
+         "INET\t  3         3         0        \n"
          "FRAG\t  0         0         0        \n");
     tell(world, "tell app-1 nstat",
          "#kernel\n"

@@ -3,8 +3,10 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "lab/language/language.h"
+#include "sim/net/tcp/tcp.h"
 #include "sim/net/way.h"
 #include "sim/reach.h"
 
@@ -170,6 +172,31 @@ static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t d
         job_refuses(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
 }
 
+/* `tell` has no connection, so a store lists who asks as a client on its own machine.  A first
+ * filter puts the two ends of this connection in that row. */
+static void asker_place(struct job *job, uint32_t id)
+{
+    struct shell *shell = job->shell;
+    struct job sed = *job;
+    char script[120];
+    struct text text = TEXT(script);
+    text_clear(&text);
+    text_add(&text, "s/addr=127.0.0.1:50788 laddr=127.0.0.1:/addr=");
+    if (job->machine)
+        text_add_ip(&text, tcp_address(job->world, job->machine));
+    else
+        text_add(&text, "10.0.0.254"); /* the desk, as `w` shows it */
+    text_add(&text, ":50788 laddr=");
+    text_add_ip(&text, tcp_address(job->world, component_at(job->world, id)->machine));
+    text_add(&text, ":/");
+    command_of(&sed.words, "sed", script, (const char *)NULL);
+    if (shell->filter_count == FILTERS_MAX || !filter_read(&sed))
+        return;
+    const struct shell_filter first = shell->filters[shell->filter_count - 1];
+    memmove(shell->filters + 1, shell->filters, (shell->filter_count - 1) * sizeof first);
+    shell->filters[0] = first;
+}
+
 void run_redis_cli(struct job *job)
 {
     const char *host = NULL, *mode = NULL, *pattern = NULL, *value;
@@ -196,6 +223,11 @@ void run_redis_cli(struct job *job)
         }
     }
     uint32_t id = client_connect(job, &redis, host, port);
+    if (id && host && !word_among(host, "localhost 127.0.0.1") &&
+        strcasecmp(job_word(job, i), "client") == 0 &&
+        (strcasecmp(job_word(job, i + 1), "list") == 0 ||
+         strcasecmp(job_word(job, i + 1), "info") == 0))
+        asker_place(job, id);
     if (id && mode)
         mode_run(job, id, mode, pattern, database);
     else if (id && i >= job->words.count)

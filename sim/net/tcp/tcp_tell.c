@@ -166,7 +166,7 @@ static void summary_row(struct text *text, const char *name, uint64_t sockets)
 void tcp_ss_summary_add(const struct world *world, uint32_t machine, uint64_t listeners,
                         struct text *text)
 {
-    struct totals totals = {.all = listeners};
+    struct totals totals = {.all = listeners + 1, .established = 1}; /* with the user's login */
     totals_of(world, machine, &totals);
     text_add(text, "Total: ");
     text_add_u64(text, totals.all);
