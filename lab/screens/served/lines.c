@@ -2,13 +2,10 @@
 #include "lab/screens/served/lines.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "lab/batch/batch.h"
@@ -16,6 +13,7 @@
 #include "lab/plain/plain_say.h"
 #include "lab/screens/served/screen.h"
 #include "lab/screens/served/words.h"
+#include "lab/term/unattended.h"
 #include "lab/term/wall.h"
 
 #define TYPED_BYTES 8192
@@ -117,63 +115,12 @@ static bool input_read(struct service *service)
 
 /* --- the loop --------------------------------------------------------------------------------- */
 
-/* The end of a pipe or a terminal means that nobody is there any more; of a file, or of /dev/null
- * where a script starts the program beside others, only that there are no commands. */
-static bool input_is_somebody(void)
-{
-    struct stat about;
-    return isatty(STDIN_FILENO) || (fstat(STDIN_FILENO, &about) == 0 &&
-                                    (S_ISFIFO(about.st_mode) || S_ISSOCK(about.st_mode)));
-}
-
-static const int ending[] = {SIGINT, SIGTERM, SIGHUP};
-enum { ENDING = sizeof ending / sizeof *ending };
-static volatile sig_atomic_t signals_pipe = -1; /* its end for writing */
-
-static void on_signal(int number)
-{
-    int error = errno;
-    unsigned char byte = (unsigned char)number;
-    ssize_t written = write(signals_pipe, &byte, 1);
-    (void)written;
-    errno = error;
-}
-
-/* Each signal's number can be read there as a byte; -1: signals do what they did before. */
-static int signals_open(struct sigaction before[ENDING])
-{
-    struct sigaction action = {.sa_handler = on_signal, .sa_flags = SA_RESTART};
-    int ends[2];
-    if (pipe(ends) != 0)
-        return -1;
-    fcntl(ends[1], F_SETFL, O_NONBLOCK);
-    signals_pipe = ends[1];
-    sigemptyset(&action.sa_mask);
-    for (int i = 0; i < ENDING; i++)
-        sigaction(ending[i], &action, &before[i]);
-    return ends[0];
-}
-
-/* Without `before` signals do nothing from now on: the program is about to end with its status. */
-static void signals_close(int descriptor, const struct sigaction *before)
-{
-    int end = signals_pipe;
-    if (descriptor < 0)
-        return;
-    for (int i = 0; before && i < ENDING; i++)
-        sigaction(ending[i], &before[i], NULL);
-    signals_pipe = -1;
-    close(end);
-    close(descriptor);
-}
-
 static void run(struct service *service)
 {
     enum { SERVES, SIGNALS, INPUT, COUNT };
     unsigned char signal;
-    struct sigaction before[ENDING];
     struct pollfd wait[COUNT] = {[SERVES] = {serve_descriptor(service->serve), POLLIN, 0},
-                                 [SIGNALS] = {signals_open(before), POLLIN, 0},
+                                 [SIGNALS] = {signals_open(false), POLLIN, 0},
                                  [INPUT] = {STDIN_FILENO, POLLIN, 0}};
     while (!service->over) {
         if (poll(wait, COUNT, -1) < 0)
@@ -183,7 +130,7 @@ static void run(struct service *service)
             break;
         }
         if (wait[INPUT].revents && !input_read(service)) {
-            service->over |= input_is_somebody();
+            service->over |= ends_with_input();
             wait[INPUT].fd = -1;
         }
         if (service->used > 0 && wait[INPUT].revents && !wait[SERVES].revents)
@@ -194,7 +141,7 @@ static void run(struct service *service)
             break;
         }
     }
-    signals_close(wait[SIGNALS].fd, service->status == SERVED_HOME ? before : NULL);
+    signals_close(wait[SIGNALS].fd, service->status == SERVED_HOME);
 }
 
 /* --- opening ---------------------------------------------------------------------------------- */

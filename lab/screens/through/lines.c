@@ -1,53 +1,16 @@
 /* The plug without a screen: waits for connections, signals and typed lines at once. */
-#include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
-#include <signal.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "lab/batch/batch.h"
 #include "lab/screens/through/run.h"
+#include "lab/term/unattended.h"
 #include "lab/through/typed.h"
 
 struct input {
     char line[256];
     size_t used; /* above the line's size: it is too long */
 };
-
-static volatile sig_atomic_t signals_pipe = -1; /* its end for writing */
-
-static void on_signal(int number)
-{
-    int error = errno;
-    unsigned char byte = (unsigned char)number;
-    (void)!write(signals_pipe, &byte, 1);
-    errno = error;
-}
-
-/* Each signal's number can be read there as a byte, until the program ends. */
-static int signals_open(void)
-{
-    static const int ending[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE};
-    struct sigaction action = {.sa_handler = on_signal, .sa_flags = SA_RESTART};
-    int ends[2];
-    if (pipe(ends) != 0)
-        return -1;
-    fcntl(ends[1], F_SETFL, O_NONBLOCK);
-    signals_pipe = ends[1];
-    sigemptyset(&action.sa_mask);
-    for (size_t i = 0; i < sizeof ending / sizeof *ending; i++)
-        sigaction(ending[i], &action, NULL);
-    return ends[0];
-}
-
-/* The end of a file or of /dev/null only means that there are no more commands. */
-static bool ends_with_input(void)
-{
-    struct stat about;
-    return isatty(STDIN_FILENO) || (fstat(STDIN_FILENO, &about) == 0 &&
-                                    (S_ISFIFO(about.st_mode) || S_ISSOCK(about.st_mode)));
-}
 
 /* False: `quit`. */
 static bool input_take(struct input *input, char byte, struct through *through,
@@ -69,7 +32,7 @@ int through_run_lines(struct through *through, enum language language)
 {
     enum { PLUG, SIGNALS, INPUT, COUNT };
     struct pollfd wait[COUNT] = {[PLUG] = {through_descriptor(through), POLLIN, 0},
-                                 [SIGNALS] = {signals_open(), POLLIN, 0},
+                                 [SIGNALS] = {signals_open(true), POLLIN, 0},
                                  [INPUT] = {STDIN_FILENO, POLLIN, 0}};
     struct input input = {0};
     bool goes_on = true, ends = ends_with_input();
