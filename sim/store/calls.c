@@ -27,6 +27,14 @@ static const struct {
 
 #define ERROR_WORDS_MOST 128u /* a script can invent them */
 
+const char *calls_heard_name(uint32_t type)
+{
+    for (size_t i = 0; i < HEARD_NAMES; i++)
+        if (heard_names[i].type == type)
+            return heard_names[i].name;
+    return "NULL";
+}
+
 struct error_count {
     char word[24];
     uint64_t count;

@@ -132,6 +132,7 @@ struct query;
 void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns);
 /* A simulated client's request got an answer that may be an error. */
 void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer);
+const char *calls_heard_name(uint32_t type); /* "set" for RESP_SET; "NULL" if it has no name */
 void calls_forget(struct world *world, uint32_t id);
 void calls_commands_add(struct world *world, uint32_t id, struct text *text);
 void calls_errors_add(struct world *world, uint32_t id, struct text *text);

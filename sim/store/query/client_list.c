@@ -79,32 +79,10 @@ static void peer_add(const struct query *query, uint32_t connection, struct text
     text_add_u64(text, tcp_port(query->world, connection, peer));
 }
 
-/* What a simulated client asked last. */
+/* What a simulated client asked last.  Sentinel sends SLAVEOF in a transaction. */
 static const char *message_named(uint32_t type)
 {
-    static const struct {
-        uint32_t type;
-        const char *name;
-    } rows[] = {{RESP_SET, "set"},
-                {RESP_GET, "get"},
-                {RESP_INCR, "incr"},
-                {RESP_DEL, "del"},
-                {RESP_WAIT, "wait"},
-                {RESP_PING, "ping"},
-                {RESP_CLUSTER_SLOTS, "cluster|slots"},
-                {RESP_PSUBSCRIBE, "psubscribe"},
-                {RESP_SUBSCRIBE, "subscribe"},
-                {RESP_POST, "publish"},
-                {RESP_PUBLISH, "publish"},
-                {RESP_REPLCONF, "replconf"},
-                {RESP_ACK, "replconf"},
-                {RESP_PSYNC, "psync"},
-                {RESP_INFO, "info"},
-                {RESP_SLAVEOF, "exec"}};
-    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if (rows[i].type == type)
-            return rows[i].name;
-    return "NULL";
+    return type == RESP_SLAVEOF ? "exec" : calls_heard_name(type);
 }
 
 /* catClientInfoString */
