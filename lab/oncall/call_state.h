@@ -309,7 +309,6 @@ void isolation_forget(struct oncall *oncall); /* the file healed the network its
 
 /* --- alerts.c --------------------------------------------------------------------------------- */
 void alerts_look(struct oncall *oncall);
-bool alerts_ring_late(struct oncall *oncall); /* a world without alerts: its file says when */
 
 /* --- typing.c --------------------------------------------------------------------------------- */
 void typing_due(struct oncall *oncall); /* hints that come, or are offered */
