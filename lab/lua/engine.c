@@ -76,7 +76,8 @@ void script_need_room(uint64_t bytes)
         longjmp(machine.escape, OUT_OF_MEMORY);
 }
 
-/* Only counts: the caller may be cjson, which holds memory of its own. */
+/* Counts steps but does not stop the script at their limit: a jump out of cjson would leak its
+ * buffers. */
 static void *resize(void *user, void *old, size_t old_size, size_t size)
 {
     void *piece = lua_block_resize(user, old, old_size, size);

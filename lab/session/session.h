@@ -122,8 +122,8 @@ bool session_only_looks(const char *name);
  * would. */
 bool session_is_told(struct session *session);
 bool session_has_plans(const struct session *session); /* a command is scheduled */
-/* Of a built session in which only time is to pass: where session_finish will end.  TIME_NEVER:
- * there is more to it, and one has to run it. */
+/* Returns the time at which session_finish will end, if the rest of the script only lets time
+ * pass.  Otherwise it returns TIME_NEVER, and the caller has to run the script to find out. */
 uint64_t session_plain_end(struct session *session);
 
 enum session_state {

@@ -17,7 +17,7 @@ struct piece {
     char at[];
 };
 
-/* One socket of a connection, and what came from it for the other one. */
+/* The app's or the server's socket, with the bytes read from it and not yet forwarded. */
 struct side {
     int stream; /* -1: not opened yet */
     bool readable, writable;

@@ -166,7 +166,7 @@ bool through_set(struct through *through, uint32_t line, enum line_state state)
     struct plug_line *of = &through->lines[line];
     if (of->state == state)
         return true;
-    through_turn(through); /* what came before the change meets the line as it was */
+    through_turn(through); /* handle the bytes that have arrived under the old state */
     if (!stream_port_set(&through->streams, &of->port,
                          state == LINE_CUT      ? PORT_SILENT
                          : state == LINE_KILLED ? PORT_REFUSES

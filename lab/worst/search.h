@@ -41,8 +41,8 @@ bool worst_refuse(struct worst_search *search, const char *place, const char *en
 
 /* Both are false when the search has ended. */
 bool worst_go_to(struct worst_search *search, struct session *session, uint64_t until_ns);
-/* Fills what came of it.  A thread that tries many keeps a session in *spent (at first NULL), whose
- * memory each try takes over, and closes it at the end; `spent` may be NULL. */
+/* Runs one set of faults and writes the result into `set`.  To reuse memory between tries, pass the
+ * same `spent` (pointing to NULL at first) and close that session at the end; or pass NULL. */
 bool worst_try(struct worst_search *search, struct worst_set *set, struct session **spent);
 
 /* --- pairs.c ---------------------------------------------------------------------------------- */

@@ -15,7 +15,7 @@ void worker_drop_keys(void); /* those that wait for the lab come as `dropped` */
 void worker_show(const char *text, size_t bytes);
 void worker_link(const char *url);
 void worker_copy(const char *text);
-/* The text in NFC, in memory from malloc; NULL when there is none. */
+/* Returns the text normalized to NFC, or NULL if memory is out.  The caller frees it. */
 uint8_t *worker_compose(const uint8_t *text, size_t bytes, size_t *composed_bytes);
 void worker_download(const char *path);
 void worker_unsaved(bool unsaved);
