@@ -8,7 +8,7 @@ set(HOT_FILES
   engine/queue engine/queue_key engine/queue_wheel engine/random engine/region engine/text engine/trace engine/world
   ledger/ledger ledger/ledger_accounts ledger/ledger_check ledger/ledger_members log/fetch log/fetcher log/follower log/group
   log/kafka log/leader log/log log/log_channels log/log_peers log/replica log/shared log/view machine/answer
-  machine/commit machine/cpu machine/departures machine/file machine/machine machine/memory machine/meter monitor/samples
+  machine/commit machine/cpu machine/cpu_speed machine/departures machine/file machine/machine machine/memory machine/meter monitor/samples
   net/deliveries net/http net/neighbour net/payload net/resp net/tcp/tcp net/tcp/tcp_ack net/tcp/tcp_cubic
   net/tcp/tcp_deadline
   net/tcp/tcp_flight net/tcp/tcp_input net/tcp/tcp_listen net/tcp/tcp_memory net/tcp/tcp_options net/tcp/tcp_output

@@ -29,7 +29,7 @@ static const struct {
 
 /* A price says cores and memory: the rest of a machine is as the brief's are. */
 static const char hardware[] = "disk disk-bandwidth fsync disk-speed disk-queue flush bandwidth "
-                               "baseline-bandwidth network-credit";
+                               "baseline-bandwidth network-credit cpu-speed";
 
 /* A setting of a part of the design, and the same of the part that it is held against. */
 struct pair {

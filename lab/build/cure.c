@@ -7,6 +7,7 @@
 
 #include "lab/build/add_plans.h"
 #include "lab/build/wiring.h"
+#include "sim/machine/machine.h"
 
 #define USUAL_RATE  100 /* a second, where no client has one */
 #define USUAL_CALLS 25  /* under way: Resilience4j's default */
@@ -81,18 +82,23 @@ static uint64_t peers_of(const struct world *world, uint32_t server)
     return count;
 }
 
+static uint64_t service_ns(const struct world *world, uint32_t server)
+{
+    return cpu_time_ns(world, server, number_of(world, server, "service"));
+}
+
 /* Requests a second that the cores of one server allow, and its threads. */
 static uint64_t cores_allow(const struct world *world, uint32_t server)
 {
     bool loops = setting_is(world, server, "model", "eventloop");
     uint64_t cores = number_of(world, component_at(world, server)->machine, "cores");
     cores = loops ? within(number_of(world, server, "loops"), 1, cores) : cores;
-    return cores * SECOND_NS / within(number_of(world, server, "service"), 1, UINT64_MAX);
+    return cores * SECOND_NS / within(service_ns(world, server), 1, UINT64_MAX);
 }
 
 static uint64_t threads_allow(const struct world *world, uint32_t server)
 {
-    uint64_t busy_ns = number_of(world, server, "service") + number_of(world, server, "external");
+    uint64_t busy_ns = service_ns(world, server) + number_of(world, server, "external");
     if (setting_is(world, server, "model", "eventloop") || !busy_ns)
         return UINT64_MAX;
     return within(number_of(world, server, "maxThreads"), 1, RATE_MOST) * SECOND_NS / busy_ns;
@@ -222,7 +228,7 @@ static void bulkhead(struct plan *plan, uint32_t chosen)
     else if (server) /* those at work, and what it does in 50 ms more */
         calls =
             peers_of(world, server) * (1 + capacity_of(world, server) *
-                                               (number_of(world, server, "service") +
+                                               (service_ns(world, server) +
                                                 number_of(world, server, "external") + 50 * MS_NS) /
                                                SECOND_NS);
     put_number(plan, caller, "bulkhead", calls, "");

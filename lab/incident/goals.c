@@ -62,8 +62,8 @@ static uint32_t set_part(const struct world *world, const struct command *comman
 /* What only a larger machine has more of. */
 static bool is_size(const char *key)
 {
-    static const char *const keys[] = {"cores",     "ram",      "disk",   "fsync",
-                                       "bandwidth", "baseline", "network"};
+    static const char *const keys[] = {"cores",     "ram",      "disk",    "fsync",
+                                       "bandwidth", "baseline", "network", "cpu-speed"};
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
         if (strncmp(key, keys[i], strlen(keys[i])) == 0)
             return true;

@@ -288,6 +288,8 @@ uint32_t cpu_run(struct world *world, uint32_t component, uint64_t cost_ns, uint
 
     if (id == 0)
         return 0;
+    if (cpu->speed != SHARE_ALL)
+        cost_ns = cpu_time_ns(world, component, cost_ns);
     work->component = component;
     work->what = what;
     work->left_ns = cost_ns;
@@ -453,11 +455,18 @@ void cpu_lost(struct world *world, uint32_t machine)
 
 /* --- what changes for all ------------------------------------------------------------------- */
 
-/* Books what all running work got so far: the speed or the number of cores is about to change. */
-static void cpu_account(struct world *world, struct cpu *cpu)
+void cpu_account(struct world *world, struct cpu *cpu)
 {
     for (uint32_t id = cpu->running.first; id != 0; id = work_at(world, id)->next)
         work_account(world, cpu, work_at(world, id));
+}
+
+void cpu_schedule(struct world *world, uint32_t machine)
+{
+    const struct cpu *cpu = &machine_at(world, machine)->cpu;
+
+    for (uint32_t id = cpu->running.first; id != 0; id = work_at(world, id)->next)
+        work_schedule(world, machine, id);
 }
 
 void cpu_burn(struct world *world, uint32_t machine, uint64_t share)
@@ -465,9 +474,8 @@ void cpu_burn(struct world *world, uint32_t machine, uint64_t share)
     struct cpu *cpu = &machine_at(world, machine)->cpu;
 
     cpu_account(world, cpu);
-    cpu->burnt = share < SHARE_ALL ? share : SHARE_ALL;
-    for (uint32_t id = cpu->running.first; id != 0; id = work_at(world, id)->next)
-        work_schedule(world, machine, id);
+    cpu->burnt = (uint32_t)(share < SHARE_ALL ? share : SHARE_ALL);
+    cpu_schedule(world, machine);
     cpu_measure(world, cpu);
 }
 

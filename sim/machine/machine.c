@@ -27,6 +27,7 @@ static void machine_init(struct world *world, uint32_t id)
     meter_start(&machine->disk.meter, world->now_ns);
     commit_start(world, id);
     cpu_set_cores(world, id, (uint32_t)parameter_get(world, id, MACHINE_CORES));
+    cpu_set_speed(world, id, (uint32_t)parameter_get(world, id, MACHINE_CPU_SPEED));
     card_changed(world, id);
 }
 
@@ -66,6 +67,9 @@ static void machine_changed(struct world *world, uint32_t id, unsigned parameter
     switch (parameter) {
     case MACHINE_CORES:
         cpu_set_cores(world, id, (uint32_t)value);
+        break;
+    case MACHINE_CPU_SPEED:
+        cpu_set_speed(world, id, (uint32_t)value);
         break;
     case MACHINE_RAM:
         memory_check(world, id);
@@ -440,6 +444,10 @@ static const struct parameter parameters[] = {
         {"network-queue", UNIT_COUNT, 0, 1000000, "1000", NULL, true,
          "packets that may wait for the network card, each way; the next one is dropped",
          "네트워크 카드를 기다릴 수 있는 패킷 수, 방향마다 따로; 넘치는 패킷은 버려집니다"},
+    [MACHINE_CPU_SPEED] =
+        {"cpu-speed", UNIT_PERCENT, SHARE_ALL / CPU_SLOWEST_TIMES, 10 * SHARE_ALL, "100%", NULL,
+         true, "speed of its cores: at 50% all work takes twice the CPU time, at 200% half",
+         "코어의 속도: 50%면 모든 일에 CPU 시간이 두 배, 200%면 절반 듭니다"},
 };
 
 _Static_assert(sizeof parameters / sizeof *parameters == MACHINE_PARAMETERS,

@@ -25,6 +25,10 @@ static const struct {
                    {RESP_SLAVEOF, "slaveof"}};
 #define HEARD_NAMES (sizeof heard_names / sizeof *heard_names)
 
+/* Plus a place: a row whose `ns` is what the simulated clients' commands took at earlier speeds
+ * beyond `heard_ns` each (modulo 2^64). */
+#define EARLIER_SPEEDS 0x10000u
+
 #define ERROR_WORDS_MOST 128u /* a script can invent them */
 
 const char *calls_heard_name(uint32_t type)
@@ -40,17 +44,24 @@ struct error_count {
     uint64_t count;
 };
 
-/* NULL: the arena is full.  There are as many rows as commands that were used. */
-static struct call_count *count_of(struct world *world, uint32_t id, uint32_t command)
+/* There are as many rows as commands that were used. */
+static struct call_count *count_find(const struct world *world, const struct calls *calls,
+                                     uint32_t command)
 {
-    struct vector *rows = &store_at(world, id)->tools.calls.commands;
-    for (uint32_t i = 0; i < rows->count; i++) {
-        struct call_count *row = vector_at(&world->region, rows, i);
+    for (uint32_t i = 0; i < calls->commands.count; i++) {
+        struct call_count *row = vector_at(&world->region, &calls->commands, i);
         if (row->command == command)
             return row;
     }
-    struct call_count *row = vector_push(&world->region, rows, sizeof *row);
-    if (row != NULL)
+    return NULL;
+}
+
+/* NULL: the arena is full. */
+static struct call_count *count_of(struct world *world, uint32_t id, uint32_t command)
+{
+    struct calls *calls = &store_at(world, id)->tools.calls;
+    struct call_count *row = count_find(world, calls, command);
+    if (row == NULL && (row = vector_push(&world->region, &calls->commands, sizeof *row)) != NULL)
         *row = (struct call_count){.command = command};
     return row;
 }
@@ -130,6 +141,21 @@ void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint1
     }
 }
 
+void calls_follow_speed(struct world *world, uint32_t id)
+{
+    struct calls *calls = &store_at(world, id)->tools.calls;
+    uint64_t before_ns = calls->heard_ns;
+    calls->heard_ns = cpu_time_ns(world, id, TURN_COMMAND_NS);
+    if (before_ns == 0 || before_ns == calls->heard_ns)
+        return;
+    for (unsigned place = 0; place < CALLS_PLACES; place++) {
+        struct call_count *row =
+            calls->heard[place] == 0 ? NULL : count_of(world, id, EARLIER_SPEEDS + place);
+        if (row != NULL)
+            row->ns += calls->heard[place] * (before_ns - calls->heard_ns);
+    }
+}
+
 void calls_forget(struct world *world, uint32_t id)
 {
     struct calls *calls = &store_at(world, id)->tools.calls;
@@ -158,8 +184,8 @@ static void line_add(struct text *text, const char *name, struct call_count coun
 }
 
 /* Adds what simulated clients asked under this name, unless `done` says that a line has it. */
-static struct call_count with_heard(const struct calls *calls, const char *name,
-                                    struct call_count count, bool *done)
+static struct call_count with_heard(const struct world *world, const struct calls *calls,
+                                    const char *name, struct call_count count, bool *done)
 {
     for (size_t i = 0; i < HEARD_NAMES; i++) {
         unsigned place = calls_place(heard_names[i].type);
@@ -167,7 +193,8 @@ static struct call_count with_heard(const struct calls *calls, const char *name,
             continue;
         done[i] = true;
         count.calls += calls->heard[place];
-        count.ns += calls->heard[place] * TURN_COMMAND_NS;
+        const struct call_count *earlier = count_find(world, calls, EARLIER_SPEEDS + place);
+        count.ns += calls->heard[place] * calls->heard_ns + (earlier == NULL ? 0 : earlier->ns);
         count.rejected += calls->heard_rejected[place];
         count.failed += calls->heard_failed[place];
     }
@@ -178,16 +205,19 @@ void calls_commands_add(struct world *world, uint32_t id, struct text *text)
 {
     const struct calls *calls = &store_at(world, id)->tools.calls;
     bool done[HEARD_NAMES] = {0};
+    calls_follow_speed(world, id);
     text_add(text, "# Commandstats\n");
     for (uint32_t i = 0; i < calls->commands.count; i++) {
         const struct call_count *row = vector_at(&world->region, &calls->commands, i);
         char name[48];
+        if (row->command >= EARLIER_SPEEDS)
+            continue;
         text_add_lower(&TEXT(name), command_numbered((uint32_t)row->command)->name);
-        line_add(text, name, with_heard(calls, name, *row, done));
+        line_add(text, name, with_heard(world, calls, name, *row, done));
     }
     for (size_t i = 0; i < HEARD_NAMES; i++)
         line_add(text, heard_names[i].name,
-                 with_heard(calls, heard_names[i].name, (struct call_count){0}, done));
+                 with_heard(world, calls, heard_names[i].name, (struct call_count){0}, done));
 }
 
 /* By their names, as Redis walks its radix tree. */

@@ -75,6 +75,7 @@ void cron_run(struct world *world, uint32_t id)
     if (!store_is_up(world, id) || store->exiting != 0 || !footprint_follow(world, id))
         return;
     info_sample(world, id);
+    calls_follow_speed(world, id);
     clients_cron(world, id);
     pause_cron(world, id);
     waiting_check(world, id);

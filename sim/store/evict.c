@@ -200,8 +200,8 @@ bool evict_for_room(struct world *world, uint32_t id)
         return true; /* replica-ignore-maxmemory: its master evicts for both */
     uint64_t policy = parameter_get(world, id, STORE_MAXMEMORY_POLICY);
     for (unsigned keys = 0; used_memory(world, id) - memory_not_evicted(world, id) > most; keys++) {
-        if (keys == EVICT_NS / EVICT_KEY_NS) {
-            store->stall_ns += EVICT_NS;
+        if (cpu_time_ns(world, id, (uint64_t)keys * EVICT_KEY_NS) >= EVICT_NS) {
+            store->stall_ns += cpu_cost_ns(world, id, EVICT_NS);
             latency_add(world, id, LATENCY_EVICTION, EVICT_NS);
             store->wants |= WANT_EVICT;
             return true;

@@ -80,10 +80,13 @@ void expire_cycle(struct world *world, uint32_t id)
     struct store *store = store_at(world, id);
     uint64_t spent_ns = 0;
     while (store->keys.expires > 0 && expire_some(world, id, &spent_ns) > STALE_PERCENT &&
-           spent_ns < CYCLE_NS)
+           cpu_time_ns(world, id, spent_ns) < CYCLE_NS)
         ;
-    store->stall_ns += spent_ns / MS_NS * MS_NS; /* less than that nobody notices */
-    latency_add(world, id, LATENCY_EXPIRE, spent_ns);
+    uint64_t took_ns = cpu_time_ns(world, id, spent_ns);
+    if (took_ns < MS_NS) /* too short to notice */
+        return;
+    store->stall_ns += cpu_cost_ns(world, id, took_ns / MS_NS * MS_NS);
+    latency_add(world, id, LATENCY_EXPIRE, took_ns);
 }
 
 void expire_all(struct world *world, uint32_t id)

@@ -122,10 +122,13 @@ void slowlog_saved(struct world *world, uint32_t id)
 }
 
 static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t connection,
-                                   const struct message *request, uint64_t value, uint64_t ns)
+                                   const struct message *request, uint64_t value, uint64_t cost_ns)
 {
     static const char *const names[] = {
         [RESP_SET] = "set", [RESP_GET] = "get", [RESP_INCR] = "incr", [RESP_DEL] = "del"};
+    uint64_t ns = cpu_time_ns(world, id, cost_ns);
+    if (!is_slow(world, id, ns))
+        return;
     char key[24];
     struct text text = TEXT(key);
     text_clear(&text);
@@ -143,10 +146,10 @@ void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,
                    const struct message *request)
 {
     uint64_t value = request->type == RESP_SET ? request->command.value_bytes : 0;
-    uint64_t ns = TURN_COMMAND_NS + value * TURN_BYTE_PS / 1000;
-    if (is_slow(world, id, ns) && request->type >= RESP_SET && request->type <= RESP_DEL &&
-        connection != 0)
-        slow_message_push(world, id, connection, request, value, ns);
+    uint64_t cost_ns = TURN_COMMAND_NS + value * TURN_BYTE_PS / 1000;
+    bool may_be_slow = is_slow(world, id, cost_ns * CPU_SLOWEST_TIMES);
+    if (may_be_slow && request->type >= RESP_SET && request->type <= RESP_DEL && connection != 0)
+        slow_message_push(world, id, connection, request, value, cost_ns);
 }
 
 /* --- LATENCY ---------------------------------------------------------------------------------- */

@@ -78,6 +78,7 @@ struct calls {
     struct vector commands; /* struct call_count: of apps and `tell` */
     struct vector errors;
     uint64_t error_replies;
+    uint64_t heard_ns; /* CPU time of one of `heard` at the last calls_follow_speed; 0: none yet */
 };
 
 /* A store takes at most four requests each of the protocols of replication and of Sentinel. */
@@ -133,6 +134,8 @@ void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns);
 /* A simulated client's request got an answer that may be an error. */
 void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer);
 const char *calls_heard_name(uint32_t type); /* "set" for RESP_SET; "NULL" if it has no name */
+/* Ten times a second: a new cpu-speed does not change the time of the commands before it. */
+void calls_follow_speed(struct world *world, uint32_t id);
 void calls_forget(struct world *world, uint32_t id);
 void calls_commands_add(struct world *world, uint32_t id, struct text *text);
 void calls_errors_add(struct world *world, uint32_t id, struct text *text);

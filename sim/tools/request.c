@@ -89,8 +89,8 @@ static uint32_t server_status(struct request *request, uint32_t id)
         probe->took_ns = began_ns + last->took_ns;
         return (uint32_t)last->status;
     }
-    probe->took_ns +=
-        parameter_get(world, id, SERVER_SERVICE) + parameter_get(world, id, SERVER_EXTERNAL);
+    probe->took_ns += cpu_time_ns(world, id, parameter_get(world, id, SERVER_SERVICE)) +
+                      parameter_get(world, id, SERVER_EXTERNAL);
     return v->queued > 0 ? STATUS_SILENT : 200;
 }
 

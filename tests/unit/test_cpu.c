@@ -294,6 +294,34 @@ static void cores_change_under_load(void **state)
     assert_in_range(fixture.answer[7].time_ns, 40 * MS_NS, 42 * MS_NS);
 }
 
+/* Of 2 ms, one is done; a waiting piece and a stopped one have not begun. */
+static void a_new_speed_holds_for_what_is_left(void **state)
+{
+    uint32_t a, b;
+
+    (void)state;
+    fixture_open("cores=1", NULL, NULL);
+    a = tenant("a");
+    b = tenant("b");
+    run_work(b, MS_NS, 3);
+    cpu_pause(fixture.world, b);
+    run_work(a, 2 * MS_NS, 1);
+    run_work(a, MS_NS, 2);
+    run_until(MS_NS);
+    act("set", "m", "cpu-speed=400%", NULL, NULL);
+    run_until(10 * MS_NS);
+    cpu_resume(fixture.world, b);
+    run_until(SECOND_NS);
+    assert_int_equal(answer_of(1)->time_ns, 1250 * US_NS);
+    assert_int_equal(answer_of(2)->time_ns, 1500 * US_NS);
+    assert_int_equal(answer_of(3)->time_ns, 10250 * US_NS);
+    assert_int_equal(component_at(fixture.world, a)->cpu_ns, 1500 * US_NS);
+    act("set", "m", "cpu-speed=1%", NULL, NULL);
+    run_work(a, 10 * SECOND_NS, 4);
+    run_until(2000 * SECOND_NS);
+    assert_int_equal(answer_of(4)->time_ns, 1001 * SECOND_NS);
+}
+
 static void power_takes_all_work(void **state)
 {
     uint32_t a;
@@ -331,6 +359,7 @@ int main(void)
         cmocka_unit_test_teardown(burning_slows_all_down, fixture_close),
         cmocka_unit_test_teardown(cpu_is_of_the_last_second, fixture_close),
         cmocka_unit_test_teardown(cores_change_under_load, fixture_close),
+        cmocka_unit_test_teardown(a_new_speed_holds_for_what_is_left, fixture_close),
         cmocka_unit_test_teardown(power_takes_all_work, fixture_close),
     };
 

@@ -295,10 +295,11 @@ bool child_fork(struct world *world, uint32_t id, enum child_type type, uint64_t
         *child = (struct child){0};
         return false;
     }
-    uint64_t fork_takes_ns = fork_ns(world, id);
+    uint64_t fork_cost_ns = fork_ns(world, id),
+             fork_takes_ns = cpu_time_ns(world, id, fork_cost_ns);
     store->fork_usec = fork_takes_ns / US_NS;
     store->forks++;
-    store->stall_ns += fork_takes_ns;
+    store->stall_ns += fork_cost_ns;
     latency_add(world, id, LATENCY_FORK, fork_takes_ns);
     store->keys.frozen = 1;
     trace(world, id, TRACE_FORKED, child->position, fork_takes_ns);

@@ -137,15 +137,16 @@ static uint64_t note_time(struct query *query)
     struct store *store = store_at(query->world, query->id);
     bool app = query->visitor->connection != 0;
     uint64_t bytes = app ? query_said_bytes(query) : 0;
-    uint64_t ns =
-        query->held_ns + (app ? TURN_COMMAND_NS + bytes * TURN_BYTE_PS / 1000 + query->cost_ns : 0);
+    uint64_t own_ns = TURN_COMMAND_NS + bytes * TURN_BYTE_PS / 1000 + query->cost_ns;
+    uint64_t all_ns = cpu_time_ns(query->world, query->id, query->held_ns + own_ns);
+    uint64_t ns = app ? all_ns : cpu_time_ns(query->world, query->id, query->held_ns);
     store->extra_ns += query->cost_ns;
     store->stall_ns += query->held_ns;
     store->visitors.held_up |= app && query->held_ns != 0;
     if (ns != 0 && (query->row->flags & COMMAND_SECRET) == 0)
         slowlog_add(query->world, query->id, query->visitor->connection, query->words, query->count,
                     ns);
-    return app ? ns : ns + TURN_COMMAND_NS + query->cost_ns;
+    return all_ns;
 }
 
 void query_call(struct query *query)

@@ -82,7 +82,7 @@ bool stuck_spins(struct world *world, uint32_t id)
     }
     if (store->tools.stuck == STUCK_SILENT && (most_ms == 0 || ms < most_ms)) {
         store->busy = BUSY_STALL;
-        cpu_run(world, id, SPIN_NS, EVENT_STALL, NULL);
+        cpu_run(world, id, cpu_cost_ns(world, id, SPIN_NS), EVENT_STALL, NULL);
         return false;
     }
     if (store->tools.stuck == STUCK_SILENT) {
@@ -91,7 +91,7 @@ bool stuck_spins(struct world *world, uint32_t id)
         store->busy = BUSY_TURN;  /* the turn sends the answers */
         waiting_go_on(world, id); /* of `tell` */
     }
-    store->extra_ns += store->tools.stuck == STUCK_BUSY ? SPIN_NS : 0;
+    store->extra_ns += store->tools.stuck == STUCK_BUSY ? cpu_cost_ns(world, id, SPIN_NS) : 0;
     return true;
 }
 

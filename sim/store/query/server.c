@@ -181,7 +181,7 @@ static void debug_sleep(struct query *query)
         for (c++; *c >= '0' && *c <= '9' && scale > 0; c++, scale /= 10)
             thousandths += (uint64_t)(*c - '0') * scale;
     }
-    query->held_ns = whole * SECOND_NS + thousandths * MS_NS;
+    query->held_ns = cpu_cost_ns(query->world, query->id, whole * SECOND_NS + thousandths * MS_NS);
     reply_status(query->reply, "OK");
 }
 

@@ -1,0 +1,48 @@
+/*
+ * The speed of a machine's cores.  Parts state what their work costs on a core of 100 %; the run
+ * queue (cpu.c) and all that it books hold the CPU time of this machine.
+ */
+#include "sim/machine/inside.h"
+
+#define CPU_TIME_MOST_NS (UINT64_C(1) << 60) /* 36 years: sums of it do not wrap */
+
+/* What takes `ns` at the speed `from` takes this long at the speed `to`.  Rounded up, so that no
+ * work becomes free. */
+static uint64_t at_speed(uint64_t ns, uint64_t from, uint64_t to)
+{
+    if (ns <= UINT32_MAX)
+        return (ns * from + to - 1) / to;
+    if (ns / to > CPU_TIME_MOST_NS / from)
+        return CPU_TIME_MOST_NS;
+    return scale(ns, from, to) + (ns % to * from % to != 0);
+}
+
+static uint32_t speed_of(const struct world *world, uint32_t component)
+{
+    return machine_at(world, component_at(world, component)->machine)->cpu.speed;
+}
+
+uint64_t cpu_time_ns(const struct world *world, uint32_t component, uint64_t cost_ns)
+{
+    const uint32_t speed = speed_of(world, component);
+
+    return speed == SHARE_ALL ? cost_ns : at_speed(cost_ns, SHARE_ALL, speed);
+}
+
+uint64_t cpu_cost_ns(const struct world *world, uint32_t component, uint64_t time_ns)
+{
+    return at_speed(time_ns, speed_of(world, component), SHARE_ALL);
+}
+
+void cpu_set_speed(struct world *world, uint32_t machine, uint32_t speed)
+{
+    struct cpu *cpu = &machine_at(world, machine)->cpu;
+    const struct row_list *lists[] = {&cpu->running, &cpu->ready, &cpu->stopped};
+
+    cpu_account(world, cpu);
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+        for (uint32_t id = lists[i]->first; id != 0; id = work_at(world, id)->next)
+            work_at(world, id)->left_ns = at_speed(work_at(world, id)->left_ns, cpu->speed, speed);
+    cpu->speed = speed;
+    cpu_schedule(world, machine);
+}

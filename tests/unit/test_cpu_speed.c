@@ -1,0 +1,169 @@
+/*
+ * cpu-speed: all work on a machine follows it, and so does what programs measure of themselves.
+ */
+#include "tests/unit/guest_fixture.h"
+
+static int64_t number_after(const char *text, const char *words)
+{
+    const char *at = strstr(text, words);
+    assert_non_null(at);
+    return strtoll(at + strlen(words), NULL, 10);
+}
+
+static void say_speed(struct world *world, const char *machine, unsigned percent)
+{
+    char line[80];
+    snprintf(line, sizeof line, "set %s cpu-speed=%u%%", machine, percent);
+    plain_say(world, line);
+}
+
+static void is_near(int64_t found, int64_t expected, int64_t percent)
+{
+    assert_in_range(found, expected - expected * percent / 100,
+                    expected + expected * percent / 100);
+}
+
+struct work_done {
+    int64_t acked, cpu_ns;
+};
+
+/* One second of `users` against `part`, which is on the machine `host`. */
+static struct work_done second_of(const char *part, const char *users, unsigned percent)
+{
+    struct world *world = plain_open();
+    plain_say(world, "network latency=10us");
+    plain_say(world, "machine host cores=1");
+    plain_say(world, "machine app-1");
+    say_speed(world, "host", percent);
+    plain_say(world, part);
+    plain_say(world, users);
+    plain_run_ms(world, 1000);
+    struct work_done done = {plain_metric(world, "users.acked"),
+                             (int64_t)component_at(world, component_find(world, "it"))->cpu_ns};
+    plain_check(world);
+    plain_close(world);
+    return done;
+}
+
+static void half_the_speed_doubles_cpu_time_and_halves_capacity(void **state)
+{
+    static const char *const rows[][3] = {
+        {"add store it on host save=\"\"", "add client users on app-1 to=it op=get rate=500/s",
+         "add client users on app-1 to=it op=get rate=max connections=20"},
+        {"add server it on host service=1ms", "add client users on app-1 to=it op=http rate=50/s",
+         "add client users on app-1 to=it op=http rate=max connections=4"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct work_done light = second_of(rows[i][0], rows[i][1], 100);
+        struct work_done full = second_of(rows[i][0], rows[i][2], 100);
+        assert_true(light.cpu_ns > 0 && full.acked > 900);
+        is_near(second_of(rows[i][0], rows[i][1], 50).cpu_ns, light.cpu_ns * 2, 3);
+        is_near(second_of(rows[i][0], rows[i][1], 200).cpu_ns, light.cpu_ns / 2, 3);
+        is_near(second_of(rows[i][0], rows[i][2], 50).acked, full.acked / 2, 3);
+        is_near(second_of(rows[i][0], rows[i][2], 200).acked, full.acked * 2, 3);
+    }
+}
+
+static void the_cpu_metric_follows_a_change(void **state)
+{
+    (void)state;
+    struct world *world = plain_open();
+    plain_say(world, "machine web-1 cores=1");
+    plain_say(world, "machine app-1");
+    plain_say(world, "add server web on web-1 service=1ms");
+    plain_say(world, "add client users on app-1 to=web op=http rate=200/s");
+    plain_run_ms(world, 2000);
+    int64_t before = plain_metric(world, "web-1.cpu");
+    is_near(before, 20 * PERCENT_ONE, 20);
+    say_speed(world, "web-1", 40);
+    plain_run_ms(world, 4000);
+    is_near(plain_metric(world, "web-1.cpu"), before * 5 / 2, 20);
+    plain_say(world, "power-cut web-1");
+    plain_say(world, "power-on web-1");
+    assert_int_equal(cpu_time_ns(world, component_find(world, "web"), 400), 1000);
+    plain_close(world);
+}
+
+static void commandstats_keep_the_time_of_each_speed(void **state)
+{
+    (void)state;
+    struct world *world = guest_world("save=\"\"");
+    say_speed(world, "redis-1", 50);
+    write_some(world, "first", "100", 100, "op=set");
+    for (unsigned i = 0; i < 10; i++)
+        gets(world, 1, "GET a", "$-1\r\n");
+    say_speed(world, "redis-1", 10);
+    run_more_ms(world, 200);
+    write_some(world, "second", "100", 100, "op=set");
+    for (unsigned i = 0; i < 10; i++)
+        gets(world, 1, "GET a", "$-1\r\n");
+    const char *stats = ask(world, "INFO commandstats");
+    assert_int_equal(number_after(stats, "cmdstat_set:calls=200,usec="), 100 * 2 + 100 * 10);
+    assert_int_equal(number_after(stats, "cmdstat_get:calls=20,usec="), 10 * 2 + 10 * 10);
+    plain_close(world);
+}
+
+static void slowlog_has_the_time_on_this_core(void **state)
+{
+    (void)state;
+    struct world *world = guest_world("save=\"\" slowlog-log-slower-than=15");
+    write_some(world, "first", "100", 5, "op=set");
+    gets(world, 1, "GET a", "$-1\r\n");
+    gets(world, 1, "SLOWLOG LEN", ":0\r\n");
+    say_speed(world, "redis-1", 5);
+    write_some(world, "second", "100", 5, "op=set");
+    gets(world, 1, "GET a", "$-1\r\n");
+    assert_non_null(strstr(says(world, 1, "SLOWLOG GET 1"), ":20\r\n*2\r\n$3\r\nGET\r\n"));
+    gets(world, 1, "SLOWLOG LEN", ":7\r\n");
+    plain_close(world);
+}
+
+static void a_fork_follows_the_speed_and_a_sleep_does_not(void **state)
+{
+    static const unsigned speeds[] = {100, 25, 230};
+    int64_t usual_us = 0;
+    (void)state;
+    for (size_t i = 0; i < sizeof speeds / sizeof *speeds; i++) {
+        struct world *world = guest_world("save=\"\" enable-debug-command=yes");
+        say_speed(world, "redis-1", speeds[i]);
+        gets(world, 1, "PING", "+PONG\r\n");
+        uint64_t begun_ns = world->now_ns;
+        gets(world, 1, "DEBUG SLEEP 0.2", "+OK\r\n");
+        assert_in_range(world->now_ns - begun_ns, 200 * MS_NS, 203 * MS_NS);
+        assert_non_null(strstr(says(world, 1, "SLOWLOG GET 1"), ":20000"));
+        says(world, 1, "BGSAVE");
+        run_more_ms(world, 200);
+        int64_t fork_us = plain_metric(world, "cache.latest_fork_usec");
+        usual_us = i == 0 ? fork_us : usual_us;
+        assert_true(fork_us > 0);
+        is_near(fork_us, usual_us * 100 / speeds[i], 2);
+        plain_close(world);
+    }
+}
+
+static void speeds_out_of_range_are_refused(void **state)
+{
+    static const char *const lines[] = {"set redis-1 cpu-speed=0%", "set redis-1 cpu-speed=0.5%",
+                                        "set redis-1 cpu-speed=1001%", "set redis-1 cpu-speed=-5%",
+                                        "machine other cpu-speed=fast"};
+    (void)state;
+    struct world *world = store_world("");
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+        assert_int_not_equal(plain_try(world, lines[i]).id, ERROR_NONE);
+    assert_int_equal(cpu_time_ns(world, component_find(world, "cache"), 1000), 1000);
+    plain_say(world, "machine other cpu-speed=1000%");
+    plain_close(world);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(half_the_speed_doubles_cpu_time_and_halves_capacity),
+        cmocka_unit_test(the_cpu_metric_follows_a_change),
+        cmocka_unit_test(commandstats_keep_the_time_of_each_speed),
+        cmocka_unit_test(slowlog_has_the_time_on_this_core),
+        cmocka_unit_test(a_fork_follows_the_speed_and_a_sleep_does_not),
+        cmocka_unit_test(speeds_out_of_range_are_refused),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
