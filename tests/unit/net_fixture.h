@@ -137,6 +137,7 @@ static const struct parameter machine_rows[MACHINE_PARAMETERS] = {
     [MACHINE_BASELINE_BANDWIDTH] = COUNT_ROW("cb", "0"),
     [MACHINE_NETWORK_CREDIT] = COUNT_ROW("cc", "0"),
     [MACHINE_NETWORK_QUEUE] = COUNT_ROW("cd", "1000"),
+    [MACHINE_CPU_SPEED] = COUNT_ROW("ce", "100000"),
 };
 static_assert(MACHINE_TCP_SYN_RETRIES == 10, "the rows' order");
 static const struct kind test_machine_kind = {.name = "machine",
