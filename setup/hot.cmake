@@ -27,8 +27,8 @@ set(HOT_FILES
 # The path of a command from an app under `outage serve`.  A list of its own, since the web page serves no apps.
 set(SERVED_FILES
   net/redis_string net/reply store/calls store/query/lookup store/query/numbers store/query/run store/query/strings
-  store/query/table store/query/tracking store/query/transactions store/query/visitor traffic/guest traffic/guest_lines
-  traffic/guest_said)
+  store/query/table store/query/tracking store/query/transactions store/query/visitor traffic/guest traffic/guest_keys
+  traffic/guest_lines traffic/guest_said)
 list(APPEND HOT_FILES ${SERVED_FILES})
 list(REMOVE_DUPLICATES HOT_FILES)
 list(TRANSFORM HOT_FILES REPLACE "(.+)" "${CMAKE_SOURCE_DIR}/sim/\\1.c")

@@ -82,17 +82,30 @@ static void hide(struct string command, const char *at, const char *end)
         hide_option(at, end, string_is(command, "HELLO") ? 2 : 1);
 }
 
+/* Each request is asked, and its first letter decides for most. */
+static bool may_have_password(struct string command)
+{
+    switch (command.at[0] & ~0x20) {
+    case 'A':
+        return string_is(command, "AUTH") || string_is(command, "ACL");
+    case 'C':
+        return string_is(command, "CONFIG");
+    case 'H':
+        return string_is(command, "HELLO");
+    case 'M':
+        return string_is(command, "MIGRATE");
+    default:
+        return false;
+    }
+}
+
 char *secrets_hide(struct guest_input *input)
 {
-    static const char *const commands[] = {"AUTH", "HELLO", "CONFIG", "ACL", "MIGRATE"};
     struct string command;
     const char *at = input->words;
-    bool may = false;
     if (input->kind != GUEST_SAYS || !string_next(&at, input->words + input->bytes, &command))
         return NULL;
-    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
-        may = may || ((command.at[0] & ~0x20) == commands[i][0] && string_is(command, commands[i]));
-    if (!may)
+    if (!may_have_password(command))
         return NULL;
     char *copy = malloc(input->bytes);
     if (copy == NULL)

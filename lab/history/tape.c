@@ -142,15 +142,12 @@ bool tape_room(const struct tape_memory *memory, const struct guest_input *input
 
 bool tape_put(struct tape *tape, const struct tape_input *input)
 {
-    unsigned char head[HEAD_BYTES];
-    bool says = input->input.kind == GUEST_SAYS;
-    uint32_t head_bytes = (uint32_t)(head_put(head, tape, input) - head);
-    uint32_t words = says ? input->input.bytes : 0;
-    struct tape_stretch *last = room_for(tape, head_bytes + words, ends(input->input.kind));
+    uint32_t words = input->input.kind == GUEST_SAYS ? input->input.bytes : 0;
+    struct tape_stretch *last = room_for(tape, HEAD_BYTES + words, ends(input->input.kind));
     if (last == NULL)
         return false;
     unsigned char *to = last->piece->bytes + last->to;
-    memcpy(to, head, head_bytes);
+    uint32_t head_bytes = (uint32_t)(head_put(to, tape, input) - to);
     if (words != 0)
         memcpy(to + head_bytes, input->input.words, words);
     last->to += head_bytes + words;

@@ -82,8 +82,6 @@ static bool line_say(struct serve *serve, uint32_t number)
                                .words = line->split.words,
                                .bytes = line->split.bytes,
                                .wire_bytes = line->split.wire_bytes};
-    if (is_answered(serve, number))
-        line->owed_bytes = 0;
     if (!session_input(serve->session, &says)) {
         news_full(serve);
         line_close(serve, number);
@@ -116,6 +114,8 @@ static void on_said(void *user, uint32_t number, const char *at, size_t bytes)
     const char *end = at + bytes;
     enum split_found found;
     bool many = false;
+    if (is_answered(serve, number))
+        line->owed_bytes = 0;
     while (line->open && !line->wrong &&
            (found = split_next(&line->split, &at, end)) != SPLIT_MORE) {
         if (!many && at < end)

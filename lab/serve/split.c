@@ -291,7 +291,7 @@ static enum split_found argument_take(struct split *split, const char **at, cons
 
 /* "$5" or "*3" and the end of its line; returns what follows.  NULL: it is not all here, or not a
  * plain number of at most five digits. */
-static const char *head_read(const char *c, const char *end, char sign, uint32_t *number)
+static inline const char *head_read(const char *c, const char *end, char sign, uint32_t *number)
 {
     if (end - c < 4 || *c != sign || c[1] < '0' || c[1] > '9')
         return NULL;

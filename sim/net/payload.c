@@ -30,14 +30,18 @@ static ref payload_take(struct world *world, uint32_t bytes)
     return at;
 }
 
-void *payload_write(struct world *world, struct message *message, uint32_t bytes)
+void *payload_write_kept(struct world *world, struct message *message, uint32_t bytes)
 {
     message->payload = payload_take(world, bytes);
     message->payload_bytes = bytes;
-    if (message->payload == 0)
-        return NULL;
+    return message->payload == 0 ? NULL : arena_at(&world->region, message->payload);
+}
+
+void *payload_write(struct world *world, struct message *message, uint32_t bytes)
+{
+    void *to = payload_write_kept(world, message, bytes);
     payload_drop(world, message);
-    return arena_at(&world->region, message->payload);
+    return to;
 }
 
 void payload_keep(struct world *world, const struct message *message)

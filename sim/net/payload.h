@@ -19,6 +19,8 @@ static inline const void *payload_of(const struct world *world, const struct mes
     return message->payload == 0 ? NULL : arena_at(&world->region, message->payload);
 }
 
+/* As payload_write, for a message that is put aside at once. */
+void *payload_write_kept(struct world *world, struct message *message, uint32_t bytes);
 /* The message is put aside, with its payload. */
 void payload_keep(struct world *world, const struct message *message);
 /* It is done with: the payload is in hand again, as if it had just come. */

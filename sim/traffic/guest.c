@@ -24,14 +24,11 @@ static void output(struct world *world, const struct guest_output *output)
 static void writes_acked(struct world *world, uint32_t id, uint32_t to,
                          const struct message *answer)
 {
-    struct guest *guest = guest_of(world, id);
     for (uint64_t i = 0; i < answer->reply.position; i++) {
         uint64_t write = answer->reply.write + i;
-        struct guest_write *row = vector_push(&world->region, &guest->writes, sizeof *row);
         ledger_ack(world, write, to, ledger_place(world, write));
         trace(world, id, TRACE_WRITE_ACKED, write, 0);
-        if (row != NULL)
-            *row = (struct guest_write){(uint32_t)write, (uint32_t)(world->now_ns / MS_NS)};
+        guest_write_add(world, guest_of(world, id), (uint32_t)write);
     }
 }
 
@@ -86,18 +83,12 @@ static void line_end(struct world *world, uint32_t id, uint32_t number, const ch
 /* Many requests in one write(), as a client with a pipeline does. */
 static void unsent_send(struct world *world, uint32_t id, struct guest_line *line)
 {
-    uint32_t sent = 0;
-    while (sent < line->unsent.count) {
-        const struct message *message = vector_at(&world->region, &line->unsent, sent);
-        bool last = sent + 1 == line->unsent.count;
-        if (!(last ? tcp_send : tcp_send_more)(world, line->connection, id, message))
-            break;
-        payload_drop(world, message);
-        sent++;
-    }
-    for (uint32_t i = sent; i < line->unsent.count; i++)
-        *(struct message *)vector_at(&world->region, &line->unsent, i - sent) =
-            *(struct message *)vector_at(&world->region, &line->unsent, i);
+    if (line->unsent.count == 0)
+        return;
+    struct message *messages = vector_at(&world->region, &line->unsent, 0);
+    uint32_t sent = tcp_send_kept(world, line->connection, id, messages, line->unsent.count);
+    if (sent != 0)
+        memmove(messages, messages + sent, (line->unsent.count - sent) * sizeof *messages);
     line->unsent.count -= sent;
 }
 
@@ -233,11 +224,16 @@ static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
                      const struct guest_input *input)
 {
     struct guest *guest = guest_of(world, id);
-    struct message message = {
-        .bytes = input->wire_bytes, .type = RESP_QUERY, .command.tag = line->writes == GUEST_PIPES};
-    char *to = payload_write(world, &message, input->bytes);
-    if (to == NULL)
+    struct message *message = vector_push(&world->region, &line->unsent, sizeof *message);
+    if (message == NULL)
         return false;
+    *message = (struct message){
+        .bytes = input->wire_bytes, .type = RESP_QUERY, .command.tag = line->writes == GUEST_PIPES};
+    char *to = payload_write_kept(world, message, input->bytes);
+    if (to == NULL) {
+        line->unsent.count--;
+        return false;
+    }
     memcpy(to, input->words, input->bytes);
     struct guest_request request;
     guest_request_read(&request, input);
@@ -256,13 +252,8 @@ static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
     } else {
         guest_note_silent(world, id);
     }
-    if (line->unsent.count == 0 && !line->writes && tcp_send(world, line->connection, id, &message))
-        return true;
-    struct message *kept = vector_push(&world->region, &line->unsent, sizeof *kept);
-    if (kept == NULL)
-        return false;
-    *kept = message;
-    payload_keep(world, &message);
+    if (line->unsent.count == 1 && !line->writes)
+        unsent_send(world, id, line);
     return true;
 }
 
@@ -337,7 +328,7 @@ enum guest_door guest_door(const struct world *world, uint32_t guest, uint32_t t
 
 uint32_t guest_find(const struct world *world)
 {
-    return component_next(world, 0, KIND_GUEST);
+    return world->guest;
 }
 
 /* --- the kind -----------------------------------------------------------------------------------
@@ -351,6 +342,12 @@ static void guest_gone(struct world *world, uint32_t id)
         line_end(world, id, number, "the app's machine is gone");
         output(world, &(struct guest_output){.kind = GUEST_BROKEN, .number = number});
     }
+}
+
+static void guest_init(struct world *world, uint32_t id)
+{
+    if (world->guest == 0 || id < world->guest)
+        world->guest = id;
 }
 
 static void guest_start(struct world *world, uint32_t id)
@@ -371,6 +368,8 @@ static void guest_removed(struct world *world, uint32_t id)
     guest_gone(world, id);
     vector_clear(&world->region, &guest->lines);
     vector_clear(&world->region, &guest->writes);
+    if (world->guest == id)
+        world->guest = component_next(world, id, KIND_GUEST);
 }
 
 static uint32_t guest_leads_to(const struct world *world, uint32_t id, uint32_t i)
@@ -469,6 +468,7 @@ const struct kind guest_kind = {.name = "guest",
                                 .asks = guest_asks,
                                 .on_map = guest_on_map,
                                 .over_time = guest_over_time,
+                                .init = guest_init,
                                 .signal = guest_signal,
                                 .socket = guest_socket,
                                 .removed = guest_removed,

@@ -87,14 +87,12 @@ uint32_t guest_find(const struct world *world);
 #define GUEST_ANSWER_BYTES 24u
 struct guest_said {
     uint64_t asked_ns, answered_ns;  /* 0: no answer yet */
-    uint32_t line;                   /* the connection's number */
     uint32_t blocks;                 /* 1: it may wait for data, as BLPOP does */
-    uint64_t place;                  /* among the requests of this connection */
     char words[GUEST_SAID_BYTES];    /* as it was said, cut; passwords are left out */
     char answer[GUEST_ANSWER_BYTES]; /* "OK", "(nil)", "connection reset" */
 };
-/* The newest is 0; NULL: there are no more, or they are forgotten. */
-const struct guest_said *guest_said(const struct world *world, uint32_t guest, uint32_t i);
+/* The newest is 0; false: there are no more, or they are forgotten. */
+bool guest_said(const struct world *world, uint32_t guest, uint32_t i, struct guest_said *said);
 /* "ioredis 5.6.1", as it introduced itself; "" not. */
 const char *guest_program(const struct world *world, uint32_t guest);
 

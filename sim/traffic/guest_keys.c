@@ -9,6 +9,65 @@
 
 #define LOOKED_AT 20000u /* writes, the newest first */
 
+/* --- its writes, kept in runs: a pipeline takes one row --- */
+
+static struct guest_run *run_at(const struct world *world, const struct guest *guest, uint32_t i)
+{
+    return vector_at_sized(&world->region, &guest->writes, i, sizeof(struct guest_run));
+}
+
+static struct guest_write write_in(const struct guest_run *run, uint32_t place)
+{
+    return (struct guest_write){run->first.write + (place - run->place), run->first.acked_ms};
+}
+
+void guest_write_add(struct world *world, struct guest *guest, uint32_t write)
+{
+    uint32_t now_ms = (uint32_t)(world->now_ns / MS_NS), runs = guest->writes.count;
+    struct guest_run *run = runs == 0 ? NULL : run_at(world, guest, runs - 1);
+    if (run == NULL || run->first.acked_ms != now_ms ||
+        write_in(run, guest->write_count).write != write) {
+        run = vector_push(&world->region, &guest->writes, sizeof *run);
+        if (run == NULL)
+            return;
+        *run = (struct guest_run){{write, now_ms}, guest->write_count};
+    }
+    guest->write_count++;
+}
+
+/* The oldest has place 0. */
+static struct guest_write write_placed(const struct world *world, const struct guest *guest,
+                                       uint32_t place)
+{
+    /* No more runs stand behind it than writes. */
+    uint32_t high = guest->writes.count, behind = guest->write_count - place;
+    uint32_t low = high > behind ? high - behind : 0;
+    while (high - low > 1) {
+        uint32_t middle = low + (high - low) / 2;
+        if (run_at(world, guest, middle)->place <= place)
+            low = middle;
+        else
+            high = middle;
+    }
+    return write_in(run_at(world, guest, low), place);
+}
+
+/* How many got their OK before this millisecond. */
+static uint32_t writes_before(const struct world *world, const struct guest *guest, uint64_t ms)
+{
+    uint32_t low = 0, high = guest->writes.count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (run_at(world, guest, middle)->first.acked_ms < ms)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low == guest->writes.count ? guest->write_count : run_at(world, guest, low)->place;
+}
+
+/* --- their keys --- */
+
 static bool key_of_write(const struct world *world, const struct guest_write *row,
                          struct store_kept *kept, struct guest_key *key)
 {
@@ -49,7 +108,7 @@ static uint8_t group_of(const struct guest_key *key)
 /* One look at the writes, the newest first. */
 struct survey {
     const struct world *world;
-    const struct vector *writes;
+    const struct guest *guest;
     uint64_t since_ns;
     uint32_t newest, count; /* writes that are looked at: the newest ones, and all */
     uint32_t skipped;       /* between those and the ones from before the last fault */
@@ -59,10 +118,10 @@ struct survey {
     uint16_t seen[SEEN_SLOTS]; /* a set of key and fault: the place of its newest lost write + 1 */
 };
 
-static const struct guest_write *write_at(const struct survey *survey, uint32_t place)
+static struct guest_write write_at(const struct survey *survey, uint32_t place)
 {
     uint32_t back = place < survey->newest ? place : place + survey->skipped;
-    return vector_at(&survey->world->region, survey->writes, survey->writes->count - 1 - back);
+    return write_placed(survey->world, survey->guest, survey->guest->write_count - 1 - back);
 }
 
 /* Of the lost writes of one key in one fault only the newest counts. */
@@ -77,7 +136,7 @@ static bool is_newest_lost(struct survey *survey, uint32_t place, const struct l
     for (; survey->seen[slot] != 0; slot = (slot + 1) % SEEN_SLOTS) {
         struct ledger_life other;
         uint32_t newest = survey->seen[slot] - 1u;
-        if (ledger_of(world, write_at(survey, newest)->write, &other) &&
+        if (ledger_of(world, write_at(survey, newest).write, &other) &&
             store_write_taken(world, &other) && other.lost_at_ns == life->lost_at_ns &&
             other.service == life->service && journal_entry(world, other.position)->key == key)
             return newest == place;
@@ -107,16 +166,16 @@ static bool key_as_found(const struct world *world, const struct guest_write *ro
 static uint8_t group_at(struct survey *survey, uint32_t place, struct guest_key *key)
 {
     const struct world *world = survey->world;
-    const struct guest_write *row = write_at(survey, place);
+    const struct guest_write row = write_at(survey, place);
     struct ledger_life life;
-    if (!ledger_of(world, row->write, &life) || life.position == 0)
+    if (!ledger_of(world, row.write, &life) || life.position == 0)
         return NO_KEY;
     bool taken = store_write_taken(world, &life);
     survey->writes_lost += taken;
     if (taken && (life.lost_at_ns < survey->since_ns || !is_newest_lost(survey, place, &life)))
         return NO_KEY;
-    if (!key_of_write(world, row, &survey->kept, key) &&
-        !(taken && key_as_found(world, row, life.lost_at_ns, key)))
+    if (!key_of_write(world, &row, &survey->kept, key) &&
+        !(taken && key_as_found(world, &row, life.lost_at_ns, key)))
         return NO_KEY;
     return group_of(key);
 }
@@ -124,20 +183,12 @@ static uint8_t group_at(struct survey *survey, uint32_t place, struct guest_key 
 /* The newest writes, and those from before the last fault, however much the app wrote since. */
 static void survey_begin(struct survey *survey, const struct world *world, uint32_t guest)
 {
-    const struct vector *writes = &guest_of(world, guest)->writes;
+    const struct guest *state = guest_of(world, guest);
     uint64_t fault_ms = ledger_fault_ns(world, guest) / MS_NS;
-    uint32_t before = 0; /* writes up to the fault */
-    for (uint32_t end = fault_ms == 0 ? 0 : writes->count; before < end;) {
-        uint32_t middle = before + (end - before) / 2;
-        const struct guest_write *row = vector_at(&world->region, writes, middle);
-        if (row->acked_ms <= fault_ms)
-            before = middle + 1;
-        else
-            end = middle;
-    }
-    uint32_t after = writes->count - before;
+    uint32_t before = fault_ms == 0 ? 0 : writes_before(world, state, fault_ms + 1);
+    uint32_t after = state->write_count - before;
     survey->world = world;
-    survey->writes = writes;
+    survey->guest = state;
     survey->newest = after < LOOKED_AT ? after : LOOKED_AT;
     survey->skipped = after - survey->newest;
     survey->count = survey->newest + (before < LOOKED_AT ? before : LOOKED_AT);
@@ -183,18 +234,18 @@ struct guest_key_counts guest_keys(const struct world *world, uint32_t guest,
 uint32_t guest_writes(const struct world *world, uint32_t guest, uint64_t before_ns,
                       struct guest_key *keys, uint32_t most)
 {
-    const struct vector *writes = &guest_of(world, guest)->writes;
+    const struct guest *state = guest_of(world, guest);
+    uint64_t before_ms = before_ns / MS_NS + (before_ns % MS_NS != 0);
     uint32_t count = 0;
-    for (uint32_t i = writes->count; i > 0 && count < most; i--) {
-        const struct guest_write *row = vector_at(&world->region, writes, i - 1);
+    for (uint32_t i = writes_before(world, state, before_ms); i > 0 && count < most; i--) {
+        const struct guest_write row = write_placed(world, state, i - 1);
         struct ledger_life life;
-        if (row->acked_ms * MS_NS >= before_ns || !ledger_of(world, row->write, &life) ||
-            life.position == 0)
+        if (!ledger_of(world, row.write, &life) || life.position == 0)
             continue;
         keys[count++] = (struct guest_key){.store = life.service,
                                            .key = journal_entry(world, life.position)->key,
-                                           .write = row->write,
-                                           .acked_ns = row->acked_ms * MS_NS};
+                                           .write = row.write,
+                                           .acked_ns = row.acked_ms * MS_NS};
     }
     return count;
 }

@@ -46,10 +46,14 @@ static bool has_block(const struct guest_input *input)
 
 void guest_request_read(struct guest_request *request, const struct guest_input *input)
 {
-    request->count =
-        strings_unpack(input->words, input->bytes, request->words, GUEST_REQUEST_WORDS);
+    const char *at = input->words;
+    request->packed = (struct string){at, input->bytes};
+    request->count = string_next(&at, at + input->bytes, &request->words[0]);
     request->verb = request->count == 0 ? VERB_OTHER : verb_of(request->words[0]);
-    if (request->verb == VERB_XREAD && has_block(input))
+    if (request->verb == VERB_CLIENT)
+        request->count =
+            strings_unpack(input->words, input->bytes, request->words, GUEST_REQUEST_WORDS);
+    else if (request->verb == VERB_XREAD && has_block(input))
         request->verb = VERB_BLOCKS;
 }
 

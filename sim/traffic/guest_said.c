@@ -1,18 +1,13 @@
 /* What an app said and heard lately, as people read it. */
 #include "sim/traffic/guest_state.h"
 
+#include <string.h>
+
 #include "sim/net/redis_string.h"
 
-static struct guest_said *said_at(struct guest *guest, uint64_t place)
+static struct guest_note *said_at(struct guest *guest, uint64_t place)
 {
     return &guest->said[place % GUEST_SAID];
-}
-
-const struct guest_said *guest_said(const struct world *world, uint32_t guest, uint32_t i)
-{
-    struct guest *state = guest_of(world, guest);
-    return i >= GUEST_SAID || i >= state->said_count ? NULL
-                                                     : said_at(state, state->said_count - 1 - i);
 }
 
 const char *guest_program(const struct world *world, uint32_t guest)
@@ -40,6 +35,27 @@ static void word_add(struct text *text, struct string word)
     text->used += bytes;
 }
 
+bool guest_said(const struct world *world, uint32_t guest, uint32_t i, struct guest_said *said)
+{
+    struct guest *state = guest_of(world, guest);
+    if (i >= GUEST_SAID || i >= state->said_count)
+        return false;
+    const struct guest_note *note = said_at(state, state->said_count - 1 - i);
+    *said = (struct guest_said){
+        .asked_ns = note->asked_ns, .answered_ns = note->answered_ns, .blocks = note->blocks};
+    memcpy(said->answer, note->answer, sizeof said->answer);
+    struct text text = TEXT(said->words);
+    const char *at = note->words, *end = at + note->bytes;
+    struct string word; /* The text is full before it reaches the end of a word that was cut. */
+    for (uint32_t k = 0; k < GUEST_REQUEST_WORDS && !text.cut && string_next(&at, end, &word);
+         k++) {
+        if (k > 0 && text.used + 1 < text.bytes)
+            said->words[text.used++] = ' ';
+        word_add(&text, word);
+    }
+    return true;
+}
+
 /* CLIENT SETNAME shop; CLIENT SETINFO LIB-NAME ioredis, LIB-VER 5.6.1 */
 static void program_note(struct guest *guest, const struct string words[4], uint32_t count)
 {
@@ -64,21 +80,18 @@ void guest_note_said(struct world *world, uint32_t id, uint32_t number,
 {
     struct guest *guest = guest_of(world, id);
     struct guest_line *line = guest_line(world, id, number);
-    struct guest_said *said = said_at(guest, guest->said_count++);
-    uint32_t shown = request->verb == VERB_SECRET           ? 1
-                     : request->count < GUEST_REQUEST_WORDS ? request->count
-                                                            : GUEST_REQUEST_WORDS;
-    *said = (struct guest_said){.asked_ns = world->now_ns,
-                                .line = number,
-                                .blocks = request->verb == VERB_BLOCKS,
-                                .place = line->asked};
+    struct guest_note *said = said_at(guest, guest->said_count++);
+    uint32_t bytes = request->verb == VERB_SECRET ? string_packed_bytes(request->words[0].bytes)
+                                                  : request->packed.bytes;
+    said->asked_ns = world->now_ns;
+    said->answered_ns = 0;
+    said->place = line->asked;
+    said->line = number;
+    said->blocks = request->verb == VERB_BLOCKS;
+    said->bytes = bytes < GUEST_NOTE_BYTES ? bytes : GUEST_NOTE_BYTES;
+    said->answer[0] = '\0';
+    memcpy(said->words, request->packed.at, said->bytes);
     line->said_count = (uint32_t)guest->said_count;
-    struct text text = TEXT(said->words);
-    for (uint32_t i = 0; i < shown; i++) {
-        if (i > 0 && text.used + 1 < text.bytes)
-            said->words[text.used++] = ' ';
-        word_add(&text, request->words[i]);
-    }
     if (request->verb == VERB_CLIENT)
         program_note(guest, request->words, request->count);
 }
@@ -91,13 +104,13 @@ void guest_note_silent(struct world *world, uint32_t id)
 
 /* The oldest request of a connection that has no answer yet.  The search passes over what came
  * after the connection's last request, and over its other unanswered ones. */
-static struct guest_said *said_find(struct guest *guest, const struct guest_line *line,
+static struct guest_note *said_find(struct guest *guest, const struct guest_line *line,
                                     uint32_t number)
 {
     uint64_t newer = (uint32_t)((uint32_t)guest->said_count - line->said_count) +
                      (line->asked - line->answered - 1);
     for (; newer < GUEST_SAID && newer < guest->said_count; newer++) {
-        struct guest_said *said = said_at(guest, guest->said_count - 1 - newer);
+        struct guest_note *said = said_at(guest, guest->said_count - 1 - newer);
         if (said->line == number && said->place == line->answered)
             return said;
     }
@@ -129,7 +142,7 @@ static void answer_words(struct text *text, const char *at, uint32_t bytes)
 void guest_note_answer(struct world *world, uint32_t id, uint32_t number, struct string answer)
 {
     struct guest *guest = guest_of(world, id);
-    struct guest_said *said = said_find(guest, guest_line(world, id, number), number);
+    struct guest_note *said = said_find(guest, guest_line(world, id, number), number);
     if (said == NULL || answer.at == NULL)
         return;
     struct text text = TEXT(said->answer);
@@ -149,7 +162,7 @@ void guest_note_end(struct world *world, uint32_t id, uint32_t number, const cha
 {
     struct guest *guest = guest_of(world, id);
     for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < GUEST_SAID; i--) {
-        struct guest_said *said = said_at(guest, i - 1);
+        struct guest_note *said = said_at(guest, i - 1);
         if (said->line != number)
             continue;
         said->line = 0; /* another connection may get the number */

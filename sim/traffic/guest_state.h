@@ -31,11 +31,30 @@ struct guest_write {
     uint32_t acked_ms;
 };
 
+/* Writes with consecutive numbers that got their OK in the same millisecond. */
+struct guest_run {
+    struct guest_write first;
+    uint32_t place; /* of the first among all writes of the guest */
+};
+
+/* A request as it was packed, cut: enough for GUEST_SAID_BYTES of text.  Nearly all are forgotten
+ * before a screen asks, so guest_said makes the text. */
+#define GUEST_NOTE_BYTES (GUEST_SAID_BYTES + 12u)
+struct guest_note {
+    uint64_t asked_ns, answered_ns;
+    uint64_t place;  /* among the requests of its connection */
+    uint32_t line;   /* the connection's number */
+    uint32_t blocks; /* as in struct guest_said */
+    uint32_t bytes;  /* of `words` */
+    char words[GUEST_NOTE_BYTES];
+    char answer[GUEST_ANSWER_BYTES];
+};
+
 #define GUEST_SAID 64u
 
 struct guest {
     struct vector lines;  /* struct guest_line, by number - 1 */
-    struct vector writes; /* struct guest_write */
+    struct vector writes; /* struct guest_run, in the order of their OKs */
     uint64_t connections; /* open ones */
     uint64_t commands, acked, refused, timed_out, in_flight;
     uint64_t broken;     /* connections that were refused, reset or given up */
@@ -44,8 +63,10 @@ struct guest {
     uint64_t said_count; /* all that it ever said: the next place in `said` */
     uint32_t last_to;    /* where it connected last */
     uint32_t sent_password;
+    uint32_t write_count; /* in all of `writes` */
+    uint32_t unused;
     char program[48];
-    struct guest_said said[GUEST_SAID];
+    struct guest_note said[GUEST_SAID];
 };
 
 static inline struct guest *guest_of(const struct world *world, uint32_t id)
@@ -75,10 +96,15 @@ enum guest_verb {
 /* A request, taken apart once. */
 #define GUEST_REQUEST_WORDS 4u
 struct guest_request {
-    struct string words[GUEST_REQUEST_WORDS]; /* the first ones */
-    uint32_t count;                           /* of all */
-    enum guest_verb verb;                     /* XREAD with BLOCK is VERB_BLOCKS */
+    struct string packed;                     /* all its words */
+    struct string words[GUEST_REQUEST_WORDS]; /* its name; of CLIENT the first words */
+    uint32_t count;       /* of CLIENT: of all words; else 1, or 0 without any */
+    enum guest_verb verb; /* XREAD with BLOCK is VERB_BLOCKS */
 };
+
+/* --- guest_keys.c --- */
+/* The app is told OK for this write now. */
+void guest_write_add(struct world *world, struct guest *guest, uint32_t write);
 
 /* --- guest_said.c -------------------------------------------------------------------------------
  */

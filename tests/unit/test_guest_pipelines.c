@@ -105,14 +105,86 @@ static void the_list_has_each_answer_beside_its_request(void **unused)
         sends(world, 2, "INCRBY b 2");
     }
     run_more_ms(world, 100);
-    for (uint32_t i = 0; guest_said(world, app, i) != NULL; i++) {
-        const struct guest_said *said = guest_said(world, app, i);
+    struct guest_said said;
+    for (uint32_t i = 0; guest_said(world, app, i, &said); i++) {
         char answer[16];
         snprintf(answer, sizeof answer, "%u", (50 - i / 2) * (i % 2 == 0 ? 2 : 1));
-        assert_string_equal(said->words, i % 2 == 0 ? "INCRBY b 2" : "INCR a");
-        assert_string_equal(said->answer, answer);
+        assert_string_equal(said.words, i % 2 == 0 ? "INCRBY b 2" : "INCR a");
+        assert_string_equal(said.answer, answer);
     }
-    assert_non_null(guest_said(world, app, 63));
+    assert_true(guest_said(world, app, 63, &said));
+    plain_close(world);
+}
+
+static void the_list_cuts_long_words_and_leaves_out_passwords(void **unused)
+{
+    static const char *const rows[][2] = {{"HSET h a b c d", "HSET h a b"},
+                                          {"AUTH default secret", "AUTH"},
+                                          {"SET k \"\"", "SET k "},
+                                          {"SET k 0123456789012345678901234567890123456789가나",
+                                           "SET k 0123456789012345678901234567890123456789"}};
+    (void)unused;
+    struct world *world = connected();
+    struct guest_said said;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        says(world, 1, rows[i][0]);
+        assert_true(guest_said(world, guest_find(world), 0, &said));
+        assert_string_equal(said.words, rows[i][1]);
+    }
+    static char line[20100] = "HSET h f ";
+    memset(line + strlen(line), 'v', 20000);
+    says(world, 1, line);
+    assert_true(guest_said(world, guest_find(world), 0, &said));
+    line[GUEST_SAID_BYTES - 1] = '\0';
+    assert_string_equal(said.words, line);
+    plain_close(world);
+}
+
+/* Pipelines of 1 to 9 writes; another client's writes take numbers between them. */
+static void each_write_of_a_pipeline_keeps_its_key_and_time(void **unused)
+{
+    enum { WRITES = 45 };
+    (void)unused;
+    struct world *world = connected();
+    struct guest_key keys[WRITES + 1];
+    uint64_t sent_ns[WRITES];
+    uint32_t app = guest_find(world), count = 0;
+    char line[40];
+    plain_say(world, "add client other on app-1 to=cache op=set rate=500/s");
+    for (uint32_t length = 1; length <= 9; length++) {
+        mark(world, 1, GUEST_PIPES);
+        for (uint32_t i = 0; i < length; i++, count++) {
+            snprintf(line, sizeof line, "SET k:%u v", 5000000 + count);
+            sends(world, 1, line);
+            sent_ns[count] = world->now_ns;
+        }
+        mark(world, 1, GUEST_PIPES);
+        run_more_ms(world, 10);
+    }
+    assert_int_equal(guest_writes(world, app, TIME_NEVER, keys, WRITES + 1), WRITES);
+    for (uint32_t i = 0; i < WRITES; i++) {
+        assert_int_equal(keys[WRITES - 1 - i].key, 5000000 + i);
+        assert_in_range(keys[WRITES - 1 - i].acked_ns, sent_ns[i], sent_ns[i] + 2 * MS_NS);
+    }
+    assert_int_equal(guest_writes(world, app, sent_ns[10], keys, WRITES), 10);
+    plain_say(world, "kill cache");
+    back_again(world);
+    same(world, "app.acked_lost", WRITES);
+    assert_int_equal(guest_keys(world, app, keys, WRITES).lost, WRITES);
+    plain_check(world);
+    plain_close(world);
+}
+
+static void the_next_app_follows_a_removed_one(void **unused)
+{
+    (void)unused;
+    struct world *world = connected();
+    plain_say(world, "add guest second on laptop");
+    assert_int_equal(guest_find(world), component_find(world, "app"));
+    plain_say(world, "remove app");
+    assert_int_equal(guest_find(world), component_find(world, "second"));
+    plain_say(world, "remove second");
+    assert_int_equal(guest_find(world), 0);
     plain_close(world);
 }
 
@@ -123,6 +195,9 @@ int main(void)
         cmocka_unit_test(answers_before_a_wait_or_quit_are_not_held_back),
         cmocka_unit_test(answers_larger_than_the_send_buffer_all_arrive),
         cmocka_unit_test(the_list_has_each_answer_beside_its_request),
+        cmocka_unit_test(the_list_cuts_long_words_and_leaves_out_passwords),
+        cmocka_unit_test(each_write_of_a_pipeline_keeps_its_key_and_time),
+        cmocka_unit_test(the_next_app_follows_a_removed_one),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -124,17 +124,17 @@ static void take_said(const struct model *model, struct table *table)
                              [2] = {.share = {6, 8, 0}}},
                             .moves = TABLE_ENDS,
                             .quiet = true};
-    while (count < SAID_MOST && guest_said(world, app, count))
+    struct guest_said said;
+    while (count < SAID_MOST && guest_said(world, app, count, &said))
         count++;
-    while (count-- > 0) {
-        const struct guest_said *said = guest_said(world, app, count);
+    while (count-- > 0 && guest_said(world, app, count, &said)) {
         struct entry *row = inside_row(table);
-        row[0] = inside_words(STYLE_DIM, inside_clock(said->asked_ns, 1));
-        row[1] = inside_words(STYLE_PLAIN, said->words);
-        row[2] = !said->answered_ns ? inside_words(said->blocks ? STYLE_DIM : STYLE_GONE, "...")
-                 : !said->blocks && said->answered_ns - said->asked_ns > SLOW_NS
-                     ? inside_words(STYLE_GONE, inside_duration(said->answered_ns - said->asked_ns))
-                     : inside_words(STYLE_DIM, said->answer);
+        row[0] = inside_words(STYLE_DIM, inside_clock(said.asked_ns, 1));
+        row[1] = inside_words(STYLE_PLAIN, inside_print("%s", said.words));
+        row[2] = !said.answered_ns ? inside_words(said.blocks ? STYLE_DIM : STYLE_GONE, "...")
+                 : !said.blocks && said.answered_ns - said.asked_ns > SLOW_NS
+                     ? inside_words(STYLE_GONE, inside_duration(said.answered_ns - said.asked_ns))
+                     : inside_words(STYLE_DIM, inside_print("%s", said.answer));
     }
 }
 

@@ -34,7 +34,7 @@ enum serving_stage serving_stage(const struct model *model)
 {
     uint32_t app = serving_app(model);
     const struct part *store = serving_store(model);
-    if (!app || !store || !guest_said(model_world(model), app, 0))
+    if (!app || !store || !guest_said(model_world(model), app, 0, &(struct guest_said){0}))
         return SERVING_WAITS;
     if (!store->up || store->paused || look_number(&model->look, store, "loading") ||
         guest_door(model_world(model), app, store->id) != DOOR_OPEN)
