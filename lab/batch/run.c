@@ -259,6 +259,7 @@ static struct session *open_session(struct run *run, const char *script, size_t 
         .seed = run->seed,
         .history_bytes = goes_back(script) ? HISTORY_BYTES : 0,
         .sets = run->sets,
+        .timed_sets = true,
         .sample_ns = run->sample_ns,
         .file = run->file,
         .output = {.user = run,

@@ -1,5 +1,10 @@
 /*
- * The threads of a sweep: each makes one run at a time, and nothing is shared but the next number.
+ * The threads of a sweep: each makes one run at a time.
+ *
+ * A run that comes to a time from which other runs differ leaves a stem: a copy that they go on
+ * from.  A thread uses up its own stems before it begins anything else, so it keeps at most one for
+ * each such time.  It helps with the stems of other threads only when no run is left to begin at 0
+ * s.
  *
  * Outcomes wait in a ring until those before them are taken, so that memory stays bounded and the
  * order is that of the numbers.
@@ -17,16 +22,28 @@
 #include "lab/files/thread.h"
 #include "lab/term/wall.h"
 
-#define RING    1024u /* outcomes that may wait for an earlier one */
-#define LOOK_MS 100u  /* how often a signal is looked for, and how far it is */
+#define RING    (4u * SWEEP_COMBINATIONS_MAX) /* outcomes that may wait for an earlier one */
+#define LOOK_MS 100u /* how often a signal is looked for, and how far it is */
+
+/* The runs at the places from `next` up to `end` go on from one session. */
+struct stem {
+    struct stem *older;
+    struct session *session; /* NULL: they start at 0 s */
+    uint32_t level;          /* so many times of the tree lie behind them */
+    uint64_t next, end;
+    uint32_t readers; /* threads that are copying the session */
+    pthread_t owner;
+};
 
 struct crew {
     const struct sweep_plan *plan;
+    struct sweep_tree tree;
+    struct stem root, *stems; /* the newest first */
     pthread_mutex_t lock;
-    pthread_cond_t done, taken;
-    uint64_t next, first; /* the next run to begin, the first that was not taken */
+    pthread_cond_t done, more; /* an outcome is there; a thread may find work */
+    uint64_t first;            /* the first run whose outcome was not taken */
+    uint64_t unbegun;
     uint64_t finished;
-    bool ended;
     uint64_t began_ns, said_ns;
     struct sweep_outcome *ring[RING];
 };
@@ -88,22 +105,95 @@ static void say_how_far(struct crew *crew, uint64_t now_ns)
 
 /* --- work ------------------------------------------------------------------------------------- */
 
+/* With the lock.  NULL: no run can begin now. */
+static struct stem *stem_choose(struct crew *crew)
+{
+    struct stem *root = &crew->root, *other = NULL;
+    uint64_t combinations = crew->plan->combinations;
+    for (struct stem *stem = crew->stems; stem; stem = stem->older) {
+        if (stem->next == stem->end)
+            continue;
+        if (pthread_equal(stem->owner, pthread_self()))
+            return stem;
+        other = stem;
+    }
+    /* The runs of a seed end in any order, so the ring must have room for all of them. */
+    bool fits = (root->next / combinations + 1) * combinations <= crew->first + RING;
+    return root->next < root->end && fits ? root : other;
+}
+
+/* This thread has made its copy; the last one closes the stem. */
+static void stem_leave(struct crew *crew, struct stem *stem)
+{
+    pthread_mutex_lock(&crew->lock);
+    bool last = --stem->readers == 0 && stem->next == stem->end && stem != &crew->root;
+    struct stem **link = &crew->stems;
+    while (last && *link != stem)
+        link = &(*link)->older;
+    if (last)
+        *link = stem->older;
+    pthread_mutex_unlock(&crew->lock);
+    if (last) {
+        session_close(stem->session);
+        free(stem);
+    }
+}
+
+/* Leaves a stem for the runs that are the same as this one up to the level's time, if there are
+ * any. */
+static void stem_grow(struct crew *crew, struct sweep_running *running, uint64_t place,
+                      uint32_t level)
+{
+    const struct sweep_tree *tree = &crew->tree;
+    uint64_t end = sweep_tree_end(tree, place, level);
+    uint64_t next = sweep_tree_wanted(tree, sweep_tree_end(tree, place, level + 1), end);
+    if (next == end)
+        return;
+    struct stem *stem = sweep_memory(sizeof *stem);
+    *stem = (struct stem){.session = sweep_run_branch(running, tree->times_ns[level]),
+                          .level = level + 1,
+                          .next = next,
+                          .end = end,
+                          .owner = pthread_self()};
+    pthread_mutex_lock(&crew->lock);
+    stem->older = crew->stems;
+    crew->stems = stem;
+    pthread_cond_broadcast(&crew->more);
+    pthread_mutex_unlock(&crew->lock);
+}
+
+/* Makes the next run of a stem.  It is called with the lock, and gives it up meanwhile. */
+static void run_make(struct crew *crew, struct stem *stem)
+{
+    const struct sweep_tree *tree = &crew->tree;
+    uint64_t place = stem->next, run = sweep_tree_run(tree, place);
+    uint32_t level = stem->level;
+    stem->next = sweep_tree_wanted(tree, sweep_tree_end(tree, place, level), stem->end);
+    stem->readers++;
+    if (--crew->unbegun == 0)
+        pthread_cond_broadcast(&crew->more);
+    pthread_mutex_unlock(&crew->lock);
+    struct sweep_running *running = sweep_run_begin(crew->plan, run, stem->session);
+    stem_leave(crew, stem);
+    for (; level < tree->depth; level++)
+        stem_grow(crew, running, place, level);
+    struct sweep_outcome *outcome = sweep_run_end(running);
+    pthread_mutex_lock(&crew->lock);
+    crew->ring[run % RING] = outcome;
+    crew->finished++;
+    pthread_cond_signal(&crew->done);
+}
+
 static void *work(void *user)
 {
     struct crew *crew = user;
     pthread_mutex_lock(&crew->lock);
-    for (;;) {
-        while (!crew->ended && crew->next < crew->plan->end && crew->next >= crew->first + RING)
-            pthread_cond_wait(&crew->taken, &crew->lock);
-        if (crew->ended || crew->next >= crew->plan->end)
-            break;
-        uint64_t run = crew->next++;
-        pthread_mutex_unlock(&crew->lock);
-        struct sweep_outcome *outcome = sweep_run(crew->plan, run);
-        pthread_mutex_lock(&crew->lock);
-        crew->ring[run % RING] = outcome;
-        crew->finished++;
-        pthread_cond_signal(&crew->done);
+    while (crew->unbegun) {
+        struct stem *stem = stem_choose(crew);
+        if (stem)
+            run_make(crew, stem);
+        else
+            pthread_cond_wait(&crew->more, &crew->lock);
     }
     pthread_mutex_unlock(&crew->lock);
     return NULL;
@@ -126,7 +216,8 @@ static struct sweep_outcome *next_outcome(struct crew *crew)
     if (outcome) {
         *place = NULL;
         crew->first++;
-        pthread_cond_signal(&crew->taken);
+        if (crew->first % crew->plan->combinations == 0) /* the ring has room for another seed */
+            pthread_cond_broadcast(&crew->more);
     }
     pthread_mutex_unlock(&crew->lock);
     return outcome;
@@ -154,11 +245,15 @@ bool sweep_crew(const struct sweep_plan *plan,
     uint64_t runs = plan->end - plan->first;
     uint32_t jobs = runs < plan->jobs ? (uint32_t)runs : plan->jobs, started = 0;
     struct crew *crew = sweep_memory(sizeof *crew);
-    *crew = (struct crew){
-        .plan = plan, .next = plan->first, .first = plan->first, .began_ns = wall_ns()};
+    *crew =
+        (struct crew){.plan = plan, .unbegun = runs, .first = plan->first, .began_ns = wall_ns()};
+    sweep_tree_make(&crew->tree, plan);
+    crew->root.end = (plan->end + plan->combinations - 1) / plan->combinations * plan->combinations;
+    crew->root.next = sweep_tree_wanted(&crew->tree, plan->first - plan->first % plan->combinations,
+                                        crew->root.end);
     pthread_mutex_init(&crew->lock, NULL);
     pthread_cond_init(&crew->done, NULL);
-    pthread_cond_init(&crew->taken, NULL);
+    pthread_cond_init(&crew->more, NULL);
     signals_catch();
     while (started < jobs && thread_start(&threads[started], work, crew))
         started++;
@@ -168,7 +263,7 @@ bool sweep_crew(const struct sweep_plan *plan,
         return false; /* the threads go on until the program ends */
     for (uint32_t i = 0; i < started; i++)
         pthread_join(threads[i], NULL);
-    pthread_cond_destroy(&crew->taken);
+    pthread_cond_destroy(&crew->more);
     pthread_cond_destroy(&crew->done);
     pthread_mutex_destroy(&crew->lock);
     free(crew);

@@ -8,6 +8,7 @@
 #include "lab/session/session.h"
 
 #define SWEEP_COMBINATIONS_MAX 1000
+#define SWEEP_VARIED_MAX       9 /* settings with several values: ten make too many combinations */
 #define SWEEP_JOBS_MAX         256
 
 /* --set NAME.PARAM=VALUE has one value, --vary any number of them. */
@@ -64,6 +65,27 @@ void sweep_plan_close(struct sweep_plan *plan);
 bool sweep_look(const struct sweep_plan *plan, const char *const *wanted, uint32_t wanted_count,
                 struct sweep_columns *columns);
 
+/* --- sweep_tree.c ----------------------------------------------------------------------------- */
+
+/* The runs in a second order, by their place: a setting that acts later changes faster.  Runs that
+ * are the same up to times_ns[level] are then spans[level] places in a row. */
+struct sweep_tree {
+    const struct sweep_plan *plan;
+    uint32_t depth; /* how many times there are at which runs begin to differ */
+    uint64_t times_ns[SWEEP_VARIED_MAX];
+    uint32_t spans[SWEEP_VARIED_MAX + 1]; /* spans[depth] is 1 */
+    struct sweep_digit {
+        uint32_t values, stride; /* of a setting: from one value to the next, in run numbers */
+    } digits[SWEEP_VARIED_MAX];
+    uint32_t digit_count;
+};
+void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan);
+uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t place); /* its number */
+/* The place behind all runs that are the same as this one up to times_ns[level]. */
+uint64_t sweep_tree_end(const struct sweep_tree *tree, uint64_t place, uint32_t level);
+/* The first place from this one on whose run belongs to the shard; `end` when there is none. */
+uint64_t sweep_tree_wanted(const struct sweep_tree *tree, uint64_t place, uint64_t end);
+
 /* --- sweep_run.c ------------------------------------------------------------------------------ */
 
 /* What one run gives: of a world with variants a result for each. */
@@ -73,8 +95,16 @@ struct sweep_outcome {
     struct sweep_run *runs[VARIANTS_MAX]; /* without their groups */
     char *said;                           /* why it ended early, as a person reads it; NULL */
     uint32_t expects_left;                /* not reached */
+    uint64_t shared_ns; /* it went on from a copy taken at this time; 0: it ran from the start */
 };
-struct sweep_outcome *sweep_run(const struct sweep_plan *plan, uint64_t run);
+/* A run that is under way.  `from`: a copy of a run that was the same so far; NULL: it starts at
+ * 0 s. */
+struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t run,
+                                      const struct session *from);
+/* Goes on to the time of a setting, and returns a copy for the runs that differ from then on.
+ * NULL: they have to start at 0 s. */
+struct session *sweep_run_branch(struct sweep_running *running, uint64_t time_ns);
+struct sweep_outcome *sweep_run_end(struct sweep_running *running); /* frees `running` */
 struct session_options sweep_options(const struct sweep_plan *plan, const char *const *sets,
                                      uint64_t seed);
 

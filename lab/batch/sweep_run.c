@@ -8,8 +8,11 @@
 
 #define SENTENCE_BYTES 1024
 
-struct one {
+struct sweep_running {
     const struct sweep_plan *plan;
+    uint64_t seed;
+    const char *sets[SWEEP_SETTINGS_MAX + 1];
+    struct session *session; /* NULL: it could not be opened */
     struct sweep_outcome *outcome;
     char *error; /* in English */
 };
@@ -17,8 +20,11 @@ struct one {
 struct session_options sweep_options(const struct sweep_plan *plan, const char *const *sets,
                                      uint64_t seed)
 {
-    return (struct session_options){
-        .language = plan->language, .seed = seed, .sets = sets, .file = plan->file};
+    return (struct session_options){.language = plan->language,
+                                    .seed = seed,
+                                    .sets = sets,
+                                    .timed_sets = true,
+                                    .file = plan->file};
 }
 
 static char *sentence(const char *file, const struct command *command, const struct error *error,
@@ -34,7 +40,7 @@ static char *sentence(const char *file, const struct command *command, const str
 /* The last one is why it ended. */
 static void on_error(void *user, const struct command *command, const struct error *error)
 {
-    struct one *one = user;
+    struct sweep_running *one = user;
     const char *file = command && !command->line ? "--set" : one->plan->file;
     free(one->error);
     free(one->outcome->said);
@@ -66,7 +72,7 @@ static void peaks_ask(const struct sweep_columns *columns, struct session *sessi
     }
 }
 
-static void defect_look(struct one *one, struct world *world)
+static void defect_look(struct sweep_running *one, struct world *world)
 {
     char words[SENTENCE_BYTES];
     struct text text = TEXT(words);
@@ -80,7 +86,8 @@ static void defect_look(struct one *one, struct world *world)
     one->outcome->said = sweep_words(words, text.used);
 }
 
-static void result_take(struct one *one, struct session *session, uint32_t variant, bool over)
+static void result_take(struct sweep_running *one, struct session *session, uint32_t variant,
+                        bool over)
 {
     struct sweep_outcome *outcome = one->outcome;
     struct sweep_run *run = outcome->runs[variant] = sweep_run_new(one->plan->columns);
@@ -100,43 +107,69 @@ static void result_take(struct one *one, struct session *session, uint32_t varia
         values_read(one->plan->columns, of->world, run);
 }
 
-struct sweep_outcome *sweep_run(const struct sweep_plan *plan, uint64_t run)
+struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t run,
+                                      const struct session *from)
 {
-    struct sweep_outcome *outcome = sweep_memory(sizeof *outcome);
-    struct one one = {.plan = plan, .outcome = outcome};
-    const char *sets[SWEEP_SETTINGS_MAX + 1];
+    struct sweep_running *one = sweep_memory(sizeof *one);
     struct error error;
-    uint64_t seed = sweep_seed_of(plan, run);
-    sweep_sets(plan, (uint32_t)(run % plan->combinations), sets);
-    struct session_options options = sweep_options(plan, sets, seed);
-    options.output.user = &one;
+    one->plan = plan;
+    one->seed = sweep_seed_of(plan, run);
+    one->outcome = sweep_memory(sizeof *one->outcome);
+    sweep_sets(plan, (uint32_t)(run % plan->combinations), one->sets);
+    struct session_options options = sweep_options(plan, one->sets, one->seed);
+    options.output.user = one;
     options.output.error = on_error;
-    struct session *session = session_open(plan->script, plan->bytes, &options, &error);
-    if (!session) {
-        on_error(&one, NULL, &error);
-        outcome->count = 1;
-        outcome->runs[0] = sweep_run_new(plan->columns);
-        outcome->runs[0]->seed = seed;
-        outcome->runs[0]->error = one.error;
-        return outcome;
+    if (from && (one->session = session_clone(from, &options))) {
+        one->outcome->shared_ns = session_now(from);
+    } else if ((one->session = session_open(plan->script, plan->bytes, &options, &error))) {
+        session_build(one->session);
+        peaks_ask(plan->columns, one->session);
+    } else {
+        on_error(one, NULL, &error);
     }
-    session_build(session);
-    peaks_ask(plan->columns, session);
-    enum session_state state = session_finish(session, plan->until_ns);
+    return one;
+}
+
+struct session *sweep_run_branch(struct sweep_running *one, uint64_t time_ns)
+{
+    const struct session_options options = sweep_options(one->plan, NULL, one->seed);
+    if (!one->session || !session_reach(one->session, time_ns, one->plan->until_ns))
+        return NULL;
+    return session_clone(one->session, &options);
+}
+
+static void finish(struct sweep_running *one)
+{
+    struct sweep_outcome *outcome = one->outcome;
+    struct session *session = one->session;
+    enum session_state state = session_finish(session, one->plan->until_ns);
     if (state != SESSION_FAILED) { /* what was said is no reason to end: an expect tells it */
-        free(one.error);
+        free(one->error);
         free(outcome->said);
-        one.error = outcome->said = NULL;
+        one->error = outcome->said = NULL;
         for (uint32_t i = 0; i < session_variants(session); i++)
-            defect_look(&one, session_variant(session, i)->world);
+            defect_look(one, session_variant(session, i)->world);
         outcome->expects_left = state == SESSION_OVER ? 0 : session_expects_left(session);
     }
     outcome->count = session_variants(session);
-    for (uint32_t i = 0; i < outcome->count; i++) {
-        result_take(&one, session, i, state == SESSION_OVER);
-        outcome->runs[i]->seed = seed;
-    }
-    free(one.error);
+    for (uint32_t i = 0; i < outcome->count; i++)
+        result_take(one, session, i, state == SESSION_OVER);
+    free(one->error);
     session_close(session);
+}
+
+struct sweep_outcome *sweep_run_end(struct sweep_running *one)
+{
+    struct sweep_outcome *outcome = one->outcome;
+    if (one->session) {
+        finish(one);
+    } else {
+        outcome->count = 1;
+        outcome->runs[0] = sweep_run_new(one->plan->columns);
+        outcome->runs[0]->error = one->error;
+    }
+    for (uint32_t i = 0; i < outcome->count; i++)
+        outcome->runs[i]->seed = one->seed;
+    free(one);
     return outcome;
 }

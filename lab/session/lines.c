@@ -98,6 +98,11 @@ static bool sets_act(struct session *session)
     if (session->cursor < session->line_count)
         session->set_line = session->lines[session->cursor]->line;
     for (const char *const *set = session->options.sets; set && *set; set++) {
+        if (timed_set_is(session, *set)) {
+            if (!timed_set_check(session, *set))
+                return false;
+            continue;
+        }
         command_of(&command, "set", *set, (const char *)NULL);
         if (!session_execute(session, &command, UINT32_MAX, SOURCE_FILE, &error)) {
             session_fail(session, &command, &error);

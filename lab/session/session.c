@@ -96,20 +96,57 @@ static bool stopped(const struct session *session)
     return session->failed || session->over;
 }
 
+/* Moves the clock to the end of a headless run, but not past stop_ns. */
+static void go_towards_end(struct session *session, uint64_t until_ns, uint64_t stop_ns)
+{
+    if (until_ns != TIME_NEVER) {
+        clock_advance(session, until_ns < stop_ns ? until_ns : stop_ns, 0);
+        return;
+    }
+    uint64_t end_ns =
+        session->timed.begun ? session->timed.usual_end_ns : session_usual_end(session);
+    session->finishing = session->has_run;
+    clock_advance(session, end_ns < stop_ns ? end_ns : stop_ns, 0);
+    session->finishing = false;
+    end_ns = session_shared_end(session);
+    if (!stopped(session) && end_ns > session_now(session))
+        clock_advance(session, end_ns < stop_ns ? end_ns : stop_ns, 0);
+}
+
+/* A file without `run` goes on past its last timed set as past a scheduled command. */
+static uint64_t timed_usual_end(const struct session *session)
+{
+    uint64_t end_ns = session_usual_end(session);
+    for (uint64_t at_ns = 0; (at_ns = timed_set_next(session, at_ns)) != TIME_NEVER; at_ns++)
+        if (at_ns + END_AFTER_NS > end_ns)
+            end_ns = at_ns + END_AFTER_NS;
+    return end_ns;
+}
+
+bool session_reach(struct session *session, uint64_t time_ns, uint64_t until_ns)
+{
+    struct timed_sets *timed = &session->timed;
+    session_build(session);
+    while (!stopped(session) && (!timed->begun || timed->due_ns < time_ns)) {
+        if (!timed->begun)
+            timed->usual_end_ns = timed_usual_end(session);
+        else if (!timed_sets_act(session, timed->due_ns))
+            break;
+        timed->due_ns = timed_set_next(session, timed->begun ? timed->due_ns + 1 : 0);
+        timed->begun = true;
+        if (timed->due_ns != TIME_NEVER)
+            go_towards_end(session, until_ns, timed->due_ns);
+    }
+    return !stopped(session) && (time_ns == TIME_NEVER || session_now(session) == time_ns);
+}
+
 enum session_state session_finish(struct session *session, uint64_t until_ns)
 {
     if (session_build(session) == SESSION_FAILED)
         return SESSION_FAILED;
-    if (until_ns != TIME_NEVER) {
-        clock_advance(session, until_ns, 0);
-    } else {
-        session->finishing = session->has_run;
-        clock_advance(session, session_usual_end(session), 0);
-        session->finishing = false;
-        uint64_t end_ns = session_shared_end(session);
-        if (!stopped(session) && (end_ns > session_now(session) || end_ns == TIME_NEVER))
-            clock_advance(session, end_ns, 0);
-    }
+    if (session->options.timed_sets && !session_reach(session, TIME_NEVER, until_ns))
+        return session_state(session);
+    go_towards_end(session, until_ns, TIME_NEVER);
     if (!stopped(session) && clock_settle(session))
         shared_check(session);
     return session_state(session);

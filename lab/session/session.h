@@ -90,6 +90,9 @@ struct session_options {
     bool later; /* a typed `run` only begins: session_advance moves it; else it is over at once */
     /* "--set NAME.PARAM=VALUE" lines applied when building is done; NULL-terminated or NULL. */
     const char *const *sets;
+    /* A set may name a time, at which session_finish carries it out: NAME.PARAM@60s=VALUE, or
+     * @60s=COMMAND. */
+    bool timed_sets;
     /* A typed `tell` to a part that does not answer says what its client program would say
      * (sim/reach.h), not how to start it. */
     bool real_refusals;
@@ -116,6 +119,11 @@ struct session *session_copy(const struct session *from, uint32_t variant,
 struct session *session_copy_over(struct session *spent, const struct session *from,
                                   uint32_t variant, const struct session_options *options,
                                   struct error *error);
+/* A second session that goes on exactly as this one would, but has no history.  `options` may
+ * differ in the output and in sets whose time is still to come; what they point to must outlive the
+ * clone. NULL: the script needs its history (rewind, share ...), the run has failed, or memory is
+ * short. */
+struct session *session_clone(const struct session *from, const struct session_options *options);
 /* The command with this name leaves the world's course alone: `run`, `expect`, `print` ... */
 bool session_only_looks(const char *name);
 /* No other line of the file, and no action of a shared run, is to come: a copy goes on as this one
@@ -140,6 +148,12 @@ enum session_state session_build(struct session *session);
 /* Headless: all of the file; without a `run` to 10 s past its last scheduled command, or 60 s;
  * `until_ns` (TIME_NEVER none) ends it there. */
 enum session_state session_finish(struct session *session, uint64_t until_ns);
+
+/* The time that a set names; false: it names none. */
+bool session_set_time(const char *set, uint64_t *time_ns);
+/* The first part of session_finish: up to the time of a set, before the sets of that time act.
+ * False: the run has ended before. */
+bool session_reach(struct session *session, uint64_t time_ns, uint64_t until_ns);
 
 /* The lab: moves all variants' clocks to until_ns (the file's later lines act as the clock reaches
  * their time), at most about `budget` events (0: any number) in all: false when the budget, or a

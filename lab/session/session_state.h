@@ -13,6 +13,7 @@
 #define ANSWER_BYTES    262144
 #define MAX_DEFAULT_NS  (3600 * SECOND_NS) /* of `run until` without max */
 #define DIGEST_EVERY    100000u            /* events, as LANGUAGE.md says of shared runs */
+#define LONGEST_NS      (3650ull * 86400 * SECOND_NS) /* ten years: the clock never wraps */
 #define MARK_NAME_BYTES 32
 #define QUESTIONS_MAX   32
 
@@ -155,8 +156,17 @@ struct app {
     uint64_t date_ms;
 };
 
+/* How far the sets that name a time have come. */
+struct timed_sets {
+    bool begun;
+    uint64_t due_ns; /* the clock was moved to this time, whose sets act next; TIME_NEVER: none */
+    uint64_t usual_end_ns; /* session_usual_end, as it was at the start */
+};
+
+/* A new pointer in it needs a line in session_close and one in session_clone. */
 struct session {
     struct session_options options;
+    struct timed_sets timed;
     struct app app;
     struct shell shell;
     bool piped; /* session_pipe */
@@ -316,6 +326,14 @@ void lines_act(struct session *session, const struct running *before);
 
 /* Drops what was recorded after time_ns. */
 void session_went_back(struct session *session, uint64_t time_ns);
+
+/* --- timed_sets.c: --set NAME.SETTING@TIME=VALUE ---------------------------------------------- */
+bool timed_set_is(const struct session *session, const char *set);
+bool timed_set_check(struct session *session, const char *set); /* false: the session has failed */
+uint64_t timed_set_next(const struct session *session, uint64_t from_ns); /* TIME_NEVER: none */
+bool timed_sets_act(struct session *session, uint64_t due_ns);            /* those of this time */
+/* Where the command begins that a schedule or a variant holds: `kill` of `at 5s a: kill cache`. */
+unsigned command_innermost(const struct command *command);
 
 /* --- times.c: at, after, every, ramp, mark ... ------------------------------------------------ */
 bool act_run(struct session *session, struct call *call);

@@ -32,6 +32,8 @@ static void sets_write(const struct session *session, line_writer *line, void *u
     struct text text = TEXT(words);
     struct command command;
     for (const char *const *set = session->options.sets; set && *set; set++) {
+        if (timed_set_is(session, *set))
+            continue; /* it is among the typed commands */
         command_of(&command, "set", *set, (const char *)NULL);
         text_clear(&text);
         language_join(&text, &command);

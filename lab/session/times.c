@@ -7,8 +7,6 @@
 
 #include "sim/engine/need.h"
 
-#define LONGEST_NS (3650ull * 86400 * SECOND_NS) /* ten years: the clock never wraps */
-
 static bool is(const struct command *command, unsigned word, const char *name)
 {
     return strcmp(command_word(command, word), name) == 0;

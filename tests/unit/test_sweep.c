@@ -63,6 +63,34 @@ static void each_setting_has_a_run_of_its_own(void **state)
     assert_string_equal(output, "2\n");
 }
 
+/* The file with that line behind a `run`, the repeating command and a shared run all agree. */
+static void a_setting_with_a_time_acts_at_that_time(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        sh("digest() { $O run --json \"$@\" | sed 's/.*\"digest\":\"\\([0-9a-f]*\\).*/\\1/'; };"
+           "$O sweep w.lab --seeds 2 --csv --no-header --vary '@400ms=,kill cache'"
+           " --vary orders.rate@200ms=50/s,90/s | cut -d, -f13 > late;"
+           "for fault in '' 'kill cache'; do for rate in 50/s 90/s; do"
+           " { grep -v ^run w.lab; printf '%s\\n' 'run 200ms' \"set orders rate=$rate\""
+           " 'run 200ms' \"$fault\" 'run 600ms'; } > lines.lab; digest lines.lab --seed 2;"
+           "done; done | cmp - late && sort -u late | grep -c . &&"
+           "digest w.lab --seed 2 --set '@400ms=kill cache' --set orders.rate@200ms=90/s"
+           " --share shared.lab > alone && tail -1 late | cmp - alone &&"
+           "digest shared.lab | cmp - alone"),
+        0);
+    assert_string_equal(output, "4\n");
+    assert_int_equal(sh("$O sweep w.lab --seeds 1 --vary '@400ms=,kill cache' --csv | $O merge -"),
+                     0);
+    assert_said("outage run w.lab --seed 1 --set '@400ms=kill cache'\n");
+    assert_int_equal(sh("$O sweep w.lab --seeds 1 --vary '@5s=,kill cache' 2>&1"), 2);
+    assert_said("`@5s=kill cache` never acts, because the run ends at 1s");
+    assert_int_equal(sh("grep -v ^run w.lab > open.lab;"
+                        "$O run open.lab --set '@70s=kill cache' --csv | tail -1 | cut -d, -f1"),
+                     0);
+    assert_string_equal(output, "80\n");
+}
+
 static void parts_are_joined_in_any_order(void **state)
 {
     (void)state;
@@ -106,6 +134,10 @@ static void wrong_words_are_said_first(void **state)
         {"--vary 'cache.save=\"60 1000'", "the quote is not closed"},
         {"--vary orders.rate=1/s --set orders.rate=2/s", "`orders.rate` is set twice"},
         {"--vary orders.rate=$(seq -s/s, 1001)/s", "1,001 combinations, and a sweep takes at most"},
+        {"--vary orders.rate@soon=1/s", "has no time between @ and ="},
+        {"--vary '@1s=kill cache,kil cache'", "did you mean `kill`?"},
+        {"--vary '@1s=after 1s print orders.acked'", "`print` does not change the world"},
+        {"--vary '@1s=run 5s'", "`run` cannot be scheduled"},
         {"--metric orders.ackd", "did you mean `acked`?"},
         {"--metric cache.role", "`cache.role` is a word"},
         {"--seeds 5..1", "`5..1` cannot be used here"},
@@ -196,6 +228,7 @@ int main(void)
         cmocka_unit_test(the_lines_are_the_same_on_any_number_of_threads),
         cmocka_unit_test(a_line_is_the_run_that_it_names),
         cmocka_unit_test(each_setting_has_a_run_of_its_own),
+        cmocka_unit_test(a_setting_with_a_time_acts_at_that_time),
         cmocka_unit_test(parts_are_joined_in_any_order),
         cmocka_unit_test(what_is_no_line_is_said_with_its_place),
         cmocka_unit_test(wrong_words_are_said_first),

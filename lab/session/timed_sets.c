@@ -1,0 +1,125 @@
+/*
+ * A --set that names a time: NAME.SETTING@60s=VALUE, or @60s=COMMAND.  It acts as if it were typed
+ * when the clock first stands there, so a shared run repeats it.
+ */
+#include "lab/session/session_state.h"
+
+#include <string.h>
+
+#include "sim/engine/need.h"
+
+#define EXAMPLE "cache.appendfsync@60s=always, '@60s=kill cache'"
+
+bool timed_set_is(const struct session *session, const char *set)
+{
+    return session->options.timed_sets && set[strcspn(set, "@=")] == '@';
+}
+
+bool session_set_time(const char *set, uint64_t *time_ns)
+{
+    char words[32];
+    struct text text = TEXT(words);
+    struct error error;
+    const char *at = set + strcspn(set, "@= "), *sign = strchr(at, '=');
+    if (*at != '@' || !sign)
+        return false;
+    text_clear(&text);
+    text_add_bytes(&text, at + 1, (size_t)(sign - at - 1));
+    return !text.cut && !strchr(words, ' ') &&
+           value_parse(words, UNIT_DURATION, NULL, time_ns, &error) && *time_ns <= LONGEST_NS;
+}
+
+unsigned command_innermost(const struct command *command)
+{
+    for (unsigned word = 0;;) {
+        const char *name = command_word(command, word);
+        const struct lab_command *row = lab_command_find(name);
+        bool holds = row && (row->act == act_schedule || row->act == act_variant);
+        unsigned next = word + (holds ? row->holds : strchr(name, ':') != NULL);
+        if (next == word || next >= command->count)
+            return word;
+        word = next;
+    }
+}
+
+/* Fills in the command that it carries out; one without words changes nothing. */
+static bool command_read(const char *set, struct command *command, struct error *error)
+{
+    char pair[COMMAND_BYTES];
+    struct text text = TEXT(pair);
+    const char *sign = strchr(set, '=');
+    if (set[0] != '@') {
+        text_clear(&text);
+        text_add_bytes(&text, set, strcspn(set, "@"));
+        text_add(&text, sign);
+        command_of(command, "set", pair, (const char *)NULL);
+        return true;
+    }
+    if (!language_split(command, sign + 1, 0, error))
+        return false;
+    if (command->count == 0)
+        return true;
+    if (!command_check(command, 0, true, error))
+        return false;
+    const char *name = command_word(command, command_innermost(command));
+    const struct lab_command *row = lab_command_find(name);
+    return !row || row->act == act_schedule ||
+           error_set(error, ERROR_SET_CHANGES_NOTHING, 0, name, NULL, NULL, NULL);
+}
+
+static bool refuse(struct session *session, const char *set, const struct error *error)
+{
+    struct command command;
+    command_of(&command, "set", set, (const char *)NULL);
+    session_fail(session, &command, error);
+    return false;
+}
+
+bool timed_set_check(struct session *session, const char *set)
+{
+    struct command command;
+    struct error error = {0};
+    uint64_t time_ns;
+    if (!session_set_time(set, &time_ns))
+        error_set(&error, ERROR_SET_TIME, 0, set, EXAMPLE, NULL, NULL);
+    else if (command_read(set, &command, &error))
+        return true;
+    return refuse(session, set, &error);
+}
+
+uint64_t timed_set_next(const struct session *session, uint64_t from_ns)
+{
+    uint64_t next_ns = TIME_NEVER, time_ns;
+    for (const char *const *set = session->options.sets; set && *set; set++)
+        if (timed_set_is(session, *set) && session_set_time(*set, &time_ns) && time_ns >= from_ns &&
+            time_ns < next_ns)
+            next_ns = time_ns;
+    return next_ns;
+}
+
+static bool too_late(struct session *session, const char *set)
+{
+    char end[32];
+    struct text text = TEXT(end);
+    struct error error = {0};
+    text_clear(&text);
+    value_add_exact(&text, session_now(session), UNIT_DURATION, NULL);
+    error_set(&error, ERROR_SET_TOO_LATE, 0, set, end, NULL, NULL);
+    return refuse(session, set, &error);
+}
+
+bool timed_sets_act(struct session *session, uint64_t due_ns)
+{
+    struct command command;
+    struct error error = {0};
+    uint64_t time_ns;
+    for (const char *const *set = session->options.sets; set && *set; set++) {
+        if (!session_set_time(*set, &time_ns) || time_ns != due_ns)
+            continue;
+        if (session_now(session) < due_ns)
+            return too_late(session, *set);
+        if (!command_read(*set, &command, &error) || !session_command(session, &command, &error))
+            return refuse(session, *set, &error);
+    }
+    return true;
+}
