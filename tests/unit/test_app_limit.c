@@ -65,6 +65,20 @@ static void assert_whole(struct lab *lab)
     }
 }
 
+static void the_answer_ends_the_notice_of_an_early_enter(void **state)
+{
+    (void)state;
+    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    type(lab, "m");
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Enter does nothing here");
+    search_out(lab);
+    assert_hides(lab, "does nothing here");
+    assert_shows(lab, "see it break");
+    close_lab(lab);
+}
+
 static void steps_come_one_by_one_and_the_nearest_is_named(void **state)
 {
     (void)state;
@@ -268,6 +282,7 @@ static void guesses_come_from_the_chat(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_answer_ends_the_notice_of_an_early_enter),
         cmocka_unit_test(steps_come_one_by_one_and_the_nearest_is_named),
         cmocka_unit_test(a_moved_wall_is_kept_only_when_people_say_so),
         cmocka_unit_test(guesses_come_from_the_chat),

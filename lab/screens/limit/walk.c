@@ -252,6 +252,13 @@ bool walk_moves(const struct model *model)
             specimen_runs(&walk->specimen) || (load && load != walk->specimen.load));
 }
 
+/* "Enter does nothing here" is true only until the answer is there. */
+static void notice_end(struct model *model, bool was_answered)
+{
+    if (!was_answered && walk_is_answered(walk_of(model)))
+        model->message[0] = 0;
+}
+
 void walk_time(struct model *model, uint64_t elapsed_ns)
 {
     struct walk *walk = walk_of(model);
@@ -261,6 +268,7 @@ void walk_time(struct model *model, uint64_t elapsed_ns)
     if (has_unseen(walk) && walk->since_ns >= STEP_SHOWN_NS) {
         walk->seen++;
         walk->since_ns = 0;
+        notice_end(model, false);
         model->redraw = true;
     }
     specimen_open(&walk->specimen, walk->search, load_to_show(walk));
@@ -285,7 +293,9 @@ bool walk_work(struct model *model)
         return false;
     const struct limit_result *result = limit_result(walk->search);
     enum limit_stage stage = result->stage;
+    bool was_answered = walk_is_answered(walk);
     limit_work(walk->search, TASK_EVENTS);
+    notice_end(model, was_answered);
     model->redraw |= result->stage != stage;
     return true;
 }
