@@ -33,6 +33,7 @@ struct run {
     uint64_t sample_ns; /* every_ns, or a part of it that --svg needs, too */
     const char *sets[SETS_MAX + 1];
     unsigned set_count;
+    const char *print;     /* the metric of --print */
     struct rows_file rows; /* of --csv */
     bool live;             /* standard output is no file: each message is flushed */
     bool spoke;            /* the script printed something itself */
@@ -221,6 +222,9 @@ static bool option_take(void *user, const struct manual_row *option, const char 
             return batch_usage(value, "run", run->language) == STATUS_HELD;
         run->sets[run->set_count++] = value;
         return true;
+    case 'r':
+        run->print = value;
+        return true;
     case 'j':
         return form_take(run, FORM_JSON);
     case 'c':
@@ -376,6 +380,17 @@ static void say_older(const struct run *run)
     putc('\n', stderr);
 }
 
+static bool metric_print(struct run *run)
+{
+    struct command command;
+    struct error error;
+    command_of(&command, "print", run->print, (const char *)NULL);
+    if (session_command(run->session, &command, &error))
+        return true;
+    batch_error("--print", NULL, &error, run->language);
+    return false;
+}
+
 static int finish(struct run *run)
 {
     say_older(run);
@@ -395,7 +410,7 @@ static int finish(struct run *run)
     if (state != SESSION_OVER)
         say_what_is_left(run);
     say_early(run);
-    return status;
+    return run->print && !metric_print(run) ? STATUS_WRONG : status;
 }
 
 /* Beside a document it goes where it disturbs none. */
