@@ -152,7 +152,7 @@ bool goals_begin(struct goals_count *count, const struct goals *goals, struct se
     struct error error;
     uint32_t which;
     *count = (struct goals_count){goals, calloc(world->components + 1, sizeof *count->parts), 0,
-                                  world->now_ns};
+                                  world->now_ns, NULL};
     if (!count->parts)
         return false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));) {
@@ -204,10 +204,23 @@ static void broken_put(struct goals_judged *judged, const struct goal_broken *br
     judged->broken[at] = *broken;
 }
 
-static void part_breaks(struct goals_judged *judged, const struct component *part,
-                        enum goal_kind kind, int64_t found, int64_t of)
+/* A crowd fails in three ways; the metric with the most failures shows it. */
+static const char *failure_metric(struct world *world, uint32_t client)
 {
-    struct goal_broken broken = {.kind = kind, .found = found, .of = of};
+    static const char *const ways[] = {"failed", "missed", "connect_failures"};
+    const char *most = ways[0];
+    if (!goals_is_crowd(world, client))
+        return "availability";
+    for (size_t i = 1; i < sizeof ways / sizeof *ways; i++)
+        if (goals_figure(world, client, ways[i]) > goals_figure(world, client, most))
+            most = ways[i];
+    return most;
+}
+
+static void part_breaks(struct goals_judged *judged, const struct component *part,
+                        const char *metric, enum goal_kind kind, int64_t found, int64_t of)
+{
+    struct goal_broken broken = {.kind = kind, .metric = metric, .found = found, .of = of};
     memcpy(broken.part, part->name, sizeof broken.part);
     broken_put(judged, &broken);
 }
@@ -233,15 +246,18 @@ static void client_judge(struct world *world, const struct goals_part *part, boo
     int64_t out = goals_left_out(world, part->id);
     int64_t open = goals_figure(world, part->id, "in_flight");
     if (p99.number > goals_slowest_ns(world, part->id))
-        part_breaks(judged, client, GOAL_SLOW, p99.number, goals_slowest_ns(world, part->id));
+        part_breaks(judged, client, "latency_p99", GOAL_SLOW, p99.number,
+                    goals_slowest_ns(world, part->id));
     if (out > 0 && out * GOALS_FAIL_ONE_IN >= people)
-        part_breaks(judged, client, GOAL_LEFT_OUT, people - out, people);
+        part_breaks(judged, client, "connections", GOAL_LEFT_OUT, people - out, people);
     else if (failed > 0 && failed * GOALS_FAIL_ONE_IN >= asked)
-        part_breaks(judged, client, GOAL_FAILS, failed, asked > failed ? asked : failed);
+        part_breaks(judged, client, failure_metric(world, part->id), GOAL_FAILS, failed,
+                    asked > failed ? asked : failed);
     if (open > 0 && ((asked > UNANSWERED_LEAST && open > asked / 10) || p99.number < 0))
-        part_breaks(judged, client, GOAL_UNANSWERED, open, asked > open ? asked : open);
+        part_breaks(judged, client, "in_flight", GOAL_UNANSWERED, open,
+                    asked > open ? asked : open);
     if (lost > 0)
-        part_breaks(judged, client, GOAL_LOST, lost, asked);
+        part_breaks(judged, client, "acked_lost", GOAL_LOST, lost, asked);
 }
 
 /* A queue that grows slowly shows by its length: more than half a second's worth. */
@@ -251,20 +267,26 @@ static void queue_judge(struct world *world, const struct goals_part *part, int6
     int64_t waiting = goals_waiting(world, part->id), grown = waiting - part->waiting;
     bool fast = grown > GROWN_LEAST && grown * 10 > part->waiting * 3;
     if (fast || (grown > 0 && waiting > GROWN_LEAST && waiting > a_second / 2))
-        part_breaks(judged, component_at(world, part->id), GOAL_GROWS, waiting, part->waiting);
+        part_breaks(judged, component_at(world, part->id),
+                    goals_figure(world, part->id, "ready") ? "ready" : "lag", GOAL_GROWS, waiting,
+                    part->waiting);
 }
 
-static void own_judge(const struct goal *goal, uint32_t own, struct session *session,
+static void own_judge(const struct goals_count *count, uint32_t own, struct session *session,
                       struct goals_judged *judged)
 {
+    const struct goal *goal = &count->goals->own[own];
     struct goal_broken broken = {.kind = GOAL_OWN, .own = own};
     char metric[sizeof goal->condition];
     struct error error;
     bool holds = false;
     memcpy(metric, goal->condition, sizeof metric);
     metric[strcspn(metric, " ")] = 0;
-    broken.known = session_figure(session, metric, &broken.value) &&
-                   session_holds(session, goal->condition, &holds, &broken.value, &error);
+    if (count->base)
+        broken.known = goals_step_holds(count, own, session, &holds, &broken.value);
+    else
+        broken.known = session_figure(session, metric, &broken.value) &&
+                       session_holds(session, goal->condition, &holds, &broken.value, &error);
     /* No latency, since nobody got an answer, is no good latency. */
     if (broken.known ? holds == goal->breaks : !goal->breaks || judged->failed > 0)
         broken_put(judged, &broken);
@@ -284,7 +306,7 @@ void goals_judge(const struct goals_count *count, struct session *session,
         if (component_is_process(world, count->parts[i].id))
             queue_judge(world, &count->parts[i], judged->asked * 1000 / counted_ms, judged);
     for (uint32_t i = 0; i < count->goals->count; i++)
-        own_judge(&count->goals->own[i], i, session, judged);
+        own_judge(count, i, session, judged);
 }
 
 /* --- before the time is over ------------------------------------------------------------------ */

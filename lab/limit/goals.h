@@ -40,6 +40,7 @@ enum goal_kind {
 struct goal_broken {
     enum goal_kind kind;
     char part[NAME_BYTES];
+    const char *metric; /* of that part, which shows it; NULL of GOAL_OWN */
     int64_t found, of;
     uint32_t own;
     bool known; /* of GOAL_OWN: `value` is one */
@@ -53,6 +54,11 @@ struct goals_judged {
     int64_t asked, failed, lost;                 /* of all clients, while it was counted */
 };
 
+/* What the metrics of own goals, left and right, had counted before a step. */
+struct goals_base {
+    int64_t before[GOALS_MAX][2];
+};
+
 /* Of one part: what its counters were when counting began, and its queue half way. */
 struct goals_part;
 struct goals_count {
@@ -60,6 +66,7 @@ struct goals_count {
     struct goals_part *parts;
     uint32_t part_count;
     uint64_t began_ns;
+    const struct goals_base *base; /* NULL: own goals count from 0 s */
 };
 
 /* Takes `goal "TEXT" METRIC OP VALUE`, or the words of --until.  False: it is no condition, or
@@ -76,6 +83,12 @@ void goals_half(struct goals_count *count, struct session *session);
 void goals_judge(const struct goals_count *count, struct session *session,
                  struct goals_judged *judged);
 void goals_end(struct goals_count *count);
+
+/* goals_step.c: own goals see only the step.  Counters and availability count from goals_base_take
+ * on, and latencies from goals_begin on.  goals_step_holds is false when a side has no value. */
+void goals_base_take(struct goals_base *base, const struct goals *goals, struct session *session);
+bool goals_step_holds(const struct goals_count *count, uint32_t own, struct session *session,
+                      bool *holds, struct value *found);
 
 /* Both are for a steady load and the usual goals; with own goals they are false.
  * So many answers were slow or have failed that a goal breaks after `planned_ns`, even if all

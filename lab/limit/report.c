@@ -146,6 +146,25 @@ static void set_add(struct text *text, const char *part, const char *key, const 
     word_add(text, word);
 }
 
+/* A plain run prints no latency and no queue: --print names the metric of the goal that broke. */
+static void print_add(struct rows *rows)
+{
+    const struct goal_broken *broken = rows->result->broke.broken;
+    char word[sizeof rows->result->goals.own->condition];
+    struct text words = TEXT(word);
+    if (rows->result->broke.count == 0)
+        return;
+    text_clear(&words);
+    if (broken->kind == GOAL_OWN) {
+        const char *condition = rows->result->goals.own[broken->own].condition;
+        text_add_bytes(&words, condition, strcspn(condition, " "));
+    } else {
+        text_add_template(&words, "{0}.{1}", (const char *const[4]){broken->part, broken->metric});
+    }
+    text_add(rows->text, " --print");
+    word_add(rows->text, word);
+}
+
 static void run_add(struct rows *rows, const struct limit_options *options)
 {
     const struct limit_result *result = rows->result;
@@ -169,6 +188,7 @@ static void run_add(struct rows *rows, const struct limit_options *options)
     snprintf(value, sizeof value, " --seed %u --until %llus", LIMIT_SEED_FIRST,
              (unsigned long long)((result->breaks_within_ns + SECOND_NS - 1) / SECOND_NS));
     text_add(rows->text, value);
+    print_add(rows);
     for (const char *const *with = options->withs; with && *with; with++) {
         row_begin(rows, "", "");
         column(rows, LABEL_CELLS);

@@ -1,69 +1,22 @@
 /*
- * Runs one step.  The world settles with all clients silent, and is kept; a copy of it gets the
- * load, and is counted.
+ * Runs one step: a copy of the settled world gets the load, and is counted.
  */
 #include <stdlib.h>
-#include <string.h>
 
-#include "lab/limit/bench.h"
+#include "lab/limit/runner.h"
 #include "sim/traffic/client.h"
 
-#define TICK_NS         (100 * MS_NS) /* between two looks at what waits */
-#define SETTLE_NS       (5 * SECOND_NS)
-#define SETTLE_FAULT_NS (45 * SECOND_NS) /* Sentinels take 30 s to believe it */
-#define SETTLE_MOST_NS  (3600 * SECOND_NS)
-#define COUNT_MOST_NS   (20 * SECOND_NS)
-#define COUNT_LEAST_NS  (5 * SECOND_NS)
-#define COUNT_ANSWERS   200000
-#define PILE_LEAST      20 /* so many wait by chance */
-#define WAVE_PART_NS    (10 * SECOND_NS)
-#define WAVE_BACK_NS    (30 * SECOND_NS)
-#define WAVE_WELL_NS    (4 * SECOND_NS) /* so long it has to stay well */
-#define WAVE_WAITING    50
-#define LINE_BYTES      320
+#define COUNT_MOST_NS  (20 * SECOND_NS)
+#define COUNT_LEAST_NS (5 * SECOND_NS)
+#define COUNT_ANSWERS  200000
+#define PILE_LEAST     20 /* so many wait by chance */
+#define WAVE_PART_NS   (10 * SECOND_NS)
+#define WAVE_BACK_NS   (30 * SECOND_NS)
+#define WAVE_WELL_NS   (4 * SECOND_NS) /* so long it has to stay well */
+#define WAVE_WAITING   50
+#define LINE_BYTES     320
 
-enum phase { PHASE_NEW, PHASE_SETTLES, PHASE_CONNECTS, PHASE_COUNTS, PHASE_OVER };
-
-/* What the clients had at the last whole second of a wave, and what was usual before its peak. */
-struct wave {
-    int64_t asked, failed, usual_p99_ns, usual_waiting;
-    uint64_t ill_ns;
-};
-
-/* What a client sends when it is silent no more. */
-struct voice {
-    uint32_t client;
-    unsigned row;
-    uint64_t value;
-};
-
-struct limit_runner {
-    const struct limit_setup *setup;
-    struct session *settled; /* with these: */
-    bool is_settled;
-    uint32_t seed;
-    const struct limit_kept *changes;
-    struct voice *voices;
-    uint32_t voice_count;
-    uint64_t lead_ns; /* until all clients have started and a fault is noticed */
-
-    struct limit_step step;
-    struct session *session;
-    struct session *spent; /* of the last step: the next one takes over its memory */
-    enum phase phase;
-    uint64_t until_ns, began_ns, planned_ns;
-    int64_t asked;
-    struct goals_count count;
-    struct wave wave;
-    struct limit_verdict verdict;
-};
-
-static struct world *world_of(struct session *session)
-{
-    return session_variant(session, 0)->world;
-}
-
-static void refuse(struct limit_runner *runner)
+void runner_refuse(struct limit_runner *runner)
 {
     runner->verdict.refused = true;
     runner->verdict.held = false;
@@ -73,11 +26,11 @@ static void refuse(struct limit_runner *runner)
 static bool line_act(struct limit_runner *runner, struct session *session, const char *line)
 {
     if (runner->phase != PHASE_OVER && !session_line(session, line, &runner->verdict.error))
-        refuse(runner);
+        runner_refuse(runner);
     return runner->phase != PHASE_OVER;
 }
 
-static void set(struct limit_runner *runner, struct session *session, const char *part,
+void runner_set(struct limit_runner *runner, struct session *session, const char *part,
                 const char *key, const char *value)
 {
     char line[LINE_BYTES];
@@ -87,7 +40,7 @@ static void set(struct limit_runner *runner, struct session *session, const char
     line_act(runner, session, line);
 }
 
-static void load_set(struct limit_runner *runner, struct session *session, uint64_t load)
+void runner_load_set(struct limit_runner *runner, struct session *session, uint64_t load)
 {
     char line[LINE_BYTES];
     struct text text = TEXT(line);
@@ -96,7 +49,7 @@ static void load_set(struct limit_runner *runner, struct session *session, uint6
     line_act(runner, session, line);
 }
 
-static int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id))
+int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id))
 {
     int64_t sum = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));)
@@ -104,85 +57,9 @@ static int64_t clients_sum(struct world *world, int64_t (*of)(struct world *worl
     return sum;
 }
 
-/* --- silence ---------------------------------------------------------------------------------- */
-
-/* Until the last of a client's people has had his turn to connect. */
-static uint64_t connecting_ns(const struct world *world, uint32_t client)
-{
-    uint64_t rate = parameter_get(world, client, CLIENT_CONNECT_RATE);
-    if (!goals_is_crowd(world, client) || rate == 0 || rate == CLIENT_RATE_MAX)
-        return 0;
-    uint64_t seconds = parameter_get(world, client, CLIENT_CONNECTIONS) * RATE_ONE / rate;
-    return seconds < SETTLE_MOST_NS / SECOND_NS ? seconds * SECOND_NS : SETTLE_MOST_NS;
-}
-
-static uint64_t silence(struct limit_runner *runner)
-{
-    struct world *world = world_of(runner->settled);
-    uint64_t longest_ns = 0;
-    free(runner->voices);
-    runner->voice_count = 0;
-    if (!(runner->voices = calloc(world->components + 1, sizeof *runner->voices)))
-        abort();
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
-        unsigned row = goals_is_crowd(world, id) ? CLIENT_SEND : CLIENT_RATE;
-        uint64_t takes_ns = parameter_get(world, id, CLIENT_START) + connecting_ns(world, id);
-        runner->voices[runner->voice_count++] =
-            (struct voice){id, row, parameter_get(world, id, row)};
-        set(runner, runner->settled, component_at(world, id)->name,
-            catalog[KIND_CLIENT]->parameters[row].name, "0/s");
-        longest_ns = takes_ns > longest_ns ? takes_ns : longest_ns;
-    }
-    return longest_ns < SETTLE_MOST_NS ? longest_ns : SETTLE_MOST_NS;
-}
-
-static void settle_begin(struct limit_runner *runner)
-{
-    const struct limit_setup *setup = runner->setup;
-    if (runner->settled)
-        session_close(runner->settled);
-    runner->settled = limit_setup_build(setup, runner->seed, &runner->verdict.error);
-    if (!runner->settled) {
-        refuse(runner);
-        return;
-    }
-    runner->phase = PHASE_SETTLES;
-    for (uint32_t i = 0; runner->changes && i < runner->changes->count; i++) {
-        const struct limit_change *change = &runner->changes->list[i];
-        set(runner, runner->settled, change->part, change->key, change->value);
-    }
-    if (!setup->raised_is_load)
-        load_set(runner, runner->settled, runner->step.load);
-    else
-        set(runner, runner->settled, setup->raised.part, "count", "unlimited");
-    if (setup->raised.unit == LIMIT_PEOPLE)
-        load_set(runner, runner->settled, 1);
-    runner->lead_ns = silence(runner) + (setup->has_faults ? SETTLE_FAULT_NS : 0);
-    runner->until_ns = runner->lead_ns + (setup->has_faults ? 0 : SETTLE_NS);
-}
-
-static void voices_return(struct limit_runner *runner)
-{
-    struct world *world = world_of(runner->session);
-    char value[48];
-    struct text text = TEXT(value);
-    for (uint32_t i = 0; i < runner->voice_count; i++) {
-        const struct voice *voice = &runner->voices[i];
-        const struct parameter *row = &catalog[KIND_CLIENT]->parameters[voice->row];
-        const char *name = component_at(world, voice->client)->name;
-        if (runner->setup->raised_is_load && strcmp(name, runner->setup->raised.part) == 0 &&
-            strcmp(row->name, runner->setup->raised.key) == 0)
-            continue;
-        text_clear(&text);
-        parameter_add(&text, world, row, voice->value);
-        set(runner, runner->session, name, row->name, value);
-    }
-}
-
 /* --- counting --------------------------------------------------------------------------------- */
 
-/* How many wait, if that is more than half a second's worth; else 0. */
-static int64_t piled_up(struct world *world)
+int64_t piled_up(struct world *world)
 {
     int64_t messages = 0, queued = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
@@ -237,7 +114,13 @@ static bool ends_early(struct limit_runner *runner)
     if (has_left_out(judged))
         return true;
     if (piled) {
-        judged->broken[0] = (struct goal_broken){.kind = GOAL_PILES_UP, .found = piled};
+        struct world *world = world_of(runner->session);
+        const char *client = runner->setup->raised_is_load
+                                 ? runner->setup->raised.part
+                                 : component_at(world, component_next(world, 0, KIND_CLIENT))->name;
+        judged->broken[0] =
+            (struct goal_broken){.kind = GOAL_PILES_UP, .metric = "latency_p99", .found = piled};
+        memcpy(judged->broken[0].part, client, NAME_BYTES);
         judged->count = 1;
     }
     return piled;
@@ -270,6 +153,21 @@ static bool is_decided(struct limit_runner *runner)
     return verdict->held || (lost && verdict->judged.count);
 }
 
+/* The planned time, not the counted one: a plain run has other random moments, and may need longer
+ * to break than a step that ended early.  Memory and ports began to fill under the load before the
+ * step; a queue did not, and more time would only blur the step's latency. */
+static uint64_t plain_run_ns(const struct limit_runner *runner)
+{
+    const struct settled *settled = &runner->settled;
+    const struct goal_broken *broken = runner->verdict.judged.broken;
+    bool waited = broken->kind == GOAL_OWN
+                      ? broken->value.unit == UNIT_DURATION
+                      : broken->kind == GOAL_PILES_UP || broken->kind == GOAL_SLOW ||
+                            broken->kind == GOAL_GROWS;
+    uint64_t from_ns = waited ? session_now(settled->session) : settled->loaded_ns;
+    return settled->lead_ns + runner->began_ns - from_ns + runner->planned_ns;
+}
+
 static void count_tick(struct limit_runner *runner)
 {
     struct limit_verdict *verdict = &runner->verdict;
@@ -288,10 +186,7 @@ static void count_tick(struct limit_runner *runner)
         look(runner);
     if (!over)
         return;
-    /* The planned time, not the counted one: a plain run has other random moments, and may need
-     * longer to break than a step that ended early. */
-    uint64_t connects_ns = runner->began_ns - session_now(runner->settled);
-    verdict->plain_run_ns = runner->lead_ns + connects_ns + runner->planned_ns;
+    verdict->plain_run_ns = plain_run_ns(runner);
     runner->phase = PHASE_OVER;
 }
 
@@ -334,9 +229,9 @@ static void wave_tick(struct limit_runner *runner)
         runner->wave.ill_ns = now_ns;
     look(runner);
     if (now_ns == WAVE_PART_NS)
-        load_set(runner, runner->session, runner->step.wave.peak);
+        runner_load_set(runner, runner->session, runner->step.wave.peak);
     if (now_ns == down_ns)
-        load_set(runner, runner->session, runner->step.wave.down);
+        runner_load_set(runner, runner->session, runner->step.wave.down);
     verdict->held = now_ns - runner->wave.ill_ns >= WAVE_WELL_NS;
     if (verdict->held)
         verdict->well_after_ns = runner->wave.ill_ns - down_ns;
@@ -356,10 +251,11 @@ static void count_begin(struct limit_runner *runner)
     runner->asked = clients_sum(world_of(runner->session), goals_asked);
     if (!goals_begin(&runner->count, &setup->goals, runner->session))
         abort();
+    runner->count.base = &runner->base;
     look(runner);
     if (setup->raised_is_load && setup->raised.unit != LIMIT_PEOPLE)
-        load_set(runner, runner->session, runner->step.load);
-    voices_return(runner);
+        runner_load_set(runner, runner->session, runner->step.load);
+    voices_return(runner, runner->session);
     for (uint32_t i = 0; i < setup->later.count; i++)
         line_act(runner, runner->session, setup->later.at[i]);
 }
@@ -367,27 +263,37 @@ static void count_begin(struct limit_runner *runner)
 static void branch(struct limit_runner *runner)
 {
     const struct session_options options = {.alone = true};
-    runner->is_settled = true;
-    runner->session =
-        session_copy_over(runner->spent, runner->settled, 0, &options, &runner->verdict.error);
+    runner->session = session_copy_over(runner->spent, runner->settled.session, 0, &options,
+                                        &runner->verdict.error);
     runner->spent = NULL;
     if (!runner->session) {
-        refuse(runner);
-    } else if (runner->setup->raised.unit == LIMIT_PEOPLE) {
-        struct world *world = world_of(runner->session);
-        runner->phase = PHASE_CONNECTS;
-        load_set(runner, runner->session, runner->step.load);
-        runner->until_ns = world->now_ns + SETTLE_NS +
-                           connecting_ns(world, component_find(world, runner->setup->raised.part));
-    } else {
-        count_begin(runner);
+        runner_refuse(runner);
+        return;
     }
+    goals_base_take(&runner->base, &runner->setup->goals, runner->session);
+    const struct limit_raised *raised = &runner->setup->raised;
+    struct world *world = world_of(runner->session);
+    uint32_t id = component_find(world, raised->part);
+    uint64_t think_ns =
+        raised->unit == LIMIT_CONNECTIONS ? parameter_get(world, id, CLIENT_THINK) : 0;
+    if (raised->unit != LIMIT_PEOPLE && !think_ns) {
+        count_begin(runner);
+        return;
+    }
+    /* The additional people connect in silence.  Additional users of a closed loop all ask at once,
+     * and that burst is not counted. */
+    runner->phase = PHASE_CONNECTS;
+    (think_ns ? voices_return : voices_silence)(runner, runner->session);
+    runner_load_set(runner, runner->session, runner->step.load);
+    runner->until_ns = world->now_ns + SETTLE_NS + connecting_ns(world, id);
 }
 
 static void time_is_up(struct limit_runner *runner)
 {
-    if (runner->phase == PHASE_SETTLES) {
-        branch(runner);
+    if (!runner->session) {
+        settle_tick(runner);
+        if (runner->settled.is_ready)
+            branch(runner);
     } else if (runner->phase == PHASE_CONNECTS) {
         count_begin(runner);
     } else {
@@ -408,15 +314,17 @@ static void step_end(struct limit_runner *runner)
 const struct limit_verdict *limit_runner_work(struct limit_runner *runner, uint64_t budget)
 {
     if (runner->phase == PHASE_NEW)
-        (runner->is_settled ? branch : settle_begin)(runner);
+        (settled_fits(runner) ? branch : settle_begin)(runner);
     for (uint64_t used = 0; runner->phase != PHASE_OVER && used < budget; used++) {
-        struct session *session = runner->session ? runner->session : runner->settled;
+        struct session *session = runner->session ? runner->session : runner->settled.session;
         uint64_t before = session_events(session);
         bool there = session_advance(session, runner->until_ns, budget - used);
         used += session_events(session) - before;
         if (session_state(session) == SESSION_FAILED) {
-            runner->verdict.error = *session_error(session);
-            refuse(runner);
+            if (runner->session || !settle_with_less(runner)) {
+                runner->verdict.error = *session_error(session);
+                runner_refuse(runner);
+            }
         } else if (there) {
             time_is_up(runner);
         }
@@ -429,11 +337,15 @@ const struct limit_verdict *limit_runner_work(struct limit_runner *runner, uint6
 
 void limit_runner_begin(struct limit_runner *runner, const struct limit_entry *entry)
 {
+    struct settled *settled = &runner->settled;
     step_end(runner);
-    runner->is_settled &= runner->setup->raised_is_load && runner->seed == entry->step.seed &&
-                          runner->changes == entry->changes;
-    runner->seed = entry->step.seed;
-    runner->changes = entry->changes;
+    if (!runner->setup->raised_is_load || settled->seed != entry->step.seed ||
+        settled->changes != entry->changes) {
+        settled->is_ready = false;
+        settled->too_much = 0;
+    }
+    settled->seed = entry->step.seed;
+    settled->changes = entry->changes;
     runner->step = entry->step;
     runner->phase = PHASE_NEW;
     runner->wave = (struct wave){0};
@@ -456,7 +368,7 @@ void limit_runner_close(struct limit_runner *runner)
         return;
     step_end(runner);
     session_close(runner->spent);
-    session_close(runner->settled);
-    free(runner->voices);
+    session_close(runner->settled.session);
+    free(runner->settled.voices);
     free(runner);
 }

@@ -96,6 +96,58 @@ static void too_much_in_the_file_leaves_no_queue(void **state)
     assert_int_equal(result->limit, usual);
 }
 
+/* The database can do 20 reads a second, and the cache holds all 30 keys once they were read. */
+#define CACHED                                                                                     \
+    "machine a\nmachine b\nmachine c cores=1\nadd mysql db on c statement_cost=50ms\n"             \
+    "add store cache on a\nadd server web on a maxThreads=1 external=5ms calls=db "                \
+    "calls_op=select calls_keys=30 cache=cache\n"                                                  \
+    "add client users on b to=web op=http rate=8/s arrival=constant\n"
+
+static void a_cache_is_as_warm_as_in_service(void **state)
+{
+    (void)state;
+    uint64_t warm = found(CACHED, (struct limit_options){0})->limit;
+    uint64_t cold =
+        found(CACHED, (struct limit_options){.withs = LIST("at 0s tell cache FLUSHALL")})->limit;
+    assert_in_range(warm, 150, 200); /* the thread's 5 ms, and not the database */
+    assert_in_range(cold, 10, 40);
+    /* A file above its limit: its steps are as warm, and begin behind no queue. */
+    const struct limit_result *over =
+        found(CACHED, (struct limit_options){.sets = LIST("users.rate=512/s")});
+    assert_false(over->tried[0].held);
+    assert_int_equal(over->limit, warm);
+}
+
+/* The file's own 60 a second are refused in part; no step below them sees those failures. */
+static void failures_of_the_own_load_stay_out(void **state)
+{
+    static const char script[] = "machine a\nmachine b\nadd server web on a\n"
+                                 "add client users on b to=web op=http rate=60/s arrival=constant "
+                                 "rate_limit=40/s\n";
+    (void)state;
+    assert_in_range(found(script, (struct limit_options){0})->limit, 39, 40);
+    assert_in_range(
+        found(script, (struct limit_options){.untils = LIST("users.availability < 100%")})->limit,
+        39, 40);
+}
+
+/* A step counts 20 s.  The 20 s at the file's own load before it are in none of these metrics. */
+static void own_goals_see_only_the_step(void **state)
+{
+    static const char script[] = "machine a\nmachine b\nadd server web on a\n"
+                                 "add client users on b to=web op=http rate=25/s arrival=constant "
+                                 "rate_limit=40/s\n";
+    (void)state;
+    assert_in_range(
+        found(script, (struct limit_options){.untils = LIST("users.sent > 610")})->limit, 29, 30);
+    assert_in_range(
+        found(script, (struct limit_options){.untils = LIST("users.availability < 50%")})->limit,
+        77, 82);
+    const struct limit_result *result =
+        found(WEB, (struct limit_options){.untils = LIST("users.latency_p99 > 900ms")});
+    assert_int_equal(result->broke.broken[0].value.number, result->broke.p99_ns);
+}
+
 /* An own goal that says the same as the usual one is judged only when the step's time is over. */
 static void a_step_ends_early_only_if_it_would_break(void **state)
 {
@@ -152,6 +204,18 @@ static void a_growing_queue_ends_it(void **state)
     assert_int_equal(result->broke.broken[0].kind, GOAL_GROWS);
 }
 
+/* Users that a step adds all ask at once; the answer must not depend on how many the file has. */
+static void a_closed_loop_is_counted_after_its_first_round(void **state)
+{
+    static const char script[] =
+        "machine a\nmachine b\nadd server web on a maxThreads=1 external=20ms\n"
+        "add client users on b to=web op=http rate=max think=1s connections=2\n";
+    (void)state;
+    assert_in_range(found(script, (struct limit_options){0})->limit, 54, 59);
+    assert_in_range(
+        found(script, (struct limit_options){.sets = LIST("users.connections=30")})->limit, 54, 59);
+}
+
 static void a_lost_write_ends_it(void **state)
 {
     (void)state;
@@ -199,16 +263,21 @@ static void what_is_wrong_is_refused_at_once(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(slices_and_cores_find_the_same),
-                                       cmocka_unit_test(only_what_builds_the_world_counts),
-                                       cmocka_unit_test(too_much_in_the_file_leaves_no_queue),
-                                       cmocka_unit_test(a_step_ends_early_only_if_it_would_break),
-                                       cmocka_unit_test(own_goals_replace_the_usual_ones),
-                                       cmocka_unit_test(people_who_stay_outside_end_it),
-                                       cmocka_unit_test(a_growing_queue_ends_it),
-                                       cmocka_unit_test(a_lost_write_ends_it),
-                                       cmocka_unit_test(there_may_be_no_limit),
-                                       cmocka_unit_test(what_is_wrong_is_refused_at_once)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(slices_and_cores_find_the_same),
+        cmocka_unit_test(only_what_builds_the_world_counts),
+        cmocka_unit_test(too_much_in_the_file_leaves_no_queue),
+        cmocka_unit_test(a_cache_is_as_warm_as_in_service),
+        cmocka_unit_test(failures_of_the_own_load_stay_out),
+        cmocka_unit_test(own_goals_see_only_the_step),
+        cmocka_unit_test(a_step_ends_early_only_if_it_would_break),
+        cmocka_unit_test(own_goals_replace_the_usual_ones),
+        cmocka_unit_test(people_who_stay_outside_end_it),
+        cmocka_unit_test(a_growing_queue_ends_it),
+        cmocka_unit_test(a_closed_loop_is_counted_after_its_first_round),
+        cmocka_unit_test(a_lost_write_ends_it),
+        cmocka_unit_test(there_may_be_no_limit),
+        cmocka_unit_test(what_is_wrong_is_refused_at_once)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     limit_close(search);
     return failed;
