@@ -62,7 +62,7 @@ static void lists_own(struct session *session)
     session->lines = duplicate(session->lines, session->line_count * sizeof(void *));
     for (uint32_t i = 0; i < session->line_count; i++) {
         const struct command_packed *line = session->lines[i];
-        session->lines[i] = duplicate(line, command_packed_bytes(line->count, line->used));
+        session->lines[i] = duplicate(line, (size_t)command_packed_bytes(line->count, line->used));
     }
     LIST_OWN(session->batches, session->batch_limit);
     LIST_OWN(session->marks, session->mark_limit);
