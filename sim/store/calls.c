@@ -29,6 +29,8 @@ static const struct {
  * beyond `heard_ns` each (modulo 2^64). */
 #define EARLIER_SPEEDS 0x10000u
 
+#define INDEXED 512u /* command numbers in calls->rows_of; higher ones are searched for */
+
 #define ERROR_WORDS_MOST 128u /* a script can invent them */
 
 const char *calls_heard_name(uint32_t type)
@@ -63,6 +65,23 @@ static struct call_count *count_of(struct world *world, uint32_t id, uint32_t co
     struct call_count *row = count_find(world, calls, command);
     if (row == NULL && (row = vector_push(&world->region, &calls->commands, sizeof *row)) != NULL)
         *row = (struct call_count){.command = command};
+    return row;
+}
+
+/* As count_of, without a search after the first call of a command, which adds the last row. */
+static struct call_count *count_indexed(struct world *world, uint32_t id, uint32_t command)
+{
+    struct calls *calls = &store_at(world, id)->tools.calls;
+    if (calls->rows_of == 0)
+        calls->rows_of = arena_take(&world->region, INDEXED * sizeof(uint16_t));
+    if (calls->rows_of == 0 || command >= INDEXED)
+        return count_of(world, id, command);
+    uint16_t *known = (uint16_t *)arena_at(&world->region, calls->rows_of) + command;
+    if (*known != 0)
+        return vector_at(&world->region, &calls->commands, *known - 1u);
+    struct call_count *row = count_of(world, id, command);
+    if (row != NULL)
+        *known = (uint16_t)calls->commands.count;
     return row;
 }
 
@@ -102,7 +121,8 @@ void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns)
         error_count(query->world, query->id, said[i + 1] == ' ' && i > 0 ? word : "ERR");
     }
     struct call_count *row =
-        query->row == NULL ? NULL : count_of(query->world, query->id, command_number(query->row));
+        query->row == NULL ? NULL
+                           : count_indexed(query->world, query->id, command_number(query->row));
     if (row == NULL)
         return;
     row->calls += ran && query->came == 0; /* a command that blocked counts once */
@@ -145,7 +165,7 @@ void calls_follow_speed(struct world *world, uint32_t id)
 {
     struct calls *calls = &store_at(world, id)->tools.calls;
     uint64_t before_ns = calls->heard_ns;
-    calls->heard_ns = cpu_time_ns(world, id, TURN_COMMAND_NS);
+    calls->heard_ns = (uint32_t)cpu_time_ns(world, id, TURN_COMMAND_NS);
     if (before_ns == 0 || before_ns == calls->heard_ns)
         return;
     for (unsigned place = 0; place < CALLS_PLACES; place++) {
@@ -161,6 +181,7 @@ void calls_forget(struct world *world, uint32_t id)
     struct calls *calls = &store_at(world, id)->tools.calls;
     vector_clear(&world->region, &calls->commands);
     vector_clear(&world->region, &calls->errors);
+    arena_give(&world->region, calls->rows_of, INDEXED * sizeof(uint16_t));
     *calls = (struct calls){0};
 }
 

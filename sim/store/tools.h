@@ -78,7 +78,8 @@ struct calls {
     struct vector commands; /* struct call_count: of apps and `tell` */
     struct vector errors;
     uint64_t error_replies;
-    uint64_t heard_ns; /* CPU time of one of `heard` at the last calls_follow_speed; 0: none yet */
+    uint32_t heard_ns; /* CPU time of one of `heard` at the last calls_follow_speed; 0: none yet */
+    ref rows_of;       /* u16 by command_number: its row in `commands` + 1; 0: not made yet */
 };
 
 /* A store takes at most four requests each of the protocols of replication and of Sentinel. */
