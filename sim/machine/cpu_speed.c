@@ -37,11 +37,11 @@ uint64_t cpu_cost_ns(const struct world *world, uint32_t component, uint64_t tim
 void cpu_set_speed(struct world *world, uint32_t machine, uint32_t speed)
 {
     struct cpu *cpu = &machine_at(world, machine)->cpu;
-    const struct row_list *lists[] = {&cpu->running, &cpu->ready, &cpu->stopped};
+    const uint32_t firsts[] = {cpu->running.first, cpu->ready.first, cpu->stopped.first};
 
     cpu_account(world, cpu);
-    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
-        for (uint32_t id = lists[i]->first; id != 0; id = work_at(world, id)->next)
+    for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++)
+        for (uint32_t id = firsts[i]; id != 0; id = work_at(world, id)->next)
             work_at(world, id)->left_ns = at_speed(work_at(world, id)->left_ns, cpu->speed, speed);
     cpu->speed = speed;
     cpu_schedule(world, machine);
