@@ -354,7 +354,7 @@ void crowd_changed(struct world *world, uint32_t id, unsigned parameter)
         seats_anew(world, id);
     } else if (parameter == CLIENT_RETRY || parameter == CLIENT_CURE + CURE_ATTEMPTS) {
         crowd_retry_changed(world, id);
-    } else if (parameter == CLIENT_SEND) {
+    } else if (parameter == CLIENT_SEND && c->crowd.is_location == 0) {
         chat_rate_changed(world, id);
     }
     if (parameter == CLIENT_CONNECT_RATE && c->arrival != 0) {

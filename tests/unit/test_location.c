@@ -51,6 +51,20 @@ static void rare_polls_miss_moves(void **unused)
     plain_close(world);
 }
 
+/* `send` is a setting of chats. */
+static void send_does_not_change_the_polls(void **unused)
+{
+    (void)unused;
+    struct world *world = location_world("", "interval=1s update=3s send=1/s");
+    plain_run_ms(world, 11000);
+    plain_say(world, "set c send=0/s");
+    plain_run_ms(world, 31000);
+    plain_say(world, "set c send=50/s");
+    plain_run_ms(world, 61000);
+    between(world, "c.requests", 12000, 12200);
+    plain_close(world);
+}
+
 static void a_long_poll_is_answered_at_the_move(void **unused)
 {
     (void)unused;
@@ -202,6 +216,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(polls_are_late_by_half_of_their_interval),
         cmocka_unit_test(rare_polls_miss_moves),
+        cmocka_unit_test(send_does_not_change_the_polls),
         cmocka_unit_test(a_long_poll_is_answered_at_the_move),
         cmocka_unit_test(who_is_told_asks_nothing),
         cmocka_unit_test(all_survive_a_restart),
