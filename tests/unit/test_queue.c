@@ -31,6 +31,7 @@ enum delays {
     DELAY_SKEWED,
     DELAY_ANY,
     DELAY_BURSTS,
+    DELAY_DENSE,
     DELAY_COUNT
 };
 
@@ -48,6 +49,8 @@ static uint64_t draw_delay_ns(struct model *model, enum delays delays)
         return stream_below(stream, 2) ? stream_below(stream, 5000) : 30 * SECOND;
     case DELAY_BURSTS:
         return model->who / 500 % 2 ? stream_below(stream, 200) : 3600 * SECOND;
+    case DELAY_DENSE:
+        return stream_below(stream, SECOND / 2000);
     default:
         return stream_next(stream) >> (4 + stream_below(stream, 60));
     }
@@ -167,6 +170,21 @@ static void random_histories_fire_in_the_naive_order(void **state)
         assert_int_equal(model->fixture->region.full, 0);
         model_close(model);
     }
+}
+
+/* Too dense for a calendar of 17 ms, and too sparse for one of 262 us. */
+static void sixteen_slots_in_one_calendar_keep_the_order(void **state)
+{
+    (void)state;
+    struct model *model = model_open(1);
+    bool was_wide = false;
+    while (model->now_ns < SECOND / 15) {
+        step(model, DELAY_DENSE, model->count < 150 ? 10 : 4);
+        const struct queue *queue = &model->fixture->queue;
+        was_wide |= queue->horizon_ns - queue->begin_ns + 1 == UINT64_C(16) << 18;
+    }
+    assert_true(was_wide);
+    model_close(model);
 }
 
 static void masses_of_cancels_leave_the_others_in_order(void **state)
@@ -387,6 +405,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(random_histories_fire_in_the_naive_order),
+        cmocka_unit_test(sixteen_slots_in_one_calendar_keep_the_order),
         cmocka_unit_test(masses_of_cancels_leave_the_others_in_order),
         cmocka_unit_test(a_cancelled_event_gives_its_slot_back),
         cmocka_unit_test(what_comes_next_is_guessed),
