@@ -5,7 +5,7 @@
 #include "sim/engine/world.h"
 #include "sim/net/quic/quic.h"
 
-#define COMPONENTS_MANY 400 /* their events touch about a MiB */
+#define COMPONENTS_MANY 1500 /* in a smaller world, asking costs more than it saves */
 
 static inline bool event_is_of_tcp(const struct event *event)
 {

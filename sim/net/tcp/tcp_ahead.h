@@ -20,8 +20,7 @@ static inline void tcp_ask_step(const struct world *world, uint32_t index, unsig
             ask_line(times + way->leaving.first);
             continue;
         }
-        ask_bytes(way, offsetof(struct way, loss));
-        ask_bytes(&way->from, sizeof *way - offsetof(struct way, from));
+        ask_lines(way, offsetof(struct way, dropped));
         ask_line(arena_at(&world->region, end->options));
         if (end->flight != 0)
             ask_lines(tcp_flight(world, end), sizeof(struct tcp_flight));
