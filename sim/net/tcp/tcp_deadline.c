@@ -177,8 +177,28 @@ static void deadlines(struct world *world, uint32_t index, unsigned e)
     keepalive(world, index, e);
 }
 
+/* The usual case on a busy connection: its deadlines have moved on, and the timer only follows. */
+static bool timer_follows(struct world *world, uint32_t index, unsigned e)
+{
+    struct tcp_end *end = &tcp_at(world, index)->ends[e];
+    const struct tcp_flight *flight = tcp_flight(world, end);
+    if (flight == NULL || end->state != TCP_ESTABLISHED || end_is(end, END_KEEPALIVE) ||
+        !end_has_power(world, index, e))
+        return false;
+    uint64_t due = flight->transmit_at_ns;
+    earlier(&due, flight->ack_at_ns);
+    if (due <= world->now_ns)
+        return false;
+    end->timer = queue_reserve(&world->queue);
+    end->timer_at_ns = due;
+    tcp_timers_review(world, index);
+    return true;
+}
+
 COLD void tcp_timer(struct world *world, uint32_t index, unsigned e)
 {
+    if (timer_follows(world, index, e))
+        return;
     struct connection *connection = tcp_at(world, index);
     struct tcp_end *end = &connection->ends[e];
     end->timer = 0;
