@@ -36,6 +36,7 @@ struct limit_setup {
     char *script;             /* the lines that build the world; the others are empty */
     struct limit_lines start; /* that follow them: --set, the ports, --with */
     struct limit_lines later; /* of --with: what is scheduled, counted from the first request */
+    struct limit_plans plans;
     bool has_faults;
     struct world_limits limits;
     uint64_t arena_bytes;

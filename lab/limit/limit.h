@@ -80,12 +80,19 @@ struct limit_brief {
     uint64_t limit, recovers_at;
 };
 
+/* When the file's scheduled lines, which the search leaves out, first act; TIME_NEVER: it has none.
+ */
+struct limit_plans {
+    uint64_t once_ns, every_ns;
+};
+
 struct limit_result {
     enum limit_stage stage;
     enum limit_outcome outcome;
     struct error error;
     struct limit_raised raised;
     struct goals goals;
+    struct limit_plans plans;
     struct limit_tried tried[LIMIT_TRIED_MAX];
     uint32_t tried_count;
     uint64_t trying; /* the load of the step that is waited for; 0: none */

@@ -279,6 +279,7 @@ void limit_plan(struct limit_search *search)
     memset(result, 0, sizeof *result);
     result->raised = setup->raised;
     result->goals = setup->goals;
+    result->plans = setup->plans;
     memcpy(result->generator, setup->generator, sizeof result->generator);
     limit_cures_find(&result->cures, limit_bench_world(&search->bench), &setup->raised);
     search->changes.count = 0;

@@ -165,6 +165,18 @@ static void print_add(struct rows *rows)
     word_add(rows->text, word);
 }
 
+/* The search left the file's scheduled lines out, so the command takes them back.  Not with --with:
+ * that would take back the line that it asks to put into the file, too. */
+static void plans_add(struct rows *rows, const struct limit_options *options, uint64_t until_s)
+{
+    if (options->withs && options->withs[0])
+        return;
+    if (rows->result->plans.once_ns <= until_s * SECOND_NS)
+        text_add(rows->text, " --set @0s=unschedule");
+    if (rows->result->plans.every_ns <= until_s * SECOND_NS)
+        text_add(rows->text, " --set @0s=stop-every");
+}
+
 static void run_add(struct rows *rows, const struct limit_options *options)
 {
     const struct limit_result *result = rows->result;
@@ -185,8 +197,10 @@ static void run_add(struct rows *rows, const struct limit_options *options)
     set_add(rows->text, raised->part, raised->key, value);
     if (raised->with_people)
         set_add(rows->text, raised->part, "people", value);
+    uint64_t until_s = (result->breaks_within_ns + SECOND_NS - 1) / SECOND_NS;
+    plans_add(rows, options, until_s);
     snprintf(value, sizeof value, " --seed %u --until %llus", LIMIT_SEED_FIRST,
-             (unsigned long long)((result->breaks_within_ns + SECOND_NS - 1) / SECOND_NS));
+             (unsigned long long)until_s);
     text_add(rows->text, value);
     print_add(rows);
     for (const char *const *with = options->withs; with && *with; with++) {

@@ -75,6 +75,18 @@ static bool line_builds(const struct command *command)
     return command->count > 0 && !lab_command_find(name) && !strchr(name, ':');
 }
 
+static void plan_note(struct limit_plans *plans, const struct command *command)
+{
+    const char *name = command_word(command, 0);
+    bool once = strcmp(name, "at") == 0 || strcmp(name, "after") == 0;
+    uint64_t *first_ns = once ? &plans->once_ns : &plans->every_ns, time_ns;
+    struct error error;
+    if ((once || strcmp(name, "every") == 0) &&
+        value_parse(command_word(command, 1), UNIT_DURATION, NULL, &time_ns, &error) &&
+        time_ns < *first_ns)
+        *first_ns = time_ns;
+}
+
 static bool script_take(struct opening *opening, char *rest)
 {
     struct limit_setup *setup = opening->setup;
@@ -83,6 +95,7 @@ static bool script_take(struct opening *opening, char *rest)
     char *to = setup->script;
     bool built = false, own = !opening->options->untils || !opening->options->untils[0];
     uint32_t number = 1;
+    setup->plans = (struct limit_plans){TIME_NEVER, TIME_NEVER};
     for (char *line; (line = strsep(&rest, "\n")); number++) {
         if (!language_split(&command, line, number, &error))
             return wrong(opening, opening->options->file, &command, &error);
@@ -93,6 +106,8 @@ static bool script_take(struct opening *opening, char *rest)
                 return wrong(opening, opening->options->file, &command, &error);
             opening->goal_lines[setup->goals.count - 1] = number;
         }
+        if (!built)
+            plan_note(&setup->plans, &command);
         if ((!built && line_builds(&command)) || command.count == 0)
             to = stpcpy(to, line);
         to = stpcpy(to, rest ? "\n" : "");
