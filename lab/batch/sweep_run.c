@@ -40,12 +40,12 @@ static char *sentence(const char *file, const struct command *command, const str
 /* The last one is why it ended. */
 static void on_error(void *user, const struct command *command, const struct error *error)
 {
-    struct sweep_running *one = user;
-    const char *file = command && !command->line ? "--set" : one->plan->file;
-    free(one->error);
-    free(one->outcome->said);
-    one->error = sentence(file, command, error, LANGUAGE_EN);
-    one->outcome->said = sentence(file, command, error, one->plan->language);
+    struct sweep_running *running = user;
+    const char *file = command && !command->line ? "--set" : running->plan->file;
+    free(running->error);
+    free(running->outcome->said);
+    running->error = sentence(file, command, error, LANGUAGE_EN);
+    running->outcome->said = sentence(file, command, error, running->plan->language);
 }
 
 static void values_read(const struct sweep_columns *columns, struct world *world,
@@ -72,7 +72,7 @@ static void peaks_ask(const struct sweep_columns *columns, struct session *sessi
     }
 }
 
-static void defect_look(struct sweep_running *one, struct world *world)
+static void defect_look(struct sweep_running *running, struct world *world)
 {
     char words[SENTENCE_BYTES];
     struct text text = TEXT(words);
@@ -80,17 +80,17 @@ static void defect_look(struct sweep_running *one, struct world *world)
     text_add(&text, "defect: ");
     if (world_check(world, &text))
         return;
-    free(one->error);
-    free(one->outcome->said);
-    one->error = sweep_words(words, text.used);
-    one->outcome->said = sweep_words(words, text.used);
+    free(running->error);
+    free(running->outcome->said);
+    running->error = sweep_words(words, text.used);
+    running->outcome->said = sweep_words(words, text.used);
 }
 
-static void result_take(struct sweep_running *one, struct session *session, uint32_t variant,
+static void result_take(struct sweep_running *running, struct session *session, uint32_t variant,
                         bool over)
 {
-    struct sweep_outcome *outcome = one->outcome;
-    struct sweep_run *run = outcome->runs[variant] = sweep_run_new(one->plan->columns);
+    struct sweep_outcome *outcome = running->outcome;
+    struct sweep_run *run = outcome->runs[variant] = sweep_run_new(running->plan->columns);
     const struct variant *of = session_variant(session, variant);
     memcpy(outcome->variants[variant], of->name, sizeof of->name);
     run->expects_failed = over;
@@ -101,75 +101,75 @@ static void result_take(struct sweep_running *one, struct session *session, uint
         run->expects_failed += !expectation->held && where == variant;
     }
     run->digest = session_digest(session);
-    if (one->error)
-        run->error = sweep_words(one->error, strlen(one->error));
+    if (running->error)
+        run->error = sweep_words(running->error, strlen(running->error));
     else
-        values_read(one->plan->columns, of->world, run);
+        values_read(running->plan->columns, of->world, run);
 }
 
 struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t run,
                                       const struct session *from)
 {
-    struct sweep_running *one = sweep_memory(sizeof *one);
+    struct sweep_running *running = sweep_memory(sizeof *running);
     struct error error;
-    one->plan = plan;
-    one->seed = sweep_seed_of(plan, run);
-    one->outcome = sweep_memory(sizeof *one->outcome);
-    sweep_sets(plan, (uint32_t)(run % plan->combinations), one->sets);
-    struct session_options options = sweep_options(plan, one->sets, one->seed);
-    options.output.user = one;
+    running->plan = plan;
+    running->seed = sweep_seed_of(plan, run);
+    running->outcome = sweep_memory(sizeof *running->outcome);
+    sweep_sets(plan, (uint32_t)(run % plan->combinations), running->sets);
+    struct session_options options = sweep_options(plan, running->sets, running->seed);
+    options.output.user = running;
     options.output.error = on_error;
-    if (from && (one->session = session_clone(from, &options))) {
-        one->outcome->shared_ns = session_now(from);
-    } else if ((one->session = session_open(plan->script, plan->bytes, &options, &error))) {
-        session_build(one->session);
-        peaks_ask(plan->columns, one->session);
+    if (from && (running->session = session_clone(from, &options))) {
+        running->outcome->shared_ns = session_now(from);
+    } else if ((running->session = session_open(plan->script, plan->bytes, &options, &error))) {
+        session_build(running->session);
+        peaks_ask(plan->columns, running->session);
     } else {
-        on_error(one, NULL, &error);
+        on_error(running, NULL, &error);
     }
-    return one;
+    return running;
 }
 
-struct session *sweep_run_branch(struct sweep_running *one, uint64_t time_ns)
+struct session *sweep_run_branch(struct sweep_running *running, uint64_t time_ns)
 {
-    const struct session_options options = sweep_options(one->plan, NULL, one->seed);
-    if (!one->session || !session_reach(one->session, time_ns, one->plan->until_ns))
+    const struct session_options options = sweep_options(running->plan, NULL, running->seed);
+    if (!running->session || !session_reach(running->session, time_ns, running->plan->until_ns))
         return NULL;
-    return session_clone(one->session, &options);
+    return session_clone(running->session, &options);
 }
 
-static void finish(struct sweep_running *one)
+static void finish(struct sweep_running *running)
 {
-    struct sweep_outcome *outcome = one->outcome;
-    struct session *session = one->session;
-    enum session_state state = session_finish(session, one->plan->until_ns);
+    struct sweep_outcome *outcome = running->outcome;
+    struct session *session = running->session;
+    enum session_state state = session_finish(session, running->plan->until_ns);
     if (state != SESSION_FAILED) { /* what was said is no reason to end: an expect tells it */
-        free(one->error);
+        free(running->error);
         free(outcome->said);
-        one->error = outcome->said = NULL;
+        running->error = outcome->said = NULL;
         for (uint32_t i = 0; i < session_variants(session); i++)
-            defect_look(one, session_variant(session, i)->world);
+            defect_look(running, session_variant(session, i)->world);
         outcome->expects_left = state == SESSION_OVER ? 0 : session_expects_left(session);
     }
     outcome->count = session_variants(session);
     for (uint32_t i = 0; i < outcome->count; i++)
-        result_take(one, session, i, state == SESSION_OVER);
-    free(one->error);
+        result_take(running, session, i, state == SESSION_OVER);
+    free(running->error);
     session_close(session);
 }
 
-struct sweep_outcome *sweep_run_end(struct sweep_running *one)
+struct sweep_outcome *sweep_run_end(struct sweep_running *running)
 {
-    struct sweep_outcome *outcome = one->outcome;
-    if (one->session) {
-        finish(one);
+    struct sweep_outcome *outcome = running->outcome;
+    if (running->session) {
+        finish(running);
     } else {
         outcome->count = 1;
-        outcome->runs[0] = sweep_run_new(one->plan->columns);
-        outcome->runs[0]->error = one->error;
+        outcome->runs[0] = sweep_run_new(running->plan->columns);
+        outcome->runs[0]->error = running->error;
     }
     for (uint32_t i = 0; i < outcome->count; i++)
-        outcome->runs[i]->seed = one->seed;
-    free(one);
+        outcome->runs[i]->seed = running->seed;
+    free(running);
     return outcome;
 }
