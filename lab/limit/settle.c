@@ -46,9 +46,8 @@ static uint64_t voices_note(struct settled *settled)
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
         unsigned row = goals_is_crowd(world, id) ? CLIENT_SEND : CLIENT_RATE;
         uint64_t takes_ns = parameter_get(world, id, CLIENT_START) + connecting_ns(world, id);
-        if (parameter_get(world, id, CLIENT_OP) != CLIENT_OP_LOCATION) /* phones always move */
-            settled->voices[settled->voice_count++] =
-                (struct voice){.client = id, .row = row, .value = parameter_get(world, id, row)};
+        settled->voices[settled->voice_count++] =
+            (struct voice){.client = id, .row = row, .value = parameter_get(world, id, row)};
         longest_ns = takes_ns > longest_ns ? takes_ns : longest_ns;
     }
     return longest_ns < SETTLE_MOST_NS ? longest_ns : SETTLE_MOST_NS;
