@@ -32,10 +32,10 @@ static inline void chunk_prefetch(const struct region *region, ref at)
     }
 }
 
-/* The last nanosecond of the slot of this level in which the time lies. */
-static inline uint64_t slot_last_ns(uint64_t time_ns, unsigned level)
+/* The first nanosecond of the slot of this level in which the time lies. */
+static inline uint64_t slot_first_ns(uint64_t time_ns, unsigned level)
 {
-    return time_ns | (((uint64_t)1 << (level * DIGIT_BITS)) - 1);
+    return time_ns >> (level * DIGIT_BITS) << (level * DIGIT_BITS);
 }
 
 /* Adds an empty chunk to a slot's list; false when the arena is full. */
