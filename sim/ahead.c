@@ -1,9 +1,10 @@
 /*
- * Asks for the memory of the next events while the present one is worked on.
+ * Prefetches the data of the next events while the current one runs.
  *
- * Among a thousand parts an event finds nothing of its own in the caches, and waits for one line
- * after the other, since each says where the next is.  So the next events move through steps: a
- * step reads what the step before asked for one event earlier, and asks for what that leads to.
+ * With a thousand parts, an event's data is not in the cache.  Its cache misses come one after the
+ * other, because each line holds the address of the next.  So each coming event is prefetched in
+ * steps: a step reads the lines that the previous step prefetched, and prefetches what they point
+ * to.
  */
 #include "sim/ahead.h"
 

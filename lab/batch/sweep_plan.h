@@ -83,7 +83,7 @@ void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan);
 uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t place); /* its number */
 /* The place behind all runs that are the same as this one up to times_ns[level]. */
 uint64_t sweep_tree_end(const struct sweep_tree *tree, uint64_t place, uint32_t level);
-/* The first place from this one on whose run belongs to the shard; `end` when there is none. */
+/* Skips runs of other shards.  Returns the next place of this shard from `place` on, or `end`. */
 uint64_t sweep_tree_wanted(const struct sweep_tree *tree, uint64_t place, uint64_t end);
 
 /* --- sweep_run.c ------------------------------------------------------------------------------ */

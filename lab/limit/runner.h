@@ -1,5 +1,4 @@
-/* What runs the steps of one thread: settle.c makes the world that they go on from, step.c counts.
- */
+/* Each thread has one runner.  settle.c prepares the settled world; step.c runs a copy of it. */
 #ifndef LAB_LIMIT_RUNNER_H
 #define LAB_LIMIT_RUNNER_H
 
@@ -10,13 +9,14 @@
 
 enum phase { PHASE_NEW, PHASE_SETTLES, PHASE_WARMS, PHASE_CONNECTS, PHASE_COUNTS, PHASE_OVER };
 
-/* What the clients had at the last whole second of a wave, and what was usual before its peak. */
+/* Tracks recovery from an overload: the clients' counters one second ago, the p99 and queue length
+ * before the overload, and the last bad second. */
 struct wave {
     int64_t asked, failed, usual_p99_ns, usual_waiting;
     uint64_t ill_ns;
 };
 
-/* What a client sends when it is silent no more. */
+/* A client's `rate` or `send` setting, saved while the runner holds it at 0. */
 struct voice {
     uint32_t client;
     unsigned row;
@@ -79,6 +79,6 @@ bool settle_with_less(struct limit_runner *runner);
 /* Until the last of a client's people has had a turn to connect. */
 uint64_t connecting_ns(const struct world *world, uint32_t client);
 void voices_silence(struct limit_runner *runner, struct session *session);
-void voices_return(struct limit_runner *runner, struct session *session); /* but what rises */
+void voices_return(struct limit_runner *runner, struct session *session); /* not the raised one */
 
 #endif

@@ -18,10 +18,9 @@
 #define WARM_MOST_NS    (20 * SECOND_NS)
 #define WARM_ANSWERS    20000
 #define FIRST_TICKS     50 /* their mean backlog is what the load brings by itself */
-#define CALM_WAIT_NS                                                                               \
-    (6 * SECOND_NS) /* for a moment without a queue; Kafka's lag falls each 5 s                    \
-                     */
-#define LOADS_TRIED 4
+#define LOADS_TRIED     4
+/* How long to wait for a moment without a queue.  Kafka's lag falls only every 5 s. */
+#define CALM_WAIT_NS (6 * SECOND_NS)
 
 /* --- voices ----------------------------------------------------------------------------------- */
 
@@ -195,7 +194,7 @@ static void arrivals_rewind(const struct settled *settled)
 {
     struct world *world = world_of(settled->session);
     for (uint32_t i = 0; i < settled->voice_count; i++)
-        if (!goals_is_crowd(world, settled->voices[i].client)) /* new people would echo the old */
+        if (!goals_is_crowd(world, settled->voices[i].client)) /* a crowd would repeat its draws */
             client_of(world, settled->voices[i].client)->arrivals = settled->voices[i].arrivals;
 }
 

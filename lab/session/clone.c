@@ -1,7 +1,6 @@
 /*
- * A second session that stands where the first does and goes on exactly as it would: with its
- * variants, the file's lines to come, its expects and what it has counted.  Only the history stays
- * behind, so a session that will need its history is not cloned.
+ * Clones a session with its variants, remaining lines, expects and counters, so that the clone
+ * gives the same results.  The history is not copied, so a session that needs it cannot be cloned.
  */
 #include "lab/session/session_state.h"
 
@@ -42,7 +41,7 @@ static bool can_be_cloned(const struct session *session)
     return true;
 }
 
-/* The bytes in memory of their own; NULL when there are none. */
+/* Returns a malloc'd copy, or NULL if `bytes` is 0. */
 static void *duplicate(const void *from, size_t bytes)
 {
     if (bytes == 0)
@@ -55,7 +54,7 @@ static void *duplicate(const void *from, size_t bytes)
 
 #define LIST_OWN(list, count) ((list) = duplicate((list), (count) * sizeof *(list)))
 
-/* Replaces each pointer that session_close frees, but those of worlds and histories. */
+/* Copies each list that session_close frees.  worlds_own copies the worlds. */
 static void lists_own(struct session *session)
 {
     session->script = duplicate(session->script, strlen(session->script) + 1);

@@ -1,6 +1,6 @@
 /*
- * A --set that names a time: NAME.SETTING@60s=VALUE, or @60s=COMMAND.  It acts as if it were typed
- * when the clock first stands there, so a shared run repeats it.
+ * A --set with a time: NAME.SETTING@60s=VALUE, or @60s=COMMAND.  The session executes it as a typed
+ * command when the clock reaches that time, so a shared run records it.
  */
 #include "lab/session/session_state.h"
 

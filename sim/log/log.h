@@ -252,7 +252,8 @@ static inline bool log_serves(const struct world *world, uint32_t id)
 
 /* --- log.c: its life -------------------------------------------------------------------------- */
 
-/* Followers hear of appended records, and consumers of a higher watermark. */
+/* Whose fetches to wake: an append wakes followers; a rise of the high watermark wakes consumers.
+ */
 enum log_audience { LOG_FOR_FOLLOWERS = 1, LOG_FOR_CONSUMERS = 2, LOG_FOR_ALL = 3 };
 /* The place has more to read: fetches that wait are looked at when the event ends. */
 void log_news(struct world *world, struct log *b, uint32_t place, enum log_audience whom);

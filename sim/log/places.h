@@ -52,7 +52,7 @@ static inline void places_clear(struct places *set)
     set->count = 0;
 }
 
-/* The lowest that is not below `from`, which is below PLACES_MOST; PLACES_END: there is none. */
+/* Returns the smallest member >= `from`, or PLACES_END.  `from` must be below PLACES_MOST. */
 static inline uint32_t places_from(const struct places *set, uint32_t from)
 {
     uint64_t rest = set->words[from / 64] >> from % 64;

@@ -177,7 +177,8 @@ static void deadlines(struct world *world, uint32_t index, unsigned e)
     keepalive(world, index, e);
 }
 
-/* The usual case on a busy connection: its deadlines have moved on, and the timer only follows. */
+/* Fast path for a timer that fires early: sets it to the next deadline.  Returns false if the end
+ * needs the full handling. */
 static bool timer_follows(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
