@@ -33,7 +33,7 @@ static void assert_says(const char *words)
 static struct where released_copy(void)
 {
     struct where place = place_make();
-    shell(&place, "cp \"$OUTAGE_SOURCE\"/tests/released/* .");
+    shell(&place, "cp -r \"$OUTAGE_SOURCE\"/tests/released/* .");
     return place;
 }
 
@@ -45,6 +45,7 @@ static const struct {
 } kept[] = {
     {"progress-4.db", "progress-2.txt", "outage-progress 2\n", "지영"},
     {"progress-5.db", "progress-3.txt", "outage-progress 3\n", "나 님, 다 님 (370건 차이)"},
+    {"progress-6.db", "progress-4.txt", "outage-progress 4\n", "나 님, 다 님 (370건 차이)"},
 };
 
 static void a_progress_file_keeps_every_record(void **state)
@@ -86,10 +87,10 @@ static void the_newest_progress_file_has_something_of_everything(void **state)
     (void)state;
     struct where place = released_copy();
     enum language language = LANGUAGE_EN;
-    snprintf(place.file, sizeof place.file, "%s/progress-5.db", place.folder);
+    snprintf(place.file, sizeof place.file, "%s/progress-6.db", place.folder);
     struct progress *progress = open_good(&place);
     char *text = text_of(progress);
-    for (unsigned i = 0; i <= RECORD_CALL; i++) {
+    for (unsigned i = 0; i < RECORD_COUNT; i++) {
         char begin[40];
         snprintf(begin, sizeof begin, "\n%s ", record_kinds[i].name);
         if (!strstr(text, begin))
@@ -122,6 +123,7 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
         {"0.4.0", "5  writes sent\n             5  acked\n",
          "1 says RPUSH list:가 a \"b \\\"c\\\"\" d%0Ae"},
         {"0.5.0", "9,050  answered\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.6.0-worker", "done by a worker\n", "kill db"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
@@ -165,6 +167,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
         {"0.4.0", "d43765a3b67755b6c9d9f442b2e2d28f1bacfbc361ec25cf0d0fb424e9bd7a0d",
          "Customers call: their order ends with an error."},
         {"0.5.0", "b6f27aa55f4f37f29d93315db845caa184cb589770f771dc7f7d4385f6d79a93",
+         "Customers call: their order ends with an error."},
+        {"0.6.0", "73d08f0b95ce669d4b5b522a334cda7a9a630edc3ed112d38945548b01900794",
          "Customers call: their order ends with an error."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
@@ -215,12 +219,27 @@ static void the_users_own_lesson_goes_on(void **state)
     place_remove(&place);
 }
 
+/* `outage new` wrote these folders, and authors keep editing them after an update. */
+static void what_outage_new_wrote_still_passes_the_check(void **state)
+{
+    (void)state;
+    struct where place = released_copy();
+    outage(&place,
+           "check --seeds 1 --lang en authored-0.6.0/lessons/19-mine "
+           "authored-0.6.0/on-call/13-mine authored-0.6.0/briefs/mine",
+           0);
+    assert_says("3 passed, 0 failed");
+    place_remove(&place);
+}
+
 /* Until VERSION is raised, a run that it shared must end with the digest that it holds. */
 static void a_shared_run_of_this_version_keeps_its_digest(void **state)
 {
     (void)state;
     struct where place = released_copy();
     assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION ".lab", 0), "");
+    assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-worker.lab", 0),
+                        "");
     place_remove(&place);
 }
 
@@ -234,6 +253,7 @@ int main(void)
         cmocka_unit_test(an_older_run_may_end_otherwise),
         cmocka_unit_test(a_sealed_incident_opens_as_it_was_and_rings),
         cmocka_unit_test(the_users_own_lesson_goes_on),
+        cmocka_unit_test(what_outage_new_wrote_still_passes_the_check),
         cmocka_unit_test(a_shared_run_of_this_version_keeps_its_digest),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
