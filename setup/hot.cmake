@@ -17,17 +17,17 @@ set(HOT_FILES
   queue/amqp queue/broker queue/broker_channels queue/broker_index queue/broker_letters queue/broker_queue
   queue/broker_remote queue/raft_nodes queue/track server/accept server/answer server/calls server/channel
   server/fanout server/heap server/lifetime server/rooms server/server server/subscription server/walls server/work
-  sim store/changes store/clients store/commands store/footprint store/journal/journal store/journal/lineage
-  store/journal/marks store/key_apply store/key_family store/key_rows store/key_sizes store/key_use store/keyspace
-  store/letters store/life store/loop store/loop_sockets store/persistence/aof store/persistence/aof_files store/pubsub
-  store/query/events store/query/waiting store/replication/repl_stream store/slow traffic/arrival traffic/chat
+  sim redis/changes redis/clients redis/commands redis/footprint redis/journal/journal redis/journal/lineage
+  redis/journal/marks redis/key_apply redis/key_family redis/key_rows redis/key_sizes redis/key_use redis/keyspace
+  redis/letters redis/life redis/loop redis/loop_sockets redis/persistence/aof redis/persistence/aof_files redis/pubsub
+  redis/query/events redis/query/waiting redis/replication/repl_stream redis/slow traffic/arrival traffic/chat
   traffic/client traffic/crowd traffic/dark traffic/places traffic/pool traffic/pool_wait traffic/produce
   traffic/publish traffic/recent traffic/request traffic/seats traffic/speak worker/poll worker/reader worker/worker
   worker/worker_calls worker/worker_tasks)
 # The path of a command from an app under `outage serve`.  A list of its own, since the web page serves no apps.
 set(SERVED_FILES
-  net/redis_string net/reply store/calls store/query/lookup store/query/numbers store/query/run store/query/strings
-  store/query/table store/query/tracking store/query/transactions store/query/visitor traffic/guest traffic/guest_keys
+  net/redis_string net/reply redis/calls redis/query/lookup redis/query/numbers redis/query/run redis/query/strings
+  redis/query/table redis/query/tracking redis/query/transactions redis/query/visitor traffic/guest traffic/guest_keys
   traffic/guest_lines traffic/guest_said)
 list(APPEND HOT_FILES ${SERVED_FILES})
 list(REMOVE_DUPLICATES HOT_FILES)

@@ -3,7 +3,7 @@
 
 #include "sim/engine/need.h"
 #include "sim/parts.h"
-#include "sim/store/store_state.h"
+#include "sim/redis/store_state.h"
 
 static const char usage[] = "cluster create A,B,C [replicas=D,E,F]";
 

@@ -9,7 +9,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 #include "sim/traffic/client_check.h"
 
 /* set NAME.key=value: the first word holds both. */

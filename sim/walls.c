@@ -8,7 +8,7 @@
 #include "sim/net/tcp/tcp_inside.h"
 #include "sim/pool/view.h"
 #include "sim/server/server_state.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 #define ALL  (100 * PERCENT_ONE)
 #define NONE UINT64_MAX

@@ -11,7 +11,7 @@
 #include "lab/look/tracks.h"
 #include "lab/app/trails.h"
 #include "lab/app/twins.h"
-#include "sim/store/journal/journal.h"
+#include "sim/redis/journal/journal.h"
 
 #define BUDGET_EVENTS 2000
 #define SCRIPT_EVENTS 500

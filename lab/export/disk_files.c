@@ -9,8 +9,8 @@
 #include "lab/files/folder.h"
 #include "lab/term/wall.h"
 #include "lab/words/words.h"
-#include "sim/store/real_files.h"
-#include "sim/store/store.h"
+#include "sim/redis/real_files.h"
+#include "sim/redis/store.h"
 #include "sim/engine/need.h"
 
 struct disk_files {

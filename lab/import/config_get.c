@@ -6,7 +6,7 @@
 
 #include "lab/import/conf.h"
 #include "lab/import/settings.h"
-#include "sim/store/real_names.h"
+#include "sim/redis/real_names.h"
 
 #define PAIRS_LOOKED 8u /* to know such a text by */
 

@@ -6,7 +6,7 @@
 
 #include "lab/import/settings.h"
 #include "lab/session/session.h"
-#include "sim/store/config.h"
+#include "sim/redis/config.h"
 
 #define SETTING_BYTES 64
 #define RULES_BYTES   800

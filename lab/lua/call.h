@@ -3,7 +3,7 @@
 #define LAB_LUA_CALL_H
 
 #include "lab/lua/libraries.h"
-#include "sim/store/script_engine.h"
+#include "sim/redis/script_engine.h"
 
 struct script_call {
     struct script_job *job;

@@ -14,7 +14,7 @@
 #include "lab/language/commands.h"
 #include "sim/engine/need.h"
 #include "sim/net/sql.h"
-#include "sim/store/query/query.h"
+#include "sim/redis/query/query.h"
 
 static const struct {
     const char *name;

@@ -8,7 +8,7 @@
 #include "lab/report/report.h"
 #include "sim/ledger/ledger.h"
 #include "sim/sim.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 #include "sim/traffic/guest.h"
 
 #define KEYS_MOST  20000u

@@ -5,7 +5,7 @@
 #include "lab/serve/serve_state.h"
 #include "lab/words/words.h"
 #include "sim/ledger/ledger.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 #define LOOK_NS    (100 * MS_NS)
 #define SILENCE_NS (1 * SECOND_NS)

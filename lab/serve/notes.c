@@ -4,7 +4,7 @@
 #include "lab/serve/serve.h"
 #include "sim/machine/machine.h"
 #include "sim/net/served.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 /* English for one, English for several, Korean.  {0} is the count, {1} the seconds. */
 static void counted_add(struct text *to, const char *const words[3], uint32_t count,

@@ -10,7 +10,7 @@
 #include "lab/session/link.h"
 #include "lab/term/host.h"
 #include "sim/engine/need.h"
-#include "sim/store/query/query.h"
+#include "sim/redis/query/query.h"
 
 static bool unknown_command(const char *name, unsigned word, struct error *error)
 {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/net/redis_string.h"
-#include "sim/store/query/query.h"
+#include "sim/redis/query/query.h"
 
 /* --- which words ------------------------------------------------------------------------------ */
 

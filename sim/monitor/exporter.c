@@ -14,7 +14,7 @@
 #include "sim/net/protocol.h"
 #include "sim/pool/pool.h"
 #include "sim/pool/view.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 #include "sim/server/server.h"
 #include "sim/traffic/client.h"
 #include "sim/worker/worker.h"

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/sentinel/sentinel_query.h"
-#include "sim/store/real_names.h"
-#include "sim/store/replication/repl.h"
+#include "sim/redis/real_names.h"
+#include "sim/redis/replication/repl.h"
 
 /* --- asking -------------------------------------------------------------------------------------
  */

@@ -6,8 +6,8 @@
  */
 #include "sim/net/served.h"
 #include "sim/sentinel/sentinel_query.h"
-#include "sim/store/replication/repl.h"
-#include "sim/store/store.h"
+#include "sim/redis/replication/repl.h"
+#include "sim/redis/store.h"
 
 void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool app)
 {

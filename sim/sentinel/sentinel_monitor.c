@@ -6,8 +6,8 @@
 
 #include "sim/net/served.h"
 #include "sim/sentinel/sentinel_query.h"
-#include "sim/store/real_names.h"
-#include "sim/store/replication/repl.h"
+#include "sim/redis/real_names.h"
+#include "sim/redis/replication/repl.h"
 
 #define DOWN_AFTER_MS       30000 /* what a master has that was just added */
 #define FAILOVER_TIMEOUT_MS 180000

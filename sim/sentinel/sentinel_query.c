@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/net/payload.h"
-#include "sim/store/real_names.h"
+#include "sim/redis/real_names.h"
 
 void sentinel_refuse_count(struct sentinel_query *query, const char *part)
 {

@@ -1,5 +1,5 @@
 /*
- * The state of a sentinel's process, and what its files (sim/store/sentinel*.c) call of each other.
+ * The state of a sentinel's process, and what its files (sim/redis/sentinel*.c) call of each other.
  *
  * Names and periods are those of sentinel.c of Redis 7.0; times are milliseconds of the clock.
  */

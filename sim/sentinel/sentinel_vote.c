@@ -5,7 +5,7 @@
  * (sentinel.c); TRUTH redis.sentinel-quorum.1.
  */
 #include "sim/sentinel/sentinel_state.h"
-#include "sim/store/replication/repl.h"
+#include "sim/redis/replication/repl.h"
 
 #define ASK_BYTES    150u /* SENTINEL is-master-down-by-addr IP PORT EPOCH RUNID */
 #define ANSWER_BYTES 60u

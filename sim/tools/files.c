@@ -1,7 +1,7 @@
 /* Files of a machine: ls, cat, tail and grep.  Each part's log is /var/log/NAME.log. */
 #include "sim/tools/inside.h"
 
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 /* Returns how many columns it takes by itself. */
 static unsigned size_add(struct text *text, unsigned width, uint64_t bytes, bool human)

@@ -2,7 +2,7 @@
 #include "sim/tools/inside.h"
 
 #include "sim/server/server.h"
-#include "sim/store/store_state.h"
+#include "sim/redis/store_state.h"
 
 /* A line of the file. */
 struct written {

@@ -3,7 +3,7 @@
 
 #include "sim/net/neighbour.h"
 #include "sim/net/tcp/tcp_tell.h"
-#include "sim/store/store_state.h"
+#include "sim/redis/store_state.h"
 
 #define ARP_NS   (3 * SECOND_NS)
 #define LOOPBACK (127u << 24 | 1u)

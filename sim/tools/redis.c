@@ -1,8 +1,8 @@
 /* redis-cli 7.0 on a machine. */
 #include "sim/tools/redis.h"
 
-#include "sim/store/replication/repl.h"
-#include "sim/store/store_state.h"
+#include "sim/redis/replication/repl.h"
+#include "sim/redis/store_state.h"
 #include "sim/tools/inside.h"
 
 bool redis_refuses(const struct world *world, uint32_t id, bool writes)

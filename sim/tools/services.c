@@ -1,7 +1,7 @@
 /* Services and their logs: systemctl and journalctl of systemd 252. */
 #include "sim/tools/inside.h"
 
-#include "sim/store/store_state.h"
+#include "sim/redis/store_state.h"
 
 #define JOURNAL_LINES 200u
 

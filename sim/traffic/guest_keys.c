@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/ledger/ledger.h"
-#include "sim/store/key_fate.h"
-#include "sim/store/store.h"
+#include "sim/redis/key_fate.h"
+#include "sim/redis/store.h"
 
 #define LOOKED_AT 20000u /* writes, the newest first */
 

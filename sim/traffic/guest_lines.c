@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/net/tcp/tcp_half_open.h"
-#include "sim/store/real_names.h"
+#include "sim/redis/real_names.h"
 
 #define VERB(name, verb)                                                                           \
     {                                                                                              \

@@ -2,7 +2,7 @@
  * said to the same commands in the same order (tests/answers/ask asks them again). */
 #include "tests/unit/store_fixture.h"
 
-#include "sim/store/query/query.h"
+#include "sim/redis/query/query.h"
 
 static void tell(struct world *world, const char *part, const char *words, struct text *answer)
 {

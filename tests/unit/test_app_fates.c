@@ -4,7 +4,7 @@
  */
 #include "tests/unit/guest_fixture.h"
 
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 #include "tests/unit/dice.h"
 
 #define KEYS 128u

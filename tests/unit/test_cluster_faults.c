@@ -9,7 +9,7 @@
  * test_cluster_faults COUNT [FIRST]: so many seeds, from the first on.
  */
 #include "sim/net/slot.h"
-#include "sim/store/store_state.h"
+#include "sim/redis/store_state.h"
 #include "tests/unit/draws.h"
 #include "tests/unit/plain_world.h"
 

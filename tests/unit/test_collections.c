@@ -6,7 +6,7 @@
 #include "tests/unit/dice.h"
 #include "tests/unit/store_fixture.h"
 
-#include "sim/store/object/dict.h"
+#include "sim/redis/object/dict.h"
 
 /* --- the table ---------------------------------------------------------------------------------
  */

@@ -3,9 +3,9 @@
 #include "tests/unit/guest_fixture.h"
 #include "tests/unit/region_fixture.h"
 
-#include "sim/store/key_sizes.h"
-#include "sim/store/object/elements.h"
-#include "sim/store/query/query.h"
+#include "sim/redis/key_sizes.h"
+#include "sim/redis/object/elements.h"
+#include "sim/redis/query/query.h"
 
 /* --- the value -----------------------------------------------------------------------------------
  */

@@ -4,7 +4,7 @@
  */
 #include "tests/unit/store_fixture.h"
 
-#include "sim/store/real_files.h"
+#include "sim/redis/real_files.h"
 
 struct written {
     char bytes[1 << 20];

@@ -4,7 +4,7 @@
  */
 #include "tests/unit/store_fixture.h"
 
-#include "sim/store/object/decimal.h"
+#include "sim/redis/object/decimal.h"
 
 /* A command, and by how many bytes it made the log of redis-server 7.0.15 longer. */
 struct logged {

@@ -10,7 +10,7 @@
 #include "tests/unit/dice.h"
 #include "tests/unit/store_fixture.h"
 
-#include "sim/store/object/zset.h"
+#include "sim/redis/object/zset.h"
 
 /* --- scores ------------------------------------------------------------------------------------
  */

@@ -3,7 +3,7 @@
  */
 #include "tests/unit/plain_world.h"
 
-#include "sim/store/store_state.h"
+#include "sim/redis/store_state.h"
 
 static struct world *open_store(const char *parameters)
 {

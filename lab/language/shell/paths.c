@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/machine/machine.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 #define PATH_BYTES  (NAME_BYTES + 128)
 #define PATHS_BYTES 8192

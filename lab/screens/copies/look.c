@@ -5,7 +5,7 @@
 
 #include "lab/screens/copies/words.h"
 #include "sim/sentinel/sentinel.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 struct looking {
     const struct model *model;

@@ -2,7 +2,7 @@
 #include "lab/screens/copies/seen.h"
 
 #include "lab/screens/copies/words.h"
-#include "sim/store/cluster_view.h"
+#include "sim/redis/cluster_view.h"
 
 #define NAMES_MOST 3 /* more nodes that say the same are counted */
 

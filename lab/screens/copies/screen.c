@@ -5,7 +5,7 @@
 
 #include "lab/app/guide.h"
 #include "lab/app/keys.h"
-#include "sim/store/cluster_view.h"
+#include "sim/redis/cluster_view.h"
 
 static bool has_log(const struct model *model)
 {

@@ -8,7 +8,7 @@
 #include "lab/screens/served/words.h"
 #include "lab/serve/serve.h"
 #include "sim/net/served.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 #define SAID_MOST    60
 #define SLOW_NS      (SECOND_NS / 2)

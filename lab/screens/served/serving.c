@@ -10,7 +10,7 @@
 #include "lab/screens/served/words.h"
 #include "lab/serve/serve.h"
 #include "sim/machine/machine.h"
-#include "sim/store/store.h"
+#include "sim/redis/store.h"
 
 /* --- whose screen -------------------------------------------------------------------------------
  */

@@ -1,0 +1,185 @@
+/*
+ * Connections that a store accepted: who may come, and the answers that wait for each.
+ *
+ * acceptCommonHandler, addReply, closeClientOnOutputBufferLimitReached of Redis 7.0 (networking.c).
+ */
+#include "sim/redis/store_state.h"
+
+/* A client has a buffer of its own; answers beyond it take more memory (PROTO_REPLY_CHUNK_BYTES).
+ */
+#define OWN_BUFFER_BYTES 16384u
+
+/* Above this bit a connection's number has its place in the list + 1; below are the loop's bits. */
+#define COOKIE_PLACE_SHIFT 8u
+
+static struct store_client *client_at(const struct world *world, const struct store *store,
+                                      uint32_t i)
+{
+    return vector_at_sized(&world->region, &store->clients, i, sizeof(struct store_client));
+}
+
+HOT struct store_client *client_of(const struct world *world, const struct store *store,
+                                   uint32_t id, uint32_t connection)
+{
+    uint64_t place = connection == 0 ? 0 : tcp_cookie(world, connection, id) >> COOKIE_PLACE_SHIFT;
+    if (place - 1 >= store->clients.count)
+        return NULL;
+    struct store_client *client = client_at(world, store, (uint32_t)place - 1);
+    return client->connection == connection ? client : NULL;
+}
+
+struct store_client *client_find(const struct world *world, uint32_t id, uint32_t connection)
+{
+    return client_of(world, store_at(world, id), id, connection);
+}
+
+/* --- who may come ------------------------------------------------------------------------------
+ */
+
+static void client_refuse(struct world *world, uint32_t id, uint32_t connection)
+{
+    const struct message answer = {.bytes = resp_answer_bytes(RESP_MAXCLIENTS, 0),
+                                   .type = RESP_MAXCLIENTS};
+    store_at(world, id)->rejected++;
+    tcp_send_last(world, connection, id, &answer);
+}
+
+bool store_is_full(const struct world *world, uint32_t id)
+{
+    return store_at(world, id)->clients.count >= parameter_get(world, id, STORE_MAXCLIENTS);
+}
+
+/* createClient: tcp-keepalive 300 asks after 300 s of silence, three times, 100 s apart. */
+void client_accept(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct store *store = store_at(world, id);
+    if (tcp_port(world, connection, id) == BUS_PORT) {
+        tcp_set_option(world, connection, id, TCP_OPTION_NODELAY, 1);
+        tcp_set_cookie(world, connection, id, COOKIE_BUS);
+        return;
+    }
+    if (store_is_full(world, id)) {
+        client_refuse(world, id, connection);
+        return;
+    }
+    tcp_set_option(world, connection, id, TCP_OPTION_NODELAY, 1);
+    tcp_set_option(world, connection, id, TCP_OPTION_KEEPIDLE, 300 * SECOND_NS);
+    tcp_set_option(world, connection, id, TCP_OPTION_KEEPINTVL, 100 * SECOND_NS);
+    tcp_set_option(world, connection, id, TCP_OPTION_KEEPCNT, 3);
+    tcp_set_option(world, connection, id, TCP_OPTION_KEEPALIVE, 1);
+    store->connections_received++;
+    store->connected++;
+    struct store_client *client = vector_push(&world->region, &store->clients, sizeof *client);
+    if (client == NULL)
+        return;
+    *client = (struct store_client){.connection = connection,
+                                    .number = (uint32_t)store->connections_received + 2,
+                                    .since_s = (uint32_t)clock_s(world),
+                                    .heard_s = (uint32_t)clock_s(world)};
+    tcp_set_cookie(world, connection, id, (uint64_t)store->clients.count << COOKIE_PLACE_SHIFT);
+}
+
+/* The last one takes its place. */
+void client_remove(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct store *store = store_at(world, id);
+    struct store_client *client = client_find(world, id, connection);
+    if (client == NULL)
+        return;
+    visitor_close(world, id, connection);
+    client_output(world, id, connection, -(int64_t)client->output);
+    uint64_t place = tcp_cookie(world, connection, id) >> COOKIE_PLACE_SHIFT;
+    struct store_client *last = client_at(world, store, store->clients.count - 1);
+    uint32_t moved = last->connection;
+    *client = *last;
+    *last = (struct store_client){0};
+    store->clients.count--;
+    uint64_t cookie = tcp_cookie(world, moved, id) & ((1u << COOKIE_PLACE_SHIFT) - 1);
+    if (moved != connection)
+        tcp_set_cookie(world, moved, id, cookie | place << COOKIE_PLACE_SHIFT);
+}
+
+void client_heard(struct world *world, uint32_t id, uint32_t connection, uint32_t type)
+{
+    struct store_client *client = client_find(world, id, connection);
+    if (client == NULL)
+        return;
+    client->heard_s = (uint32_t)clock_s(world);
+    client->last = type;
+}
+
+void clients_clear(struct world *world, uint32_t id)
+{
+    struct store *store = store_at(world, id);
+    visitors_clear(world, id);
+    vector_clear(&world->region, &store->clients);
+    store->output_bytes = 0;
+}
+
+/* --- what waits for them -----------------------------------------------------------------------
+ */
+
+static uint64_t beyond_own(uint64_t bytes)
+{
+    return bytes > OWN_BUFFER_BYTES ? bytes - OWN_BUFFER_BYTES : 0;
+}
+
+bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more)
+{
+    struct store *store = store_at(world, id);
+    struct store_client *client = client_of(world, store, id, connection);
+    if (client == NULL)
+        return false;
+    uint64_t before = client->output, after = before + (uint64_t)more;
+    client->output = after;
+    if (before <= OWN_BUFFER_BYTES && after <= OWN_BUFFER_BYTES)
+        return false;
+    store->output_bytes += beyond_own(after) - beyond_own(before);
+    return after > OWN_BUFFER_BYTES;
+}
+
+void client_limit_check(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct store_client *client = client_find(world, id, connection);
+    if (client == NULL || beyond_own(client->output) == 0 ||
+        repl_replica_of(world, id, connection) != NULL)
+        return;
+    struct output_limit limits[OUTPUT_CLASSES];
+    output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
+    const struct visitor *visitor = visitor_of(world, id, connection);
+    bool listens = pubsub_is_subscriber(world, id, connection) ||
+                   (visitor != NULL && visitor_listens(visitor));
+    const struct output_limit *limit = &limits[listens ? OUTPUT_PUBSUB : OUTPUT_NORMAL];
+    if (!output_over(world, limit, beyond_own(client->output), &client->soft_s))
+        return;
+    if (limit == &limits[OUTPUT_PUBSUB])
+        trace(world, id, TRACE_SUBSCRIBER_CUT, tcp_peer(world, connection, id),
+              beyond_own(client->output));
+    client_limit_log(world, id, connection, client->output);
+    pubsub_cut(world, id, connection);
+    loop_closed(world, id, connection);
+    tcp_close(world, connection, id);
+}
+
+/* clientsCron: a soft limit runs out without a new answer, too. */
+void clients_cron(struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    if (store->output_bytes == 0)
+        return;
+    for (uint32_t i = store->clients.count; i-- > 0;)
+        client_limit_check(world, id, client_at(world, store, i)->connection);
+}
+
+bool clients_sums_agree(const struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < store->clients.count; i++) {
+        const struct store_client *client = client_at(world, store, i);
+        if (client->output != loop_output(world, id, client->connection))
+            return false;
+        bytes += beyond_own(client->output);
+    }
+    return bytes == store->output_bytes;
+}

@@ -1,0 +1,87 @@
+/*
+ * What redis-cli --cluster create leaves behind: each node knows all others, the slots are split
+ * evenly, and the replicas copy their masters.
+ */
+#include "sim/redis/store_state.h"
+
+#define MASTERS_LEAST 3u
+
+static bool node_fits(const struct world *world, uint32_t id, struct error *error)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    const char *name = component_at(world, id)->name;
+    if (!store_is_up(world, id))
+        return error_set(error, ERROR_NOT_UP, 2, name, NULL, NULL, NULL);
+    if (cluster == NULL)
+        return error_set(error, ERROR_CLUSTER_OFF, 2, name, NULL, NULL, NULL);
+    if (cluster->nodes.count > 1 || store_at(world, id)->keys.keys != 0)
+        return error_set(error, ERROR_CLUSTER_NOT_EMPTY, 2, name, NULL, NULL, NULL);
+    return true;
+}
+
+static bool plan_fits(const struct world *world, const struct cluster_plan *plan,
+                      struct error *error)
+{
+    if (plan->master_count < MASTERS_LEAST)
+        return error_set(error, ERROR_CLUSTER_FEW, 2, NULL, NULL, NULL, NULL);
+    for (unsigned i = 0; i < plan->count; i++) {
+        if (!node_fits(world, plan->nodes[i], error))
+            return false;
+        for (unsigned j = 0; j < i; j++)
+            if (plan->nodes[j] == plan->nodes[i])
+                return error_set(error, ERROR_CLUSTER_TWICE, 2,
+                                 component_at(world, plan->nodes[i])->name, NULL, NULL, NULL);
+    }
+    return true;
+}
+
+/* Node i gets config epoch i + 1, as with SET-CONFIG-EPOCH. */
+static void node_fill(struct world *world, const struct cluster_plan *plan, unsigned self)
+{
+    uint32_t id = plan->nodes[self];
+    struct cluster *cluster = cluster_of(world, id);
+    uint32_t row_of[CLUSTER_NODES_MOST];
+    for (unsigned i = 0; i < plan->count; i++) {
+        uint32_t other = plan->nodes[i];
+        uint64_t name = node_self(world, cluster_of(world, other))->name;
+        row_of[i] = i == self ? 1 : cluster_add(world, cluster, name, other, NODE_MASTER);
+        if (row_of[i] == 0)
+            return;
+    }
+    cluster->epoch = plan->count;
+    for (unsigned i = 0; i < plan->count; i++) {
+        struct cluster_node *node = node_at(world, cluster, row_of[i]);
+        node->config_epoch = i + 1;
+        node->pong_received = node->data_received = cluster_ms(world);
+        if (i < plan->master_count) {
+            uint32_t first = (uint32_t)((SLOTS * (uint64_t)i * 2 + plan->master_count) /
+                                        (2 * (uint64_t)plan->master_count));
+            uint32_t after = (uint32_t)((SLOTS * (uint64_t)(i + 1) * 2 + plan->master_count) /
+                                        (2 * (uint64_t)plan->master_count));
+            for (uint32_t slot = first; slot < after; slot++)
+                slot_give(world, cluster, slot, row_of[i]);
+            continue;
+        }
+        uint32_t master = row_of[(i - plan->master_count) % plan->master_count];
+        node->flags = (node->flags & ~(uint32_t)NODE_MASTER) | NODE_REPLICA;
+        node->of = master;
+        node_at(world, cluster, master)->flags |= NODE_HAD_REPLICAS;
+    }
+}
+
+bool cluster_create(struct world *world, const struct cluster_plan *plan, struct error *error)
+{
+    if (!plan_fits(world, plan, error))
+        return false;
+    for (unsigned i = 0; i < plan->count; i++)
+        node_fill(world, plan, i);
+    for (unsigned i = 0; i < plan->count; i++) {
+        uint32_t id = plan->nodes[i];
+        struct cluster *cluster = cluster_of(world, id);
+        cluster->first = 1; /* redis-cli waits until all have joined */
+        cluster_update_state(world, id);
+        if (i >= plan->master_count)
+            repl_order(world, id, plan->nodes[(i - plan->master_count) % plan->master_count], true);
+    }
+    return true;
+}

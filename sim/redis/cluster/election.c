@@ -1,0 +1,253 @@
+/*
+ * A replica takes its master's place: the delay, the votes of the masters, and the new role.
+ *
+ * clusterHandleSlaveFailover, clusterSendFailoverAuthIfNeeded, clusterFailoverReplaceYourMaster,
+ * clusterSetMaster of Redis 7.0; TRUTH redis.cluster-failover.*.
+ */
+#include "sim/redis/store_state.h"
+
+#define DELAY_LEAST     500u /* until all have heard of the failure */
+#define DELAY_DRAWN     500u
+#define DELAY_EACH_RANK 1000u
+#define PATIENCE_LEAST  2000u
+#define VALIDITY_FACTOR 10u /* cluster-replica-validity-factor */
+
+/* --- roles ------------------------------------------------------------------------------------ */
+
+void cluster_node_is_master(struct cluster *cluster, struct cluster_node *node, bool self)
+{
+    if (node_is(node, NODE_MASTER))
+        return;
+    if (node->of != 0 && !self)
+        node->flags |= NODE_HAD_REPLICAS;
+    node->of = 0;
+    node->flags = (node->flags & ~(uint32_t)NODE_REPLICA) | NODE_MASTER;
+    cluster->todo |= TODO_STATE;
+}
+
+void cluster_set_master(struct world *world, uint32_t id, uint32_t row)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    struct cluster_node *self = node_self(world, cluster);
+    self->flags &= ~(uint32_t)(NODE_MASTER | NODE_HAD_REPLICAS);
+    self->flags |= NODE_REPLICA;
+    self->of = row;
+    cluster->todo |= TODO_STATE;
+    repl_order(world, id, node_at(world, cluster, row)->component, true);
+    manual_end(world, id);
+}
+
+/* --- the replica ------------------------------------------------------------------------------ */
+
+/* How many replicas of its master have more of the stream. */
+static uint32_t rank_of(const struct world *world, uint32_t id)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    uint32_t of = node_self(world, cluster)->of, rank = 0;
+    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
+        const struct cluster_node *node = node_at(world, cluster, row);
+        rank += node->of == of && !node_is(node, NODE_NO_FAILOVER) &&
+                node->offset > store_at(world, id)->repl.offset;
+    }
+    return rank;
+}
+
+static void say(struct world *world, uint32_t id, const char *before, uint64_t number,
+                const char *middle, uint64_t second, const char *after)
+{
+    char words[150];
+    struct text line = TEXT(words);
+    text_clear(&line);
+    text_add(&line, before);
+    text_add_u64(&line, number);
+    text_add(&line, middle);
+    if (after[0] != 0) {
+        text_add_u64(&line, second);
+        text_add(&line, after);
+    }
+    component_log(world, id, words);
+}
+
+/* It heard too little of its master, too long ago. */
+static bool is_stale(const struct world *world, uint32_t id)
+{
+    const struct repl *repl = &store_at(world, id)->repl;
+    uint64_t timeout = cluster_timeout(world, id);
+    if (repl->state != LINK_CONNECTED && repl->down_since_s == 0)
+        return true; /* its link never stood */
+    uint64_t since_s = repl->state == LINK_CONNECTED ? repl->heard_s : repl->down_since_s - 1;
+    uint64_t age = (clock_s(world) - since_s) * 1000;
+    age -= age > timeout ? timeout : 0;
+    return age > parameter_get(world, id, STORE_REPL_PING_REPLICA_PERIOD) * 1000 +
+                     timeout * VALIDITY_FACTOR;
+}
+
+static bool has_cause(const struct world *world, uint32_t id, bool manual)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    const struct cluster_node *self = node_self(world, cluster);
+    if (node_is(self, NODE_MASTER) || self->of == 0)
+        return false;
+    const struct cluster_node *master = node_at(world, cluster, self->of);
+    return master->slots != 0 &&
+           (manual || (node_is(master, NODE_FAIL) && !is_stale(world, id) &&
+                       parameter_get(world, id, STORE_CLUSTER_REPLICA_NO_FAILOVER) == 0));
+}
+
+static void election_plan(struct world *world, uint32_t id)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    uint64_t now = cluster_ms(world);
+    uint32_t rank = cluster->manual.end != 0 ? 0 : rank_of(world, id);
+    uint64_t delay =
+        cluster->manual.end != 0
+            ? 0
+            : DELAY_LEAST + stream_below(&cluster->draws, DELAY_DRAWN) + rank * DELAY_EACH_RANK;
+    cluster->election = (struct cluster_election){.time = now + delay, .rank = rank};
+    if (cluster->manual.end != 0)
+        cluster->todo |= TODO_ELECTION;
+    say(world, id, "Start of election delayed for ", delay, " milliseconds (rank #", rank, ").");
+    bus_broadcast_pong(world, id, true);
+}
+
+/* Adds delay when other replicas have a higher replication offset. */
+static void rank_again(struct world *world, uint32_t id)
+{
+    struct cluster_election *election = &cluster_of(world, id)->election;
+    uint32_t rank = rank_of(world, id);
+    if (election->epoch != 0 || cluster_of(world, id)->manual.end != 0 || rank <= election->rank)
+        return;
+    uint64_t more = (rank - election->rank) * DELAY_EACH_RANK;
+    election->time += more;
+    election->rank = rank;
+    say(world, id, "Replica rank updated to #", rank, ", added ", more, " milliseconds of delay.");
+}
+
+void cluster_replace_master(struct world *world, uint32_t id)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    struct cluster_node *self = node_self(world, cluster);
+    uint32_t before = self->of;
+    cluster_node_is_master(cluster, self, true);
+    for (uint32_t slot = 0; slot < SLOTS; slot++)
+        if (cluster->owner[slot] == before)
+            slot_give(world, cluster, slot, 1);
+    repl_order(world, id, 0, true);
+    cluster_update_state(world, id);
+    bus_broadcast_pong(world, id, false);
+    manual_end(world, id);
+}
+
+/* Without votes: other nodes may choose the same epoch, and part later (epoch_part in hear.c). */
+void cluster_take_epoch(struct world *world, uint32_t id)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    struct cluster_node *self = node_self(world, cluster);
+    uint64_t newest = cluster->epoch;
+    for (uint32_t row = 1; row <= cluster->nodes.count; row++) {
+        uint64_t epoch = node_at(world, cluster, row)->config_epoch;
+        newest = epoch > newest ? epoch : newest;
+    }
+    if (self->config_epoch != 0 && self->config_epoch == newest)
+        return;
+    self->config_epoch = ++cluster->epoch;
+    say(world, id, "New configEpoch set to ", self->config_epoch, "", 0, "");
+}
+
+static void election_won(struct world *world, uint32_t id)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    struct cluster_node *self = node_self(world, cluster);
+    component_log(world, id, "Failover election won: I'm the new master.");
+    if (self->config_epoch < cluster->election.epoch)
+        self->config_epoch = cluster->election.epoch;
+    say(world, id, "configEpoch set to ", self->config_epoch, " after successful failover", 0, "");
+    cluster_replace_master(world, id);
+}
+
+void election_step(struct world *world, uint32_t id)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    struct cluster_election *election = &cluster->election;
+    bool manual = cluster->manual.end != 0 && cluster->manual.ready != 0;
+    uint64_t now = cluster_ms(world), patience = 2 * cluster_timeout(world, id);
+    patience = patience < PATIENCE_LEAST ? PATIENCE_LEAST : patience;
+    cluster->todo &= ~(uint32_t)TODO_ELECTION;
+    if (!has_cause(world, id, manual))
+        return;
+    if (now > election->time + 2 * patience) {
+        election_plan(world, id);
+        return;
+    }
+    rank_again(world, id);
+    if (now < election->time || now - election->time > patience)
+        return;
+    if (election->epoch == 0) {
+        election->epoch = ++cluster->epoch;
+        say(world, id, "Starting a failover election for epoch ", election->epoch, ".", 0, "");
+        bus_ask_votes(world, id);
+    } else if (election->votes >= cluster->size / 2 + 1) {
+        election_won(world, id);
+    }
+}
+
+void election_counted(struct world *world, uint32_t id, uint32_t by, uint64_t epoch)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    const struct cluster_node *voter = node_at(world, cluster, by);
+    if (!node_is(voter, NODE_MASTER) || voter->slots == 0 || epoch < cluster->election.epoch)
+        return;
+    cluster->election.votes++;
+    cluster->todo |= TODO_ELECTION;
+}
+
+/* --- the masters ------------------------------------------------------------------------------ */
+
+static const char *vote_denied(struct world *world, uint32_t id, uint32_t by,
+                               const struct bus_head *request)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    const struct cluster_node *node = node_at(world, cluster, by);
+    if (request->epoch < cluster->epoch)
+        return ": its epoch is older than the current one";
+    if (cluster->vote_epoch == cluster->epoch)
+        return ": already voted for this epoch";
+    if (node_is(node, NODE_MASTER))
+        return ": it is a master node";
+    if (node->of == 0)
+        return ": I don't know its master";
+    const struct cluster_node *master = node_at(world, cluster, node->of);
+    if (!node_is(master, NODE_FAIL) && request->forced == 0)
+        return ": its master is up";
+    if (cluster_ms(world) - master->voted < 2 * cluster_timeout(world, id))
+        return ": can't vote about this master so soon again";
+    for (uint32_t slot = 0; slot < SLOTS; slot++)
+        if (slot_in(request->slots, slot) && cluster->owner[slot] != 0 &&
+            node_at(world, cluster, cluster->owner[slot])->config_epoch > request->config_epoch)
+            return ": a slot of it has a newer epoch";
+    return NULL;
+}
+
+void election_vote(struct world *world, uint32_t id, uint32_t by, const struct bus_head *request)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    const struct cluster_node *self = node_self(world, cluster);
+    if (!node_is(self, NODE_MASTER) || self->slots == 0)
+        return;
+    const char *denied = vote_denied(world, id, by, request);
+    char words[150];
+    struct text line = TEXT(words);
+    text_clear(&line);
+    text_add(&line, denied != NULL ? "Failover auth denied to " : "Failover auth granted to ");
+    cluster_name_add(&line, request->name);
+    text_add(&line, denied != NULL ? denied : " for epoch ");
+    if (denied == NULL)
+        text_add_u64(&line, cluster->epoch);
+    component_log(world, id, words);
+    if (denied != NULL)
+        return;
+    cluster->vote_epoch = cluster->epoch;
+    node_at(world, cluster, node_at(world, cluster, by)->of)->voted = cluster_ms(world);
+    trace(world, id, TRACE_NODE_VOTED, node_at(world, cluster, by)->component, cluster->epoch);
+    bus_say(world, id, by, BUS_AUTH_ACK);
+}

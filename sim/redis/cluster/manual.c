@@ -1,0 +1,100 @@
+/*
+ * CLUSTER FAILOVER: a replica takes over from a master that is well.  The master holds all writes
+ * until the replica has what it has, so nothing is lost (the manual failover of cluster.c, 7.0).
+ *
+ * FORCE leaves the master out, but most masters must still vote.  TAKEOVER needs no votes: it is
+ * the way out when most masters are gone.
+ */
+#include "sim/redis/store_state.h"
+
+#define MANUAL_TIMEOUT 5000u
+#define PAUSE_TIMES    2u
+
+void manual_end(struct world *world, uint32_t id)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    bool held = cluster->manual.replica != 0;
+    cluster->manual = (struct cluster_manual){.offset = UINT64_MAX};
+    if (held)
+        loop_release(world, id);
+}
+
+bool manual_begin(struct world *world, uint32_t id, enum manual_way way, struct text *why)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    const struct cluster_node *self = node_self(world, cluster);
+    if (node_is(self, NODE_MASTER)) {
+        text_add(why, "ERR You should send CLUSTER FAILOVER to a replica");
+        return false;
+    }
+    const struct cluster_node *master = self->of == 0 ? NULL : node_at(world, cluster, self->of);
+    if (master == NULL) {
+        text_add(why, "ERR I'm a replica but my master is unknown to me");
+        return false;
+    }
+    if (way == MANUAL_AGREED && (node_is(master, NODE_FAIL) || master->link == 0)) {
+        text_add(why, "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
+        return false;
+    }
+    manual_end(world, id);
+    cluster->manual.end = cluster_ms(world) + MANUAL_TIMEOUT;
+    switch (way) {
+    case MANUAL_AGREED:
+        component_log(world, id, "Manual failover user request accepted.");
+        bus_say(world, id, self->of, BUS_MFSTART);
+        break;
+    case MANUAL_FORCE:
+        component_log(world, id, "Forced failover user request accepted.");
+        cluster->manual.ready = 1;
+        break;
+    case MANUAL_TAKEOVER:
+        component_log(world, id, "Taking over the master (user request).");
+        cluster_take_epoch(world, id);
+        cluster_replace_master(world, id);
+        return true;
+    }
+    cluster->todo |= TODO_MANUAL;
+    return true;
+}
+
+void manual_asked(struct world *world, uint32_t id, uint32_t by)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    if (node_at(world, cluster, by)->of != 1)
+        return;
+    manual_end(world, id);
+    cluster->manual.end = cluster_ms(world) + MANUAL_TIMEOUT;
+    cluster->manual.replica = by;
+    component_log(world, id, "Manual failover requested by a replica.");
+    bus_ping(world, id, by); /* it says where the stream ends now */
+}
+
+bool cluster_pauses_writes(const struct world *world, uint32_t id)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    return cluster != NULL && cluster->manual.replica != 0;
+}
+
+void manual_offset(struct world *world, uint32_t id, uint64_t offset)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    if (cluster->manual.end == 0 || cluster->manual.offset != UINT64_MAX)
+        return;
+    cluster->manual.offset = offset;
+    cluster->todo |= TODO_MANUAL;
+}
+
+void manual_step(struct world *world, uint32_t id)
+{
+    struct cluster *cluster = cluster_of(world, id);
+    struct cluster_manual *manual = &cluster->manual;
+    cluster->todo &= ~(uint32_t)TODO_MANUAL;
+    if (manual->end == 0 || manual->ready != 0 || manual->offset == UINT64_MAX)
+        return;
+    if (manual->offset != store_at(world, id)->repl.offset) {
+        cluster->todo |= TODO_MANUAL;
+        return;
+    }
+    manual->ready = 1;
+    component_log(world, id, "All master replication stream processed, manual failover can start.");
+}

@@ -1,0 +1,58 @@
+/*
+ * May this node answer for a slot? (getNodeByQuery of Redis 7.0; TRUTH redis.cluster-slots.1,
+ * redis.cluster-coverage.1)
+ */
+#include "sim/net/payload.h"
+#include "sim/redis/store_state.h"
+
+#define RANGE_BYTES 150u /* two numbers, and a row for each of its nodes */
+
+enum resp_type cluster_refuses(const struct world *world, uint32_t id, uint32_t slot, bool reads,
+                               bool read_only, uint32_t *to)
+{
+    const struct cluster *cluster = cluster_of(world, id);
+    uint32_t owner = cluster->owner[slot];
+    if (owner == 0)
+        return RESP_UNSERVED;
+    if (cluster->ok == 0 &&
+        (!reads || parameter_get(world, id, STORE_CLUSTER_ALLOW_READS_WHEN_DOWN) == 0))
+        return RESP_CLUSTERDOWN;
+    if (owner == 1 || (reads && read_only && node_self(world, cluster)->of == owner))
+        return RESP_OK;
+    *to = node_at(world, cluster, owner)->component;
+    return RESP_MOVED;
+}
+
+struct ranges {
+    struct slot_range *at;
+    const struct world *world;
+    const struct cluster *cluster;
+    uint32_t count;
+};
+
+static void range_take(void *user, uint32_t first, uint32_t last, uint32_t row)
+{
+    struct ranges *ranges = user;
+    if (ranges->at != NULL)
+        ranges->at[ranges->count] =
+            (struct slot_range){(uint16_t)first, (uint16_t)last,
+                                node_at(ranges->world, ranges->cluster, row)->component};
+    ranges->count++;
+}
+
+struct message cluster_slots_answer(struct world *world, uint32_t id)
+{
+    struct message answer = {.type = RESP_SLOTS, .bytes = 4};
+    struct ranges ranges = {NULL, world, cluster_of(world, id), 0};
+    if (ranges.cluster == NULL)
+        return (struct message){.type = RESP_ERROR, .bytes = 51};
+    slots_each(ranges.cluster, range_take, &ranges);
+    if (ranges.count == 0)
+        return answer;
+    answer.bytes += ranges.count * RANGE_BYTES;
+    ranges.at = payload_write(world, &answer, ranges.count * (uint32_t)sizeof *ranges.at);
+    ranges.count = 0;
+    if (ranges.at != NULL)
+        slots_each(ranges.cluster, range_take, &ranges);
+    return answer;
+}

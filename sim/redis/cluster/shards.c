@@ -1,0 +1,146 @@
+/*
+ * CLUSTER SLOTS and CLUSTER SHARDS: which slots are where (cluster.c of Redis 7.0.15).
+ */
+#include "sim/redis/query/query.h"
+
+struct telling {
+    struct query *query;
+    const struct cluster *cluster;
+    uint32_t master; /* row; 0: any */
+    uint32_t count;
+};
+
+static void count_one(void *user, uint32_t first, uint32_t last, uint32_t row)
+{
+    struct telling *telling = user;
+    (void)first;
+    (void)last;
+    telling->count += telling->master == 0 || telling->master == row;
+}
+
+static uint32_t replicas_of(const struct telling *telling, uint32_t master)
+{
+    uint32_t count = 0;
+    for (uint32_t row = 1; row <= telling->cluster->nodes.count; row++)
+        count += node_at(telling->query->world, telling->cluster, row)->of == master;
+    return count;
+}
+
+static void reply_name(struct reply *reply, const struct cluster_node *node)
+{
+    char name[48];
+    struct text text = TEXT(name);
+    text_clear(&text);
+    cluster_name_add(&text, node->name);
+    reply_words(reply, name);
+}
+
+/* The master first, then its replicas. */
+static void each_member(const struct telling *telling, uint32_t master,
+                        void (*reply_member)(struct query *query, const struct cluster_node *node,
+                                             uint32_t row))
+{
+    const struct world *world = telling->query->world;
+    reply_member(telling->query, node_at(world, telling->cluster, master), master);
+    for (uint32_t row = 1; row <= telling->cluster->nodes.count; row++)
+        if (node_at(world, telling->cluster, row)->of == master)
+            reply_member(telling->query, node_at(world, telling->cluster, row), row);
+}
+
+/* --- SLOTS ------------------------------------------------------------------------------------ */
+
+static void reply_node(struct query *query, const struct cluster_node *node, uint32_t row)
+{
+    char ip[24];
+    struct text text = TEXT(ip);
+    (void)row;
+    text_clear(&text);
+    uint16_t port = query_ip_add(&text, query, node->component);
+    reply_array(query->reply, 4);
+    reply_words(query->reply, ip);
+    reply_integer(query->reply, port);
+    reply_name(query->reply, node);
+    reply_map(query->reply, 0);
+}
+
+static void reply_range(void *user, uint32_t first, uint32_t last, uint32_t row)
+{
+    const struct telling *telling = user;
+    reply_array(telling->query->reply, 3 + replicas_of(telling, row));
+    reply_integer(telling->query->reply, first);
+    reply_integer(telling->query->reply, last);
+    each_member(telling, row, reply_node);
+}
+
+void redis_cluster_slots(struct query *query)
+{
+    struct telling telling = {.query = query, .cluster = cluster_asked(query)};
+    if (telling.cluster == NULL)
+        return;
+    slots_each(telling.cluster, count_one, &telling);
+    reply_array(query->reply, telling.count);
+    slots_each(telling.cluster, reply_range, &telling);
+}
+
+/* --- SHARDS ----------------------------------------------------------------------------------- */
+
+static void reply_owned(void *user, uint32_t first, uint32_t last, uint32_t row)
+{
+    const struct telling *telling = user;
+    if (row != telling->master)
+        return;
+    reply_integer(telling->query->reply, first);
+    reply_integer(telling->query->reply, last);
+}
+
+static void reply_member(struct query *query, const struct cluster_node *node, uint32_t row)
+{
+    struct reply *reply = query->reply;
+    uint64_t offset = row == 1 ? store_at(query->world, query->id)->repl.offset : node->offset;
+    char ip[24];
+    struct text text = TEXT(ip);
+    text_clear(&text);
+    uint16_t port = query_ip_add(&text, query, node->component);
+    reply_map(reply, 7);
+    reply_words(reply, "id");
+    reply_name(reply, node);
+    reply_words(reply, "port");
+    reply_integer(reply, port);
+    reply_words(reply, "ip");
+    reply_words(reply, ip);
+    reply_words(reply, "endpoint");
+    reply_words(reply, ip);
+    reply_words(reply, "role");
+    reply_words(reply, node_is(node, NODE_MASTER) ? "master" : "replica");
+    reply_words(reply, "replication-offset");
+    reply_integer(reply, (int64_t)offset);
+    reply_words(reply, "health");
+    reply_words(reply, node_is(node, NODE_FAIL) ? "fail" : "online");
+}
+
+static void reply_shard(struct query *query, const struct cluster *cluster, uint32_t master)
+{
+    struct telling telling = {.query = query, .cluster = cluster, .master = master};
+    slots_each(cluster, count_one, &telling);
+    reply_map(query->reply, 2);
+    reply_words(query->reply, "slots");
+    reply_array(query->reply, 2 * telling.count);
+    slots_each(cluster, reply_owned, &telling);
+    reply_words(query->reply, "nodes");
+    reply_array(query->reply, 1 + replicas_of(&telling, master));
+    each_member(&telling, master, reply_member);
+}
+
+void redis_cluster_shards(struct query *query)
+{
+    const struct cluster *cluster = cluster_asked(query);
+    uint32_t masters = 0;
+    if (cluster == NULL)
+        return;
+    for (uint32_t row = 1; row <= cluster->nodes.count; row++)
+        masters += node_is(node_at(query->world, cluster, row), NODE_MASTER);
+    reply_array(query->reply, masters);
+    for (uint32_t row = 1; row <= cluster->nodes.count; row++)
+        if (node_is(node_at(query->world, cluster, row), NODE_MASTER))
+            reply_shard(query, cluster, row);
+}

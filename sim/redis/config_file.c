@@ -1,0 +1,135 @@
+/*
+ * A store's configuration file: what a start goes by.  CONFIG REWRITE writes it, and `tell MACHINE
+ * cat` and `grep` show it.
+ */
+#include <string.h>
+
+#include "sim/redis/config.h"
+#include "sim/redis/replication/repl.h"
+
+#define CONFIG_FILE_BYTES 2048u
+
+/* --- CONFIG REWRITE --------------------------------------------------------------------------- */
+
+/* Copies one running setting to the file that the next start reads. */
+void config_keep(struct world *world, uint32_t id, unsigned place)
+{
+    uint64_t value = parameter_get(world, id, place);
+    bool text = store_parameters[place].unit == UNIT_TEXT;
+    if (text)
+        value = string_take(world, string_at(world, (ref)value));
+    uint64_t *values = arena_at(&world->region, component_at(world, id)->file);
+    uint64_t before = values[place];
+    if (text && value == 0)
+        return;
+    values[place] = value;
+    if (text)
+        string_give(world, (ref)before);
+}
+
+/* The new file is written beside the old one: a disk that has no room for it keeps the old one. */
+static enum file_error file_fits(struct world *world, uint32_t id)
+{
+    uint64_t written;
+    uint32_t file = file_create(world, id, "redis.conf.tmp");
+    if (file == 0)
+        return FILE_FAILED;
+    enum file_error error = file_append(world, file, CONFIG_FILE_BYTES, &written);
+    file_remove(world, file);
+    return error;
+}
+
+enum file_error config_rewrite(struct world *world, uint32_t id)
+{
+    enum file_error error = file_fits(world, id);
+    if (error != FILE_OK) {
+        component_log(world, id,
+                      error == FILE_FULL ? "CONFIG REWRITE failed: No space left on device"
+                                         : "CONFIG REWRITE failed: Input/output error");
+        return error;
+    }
+    for (unsigned i = 0; i < STORE_PARAMETERS; i++)
+        config_keep(world, id, i);
+    component_log(world, id, "CONFIG REWRITE executed with success.");
+    return FILE_OK;
+}
+
+bool config_has_file(const struct world *world, uint32_t id)
+{
+    return parameter_text(world, id, STORE_CONFIG_FILE)[0] != '\0';
+}
+
+/* --- cat, grep -------------------------------------------------------------------------------- */
+
+/* As CONFIG REWRITE writes it: 2gb, 100mb, 1500 (rewriteConfigFormatMemory). */
+static void memory_add(struct text *line, uint64_t bytes)
+{
+    static const char *const units[] = {"", "kb", "mb", "gb"};
+    unsigned unit = 0;
+    for (; unit < 3 && bytes != 0 && bytes % 1024 == 0; unit++)
+        bytes /= 1024;
+    text_add_u64(line, bytes);
+    text_add(line, units[unit]);
+}
+
+static void line_add(const struct world *world, uint32_t id, unsigned place, struct text *line)
+{
+    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
+    const struct parameter *row = &store_parameters[place];
+    const char *value = row->unit == UNIT_TEXT ? string_at(world, (ref)file[place]) : "";
+    text_clear(line);
+    if (place == STORE_CONFIG_FILE || place == STORE_RDB_KEY_SAVE_DELAY ||
+        (place == STORE_REPLICAOF && value[0] == '\0'))
+        return;
+    text_add(line, row->name);
+    text_add_char(line, ' ');
+    size_t named = line->used;
+    if (row->unit == UNIT_REDIS)
+        memory_add(line, file[place]);
+    else
+        parameter_add(line, world, row, file[place]);
+    if (line->used == named)
+        text_add(line, "\"\"");
+    if (place != STORE_REPLICAOF)
+        return;
+    text_add_char(line, ' ');
+    text_add_u64(line, store_port(world, repl_component(world, value)));
+}
+
+/* The store on this machine that reads the file; 0 none. */
+static uint32_t reader_of(const struct world *world, uint32_t machine, const char *path)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
+        if (component_at(world, id)->machine == machine && path[0] != '\0' &&
+            strcmp(parameter_text(world, id, STORE_CONFIG_FILE), path) == 0)
+            return id;
+    return 0;
+}
+
+bool store_tell_machine(const struct world *world, uint32_t machine, const struct command *words,
+                        struct text *answer)
+{
+    const char *tool = command_word(words, 0);
+    bool cat = strcmp(tool, "cat") == 0 && words->count == 2;
+    bool grep = strcmp(tool, "grep") == 0 && words->count == 3;
+    const char *path = command_word(words, cat ? 1 : 2), *part = grep ? command_word(words, 1) : "";
+    if (!cat && !grep)
+        return false;
+    uint32_t id = reader_of(world, machine, path);
+    for (unsigned i = 0; id != 0 && i < STORE_PARAMETERS; i++) {
+        char said[COMMAND_BYTES];
+        struct text line = TEXT(said);
+        line_add(world, id, i, &line);
+        if (line.used == 0 || strstr(said, part) == NULL)
+            continue;
+        text_add(answer, said);
+        text_add_char(answer, '\n');
+    }
+    if (id != 0)
+        return true;
+    text_add(answer, tool);
+    text_add(answer, ": ");
+    text_add(answer, path);
+    text_add(answer, ": No such file or directory\n");
+    return true;
+}

@@ -1,0 +1,225 @@
+/*
+ * Values as CONFIG SET reads them and CONFIG GET shows them, with Redis's own limits and words
+ * (config.c of 7.0.15).  What is simulated may have narrower limits: the nearest value counts then.
+ */
+#include <string.h>
+
+#include "sim/redis/config.h"
+#include "sim/redis/replication/repl.h"
+
+/* --- numbers ---------------------------------------------------------------------------------- */
+
+bool config_memory(const char *words, uint64_t *bytes)
+{
+    static const struct {
+        const char *name;
+        uint64_t unit;
+    } units[] = {{"", 1},        {"b", 1},        {"k", 1000},       {"kb", 1 << 10},
+                 {"m", 1000000}, {"mb", 1 << 20}, {"g", 1000000000}, {"gb", 1 << 30}};
+    for (*bytes = 0; *words >= '0' && *words <= '9'; words++) {
+        uint64_t digit = (uint64_t)(*words - '0');
+        *bytes = *bytes > (UINT64_MAX - digit) / 10 ? UINT64_MAX : *bytes * 10 + digit;
+    }
+    for (unsigned i = 0; i < sizeof units / sizeof units[0]; i++) {
+        if (!text_same_key(words, units[i].name))
+            continue;
+        *bytes = *bytes > UINT64_MAX / units[i].unit ? UINT64_MAX : *bytes * units[i].unit;
+        return true;
+    }
+    return false;
+}
+
+/* A row of store_parameters has what is simulated. */
+void config_limits(unsigned place, int64_t *least, uint64_t *most)
+{
+    *least = place == STORE_CLUSTER_NODE_TIMEOUT  ? 0
+             : place == STORE_REPL_BACKLOG_SIZE   ? 1
+             : place == STORE_RDB_KEY_SAVE_DELAY  ? INT32_MIN
+             : place == STORE_SLOWLOG_SLOWER_THAN ? -1
+             : store_parameters[place].unit == UNIT_REDIS
+                 ? 0
+                 : (int64_t)store_parameters[place].minimum;
+    *most = place == STORE_MAXMEMORY              ? UINT64_MAX
+            : place == STORE_MAXCLIENTS           ? UINT32_MAX
+            : place == STORE_PORT                 ? UINT16_MAX
+            : place == STORE_CLUSTER_NODE_TIMEOUT ? INT64_MAX
+            : place >= STORE_SLOWLOG_SLOWER_THAN && place <= STORE_ZSET_MAX_LISTPACK_VALUE
+                ? INT64_MAX
+            : store_parameters[place].unit == UNIT_REDIS ? INT64_MAX
+                                                         : INT32_MAX;
+}
+
+static bool within(unsigned place, bool negative, uint64_t number, struct text *why)
+{
+    int64_t least;
+    uint64_t most;
+    config_limits(place, &least, &most);
+    bool enough = negative ? (int64_t)number >= least : least <= 0 || number >= (uint64_t)least;
+    if (enough && (negative || number <= most))
+        return true;
+    text_add(why, "argument must be between ");
+    text_add_i64(why, least);
+    text_add(why, " and ");
+    text_add_u64(why, most);
+    text_add(why, " inclusive");
+    return false;
+}
+
+static bool number_read(unsigned place, const char *words, uint64_t *value, struct text *why)
+{
+    const struct parameter *row = &store_parameters[place];
+    int64_t number = 0;
+    bool memory = row->unit == UNIT_REDIS || place == STORE_HASH_MAX_LISTPACK_VALUE ||
+                  place == STORE_ZSET_MAX_LISTPACK_VALUE || place == STORE_STREAM_NODE_MAX_BYTES;
+    if (memory ? !config_memory(words, value) : !string_number(string_of(words), &number)) {
+        text_add(why, memory ? "argument must be a memory value"
+                             : "argument couldn't be parsed into an integer");
+        return false;
+    }
+    if (!memory)
+        *value = (uint64_t)number;
+    if (!within(place, number < 0, *value, why))
+        return false;
+    if (number < 0 || *value < row->minimum)
+        *value = row->minimum;
+    if (*value > row->maximum || (number < 0 && place == STORE_SLOWLOG_SLOWER_THAN))
+        *value = row->maximum; /* -1: never */
+    return true;
+}
+
+/* --- words ------------------------------------------------------------------------------------ */
+
+/* The policies in the order in which Redis names them. */
+#define POLICIES                                                                                   \
+    "volatile-lru|volatile-lfu|volatile-random|volatile-ttl|allkeys-lru|allkeys-lfu|"              \
+    "allkeys-random|noeviction"
+
+static const char *choices_of(unsigned place)
+{
+    return place == STORE_MAXMEMORY_POLICY ? POLICIES : store_parameters[place].named;
+}
+
+/* The place of a word in "a|b|c"; -1: it is not there. */
+static int choice_find(const char *named, const char *words)
+{
+    size_t length = strlen(words);
+    for (int i = 0; length > 0 && named != NULL; i++) {
+        const char *end = strchr(named, '|');
+        size_t bytes = end == NULL ? strlen(named) : (size_t)(end - named);
+        char name[40];
+        struct text text = TEXT(name);
+        text_clear(&text);
+        text_add_bytes(&text, named, bytes);
+        if (text_same_key(name, words))
+            return i;
+        named = end == NULL ? NULL : end + 1;
+    }
+    return -1;
+}
+
+static bool choice_read(unsigned place, const char *words, uint64_t *value, struct text *why)
+{
+    int choice = choice_find(store_parameters[place].named, words);
+    if (choice >= 0) {
+        *value = (uint64_t)choice;
+        return true;
+    }
+    text_add(why, "argument(s) must be one of the following: ");
+    for (const char *c = choices_of(place); *c != '\0'; c++) {
+        if (*c == '|')
+            text_add(why, ", ");
+        else
+            text_add_char(why, *c);
+    }
+    return false;
+}
+
+static bool boolean_read(const char *words, uint64_t *value, struct text *why)
+{
+    *value = text_same_key(words, "yes");
+    if (*value != 0 || text_same_key(words, "no"))
+        return true;
+    text_add(why, "argument must be 'yes' or 'no'");
+    return false;
+}
+
+/* "60 1000 3600 1": pairs with one space between, at least a second and no negative changes. */
+static bool save_rules_strict(const char *words)
+{
+    unsigned count = 0;
+    bool good = words[0] != '\0';
+    while (good) {
+        char word[24];
+        struct text text = TEXT(word);
+        int64_t number;
+        text_clear(&text);
+        for (; *words != '\0' && *words != ' '; words++)
+            text_add_char(&text, *words);
+        good = string_number(string_of(word), &number) && number >= (count % 2 == 0);
+        count++;
+        if (*words++ == '\0')
+            return good && count % 2 == 0;
+    }
+    return words[0] == '\0' && count == 0;
+}
+
+static bool text_read(struct world *world, uint32_t id, unsigned place, const char *words,
+                      uint64_t *value, struct text *why)
+{
+    char limits[OUTPUT_LIMITS_BYTES], flags[EVENT_FLAGS_BYTES];
+    const char *wrong = NULL;
+    if (place == STORE_NOTIFY)
+        wrong = events_read(words, flags);
+    if (place == STORE_SAVE && !(save_rules_strict(words) && save_rules_valid(words)))
+        wrong = "Invalid save parameters";
+    if (place == STORE_OUTPUT_BUFFER_LIMIT)
+        wrong = output_limits_change(world, id, words, limits);
+    if (wrong != NULL) {
+        text_add(why, wrong);
+        return false;
+    }
+    *value = string_take(world, place == STORE_OUTPUT_BUFFER_LIMIT ? limits : words);
+    return *value != 0;
+}
+
+/* ---------------------------------------------------------------------------------------------- */
+
+bool config_value(struct world *world, uint32_t id, unsigned place, const char *words,
+                  uint64_t *value, struct text *why)
+{
+    switch (store_parameters[place].unit) {
+    case UNIT_BOOLEAN:
+        return boolean_read(words, value, why);
+    case UNIT_CHOICE:
+        return choice_read(place, words, value, why);
+    case UNIT_TEXT:
+        return text_read(world, id, place, words, value, why);
+    default:
+        return number_read(place, words, value, why);
+    }
+}
+
+void config_value_add(struct text *text, struct world *world, uint32_t id, unsigned place)
+{
+    const struct parameter *row = &store_parameters[place];
+    if (place == STORE_OUTPUT_BUFFER_LIMIT) {
+        char limits[OUTPUT_LIMITS_BYTES];
+        output_limits_change(world, id, "", limits);
+        text_add(text, limits);
+    } else if (place == STORE_NOTIFY) {
+        char flags[EVENT_FLAGS_BYTES];
+        events_read(parameter_text(world, id, place), flags);
+        text_add(text, flags);
+    } else if (place == STORE_REPLICAOF) {
+        const char *master = parameter_text(world, id, place);
+        text_add(text, master);
+        if (master[0] != '\0') {
+            text_add_char(text, ' ');
+            text_add_u64(text, store_port(world, repl_component(world, master)));
+        }
+    } else if (row->unit == UNIT_REDIS) {
+        text_add_u64(text, parameter_get(world, id, place)); /* in bytes, as Redis shows it */
+    } else {
+        parameter_add(text, world, row, parameter_get(world, id, place));
+    }
+}

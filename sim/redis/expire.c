@@ -1,0 +1,100 @@
+/*
+ * Keys whose time is over: they stay in memory until somebody asks for them, or the search finds
+ * them (activeExpireCycle of Redis 7.0, expire.c; only its slow cycle).
+ */
+#include "sim/redis/store_state.h"
+
+#define SAMPLES       20u             /* ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP */
+#define BUCKETS_MOST  (20u * SAMPLES) /* that are looked at for them */
+#define STALE_PERCENT 10u             /* ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE */
+#define CYCLE_NS      (25 * MS_NS)    /* a quarter of the time between two cycles */
+#define LOOK_NS       100u            /* at a key */
+#define DELETE_NS     1000u           /* and to delete it */
+
+/* Where in the table of keys with a time this bucket's key stands: rows lie in the order in which
+ * they came, and a hash table scatters them.  Of all places of `bits` bits each comes once. */
+static uint32_t scattered(uint32_t bucket, unsigned bits)
+{
+    static const uint32_t odd[] = {0x9e3779b1u, 0x85ebca6bu, 0xc2b2ae35u, 0x27d4eb2fu};
+    uint32_t mask = (uint32_t)(((uint64_t)1 << bits) - 1);
+    uint32_t place = bucket;
+    for (unsigned round = 0; round < sizeof odd / sizeof odd[0]; round++) {
+        place = (place + (odd[round] >> 7)) & mask;
+        place ^= place >> (bits + 1) / 2;
+        place = place * odd[round] & mask;
+    }
+    return place ^ place >> (bits + 1) / 2;
+}
+
+static unsigned table_bits(uint32_t rows)
+{
+    unsigned bits = 2;
+    while (((uint64_t)1 << bits) < rows)
+        bits++;
+    return bits;
+}
+
+/* The key with a time that stands in this row, NULL when there is none. */
+static const struct key_extra *timed(const struct world *world, const struct keyspace *keys,
+                                     uint32_t place)
+{
+    if (place >= keys->extras.count)
+        return NULL;
+    const struct key_extra *extra = vector_at(&world->region, &keys->extras, place);
+    const struct key_row *row = key_row(world, keys, extra->key);
+    bool there = row != NULL && row->extra == place + 1 && (row->use & KEY_EXPIRES) != 0;
+    return there ? extra : NULL;
+}
+
+static bool expire_one(struct world *world, uint32_t id, const struct key_extra *extra)
+{
+    if (extra->expire_ms > world->now_ns / MS_NS)
+        return false;
+    change_delete(world, id, extra->key, 0, OP_EXPIRED, 0);
+    store_at(world, id)->expired++;
+    return true;
+}
+
+/* Twenty keys further; the share of them that were over, in percent; 100 when there was none. */
+static uint32_t expire_some(struct world *world, uint32_t id, uint64_t *spent_ns)
+{
+    struct store *store = store_at(world, id);
+    unsigned bits = table_bits(store->keys.extras.count);
+    uint32_t sampled = 0, expired = 0;
+    uint64_t wanted = store->keys.expires < SAMPLES ? store->keys.expires : SAMPLES;
+    for (uint32_t looked = 0; sampled < wanted && looked < BUCKETS_MOST; looked++) {
+        uint32_t bucket = (uint32_t)(store->expire_cursor++ & (((uint64_t)1 << bits) - 1));
+        const struct key_extra *extra = timed(world, &store->keys, scattered(bucket, bits));
+        if (extra == NULL)
+            continue;
+        sampled++;
+        expired += expire_one(world, id, extra);
+    }
+    *spent_ns += sampled * LOOK_NS + expired * DELETE_NS;
+    return sampled == 0 ? 100 : expired * 100 / sampled;
+}
+
+/* While more than a tenth is over, there is probably more. */
+void expire_cycle(struct world *world, uint32_t id)
+{
+    struct store *store = store_at(world, id);
+    uint64_t spent_ns = 0;
+    while (store->keys.expires > 0 && expire_some(world, id, &spent_ns) > STALE_PERCENT &&
+           cpu_time_ns(world, id, spent_ns) < CYCLE_NS)
+        ;
+    uint64_t took_ns = cpu_time_ns(world, id, spent_ns);
+    if (took_ns < MS_NS) /* too short to notice */
+        return;
+    store->stall_ns += cpu_cost_ns(world, id, took_ns / MS_NS * MS_NS);
+    latency_add(world, id, LATENCY_EXPIRE, took_ns);
+}
+
+void expire_all(struct world *world, uint32_t id)
+{
+    struct store *store = store_at(world, id);
+    for (uint32_t i = 0; i < store->keys.extras.count; i++) {
+        const struct key_extra *extra = timed(world, &store->keys, i);
+        if (extra != NULL)
+            expire_one(world, id, extra);
+    }
+}

@@ -1,0 +1,351 @@
+/*
+ * A write at one store: never there, there, or gone, and how many acked ones stand after a
+ * position.
+ *
+ * The mark of a write stands at its place, the entry that brought it: so a store's marks grow with
+ * what it and those that it copied wrote, not with all writes of the world.
+ */
+#include "sim/redis/journal/journal_state.h"
+
+void log_make_kin(struct world *world, struct log *log, uint32_t writer)
+{
+    if (log_shelf(world, log, writer) != NULL)
+        return;
+    struct shelf *shelf = vector_push(&world->region, &log->shelves, sizeof *shelf);
+    if (shelf != NULL)
+        shelf->writer = writer;
+}
+
+/* --- marks ------------------------------------------------------------------------------------ */
+
+/* Where a store keeps the mark and the bit of an entry. */
+struct spot {
+    struct shelf *shelf; /* NULL: it never held an entry of that writer */
+    uint32_t number;
+};
+
+HOT struct spot spot_of(const struct world *world, const struct log *log, uint32_t position)
+{
+    if (position == 0)
+        return (struct spot){0};
+    const struct journal_entry *entry = entry_at(world, position);
+    return (struct spot){log_shelf(world, log, entry->writer), entry->number};
+}
+
+HOT unsigned spot_mark(const struct world *world, struct spot spot)
+{
+    return spot.shelf == NULL || spot.number >= spot.shelf->marks.count
+               ? 0
+               : ((const uint8_t *)arena_at(&world->region, spot.shelf->marks.at))[spot.number];
+}
+
+HOT void spot_set(struct world *world, struct spot spot, unsigned mark)
+{
+    if (spot.shelf == NULL)
+        return;
+    while (spot.shelf->marks.count <= spot.number)
+        if (vector_push(&world->region, &spot.shelf->marks, 1) == NULL)
+            return;
+    ((uint8_t *)arena_at(&world->region, spot.shelf->marks.at))[spot.number] = (uint8_t)mark;
+}
+
+static unsigned mark_at(const struct world *world, const struct log *log, uint32_t position)
+{
+    return spot_mark(world, spot_of(world, log, position));
+}
+
+static void mark_set(struct world *world, struct log *log, uint32_t position, unsigned mark)
+{
+    spot_set(world, spot_of(world, log, position), mark);
+}
+
+unsigned log_mark(const struct world *world, const struct log *log, uint64_t write)
+{
+    return mark_at(world, log, log_place(world, log, write));
+}
+
+static struct ledger_fate fate_of(unsigned mark)
+{
+    static const uint8_t states[MARK_STATE + 1] = {
+        [MARK_THERE] = WRITE_THERE, [MARK_GONE] = WRITE_GONE};
+    return (struct ledger_fate){states[mark & MARK_STATE], (uint8_t)(mark >> MARK_CAUSE_SHIFT)};
+}
+
+/* --- places: they differ from the ledger's only for what was applied more than once ----------- */
+
+/* The first row of `write` or of a later one. */
+static uint32_t place_row(const struct world *world, const struct log *log, uint64_t write)
+{
+    uint32_t low = 0, high = log->places.count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        const struct log_place *row = vector_at(&world->region, &log->places, middle);
+        if (row->write < write)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+uint32_t log_place(const struct world *world, const struct log *log, uint64_t write)
+{
+    uint32_t at = place_row(world, log, write);
+    const struct log_place *row =
+        at < log->places.count ? vector_at(&world->region, &log->places, at) : NULL;
+    return row != NULL && row->write == write ? row->position : ledger_place(world, write);
+}
+
+HOT uint32_t place_of(const struct world *world, const struct log *log, uint64_t write)
+{
+    return log->places.count == 0 ? ledger_place(world, write) : log_place(world, log, write);
+}
+
+/* Its mark goes along. */
+void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_t position)
+{
+    uint32_t before = place_of(world, log, write);
+    if (before == position)
+        return;
+    unsigned mark = mark_at(world, log, before);
+    uint32_t at = place_row(world, log, write);
+    struct log_place *row =
+        at < log->places.count ? vector_at(&world->region, &log->places, at) : NULL;
+    if (row == NULL || row->write != write) {
+        if (vector_push(&world->region, &log->places, sizeof *row) == NULL)
+            return;
+        for (uint32_t i = log->places.count - 1; i > at; i--)
+            *(struct log_place *)vector_at(&world->region, &log->places, i) =
+                *(struct log_place *)vector_at(&world->region, &log->places, i - 1);
+        row = vector_at(&world->region, &log->places, at);
+    }
+    *row = (struct log_place){write, position};
+    if (mark != 0)
+        mark_set(world, log, before, 0);
+    mark_set(world, log, position, mark);
+}
+
+/* --- sums ------------------------------------------------------------------------------------- */
+
+static COLD bool bits_reach(struct world *world, struct shelf *shelf, uint32_t number)
+{
+    while (shelf->blocks.count <= number >> LOG_BLOCK_SHIFT)
+        if (vector_push(&world->region, &shelf->blocks, sizeof(uint32_t)) == NULL)
+            return false;
+    while (shelf->bits.count <= number >> 6)
+        if (vector_push(&world->region, &shelf->bits, sizeof(uint64_t)) == NULL)
+            return false;
+    return true;
+}
+
+HOT void set_bit(struct world *world, struct spot spot, bool set)
+{
+    struct shelf *shelf = spot.shelf;
+    uint32_t number = spot.number;
+    if (shelf == NULL || (number >> 6 >= shelf->bits.count && !bits_reach(world, shelf, number)))
+        return;
+    uint64_t *word = (uint64_t *)arena_at(&world->region, shelf->bits.at) + (number >> 6);
+    uint32_t *blocks = arena_at(&world->region, shelf->blocks.at);
+    uint64_t bit = (uint64_t)1 << (number & 63);
+    if (((*word & bit) != 0) == set)
+        return;
+    *word ^= bit;
+    blocks[number >> LOG_BLOCK_SHIFT] += set ? 1u : UINT32_MAX;
+}
+
+/* Bits of a shelf from this number on. */
+static uint64_t shelf_from(const struct world *world, const struct shelf *shelf, uint32_t number)
+{
+    uint64_t sum = 0;
+    uint32_t block = (number >> LOG_BLOCK_SHIFT) + 1;
+    uint32_t stop = block << (LOG_BLOCK_SHIFT - 6);
+    if (stop > shelf->bits.count)
+        stop = shelf->bits.count;
+    for (uint32_t word = number >> 6; word < stop; word++) {
+        uint64_t bits = *(uint64_t *)vector_at(&world->region, &shelf->bits, word);
+        if (word == number >> 6)
+            bits &= ~(uint64_t)0 << (number & 63);
+        sum += (uint64_t)__builtin_popcountll(bits);
+    }
+    for (; block < shelf->blocks.count; block++)
+        sum += *(uint32_t *)vector_at(&world->region, &shelf->blocks, block);
+    return sum;
+}
+
+uint64_t journal_above(const struct world *world, uint32_t store, uint64_t position)
+{
+    const struct log *log = log_of(world, store);
+    if (log == NULL || position >= log->end)
+        return 0;
+    if (position == 0)
+        return log->there;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < log->shelves.count; i++) {
+        const struct shelf *shelf = vector_at(&world->region, &log->shelves, i);
+        const struct log *writer = log_of_writer(world, shelf->writer);
+        sum += shelf_from(world, shelf, log_own_before(world, writer, position + 1));
+    }
+    for (uint32_t i = 0; i < log->revived.count; i++) {
+        const struct log_revived *row = vector_at(&world->region, &log->revived, i);
+        sum += row->holder > position;
+    }
+    return sum;
+}
+
+static void revived_remove(struct world *world, struct log *log, uint32_t write)
+{
+    for (uint32_t i = log->revived.count; i-- > 0;) {
+        struct log_revived *row = vector_at(&world->region, &log->revived, i);
+        if (row->write != write)
+            continue;
+        *row =
+            *(struct log_revived *)vector_at(&world->region, &log->revived, log->revived.count - 1);
+        log->revived.count--;
+        return;
+    }
+}
+
+/* Puts the weight of an acked write, which stands at `place`, into the log's sums, or takes it out.
+ */
+static COLD void weigh(struct world *world, struct log *log, uint32_t write, uint32_t place,
+                       uint32_t holder, bool there)
+{
+    log->there += there ? 1u : UINT64_MAX;
+    unsigned mark = there ? 0 : mark_at(world, log, place);
+    if ((mark & MARK_REVIVED) != 0) {
+        mark_set(world, log, place, mark & ~MARK_REVIVED);
+        revived_remove(world, log, write);
+        return;
+    }
+    if (!there || log_in_lineage(world, log, place)) {
+        set_bit(world, spot_of(world, log, place), there);
+        return;
+    }
+    struct log_revived *row = vector_push(&world->region, &log->revived, sizeof *row);
+    if (row != NULL)
+        *row = (struct log_revived){holder, write};
+    mark_set(world, log, place, mark_at(world, log, place) | MARK_REVIVED);
+}
+
+void log_unrevive(struct world *world, struct log *log, uint32_t write)
+{
+    uint32_t place = place_of(world, log, write);
+    mark_set(world, log, place, mark_at(world, log, place) & ~MARK_REVIVED);
+    set_bit(world, spot_of(world, log, place), true);
+}
+
+/* --- what happens to it ----------------------------------------------------------------------- */
+
+void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t holder)
+{
+    uint32_t place = place_of(world, log, write);
+    unsigned mark = mark_at(world, log, place), now = MARK_THERE | (mark & MARK_TWICE);
+    if (log_mark_is(mark, MARK_THERE))
+        return;
+    mark_set(world, log, place, now);
+    ledger_changed(world, log->writer, write, fate_of(mark), fate_of(now));
+    if (ledger_is_acked(world, write))
+        weigh(world, log, write, place, holder, true);
+}
+
+void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_cause cause)
+{
+    uint32_t place = place_of(world, log, write);
+    unsigned mark = mark_at(world, log, place);
+    if (!log_mark_is(mark, MARK_THERE))
+        return;
+    if (ledger_is_acked(world, write))
+        weigh(world, log, write, place, 0, false);
+    unsigned now = MARK_GONE | (mark & MARK_TWICE) | (unsigned)cause << MARK_CAUSE_SHIFT;
+    mark_set(world, log, place, now);
+    ledger_changed(world, log->writer, write, fate_of(mark), fate_of(now));
+}
+
+/* A write that came from a master, came again, or came after its client gave up. */
+static COLD void applied_known(struct world *world, struct log *log, uint32_t write,
+                               uint32_t position)
+{
+    uint32_t place = place_of(world, log, write);
+    unsigned mark = mark_at(world, log, place);
+    if (!log_mark_is(mark, MARK_THERE)) {
+        if (place != position)
+            log_put_place(world, log, write, position);
+        log_keep(world, log, write, position);
+        return;
+    }
+    /* Its first place stays: what brings that back brings the write back. */
+    if ((mark & MARK_TWICE) != 0 || !log_in_lineage(world, log, place))
+        return;
+    ledger_twice(world, log->writer, write);
+    mark_set(world, log, place, mark | MARK_TWICE);
+}
+
+void journal_applied(struct world *world, uint32_t member, const struct journal_entry *entry,
+                     uint32_t position)
+{
+    struct log *log = log_at(world, member);
+    if (entry->writer == member && ledger_taken(world, member, entry->write, position))
+        spot_set(world, (struct spot){log_shelf(world, log, member), entry->number}, MARK_THERE);
+    else
+        applied_known(world, log, entry->write, position);
+}
+
+/* --- what the ledger asks --------------------------------------------------------------------- */
+
+struct ledger_fate journal_fate(const struct world *world, uint32_t member, uint64_t write)
+{
+    const struct log *log = log_at(world, member);
+    return fate_of(spot_mark(world, spot_of(world, log, place_of(world, log, write))));
+}
+
+struct ledger_fate journal_acked(struct world *world, uint32_t member, uint64_t write)
+{
+    struct log *log = log_at(world, member);
+    uint32_t place = place_of(world, log, write);
+    struct spot spot = spot_of(world, log, place);
+    unsigned mark = spot_mark(world, spot);
+    if (!log_mark_is(mark, MARK_THERE))
+        return fate_of(mark);
+    if (log_holds(world, log, place, spot.shelf->writer)) {
+        log->there++;
+        set_bit(world, spot, true);
+    } else {
+        weigh(world, log, (uint32_t)write, place, place, true);
+    }
+    return fate_of(MARK_THERE);
+}
+
+uint32_t journal_place(const struct world *world, uint32_t member, uint64_t write)
+{
+    const struct log *log = log_of_writer(world, member);
+    return log_mark(world, log, write) == 0 ? 0 : log_place(world, log, write);
+}
+
+uint32_t journal_taker(const struct world *world, uint64_t position)
+{
+    const struct journal_entry *entry = journal_entry(world, position);
+    return entry == NULL ? 0 : entry->writer;
+}
+
+bool journal_check(const struct world *world, uint32_t member, struct text *why)
+{
+    const struct log *log = log_of_writer(world, member);
+    uint64_t bits = 0, blocks = 0, there = 0;
+    for (uint32_t i = 0; i < log->shelves.count; i++) {
+        const struct shelf *shelf = vector_at(&world->region, &log->shelves, i);
+        const struct log *writer = log_of_writer(world, shelf->writer);
+        for (uint32_t word = 0; word < shelf->bits.count; word++)
+            bits += (uint64_t)__builtin_popcountll(
+                *(uint64_t *)vector_at(&world->region, &shelf->bits, word));
+        for (uint32_t block = 0; block < shelf->blocks.count; block++)
+            blocks += *(uint32_t *)vector_at(&world->region, &shelf->blocks, block);
+        const uint8_t *marks = arena_at(&world->region, shelf->marks.at);
+        const uint32_t *own = arena_at(&world->region, writer->own.at);
+        for (uint32_t n = 0; n < shelf->marks.count; n++)
+            there += log_mark_is(marks[n], MARK_THERE) &&
+                     ledger_is_acked(world, entry_at(world, own[n])->write);
+    }
+    return !ledger_differs(why, "journal: blocks", blocks, bits) &&
+           !ledger_differs(why, "journal: there", there, log->there) &&
+           !ledger_differs(why, "journal: places", bits + log->revived.count, log->there);
+}

@@ -1,0 +1,70 @@
+/*
+ * The last entry of a key, among the stores that ever copied each other.
+ *
+ * What a store lost may come back from a copy, and a newer value makes up for it: so the entries of
+ * a key form one chain for all of them.  Stores that never met have chains of their own.
+ */
+#include "sim/redis/store_state.h"
+
+static uint32_t last_at(const struct world *world, uint32_t member, uint32_t key)
+{
+    uint32_t id = journal_store(world, member);
+    const struct key_row *row = id == 0 ? NULL : key_row(world, &store_at(world, id)->keys, key);
+    return row == NULL ? 0 : row->last;
+}
+
+static COLD uint32_t kin_tip(const struct world *world, uint32_t first, uint32_t key, uint32_t tip)
+{
+    for (uint32_t i = ledger_next_kin(world, first); i != first; i = ledger_next_kin(world, i)) {
+        uint32_t last = last_at(world, i, key);
+        tip = last > tip ? last : tip;
+    }
+    return tip;
+}
+
+uint32_t key_tip(const struct world *world, uint32_t store, uint32_t key)
+{
+    uint32_t first = ledger_member(world, store);
+    return kin_tip(world, first, key, last_at(world, first, key));
+}
+
+uint32_t key_row_tip(const struct world *world, const struct keyspace *keys,
+                     const struct key_row *row, uint32_t key)
+{
+    bool alone = ledger_next_kin(world, keys->member) == keys->member;
+    return alone ? row->last : kin_tip(world, keys->member, key, row->last);
+}
+
+void key_families_join(struct world *world, uint32_t store, uint32_t other)
+{
+    uint32_t first = ledger_member(world, store), member = first;
+    if (ledger_are_kin(world, first, ledger_member(world, other)))
+        return;
+    do {
+        uint32_t id = journal_store(world, member);
+        struct keyspace *keys = id == 0 ? NULL : &store_at(world, id)->keys;
+        for (uint32_t key = UINT32_MAX; keys != NULL && key_next(world, keys, &key) != NULL;)
+            journal_merge(world, key_tip(world, store, key), key_tip(world, other, key));
+        member = ledger_next_kin(world, member);
+    } while (member != first);
+}
+
+void key_family_leave(struct world *world, uint32_t store)
+{
+    uint32_t first = ledger_member(world, store);
+    if (first == 0) /* its settings were refused: it never kept a key */
+        return;
+    uint32_t heir = ledger_next_kin(world, first);
+    while (heir != first && journal_store(world, heir) == 0)
+        heir = ledger_next_kin(world, heir);
+    if (heir == first)
+        return;
+    struct keyspace *keys = &store_at(world, store)->keys;
+    struct keyspace *to = &store_at(world, journal_store(world, heir))->keys;
+    const struct key_row *row;
+    for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;) {
+        struct key_row *other = row->last == 0 ? NULL : key_need(world, to, key);
+        if (other != NULL && other->last < row->last)
+            other->last = row->last;
+    }
+}

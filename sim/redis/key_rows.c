@@ -1,0 +1,151 @@
+/*
+ * The rows of a keyspace: found by the numbers of their keys.
+ *
+ * A store has few of the world's keys when there are many stores, so rows are found by hash, in
+ * blocks of four, and memory grows with the keys that the store has.  Clients write keys one after
+ * the other: blocks that follow each other stand side by side in the index, too.
+ */
+#include "sim/redis/keyspace.h"
+
+#define INDEX_FIRST 64u
+#define DRAWS_MOST  64u
+
+static struct key_slot *slots_of(const struct world *world, const struct keyspace *keys)
+{
+    return arena_at(&world->region, keys->index);
+}
+
+/* The slot of a block, or the free one where it belongs. */
+static uint32_t slot_find(const struct world *world, const struct keyspace *keys, uint32_t block)
+{
+    const struct key_slot *slots = slots_of(world, keys);
+    uint32_t mask = keys->index_count - 1;
+    uint32_t mixed = (block >> 3) * 2654435769u;
+    uint32_t at = ((mixed ^ mixed >> 15) << 3 | ((block ^ mixed >> 29) & 7u)) & mask;
+    while (slots[at].place != 0 && slots[at].block != block)
+        at = (at + 1) & mask;
+    return at;
+}
+
+static struct key_row *row_at(const struct world *world, const struct keyspace *keys,
+                              uint32_t place, uint32_t key)
+{
+    uint32_t row = (place - 1) * KEY_BLOCK_ROWS + key % KEY_BLOCK_ROWS;
+    const ref *chunk =
+        vector_at_sized(&world->region, &keys->chunks, row / KEY_CHUNK_ROWS, sizeof(ref));
+    return (struct key_row *)arena_at(&world->region, *chunk) + row % KEY_CHUNK_ROWS;
+}
+
+struct key_row *key_row(const struct world *world, const struct keyspace *keys, uint32_t key)
+{
+    uint32_t block = key >> KEY_BLOCK_SHIFT, place = 0;
+    if (block == keys->last.block)
+        place = keys->last.place;
+    if (place == 0 && keys->index_count != 0)
+        place = slots_of(world, keys)[slot_find(world, keys, block)].place;
+    return place == 0 ? NULL : row_at(world, keys, place, key);
+}
+
+static COLD bool index_grow(struct world *world, struct keyspace *keys)
+{
+    struct keyspace old = *keys;
+    uint32_t count = old.index_count == 0 ? INDEX_FIRST : old.index_count * 2;
+    ref at = arena_take(&world->region, (uint64_t)count * sizeof(struct key_slot));
+    if (at == 0)
+        return false;
+    keys->index = at;
+    keys->index_count = count;
+    for (uint32_t i = 0; i < old.index_count; i++) {
+        struct key_slot slot = slots_of(world, &old)[i];
+        if (slot.place != 0)
+            slots_of(world, keys)[slot_find(world, keys, slot.block)] = slot;
+    }
+    if (old.index_count != 0)
+        arena_give(&world->region, old.index, (uint64_t)old.index_count * sizeof(struct key_slot));
+    return true;
+}
+
+static COLD bool chunks_grow(struct world *world, struct keyspace *keys)
+{
+    ref chunk = arena_take(&world->region, KEY_CHUNK_BYTES);
+    ref *row = vector_push(&world->region, &keys->chunks, sizeof(ref));
+    if (chunk == 0 || row == NULL)
+        return false;
+    *row = chunk;
+    return true;
+}
+
+/* The slot of a block that has its rows now; its place is 0 when the region is full. */
+static struct key_slot block_need(struct world *world, struct keyspace *keys, uint32_t block)
+{
+    uint32_t at = keys->index_count == 0 ? 0 : slot_find(world, keys, block);
+    if (keys->index_count != 0 && slots_of(world, keys)[at].place != 0)
+        return slots_of(world, keys)[at];
+    if (keys->blocks >= keys->index_count / 4 * 3) {
+        if (!index_grow(world, keys))
+            return (struct key_slot){0};
+        at = slot_find(world, keys, block);
+    }
+    if (keys->blocks % (KEY_CHUNK_ROWS / KEY_BLOCK_ROWS) == 0 && !chunks_grow(world, keys))
+        return (struct key_slot){0};
+    return slots_of(world, keys)[at] = (struct key_slot){block, ++keys->blocks};
+}
+
+static COLD void block_turn_to(struct world *world, struct keyspace *keys, uint32_t key)
+{
+    keys->last = block_need(world, keys, key >> KEY_BLOCK_SHIFT);
+    uint32_t *reach = &keys->reach[key >> KEY_FAMILY_SHIFT];
+    if ((key & KEY_NUMBER_MASK) >= *reach)
+        *reach = ((key & KEY_NUMBER_MASK) / KEY_REACH + 1) * KEY_REACH;
+}
+
+struct key_row *key_need(struct world *world, struct keyspace *keys, uint32_t key)
+{
+    if (key >> KEY_BLOCK_SHIFT != keys->last.block || keys->last.place == 0)
+        block_turn_to(world, keys, key);
+    return keys->last.place == 0 ? NULL : row_at(world, keys, keys->last.place, key);
+}
+
+struct key_row *key_next(const struct world *world, const struct keyspace *keys, uint32_t *key)
+{
+    if (keys->index_count == 0)
+        return NULL;
+    const struct key_slot *slots = slots_of(world, keys);
+    uint32_t next = *key == UINT32_MAX ? 0 : *key + 1, at = 0;
+    if (next % KEY_BLOCK_ROWS != 0)
+        return key_row(world, keys, *key = next);
+    if (*key != UINT32_MAX)
+        at = slot_find(world, keys, *key >> KEY_BLOCK_SHIFT) + 1;
+    while (at < keys->index_count && slots[at].place == 0)
+        at++;
+    if (at == keys->index_count)
+        return NULL;
+    *key = slots[at].block << KEY_BLOCK_SHIFT;
+    return row_at(world, keys, slots[at].place, *key);
+}
+
+uint32_t key_draw(const struct world *world, const struct keyspace *keys, struct stream *stream)
+{
+    for (unsigned i = 0; i < DRAWS_MOST && keys->index_count != 0; i++) {
+        uint64_t drawn = stream_below(stream, (uint64_t)keys->index_count * KEY_BLOCK_ROWS);
+        struct key_slot slot = slots_of(world, keys)[drawn / KEY_BLOCK_ROWS];
+        uint32_t key = slot.block << KEY_BLOCK_SHIFT | (uint32_t)(drawn % KEY_BLOCK_ROWS);
+        if (slot.place != 0 && row_at(world, keys, slot.place, key)->holds != 0)
+            return key;
+    }
+    return UINT32_MAX;
+}
+
+void keyspace_release(struct world *world, struct keyspace *keys)
+{
+    for (uint32_t i = 0; i < keys->chunks.count; i++)
+        arena_give(&world->region, *(ref *)vector_at(&world->region, &keys->chunks, i),
+                   KEY_CHUNK_BYTES);
+    vector_clear(&world->region, &keys->chunks);
+    extras_clear(world, keys);
+    if (keys->index_count != 0)
+        arena_give(&world->region, keys->index,
+                   (uint64_t)keys->index_count * sizeof(struct key_slot));
+    keys->index_count = keys->blocks = 0;
+    keys->last = (struct key_slot){0};
+}

@@ -1,0 +1,120 @@
+/*
+ * What eviction goes by: when a key was used last or, with an LFU policy, how often.
+ *
+ * Redis keeps both in the same 24 bits of an object (evict.c, object.c of 7.0.15), and a row has
+ * one place for both, too: after a change of the policy the old content is read as the new one
+ * until the key is used again.
+ */
+#include "sim/redis/key_use.h"
+
+#define COUNTER_BITS  8u
+#define COUNTER_MOST  255u
+#define COUNTER_FIRST 5u /* LFU_INIT_VAL: a new key is not the first to go */
+#define MINUTES_MOST  65535u
+#define SECONDS_MOST  0xffffffu /* LRU_CLOCK_MAX */
+
+/* A world begins at second 0.  The minutes begin far from that, as those of a real clock are far
+ * from any LRU second that is read as a minute. */
+#define MINUTES_AHEAD 32768u
+
+bool policy_counts_uses(uint64_t policy)
+{
+    return policy == POLICY_ALLKEYS_LFU || policy == POLICY_VOLATILE_LFU;
+}
+
+static bool counts_uses(const struct world *world, uint32_t id)
+{
+    return policy_counts_uses(parameter_get(world, id, STORE_MAXMEMORY_POLICY));
+}
+
+static uint32_t minute_now(const struct world *world)
+{
+    return (uint32_t)(clock_s(world) / 60 + MINUTES_AHEAD) & MINUTES_MOST;
+}
+
+static void use_put(struct key_row *row, uint32_t use)
+{
+    row->use = (row->use & KEY_FLAGS) | use << KEY_USE_SHIFT;
+}
+
+static void counter_put(const struct world *world, struct key_row *row, uint32_t counter)
+{
+    use_put(row, minute_now(world) << COUNTER_BITS | counter);
+}
+
+uint32_t key_idle_s(const struct world *world, const struct key_row *row)
+{
+    uint32_t now = (uint32_t)clock_s(world), used = row->use >> KEY_USE_SHIFT;
+    return now >= used ? now - used : now + SECONDS_MOST - used;
+}
+
+uint32_t key_frequency(const struct world *world, uint32_t id, const struct key_row *row)
+{
+    uint32_t use = row->use >> KEY_USE_SHIFT, counter = use & COUNTER_MOST;
+    uint32_t then = use >> COUNTER_BITS & MINUTES_MOST, now = minute_now(world);
+    uint64_t minutes = now >= then ? now - then : MINUTES_MOST - then + now;
+    uint64_t decay = parameter_get(world, id, STORE_LFU_DECAY_TIME);
+    uint64_t lost = decay == 0 ? 0 : minutes / decay;
+    return lost > counter ? 0 : counter - (uint32_t)lost;
+}
+
+/* The higher the counter, the rarer does a use raise it. */
+static COLD void count_use(struct world *world, uint32_t id, struct key_row *row)
+{
+    uint32_t counter = key_frequency(world, id, row);
+    uint64_t above = counter > COUNTER_FIRST ? counter - COUNTER_FIRST : 0;
+    uint64_t one_in = above * parameter_get(world, id, STORE_LFU_LOG_FACTOR) + 1;
+    if (counter < COUNTER_MOST && stream_below(&store_at(world, id)->sampling, one_in) == 0)
+        counter++;
+    counter_put(world, row, counter);
+}
+
+void key_used(struct world *world, uint32_t id, struct key_row *row)
+{
+    if (counts_uses(world, id))
+        count_use(world, id, row);
+    else
+        use_put(row, (uint32_t)clock_s(world));
+}
+
+/* A command looks a key up once, however many entries it makes of it. */
+static bool goes_on(const struct world *world, uint32_t position)
+{
+    if (position < 2)
+        return false;
+    const struct journal_entry *before = journal_entry(world, position - 1);
+    return (before->flags & ENTRY_MORE) != 0 && before->key == journal_entry(world, position)->key;
+}
+
+void key_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position,
+                 bool existed)
+{
+    if (!counts_uses(world, id))
+        use_put(row, (uint32_t)clock_s(world));
+    else if (!existed)
+        counter_put(world, row, COUNTER_FIRST);
+    else if (!child_active(world, id) && !goes_on(world, position))
+        count_use(world, id, row);
+}
+
+void key_counted(struct world *world, uint32_t id, struct key_row *row)
+{
+    if (row != NULL && counts_uses(world, id) && !child_active(world, id))
+        count_use(world, id, row);
+}
+
+void key_time_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position)
+{
+    if (!goes_on(world, position))
+        key_counted(world, id, row);
+}
+
+void keys_loaded(struct world *world, uint32_t id)
+{
+    struct key_row *row;
+    if (!counts_uses(world, id))
+        return;
+    for (uint32_t key = UINT32_MAX;
+         (row = key_next(world, &store_at(world, id)->keys, &key)) != NULL;)
+        counter_put(world, row, COUNTER_FIRST);
+}

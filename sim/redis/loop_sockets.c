@@ -1,0 +1,166 @@
+/* The event loop's connections: accepted, readable, blocked and closed.  loop.c takes the turns. */
+#include "sim/redis/loop.h"
+
+#include "sim/redis/query/scripts.h"
+
+/* Redis reads its files and answers from time to time (processEventsWhileBlocked). */
+static COLD void answer_loading(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct message request;
+    while (tcp_receive(world, connection, id, &request)) {
+        if (bus_is_message(&request)) {
+            bus_hear(world, id, connection, &request);
+            continue;
+        }
+        struct message told = watched_run(world, id, connection, &request);
+        if (told.type != RESP_NONE) {
+            tcp_send(world, connection, id, &told);
+            continue;
+        }
+        struct message answer = {
+            .bytes = resp_answer_bytes(RESP_LOADING, 0),
+            .type = RESP_LOADING,
+            .reply = {.write = request.command.write, .tag = request.command.tag}};
+        calls_heard_error(world, id, request.type, RESP_LOADING);
+        tcp_send(world, connection, id, &answer);
+    }
+}
+
+void loop_readable(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct store *store = store_at(world, id);
+    if (store->loading == LOADING_FILES) {
+        if (!repl_is_link(world, id, connection))
+            answer_loading(world, id, connection);
+        return;
+    }
+    uint64_t cookie = tcp_cookie(world, connection, id);
+    if ((cookie & (COOKIE_READY | COOKIE_BLOCKED)) != 0)
+        return;
+    uint32_t *row = vector_push(&world->region, &store->ready, sizeof(uint32_t));
+    if (row == NULL)
+        return;
+    *row = connection;
+    tcp_set_cookie(world, connection, id, cookie | COOKIE_READY);
+    loop_next(world, id);
+}
+
+static void ready_forget(struct world *world, struct store *store, uint32_t connection)
+{
+    for (uint32_t i = 0; i < store->ready.count; i++) {
+        uint32_t *row = vector_at(&world->region, &store->ready, i);
+        if (*row == connection)
+            *row = 0;
+    }
+}
+
+void loop_forget(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct store *store = store_at(world, id);
+    ready_forget(world, store, connection);
+    letters_forget(world, &store->inbox, connection);
+    letters_forget(world, &store->outbox, connection);
+    letters_forget(world, &store->held, connection);
+}
+
+void loop_closed(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct store *store = store_at(world, id);
+    if (store->connected > 0)
+        store->connected--;
+    client_remove(world, id, connection);
+    watched_closed(world, id, connection);
+    pubsub_closed(world, id, connection);
+    repl_replica_closed(world, id, connection);
+    repl_wait_forget(world, id, connection);
+    loop_forget(world, id, connection);
+}
+
+void loop_answer_waiting(struct world *world, uint32_t id)
+{
+    struct store *store = store_at(world, id);
+    for (uint32_t i = 0; i < store->ready.count; i++) {
+        uint32_t connection = *(uint32_t *)vector_at(&world->region, &store->ready, i);
+        if (connection == 0)
+            continue;
+        uint64_t cookie = tcp_cookie(world, connection, id);
+        tcp_set_cookie(world, connection, id, cookie & ~(uint64_t)COOKIE_READY);
+        loop_readable(world, id, connection);
+    }
+    store->ready.count = 0;
+}
+
+void loop_block(struct world *world, uint32_t id, uint32_t connection)
+{
+    uint64_t cookie = tcp_cookie(world, connection, id);
+    ready_forget(world, store_at(world, id), connection);
+    tcp_set_cookie(world, connection, id, (cookie | COOKIE_BLOCKED) & ~(uint64_t)COOKIE_READY);
+}
+
+bool loop_is_blocked(const struct world *world, uint32_t id, uint32_t connection)
+{
+    return (tcp_cookie(world, connection, id) & COOKIE_BLOCKED) != 0;
+}
+
+void loop_unblock(struct world *world, uint32_t id, uint32_t connection)
+{
+    uint64_t cookie = tcp_cookie(world, connection, id);
+    tcp_set_cookie(world, connection, id, cookie & ~(uint64_t)COOKIE_BLOCKED);
+    if (tcp_waiting(world, connection, id) > 0)
+        loop_readable(world, id, connection);
+    else if ((cookie & COOKIE_CLOSING) != 0)
+        loop_socket(world, id, connection, SOCKET_CLOSED);
+}
+
+void loop_hold(struct world *world, uint32_t id, uint32_t connection, const struct message *request)
+{
+    letter_push(world, &store_at(world, id)->held, connection, false, request);
+    loop_block(world, id, connection);
+}
+
+void loop_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
+{
+    if (what != SOCKET_READABLE && what != SOCKET_ACCEPTABLE &&
+        (tcp_cookie(world, connection, id) & COOKIE_BUS) != 0) {
+        bus_socket(world, id, connection, what);
+        return;
+    }
+    switch (what) {
+    case SOCKET_ACCEPTABLE: /* acceptTcpHandler takes all that wait */
+        for (uint32_t c = tcp_accept(world, id); c != 0; c = tcp_accept(world, id))
+            client_accept(world, id, c);
+        break;
+    case SOCKET_WRITABLE:
+        loop_send_outbox(world, id);
+        pubsub_write(world, id);
+        repl_writable(world, id, connection);
+        break;
+    case SOCKET_READABLE:
+        loop_readable(world, id, connection);
+        break;
+    case SOCKET_CLOSED:
+        if (tcp_waiting(world, connection, id) > 0) {
+            tcp_set_cookie(world, connection, id,
+                           tcp_cookie(world, connection, id) | COOKIE_CLOSING);
+            break;
+        }
+        if (repl_is_link(world, id, connection)) {
+            repl_link_socket(world, id, what);
+            break;
+        }
+        loop_closed(world, id, connection);
+        tcp_close(world, connection, id);
+        break;
+    case SOCKET_RESET:
+        if (repl_is_link(world, id, connection))
+            repl_link_socket(world, id, what);
+        else
+            loop_closed(world, id, connection);
+        break;
+    case SOCKET_CONNECTED:
+    case SOCKET_FAILED:
+        if (repl_is_link(world, id, connection))
+            repl_link_socket(world, id, what);
+        break;
+    }
+}

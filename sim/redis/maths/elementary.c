@@ -1,0 +1,117 @@
+/* Roots, sines and arc sines by their series, in pairs of doubles (Dekker's arithmetic). */
+#include <stdbool.h>
+
+#include "sim/redis/maths/elementary.h"
+
+/* The number is high + low; low is what high has no bits for. */
+struct pair {
+    double high, low;
+};
+
+static const struct pair half_pi = {0x1.921fb54442d18p+0, 0x1.1a62633145c07p-54};
+
+static struct pair exact_sum(double a, double b)
+{
+    double sum = a + b, of_b = sum - a;
+    return (struct pair){sum, (a - (sum - of_b)) + (b - of_b)};
+}
+
+static double upper_half(double x)
+{
+    double spread = x * (0x1p27 + 1);
+    return spread - (spread - x);
+}
+
+static struct pair exact_product(double a, double b)
+{
+    double a1 = upper_half(a), a2 = a - a1, b1 = upper_half(b), b2 = b - b1, product = a * b;
+    return (struct pair){product, a1 * b1 - product + a1 * b2 + a2 * b1 + a2 * b2};
+}
+
+static struct pair plus(struct pair a, struct pair b)
+{
+    struct pair sum = exact_sum(a.high, b.high);
+    return exact_sum(sum.high, sum.low + a.low + b.low);
+}
+
+static struct pair times(struct pair a, struct pair b)
+{
+    struct pair product = exact_product(a.high, b.high);
+    return exact_sum(product.high, product.low + a.high * b.low + a.low * b.high);
+}
+
+static struct pair single(double x)
+{
+    return (struct pair){x, 0};
+}
+
+static struct pair quotient(double a, double b)
+{
+    struct pair back = exact_product(a / b, b);
+    return (struct pair){a / b, (a - back.high - back.low) / b};
+}
+
+/* Half the exponent is right to 6 %, and each of Newton's steps doubles the digits. */
+static struct pair root(double x)
+{
+    if (x == 0 || x + x == x)
+        return single(x);
+    double y = double_of_bits((bits_of_double(x) + bits_of_double(1)) / 2);
+    for (int step = 0; step < 4; step++)
+        y = (y + x / y) / 2;
+    struct pair square = exact_product(y, y);
+    return exact_sum(y, (x - square.high - square.low) / (2 * y));
+}
+
+double square_root(double x)
+{
+    return x > 0x1p1000 ? root(x / 0x1p100).high * 0x1p50 : root(x).high;
+}
+
+enum series { COSINE, SINE, ARC_SINE };
+
+/* 1 + c1 x^2 (1 + c2 x^2 (...)), from the inside out; only the outer terms need pairs. */
+static struct pair series_sum(enum series series, struct pair x)
+{
+    bool arc = series == ARC_SINE;
+    struct pair square = times(x, x), sum = single(1);
+    for (int k = arc ? 32 : 11; k > 0; k--) {
+        double above = arc ? (2 * k - 1) * (2 * k - 1) : -1;
+        double below = 2 * k * (series == COSINE ? 2 * k - 1 : 2 * k + 1);
+        if (k > (arc ? 6 : 4))
+            sum.high = 1 + above / below * square.high * sum.high;
+        else
+            sum = plus(single(1), times(times(quotient(above, below), square), sum));
+    }
+    return series == COSINE ? sum : times(x, sum);
+}
+
+/* The sine of x and so many quarter turns. */
+static double turned_sine(double x, unsigned quarters)
+{
+    int turns = (int)(x / half_pi.high + (x < 0 ? -0.5 : 0.5));
+    struct pair rest = plus(plus(single(x), exact_product(-turns, half_pi.high)),
+                            exact_product(-turns, half_pi.low));
+    quarters += (unsigned)turns;
+    double value = series_sum(quarters % 2 == 0 ? SINE : COSINE, rest).high;
+    return quarters % 4 < 2 ? value : -value;
+}
+
+double sine(double x)
+{
+    return turned_sine(x, 0);
+}
+
+double cosine(double x)
+{
+    return turned_sine(x, 1);
+}
+
+/* Near 1 the series is slow: asin x = pi / 2 - 2 asin sqrt((1 - x) / 2). */
+double arc_sine(double x)
+{
+    if (x <= 0.5)
+        return series_sum(ARC_SINE, single(x)).high;
+    struct pair half = series_sum(ARC_SINE, root(x < 1 ? (1 - x) / 2 : 0));
+    return plus(half_pi, times(single(-2), half)).high;
+}

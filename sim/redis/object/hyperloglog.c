@@ -1,0 +1,245 @@
+/* The registers of a HyperLogLog in both encodings, byte for byte as Redis 7.0 writes them. */
+#include <string.h>
+
+#include "sim/redis/maths/cardinality.h"
+#include "sim/redis/object/hyperloglog.h"
+
+#define ENCODING_AT 4u
+#define COUNT_AT    8u
+#define STALE       0x80u /* in the last byte of the head */
+#define INDEX_BITS  14u
+
+#define SPARSE_BYTES_MOST 3000u /* hll-sparse-max-bytes */
+#define SPARSE_RANK_MOST  32u
+#define RANK_RUN_MOST     4u
+#define SHORT_ZEROS_MOST  64u
+#define JOIN_STEPS        5u /* Redis looks so far for runs that can be one */
+
+enum { DENSE, SPARSE };
+
+bool hll_is(struct string value)
+{
+    return value.bytes >= HLL_HEAD_BYTES && memcmp(value.at, "HYLL", 4) == 0 &&
+           (hll_is_dense(value) ? value.bytes == HLL_DENSE_BYTES : value.at[ENCODING_AT] == SPARSE);
+}
+
+bool hll_is_dense(struct string value)
+{
+    return value.at[ENCODING_AT] == DENSE;
+}
+
+static uint64_t little_endian(const char *at, uint32_t bytes)
+{
+    uint64_t number = 0;
+    while (bytes-- > 0)
+        number = number << 8 | (uint8_t)at[bytes];
+    return number;
+}
+
+bool hll_cached(struct string value, uint64_t *count)
+{
+    *count = little_endian(value.at + COUNT_AT, 8);
+    return *count >> 63 == 0;
+}
+
+/* --- dense: six bits each, the lowest first --------------------------------------------------- */
+
+static uint8_t dense_get(const uint8_t *value, uint32_t index)
+{
+    const uint8_t *at = value + HLL_HEAD_BYTES + index * 6 / 8;
+    uint32_t shift = index * 6 % 8;
+    return (uint8_t)((at[0] | (shift > 2 ? at[1] << 8 : 0)) >> shift & 63);
+}
+
+static void dense_set(uint8_t *value, uint32_t index, uint8_t rank)
+{
+    uint8_t *at = value + HLL_HEAD_BYTES + index * 6 / 8;
+    uint32_t shift = index * 6 % 8, flips = (uint32_t)(dense_get(value, index) ^ rank) << shift;
+    at[0] ^= (uint8_t)flips;
+    if (shift > 2)
+        at[1] ^= (uint8_t)(flips >> 8);
+}
+
+/* --- sparse: 00llllll and 01llllll llllllll are zeros, 1rrrrrll has a rank -------------------- */
+
+struct run {
+    uint32_t length, bytes;
+    uint8_t rank;
+};
+
+/* Half a run at the end goes on with a zero byte, as the string does in Redis. */
+static struct run run_at(struct string value, uint32_t place)
+{
+    uint32_t code = (uint8_t)value.at[place];
+    if (code >= 0x80)
+        return (struct run){(code & 3) + 1, 1, (uint8_t)((code >> 2 & 31) + 1)};
+    if (code < 0x40)
+        return (struct run){code + 1, 1, 0};
+    uint32_t low = place + 1 < value.bytes ? (uint8_t)value.at[place + 1] : 0;
+    return (struct run){((code & 63) << 8 | low) + 1, 2, 0};
+}
+
+/* Returns how many bytes it wrote. */
+static uint32_t run_write(uint8_t *to, uint8_t rank, uint32_t length)
+{
+    if (length == 0)
+        return 0;
+    if (rank != 0 || length <= SHORT_ZEROS_MOST) {
+        to[0] = (uint8_t)((rank == 0 ? 0 : 0x80u | (rank - 1u) << 2) | (length - 1));
+        return 1;
+    }
+    to[0] = (uint8_t)(0x40 | (length - 1) >> 8);
+    to[1] = (uint8_t)(length - 1);
+    return 2;
+}
+
+static void splice(struct hll *hll, uint32_t place, uint32_t old, const uint8_t *new,
+                   uint32_t bytes)
+{
+    memmove(hll->at + place + bytes, hll->at + place + old, hll->bytes - place - old);
+    memcpy(hll->at + place, new, bytes);
+    hll->bytes = hll->bytes - old + bytes;
+}
+
+static void runs_join(struct hll *hll, uint32_t place)
+{
+    for (uint32_t step = 0; step < JOIN_STEPS && place + 1 < hll->bytes; step++) {
+        struct run run = run_at(hll_value(hll), place), next = run_at(hll_value(hll), place + 1);
+        uint8_t both[2];
+        if (run.rank != 0 && run.rank == next.rank && run.length + next.length <= RANK_RUN_MOST)
+            splice(hll, place, 2, both, run_write(both, run.rank, run.length + next.length));
+        else
+            place += run.bytes;
+    }
+}
+
+static enum hll_result dense_raise(struct hll *hll, uint32_t index, uint8_t rank)
+{
+    if (!hll_make_dense(hll))
+        return HLL_DAMAGED;
+    if (dense_get(hll->at, index) >= rank)
+        return HLL_SAME;
+    dense_set(hll->at, index, rank);
+    return HLL_CHANGED;
+}
+
+/* The run that has the register is cut in three. */
+enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank)
+{
+    if (hll_is_dense(hll_value(hll)) || rank > SPARSE_RANK_MOST)
+        return dense_raise(hll, index, rank);
+    uint32_t place = HLL_HEAD_BYTES, before = place, first = 0;
+    struct run run = {0};
+    for (; place < hll->bytes; before = place, place += run.bytes, first += run.length) {
+        run = run_at(hll_value(hll), place);
+        if (index < first + run.length)
+            break;
+    }
+    if (place >= hll->bytes || place + run.bytes > hll->bytes)
+        return HLL_DAMAGED;
+    if (run.rank >= rank)
+        return HLL_SAME;
+    uint8_t runs[5];
+    uint32_t bytes = run_write(runs, run.rank, index - first);
+    bytes += run_write(runs + bytes, rank, 1);
+    bytes += run_write(runs + bytes, run.rank, first + run.length - index - 1);
+    if (bytes > run.bytes && hll->bytes + bytes - run.bytes > SPARSE_BYTES_MOST)
+        return dense_raise(hll, index, rank);
+    splice(hll, place, run.bytes, runs, bytes);
+    runs_join(hll, before);
+    return HLL_CHANGED;
+}
+
+/* --- both ------------------------------------------------------------------------------------- */
+
+bool hll_merge(uint8_t registers[HLL_REGISTERS], struct string value)
+{
+    bool dense = hll_is_dense(value);
+    uint32_t index = 0;
+    for (uint32_t place = HLL_HEAD_BYTES; dense ? index < HLL_REGISTERS : place < value.bytes;) {
+        struct run run = dense ? (struct run){1, 0, dense_get((const uint8_t *)value.at, index)}
+                               : run_at(value, place);
+        if (run.length > HLL_REGISTERS - index)
+            return false;
+        for (uint32_t i = index; run.rank != 0 && i < index + run.length; i++)
+            registers[i] = run.rank > registers[i] ? run.rank : registers[i];
+        index += run.length;
+        place += run.bytes;
+    }
+    return index == HLL_REGISTERS;
+}
+
+bool hll_make_dense(struct hll *hll)
+{
+    if (hll_is_dense(hll_value(hll)))
+        return true;
+    uint8_t registers[HLL_REGISTERS] = {0};
+    if (!hll_merge(registers, hll_value(hll)))
+        return false;
+    hll->at[ENCODING_AT] = DENSE;
+    hll->bytes = HLL_DENSE_BYTES;
+    memset(hll->at + HLL_HEAD_BYTES, 0, HLL_DENSE_BYTES - HLL_HEAD_BYTES);
+    for (uint32_t i = 0; i < HLL_REGISTERS; i++)
+        dense_set(hll->at, i, registers[i]);
+    return true;
+}
+
+uint32_t hll_room(struct string value)
+{
+    return value.bytes > HLL_DENSE_BYTES ? value.bytes : HLL_DENSE_BYTES;
+}
+
+struct hll hll_copy(void *room, struct string value)
+{
+    static const char empty[] = "HYLL\1\0\0\0\0\0\0\0\0\0\0\0\x7f\xff";
+    if (value.bytes == 0)
+        value = (struct string){empty, sizeof empty - 1};
+    return (struct hll){memcpy(room, value.at, value.bytes), value.bytes};
+}
+
+/* Austin Appleby's MurmurHash64A, with the seed of Redis. */
+static uint64_t murmur(struct string word)
+{
+    const uint64_t factor = 0xc6a4a7935bd1e995u;
+    uint64_t hash = 0xadc83b19u ^ word.bytes * factor;
+    for (; word.bytes >= 8; word.at += 8, word.bytes -= 8) {
+        uint64_t block = little_endian(word.at, 8) * factor;
+        hash = (hash ^ (block ^ block >> 47) * factor) * factor;
+    }
+    if (word.bytes != 0)
+        hash = (hash ^ little_endian(word.at, word.bytes)) * factor;
+    hash = (hash ^ hash >> 47) * factor;
+    return hash ^ hash >> 47;
+}
+
+/* The lowest bits of the hash choose the register; the rank is the place of the next 1. */
+enum hll_result hll_add(struct hll *hll, struct string element)
+{
+    uint64_t hash = murmur(element);
+    int zeros = __builtin_ctzll(hash >> INDEX_BITS | 1ull << (64 - INDEX_BITS));
+    return hll_raise(hll, (uint32_t)(hash % HLL_REGISTERS), (uint8_t)(zeros + 1));
+}
+
+uint64_t hll_count(const uint8_t registers[HLL_REGISTERS])
+{
+    uint32_t ranks[64] = {0};
+    for (uint32_t i = 0; i < HLL_REGISTERS; i++)
+        ranks[registers[i]]++;
+    return cardinality_estimate(ranks, INDEX_BITS);
+}
+
+void hll_forget_count(struct hll *hll)
+{
+    hll->at[HLL_HEAD_BYTES - 1] |= STALE;
+}
+
+bool hll_keep_count(struct hll *hll)
+{
+    uint8_t registers[HLL_REGISTERS] = {0};
+    if (!hll_merge(registers, hll_value(hll)))
+        return false;
+    uint64_t count = hll_count(registers);
+    for (uint32_t i = 0; i < 8; i++)
+        hll->at[COUNT_AT + i] = (uint8_t)(count >> 8 * i);
+    return true;
+}

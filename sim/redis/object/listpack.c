@@ -1,0 +1,60 @@
+/* How many bytes elements take in a listpack, and commands in a rewritten log. */
+#include "sim/net/resp.h"
+#include "sim/redis/key_sizes.h"
+#include "sim/redis/object/object.h"
+
+#define ITEMS_A_COMMAND 64u /* AOF_REWRITE_ITEMS_PER_CMD */
+
+/* lpEncodeIntegerGetType; 0: it is no integer. */
+static uint32_t integer_bytes(struct string element)
+{
+    int64_t number;
+    if (element.bytes > 20 || !string_number(element, &number))
+        return 0;
+    static const struct {
+        int64_t least, most;
+        uint32_t bytes;
+    } ranges[] = {{0, 127, 1},
+                  {-4096, 4095, 2},
+                  {INT16_MIN, INT16_MAX, 3},
+                  {-8388608, 8388607, 4},
+                  {INT32_MIN, INT32_MAX, 5}};
+    for (unsigned i = 0; i < sizeof ranges / sizeof ranges[0]; i++)
+        if (number >= ranges[i].least && number <= ranges[i].most)
+            return ranges[i].bytes;
+    return 9;
+}
+
+uint32_t listpack_bytes(struct string element)
+{
+    uint32_t coded = integer_bytes(element);
+    if (coded == 0)
+        coded = element.bytes + (element.bytes < 64 ? 1 : element.bytes < 4096 ? 2 : 5);
+    /* Its length once more, behind it. */
+    return coded + (coded < 128 ? 1 : coded < 16384 ? 2 : coded < 2097152 ? 3 : 4);
+}
+
+static uint64_t head_bytes(uint32_t name_bytes, uint32_t key_bytes, uint64_t words)
+{
+    return 3 + resp_digits(2 + words) + resp_bulk_bytes(name_bytes) + resp_bulk_bytes(key_bytes);
+}
+
+uint64_t rewrite_heads_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
+                             uint32_t words)
+{
+    uint32_t whole = count / ITEMS_A_COMMAND, rest = count % ITEMS_A_COMMAND;
+    uint64_t bytes = whole * head_bytes(name_bytes, key_bytes, ITEMS_A_COMMAND * words);
+    return rest == 0 ? bytes : bytes + head_bytes(name_bytes, key_bytes, rest * words);
+}
+
+/* rdbSaveRawString, without compression. */
+uint64_t rdb_word_bytes(struct string word)
+{
+    int64_t number;
+    if (word.bytes <= 11 && string_number(word, &number) && number >= INT32_MIN &&
+        number <= INT32_MAX)
+        return number >= INT8_MIN && number <= INT8_MAX     ? 2
+               : number >= INT16_MIN && number <= INT16_MAX ? 3
+                                                            : 5;
+    return rdb_length_bytes(word.bytes) + word.bytes;
+}

@@ -1,0 +1,238 @@
+/*
+ * Sets: an intset of at most 512 integers, which stand in the order of their values; beyond that,
+ * and for other words, a hash table.
+ *
+ * Memory and files were measured at redis-server 7.0.15 for sets of 1 to 100,000 members, and are
+ * met to the byte.
+ */
+#include "sim/redis/key_sizes.h"
+#include "sim/redis/object/members.h"
+
+#define INTSET_HEAD      8u
+#define ROBJ_BYTES       16u
+#define DICT_BYTES       64u /* 56, in jemalloc's class */
+#define DICT_ASKED       56u
+#define DICT_ENTRY_BYTES 32u /* 24, in jemalloc's class */
+#define ENTRY_ASKED      24u
+
+/* --- integers ----------------------------------------------------------------------------------
+ */
+
+static int64_t integer_at(const struct region *region, const struct object *set, uint32_t i)
+{
+    int64_t number;
+    memcpy(&number, sequence_item(region, &set->order, sequence_find(region, &set->order, i)),
+           sizeof number);
+    return number;
+}
+
+/* Where it is, or belongs. */
+static uint32_t integer_find(const struct region *region, const struct object *set, int64_t number,
+                             bool *there)
+{
+    uint32_t low = 0, high = set->order.count;
+    *there = false;
+    while (low < high && !*there) {
+        uint32_t middle = low + (high - low) / 2;
+        int64_t other = integer_at(region, set, middle);
+        *there = other == number;
+        if (other < number)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return high;
+}
+
+/* Each takes as many bytes as the longest one that ever was in it (INTSET_ENC_INT16 ...). */
+static uint32_t width_of(int64_t number)
+{
+    return number >= INT16_MIN && number <= INT16_MAX   ? 2
+           : number >= INT32_MIN && number <= INT32_MAX ? 4
+                                                        : 8;
+}
+
+static void integer_add(struct region *region, struct object *set, int64_t number, uint32_t digits)
+{
+    bool there;
+    uint32_t i = integer_find(region, set, number, &there), width = width_of(number);
+    if (there)
+        return;
+    set->order.item_bytes = sizeof number;
+    struct sequence_place place = sequence_find(region, &set->order, i);
+    void *item = sequence_insert(region, &set->order, &place, UINT32_MAX);
+    if (item == NULL)
+        return;
+    memcpy(item, &number, sizeof number);
+    set->bulks += resp_bulk_bytes(digits);
+    set->longest = width > set->longest ? width : set->longest;
+}
+
+/* --- words -------------------------------------------------------------------------------------
+ */
+
+/* packed: bytes in a snapshot; loose: memory. */
+static void word_count(struct object *set, struct string word, bool in)
+{
+    uint64_t packed = rdb_word_bytes(word), loose = DICT_ENTRY_BYTES + sds_bytes(word.bytes);
+    uint64_t bulk = resp_bulk_bytes(word.bytes);
+    set->packed += in ? packed : 0 - packed;
+    set->loose += in ? loose : 0 - loose;
+    set->bulks += in ? bulk : 0 - bulk;
+}
+
+static void word_add(struct region *region, struct object *set, struct string word)
+{
+    bool made;
+    if (dict_put(region, &set->dict, word, &made) != NULL && made)
+        word_count(set, word, true);
+}
+
+/* setTypeConvert: it stays a hash table. */
+static void set_spread(struct region *region, struct object *set)
+{
+    char digits[MEMBER_DIGITS];
+    uint32_t count = set->order.count;
+    set->bulks = 0;
+    for (uint32_t i = 0; i < count; i++)
+        word_add(region, set, set_member(region, set, i, digits));
+    sequence_clear(region, &set->order);
+    if (count != 0)
+        dict_settle(region, &set->dict);
+    set->large = 1;
+}
+
+/* --- reading -----------------------------------------------------------------------------------
+ */
+
+bool set_has(const struct region *region, const struct object *set, struct string word)
+{
+    int64_t number;
+    bool there = false;
+    if (set->large != 0)
+        return dict_find(region, &set->dict, word) != NULL;
+    if (string_number(word, &number))
+        integer_find(region, set, number, &there);
+    return there;
+}
+
+struct string set_member(const struct region *region, const struct object *set, uint32_t i,
+                         char digits[MEMBER_DIGITS])
+{
+    if (set->large != 0)
+        return dict_word(region, dict_at(region, &set->dict, i));
+    struct text text = {.at = digits, .bytes = MEMBER_DIGITS};
+    text_clear(&text);
+    text_add_i64(&text, integer_at(region, set, i));
+    return (struct string){digits, (uint32_t)text.used};
+}
+
+/* --- edits -------------------------------------------------------------------------------------
+ */
+
+void set_add(struct region *region, struct object *set, struct string word)
+{
+    int64_t number;
+    if (set->large == 0 && string_number(word, &number)) {
+        integer_add(region, set, number, word.bytes);
+        if (set->order.count > set->entries_most)
+            set_spread(region, set);
+        return;
+    }
+    if (set->large == 0)
+        set_spread(region, set);
+    word_add(region, set, word);
+}
+
+static void set_remove(struct region *region, struct object *set, struct string word)
+{
+    int64_t number;
+    bool there = false;
+    if (set->large != 0) {
+        const struct dict_row *row = dict_find(region, &set->dict, word);
+        if (row == NULL)
+            return;
+        word_count(set, word, false);
+        dict_remove(region, &set->dict, row);
+    } else if (string_number(word, &number)) {
+        uint32_t i = integer_find(region, set, number, &there);
+        if (!there)
+            return;
+        set->bulks -= resp_bulk_bytes(word.bytes);
+        sequence_remove(region, &set->order, sequence_find(region, &set->order, i));
+    }
+}
+
+static void set_edit(struct region *region, struct object *set, const struct edit *edit)
+{
+    const char *at = edit->words;
+    for (struct string word; string_next(&at, edit->end, &word);)
+        if (edit->op == EDIT_SADD)
+            set_add(region, set, word);
+        else
+            set_remove(region, set, word);
+}
+
+void set_release(struct region *region, struct object *set)
+{
+    dict_clear(region, &set->dict);
+    sequence_clear(region, &set->order);
+}
+
+/* --- sizes -------------------------------------------------------------------------------------
+ */
+
+static uint64_t intset_bytes(const struct object *set)
+{
+    return INTSET_HEAD + (uint64_t)set->order.count * set->longest;
+}
+
+static void set_sizes(const struct object *set, uint32_t key_bytes, struct object_sizes *sizes)
+{
+    uint32_t members = object_count(set);
+    sizes->aof = rewrite_heads_bytes(4, key_bytes, members, 1) + set->bulks;
+    if (set->large != 0) {
+        sizes->memory = ROBJ_BYTES + DICT_BYTES + 8 * dict_slots(&set->dict) + set->loose;
+        sizes->rdb = rdb_length_bytes(members) + set->packed;
+    } else {
+        sizes->memory = ROBJ_BYTES + jemalloc_bytes(intset_bytes(set));
+        sizes->rdb = rdb_length_bytes(intset_bytes(set)) + intset_bytes(set);
+    }
+}
+
+static uint64_t set_usage(const struct region *region, const struct object *set, uint32_t samples)
+{
+    uint32_t members = set->dict.rows.count;
+    uint32_t seen = samples == 0 || samples > members ? members : samples;
+    uint64_t looked_at = 0;
+    if (set->large == 0)
+        return ROBJ_BYTES + jemalloc_bytes(intset_bytes(set));
+    for (uint32_t i = 0; i < seen; i++)
+        looked_at += ENTRY_ASKED + sds_bytes(dict_at(region, &set->dict, i)->bytes);
+    return ROBJ_BYTES + DICT_ASKED + 8 * dict_slots(&set->dict) +
+           (seen == 0 ? 0 : looked_at * members / seen);
+}
+
+static const char *set_encoding(const struct object *set)
+{
+    return set->large != 0 ? "hashtable" : "intset";
+}
+
+static bool set_piece(const struct region *region, const struct object *set,
+                      struct object_piece *piece)
+{
+    for (piece->count = 0; piece->count < PIECE_WORDS / 2 && piece->next < object_count(set);
+         piece->count++)
+        piece->words[piece->count] =
+            set_member(region, set, piece->next++, piece->digits[piece->count]);
+    return piece->count > 0;
+}
+
+const struct object_kind set_kind = {.name = "set",
+                                     .edit = set_edit,
+                                     .sizes = set_sizes,
+                                     .usage = set_usage,
+                                     .encoding = set_encoding,
+                                     .release = set_release,
+                                     .piece = set_piece,
+                                     .refill = EDIT_SADD};

@@ -1,0 +1,253 @@
+/* Streams as a kind of value: their edits, their sizes, and the commands that make one anew. */
+#include "sim/net/resp.h"
+#include "sim/redis/key_sizes.h"
+#include "sim/redis/object/xstream.h"
+
+#define ROBJ_BYTES   16u
+#define STREAM_BYTES 80u
+/* In a rewritten log, without the key, IDs and numbers. */
+#define SETID_RESP_BYTES 54u
+#define EMPTY_RESP_BYTES 56u /* an entry that is trimmed at once makes the key */
+/* What MEMORY USAGE reckons with. */
+#define BRANCH_ASKED   244u
+#define GROUP_ASKED    40u
+#define CONSUMER_ASKED 24u
+#define PENDING_ASKED  24u
+
+/* --- sums: packed counts a snapshot, loose memory, bulks a rewritten log ---------------------- */
+
+void xsizes_count(struct object *object, struct xsizes sizes, bool in)
+{
+    object->loose += in ? sizes.memory : 0 - sizes.memory;
+    object->packed += in ? sizes.rdb : 0 - sizes.rdb;
+    object->bulks += in ? sizes.aof : 0 - sizes.aof;
+    object->commands += in ? sizes.commands : 0 - sizes.commands;
+}
+
+uint64_t xid_rdb_bytes(struct xid id)
+{
+    return (id.ms > UINT32_MAX ? 9 : rdb_length_bytes(id.ms)) +
+           (id.seq > UINT32_MAX ? 9 : rdb_length_bytes(id.seq));
+}
+
+uint64_t xid_resp_bytes(struct xid id)
+{
+    return resp_bulk_bytes((uint64_t)resp_digits(id.ms) + 1 + resp_digits(id.seq));
+}
+
+static void head_count(const struct region *region, struct object *object, bool in)
+{
+    const struct xstream *stream = xstream_of(region, object);
+    bool empty = object->length == 0;
+    const struct xsizes sizes = {
+        .memory = ROBJ_BYTES + STREAM_BYTES + XTREE_BYTES +
+                  (stream->nodes.branches + 2 * (uint64_t)stream->groups.count) * XBRANCH_BYTES,
+        .rdb = rdb_length_bytes(stream->nodes.items.count) + rdb_length_bytes(object->length) +
+               xid_rdb_bytes(stream->last) + xid_rdb_bytes(xstream_first(region, object)) +
+               xid_rdb_bytes(stream->most_deleted) +
+               xid_rdb_bytes((struct xid){stream->added, stream->groups.count}),
+        .aof = SETID_RESP_BYTES + xid_resp_bytes(stream->last) +
+               resp_bulk_bytes(resp_digits(stream->added)) + xid_resp_bytes(stream->most_deleted) +
+               (empty ? EMPTY_RESP_BYTES : 0),
+        .commands = empty ? 2 : 1};
+    xsizes_count(object, sizes, in);
+}
+
+static void xstream_sizes(const struct object *object, uint32_t key_bytes,
+                          struct object_sizes *sizes)
+{
+    *sizes = (struct object_sizes){object->loose, object->packed,
+                                   object->bulks + object->commands * resp_bulk_bytes(key_bytes)};
+}
+
+static uint64_t tree_usage(const struct by_id *index)
+{
+    return index->items.count * sizeof(struct xid) + ((uint64_t)index->branches + 1) * BRANCH_ASKED;
+}
+
+static uint64_t xstream_usage(const struct region *region, const struct object *object,
+                              uint32_t samples)
+{
+    const struct xstream *stream = xstream_of(region, object);
+    const struct xnode *node = by_id_from(region, &stream->nodes, XID_FIRST);
+    uint64_t bytes = 0, seen = 0;
+    for (; node != NULL && (samples == 0 || seen < samples); seen++) {
+        bytes += xnode_memory(node);
+        node = by_id_behind(region, &stream->nodes, node->id);
+    }
+    if (node != NULL && seen != 0)
+        bytes = bytes / seen * (stream->nodes.items.count - 1) +
+                xnode_memory(by_id_upto(region, &stream->nodes, XID_LAST));
+    for (const struct xgroup *group = by_name_next(region, &stream->groups, NULL); group != NULL;
+         group = by_name_next(region, &stream->groups, &group->name)) {
+        bytes += GROUP_ASKED + tree_usage(&group->pending) +
+                 (uint64_t)group->pending.items.count * PENDING_ASKED;
+        for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL);
+             one != NULL; one = by_name_next(region, &group->consumers, &one->name))
+            bytes += CONSUMER_ASKED + one->name.bytes + tree_usage(&one->pending);
+    }
+    return ROBJ_BYTES + STREAM_BYTES + tree_usage(&stream->nodes) + bytes;
+}
+
+/* --- edits ------------------------------------------------------------------------------------ */
+
+static void entries_edit(struct region *region, struct object *object, const struct edit *edit)
+{
+    struct xstream *stream = xstream_of(region, object);
+    struct string words[5], word;
+    struct xid id;
+    int64_t number;
+    const char *at = edit->words;
+    if (edit->op == EDIT_XADD || edit->op == EDIT_XDEL) {
+        while (string_next(&at, edit->end, &word) && xid_read(word, 0, &id)) {
+            if (edit->op == EDIT_XADD) {
+                xentry_add(region, object, id, at, edit->end);
+                return;
+            }
+            xentry_delete(region, object, id);
+        }
+        return;
+    }
+    strings_unpack(at, (uint32_t)(edit->end - at), words, 5);
+    if (edit->op == EDIT_XTRIM && string_number(words[1], &number)) {
+        xentries_trim(region, object, (uint64_t)number);
+    } else if (edit->op == EDIT_XSETID && string_number(words[2], &number)) {
+        xid_read(words[0], 0, &stream->last);
+        stream->added = (uint64_t)number;
+        xid_read(words[4], 0, &stream->most_deleted);
+    }
+}
+
+static void xstream_edit(struct region *region, struct object *object, const struct edit *edit)
+{
+    if (object->head != 0)
+        head_count(region, object, false);
+    else
+        object->head = arena_take(region, sizeof(struct xstream));
+    if (object->head == 0)
+        return;
+    if (edit->op >= EDIT_XADD && edit->op <= EDIT_XSETID)
+        entries_edit(region, object, edit);
+    else
+        xgroup_edit(region, object, edit);
+    head_count(region, object, true);
+}
+
+static void xstream_release(struct region *region, struct object *object)
+{
+    struct xstream *stream = xstream_of(region, object);
+    struct xgroup *group;
+    if (object->head == 0)
+        return;
+    while ((group = by_name_next(region, &stream->groups, NULL)) != NULL)
+        xgroup_destroy(region, object, group);
+    xentries_trim(region, object, 0);
+    sequence_clear(region, &stream->groups);
+    sequence_clear(region, &stream->nodes.items);
+    arena_give(region, object->head, sizeof *stream);
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+static void command_set(struct xcommand *command, enum edit_op op, const struct string *words,
+                        uint32_t count)
+{
+    command->op = op;
+    command->count = count;
+    command->entry = NULL;
+    memcpy(command->words, words, count * sizeof *words);
+}
+
+void xcommand_claim(struct xcommand *command, struct string group, struct string consumer,
+                    const struct xpending *pending, const struct xid *last)
+{
+    const struct string words[XCOMMAND_WORDS] = {
+        group,
+        consumer,
+        string_of("0"),
+        xid_word(pending->id, command->room[0]),
+        string_of("TIME"),
+        xnumber_word((int64_t)pending->time_ms, command->room[1]),
+        string_of("RETRYCOUNT"),
+        xnumber_word((int64_t)pending->deliveries, command->room[2]),
+        string_of("FORCE"),
+        string_of("JUSTID"),
+        string_of("LASTID"),
+        xid_word(last == NULL ? XID_FIRST : *last, command->room[3])};
+    command_set(command, EDIT_XCLAIM, words, last == NULL ? XCOMMAND_WORDS - 2 : XCOMMAND_WORDS);
+}
+
+void xcommand_group(struct xcommand *command, enum edit_op op, struct string group, struct xid last,
+                    int64_t read)
+{
+    const struct string words[] = {group, xid_word(last, command->room[0]),
+                                   string_of("ENTRIESREAD"), xnumber_word(read, command->room[1])};
+    command_set(command, op, words, 4);
+}
+
+static void group_commands(const struct region *region, const struct xgroup *group,
+                           xcommand_taker *take, void *user)
+{
+    struct xcommand command;
+    struct string name = named_word(region, &group->name);
+    xcommand_group(&command, EDIT_XGROUP_CREATE, name, group->last, group->read);
+    take(user, &command);
+    for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL); one != NULL;
+         one = by_name_next(region, &group->consumers, &one->name)) {
+        const struct string words[] = {name, named_word(region, &one->name),
+                                       xnumber_word((int64_t)one->seen_ms, command.room[0])};
+        const struct xid *id = by_id_from(region, &one->pending, XID_FIRST);
+        command_set(&command, EDIT_XGROUP_CREATECONSUMER, words, 3);
+        take(user, &command);
+        for (; id != NULL; id = by_id_behind(region, &one->pending, *id)) {
+            xcommand_claim(&command, name, words[1], by_id_find(region, &group->pending, *id),
+                           NULL);
+            take(user, &command);
+        }
+    }
+}
+
+void xstream_commands(const struct region *region, const struct object *object,
+                      xcommand_taker *take, void *user)
+{
+    const struct xstream *stream = xstream_of(region, object);
+    struct xcommand command = {.op = EDIT_XADD, .count = 1};
+    for (command.entry = xentry_from(region, object, XID_FIRST); command.entry != NULL;) {
+        struct xid id = command.entry->id;
+        command.words[0] = xid_word(id, command.room[0]);
+        take(user, &command);
+        command.entry =
+            xid_equals(id, XID_LAST) ? NULL : xentry_from(region, object, xid_after(id));
+    }
+    if (object->length == 0) {
+        const struct string entry[] = {string_of("0-1"), string_of("x"), string_of("y")};
+        const struct string trim[] = {string_of("MAXLEN"), string_of("0")};
+        command_set(&command, EDIT_XADD, entry, 3);
+        take(user, &command);
+        command_set(&command, EDIT_XTRIM, trim, 2);
+        take(user, &command);
+    }
+    for (const struct xgroup *group = by_name_next(region, &stream->groups, NULL); group != NULL;
+         group = by_name_next(region, &stream->groups, &group->name))
+        group_commands(region, group, take, user);
+    const struct string words[] = {
+        xid_word(stream->last, command.room[0]), string_of("ENTRIESADDED"),
+        xnumber_word((int64_t)stream->added, command.room[1]), string_of("MAXDELETEDID"),
+        xid_word(stream->most_deleted, command.room[2])};
+    command_set(&command, EDIT_XSETID, words, 5);
+    take(user, &command);
+}
+
+static const char *xstream_encoding(const struct object *object)
+{
+    (void)object;
+    return "stream";
+}
+
+/* It has no pieces: xstream_commands gives what it holds. */
+const struct object_kind xstream_kind = {.name = "stream",
+                                         .edit = xstream_edit,
+                                         .sizes = xstream_sizes,
+                                         .usage = xstream_usage,
+                                         .encoding = xstream_encoding,
+                                         .release = xstream_release};

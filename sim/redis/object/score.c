@@ -1,0 +1,462 @@
+/* Scores of sorted sets.  See score.h. */
+#include "sim/redis/object/score.h"
+
+#include <string.h>
+
+#define LIMB        1000000000u /* a limb holds nine digits */
+#define LIMB_DIGITS 9
+#define WHOLE       36u  /* limbs before the point: the largest double has 309 digits */
+#define PART        132u /* and behind it: the smallest has 1,074, and a shift needs 62 more */
+#define LIMBS       (WHOLE + PART)
+#define SHIFT       29u /* bits at a time: a limb and what it carries stay in 64 */
+
+#define FRACTION_BITS  52u
+#define LOWEST_BIT     (-1074) /* the power of two of the last bit of the smallest numbers */
+#define EXACT_MOST     (1ull << 53)
+#define PACKED_MOST    (1ull << 62) /* double2ll */
+#define DIGITS_AT_HAND 19
+#define DIGITS_WRITTEN 17
+#define EXPONENT_MOST  1000000000 /* what is larger changes nothing */
+
+static double double_of(uint64_t bits)
+{
+    double number;
+    memcpy(&number, &bits, sizeof number);
+    return number;
+}
+
+static uint64_t bits_of(double number)
+{
+    uint64_t bits;
+    memcpy(&bits, &number, sizeof bits);
+    return bits;
+}
+
+/* --- a decimal number with all its digits -------------------------------------------------------
+ */
+
+struct decimal {
+    uint32_t limbs[LIMBS]; /* the point stands before the limb WHOLE */
+    uint32_t first, end;   /* all others are 0 */
+    bool more;             /* something smaller than the last limb is there, too */
+};
+
+static void trim(struct decimal *decimal)
+{
+    while (decimal->first < decimal->end && decimal->limbs[decimal->first] == 0)
+        decimal->first++;
+    while (decimal->end > decimal->first && decimal->limbs[decimal->end - 1] == 0)
+        decimal->end--;
+}
+
+/* Times 2^bits; there is a limb free in front. */
+static void multiply(struct decimal *decimal, unsigned bits)
+{
+    uint64_t carry = 0;
+    for (uint32_t i = decimal->end; i-- > decimal->first;) {
+        carry += (uint64_t)decimal->limbs[i] << bits;
+        decimal->limbs[i] = (uint32_t)(carry % LIMB);
+        carry /= LIMB;
+    }
+    if (carry != 0)
+        decimal->limbs[--decimal->first] = (uint32_t)carry;
+    trim(decimal);
+}
+
+static void divide(struct decimal *decimal, unsigned bits)
+{
+    uint64_t rest = 0;
+    for (uint32_t i = decimal->first; i < decimal->end || rest != 0; i++) {
+        if (i == LIMBS) {
+            decimal->more = true;
+            break;
+        }
+        rest = rest * LIMB + decimal->limbs[i];
+        decimal->limbs[i] = (uint32_t)(rest >> bits);
+        rest &= (1ull << bits) - 1;
+        if (i >= decimal->end)
+            decimal->end = i + 1;
+    }
+    trim(decimal);
+}
+
+/* What stands before the point, when that is less than 2^63. */
+static bool whole_of(const struct decimal *decimal, uint64_t *whole)
+{
+    const uint32_t *units = decimal->limbs + WHOLE - 1;
+    if (decimal->first < WHOLE - 3 || units[-2] >= 9)
+        return false;
+    *whole = ((uint64_t)units[-2] * LIMB + units[-1]) * LIMB + units[0];
+    return true;
+}
+
+/* --- to the nearest double ----------------------------------------------------------------------
+ */
+
+/* mantissa * 2^exponent, and a little `more`; the mantissa's highest bit is 2^62.  Halves go to the
+ * even one.  False: it is too large, or so small that 0 is nearest. */
+static bool round_binary(uint64_t mantissa, int exponent, bool more, uint64_t *bits)
+{
+    int drop = 62 - (int)FRACTION_BITS;
+    if (exponent + drop < LOWEST_BIT)
+        drop = LOWEST_BIT - exponent;
+    *bits = 0;
+    if (drop > 63)
+        return false;
+    uint64_t kept = mantissa >> drop, rest = mantissa & ((1ull << drop) - 1);
+    uint64_t half = 1ull << (drop - 1);
+    kept += rest > half || (rest == half && (more || (kept & 1) != 0));
+    if (exponent + drop - LOWEST_BIT > 2045)
+        kept = SCORE_INFINITE;
+    else
+        kept += (uint64_t)(exponent + drop - LOWEST_BIT) << FRACTION_BITS;
+    *bits = kept < SCORE_INFINITE ? kept : SCORE_INFINITE;
+    return kept != 0 && kept < SCORE_INFINITE;
+}
+
+static bool round_decimal(struct decimal *decimal, uint64_t *bits)
+{
+    uint64_t whole;
+    int exponent = 0;
+    for (; !whole_of(decimal, &whole); exponent += (int)SHIFT)
+        divide(decimal, SHIFT);
+    while (whole < 1ull << 62) {
+        unsigned free = whole == 0 ? SHIFT : (unsigned)__builtin_clzll(whole) - 1;
+        free = free < SHIFT ? free : SHIFT;
+        multiply(decimal, free);
+        exponent -= (int)free;
+        const uint32_t *units = decimal->limbs + WHOLE - 1;
+        whole = ((uint64_t)units[-2] * LIMB + units[-1]) * LIMB + units[0];
+    }
+    return round_binary(whole, exponent, decimal->end > WHOLE || decimal->more, bits);
+}
+
+/* --- reading ------------------------------------------------------------------------------------
+ */
+
+/* Digits of a text, with a point among them perhaps. */
+struct digits {
+    const char *from, *end; /* from the first one that is not 0 */
+    uint64_t at_hand;       /* the first ones as a number */
+    uint32_t count;         /* of them, from the first one that is not 0 */
+    int64_t first_power;    /* of the base, that the first one stands for */
+};
+
+static unsigned digit_of(char letter)
+{
+    if (letter >= '0' && letter <= '9')
+        return (unsigned)(letter - '0');
+    letter = (char)(letter | 0x20);
+    return letter >= 'a' && letter <= 'f' ? (unsigned)(letter - 'a') + 10 : 255;
+}
+
+/* Goes behind them; false: there is none. */
+static bool digits_read(const char **at, const char *end, unsigned base, uint32_t room,
+                        struct digits *digits)
+{
+    const char *c = *at;
+    bool point = false, any = false;
+    *digits = (struct digits){.first_power = -1};
+    for (; c < end && (digit_of(*c) < base || (*c == '.' && !point)); c++) {
+        if (*c == '.') {
+            point = true;
+            continue;
+        }
+        any = true;
+        if (digits->count == 0 && *c == '0') {
+            digits->first_power -= point;
+            continue;
+        }
+        if (digits->count++ == 0)
+            digits->from = c;
+        if (digits->count <= room)
+            digits->at_hand = digits->at_hand * base + digit_of(*c);
+        digits->first_power += !point;
+    }
+    digits->end = c;
+    if (any)
+        *at = c;
+    return any;
+}
+
+/* e-5, p+3: without digits it does not belong to the number. */
+static int64_t exponent_read(const char **at, const char *end, char letter)
+{
+    const char *c = *at;
+    int64_t exponent = 0;
+    if (c == end || (*c | 0x20) != letter)
+        return 0;
+    c++;
+    bool negative = c < end && *c == '-';
+    c += c < end && (*c == '-' || *c == '+');
+    if (c == end || *c < '0' || *c > '9')
+        return 0;
+    for (; c < end && *c >= '0' && *c <= '9'; c++)
+        exponent = exponent < EXPONENT_MOST ? exponent * 10 + (*c - '0') : exponent;
+    *at = c;
+    return negative ? -exponent : exponent;
+}
+
+/* Few digits times or by a power of ten that a double holds: one step, which rounds once. */
+static bool read_small(const struct digits *digits, uint64_t *bits)
+{
+    static const double powers[] = {1e0,  1e1,  1e2,  1e3,  1e4,  1e5,  1e6,  1e7,
+                                    1e8,  1e9,  1e10, 1e11, 1e12, 1e13, 1e14, 1e15,
+                                    1e16, 1e17, 1e18, 1e19, 1e20, 1e21, 1e22};
+    int64_t power = digits->first_power - digits->count + 1;
+    if (digits->count > DIGITS_AT_HAND || digits->at_hand > EXACT_MOST || power < -22 || power > 22)
+        return false;
+    double number = (double)digits->at_hand;
+    *bits = bits_of(power < 0 ? number / powers[-power] : number * powers[power]);
+    return true;
+}
+
+static bool read_decimal(const struct digits *digits, uint64_t *bits)
+{
+    struct decimal decimal = {.first = LIMBS};
+    int64_t power = digits->first_power;
+    *bits = power > 0 ? SCORE_INFINITE : 0;
+    if (power > 310 || power < -345)
+        return false;
+    for (const char *c = digits->from; c < digits->end; c++) {
+        static const uint32_t tens[] = {1,      10,      100,      1000,     10000,
+                                        100000, 1000000, 10000000, 100000000};
+        if (*c == '.')
+            continue;
+        int64_t place = power-- + (int64_t)PART * LIMB_DIGITS;
+        uint32_t limb = place < 0 ? LIMBS : LIMBS - 1 - (uint32_t)(place / LIMB_DIGITS);
+        if (limb == LIMBS) {
+            decimal.more = decimal.more || *c != '0';
+            continue;
+        }
+        decimal.limbs[limb] += (uint32_t)(*c - '0') * tens[place % LIMB_DIGITS];
+        decimal.first = limb < decimal.first ? limb : decimal.first;
+        decimal.end = limb + 1;
+    }
+    trim(&decimal);
+    return round_decimal(&decimal, bits);
+}
+
+static bool read_hex(const struct digits *digits, int64_t exponent, uint64_t *bits)
+{
+    uint32_t at_hand = digits->count < 15 ? digits->count : 15;
+    int64_t power = (digits->first_power - at_hand + 1) * 4 + exponent;
+    bool more = false;
+    uint32_t seen = 0;
+    for (const char *c = digits->from; c < digits->end; c++)
+        if (*c != '.' && seen++ >= at_hand)
+            more = more || *c != '0';
+    *bits = power > 0 ? SCORE_INFINITE : 0;
+    if (power > 2000 || power < -2000)
+        return false;
+    int free = __builtin_clzll(digits->at_hand) - 1;
+    return round_binary(digits->at_hand << free, (int)power - free, more, bits);
+}
+
+static bool has_name(const char *at, const char *end, const char *name)
+{
+    uint32_t bytes = (uint32_t)strlen(name);
+    return (uint64_t)(end - at) >= bytes && string_is((struct string){at, bytes}, name);
+}
+
+/* strtod: returns the end of the number, `at` when there is none.  *fits: ERANGE does not come, or
+ * the number is a small one that is not 0. */
+static const char *read_any(const char *at, const char *end, uint64_t *bits, bool *fits)
+{
+    const char *c = at;
+    struct digits digits;
+    bool negative = c < end && *c == '-', hex = false;
+    *fits = true;
+    *bits = 0;
+    c += c < end && (*c == '-' || *c == '+');
+    uint64_t sign = negative ? SCORE_MINUS_0 : 0;
+    if (has_name(c, end, "inf")) {
+        *bits = sign | SCORE_INFINITE;
+        return c + (has_name(c, end, "infinity") ? 8 : 3);
+    }
+    if (end - c > 2 && c[0] == '0' && (c[1] | 0x20) == 'x') {
+        c += 2;
+        hex = digits_read(&c, end, 16, 15, &digits);
+        c -= hex ? 0 : 2;
+    }
+    if (!hex && !digits_read(&c, end, 10, DIGITS_AT_HAND, &digits))
+        return at;
+    int64_t exponent = exponent_read(&c, end, hex ? 'p' : 'e');
+    if (digits.count != 0 && hex) {
+        *fits = read_hex(&digits, exponent, bits);
+    } else if (digits.count != 0) {
+        digits.first_power += exponent;
+        *fits = read_small(&digits, bits) || read_decimal(&digits, bits);
+    }
+    *bits |= sign;
+    return c;
+}
+
+bool score_read(struct string word, uint64_t *score)
+{
+    bool fits;
+    const char *end = word.at + word.bytes;
+    return word.bytes != 0 && read_any(word.at, end, score, &fits) == end && fits;
+}
+
+bool score_read_bound(struct string word, uint32_t from, uint64_t *score)
+{
+    bool fits;
+    const char *at = word.at + from, *end = at + strlen(at);
+    while (*at == ' ' || (*at >= '\t' && *at <= '\r'))
+        at++;
+    const char *behind = read_any(at, end, score, &fits);
+    return behind == end && (behind != at || at == word.at + from);
+}
+
+/* --- writing ------------------------------------------------------------------------------------
+ */
+
+static uint32_t write_whole(char *to, uint64_t number)
+{
+    char digits[DIGITS_AT_HAND + 1];
+    uint32_t count = 0, bytes = 0;
+    do
+        digits[count++] = (char)('0' + number % 10);
+    while ((number /= 10) != 0);
+    while (count > 0)
+        to[bytes++] = digits[--count];
+    return bytes;
+}
+
+/* All digits of a double that is not 0. */
+static void decimal_of(struct decimal *decimal, uint64_t bits)
+{
+    uint64_t fraction = bits & ((1ull << FRACTION_BITS) - 1), high = bits >> FRACTION_BITS;
+    uint64_t mantissa = high == 0 ? fraction : fraction | 1ull << FRACTION_BITS;
+    int exponent = LOWEST_BIT + (high == 0 ? 0 : (int)high - 1), even = __builtin_ctzll(mantissa);
+    mantissa >>= even;
+    exponent += even;
+    *decimal = (struct decimal){.first = WHOLE - 2, .end = WHOLE};
+    decimal->limbs[WHOLE - 2] = (uint32_t)(mantissa / LIMB);
+    decimal->limbs[WHOLE - 1] = (uint32_t)(mantissa % LIMB);
+    trim(decimal);
+    for (int step; exponent > 0; exponent -= step)
+        multiply(decimal, (unsigned)(step = exponent < (int)SHIFT ? exponent : (int)SHIFT));
+    for (int step; exponent < 0; exponent += step)
+        divide(decimal, (unsigned)(step = -exponent < (int)SHIFT ? -exponent : (int)SHIFT));
+}
+
+/* Its first seventeen digits, rounded, as a number; *power of ten of the first one. */
+static uint64_t digits_round(const struct decimal *decimal, int *power)
+{
+    uint64_t kept = 0, rest = 0, unit = 1;
+    uint32_t limb = decimal->first, left = DIGITS_WRITTEN;
+    int first_digits = 0;
+    for (uint32_t top = decimal->limbs[limb]; top != 0; top /= 10)
+        first_digits++;
+    *power = (int)(WHOLE - 1 - limb) * LIMB_DIGITS + first_digits - 1;
+    for (uint32_t digits = (uint32_t)first_digits; left != 0; digits = LIMB_DIGITS, limb++) {
+        uint32_t taken = digits < left ? digits : left;
+        uint64_t shift = 1;
+        unit = 1;
+        for (uint32_t i = 0; i < taken; i++)
+            shift *= 10;
+        for (uint32_t i = taken; i < digits; i++)
+            unit *= 10;
+        uint32_t value = limb < LIMBS ? decimal->limbs[limb] : 0;
+        kept = kept * shift + value / unit;
+        rest = value % unit;
+        left -= taken;
+    }
+    if (unit == 1) { /* the limb was taken whole: the next one says where to round */
+        unit = LIMB;
+        rest = limb < LIMBS ? decimal->limbs[limb++] : 0;
+    }
+    bool more = decimal->end > limb;
+    return kept + (rest * 2 > unit || (rest * 2 == unit && (more || (kept & 1) != 0)));
+}
+
+/* The letters of %g: an exponent for what is very large or small, no zeros at the end. */
+static uint32_t digits_lay(char *to, const char *digits, uint32_t count, int power)
+{
+    uint32_t used = 0;
+    bool small = power < -4, large = power >= DIGITS_WRITTEN;
+    int point = small || large ? 0 : power; /* it stands behind this digit */
+    if (point < 0) {
+        to[used++] = '0';
+        to[used++] = '.';
+        for (int i = point + 1; i < 0; i++)
+            to[used++] = '0';
+    }
+    for (int i = 0; i < (int)count || i <= point; i++) {
+        if (i == point + 1 && point >= 0)
+            to[used++] = '.';
+        to[used++] = (char)(i < (int)count ? digits[i] : '0');
+    }
+    if (!small && !large)
+        return used;
+    to[used++] = 'e';
+    to[used++] = small ? '-' : '+';
+    uint32_t size = (uint32_t)(small ? -power : power);
+    if (size < 10)
+        to[used++] = '0';
+    return used + write_whole(to + used, size);
+}
+
+uint32_t score_write(char to[SCORE_BYTES], uint64_t score)
+{
+    uint32_t used = 0;
+    uint64_t size = score & ~SCORE_MINUS_0;
+    double number = double_of(size);
+    if (score != size)
+        to[used++] = '-';
+    if (size >= SCORE_INFINITE) {
+        memcpy(to + used, size == SCORE_INFINITE ? "inf" : "nan", 3);
+        used += 3;
+    } else if (number < (double)EXACT_MOST && (double)(uint64_t)number == number) {
+        used += write_whole(to + used, (uint64_t)number);
+    } else {
+        char digits[DIGITS_AT_HAND + 1];
+        struct decimal decimal;
+        int power;
+        decimal_of(&decimal, size);
+        uint32_t count = write_whole(digits, digits_round(&decimal, &power));
+        power += count > DIGITS_WRITTEN; /* 99.9 became 100 */
+        while (count > 1 && digits[count - 1] == '0')
+            count--;
+        used += digits_lay(to + used, digits, count, power);
+    }
+    to[used] = '\0';
+    return used;
+}
+
+uint32_t score_write_packed(char to[SCORE_BYTES], uint64_t score)
+{
+    double number = double_of(score & ~SCORE_MINUS_0);
+    if (number > (double)PACKED_MOST || (double)(uint64_t)number != number)
+        return score_write(to, score);
+    uint32_t sign = score >= SCORE_MINUS_0;
+    to[0] = '-';
+    uint32_t used = sign + write_whole(to + sign, (uint64_t)number);
+    to[used] = '\0';
+    return used;
+}
+
+/* --- reckoning ----------------------------------------------------------------------------------
+ */
+
+bool score_is_number(uint64_t score)
+{
+    return (score & ~SCORE_MINUS_0) <= SCORE_INFINITE;
+}
+
+uint64_t score_sum(uint64_t a, uint64_t b)
+{
+    return bits_of(double_of(a) + double_of(b));
+}
+
+uint64_t score_product(uint64_t a, uint64_t b)
+{
+    return bits_of(double_of(a) * double_of(b));
+}
+
+uint64_t score_of(int64_t number)
+{
+    return bits_of((double)number);
+}

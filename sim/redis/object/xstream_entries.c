@@ -1,0 +1,322 @@
+/* The entries of a stream and their nodes.  See xstream.h. */
+#include "sim/net/resp.h"
+#include "sim/redis/key_sizes.h"
+#include "sim/redis/object/xstream.h"
+
+#define NODE_SPARE_BYTES 4096u
+#define NODE_MOST_BYTES  (1u << 30)
+#define ID_LETTERS_MOST  127u
+
+enum { FLAG_DELETED = 1, FLAG_SAME_FIELDS = 2 };
+
+/* --- IDs -------------------------------------------------------------------------------------- */
+
+struct string xid_word(struct xid id, char room[XID_BYTES])
+{
+    struct text text = {.at = room, .bytes = XID_BYTES};
+    text_clear(&text);
+    text_add_u64(&text, id.ms);
+    text_add_char(&text, '-');
+    text_add_u64(&text, id.seq);
+    return (struct string){room, (uint32_t)text.used};
+}
+
+struct string xnumber_word(int64_t number, char room[XID_BYTES])
+{
+    struct text text = {.at = room, .bytes = XID_BYTES};
+    text_clear(&text);
+    text_add_i64(&text, number);
+    return (struct string){room, (uint32_t)text.used};
+}
+
+/* Blanks, a plus and zeros may stand before the digits, as strtoull allows. */
+static bool half_read(const char *at, const char *end, uint64_t *half)
+{
+    while (at < end && (*at == ' ' || (*at >= '\t' && *at <= '\r')))
+        at++;
+    at += at < end && *at == '+';
+    *half = 0;
+    for (const char *c = at; c < end; c++)
+        if (*c < '0' || *c > '9' || __builtin_mul_overflow(*half, 10u, half) ||
+            __builtin_add_overflow(*half, (unsigned)(*c - '0'), half))
+            return false;
+    return at < end;
+}
+
+bool xid_read(struct string word, uint64_t seq, struct xid *id)
+{
+    const char *end = word.at + word.bytes, *dash = memchr(word.at, '-', word.bytes);
+    id->seq = seq;
+    return word.bytes <= ID_LETTERS_MOST &&
+           half_read(word.at, dash == NULL ? end : dash, &id->ms) &&
+           (dash == NULL || half_read(dash + 1, end, &id->seq));
+}
+
+/* --- finding ---------------------------------------------------------------------------------- */
+
+static struct xentry *entry_at(const struct region *region, const struct xnode *node, uint32_t i)
+{
+    return vector_at(region, &node->entries, i);
+}
+
+/* How many entries of a node are before an ID; `with`: or have it. */
+static uint32_t entries_before(const struct region *region, const struct xnode *node, struct xid id,
+                               bool with)
+{
+    uint32_t low = 0, high = node->entries.count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        struct xid there = entry_at(region, node, middle)->id;
+        if (with ? !xid_before(id, there) : xid_before(there, id))
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+struct xentry *xentry_from(const struct region *region, const struct object *object, struct xid id)
+{
+    const struct by_id *nodes = &xstream_of(region, object)->nodes;
+    const struct xnode *node = by_id_upto(region, nodes, id);
+    node = node != NULL ? node : by_id_from(region, nodes, id);
+    for (; node != NULL; node = by_id_behind(region, nodes, node->id))
+        for (uint32_t i = entries_before(region, node, id, false); i < node->entries.count; i++)
+            if (entry_at(region, node, i)->deleted == 0)
+                return entry_at(region, node, i);
+    return NULL;
+}
+
+struct xentry *xentry_upto(const struct region *region, const struct object *object, struct xid id)
+{
+    const struct by_id *nodes = &xstream_of(region, object)->nodes;
+    for (const struct xnode *node; (node = by_id_upto(region, nodes, id)) != NULL;) {
+        for (uint32_t i = entries_before(region, node, id, true); i-- > 0;)
+            if (entry_at(region, node, i)->deleted == 0)
+                return entry_at(region, node, i);
+        id = (struct xid){node->id.ms - (node->id.seq == 0), node->id.seq - 1};
+    }
+    return NULL;
+}
+
+struct xentry *xentry_find(const struct region *region, const struct object *object, struct xid id)
+{
+    struct xentry *entry = xentry_from(region, object, id);
+    return entry != NULL && xid_equals(entry->id, id) ? entry : NULL;
+}
+
+struct xid xstream_first(const struct region *region, const struct object *object)
+{
+    const struct xentry *entry = xentry_from(region, object, XID_FIRST);
+    return entry == NULL ? XID_FIRST : entry->id;
+}
+
+/* --- a node as a listpack --------------------------------------------------------------------- */
+
+static bool pair_next(const struct region *region, const struct xentry *entry, const char **at,
+                      struct string pair[2])
+{
+    const char *words = arena_at(region, entry->words), *end = words + entry->bytes;
+    *at = *at == NULL ? words : *at;
+    return string_next(at, end, &pair[0]) && string_next(at, end, &pair[1]);
+}
+
+static bool fields_are_same(const struct region *region, const struct xentry *a,
+                            const struct xentry *b)
+{
+    const char *at_a = NULL, *at_b = NULL;
+    struct string of_a[2], of_b[2];
+    while (pair_next(region, a, &at_a, of_a) && pair_next(region, b, &at_b, of_b))
+        if (!string_equals(of_a[0], of_b[0]))
+            return false;
+    return a->count == b->count;
+}
+
+static void number_give(uint64_t number, xelement_taker *take, void *user)
+{
+    char room[XID_BYTES];
+    take(user, xnumber_word((int64_t)number, room));
+}
+
+/* The fields of a node's first entry: an entry that has the same leaves them out. */
+static void fields_give(const struct region *region, const struct xentry *first,
+                        xelement_taker *take, void *user)
+{
+    struct string pair[2];
+    number_give(first->count / 2, take, user);
+    for (const char *at = NULL; pair_next(region, first, &at, pair);)
+        take(user, pair[0]);
+    number_give(0, take, user);
+}
+
+static void entry_give(const struct region *region, const struct xnode *node,
+                       const struct xentry *entry, xelement_taker *take, void *user)
+{
+    struct string pair[2];
+    bool same = fields_are_same(region, entry_at(region, node, 0), entry);
+    number_give((entry->deleted != 0 ? FLAG_DELETED : 0u) | (same ? FLAG_SAME_FIELDS : 0u), take,
+                user);
+    number_give(entry->id.ms - node->id.ms, take, user);
+    number_give(entry->id.seq - node->id.seq, take, user);
+    if (!same)
+        number_give(entry->count / 2, take, user);
+    for (const char *at = NULL; pair_next(region, entry, &at, pair);) {
+        if (!same)
+            take(user, pair[0]);
+        take(user, pair[1]);
+    }
+    number_give(same ? 3 + entry->count / 2 : 4 + entry->count, take, user);
+}
+
+void xnode_elements(const struct region *region, const struct xnode *node, xelement_taker *take,
+                    void *user)
+{
+    number_give(node->live, take, user);
+    number_give(node->entries.count - node->live, take, user);
+    fields_give(region, entry_at(region, node, 0), take, user);
+    for (uint32_t i = 0; i < node->entries.count; i++)
+        entry_give(region, node, entry_at(region, node, i), take, user);
+}
+
+static void bytes_add(void *user, struct string element)
+{
+    *(uint64_t *)user += listpack_bytes(element);
+}
+
+uint64_t xnode_bytes(const struct xnode *node)
+{
+    uint64_t bytes = node->bytes;
+    number_give(node->live, bytes_add, &bytes);
+    number_give(node->entries.count - node->live, bytes_add, &bytes);
+    return bytes;
+}
+
+uint64_t xnode_memory(const struct xnode *node)
+{
+    uint64_t bytes = xnode_bytes(node);
+    return jemalloc_bytes(bytes > node->spare ? bytes : node->spare);
+}
+
+/* --- changes ---------------------------------------------------------------------------------- */
+
+static void node_count(struct object *object, const struct xnode *node, bool in)
+{
+    uint64_t bytes = xnode_bytes(node);
+    const struct xsizes sizes = {.memory = xnode_memory(node),
+                                 .rdb = 1 + sizeof node->id + rdb_length_bytes(bytes) + bytes};
+    xsizes_count(object, sizes, in);
+}
+
+static void entry_count(const struct region *region, struct object *object,
+                        const struct xentry *entry, bool in)
+{
+    struct string pair[2];
+    struct xsizes sizes = {.aof = 3 + resp_digits(3 + (uint64_t)entry->count) + resp_bulk_bytes(4) +
+                                  xid_resp_bytes(entry->id),
+                           .commands = 1};
+    for (const char *at = NULL; pair_next(region, entry, &at, pair);)
+        sizes.aof += resp_bulk_bytes(pair[0].bytes) + resp_bulk_bytes(pair[1].bytes);
+    xsizes_count(object, sizes, in);
+    object->length += in ? 1 : UINT32_MAX;
+}
+
+bool xentry_joins(const struct region *region, const struct object *object, uint64_t bytes)
+{
+    const struct xnode *node = by_id_upto(region, &xstream_of(region, object)->nodes, XID_LAST);
+    uint32_t most = object->value_most;
+    most = most == 0 || most > NODE_MOST_BYTES ? NODE_MOST_BYTES : most;
+    return node != NULL && xnode_bytes(node) + bytes < most &&
+           (object->entries_most == 0 || node->entries.count < object->entries_most);
+}
+
+/* The node for a new entry, taken out of the sums.  NULL: the region is full. */
+static struct xnode *node_for(struct region *region, struct object *object,
+                              const struct xentry *entry, uint64_t bytes)
+{
+    struct by_id *nodes = &xstream_of(region, object)->nodes;
+    struct xnode *node = by_id_upto(region, nodes, XID_LAST);
+    if (node != NULL) {
+        node_count(object, node, false);
+        if (xentry_joins(region, object, bytes))
+            return node;
+        node->spare = 0;
+        node_count(object, node, true);
+    }
+    node = by_id_add(region, nodes, entry->id, sizeof *node);
+    if (node == NULL)
+        return NULL;
+    uint32_t most = object->value_most;
+    node->spare = most != 0 && most < NODE_SPARE_BYTES ? most : NODE_SPARE_BYTES;
+    node->bytes = LISTPACK_EMPTY;
+    fields_give(region, entry, bytes_add, &node->bytes);
+    return node;
+}
+
+void xentry_add(struct region *region, struct object *object, struct xid id, const char *words,
+                const char *end)
+{
+    struct xstream *stream = xstream_of(region, object);
+    struct xentry entry = {.id = id, .bytes = (uint32_t)(end - words)};
+    struct string word;
+    uint64_t bytes = 0;
+    for (const char *at = words; string_next(&at, end, &word); entry.count++)
+        bytes += word.bytes;
+    entry.words = xid_before(stream->last, id) ? arena_take(region, entry.bytes) : 0;
+    if (entry.words == 0)
+        return;
+    memcpy(arena_at(region, entry.words), words, entry.bytes);
+    struct xnode *node = node_for(region, object, &entry, bytes);
+    struct xentry *place = node == NULL ? NULL : vector_push(region, &node->entries, sizeof entry);
+    if (place == NULL)
+        return;
+    *place = entry;
+    node->live++;
+    entry_give(region, node, place, bytes_add, &node->bytes);
+    node_count(object, node, true);
+    entry_count(region, object, place, true);
+    stream->last = id;
+    stream->added++;
+}
+
+/* So many entries of a node that are not deleted yet, from the place `i` on. */
+static void entries_delete(struct region *region, struct object *object, struct xnode *node,
+                           uint32_t i, uint64_t count)
+{
+    node_count(object, node, false);
+    for (; count > 0 && i < node->entries.count; i++) {
+        struct xentry *entry = entry_at(region, node, i);
+        if (entry->deleted != 0)
+            continue;
+        entry->deleted = 1;
+        entry_count(region, object, entry, false);
+        node->live--;
+        count--;
+    }
+    if (node->live != 0) {
+        node_count(object, node, true);
+        return;
+    }
+    for (i = 0; i < node->entries.count; i++)
+        arena_give(region, entry_at(region, node, i)->words, entry_at(region, node, i)->bytes);
+    vector_clear(region, &node->entries);
+    by_id_remove(region, &xstream_of(region, object)->nodes, node->id);
+}
+
+void xentry_delete(struct region *region, struct object *object, struct xid id)
+{
+    struct xstream *stream = xstream_of(region, object);
+    struct xnode *node = by_id_upto(region, &stream->nodes, id);
+    if (xentry_find(region, object, id) == NULL)
+        return;
+    entries_delete(region, object, node, entries_before(region, node, id, false), 1);
+    if (xid_before(stream->most_deleted, id))
+        stream->most_deleted = id;
+}
+
+void xentries_trim(struct region *region, struct object *object, uint64_t length)
+{
+    const struct by_id *nodes = &xstream_of(region, object)->nodes;
+    while (object->length > length)
+        entries_delete(region, object, by_id_from(region, nodes, XID_FIRST), 0,
+                       object->length - length);
+}

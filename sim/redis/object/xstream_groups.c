@@ -1,0 +1,240 @@
+/* The groups of a stream: how far each has read, its consumers, and what is pending for them. */
+#include "sim/net/resp.h"
+#include "sim/redis/key_sizes.h"
+#include "sim/redis/object/xstream.h"
+
+#define GROUP_BYTES    48u
+#define CONSUMER_BYTES 32u
+#define PENDING_BYTES  32u
+/* In a rewritten log, without names and IDs.  A claim counts with a time of 13 digits and fewer
+ * than 10 deliveries: reading the history changes both, and is no edit. */
+#define CREATE_RESP_BYTES   46u
+#define CONSUMER_RESP_BYTES 37u
+#define CLAIM_RESP_BYTES    101u
+
+struct xgroup *xgroup_find(const struct region *region, const struct object *object,
+                           struct string name)
+{
+    return object == NULL ? NULL : by_name_find(region, &xstream_of(region, object)->groups, name);
+}
+
+/* --- how far a group is ----------------------------------------------------------------------- */
+
+static bool has_gap_from(const struct region *region, const struct object *object, struct xid id)
+{
+    struct xid deleted = xstream_of(region, object)->most_deleted;
+    return object->length != 0 && !xid_equals(deleted, XID_FIRST) && !xid_before(deleted, id) &&
+           !xid_before(deleted, xstream_first(region, object));
+}
+
+/* How many entries were ever added up to an ID: known only at the ends of the stream. */
+static int64_t added_upto(const struct region *region, const struct object *object, struct xid id)
+{
+    const struct xstream *stream = xstream_of(region, object);
+    struct xid first = xstream_first(region, object);
+    if (stream->added == 0)
+        return 0;
+    if (xid_before(stream->last, id))
+        return XREAD_UNKNOWN;
+    if (object->length == 0 || xid_equals(id, stream->last))
+        return (int64_t)stream->added;
+    if (!xid_before(stream->most_deleted, first) || xid_before(first, id))
+        return XREAD_UNKNOWN;
+    return (int64_t)(stream->added - object->length + xid_equals(id, first));
+}
+
+int64_t xgroup_read_with(const struct region *region, const struct object *object, int64_t read,
+                         struct xid id)
+{
+    if (read != XREAD_UNKNOWN && !has_gap_from(region, object, id))
+        return (int64_t)((uint64_t)read + 1);
+    return xstream_of(region, object)->added == 0 ? read : added_upto(region, object, id);
+}
+
+bool xgroup_lag(const struct region *region, const struct object *object,
+                const struct xgroup *group, int64_t *lag)
+{
+    uint64_t added = xstream_of(region, object)->added;
+    int64_t read = group->read;
+    if (added == 0 || read == XREAD_UNKNOWN || has_gap_from(region, object, group->last))
+        read = added_upto(region, object, group->last);
+    *lag = (int64_t)(added - (uint64_t)read);
+    return read != XREAD_UNKNOWN;
+}
+
+/* --- sums ------------------------------------------------------------------------------------- */
+
+static void group_count(struct object *object, const struct xgroup *group, bool in)
+{
+    char room[XID_BYTES];
+    uint64_t pending = group->pending.items.count, name = group->name.bytes;
+    const struct xsizes sizes = {
+        .memory = GROUP_BYTES + 2 * XTREE_BYTES + pending * PENDING_BYTES +
+                  (group->pending.branches + 2 * (uint64_t)group->consumers.count) * XBRANCH_BYTES,
+        .rdb = rdb_length_bytes(name) + name + xid_rdb_bytes(group->last) +
+               xid_rdb_bytes((struct xid){(uint64_t)group->read, pending}) +
+               pending * (sizeof(struct xid) + 8 + 1) + rdb_length_bytes(group->consumers.count),
+        .aof = CREATE_RESP_BYTES + resp_bulk_bytes(name) + xid_resp_bytes(group->last) +
+               resp_bulk_bytes(xnumber_word(group->read, room).bytes),
+        .commands = 1};
+    xsizes_count(object, sizes, in);
+}
+
+static void consumer_count(struct object *object, const struct xgroup *group,
+                           const struct xconsumer *consumer, bool in)
+{
+    uint32_t pending = consumer->pending.items.count, name = consumer->name.bytes;
+    uint64_t names = resp_bulk_bytes(group->name.bytes) + resp_bulk_bytes(name);
+    const struct xsizes sizes = {.memory = CONSUMER_BYTES + sds_bytes(name) + XTREE_BYTES +
+                                           (uint64_t)consumer->pending.branches * XBRANCH_BYTES,
+                                 .rdb = rdb_length_bytes(name) + name + 8 +
+                                        rdb_length_bytes(pending) + pending * sizeof(struct xid),
+                                 .aof = pending == 0 ? CONSUMER_RESP_BYTES + names
+                                                     : pending * (CLAIM_RESP_BYTES + names) +
+                                                           consumer->id_bytes,
+                                 .commands = pending == 0 ? 1 : pending};
+    xsizes_count(object, sizes, in);
+}
+
+/* --- changes: the group is out of the sums meanwhile ------------------------------------------ */
+
+struct change {
+    struct region *region;
+    struct object *object;
+    struct xgroup *group;
+};
+
+static struct xconsumer *consumer_need(const struct change *change, struct string name)
+{
+    struct sequence *consumers = &change->group->consumers;
+    struct xconsumer *consumer = by_name_find(change->region, consumers, name);
+    if (consumer != NULL)
+        return consumer;
+    consumer = by_name_add(change->region, consumers, name, sizeof *consumer);
+    if (consumer == NULL)
+        return NULL;
+    consumer->self = (ref)(((char *)consumer - (char *)arena_at(change->region, 0)) / 16);
+    consumer_count(change->object, change->group, consumer, true);
+    return consumer;
+}
+
+static void consumer_hold(const struct change *change, struct xconsumer *consumer, struct xid id,
+                          bool holds)
+{
+    consumer_count(change->object, change->group, consumer, false);
+    if (holds)
+        by_id_add(change->region, &consumer->pending, id, sizeof id);
+    else
+        by_id_remove(change->region, &consumer->pending, id);
+    consumer->id_bytes += holds ? xid_resp_bytes(id) : 0 - xid_resp_bytes(id);
+    consumer_count(change->object, change->group, consumer, true);
+}
+
+static void acknowledge(const struct change *change, struct xid id)
+{
+    const struct xpending *pending = by_id_find(change->region, &change->group->pending, id);
+    if (pending == NULL)
+        return;
+    consumer_hold(change, arena_at(change->region, pending->consumer), id, false);
+    by_id_remove(change->region, &change->group->pending, id);
+}
+
+static void consumer_remove(const struct change *change, struct xconsumer *consumer)
+{
+    const struct xid *id;
+    while ((id = by_id_upto(change->region, &consumer->pending, XID_LAST)) != NULL)
+        acknowledge(change, *id);
+    consumer_count(change->object, change->group, consumer, false);
+    sequence_clear(change->region, &consumer->pending.items);
+    by_name_remove(change->region, &change->group->consumers, &consumer->name, sizeof *consumer);
+}
+
+static int64_t number_of(struct string word)
+{
+    int64_t number = 0;
+    string_number(word, &number);
+    return number;
+}
+
+/* The words are those of xcommand_claim. */
+static void claim(const struct change *change, const struct string *words, uint32_t count)
+{
+    struct xgroup *group = change->group;
+    struct xconsumer *consumer = consumer_need(change, words[1]);
+    struct xid id, last;
+    if (consumer == NULL || !xid_read(words[3], 0, &id))
+        return;
+    acknowledge(change, id);
+    struct xpending *pending = by_id_add(change->region, &group->pending, id, sizeof *pending);
+    if (pending == NULL)
+        return;
+    pending->time_ms = (uint64_t)number_of(words[5]);
+    pending->deliveries = (uint64_t)number_of(words[7]);
+    pending->consumer = consumer->self;
+    consumer_hold(change, consumer, id, true);
+    if (pending->time_ms > consumer->seen_ms)
+        consumer->seen_ms = pending->time_ms;
+    if (count == XCOMMAND_WORDS && xid_read(words[11], 0, &last) && xid_before(group->last, last)) {
+        group->read = xgroup_read_with(change->region, change->object, group->read, last);
+        group->last = last;
+    }
+}
+
+void xgroup_destroy(struct region *region, struct object *object, struct xgroup *group)
+{
+    const struct change change = {region, object, group};
+    struct xconsumer *consumer;
+    group_count(object, group, false);
+    while ((consumer = by_name_next(region, &group->consumers, NULL)) != NULL)
+        consumer_remove(&change, consumer);
+    sequence_clear(region, &group->consumers);
+    sequence_clear(region, &group->pending.items);
+    by_name_remove(region, &xstream_of(region, object)->groups, &group->name, sizeof *group);
+}
+
+static void group_change(const struct change *change, const struct edit *edit,
+                         const struct string *words, uint32_t count)
+{
+    struct xconsumer *consumer;
+    struct string word;
+    struct xid id;
+    const char *at = edit->words;
+    if (edit->op == EDIT_XCLAIM) {
+        claim(change, words, count);
+    } else if (edit->op == EDIT_XACK) {
+        for (string_next(&at, edit->end, &word); string_next(&at, edit->end, &word);)
+            if (xid_read(word, 0, &id))
+                acknowledge(change, id);
+    } else if (edit->op == EDIT_XGROUP_CREATECONSUMER) {
+        consumer = consumer_need(change, words[1]);
+        if (consumer != NULL)
+            consumer->seen_ms = (uint64_t)number_of(words[2]);
+    } else if (edit->op == EDIT_XGROUP_DELCONSUMER) {
+        consumer = by_name_find(change->region, &change->group->consumers, words[1]);
+        if (consumer != NULL)
+            consumer_remove(change, consumer);
+    } else {
+        xid_read(words[1], 0, &change->group->last);
+        change->group->read = number_of(words[3]);
+    }
+}
+
+void xgroup_edit(struct region *region, struct object *object, const struct edit *edit)
+{
+    struct string words[XCOMMAND_WORDS];
+    uint32_t count =
+        strings_unpack(edit->words, (uint32_t)(edit->end - edit->words), words, XCOMMAND_WORDS);
+    struct xgroup *group = xgroup_find(region, object, words[0]);
+    if (group != NULL && edit->op == EDIT_XGROUP_DESTROY) {
+        xgroup_destroy(region, object, group);
+        return;
+    }
+    if (group != NULL)
+        group_count(object, group, false);
+    else if (edit->op == EDIT_XGROUP_CREATE)
+        group = by_name_add(region, &xstream_of(region, object)->groups, words[0], sizeof *group);
+    if (group == NULL)
+        return;
+    group_change(&(struct change){region, object, group}, edit, words, count);
+    group_count(object, group, true);
+}

@@ -1,0 +1,162 @@
+/*
+ * client-output-buffer-limit: who does not take what it asked for, or the replication stream, is
+ * dropped before it fills the memory (checkClientOutputBufferLimits of Redis 7.0, networking.c;
+ * TRUTH redis.repl-outbuf.1: what the kernel's buffers hold does not count).
+ */
+#include <string.h>
+
+#include "sim/redis/config.h"
+
+/* The next word; one that is too long is no number and no class. */
+static bool limit_word_next(const char **words, char word[24])
+{
+    struct text text = {.at = word, .bytes = 24};
+    text_clear(&text);
+    while (**words == ' ')
+        ++*words;
+    for (; **words != '\0' && **words != ' '; ++*words)
+        text_add_char(&text, **words);
+    return word[0] != '\0';
+}
+
+/* normal, replica (or slave), pubsub; -1: no class. */
+static int class_of(const char *word)
+{
+    static const char *const names[] = {"normal", "replica", "pubsub"};
+    for (int i = 0; i < OUTPUT_CLASSES; i++)
+        if (text_same_key(word, names[i]) || (i == OUTPUT_REPLICA && text_same_key(word, "slave")))
+            return i;
+    return -1;
+}
+
+/* A limit of 4 words, or of 3 that means replicas.  Returns NULL, or the real one's words. */
+static const char *limit_read(const char **words, bool whole, struct output_limit *limits)
+{
+    char word[4][24];
+    unsigned count = 0;
+    while (count < 4 && limit_word_next(words, word[count])) {
+        count++;
+        if (!whole && count == 3 && class_of(word[0]) < 0)
+            break;
+    }
+    unsigned first = count == 4 ? 1 : 0;
+    int class = first == 1 ? class_of(word[0]) : OUTPUT_REPLICA;
+    struct output_limit limit;
+    int64_t seconds;
+    if (count < (whole ? 4 : 3))
+        return "Wrong number of arguments in buffer limit configuration.";
+    if (class < 0)
+        return "Invalid client class specified in buffer limit configuration.";
+    if (!config_memory(word[first], &limit.hard) || !config_memory(word[first + 1], &limit.soft) ||
+        !string_number(string_of(word[first + 2]), &seconds) || seconds < 0)
+        return "Error in hard, soft or soft_seconds setting in buffer limit configuration.";
+    limit.soft_s = (uint64_t)seconds;
+    limits[class] = limit;
+    return NULL;
+}
+
+static const char *limits_read(const char *words, bool whole, struct output_limit *limits)
+{
+    const char *wrong = NULL;
+    while (wrong == NULL) {
+        while (*words == ' ')
+            words++;
+        if (*words == '\0')
+            break;
+        wrong = limit_read(&words, whole, limits);
+    }
+    return wrong;
+}
+
+bool output_limits_read(const char *words, struct output_limit limits[OUTPUT_CLASSES])
+{
+    static const struct output_limit initial[OUTPUT_CLASSES] = {
+        [OUTPUT_REPLICA] = {256u << 20, 64u << 20, 60},
+        [OUTPUT_PUBSUB] = {32u << 20, 8u << 20, 60}};
+    memcpy(limits, initial, sizeof initial);
+    return limits_read(words, false, limits) == NULL;
+}
+
+const char *output_limits_change(const struct world *world, uint32_t id, const char *words,
+                                 char changed[OUTPUT_LIMITS_BYTES])
+{
+    static const char *const names[] = {"normal ", " slave ", " pubsub "};
+    struct output_limit limits[OUTPUT_CLASSES];
+    struct text text = {.at = changed, .bytes = OUTPUT_LIMITS_BYTES};
+    output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
+    const char *wrong = limits_read(words, true, limits);
+    text_clear(&text);
+    for (unsigned i = 0; i < OUTPUT_CLASSES; i++) {
+        text_add(&text, names[i]);
+        text_add_u64(&text, limits[i].hard);
+        text_add_char(&text, ' ');
+        text_add_u64(&text, limits[i].soft);
+        text_add_char(&text, ' ');
+        text_add_u64(&text, limits[i].soft_s);
+    }
+    return wrong;
+}
+
+bool output_over(const struct world *world, const struct output_limit *limit, uint64_t bytes,
+                 uint64_t *soft_s)
+{
+    if (limit->soft == 0 || bytes <= limit->soft)
+        *soft_s = 0;
+    else if (*soft_s == 0)
+        *soft_s = clock_s(world) + 1;
+    bool hard = limit->hard != 0 && bytes > limit->hard;
+    return hard || (*soft_s != 0 && clock_s(world) + 1 - *soft_s > limit->soft_s);
+}
+
+/* The stream that waits is the backlog's memory, too: a hard limit below its size would save
+ * nothing, and counts as its size. */
+static struct output_limit limit_of_replicas(const struct world *world, uint32_t id)
+{
+    struct output_limit limits[OUTPUT_CLASSES];
+    output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
+    struct output_limit limit = limits[OUTPUT_REPLICA];
+    uint64_t backlog = parameter_get(world, id, STORE_REPL_BACKLOG_SIZE);
+    if (limit.hard != 0 && limit.hard < backlog)
+        limit.hard = backlog;
+    return limit;
+}
+
+/* Redis prints the whole line of CLIENT LIST; a line of the log has room for these fields. */
+void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output)
+{
+    const struct store_client *client = client_find(world, id, connection);
+    uint32_t peer = tcp_peer(world, connection, id);
+    char line[224];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    text_add(&text, "Client id=");
+    text_add_u64(&text, client != NULL ? client->number : 0);
+    text_add(&text, " addr=");
+    if (peer != 0) {
+        text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
+        text_add_char(&text, ':');
+        text_add_u64(&text, tcp_port(world, connection, peer));
+    }
+    text_add(&text, repl_replica_of(world, id, connection) != NULL ? " flags=S"
+                    : pubsub_is_subscriber(world, id, connection)  ? " flags=P"
+                                                                   : " flags=N");
+    text_add(&text, " omem=");
+    text_add_u64(&text, output);
+    text_add(&text, " scheduled to be closed ASAP for overcoming of output buffer limits.");
+    component_log(world, id, line);
+}
+
+void repl_limit_check(struct world *world, uint32_t id)
+{
+    struct repl *repl = &store_at(world, id)->repl;
+    const struct output_limit limit = limit_of_replicas(world, id);
+    for (uint32_t i = 0; i < repl->replicas.count; i++) {
+        struct replica *replica = replica_at(world, repl, i);
+        if (replica->state == REPLICA_WAIT_START ||
+            !output_over(world, &limit, replica->pending, &replica->soft_s))
+            continue;
+        client_limit_log(world, id, replica->connection, replica->pending);
+        repl_replica_drop(world, id, replica->connection);
+        i--;
+    }
+}

@@ -1,0 +1,230 @@
+/*
+ * What a start from the files would bring back if it came now, and what would be lost by it where
+ * no copy has it either: the question of judge.c, asked while the process runs.
+ */
+#include "sim/machine/coming.h"
+#include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/store_state.h"
+
+/* As many intervals as are looked at when the files do not go on into what the process holds. */
+#define PIECES_MAX 64
+
+struct pieces {
+    struct journal_interval rows[PIECES_MAX];
+    uint32_t count;
+    uint32_t unused;
+};
+
+static void piece_add(struct pieces *pieces, uint64_t from, uint64_t to, uint32_t writer)
+{
+    if (pieces == NULL || pieces->count == PIECES_MAX || to < from)
+        return;
+    pieces->rows[pieces->count++] = (struct journal_interval){(uint32_t)from, (uint32_t)to, writer};
+}
+
+static uint64_t file_kept(const struct file *file, bool power)
+{
+    return power ? file->durable : file->length;
+}
+
+/* The last position of a snapshot; 0 when it is not whole. */
+static uint64_t snapshot_restores(const struct world *world, uint32_t file, bool power,
+                                  struct pieces *pieces)
+{
+    const struct file *dump = file_at(world, file);
+    if (file_kept(dump, power) < dump->mark[SNAPSHOT_BYTES])
+        return 0;
+    uint32_t picture = (uint32_t)dump->mark[SNAPSHOT_PICTURE];
+    for (uint32_t i = 0; pieces != NULL && i < journal_picture_rows(world, picture); i++) {
+        const struct journal_interval row = journal_picture_row(world, picture, i);
+        piece_add(pieces, row.from, row.to, row.writer);
+    }
+    return dump->mark[SNAPSHOT_POSITION];
+}
+
+/* A file that was cut while nobody had it open still has its rows of what was written behind. */
+static uint64_t incr_restores(const struct world *world, uint32_t id, uint32_t incr, bool power,
+                              struct pieces *pieces)
+{
+    const struct file *file = file_at(world, incr);
+    uint64_t kept = file_kept(file, power), end, reached;
+    if (store_is_up(world, id) && kept == file->length && file->mark[INCR_SEGMENTS] > 0 &&
+        file->damage.count == 0)
+        reached = aof_segment(world, file, file->mark[INCR_SEGMENTS] - 1)->to;
+    else
+        reached = aof_reaches(world, incr, kept, &end);
+    for (uint64_t i = 0; pieces != NULL && i < file->mark[INCR_SEGMENTS];) {
+        const struct aof_segment run = aof_run(world, file, &i);
+        piece_add(pieces, run.from, run.to < reached ? run.to : reached, run.writer);
+    }
+    return reached;
+}
+
+static uint64_t log_restores(const struct world *world, uint32_t id, bool power,
+                             struct pieces *pieces)
+{
+    uint32_t manifest = manifest_file(world, id);
+    if (manifest == 0 || file_kept(file_at(world, manifest), power) == 0)
+        return 0;
+    const uint64_t *mark = file_at(world, manifest)->mark;
+    char name[48];
+    struct text text = TEXT(name);
+    uint64_t position = 0;
+    if (mark[MANIFEST_BASE] != 0) {
+        text_clear(&text);
+        aof_base_name(&text, mark[MANIFEST_BASE], (enum base_type)mark[MANIFEST_BASE_TYPE]);
+        uint32_t base = file_find(world, id, name);
+        if (base == 0 ||
+            file_kept(file_at(world, base), power) < file_at(world, base)->mark[SNAPSHOT_BYTES])
+            return 0;
+        position = snapshot_restores(world, base, power, pieces);
+    }
+    for (uint64_t i = mark[MANIFEST_FIRST]; i != 0 && i <= mark[MANIFEST_LAST]; i++) {
+        text_clear(&text);
+        aof_incr_name(&text, i);
+        uint32_t incr = file_find(world, id, name);
+        if (incr == 0)
+            return position;
+        uint64_t reached = incr_restores(world, id, incr, power, pieces);
+        position = reached > position ? reached : position;
+        if (file_kept(file_at(world, incr), power) < file_at(world, incr)->length)
+            break;
+    }
+    return position;
+}
+
+static uint64_t files_restore(const struct world *world, uint32_t id, bool power,
+                              struct pieces *pieces)
+{
+    const uint64_t *file_values = arena_at(&world->region, component_at(world, id)->file);
+    if (file_values[STORE_APPENDONLY] != 0)
+        return log_restores(world, id, power, pieces);
+    uint32_t file = file_find(world, id, "dump.rdb");
+    return file == 0 ? 0 : snapshot_restores(world, file, power, pieces);
+}
+
+uint64_t store_restores(const struct world *world, uint32_t id, bool power)
+{
+    return files_restore(world, id, power, NULL);
+}
+
+uint64_t store_logged(const struct world *world, uint32_t id, bool power)
+{
+    return parameter_get(world, id, STORE_APPENDONLY) ? log_restores(world, id, power, NULL) : 0;
+}
+
+/* --- what would be lost ----------------------------------------------------------------------- */
+
+/* The keys that were written to behind `position`. */
+static uint64_t keys_behind(const struct world *world, uint32_t id, uint64_t position)
+{
+    const struct keyspace *keys = &store_at(world, id)->keys;
+    uint64_t sum = 0;
+    for (uint64_t p = position + 1; p <= journal_end_position(world, id); p++) {
+        const struct journal_entry *entry = journal_entry(world, p);
+        if (entry->op == OP_FLUSH || entry->op == OP_EXPIRE || entry->op == OP_PERSIST)
+            continue;
+        const struct key_row *row = key_row(world, keys, entry->key);
+        if (row != NULL)
+            sum += journal_key_behind(world, id, p, key_tip(world, id, entry->key), row->counted,
+                                      position);
+    }
+    return sum;
+}
+
+/* All keys: the files hold another lineage than the process, as those of a log do that was off. */
+static uint64_t keys_outside(const struct world *world, uint32_t id, bool power)
+{
+    const struct keyspace *keys = &store_at(world, id)->keys;
+    const struct key_row *row;
+    struct pieces pieces = {.count = 0};
+    uint64_t sum = 0;
+    files_restore(world, id, power, &pieces);
+    for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;)
+        sum += journal_key_outside(world, id, pieces.rows, pieces.count, key_tip(world, id, key),
+                                   row->counted);
+    return sum;
+}
+
+/* Up to where another store that runs holds the same: a copy would have it.  `wire`: what was sent
+ * to it still comes. */
+static uint64_t copies_hold(const struct world *world, uint32_t id, bool wire)
+{
+    uint64_t most = wire ? repl_under_way(world, id) : 0;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_STORE)) != 0;) {
+        if (other == id || !store_is_up(world, other))
+            continue;
+        uint64_t common = journal_common(world, id, other);
+        most = common > most ? common : most;
+    }
+    return most;
+}
+
+/* When the lineage goes on from `position` and is lost behind it. */
+static uint64_t behind(const struct world *world, uint32_t id, uint64_t position)
+{
+    if (position == 0 || !journal_made_up(world, id, position))
+        return journal_above(world, id, position);
+    return keys_behind(world, id, position);
+}
+
+/* What its files would not bring back and no copy has, which hold the same up to `copies`. */
+static uint64_t fault_takes(const struct world *world, uint32_t id, bool power, uint64_t copies)
+{
+    uint64_t position = files_restore(world, id, power, NULL);
+    if (position == 0 || journal_holds(world, id, position))
+        return behind(world, id, position > copies ? position : copies);
+    uint64_t outside = keys_outside(world, id, power), left = behind(world, id, copies);
+    return outside < left ? outside : left;
+}
+
+uint64_t store_only_copied(const struct world *world, uint32_t id)
+{
+    bool power = !component_at(world, component_at(world, id)->machine)->up;
+    uint64_t copies = copies_hold(world, id, true);
+    if (store_is_up(world, id) || copies == 0)
+        return 0;
+    uint64_t own = fault_takes(world, id, power, 0), all = fault_takes(world, id, power, copies);
+    return own > all ? own - all : 0;
+}
+
+uint64_t store_at_risk(struct world *world, uint32_t id, enum journal_stage stage)
+{
+    switch (stage) {
+    case STAGE_KILL:
+    case STAGE_POWER:
+        return fault_takes(world, id, stage == STAGE_POWER, copies_hold(world, id, true));
+    case STAGE_DISK:
+        return behind(world, id, copies_hold(world, id, true));
+    default:
+        return journal_above(world, id, journal_position(world, id, stage));
+    }
+}
+
+uint64_t store_at_risk_cut(struct world *world, uint32_t id)
+{
+    return fault_takes(world, id, true, copies_hold(world, id, false));
+}
+
+/* While it is down nothing can be added: its start will miss what the files do not have. */
+static bool is_down(const struct world *world, uint32_t id)
+{
+    return !store_is_up(world, id) || store_at(world, id)->loading != LOADING_NO;
+}
+
+uint64_t store_at_risk_next(struct world *world, uint32_t id)
+{
+    bool power = component_at(world, component_at(world, id)->machine)->up;
+    if (is_down(world, id))
+        return store_at_risk(world, id, power ? STAGE_KILL : STAGE_POWER);
+    switch (coming_fault(world, id)) {
+    case COMING_KILL:
+        return store_at_risk(world, id, STAGE_KILL);
+    case COMING_CUT:
+        return store_at_risk_cut(world, id);
+    case COMING_DESTROY:
+        return store_at_risk(world, id, STAGE_DISK);
+    default:
+        return store_at_risk(world, id, STAGE_POWER);
+    }
+}

@@ -1,0 +1,328 @@
+/*
+ * Pub/Sub of Redis 7.0 (pubsub.c, networking.c): PUBLISH goes to the subscribers of this server, to
+ * its replicas, and in a cluster to all nodes.
+ *
+ * It is not a write: it works whatever refuses SET.  TRUTH pubsub.*.
+ */
+#include "sim/redis/pubsub.h"
+
+#include <string.h>
+
+#include "sim/net/payload.h"
+#include "sim/net/post.h"
+#include "sim/redis/query/query.h"
+
+#define RING_FIRST  64u
+#define WRITE_BYTES 65536u /* NET_MAX_WRITES_PER_EVENT */
+#define WRITE_NS    3000u  /* write(2) to a subscriber, once a turn (pubsub.fanout.1) */
+
+static struct pubsub *pubsub_of(const struct world *world, uint32_t id)
+{
+    return &store_at(world, id)->pubsub;
+}
+
+static struct subscriber *subscriber_at(const struct world *world, const struct pubsub *pubsub,
+                                        uint32_t i)
+{
+    return vector_at(&world->region, &pubsub->subscribers, i);
+}
+
+static struct published *published_at(const struct world *world, const struct pubsub *pubsub,
+                                      uint64_t i)
+{
+    return (struct published *)arena_at(&world->region, pubsub->ring) + (i & (pubsub->limit - 1));
+}
+
+/* --- what waits ------------------------------------------------------------------------------- */
+
+static bool ring_grow(struct world *world, struct pubsub *pubsub)
+{
+    uint32_t limit = pubsub->limit == 0 ? RING_FIRST : pubsub->limit * 2;
+    ref ring = arena_take(&world->region, (uint64_t)limit * sizeof(struct published));
+    if (ring == 0)
+        return false;
+    struct published *to = arena_at(&world->region, ring);
+    for (uint64_t i = pubsub->first; i < pubsub->next; i++)
+        to[i & (limit - 1)] = *published_at(world, pubsub, i);
+    if (pubsub->limit != 0)
+        arena_give(&world->region, pubsub->ring, pubsub->limit * sizeof(struct published));
+    pubsub->ring = ring;
+    pubsub->limit = limit;
+    return true;
+}
+
+static void ring_trim(struct world *world, struct pubsub *pubsub)
+{
+    uint64_t needed = pubsub->next;
+    for (uint32_t i = 0; i < pubsub->subscribers.count; i++) {
+        uint64_t at = subscriber_at(world, pubsub, i)->at;
+        needed = at < needed ? at : needed;
+    }
+    for (; pubsub->first < needed; pubsub->first++) {
+        struct published *message = published_at(world, pubsub, pubsub->first);
+        ref post = message->post;
+        *message = (struct published){0};
+        pubsub->payloads -= post != 0;
+        if (post != 0)
+            post_drop(world, post);
+    }
+}
+
+static void spread(struct world *world, uint32_t id, const struct published *message)
+{
+    struct pubsub *pubsub = pubsub_of(world, id);
+    uint32_t count = pubsub->subscribers.count;
+    if (count == 0 || (pubsub->next - pubsub->first == pubsub->limit && !ring_grow(world, pubsub)))
+        return;
+    *published_at(world, pubsub, pubsub->next++) = *message;
+    pubsub->payloads += message->post != 0;
+    if (message->post != 0)
+        post_hold(world, message->post);
+    store_at(world, id)->extra_ns += (uint64_t)count * DELIVERY_NS;
+    for (uint32_t i = count; i-- > 0;) {
+        uint32_t connection = subscriber_at(world, pubsub, i)->connection;
+        client_output(world, id, connection, message->bytes);
+        client_limit_check(world, id, connection); /* may take the subscriber out */
+    }
+}
+
+/* The messages that it had not got are lost to its server. */
+static void subscriber_fails(struct world *world, const struct pubsub *pubsub,
+                             const struct subscriber *subscriber, enum missed why)
+{
+    for (uint64_t i = subscriber->at; i < pubsub->next; i++)
+        post_fails(world, published_at(world, pubsub, i)->post, why);
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+/* One write(2), of as much as the socket takes. */
+static void subscriber_write(struct world *world, uint32_t id, struct subscriber *subscriber)
+{
+    const struct pubsub *pubsub = pubsub_of(world, id);
+    struct store *store = store_at(world, id);
+    uint64_t written = 0;
+    for (bool taken = true; taken && subscriber->at < pubsub->next;) {
+        const struct published *next = published_at(world, pubsub, subscriber->at);
+        struct message message = {.bytes = next->bytes, .type = RESP_PUSHED};
+        post_carry(&message, next->post);
+        written += next->bytes;
+        bool last = subscriber->at + 1 == pubsub->next || written >= WRITE_BYTES;
+        taken = last ? tcp_send(world, subscriber->connection, id, &message)
+                     : tcp_send_more(world, subscriber->connection, id, &message);
+        if (!taken)
+            break;
+        written = last ? 0 : written;
+        subscriber->at++;
+        store->net_out += message.bytes;
+        client_output(world, id, subscriber->connection, -(int64_t)message.bytes);
+    }
+    store->extra_ns += WRITE_NS;
+}
+
+/* The last one that subscribed is served first (pubsub.serving-order.1). */
+void pubsub_write(struct world *world, uint32_t id)
+{
+    struct pubsub *pubsub = pubsub_of(world, id);
+    if (pubsub->first == pubsub->next)
+        return;
+    for (uint32_t i = pubsub->subscribers.count; i-- > 0;)
+        if (subscriber_at(world, pubsub, i)->at < pubsub->next)
+            subscriber_write(world, id, subscriber_at(world, pubsub, i));
+    ring_trim(world, pubsub);
+}
+
+/* --- who subscribes --------------------------------------------------------------------------- */
+
+/* NULL: it is none. */
+static struct subscriber *subscriber_find(const struct world *world, uint32_t id,
+                                          uint32_t connection)
+{
+    const struct pubsub *pubsub = pubsub_of(world, id);
+    for (uint32_t i = 0; i < pubsub->subscribers.count; i++)
+        if (subscriber_at(world, pubsub, i)->connection == connection)
+            return subscriber_at(world, pubsub, i);
+    return NULL;
+}
+
+bool pubsub_is_subscriber(const struct world *world, uint32_t id, uint32_t connection)
+{
+    return subscriber_find(world, id, connection) != NULL;
+}
+
+void pubsub_cut(struct world *world, uint32_t id, uint32_t connection)
+{
+    const struct subscriber *subscriber = subscriber_find(world, id, connection);
+    if (subscriber != NULL)
+        subscriber_fails(world, pubsub_of(world, id), subscriber, MISSED_BEHIND);
+}
+
+uint64_t pubsub_waiting(const struct world *world, uint32_t id, uint32_t connection)
+{
+    const struct pubsub *pubsub = pubsub_of(world, id);
+    const struct subscriber *subscriber = subscriber_find(world, id, connection);
+    uint64_t bytes = 0;
+    for (uint64_t i = subscriber == NULL ? pubsub->next : subscriber->at; i < pubsub->next; i++)
+        bytes += published_at(world, pubsub, i)->bytes;
+    return bytes;
+}
+
+void pubsub_closed(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct pubsub *pubsub = pubsub_of(world, id);
+    for (uint32_t i = 0; i < pubsub->subscribers.count; i++) {
+        const struct subscriber *subscriber = subscriber_at(world, pubsub, i);
+        if (subscriber->connection != connection)
+            continue;
+        subscriber_fails(world, pubsub, subscriber, MISSED_BUS);
+        uint32_t last = pubsub->subscribers.count - 1;
+        for (; i < last; i++) /* the others keep their order */
+            *subscriber_at(world, pubsub, i) = *subscriber_at(world, pubsub, i + 1);
+        *subscriber_at(world, pubsub, last) = (struct subscriber){0};
+        pubsub->subscribers.count--;
+        ring_trim(world, pubsub);
+        return;
+    }
+}
+
+void pubsub_clear(struct world *world, uint32_t id)
+{
+    struct pubsub *pubsub = pubsub_of(world, id);
+    for (uint32_t i = 0; i < pubsub->subscribers.count; i++)
+        subscriber_fails(world, pubsub, subscriber_at(world, pubsub, i), MISSED_BUS);
+    vector_clear(&world->region, &pubsub->subscribers);
+    ring_trim(world, pubsub);
+    if (pubsub->limit != 0)
+        arena_give(&world->region, pubsub->ring, pubsub->limit * sizeof(struct published));
+    *pubsub = (struct pubsub){0};
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+#define ROOM            "room:"
+#define ROOM_BYTES      5u
+#define ROOM_NAME_BYTES 20u
+#define PUSH_BYTES      30u /* *4 pmessage room:* */
+
+/* Simulated servers listen to room:*. */
+static uint32_t servers_hear(struct world *world, uint32_t id, struct string channel, ref post,
+                             uint32_t bytes)
+{
+    uint32_t count = pubsub_of(world, id)->subscribers.count;
+    if (channel.bytes < ROOM_BYTES || memcmp(channel.at, ROOM, ROOM_BYTES) != 0)
+        return 0;
+    spread(world, id, &(struct published){post, bytes});
+    return count;
+}
+
+void pubsub_room_words(struct world *world, ref post, struct string words[2])
+{
+    const struct post *p = post_at(world, post);
+    struct message scratch = {0};
+    char *name = payload_write(world, &scratch, ROOM_NAME_BYTES + p->body + 1);
+    if (name == NULL)
+        return;
+    struct text text = {.at = name, .bytes = ROOM_NAME_BYTES};
+    char *letters = name + ROOM_NAME_BYTES;
+    text_add(&text, ROOM);
+    text_add_u64(&text, p->room.first);
+    for (uint32_t i = 0; i < p->body; i++)
+        letters[i] = (char)('a' + (p->number * 7 + (uint64_t)i * 11) % 26);
+    words[0] = (struct string){name, (uint32_t)text.used};
+    words[1] = (struct string){letters, p->body};
+}
+
+static uint32_t room_hear(struct world *world, uint32_t id, ref post)
+{
+    const struct post *p = post_at(world, post);
+    uint32_t bytes = resp_request_bytes(RESP_PUSHED, p->room.first, p->body), count = 0;
+    struct string words[2] = {{"", 0}, {"", 0}};
+    if (store_at(world, id)->visitors.listeners != 0) {
+        pubsub_room_words(world, post, words);
+        count = channels_hear(world, id, words[0], words[1]);
+    }
+    return count + servers_hear(world, id, (struct string){ROOM, ROOM_BYTES}, post, bytes);
+}
+
+uint32_t pubsub_hear(struct world *world, uint32_t id, ref post)
+{
+    struct string channel, words;
+    if (post == 0)
+        return 0;
+    if (!post_said(world, post, &channel, &words))
+        return room_hear(world, id, post);
+    if (post_at(world, post)->shard != 0)
+        return shards_hear(world, id, channel, words);
+    uint32_t bytes =
+        PUSH_BYTES + (uint32_t)(resp_bulk_bytes(channel.bytes) + resp_bulk_bytes(words.bytes));
+    return channels_hear(world, id, channel, words) + servers_hear(world, id, channel, 0, bytes);
+}
+
+/* Also to replicas, or in a cluster to the other nodes.  `bytes`: of the command. */
+static uint32_t publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
+{
+    struct store *store = store_at(world, id);
+    uint32_t count = pubsub_hear(world, id, post);
+    if (store->cluster != 0)
+        bus_publish(world, id, post, bytes);
+    else if (store->repl.master == 0)
+        repl_push(world, id, &(struct repl_item){.from = post, .bytes = bytes, .kind = REPL_POST});
+    return count;
+}
+
+static uint32_t app_publish(struct world *world, uint32_t id, struct string channel,
+                            struct string words, bool shard)
+{
+    const struct string said[] = {string_of(shard ? "SPUBLISH" : "PUBLISH"), channel, words};
+    ref post = post_new_said(world, channel, words);
+    if (post == 0)
+        return 0;
+    post_at(world, post)->shard = shard;
+    uint32_t count = publish(world, id, post, words_said_bytes(said, 3));
+    post_drop(world, post);
+    return count;
+}
+
+uint32_t pubsub_tell(struct world *world, uint32_t id, struct string channel, struct string words)
+{
+    return app_publish(world, id, channel, words, false);
+}
+
+uint32_t pubsub_tell_shard(struct world *world, uint32_t id, struct string channel,
+                           struct string words)
+{
+    return app_publish(world, id, channel, words, true);
+}
+
+static struct message run_publish(struct world *world, uint32_t id, const struct message *request)
+{
+    ref post = post_of(request);
+    uint32_t servers = store_at(world, id)->pubsub.subscribers.count;
+    if (post != 0)
+        trace(world, id, TRACE_PUBLISHED, post_at(world, post)->number, servers);
+    uint32_t count = publish(world, id, post, request->bytes);
+    return (struct message){
+        .bytes = 3 + resp_digits(count), .type = RESP_COUNT, .count = {.replicas = count}};
+}
+
+static struct message run_subscribe(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct pubsub *pubsub = pubsub_of(world, id);
+    struct subscriber *subscriber = /* 0: it went before its command was run */
+        connection == 0 ? NULL
+                        : vector_push(&world->region, &pubsub->subscribers, sizeof *subscriber);
+    if (subscriber != NULL)
+        *subscriber = (struct subscriber){.connection = connection, .at = pubsub->next};
+    return (struct message){.bytes = resp_answer_bytes(RESP_SUBSCRIBED, 0),
+                            .type = RESP_SUBSCRIBED};
+}
+
+struct message pubsub_run(struct world *world, uint32_t id, uint32_t connection,
+                          const struct message *request)
+{
+    if (request->type == RESP_POST)
+        return run_publish(world, id, request);
+    if (request->type == RESP_PSUBSCRIBE)
+        return run_subscribe(world, id, connection);
+    return (struct message){0};
+}

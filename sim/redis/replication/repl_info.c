@@ -1,0 +1,309 @@
+/*
+ * INFO replication, ROLE, REPLICAOF and WAIT as redis-cli shows them (7.0.15).
+ */
+#include <string.h>
+
+#include "sim/net/served.h"
+#include "sim/redis/query/query.h"
+
+#define WAIT_MS_MOST 1000000000000 /* what the clock can hold */
+
+static const struct repl *repl_of(const struct world *world, uint32_t id)
+{
+    return &store_at(world, id)->repl;
+}
+
+static void id_field(struct text *text, const char *name, uint64_t replid)
+{
+    text_add(text, name);
+    text_add_char(text, ':');
+    repl_id_add(text, replid);
+    text_add_char(text, '\n');
+}
+
+static void ip_add(struct text *text, const struct world *world, uint32_t component)
+{
+    text_add_ip(text, tcp_address(world, component_at(world, component)->machine));
+}
+
+void repl_address_add(struct text *text, const struct world *world, uint32_t component)
+{
+    ip_add(text, world, component);
+    text_add_char(text, ':');
+    text_add_u64(text, store_port(world, component));
+}
+
+static const char *state_words(const struct replica *replica)
+{
+    static const char *const words[] = {[REPLICA_WAIT_START] = "wait_bgsave",
+                                        [REPLICA_WAIT_END] = "wait_bgsave",
+                                        [REPLICA_BULK] = "send_bulk",
+                                        [REPLICA_ONLINE] = "online"};
+    return words[replica->state];
+}
+
+static void replicas_add(const struct query *query, struct text *text)
+{
+    const struct world *world = query->world;
+    const struct repl *repl = repl_of(world, query->id);
+    for (uint32_t i = 0; i < repl->replicas.count; i++) {
+        const struct replica *replica = replica_at(world, repl, i);
+        text_add(text, "slave");
+        text_add_u64(text, i);
+        text_add(text, ":ip=");
+        uint16_t port = query_ip_add(text, query, replica->component);
+        text_add(text, ",port=");
+        text_add_u64(text, port);
+        text_add(text, ",state=");
+        text_add(text, state_words(replica));
+        text_add(text, ",offset=");
+        text_add_u64(text, replica->ack_offset);
+        text_add(text, ",lag=");
+        text_add_u64(text, replica->state == REPLICA_ONLINE ? clock_s(world) - replica->ack_s : 0);
+        text_add_char(text, '\n');
+    }
+}
+
+static void sync_add(const struct repl *repl, struct text *text)
+{
+    const struct transfer *transfer = &repl->transfer;
+    text_add(text, "master_sync_total_bytes:");
+    text_add_i64(text, transfer->mark != 0 ? -1 : (int64_t)transfer->bytes);
+    text_add_char(text, '\n');
+    info_field(text, "master_sync_read_bytes", transfer->read);
+    bool sized = transfer->mark == 0 && transfer->bytes != 0;
+    text_add(text, "master_sync_left_bytes:");
+    text_add_i64(text,
+                 (transfer->mark != 0 ? -1 : (int64_t)transfer->bytes) - (int64_t)transfer->read);
+    text_add(text, "\nmaster_sync_perc:");
+    text_add_fixed(text, sized ? (int64_t)(transfer->read * 10000 / transfer->bytes) : 0, 2);
+    text_add_char(text, '\n');
+}
+
+static void link_add(const struct query *query, struct text *text)
+{
+    const struct world *world = query->world;
+    uint32_t id = query->id;
+    const struct repl *repl = repl_of(world, id);
+    bool up = repl->state == LINK_CONNECTED;
+    bool syncing = repl->state == LINK_TRANSFER || repl->state == LINK_SYNCING;
+    uint64_t offset = up || syncing ? repl->offset : repl->cached_offset;
+    text_add(text, "master_host:");
+    uint16_t port = query_ip_add(text, query, repl->master);
+    text_add(text, "\nmaster_port:");
+    text_add_u64(text, port);
+    text_add_char(text, '\n');
+    info_words_field(text, "master_link_status", up ? "up" : "down");
+    text_add(text, "master_last_io_seconds_ago:");
+    text_add_i64(text, up ? (int64_t)(clock_s(world) - repl->heard_s) : -1);
+    text_add_char(text, '\n');
+    info_field(text, "master_sync_in_progress", syncing);
+    info_field(text, "slave_read_repl_offset", offset);
+    info_field(text, "slave_repl_offset", offset);
+    if (syncing) {
+        sync_add(repl, text);
+        info_field(text, "master_sync_last_io_seconds_ago", clock_s(world) - repl->heard_s);
+    }
+    if (!up && repl->down_since_s == 0)
+        info_words_field(text, "master_link_down_since_seconds", "-1"); /* it never stood */
+    else if (!up)
+        info_field(text, "master_link_down_since_seconds", clock_s(world) + 1 - repl->down_since_s);
+    info_field(text, "slave_priority", parameter_get(world, id, STORE_REPLICA_PRIORITY));
+    info_field(text, "slave_read_only", 1);
+    info_field(text, "replica_announced", 1);
+}
+
+static const char *const takeover_words[] = {[TAKEOVER_NONE] = "no-failover",
+                                             [TAKEOVER_WAITS] = "waiting-for-sync",
+                                             [TAKEOVER_RUNS] = "failover-in-progress"};
+
+void repl_info_add(struct query *query, struct text *text)
+{
+    const struct world *world = query->world;
+    uint32_t id = query->id;
+    const struct repl *repl = repl_of(world, id);
+    text_add(text, "# Replication\n");
+    info_words_field(text, "role", repl->master == 0 ? "master" : "slave");
+    if (repl->master != 0)
+        link_add(query, text);
+    info_field(text, "connected_slaves", repl->replicas.count);
+    if (repl->master == 0 && parameter_get(world, id, STORE_MIN_REPLICAS_TO_WRITE) != 0)
+        info_field(text, "min_slaves_good_slaves", repl->good);
+    replicas_add(query, text);
+    info_words_field(text, "master_failover_state",
+                     takeover_words[store_at(world, id)->tools.takeover.state]);
+    id_field(text, "master_replid", repl->replid);
+    id_field(text, "master_replid2", repl->replid2);
+    info_field(text, "master_repl_offset", repl->offset);
+    text_add(text, "second_repl_offset:");
+    text_add_i64(text, repl->second_offset == UINT64_MAX ? -1 : (int64_t)repl->second_offset + 1);
+    text_add_char(text, '\n');
+    info_field(text, "repl_backlog_active", repl->backlog.active);
+    info_field(text, "repl_backlog_size", parameter_get(world, id, STORE_REPL_BACKLOG_SIZE));
+    info_field(text, "repl_backlog_first_byte_offset",
+               repl->backlog.active == 0 ? 0 : repl->offset - repl->backlog.bytes + 1);
+    info_field(text, "repl_backlog_histlen", repl->backlog.bytes);
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+uint32_t repl_named(const struct world *world, const char *name, int64_t port)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
+        char words[24];
+        struct text address = TEXT(words);
+        text_clear(&address);
+        ip_add(&address, world, id);
+        uint32_t machine = component_at(world, id)->machine;
+        if (port != 0 && port != component_port(world, id))
+            continue;
+        if (strcmp(name, component_at(world, id)->name) == 0 ||
+            strcmp(name, component_at(world, machine)->name) == 0 || strcmp(name, words) == 0)
+            return id;
+    }
+    return 0;
+}
+
+uint32_t repl_called(const struct query *query, const char *host, int64_t port)
+{
+    uint32_t served = served_component(query->world, (uint16_t)port);
+    bool outside = strcmp(host, "127.0.0.1") == 0 || text_same_key(host, "localhost");
+    if (query->visitor->connection != 0 && outside && served != 0)
+        return component_at(query->world, served)->kind == KIND_STORE ? served : 0;
+    return repl_named(query->world, host, port);
+}
+
+/* REPLICAOF HOST [PORT], REPLICAOF NO ONE: of the process; its file stays. */
+void redis_replicaof(struct query *query)
+{
+    struct world *world = query->world;
+    bool none = query_is(query, 1, "NO") && query_is(query, 2, "ONE");
+    int64_t port = 0; /* here a name says enough */
+    if (query->count > 3) {
+        reply_wrong_number(query);
+        return;
+    }
+    if (store_at(world, query->id)->tools.takeover.state != TAKEOVER_NONE) {
+        reply_error(query->reply, "ERR REPLICAOF not allowed while failing over.");
+        return;
+    }
+    if (!none && query->count == 3 &&
+        (!string_number(query->words[2], &port) || port < 0 || port > UINT16_MAX)) {
+        reply_error(query->reply, "ERR Invalid master port");
+        return;
+    }
+    uint32_t master = none ? 0 : repl_called(query, query->words[1].at, port);
+    if (!none && master == 0) {
+        reply_error(query->reply, "ERR there is no store at this address");
+        return;
+    }
+    if (!none && repl_of(world, query->id)->master == master) {
+        reply_status(query->reply, "OK Already connected to specified master");
+        return;
+    }
+    repl_order(world, query->id, master, false);
+    reply_status(query->reply, "OK");
+}
+
+/* --- WAIT --------------------------------------------------------------------------------------
+ */
+
+/* What it asks for; false: the answer has the error. */
+static bool wait_read(struct query *query, uint32_t *replicas, uint64_t *timeout_ms)
+{
+    int64_t count, ms;
+    if (repl_of(query->world, query->id)->master != 0) {
+        reply_error(query->reply,
+                    "ERR WAIT cannot be used with replica instances. Please also note that since "
+                    "Redis 4.0 if a replica is configured to be writable (which is not the "
+                    "default) writes to replicas are just local and are not propagated.");
+        return false;
+    }
+    if (!query_number(query, 1, &count))
+        return false;
+    if (!string_number(query->words[2], &ms)) {
+        reply_error(query->reply, "ERR timeout is not an integer or out of range");
+        return false;
+    }
+    if (ms < 0) {
+        reply_error(query->reply, "ERR timeout is negative");
+        return false;
+    }
+    *replicas = count < 0 ? 0 : count > UINT32_MAX ? UINT32_MAX : (uint32_t)count;
+    *timeout_ms = (uint64_t)(ms > WAIT_MS_MOST ? WAIT_MS_MOST : ms);
+    return true;
+}
+
+/* A client asks for what it wrote last itself (replication.c, waitCommand). */
+void redis_wait(struct query *query)
+{
+    struct repl *repl = &store_at(query->world, query->id)->repl;
+    uint32_t replicas;
+    uint64_t timeout_ms, count;
+    if (!wait_read(query, &replicas, &timeout_ms))
+        return;
+    if (query->visitor->connection == 0) {
+        query->waits = !repl_wait_told(query->world, query->id, replicas, timeout_ms, &count);
+        if (!query->waits)
+            reply_integer(query->reply, (int64_t)count);
+        return;
+    }
+    count = repl_count_acked(query->world, query->id, query->visitor->wrote_offset);
+    if (count < replicas && query_wait_replicas(query, timeout_ms))
+        repl->get_ack = 1;
+    else
+        reply_integer(query->reply, (int64_t)count);
+}
+
+/* --- ROLE --------------------------------------------------------------------------------------
+ */
+
+static const char *link_words(const struct repl *repl)
+{
+    switch ((enum link_state)repl->state) {
+    case LINK_NONE:
+        return "none";
+    case LINK_CONNECT:
+        return "connect";
+    case LINK_CONNECTING:
+        return "connecting";
+    case LINK_TRANSFER:
+    case LINK_SYNCING:
+        return "sync";
+    case LINK_CONNECTED:
+        return "connected";
+    default:
+        return "handshake";
+    }
+}
+
+void redis_role(struct query *query)
+{
+    const struct repl *repl = repl_of(query->world, query->id);
+    char ip[24];
+    struct text host = TEXT(ip);
+    text_clear(&host);
+    if (repl->master != 0) {
+        uint16_t port = query_ip_add(&host, query, repl->master);
+        reply_array(query->reply, 5);
+        reply_words(query->reply, "slave");
+        reply_words(query->reply, ip);
+        reply_integer(query->reply, port);
+        reply_words(query->reply, link_words(repl));
+        reply_integer(query->reply, (int64_t)repl->offset);
+        return;
+    }
+    reply_array(query->reply, 3);
+    reply_words(query->reply, "master");
+    reply_integer(query->reply, (int64_t)repl->offset);
+    reply_array(query->reply, repl->replicas.count);
+    for (uint32_t i = 0; i < repl->replicas.count; i++) {
+        const struct replica *replica = replica_at(query->world, repl, i);
+        text_clear(&host);
+        uint16_t port = query_ip_add(&host, query, replica->component);
+        reply_array(query->reply, 3);
+        reply_words(query->reply, ip);
+        reply_number_word(query->reply, port);
+        reply_number_word(query->reply, (int64_t)replica->ack_offset);
+    }
+}

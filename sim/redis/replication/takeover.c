@@ -1,0 +1,222 @@
+/*
+ * FAILOVER: a master that is well hands its role to a replica.  It holds all writes until the
+ * replica has what it has, becomes its replica, and asks it with PSYNC FAILOVER to be the master.
+ *
+ * failoverCommand, updateFailoverStatus, abortFailover of Redis 7.0 (replication.c).
+ */
+#include "sim/redis/query/query.h"
+
+static struct takeover *takeover_of(const struct world *world, uint32_t id)
+{
+    return &store_at(world, id)->tools.takeover;
+}
+
+/* "FAILOVER to 10.0.0.2:6379 WORDS", "FAILOVER to any replica WORDS" */
+static void say(struct world *world, uint32_t id, const char *words, const char *why)
+{
+    uint32_t target = takeover_of(world, id)->target;
+    char line[150];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    text_add(&text, "FAILOVER to ");
+    if (target != 0)
+        repl_address_add(&text, world, target);
+    else
+        text_add(&text, "any replica");
+    text_add(&text, words);
+    text_add(&text, why);
+    component_log(world, id, line);
+}
+
+static void takeover_end(struct world *world, uint32_t id)
+{
+    *takeover_of(world, id) = (struct takeover){0};
+    loop_release(world, id);
+}
+
+static void takeover_abort(struct world *world, uint32_t id, const char *why)
+{
+    say(world, id, " aborted: ", why);
+    if (takeover_of(world, id)->state == TAKEOVER_RUNS)
+        repl_order(world, id, 0, false);
+    takeover_end(world, id);
+}
+
+/* --- its steps -------------------------------------------------------------------------------- */
+
+static void takeover_run(struct world *world, uint32_t id)
+{
+    struct takeover *takeover = takeover_of(world, id);
+    takeover->state = TAKEOVER_RUNS;
+    repl_order(world, id, takeover->target, false);
+}
+
+/* The replica that has all, or 0. */
+static uint32_t caught_up(const struct world *world, uint32_t id)
+{
+    const struct repl *repl = &store_at(world, id)->repl;
+    uint32_t target = takeover_of(world, id)->target;
+    for (uint32_t i = 0; i < repl->replicas.count; i++) {
+        const struct replica *replica = replica_at(world, repl, i);
+        if ((target == 0 || replica->component == target) && replica->ack_offset == repl->offset)
+            return replica->component;
+    }
+    return 0;
+}
+
+void takeover_check(struct world *world, uint32_t id)
+{
+    struct takeover *takeover = takeover_of(world, id);
+    if (takeover->state != TAKEOVER_WAITS)
+        return;
+    if (takeover->until_ns != 0 && takeover->until_ns <= world->now_ns) {
+        if (takeover->force == 0) {
+            takeover_abort(world, id, "Replica never caught up before timeout");
+            return;
+        }
+        say(world, id, " time out exceeded, failing over.", "");
+        takeover_run(world, id);
+        return;
+    }
+    uint32_t target = caught_up(world, id);
+    if (target == 0)
+        return;
+    char line[100];
+    struct text text = TEXT(line);
+    takeover->target = target;
+    text_clear(&text);
+    text_add(&text, "Failover target ");
+    repl_address_add(&text, world, target);
+    text_add(&text, " is synced, failing over.");
+    component_log(world, id, line);
+    takeover_run(world, id);
+}
+
+void takeover_answered(struct world *world, uint32_t id, bool taken)
+{
+    if (takeover_of(world, id)->state != TAKEOVER_RUNS)
+        return;
+    if (taken)
+        takeover_end(world, id);
+    else
+        takeover_abort(world, id, "Failover target rejected psync request");
+}
+
+bool takeover_asked(struct world *world, uint32_t id, uint64_t replid)
+{
+    struct repl *repl = &store_at(world, id)->repl;
+    char line[100];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    text_add(&text, "Failover request received for replid ");
+    repl_id_add(&text, replid);
+    text_add_char(&text, '.');
+    component_log(world, id, line);
+    if (repl->master == 0 || repl->replid != replid)
+        return false;
+    repl->asked = 1;
+    repl_order(world, id, 0, false);
+    repl->asked = 0;
+    return true;
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
+
+struct wanted {
+    int64_t timeout_ms;
+    int64_t port;
+    const char *host; /* NULL: any replica */
+    bool force;
+};
+
+static bool words_read(struct query *query, struct wanted *wanted)
+{
+    for (uint32_t i = 1; i < query->count; i++) {
+        uint32_t more = query->count - 1 - i;
+        if (query_is(query, i, "TIMEOUT") && more > 0 && wanted->timeout_ms == 0) {
+            if (!query_number(query, ++i, &wanted->timeout_ms))
+                return false;
+            if (wanted->timeout_ms <= 0) {
+                reply_error(query->reply, "ERR FAILOVER timeout must be greater than 0");
+                return false;
+            }
+        } else if (query_is(query, i, "TO") && more > 1 && wanted->host == NULL) {
+            if (!query_number(query, i + 2, &wanted->port))
+                return false;
+            wanted->host = query->words[i + 1].at;
+            i += 2;
+        } else if (query_is(query, i, "FORCE") && !wanted->force) {
+            wanted->force = true;
+        } else {
+            reply_error(query->reply, syntax_error);
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Why it cannot begin; NULL: it can. */
+static const char *refused(const struct world *world, uint32_t id, const struct wanted *wanted,
+                           uint32_t target)
+{
+    const struct repl *repl = &store_at(world, id)->repl;
+    const struct replica *replica = NULL;
+    if (takeover_of(world, id)->state != TAKEOVER_NONE)
+        return "ERR FAILOVER already in progress.";
+    if (repl->master != 0)
+        return "ERR FAILOVER is not valid when server is a replica.";
+    if (repl->replicas.count == 0)
+        return "ERR FAILOVER requires connected replicas.";
+    if (wanted->force && (wanted->timeout_ms == 0 || wanted->host == NULL))
+        return "ERR FAILOVER with force option requires both a timeout and target HOST and IP.";
+    for (uint32_t i = 0; i < repl->replicas.count && wanted->host != NULL; i++)
+        if (replica_at(world, repl, i)->component == target)
+            replica = replica_at(world, repl, i);
+    if (wanted->host != NULL && replica == NULL)
+        return "ERR FAILOVER target HOST and PORT is not a replica.";
+    if (replica != NULL && replica->state != REPLICA_ONLINE)
+        return "ERR FAILOVER target replica is not online.";
+    return NULL;
+}
+
+static void failover_abort(struct query *query)
+{
+    if (takeover_of(query->world, query->id)->state == TAKEOVER_NONE) {
+        reply_error(query->reply, "ERR No failover in progress.");
+        return;
+    }
+    takeover_abort(query->world, query->id, "Failover manually aborted");
+    reply_status(query->reply, "OK");
+}
+
+void redis_failover(struct query *query)
+{
+    struct world *world = query->world;
+    struct wanted wanted = {0};
+    if (store_at(world, query->id)->cluster != 0) {
+        reply_error(query->reply,
+                    "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command "
+                    "instead.");
+        return;
+    }
+    if (query->count == 2 && query_is(query, 1, "ABORT")) {
+        failover_abort(query);
+        return;
+    }
+    if (!words_read(query, &wanted))
+        return;
+    uint32_t target = wanted.host == NULL ? 0 : repl_called(query, wanted.host, wanted.port);
+    const char *why = refused(world, query->id, &wanted, target);
+    if (why != NULL) {
+        reply_error(query->reply, why);
+        return;
+    }
+    uint64_t timeout_ns = (uint64_t)wanted.timeout_ms * MS_NS;
+    *takeover_of(world, query->id) =
+        (struct takeover){.state = TAKEOVER_WAITS,
+                          .target = target,
+                          .force = wanted.force,
+                          .until_ns = timeout_ns == 0 ? 0 : world->now_ns + timeout_ns};
+    say(world, query->id, " requested.", "");
+    reply_status(query->reply, "OK");
+}

@@ -1,0 +1,68 @@
+/* The engine of scripts that the program has set, and SHA-1 (FIPS 180-4), which names a script. */
+#include "sim/redis/script_engine.h"
+
+#include <stddef.h>
+
+static const struct script_engine *the_engine;
+
+void script_engine_set(const struct script_engine *engine)
+{
+    the_engine = engine;
+}
+
+const struct script_engine *script_engine(void)
+{
+    return the_engine;
+}
+
+static uint32_t turned(uint32_t word, unsigned bits)
+{
+    return word << bits | word >> (32 - bits);
+}
+
+static void sha1_block(uint32_t sum[5], const unsigned char *block)
+{
+    uint32_t words[80];
+    for (size_t i = 0; i < 16; i++)
+        words[i] = (uint32_t)block[4 * i] << 24 | (uint32_t)block[4 * i + 1] << 16 |
+                   (uint32_t)block[4 * i + 2] << 8 | block[4 * i + 3];
+    for (size_t i = 16; i < 80; i++)
+        words[i] = turned(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1);
+    uint32_t a = sum[0], b = sum[1], c = sum[2], d = sum[3], e = sum[4];
+    for (size_t i = 0; i < 80; i++) {
+        uint32_t mixed = i < 20   ? ((b & c) | (~b & d)) + 0x5a827999u
+                         : i < 40 ? (b ^ c ^ d) + 0x6ed9eba1u
+                         : i < 60 ? ((b & c) | (b & d) | (c & d)) + 0x8f1bbcdcu
+                                  : (b ^ c ^ d) + 0xca62c1d6u;
+        uint32_t next = turned(a, 5) + mixed + e + words[i];
+        e = d;
+        d = c;
+        c = turned(b, 30);
+        b = a;
+        a = next;
+    }
+    sum[0] += a;
+    sum[1] += b;
+    sum[2] += c;
+    sum[3] += d;
+    sum[4] += e;
+}
+
+void sha1_hex(const char *at, uint32_t bytes, char hex[SHA1_HEX_BYTES + 1])
+{
+    uint32_t sum[5] = {0x67452301u, 0xefcdab89u, 0x98badcfeu, 0x10325476u, 0xc3d2e1f0u};
+    uint32_t rest = bytes % 64, whole = bytes - rest, end = rest < 56 ? 64 : 128;
+    for (uint32_t i = 0; i < whole; i += 64)
+        sha1_block(sum, (const unsigned char *)at + i);
+    unsigned char tail[128] = {0};
+    for (uint32_t i = 0; i < rest; i++)
+        tail[i] = (unsigned char)at[whole + i];
+    tail[rest] = 0x80;
+    for (uint32_t i = 0; i < 8; i++)
+        tail[end - 1 - i] = (unsigned char)((uint64_t)bytes * 8 >> 8 * i);
+    for (uint32_t i = 0; i < end; i += 64)
+        sha1_block(sum, tail + i);
+    for (uint32_t i = 0; i < SHA1_HEX_BYTES; i++)
+        hex[i] = "0123456789abcdef"[sum[i / 8] >> (28 - 4 * (i % 8)) & 15];
+    hex[SHA1_HEX_BYTES] = '\0';
+}
