@@ -6,8 +6,8 @@ set(HOT_FILES
   balance/next_upstream server/admit server/call_steps server/intake server/resident server/spoiled traffic/direct
   balance/back balance/backends balance/balancer balance/front balance/relay engine/component engine/histogram
   engine/queue engine/queue_key engine/queue_wheel engine/random engine/region engine/text engine/trace engine/world
-  ledger/ledger ledger/ledger_accounts ledger/ledger_check ledger/ledger_members log/fetch log/fetcher log/follower log/group
-  log/kafka log/leader log/log log/log_channels log/log_peers log/replica log/shared log/view machine/answer
+  ledger/ledger ledger/ledger_accounts ledger/ledger_check ledger/ledger_members kafka/fetch kafka/fetcher kafka/follower kafka/group
+  kafka/kafka kafka/leader kafka/log kafka/log_channels kafka/log_peers kafka/replica kafka/shared kafka/view machine/answer
   machine/commit machine/cpu machine/cpu_speed machine/departures machine/file machine/machine machine/memory machine/meter monitor/samples
   net/deliveries net/http net/neighbour net/payload net/resp net/tcp/tcp net/tcp/tcp_ack net/tcp/tcp_cubic
   net/tcp/tcp_deadline

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "lab/price/price.h"
-#include "sim/log/producing.h"
+#include "sim/kafka/producing.h"
 #include "sim/traffic/client.h"
 
 bool brief_say(const struct saying *saying, const char *en, const char *ko,

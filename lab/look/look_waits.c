@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/log/partition_view.h"
+#include "sim/kafka/partition_view.h"
 #include "sim/sim.h"
 
 /* Also one that is dead, or has no partitions now, belongs to the group that it names. */

@@ -80,7 +80,7 @@ struct message {
             uint64_t tag; /* of a delivery: the broker's; of a confirm: the publisher's */
         } amqp;
 
-        /* sim/log/kafka.h */
+        /* sim/kafka/kafka.h */
         struct {
             uint32_t place; /* of a partition; or a group */
             uint32_t epoch;

@@ -10,7 +10,7 @@
 #ifndef SIM_SERVER_BUS_H
 #define SIM_SERVER_BUS_H
 
-#include "sim/log/topic.h"
+#include "sim/kafka/topic.h"
 #include "sim/queue/amqp_exchange.h"
 
 enum subscription_state {

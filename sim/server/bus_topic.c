@@ -1,6 +1,6 @@
 /* A Kafka as the bus of chat servers: each publishes to its topic, and reads all of it. */
-#include "sim/log/log.h"
-#include "sim/log/producing.h"
+#include "sim/kafka/log.h"
+#include "sim/kafka/producing.h"
 #include "sim/net/post.h"
 #include "sim/server/server_state.h"
 

@@ -12,7 +12,7 @@
 #include "sim/machine/machine.h"
 #include "sim/net/deliveries.h"
 #include "sim/net/process.h"
-#include "sim/log/producing.h"
+#include "sim/kafka/producing.h"
 #include "sim/net/socket.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/traffic/client_check.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/queue/broker.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/traffic/crowd.h"

@@ -9,8 +9,8 @@
  */
 #include "sim/net/tcp/tcp.h"
 #include "sim/queue/track.h"
-#include "sim/log/log.h"
-#include "sim/log/producing.h"
+#include "sim/kafka/log.h"
+#include "sim/kafka/producing.h"
 #include "sim/traffic/client.h"
 
 #define BATCH_BYTES 16384u /* batch.size */

@@ -6,7 +6,7 @@
 
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
-#include "sim/log/view.h"
+#include "sim/kafka/view.h"
 
 /* Records that go out together: requests of one partition. */
 struct batch {

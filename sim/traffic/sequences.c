@@ -7,7 +7,7 @@
  * under way in its partition have ended.  If the last of them had no OK, the producer takes its
  * next epoch there, and counts from 0.
  */
-#include "sim/log/shared.h"
+#include "sim/kafka/shared.h"
 #include "sim/traffic/producer.h"
 
 static bool is_busy(const struct world *world, const struct producer *p, const struct lane *lane)

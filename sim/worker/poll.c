@@ -5,7 +5,7 @@
  * commits with a poll, each 5 s, what earlier polls took (kafka.commit.1); after: each record when
  * it is done; before: what a poll took, before the work begins.
  */
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/net/payload.h"
 #include "sim/worker/worker.h"
 

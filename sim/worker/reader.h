@@ -4,7 +4,7 @@
 #ifndef SIM_WORKER_READER_H
 #define SIM_WORKER_READER_H
 
-#include "sim/log/fetcher.h"
+#include "sim/kafka/fetcher.h"
 
 enum reader_stage {
     READER_OUT,   /* it has to join */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/engine/depend.h"
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/machine/machine.h"
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"

@@ -1,9 +1,9 @@
 /* The tables of the kind `worker`: its parameters and its metrics. */
 #include "sim/cure/cure_rows.h"
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/queue/broker.h"
-#include "sim/log/partition_view.h"
+#include "sim/kafka/partition_view.h"
 #include "sim/worker/queue_view.h"
 #include "sim/worker/worker.h"
 

@@ -1,5 +1,5 @@
 /* The messages that a worker has: waiting for a thread, in work, done and acked. */
-#include "sim/log/shared.h"
+#include "sim/kafka/shared.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/worker/worker.h"
 

@@ -1,7 +1,7 @@
 /* A log on several brokers: who has what, who may change it, and what its readers remember. */
 #include "tests/unit/plain_world.h"
 
-#include "sim/log/kafka.h"
+#include "sim/kafka/kafka.h"
 
 /* Three brokers, a shop that writes, and machines for readers; `topic` are the first one's
  * settings. */

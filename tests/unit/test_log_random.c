@@ -13,7 +13,7 @@
 #include "tests/unit/random_faults.h"
 
 #include "sim/ledger/ledger.h"
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 
 #define MANY   12 /* so many meet every kind of fault */
 #define FAULTS 12

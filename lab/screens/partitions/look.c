@@ -6,7 +6,7 @@
 #include "lab/app/queues.h"
 #include "lab/app/screens.h"
 #include "lab/screens/partitions/words.h"
-#include "sim/log/partition_view.h"
+#include "sim/kafka/partition_view.h"
 
 #define GROUPS_MOST 3
 enum { NUMBER, LEADER, ISR, END, GROUPS };

@@ -2,8 +2,8 @@
  * A log for who looks at the world: who leads each partition, who is in sync, and how far each
  * group of readers is.
  */
-#ifndef SIM_LOG_PARTITION_VIEW_H
-#define SIM_LOG_PARTITION_VIEW_H
+#ifndef SIM_KAFKA_PARTITION_VIEW_H
+#define SIM_KAFKA_PARTITION_VIEW_H
 
 #include "sim/engine/world.h"
 

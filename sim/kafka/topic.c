@@ -1,8 +1,8 @@
 /* Writing to a topic, and reading all of it without a group. */
-#include "sim/log/topic.h"
+#include "sim/kafka/topic.h"
 
-#include "sim/log/producing.h"
-#include "sim/log/shared.h"
+#include "sim/kafka/producing.h"
+#include "sim/kafka/shared.h"
 #include "sim/net/payload.h"
 #include "sim/net/post.h"
 #include "sim/net/tcp/tcp.h"

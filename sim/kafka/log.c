@@ -1,8 +1,8 @@
 /* The life of a Kafka broker's process, and its kind. */
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 
 #include "sim/engine/hot.h"
-#include "sim/log/partition_view.h"
+#include "sim/kafka/partition_view.h"
 #include "sim/machine/machine.h"
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"

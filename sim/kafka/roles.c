@@ -1,5 +1,5 @@
 /* A broker does what the metadata say: it leads some partitions, and follows others. */
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 
 static uint32_t own_node(const struct world *world, uint32_t id, uint32_t version)
 {

@@ -1,8 +1,8 @@
 /*
  * What Kafka's producer refuses by itself, before a broker hears of it.
  */
-#ifndef SIM_LOG_PRODUCING_H
-#define SIM_LOG_PRODUCING_H
+#ifndef SIM_KAFKA_PRODUCING_H
+#define SIM_KAFKA_PRODUCING_H
 
 #include "sim/engine/world.h"
 

@@ -1,5 +1,5 @@
 /* The fetches of a consumer: partitions sorted by leader, so that a look skips the quiet ones. */
-#include "sim/log/fetcher.h"
+#include "sim/kafka/fetcher.h"
 
 #include "sim/engine/hot.h"
 #include "sim/net/payload.h"

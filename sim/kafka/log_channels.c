@@ -1,6 +1,6 @@
 /* Who connected to the broker: producers, consumers and other brokers, and what they ask. */
 #include "sim/engine/hot.h"
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/machine/machine.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"

@@ -6,10 +6,10 @@
  * that doubles from retry.backoff.ms to retry.backoff.max.ms.  Without an error it asks when what
  * it knows is 5 minutes old: so long it may not know of new partitions.
  */
-#ifndef SIM_LOG_VIEW_H
-#define SIM_LOG_VIEW_H
+#ifndef SIM_KAFKA_VIEW_H
+#define SIM_KAFKA_VIEW_H
 
-#include "sim/log/kafka.h"
+#include "sim/kafka/kafka.h"
 
 #define VIEW_REQUEST_NS (30 * SECOND_NS) /* request.timeout.ms */
 

@@ -6,7 +6,7 @@
  * min.insync.replicas it stands still (kafka.min-insync.1).
  */
 #include "sim/engine/hot.h"
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/net/tcp/tcp.h"
 
 #define ISR_RETRY_NS SECOND_NS

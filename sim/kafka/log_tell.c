@@ -2,7 +2,7 @@
  */
 #include <string.h>
 
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 
 #define TOPIC "topic"
 

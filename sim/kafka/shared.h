@@ -4,8 +4,8 @@
  * Each stands once in a table of the world and is never changed; logs, messages and brokers name it
  * by its row + 1.  What a log holds is which records, in which order.
  */
-#ifndef SIM_LOG_SHARED_H
-#define SIM_LOG_SHARED_H
+#ifndef SIM_KAFKA_SHARED_H
+#define SIM_KAFKA_SHARED_H
 
 #include "sim/engine/world.h"
 

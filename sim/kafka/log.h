@@ -7,12 +7,12 @@
  * before the answer (replica.c).  Sources: Kafka 4.0 as queue.kafka.* of tests/truth/queue.tsv
  * names it.
  */
-#ifndef SIM_LOG_LOG_H
-#define SIM_LOG_LOG_H
+#ifndef SIM_KAFKA_LOG_H
+#define SIM_KAFKA_LOG_H
 
-#include "sim/log/kafka.h"
-#include "sim/log/places.h"
-#include "sim/log/shared.h"
+#include "sim/kafka/kafka.h"
+#include "sim/kafka/places.h"
+#include "sim/kafka/shared.h"
 #include "sim/queue/track.h"
 
 /* The order of the rows of parameters (log_rows.c). */

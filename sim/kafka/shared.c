@@ -1,5 +1,5 @@
 /* Tables of records, versions and groups that all logs of a world share. */
-#include "sim/log/shared.h"
+#include "sim/kafka/shared.h"
 
 struct group_name {
     ref cluster, name; /* strings */

@@ -5,10 +5,10 @@
  * Each reader gets every record, in the order of its partition.  Who stands still reads on where it
  * was; who was away begins at the end, and has missed what came meanwhile.
  */
-#ifndef SIM_LOG_TOPIC_H
-#define SIM_LOG_TOPIC_H
+#ifndef SIM_KAFKA_TOPIC_H
+#define SIM_KAFKA_TOPIC_H
 
-#include "sim/log/fetcher.h"
+#include "sim/kafka/fetcher.h"
 
 /* A record that was written, and that it has not read: it holds the record's post. */
 struct topic_owed {

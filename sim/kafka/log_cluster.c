@@ -1,5 +1,5 @@
 /* Which brokers belong together, what is set for all of them, and what outsiders read of them. */
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/net/connector.h"
 
 const char *log_cluster(const struct world *world, uint32_t id)

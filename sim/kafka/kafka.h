@@ -5,8 +5,8 @@
  * topic's partitions follow.  Records stand in a table that all share (shared.h), and a message
  * names them.
  */
-#ifndef SIM_LOG_KAFKA_H
-#define SIM_LOG_KAFKA_H
+#ifndef SIM_KAFKA_KAFKA_H
+#define SIM_KAFKA_KAFKA_H
 
 #include "sim/net/message.h"
 

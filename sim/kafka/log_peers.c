@@ -3,7 +3,7 @@
  * go out on them, and their answers come back.
  */
 #include "sim/engine/hot.h"
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 #include "sim/machine/machine.h"
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"

@@ -1,5 +1,5 @@
 /* A client's knowledge of a Kafka cluster, and its connections. */
-#include "sim/log/view.h"
+#include "sim/kafka/view.h"
 
 #include "sim/engine/hot.h"
 #include "sim/net/connector.h"

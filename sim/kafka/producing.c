@@ -1,7 +1,7 @@
 /* The checks of Kafka's producer (KafkaProducer.java), and what an app logs of them. */
-#include "sim/log/producing.h"
+#include "sim/kafka/producing.h"
 
-#include "sim/log/view.h"
+#include "sim/kafka/view.h"
 
 #define MEMORY_BYTES   (32u << 20) /* buffer.memory */
 #define OVERHEAD_BYTES 21u         /* the most that a record's own fields take */

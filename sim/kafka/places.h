@@ -1,6 +1,6 @@
 /* A set of partitions, by their places.  Going through it takes time only for those in it. */
-#ifndef SIM_LOG_PLACES_H
-#define SIM_LOG_PLACES_H
+#ifndef SIM_KAFKA_PLACES_H
+#define SIM_KAFKA_PLACES_H
 
 #include <stdbool.h>
 #include <stdint.h>

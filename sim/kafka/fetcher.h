@@ -5,11 +5,11 @@
  * has taken.  On the wire a fetch is as long as if it named them all.  Its payload names only those
  * that changed since the last one on that connection, and the broker remembers the others.
  */
-#ifndef SIM_LOG_FETCHER_H
-#define SIM_LOG_FETCHER_H
+#ifndef SIM_KAFKA_FETCHER_H
+#define SIM_KAFKA_FETCHER_H
 
-#include "sim/log/places.h"
-#include "sim/log/view.h"
+#include "sim/kafka/places.h"
+#include "sim/kafka/view.h"
 
 enum fetcher_position { POSITION_UNKNOWN, POSITION_KNOWN, POSITION_ASKED };
 

@@ -1,7 +1,7 @@
 /* What a log's partitions and their readers look like, and the table of `report partitions`. */
-#include "sim/log/partition_view.h"
+#include "sim/kafka/partition_view.h"
 
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 
 uint32_t partitions_count(const struct world *world, uint32_t log)
 {

@@ -1,5 +1,5 @@
 /* The tables of the kind `kafka`: its parameters and its metrics. */
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
 

@@ -1,5 +1,5 @@
 /* What Kafka's messages are called, how long they are, and which partition a key belongs to. */
-#include "sim/log/kafka.h"
+#include "sim/kafka/kafka.h"
 
 #include "sim/net/protocol.h"
 

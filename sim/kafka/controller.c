@@ -6,7 +6,7 @@
  * in-sync sets, but for the last one of a set, and others lead (kafka.broker-failover.1,
  * kafka.unclean.1).
  */
-#include "sim/log/log.h"
+#include "sim/kafka/log.h"
 
 #define BALANCE_NS     (300 * SECOND_NS) /* leader.imbalance.check.interval.seconds */
 #define OFFSETS_COPIES 3u                /* offsets.topic.replication.factor */
