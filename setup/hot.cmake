@@ -14,8 +14,8 @@ set(HOT_FILES
   net/tcp/tcp_flight net/tcp/tcp_input net/tcp/tcp_listen net/tcp/tcp_memory net/tcp/tcp_options net/tcp/tcp_output
   net/tcp/tcp_owner net/tcp/tcp_ports net/tcp/tcp_recovery net/tcp/tcp_short
   net/tcp/tcp_timer net/tcp/tcp_window net/tls_server net/way
-  queue/amqp queue/broker queue/broker_channels queue/broker_index queue/broker_letters queue/broker_queue
-  queue/broker_remote queue/raft_nodes queue/track server/accept server/answer server/calls server/channel
+  rabbitmq/amqp rabbitmq/broker rabbitmq/broker_channels rabbitmq/broker_index rabbitmq/broker_letters rabbitmq/broker_queue
+  rabbitmq/broker_remote rabbitmq/raft_nodes rabbitmq/track server/accept server/answer server/calls server/channel
   server/fanout server/heap server/lifetime server/rooms server/server server/subscription server/walls server/work
   sim redis/changes redis/clients redis/commands redis/footprint redis/journal/journal redis/journal/lineage
   redis/journal/marks redis/key_apply redis/key_family redis/key_rows redis/key_sizes redis/key_use redis/keyspace

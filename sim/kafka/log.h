@@ -13,7 +13,7 @@
 #include "sim/kafka/kafka.h"
 #include "sim/kafka/places.h"
 #include "sim/kafka/shared.h"
-#include "sim/queue/track.h"
+#include "sim/rabbitmq/track.h"
 
 /* The order of the rows of parameters (log_rows.c). */
 enum log_parameter {

@@ -72,7 +72,7 @@ struct message {
             uint64_t write, unused, tag;
         } moved; /* RESP_MOVED */
 
-        /* sim/queue/amqp.h: the places of a command, since clients send both */
+        /* sim/rabbitmq/amqp.h: the places of a command, since clients send both */
         struct {
             uint64_t key;
             uint64_t write; /* 0: none */

@@ -11,7 +11,7 @@
 #define SIM_SERVER_BUS_H
 
 #include "sim/kafka/topic.h"
-#include "sim/queue/amqp_exchange.h"
+#include "sim/rabbitmq/amqp_exchange.h"
 
 enum subscription_state {
     SUBSCRIPTION_NONE,

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/kafka/log.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/traffic/crowd.h"
 #include "sim/traffic/query.h"

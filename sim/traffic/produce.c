@@ -8,7 +8,7 @@
  * twice.
  */
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/track.h"
+#include "sim/rabbitmq/track.h"
 #include "sim/kafka/log.h"
 #include "sim/kafka/producing.h"
 #include "sim/traffic/client.h"

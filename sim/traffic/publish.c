@@ -6,7 +6,7 @@
  * library returns then.  A confirm that does not come in time leaves the connection as it is.
  */
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 #include "sim/traffic/client.h"
 
 bool publish_op(uint64_t op)

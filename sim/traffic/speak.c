@@ -8,7 +8,7 @@
 #include "sim/net/resp.h"
 #include "sim/net/socket.h"
 #include "sim/net/ws.h"
-#include "sim/queue/amqp.h"
+#include "sim/rabbitmq/amqp.h"
 #include "sim/traffic/people.h"
 #include "sim/traffic/places.h"
 

@@ -1,7 +1,7 @@
 /* What a queue, its brokers and its workers look like from outside. */
 #include "sim/worker/queue_view.h"
 
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 #include "sim/worker/worker.h"
 
 /* --- who belongs to it ------------------------------------------------------------------------ */

@@ -9,7 +9,7 @@
 #include "sim/machine/machine.h"
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define SILENT_BEATS 4u               /* half intervals without a byte: 2 heartbeats */
 #define HANDSHAKE_NS (10 * SECOND_NS) /* DEFAULT_HANDSHAKE_TIMEOUT of the Java client */

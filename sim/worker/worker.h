@@ -11,8 +11,8 @@
 #include "sim/engine/row_list.h"
 #include "sim/net/connector.h"
 #include "sim/pool/pool.h"
-#include "sim/queue/amqp.h"
-#include "sim/queue/track.h"
+#include "sim/rabbitmq/amqp.h"
+#include "sim/rabbitmq/track.h"
 #include "sim/worker/reader.h"
 
 enum worker_parameter {

@@ -2,7 +2,7 @@
 #include "sim/cure/cure_rows.h"
 #include "sim/kafka/log.h"
 #include "sim/pool/pool_rows.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 #include "sim/kafka/partition_view.h"
 #include "sim/worker/queue_view.h"
 #include "sim/worker/worker.h"

@@ -1,7 +1,7 @@
 /* A fanout exchange, as servers that share a chat use it: rabbit.fanout.1. */
 #include "tests/unit/plain_world.h"
 
-#include "sim/queue/amqp_exchange.h"
+#include "sim/rabbitmq/amqp_exchange.h"
 
 #define MEMBERS 3
 

@@ -1,7 +1,7 @@
 /* Three RabbitMQ nodes: who may start first, and what a lost connection leaves behind. */
 #include "tests/unit/plain_world.h"
 
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define NODES 3
 

@@ -5,14 +5,14 @@
  * for the queue, which is one process, too: while that syncs its index, all else waits.  What a
  * broker does was measured (tests/truth/queue.tsv); its index on the disk is in broker_index.c.
  */
-#ifndef SIM_QUEUE_BROKER_H
-#define SIM_QUEUE_BROKER_H
+#ifndef SIM_RABBITMQ_BROKER_H
+#define SIM_RABBITMQ_BROKER_H
 
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
-#include "sim/queue/amqp.h"
-#include "sim/queue/raft.h"
-#include "sim/queue/track.h"
+#include "sim/rabbitmq/amqp.h"
+#include "sim/rabbitmq/raft.h"
+#include "sim/rabbitmq/track.h"
 
 /* The order of the rows of parameters (broker_rows.c). */
 enum broker_parameter {

@@ -6,8 +6,8 @@
  * ack.  Each place counts as a copy.  When the last copy goes and no worker has done the message,
  * it is lost, by what took that copy.  Once done it stays done, whatever comes again.
  */
-#ifndef SIM_QUEUE_TRACK_H
-#define SIM_QUEUE_TRACK_H
+#ifndef SIM_RABBITMQ_TRACK_H
+#define SIM_RABBITMQ_TRACK_H
 
 #include "sim/ledger/ledger.h"
 
@@ -52,7 +52,7 @@ bool track_take(struct world *world, uint32_t socket, enum track_way way, uint64
 /* The reading end is gone: messages still in the socket are lost. */
 void track_over(struct world *world, uint32_t socket, enum track_way way);
 
-/* The commands of all quorum queues (sim/queue/raft.h): shared, as what was said is. */
+/* The commands of all quorum queues (sim/rabbitmq/raft.h): shared, as what was said is. */
 struct vector *track_commands(const struct world *world);
 struct vector *track_commands_need(struct world *world); /* NULL: the region is full */
 

@@ -7,7 +7,7 @@
  */
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define SLOTS_MOST 256u
 

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "sim/machine/machine.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define TRY_NS    (30 * SECOND_NS) /* mnesia_table_loading_retry_timeout */
 #define TRIES     10u              /* mnesia_table_loading_retry_limit */

@@ -8,7 +8,7 @@
  */
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 /* A publish whose confirm has to come back; free rows have no channel. */
 struct passed {

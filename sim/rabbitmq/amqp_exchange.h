@@ -30,11 +30,11 @@
  * There is no time limit here: the owner gives up a connection that is not ready, or a word without
  * a confirm, when its patience is over (exchange_close), and says when it tries again.
  */
-#ifndef SIM_QUEUE_AMQP_EXCHANGE_H
-#define SIM_QUEUE_AMQP_EXCHANGE_H
+#ifndef SIM_RABBITMQ_AMQP_EXCHANGE_H
+#define SIM_RABBITMQ_AMQP_EXCHANGE_H
 
 #include "sim/net/connector.h"
-#include "sim/queue/amqp.h"
+#include "sim/rabbitmq/amqp.h"
 
 enum exchange_state { EXCHANGE_CLOSED, EXCHANGE_CONNECTS, EXCHANGE_OPEN };
 

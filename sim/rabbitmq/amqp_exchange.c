@@ -1,5 +1,5 @@
 /* What the client of a fanout exchange says, step by step. */
-#include "sim/queue/amqp_exchange.h"
+#include "sim/rabbitmq/amqp_exchange.h"
 
 #include "sim/net/post.h"
 #include "sim/net/tcp/tcp.h"

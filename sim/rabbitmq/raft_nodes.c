@@ -1,7 +1,7 @@
 /* The nodes of a cluster and of a quorum queue: who belongs together. */
 #include <string.h>
 
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 bool raft_is(const struct world *world, uint32_t id)
 {

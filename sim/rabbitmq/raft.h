@@ -7,12 +7,12 @@
  * one is connected.  A node repeats its command to each new leader until it is done, and the number
  * of a command shows duplicates.  The behaviour was measured: rabbit.quorum.1.
  */
-#ifndef SIM_QUEUE_RAFT_H
-#define SIM_QUEUE_RAFT_H
+#ifndef SIM_RABBITMQ_RAFT_H
+#define SIM_RABBITMQ_RAFT_H
 
 #include "sim/engine/row_list.h"
-#include "sim/queue/mesh.h"
-#include "sim/queue/track.h"
+#include "sim/rabbitmq/mesh.h"
+#include "sim/rabbitmq/track.h"
 
 struct message;
 struct broker;

@@ -8,7 +8,7 @@
  */
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 static const char *letters_to(const struct world *world, uint32_t id)
 {

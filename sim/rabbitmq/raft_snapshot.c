@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "sim/machine/machine.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define CURSOR_EVERY   2048u    /* RELEASE_CURSOR_EVERY */
 #define CURSOR_MOST    3200000u /* RELEASE_CURSOR_EVERY_MAX */

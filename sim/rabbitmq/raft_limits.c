@@ -6,7 +6,7 @@
  * then nothing until a fifth of it is free.  A dead letter is sent on by the leader
  * (rabbit_fifo.erl: evaluate_limit, expire_msgs).
  */
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define FREE_AGAIN(most) ((most)*8 / 10) /* LOW_LIMIT */
 

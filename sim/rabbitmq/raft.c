@@ -9,7 +9,7 @@
 
 #include "sim/machine/machine.h"
 #include "sim/net/payload.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define BROADCAST_NS  (100 * MS_NS) /* DEFAULT_BROADCAST_TIME */
 #define ELECTION_MULT 5u            /* DEFAULT_ELECTION_MULT */

@@ -11,7 +11,7 @@
  * queue that rests for a second; a segment is removed when all of its messages are acked.
  */
 #include "sim/machine/machine.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define IDLE_NS        (200 * MS_NS) /* SYNC_INTERVAL */
 #define HIBERNATE_NS   SECOND_NS     /* HIBERNATE_AFTER_MIN: then the journal is emptied */

@@ -8,7 +8,7 @@
  */
 #include <string.h>
 
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define NODES_MOST  64u
 #define PATIENCE_NS (60 * SECOND_NS) /* autoheal_state_transition_timeout */

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 static uint32_t consumer_find(const struct world *world, const struct raft *r, uint32_t node,
                               uint32_t channel, uint32_t serial)

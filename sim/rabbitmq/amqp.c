@@ -1,5 +1,5 @@
 /* What AMQP's messages are called, how long they are, and the steps of its handshake. */
-#include "sim/queue/amqp.h"
+#include "sim/rabbitmq/amqp.h"
 
 #include "sim/net/protocol.h"
 

@@ -6,8 +6,8 @@
  * open to each other is closed (net_kernel.erl, dist_util.erl; rabbit_node_monitor.erl of
  * RabbitMQ 3.10).
  */
-#ifndef SIM_QUEUE_MESH_H
-#define SIM_QUEUE_MESH_H
+#ifndef SIM_RABBITMQ_MESH_H
+#define SIM_RABBITMQ_MESH_H
 
 #include "sim/engine/world.h"
 

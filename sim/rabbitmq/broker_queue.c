@@ -5,7 +5,7 @@
  * their old places; only ready ones count for max-length; only the first one expires.
  */
 #include "sim/engine/hot.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 /* What a message of 1000 bytes takes in memory, and of a lazy queue (rabbit.lazy.1). */
 #define MESSAGE_BYTES 959u

@@ -6,7 +6,7 @@
  * (rabbit.alarm.1).
  */
 #include "sim/machine/machine.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define MEMORY_EVERY_NS SECOND_NS /* DEFAULT_MEMORY_CHECK_INTERVAL */
 #define DISK_SELDOM_NS  (10 * SECOND_NS)

@@ -8,7 +8,7 @@
  */
 #include "sim/net/post.h"
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define MORE_QUEUE_NS (13 * US_NS) /* CPU time of each further queue (rabbit.fanout.1) */
 

@@ -5,8 +5,8 @@
  * A message that is published carries its key and the number of its write, so that the ledger can
  * follow it.  Sizes are those of the frames, with short names for queue and consumer.
  */
-#ifndef SIM_QUEUE_AMQP_H
-#define SIM_QUEUE_AMQP_H
+#ifndef SIM_RABBITMQ_AMQP_H
+#define SIM_RABBITMQ_AMQP_H
 
 #include "sim/net/message.h"
 
@@ -28,7 +28,7 @@ enum amqp_type {
     AMQP_ACK,
     AMQP_CLOSE, /* of the channel, and its answer */
     AMQP_HEARTBEAT,
-    /* Between the nodes of a cluster (sim/queue/mesh.c, tables.c, raft.c). */
+    /* Between the nodes of a cluster (sim/rabbitmq/mesh.c, tables.c, raft.c). */
     AMQP_NODE_ALIVE,  /* key: enum broker_state, and above 32 bits its clients; write: 1 its tables
                        * have the classic queue; body_bytes: 1 the first on a connection; tag: the
                        * nodes that it saw go */
@@ -44,7 +44,8 @@ enum amqp_type {
                      * often who passes this on has met it */
     AMQP_NODE_HEAL, /* key: nodes; tag: a step (partition.c) */
     AMQP_NODE_END = AMQP_NODE_HEAL,
-    /* A fanout exchange, and a queue that ends with its connection (sim/queue/amqp_exchange.h). */
+    /* A fanout exchange, and a queue that ends with its connection (sim/rabbitmq/amqp_exchange.h).
+     */
     AMQP_EXCHANGE_DECLARE, /* key: its name as a number; what is published on the channel goes there
                             */
     AMQP_EXCHANGE_OK,

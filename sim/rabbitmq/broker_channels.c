@@ -5,7 +5,7 @@
  * alarm none is read that has published (rabbit.alarm.1).  Who consumes and is not heard for two
  * checks in a row is closed (rabbit_heartbeat; rabbit.consumer-dies.1).
  */
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #include "sim/engine/hot.h"
 #include "sim/machine/machine.h"

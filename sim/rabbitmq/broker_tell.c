@@ -1,7 +1,7 @@
 /* `tell NAME rabbitmqctl ...`: what rabbitmqctl of RabbitMQ 3.10 prints. */
 #include <string.h>
 
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define COLUMNS "name messages messages_ready messages_unacknowledged consumers memory"
 

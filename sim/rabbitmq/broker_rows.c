@@ -1,5 +1,5 @@
 /* The tables of the kind `rabbitmq`: its parameters and its metrics. */
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
 

@@ -6,7 +6,7 @@
  * one by one as snapshots come (ra_log_wal.erl, ra_log_segment_writer.erl).
  */
 #include "sim/machine/machine.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define RECORD_BYTES    60u        /* beside the body of a message */
 #define WAL_MOST        256000000u /* WAL_DEFAULT_MAX_SIZE_BYTES */

@@ -1,9 +1,9 @@
 /* Connections between the nodes of a cluster: who is there, and who is silent.  See mesh.h. */
-#include "sim/queue/mesh.h"
+#include "sim/rabbitmq/mesh.h"
 
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #define LOOK_NS   SECOND_NS        /* RABBIT_DOWN_PING_INTERVAL */
 #define SETUP_NS  (7 * SECOND_NS)  /* net_setuptime */

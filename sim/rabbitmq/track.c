@@ -1,5 +1,5 @@
 /* Copies of messages, counted; the order in which those of one key were done. */
-#include "sim/queue/track.h"
+#include "sim/rabbitmq/track.h"
 
 #include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"

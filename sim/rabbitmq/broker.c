@@ -1,5 +1,5 @@
 /* The life of a broker's process, and its kind. */
-#include "sim/queue/broker.h"
+#include "sim/rabbitmq/broker.h"
 
 #include "sim/engine/hot.h"
 #include <string.h>
