@@ -3,7 +3,7 @@
 # instructions.  A release compiles them as one, so that such calls go away: runs take a fifth less time.
 # Not all of sim/, since that is done at each link, and tests are linked without it.
 set(HOT_FILES
-  balance/next_upstream server/admit server/call_steps server/intake server/resident server/spoiled traffic/direct
+  balance/next_upstream server/admit server/call_steps server/intake server/resident server/spoiled client/direct
   balance/back balance/backends balance/balancer balance/front balance/relay engine/component engine/histogram
   engine/queue engine/queue_key engine/queue_wheel engine/random engine/region engine/text engine/trace engine/world
   ledger/ledger ledger/ledger_accounts ledger/ledger_check ledger/ledger_members kafka/fetch kafka/fetcher kafka/follower kafka/group
@@ -20,15 +20,15 @@ set(HOT_FILES
   sim redis/changes redis/clients redis/commands redis/footprint redis/journal/journal redis/journal/lineage
   redis/journal/marks redis/key_apply redis/key_family redis/key_rows redis/key_sizes redis/key_use redis/keyspace
   redis/letters redis/life redis/loop redis/loop_sockets redis/persistence/aof redis/persistence/aof_files redis/pubsub
-  redis/query/events redis/query/waiting redis/replication/repl_stream redis/slow traffic/arrival traffic/chat
-  traffic/client traffic/crowd traffic/dark traffic/places traffic/pool traffic/pool_wait traffic/produce
-  traffic/publish traffic/recent traffic/request traffic/seats traffic/speak worker/poll worker/reader worker/worker
+  redis/query/events redis/query/waiting redis/replication/repl_stream redis/slow client/arrival client/chat
+  client/client client/crowd client/dark client/places client/pool client/pool_wait client/produce
+  client/publish client/recent client/request client/seats client/speak worker/poll worker/reader worker/worker
   worker/worker_calls worker/worker_tasks)
 # The path of a command from an app under `outage serve`.  A list of its own, since the web page serves no apps.
 set(SERVED_FILES
   net/redis_string net/reply redis/calls redis/query/lookup redis/query/numbers redis/query/run redis/query/strings
-  redis/query/table redis/query/tracking redis/query/transactions redis/query/visitor traffic/guest traffic/guest_keys
-  traffic/guest_lines traffic/guest_said)
+  redis/query/table redis/query/tracking redis/query/transactions redis/query/visitor client/guest client/guest_keys
+  client/guest_lines client/guest_said)
 list(APPEND HOT_FILES ${SERVED_FILES})
 list(REMOVE_DUPLICATES HOT_FILES)
 list(TRANSFORM HOT_FILES REPLACE "(.+)" "${CMAKE_SOURCE_DIR}/sim/\\1.c")

@@ -7,7 +7,7 @@
 #include "sim/net/sql.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 /* --- names --- */
 

@@ -5,7 +5,7 @@
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp_state.h"
 #include "sim/parts.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define KIND(id, row, operations) extern const struct kind row;
 #include "sim/kinds.def"

@@ -7,7 +7,7 @@
 #include "sim/pairs.h"
 #include "sim/parts.h"
 #include "sim/probe/probe.h"
-#include "sim/traffic/shape.h"
+#include "sim/client/shape.h"
 
 void pairs_give(struct world *world, const struct kind *kind, struct pairs *pairs)
 {

@@ -10,7 +10,7 @@
 #include "sim/pairs.h"
 #include "sim/parts.h"
 #include "sim/redis/store.h"
-#include "sim/traffic/client_check.h"
+#include "sim/client/client_check.h"
 
 /* set NAME.key=value: the first word holds both. */
 static bool set_dotted(struct world *world, const struct command *command, struct error *error)

@@ -9,7 +9,7 @@
 #define SIM_SIM_H
 
 #include "sim/engine/schedule.h"
-#include "sim/traffic/guest.h"
+#include "sim/client/guest.h"
 
 /* How large a world may become.  Zero fields take the default in brackets. */
 struct world_limits {

@@ -7,8 +7,8 @@
 #include "sim/parts.h"
 #include "sim/probe/probe.h"
 #include "sim/server/server.h"
-#include "sim/traffic/client.h"
-#include "sim/traffic/shape.h"
+#include "sim/client/client.h"
+#include "sim/client/shape.h"
 
 static bool total_of(struct world *world, enum kind_id kind, const char *metric, int64_t *total)
 {

@@ -6,7 +6,7 @@
 
 #include "lab/app/screens.h"
 #include "lab/app/twins.h"
-#include "sim/traffic/heard.h"
+#include "sim/client/heard.h"
 
 #define BEFORE_NS      (3 * SECOND_NS)
 #define SILENT_NS      (30 * SECOND_NS) /* so far back a first message is looked for */

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "lab/app/rooms.h"
-#include "sim/traffic/heard.h"
+#include "sim/client/heard.h"
 
 static uint32_t slot(const struct room *room, uint32_t i)
 {

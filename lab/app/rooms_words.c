@@ -2,7 +2,7 @@
 #include <stdio.h>
 
 #include "lab/app/rooms.h"
-#include "sim/traffic/heard.h"
+#include "sim/client/heard.h"
 
 #define SEATS_NAMED 5u /* of more their number is said */
 #define LATE_NS     (20 * MS_NS)

@@ -5,7 +5,7 @@
 
 #include "lab/price/price.h"
 #include "sim/kafka/producing.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 bool brief_say(const struct saying *saying, const char *en, const char *ko,
                const char *const arguments[4])

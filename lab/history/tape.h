@@ -9,7 +9,7 @@
 #ifndef LAB_HISTORY_TAPE_H
 #define LAB_HISTORY_TAPE_H
 
-#include "sim/traffic/guest.h"
+#include "sim/client/guest.h"
 
 #define TAPE_BYTES_MOST ((uint64_t)256 << 20)
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define GROWN_LEAST      50   /* messages: fewer come and go by chance */
 #define UNANSWERED_LEAST 1000 /* requests, of which a tenth without an answer is no chance */

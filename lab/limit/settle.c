@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "lab/limit/runner.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define SETTLE_FAULT_NS (45 * SECOND_NS) /* Sentinels take 30 s to believe it */
 #define SETTLE_MOST_NS  (3600 * SECOND_NS)

@@ -7,7 +7,7 @@
 #include "lab/language/commands.h"
 #include "lab/limit/bench.h"
 #include "sim/engine/need.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define LINE_BYTES  (2 * COMMAND_BYTES)
 #define LOAD_MOST   1000000000000u

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "lab/limit/runner.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define COUNT_MOST_NS  (20 * SECOND_NS)
 #define COUNT_LEAST_NS (5 * SECOND_NS)

@@ -10,7 +10,7 @@
 #include "sim/machine/coming.h"
 #include "sim/server/server.h"
 #include "sim/sim.h"
-#include "sim/traffic/sight.h"
+#include "sim/client/sight.h"
 
 #define LOOK_PARTS   256
 #define LOOK_CALLS   512

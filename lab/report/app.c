@@ -9,7 +9,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/sim.h"
 #include "sim/redis/store.h"
-#include "sim/traffic/guest.h"
+#include "sim/client/guest.h"
 
 #define KEYS_MOST  20000u
 #define ROWS_MOST  200u /* of the table */

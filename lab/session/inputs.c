@@ -4,7 +4,7 @@
 #include "lab/history/tape.h"
 #include "lab/session/session_state.h"
 #include "sim/net/served.h"
-#include "sim/traffic/guest.h"
+#include "sim/client/guest.h"
 
 static bool put(struct session *session, const struct guest_input *input)
 {

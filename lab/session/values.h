@@ -7,7 +7,7 @@
 #ifndef LAB_SESSION_VALUES_H
 #define LAB_SESSION_VALUES_H
 
-#include "sim/traffic/guest.h"
+#include "sim/client/guest.h"
 
 struct values;
 struct values *values_open(void); /* NULL: no memory */

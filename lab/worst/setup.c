@@ -4,7 +4,7 @@
 
 #include "lab/language/commands.h"
 #include "lab/worst/search.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define SETTLED_NS      (30 * SECOND_NS) /* replicas have their copy, Sentinels know each other */
 #define SETTLED_MOST_NS (600 * SECOND_NS)

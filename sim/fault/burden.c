@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/machine/machine.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define LEAK_STEP_NS (100 * MS_NS)
 #define STALL_MOST   1000000

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "sim/traffic/client.h"
-#include "sim/traffic/shape.h"
+#include "sim/client/client.h"
+#include "sim/client/shape.h"
 
 #define FACTOR_MOST (1000 * FACTOR_ONE)
 #define RUSH_MOST   1000000

@@ -16,7 +16,7 @@
 #include "sim/pool/view.h"
 #include "sim/redis/store.h"
 #include "sim/server/server.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 #include "sim/worker/worker.h"
 
 #define GET_BYTES 296u /* of Prometheus 2.42 with its Accept and its timeout */

@@ -6,7 +6,7 @@
 
 #include "tests/unit/plain_world.h"
 
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 /* A store and a place for clients, 1 ms apart; nothing of the store is ever written to a disk. */
 static inline struct world *two_machines(void)

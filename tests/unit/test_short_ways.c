@@ -7,7 +7,7 @@
 
 #include "sim/balance/balancer_state.h"
 #include "sim/server/server_state.h"
-#include "sim/traffic/client.h"
+#include "sim/client/client.h"
 
 #define SEEDS 30
 #define STEPS 16

@@ -1,0 +1,464 @@
+/*
+ * The kind `client`: its process, and what reaches it.
+ *
+ * A client is a process too.  Killed, its requests under way end as timed out: who could have told
+ * is gone, and nobody knows.  Paused, nothing is due; what was answered or fell due meanwhile is
+ * handled when it continues.  Its counters are the lab's and outlive its process.
+ */
+#include "sim/client/client.h"
+
+#include "sim/engine/depend.h"
+#include "sim/ledger/ledger.h"
+#include "sim/machine/machine.h"
+#include "sim/net/deliveries.h"
+#include "sim/net/process.h"
+#include "sim/kafka/producing.h"
+#include "sim/net/socket.h"
+#include "sim/sentinel/sentinel.h"
+#include "sim/client/client_check.h"
+#include "sim/client/crowd.h"
+#include "sim/client/people.h"
+#include "sim/client/query.h"
+#include "sim/client/client_ahead.h"
+
+static bool is_crowd_op(uint64_t op)
+{
+    return op == CLIENT_OP_WS || op == CLIENT_OP_LOCATION;
+}
+
+static bool client_wants_crowd(const struct world *world, uint32_t id)
+{
+    return is_crowd_op(parameter_get(world, id, CLIENT_OP));
+}
+
+/* Who speaks Redis's commands can ask where to; all others need `to`. */
+bool client_can_ask(uint64_t op)
+{
+    return op != CLIENT_OP_HTTP && op != CLIENT_OP_PRODUCE && !is_crowd_op(op) && !publish_op(op) &&
+           !query_op(op);
+}
+
+const char *client_via(const struct world *world, uint32_t id)
+{
+    return client_can_ask(parameter_get(world, id, CLIENT_OP))
+               ? parameter_text(world, id, CLIENT_VIA)
+               : "";
+}
+
+static bool client_wants_slots(const struct world *world, uint32_t id)
+{
+    return slots_are_asked(world, client_via(world, id));
+}
+
+/* Number of connections when none was given: 50, in the closed loop and of who publishes 1, of a
+ * crowd 1000, of people one for each. */
+static void client_resolve_connections(struct world *world, uint32_t id)
+{
+    const struct component *component = component_at(world, id);
+    const uint64_t *file = arena_at(&world->region, component->file);
+    if (file[CLIENT_CONNECTIONS] == CLIENT_CONNECTIONS_AUTO)
+        parameter_put(world, id, CLIENT_CONNECTIONS,
+                      people_count(world, id) != 0    ? people_count(world, id)
+                      : client_wants_crowd(world, id) ? 1000
+                      : client_closed_loop(world, id) || publish_is_wanted(world, id) ||
+                              produce_is_wanted(world, id)
+                          ? 1
+                          : 50);
+}
+
+static void client_init(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    const char *name = component_at(world, id)->name;
+    pools_init(world, id, CLIENT_POOL, CLIENT_CONNECT_TIMEOUT, CLIENT_EVENT_POOL);
+    cures_init(world, id, CLIENT_CURE, CLIENT_RETRY, CLIENT_EVENT_CURE);
+    c->arrivals = stream_of(world->seed, name, "arrivals");
+    c->keys = stream_of(world->seed, name, "keys");
+    c->jitter = stream_of(world->seed, name, "jitter");
+    struct stream phases = stream_of(world->seed, name, "phases");
+    c->crowd.moves = stream_next(&phases);
+    c->crowd.polls = stream_next(&phases);
+    client_resolve_connections(world, id);
+}
+
+/* Its process begins with what it is told to do, or does something else from now on. */
+static void client_begin(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    cures_start(world, id);
+    c->nowhere = client_has_nowhere(world, id);
+    if (c->nowhere != 0) { /* it has not run yet: client_check lets nobody take `to` away */
+        client_resolve_connections(world, id);
+        c->asking.direct = 0;
+        c->state = CLIENT_RUNNING;
+        return;
+    }
+    c->is_crowd = client_wants_crowd(world, id);
+    c->people.count = c->is_crowd ? 0 : people_count(world, id);
+    c->by_slots = !c->is_crowd && client_wants_slots(world, id);
+    c->publishes = publish_is_wanted(world, id);
+    c->produces = produce_is_wanted(world, id);
+    if (c->produces != 0)
+        produce_begin(world, id);
+    c->queries = query_op(parameter_get(world, id, CLIENT_OP));
+    client_resolve_connections(world, id);
+    query_aim(world, id);
+    asking_read(world, id);
+    c->state = CLIENT_RUNNING;
+    if (c->is_crowd)
+        crowd_begin(world, id);
+    else
+        arrival_begin(world, id);
+}
+
+/* The process is gone, in whatever way. */
+static void client_gone(struct world *world, uint32_t id)
+{
+    client_of(world, id)->state = CLIENT_DOWN;
+    arrival_end(world, id);
+    crowd_end(world, id);
+    produce_forget(world, id);
+    request_end_all(world, id);
+    cures_gone(world, id);
+    pool_forget(world, id);
+    people_forget(world, id);
+    pools_gone(world, id);
+    client_of(world, id)->callers = 0;
+    quic_process_ended(world, id);
+    cpu_cancel_all(world, id);
+    memory_give_all(world, id);
+    dark_follow(world, id);
+}
+
+static void client_freeze(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    if (c->is_crowd)
+        crowd_freeze(world, id);
+    else
+        arrival_freeze(world, id);
+    c->state = CLIENT_FROZEN;
+}
+
+static void client_thaw(struct world *world, uint32_t id)
+{
+    quic_process_resumed(world, id);
+    if (client_of(world, id)->is_crowd) {
+        crowd_thaw(world, id);
+    } else {
+        arrival_thaw(world, id);
+        request_thaw(world, id);
+    }
+}
+
+/* A crowd has no requests that wait for a connection. */
+static inline void client_settle(struct world *world, uint32_t id)
+{
+    const struct client *c = client_of(world, id);
+    if (c->asking.direct)
+        direct_settle(world, id);
+    else if (!c->is_crowd)
+        pool_settle(world, id);
+}
+
+static void client_signal(struct world *world, uint32_t id, enum signal signal)
+{
+    static const struct process process = {
+        .start = client_begin, .gone = client_gone, .thaw = client_thaw};
+    if (signal == SIGNAL_STOP)
+        client_freeze(world, id);
+    if (signal == SIGNAL_CONT)
+        client_of(world, id)->state = CLIENT_RUNNING;
+    process_signal(world, id, signal, &process);
+    dark_follow(world, id);
+    client_settle(world, id);
+}
+
+COLD static void client_timer(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    c->timer = 0;
+    if (c->state != CLIENT_RUNNING)
+        return;
+    if (c->is_crowd) {
+        crowd_timer(world, id);
+    } else {
+        request_time_out(world, id);
+        pool_time_out(world, id);
+    }
+}
+
+static void client_event(struct world *world, uint32_t id, const struct event *event)
+{
+    struct client *c = client_of(world, id);
+    switch ((enum client_event)event_what(event)) {
+    case CLIENT_EVENT_ARRIVAL:
+        if (c->is_crowd)
+            crowd_arrival(world, id);
+        else
+            arrival_fired(world, id);
+        break;
+    case CLIENT_EVENT_TIMER:
+        client_timer(world, id);
+        break;
+    case CLIENT_EVENT_DELAYED:
+        request_delay_over(world, id, event->payload.u32[0]);
+        break;
+    case CLIENT_EVENT_READS:
+        crowd_reads(world, id, event->payload.u32[0], event->payload.u32[1]);
+        break;
+    case CLIENT_EVENT_POOL:
+        pools_event(world, id, event);
+        break;
+    case CLIENT_EVENT_CURE:
+        cures_event(world, id, event);
+        break;
+    case CLIENT_EVENT_MEMBER:
+        crowd_member(world, id, event->payload.u32[0]);
+        break;
+    }
+    client_settle(world, id);
+}
+
+static void client_socket(struct world *world, uint32_t id, uint32_t connection,
+                          enum socket_event what)
+{
+    const struct client *c = client_of(world, id);
+    if (c->is_crowd) {
+        crowd_socket(world, id, connection, what);
+        return;
+    }
+    if (!c->asking.direct || what != SOCKET_READABLE)
+        pool_socket(world, id, connection, what);
+    else if (direct_readable(world, id, connection))
+        return;
+    client_settle(world, id);
+}
+
+static bool client_turns(const struct world *world, uint32_t id)
+{
+    const struct client *c = client_of(world, id);
+    bool location = parameter_get(world, id, CLIENT_OP) == CLIENT_OP_LOCATION;
+    if (c->nowhere != 0 || c->is_crowd != client_wants_crowd(world, id) ||
+        (!c->is_crowd && (c->people.count != 0) != (people_count(world, id) != 0)) ||
+        c->publishes != publish_is_wanted(world, id) ||
+        c->produces != produce_is_wanted(world, id) ||
+        c->queries != query_op(parameter_get(world, id, CLIENT_OP)) ||
+        (!c->is_crowd && c->by_slots != client_wants_slots(world, id)))
+        return true;
+    if (!c->is_crowd || !location)
+        return c->is_crowd && c->crowd.is_location != location;
+    return !c->crowd.is_location || c->crowd.mode != parameter_get(world, id, CLIENT_MODE) ||
+           c->crowd.update_ns != parameter_get(world, id, CLIENT_UPDATE);
+}
+
+/* From requests to a crowd, or back: what it did ends, as if it had been started anew. */
+static void client_turn(struct world *world, uint32_t id)
+{
+    bool frozen = client_of(world, id)->state == CLIENT_FROZEN;
+    tcp_process_ended(world, id);
+    client_gone(world, id);
+    client_begin(world, id);
+    seats_anew(world, 0);
+    if (frozen)
+        client_signal(world, id, SIGNAL_STOP);
+    client_settle(world, id);
+}
+
+static void client_changed(struct world *world, uint32_t id, unsigned parameter)
+{
+    struct client *c = client_of(world, id);
+    cures_changed(world, id, parameter);
+    asking_read(world, id);
+    if (parameter == CLIENT_TO || parameter == CLIENT_VIA)
+        ledger_left(world, id);
+    if (c->state != CLIENT_DOWN && client_turns(world, id)) {
+        client_turn(world, id);
+        return;
+    }
+    if (c->is_crowd) {
+        client_resolve_connections(world, id);
+        crowd_changed(world, id, parameter == CLIENT_PEOPLE ? CLIENT_CONNECTIONS : parameter);
+        return;
+    }
+    if (c->people.count != 0 && c->people.count != people_count(world, id))
+        people_changed(world, id);
+    switch (parameter) {
+    case CLIENT_RATE:
+        client_resolve_connections(world, id);
+        pool_trim(world, id);
+        arrival_rate_changed(world, id);
+        break;
+    case CLIENT_CONNECTIONS:
+    case CLIENT_PEOPLE:
+    case CLIENT_PIPELINE:
+        client_resolve_connections(world, id);
+        pool_trim(world, id);
+        arrival_count_changed(world, id);
+        break;
+    case CLIENT_REQUESTS:
+        arrival_count_changed(world, id);
+        break;
+    default:
+        break; /* read when it is needed; the timer follows below */
+    }
+    if (!client_queries(world, id))
+        pool_settle(world, id);
+}
+
+static void client_settled(struct world *world, uint32_t id)
+{
+    if (!client_queries(world, id))
+        return;
+    query_aim(world, id);
+    pool_settle(world, id);
+}
+
+static uint32_t client_leads_to(const struct world *world, uint32_t id, uint32_t i)
+{
+    const char *via = client_via(world, id);
+    if (slots_are_asked(world, via))
+        return slots_lead_to(world, &client_of(world, id)->slots, via, i);
+    if (i != 0 && query_op(parameter_get(world, id, CLIENT_OP)))
+        return pools_standby(world, id, i - 1);
+    if (via[0] == 0)
+        return component_named(world, parameter_text(world, id, CLIENT_TO), i);
+    if (i != 0)
+        return 0;
+    uint32_t told = sentinel_ask(world, via);
+    return told != 0 ? told : client_of(world, id)->route.told;
+}
+
+static void client_depends(const struct world *world, uint32_t id, struct dependencies *on)
+{
+    const char *to = parameter_text(world, id, CLIENT_TO), *via = client_via(world, id);
+    if (slots_are_asked(world, via)) {
+        slots_depend(world, &client_of(world, id)->slots, via, false, on);
+        return;
+    }
+    if (via[0] != 0) {
+        dependency_add_copies(world, on, (struct dependency){.part = sentinel_ask(world, via)});
+        return;
+    }
+    if (parameter_get(world, id, CLIENT_OP) == CLIENT_OP_SELECT &&
+        pools_standby(world, id, 0) != 0) {
+        for (uint32_t i = 0, part; (part = pools_standby(world, id, i)) != 0; i++)
+            dependency_add(world, on, (struct dependency){.part = part, .need = (uint16_t)i});
+        return;
+    }
+    for (uint32_t i = 0, part; (part = component_named(world, to, i)) != 0; i++)
+        dependency_add(world, on, (struct dependency){.part = part});
+}
+
+static unsigned client_asks(const struct world *world, uint32_t id)
+{
+    uint64_t op = parameter_get(world, id, CLIENT_OP);
+    const struct operation *brought = client_operation(op);
+    bool writes = op == CLIENT_SET || op == CLIENT_INCR || (brought != NULL && brought->writes);
+    return is_crowd_op(op) ? ASKS_STAYS : writes ? ASKS_WRITES : 0;
+}
+
+/* Requests by their rate; of connections that stay how many there are. */
+static const struct map_rows *client_on_map(struct world *world, uint32_t id)
+{
+    static const struct map_rows requests = {
+        {"{rate}", "{rate}"}, {"errors", "오류"}, {"{refused+timed_out}", "{refused+timed_out}"}};
+    static const struct map_rows crowd = {
+        {"{connections connection|connections}", "연결 {connections}개"},
+        {"errors", "오류"},
+        {"{connect_failures}", "{connect_failures}"}};
+    static const struct map_rows open = {{"breaker open", "브레이커 열림"},
+                                         {"errors", "오류"},
+                                         {"{refused+timed_out}", "{refused+timed_out}"}};
+    static const struct map_rows half_open = {{"half-open", "half-open"},
+                                              {"errors", "오류"},
+                                              {"{refused+timed_out}", "{refused+timed_out}"}};
+    enum breaker_state breaker = cures_breaker_state(world, id);
+    if (breaker != BREAKER_CLOSED)
+        return breaker == BREAKER_OPEN ? &open : &half_open;
+    return client_wants_crowd(world, id) ? &crowd : &requests;
+}
+
+static const char *client_metric_named(unsigned metric)
+{
+    return client_metrics[metric].read == cure_read_state ? BREAKER_STATES : NULL;
+}
+
+/* Of connections that stay nothing is acked: then the next rows stand for them. */
+static const struct over_time client_over_time[] = {
+    {"acked", {"requests with OK", "OK를 받은 요청"}},
+    {"connections", {"connections", "연결"}},
+    {"last_latency_p99", {"p99 latency", "p99 지연"}},
+    {"deliveries", {"messages received", "받은 메시지"}},
+    {NULL, {NULL, NULL}}};
+
+static void client_removed(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    client_gone(world, id);
+    parameter_put(world, id, CLIENT_OP,
+                  CLIENT_SET); /* no WebSocket client any more: seats_anew must not count it */
+    seats_anew(world, 0);
+    histogram_release(&world->region, &c->latency);
+    histogram_release(&world->region, &c->crowd.connect_times);
+    deliveries_forget(world, id);
+    recent_release(world, &c->recent);
+    cures_removed(world, id);
+    pools_removed(world, id);
+}
+
+void client_stall(struct world *world, uint32_t id, uint32_t count)
+{
+    if (client_of(world, id)->is_crowd)
+        crowd_stall(world, id, count);
+    else
+        pool_stall(world, id, count);
+    trace(world, id, TRACE_STALLED, count, 0);
+}
+
+bool client_accounts(struct world *world, uint32_t id, struct text *why)
+{
+    const struct client *c = client_of(world, id);
+    if (c->sent == c->acked + c->refused + c->timed_out + c->in_flight)
+        return true;
+    text_add(why, component_at(world, id)->name);
+    text_add(why, ": sent is not acked + refused + timed out + in flight");
+    return false;
+}
+
+/* delivery.timeout.ms: a producer tries again until then. */
+static const struct preset client_presets[] = {
+    {CLIENT_OP, CLIENT_OP_PRODUCE, CLIENT_TIMEOUT, PRODUCING_DELIVERY_NS}, {0, 0, 0, 0}};
+
+/* The tables' rows are client_rows.c. */
+const struct kind client_kind = {
+    .name = "client",
+    .role = ROLE_USER,
+    .asks = client_asks,
+    .depends = client_depends,
+    .on_map = client_on_map,
+    .over_time = client_over_time,
+    .en = "sends requests at a rate, or one after the other",
+    .ko = "정해진 속도로, 또는 답이 올 때마다 요청을 보냅니다",
+    .state_bytes = sizeof(struct client),
+    .process = true,
+    .buildable = true,
+    .parameter_count = CLIENT_PARAMETERS + RESTART_PARAMETERS,
+    .metric_count = CLIENT_METRICS + RESTART_METRICS,
+    .presets = client_presets,
+    .parameters = client_parameters,
+    .metrics = client_metrics,
+    .metric_named = client_metric_named,
+    .check = client_check,
+    .init = client_init,
+    .signal = client_signal,
+    .event = client_event,
+    .socket = client_socket,
+    .changed = client_changed,
+    .settled = client_settled,
+    .removed = client_removed,
+    .leads_to = client_leads_to,
+    .is_connected = seat_is_open,
+    .ask_ahead = client_ask_ahead,
+    .is_dark = dark_now,
+};

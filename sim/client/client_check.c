@@ -1,0 +1,133 @@
+/* Which operations a client knows, and whether its settings are right together. */
+#include "sim/client/client_check.h"
+
+#include <string.h>
+
+#include "sim/kafka/log.h"
+#include "sim/rabbitmq/broker.h"
+#include "sim/sentinel/sentinel.h"
+#include "sim/client/crowd.h"
+#include "sim/client/query.h"
+
+/* What speaks HTTP alone is not for a store. */
+static bool http_check(const uint64_t *values, struct error *error)
+{
+    static const struct {
+        enum client_parameter parameter;
+        uint64_t plain;
+    } rows[] = {{CLIENT_HTTP, HTTP_1_1},
+                {CLIENT_CONNECTION_HEADER, HTTP_NO_HEADER},
+                {CLIENT_TLS, TLS_NO},
+                {CLIENT_METHOD, 0},
+                {CLIENT_CLOSE, CLIENT_CLOSES}};
+    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
+        if (values[CLIENT_OP] != CLIENT_OP_HTTP && values[rows[i].parameter] != rows[i].plain)
+            return error_set(error, ERROR_CLIENT_NO_HTTP, (uint16_t)rows[i].parameter,
+                             client_parameters[rows[i].parameter].name, NULL, NULL, NULL);
+    return true;
+}
+
+/* Connections that stay are retried, but are no calls. */
+static bool cure_check(const struct world *world, const uint64_t *values, struct error *error)
+{
+    static const struct {
+        enum cure_parameter parameter;
+        uint64_t off;
+    } rows[] = {
+        {CURE_BREAKER, 0}, {CURE_RATE_LIMIT, 0}, {CURE_BULKHEAD, 0}, {CURE_BUDGET, UINT64_MAX}};
+    bool stays = values[CLIENT_OP] == CLIENT_OP_WS || values[CLIENT_OP] == CLIENT_OP_LOCATION;
+    for (unsigned i = 0; stays && i < sizeof rows / sizeof rows[0]; i++) {
+        unsigned row = CLIENT_CURE + (unsigned)rows[i].parameter;
+        if (values[row] != rows[i].off)
+            return error_set(error, ERROR_CURE_NO_CALLS, (uint16_t)row, client_parameters[row].name,
+                             NULL, NULL, NULL);
+    }
+    return cures_check(world, values, CLIENT_CURE, error);
+}
+
+/* Looked at when it changes. */
+static bool via_check(struct world *world, uint32_t id, const char *via, struct error *error)
+{
+    return strcmp(via, parameter_text(world, id, CLIENT_VIA)) == 0 ||
+           (slots_are_asked(world, via) ? slots_check_names(world, via, CLIENT_VIA, error)
+                                        : sentinel_check_names(world, via, CLIENT_VIA, error));
+}
+
+const struct operation *client_operation(uint64_t op)
+{
+    uint64_t at = 0; /* the operations of all kinds stand one behind the other */
+    for (unsigned kind = KIND_NONE + 1; op > CLIENT_OP_LOCATION && kind < KIND_COUNT; kind++) {
+        uint64_t first = at;
+        for (const char *word = kind_operations[kind]; *word; word += strcspn(word, "|")) {
+            word += *word == '|';
+            if (at++ == op)
+                return &catalog[kind]->operations[op - first];
+        }
+    }
+    return NULL;
+}
+
+/* Is it an operation that this kind brings? */
+static bool takes(unsigned kind, const char *op)
+{
+    const char *list = kind_operations[sql_is_spoken(kind) ? KIND_POSTGRES : kind];
+    size_t bytes = strlen(op);
+    for (const char *at = list; (at = strstr(at, op)) != NULL; at += bytes)
+        if ((at == list || at[-1] == '|') && (at[bytes] == '|' || at[bytes] == 0))
+            return true;
+    return false;
+}
+
+static const char *taker_of(const char *op)
+{
+    unsigned kind = KIND_NONE + 1;
+    while (kind + 1 < KIND_COUNT && !takes(kind, op))
+        kind++;
+    return catalog[kind]->name;
+}
+
+bool client_has_nowhere(const struct world *world, uint32_t id)
+{
+    return parameter_text(world, id, CLIENT_TO)[0] == 0 && client_via(world, id)[0] == 0;
+}
+
+bool client_is_undecided(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_CLIENT && client_has_nowhere(world, id) &&
+           parameter_get(world, id, CLIENT_OP) == CLIENT_SET;
+}
+
+/* `to` is looked at when it or `op` changes: what it names may be removed later. */
+bool client_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
+{
+    const char *name = string_at(world, (ref)values[CLIENT_TO]);
+    const char *via = string_at(world, (ref)values[CLIENT_VIA]);
+    bool asks = via[0] != 0 && client_can_ask(values[CLIENT_OP]);
+    if (!cure_check(world, values, error) || !query_check(world, id, values, error) ||
+        !seat_check(world, id, values, error) || (asks && !via_check(world, id, via, error)))
+        return false;
+    if (name[0] == 0 && asks)
+        return true;
+    if (name[0] == 0 && client_has_nowhere(world, id) && via[0] == 0)
+        return true; /* it waits until it has one */
+    if (name[0] == 0)
+        return error_set(error, ERROR_CLIENT_NOWHERE, CLIENT_TO, NULL, NULL, NULL, NULL);
+    bool same = strcmp(name, parameter_text(world, id, CLIENT_TO)) == 0;
+    if (strpbrk(name, ", ") != NULL && publish_op(values[CLIENT_OP]))
+        return (same || broker_check_names(world, name, CLIENT_TO, error)) &&
+               http_check(values, error);
+    if (values[CLIENT_OP] == CLIENT_OP_PRODUCE)
+        return (same || log_check_names(world, name, CLIENT_TO, error)) &&
+               http_check(values, error);
+    uint32_t to = component_find(world, name);
+    if (to == 0 && !same)
+        return error_set(error, ERROR_NOTHING_NAMED, CLIENT_TO, name, NULL, NULL, NULL);
+    struct text op = TEXT((char[32]){0});
+    value_add_exact(&op, values[CLIENT_OP], UNIT_CHOICE, client_parameters[CLIENT_OP].named);
+    uint16_t kind = to != 0 ? component_at(world, to)->kind : KIND_NONE;
+    bool sql = query_op(values[CLIENT_OP]) || sql_is_spoken(kind); /* no balancer passes it on */
+    if (to != 0 && !takes(kind, op.at) && (sql || !catalog[kind]->passes_on))
+        return error_set(error, ERROR_CLIENT_NO_STORE, same ? CLIENT_OP : CLIENT_TO, name,
+                         catalog[kind]->name, op.at, taker_of(op.at));
+    return http_check(values, error);
+}

@@ -1,0 +1,94 @@
+/*
+ * A client of a cluster: it knows which node has which key, and has connections to each.
+ *
+ * Until it has asked for the slots its requests wait.  After a node refuses, breaks off or is
+ * silent it asks again, as cluster clients do (Jedis renewSlotCache, Lettuce adaptive refresh).
+ */
+#include "sim/client/client.h"
+
+#define COOKIE_SLOTS UINT32_MAX /* no place has this number */
+
+static struct slot_asker asker_of(const struct world *world, uint32_t id)
+{
+    return (struct slot_asker){.component = id,
+                               .via = parameter_text(world, id, CLIENT_VIA),
+                               .open = speak_connect,
+                               .cookie = COOKIE_SLOTS};
+}
+
+uint32_t nodes_target_of(struct world *world, uint32_t id, uint32_t node)
+{
+    struct client *c = client_of(world, id);
+    for (uint32_t i = 1; i <= c->nodes.count; i++)
+        if (target_at(world, c, i)->node == node)
+            return i;
+    struct target *target = vector_push(&world->region, &c->nodes, sizeof *target);
+    if (target == NULL)
+        return 0; /* the region is full: the world stops */
+    *target = (struct target){.node = node};
+    return c->nodes.count;
+}
+
+uint32_t nodes_target(struct world *world, uint32_t id, uint64_t key)
+{
+    uint32_t node = slots_node_of(world, &client_of(world, id)->slots, key);
+    return node == 0 ? 0 : nodes_target_of(world, id, node);
+}
+
+/* What waited for the slots goes to its nodes, or has nowhere to go. */
+static void nodes_news(struct world *world, uint32_t id, enum slot_news news)
+{
+    struct client *c = client_of(world, id);
+    struct row_list waiting = c->first.waiting;
+    if (news == SLOTS_AWAITED)
+        return;
+    c->first.waiting = (struct row_list){0, 0};
+    c->first.waiting_count = 0;
+    for (uint32_t i = request_pop(world, &waiting); i != 0; i = request_pop(world, &waiting))
+        if (news == SLOTS_HERE)
+            request_wait(world, id, i, nodes_target(world, id, request_at(world, i)->key));
+        else
+            arrival_users_done(world, id, request_fail(world, id, i, REQUEST_NOT_CONNECTED));
+}
+
+void nodes_ask(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    if (!c->by_slots)
+        return;
+    const struct slot_asker by = asker_of(world, id);
+    nodes_news(world, id, slots_ask(world, &c->slots, &by));
+}
+
+bool nodes_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
+{
+    struct client *c = client_of(world, id);
+    if (c->slots.socket == 0 || c->slots.socket != connection)
+        return false;
+    const struct slot_asker by = asker_of(world, id);
+    nodes_news(world, id, slots_socket(world, &c->slots, &by, what));
+    return true;
+}
+
+uint64_t nodes_deadline(const struct world *world, uint32_t id, uint64_t patience_ns)
+{
+    const struct slot_map *slots = &client_of(world, id)->slots;
+    return slots->socket != 0 ? slots->asked_ns + patience_ns : TIME_NEVER;
+}
+
+void nodes_time_out(struct world *world, uint32_t id, uint64_t patience_ns)
+{
+    struct client *c = client_of(world, id);
+    if (nodes_deadline(world, id, patience_ns) > world->now_ns)
+        return;
+    const struct slot_asker by = asker_of(world, id);
+    nodes_news(world, id, slots_silent(world, &c->slots, &by));
+}
+
+void nodes_forget(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    c->first = (struct target){0};
+    vector_clear(&world->region, &c->nodes);
+    slots_forget(world, &c->slots);
+}

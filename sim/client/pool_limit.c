@@ -1,0 +1,44 @@
+/* How many connections a client may have, and how many of them read. */
+#include "sim/client/people.h"
+#include "sim/client/places.h"
+
+uint32_t pool_limit(const struct world *world, uint32_t id)
+{
+    return (uint32_t)parameter_get(world, id, CLIENT_CONNECTIONS);
+}
+
+/* People share `connections` evenly; each may have one. */
+static uint32_t target_limit(const struct world *world, uint32_t id)
+{
+    uint32_t people = client_of(world, id)->people.count, limit = pool_limit(world, id);
+    return people != 0 ? (limit + people - 1) / people : limit;
+}
+
+bool target_needs_more(const struct world *world, uint32_t id, uint32_t i)
+{
+    const struct target *target = target_at(world, client_of(world, id), i);
+    /* One connection with streams will do for many. */
+    bool streams = http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP));
+    uint64_t each = client_publishes(world, id) ? UINT32_MAX : streams ? H2_STREAMS : 1;
+    return target->connecting_count * each < target->waiting_count &&
+           target->place_count < target_limit(world, id) && !world->region.full;
+}
+
+bool target_has_too_many(const struct world *world, uint32_t id, uint32_t i)
+{
+    const struct client *c = client_of(world, id);
+    return target_at(world, c, i)->place_count > target_limit(world, id) ||
+           (c->people.count != 0 && people_have_too_many(world, id, i));
+}
+
+void pool_stall(struct world *world, uint32_t id, uint32_t count)
+{
+    const struct client *c = client_of(world, id);
+    for (uint32_t i = 1; i <= c->place_limit; i++) {
+        const struct place *p = place_at(world, c, i);
+        if (p->state != PLACE_OPEN || quic_is(p->on.socket))
+            continue;
+        tcp_set_reading(world, p->on.socket, id, count == 0);
+        count -= count != 0;
+    }
+}

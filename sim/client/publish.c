@@ -1,0 +1,96 @@
+/*
+ * A client that publishes messages (op=publish): one connection, on which it does not wait for the
+ * answer before.
+ *
+ * Without confirms a message counts as acked when the kernel has taken it, as a call of a client
+ * library returns then.  A confirm that does not come in time leaves the connection as it is.
+ */
+#include "sim/net/tcp/tcp.h"
+#include "sim/rabbitmq/broker.h"
+#include "sim/client/client.h"
+
+bool publish_op(uint64_t op)
+{
+    const struct operation *brought = client_operation(op);
+    return brought != NULL && brought->message == AMQP_PUBLISH;
+}
+
+bool publish_is_wanted(const struct world *world, uint32_t id)
+{
+    return publish_op(parameter_get(world, id, CLIENT_OP));
+}
+
+bool publish_is_blind(const struct world *world, uint32_t id)
+{
+    return client_publishes(world, id) && parameter_get(world, id, CLIENT_CONFIRMS) == 0;
+}
+
+void publish_connected(struct world *world, uint32_t id, const struct place *place)
+{
+    const struct message header = amqp_message(AMQP_HEADER);
+    track_open(world, place->on.socket);
+    tcp_send(world, place->on.socket, id, &header);
+}
+
+static struct message message_of(const struct world *world, uint32_t id, uint32_t request)
+{
+    const struct request *r = request_at(world, request);
+    bool keyed = parameter_get(world, id, CLIENT_KEYS) != CLIENT_KEYS_UNIQUE;
+    bool persistent = parameter_get(world, id, CLIENT_PERSISTENT) != 0;
+    return (struct message){
+        .bytes = amqp_publish_bytes(r->value_bytes),
+        .type = AMQP_PUBLISH,
+        .flags = (uint16_t)((persistent ? AMQP_PERSISTENT : 0) | (keyed ? AMQP_KEYED : 0) |
+                            (publish_is_blind(world, id) ? AMQP_NO_ACK : 0)),
+        .amqp = {.key = r->key, .write = r->write, .body_bytes = r->value_bytes, .tag = request}};
+}
+
+bool publish_ask(struct world *world, uint32_t id, struct place *place, uint32_t request)
+{
+    const struct message message = message_of(world, id, request);
+    const struct message select = amqp_message(AMQP_SELECT);
+    bool blind = publish_is_blind(world, id);
+    if (!blind && (place->flags & PLACE_SELECTED) == 0) {
+        place->flags |= PLACE_SELECTED;
+        if (!tcp_send_more(world, place->on.socket, id, &select))
+            return false;
+    }
+    if (!tcp_send(world, place->on.socket, id, &message))
+        return false;
+    if (blind && component_at(world, place->on.to)->kind == KIND_RABBITMQ) {
+        track_publish(world, raft_root(world, place->on.to), message.amqp.write);
+        track_put(world, place->on.socket, TRACK_TO_BROKER, message.amqp.write);
+    }
+    return true;
+}
+
+/* The broker says how often it wants to hear something: data that it does not take for two such
+ * intervals ends the connection. */
+enum heard publish_hear(struct world *world, uint32_t id, const struct place *place,
+                        const struct message *message)
+{
+    struct message answer;
+    /* answers each heartbeat with one: both sides send at the same interval */
+    if (message->type == AMQP_HEARTBEAT)
+        tcp_send(world, place->on.socket, id, message);
+    if (place->state == PLACE_OPEN)
+        return message->type == AMQP_CONFIRM || message->type == AMQP_NACK ? HEARD_ANSWER
+                                                                           : HEARD_NOTHING;
+    if (amqp_next((enum amqp_type)message->type, &answer)) {
+        tcp_send(world, place->on.socket, id, &answer);
+        return HEARD_NOTHING;
+    }
+    if (parameter_get(world, id, CLIENT_TCP_USER_TIMEOUT) == 0)
+        tcp_set_option(world, place->on.socket, id, TCP_OPTION_USER_TIMEOUT, 2 * message->amqp.tag);
+    return HEARD_SECURE;
+}
+
+uint32_t publish_answered(struct world *world, struct place *place, const struct message *answer)
+{
+    for (uint32_t i = place->asked.first; i != 0; i = request_at(world, i)->next)
+        if (i == answer->amqp.tag && request_at(world, i)->write == answer->amqp.write) {
+            request_take(world, &place->asked, i);
+            return i;
+        }
+    return 0; /* given up already */
+}

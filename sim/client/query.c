@@ -1,0 +1,142 @@
+/*
+ * A client that asks a SQL database: each attempt is a call of sim/pool.
+ *
+ * Without a word of a pool its `connections` are its own, and one is closed when its request times
+ * out.  With one, `connections` is how many callers there are at most; a caller that times out
+ * leaves the pool's queue, but nothing interrupts one that waits for the database.
+ */
+#include "sim/client/query.h"
+
+#include <string.h>
+
+#define POOLED_CONNECT_NS (10 * SECOND_NS)
+
+bool query_op(uint64_t op)
+{
+    return op >= CLIENT_OP_SELECT && op <= CLIENT_OP_SELECT + POOL_TRANSFER;
+}
+
+static bool has_pool(const struct world *world, uint32_t id)
+{
+    for (unsigned i = 0; i < POOL_TABLE; i++)
+        if (parameter_is_written(world, id, CLIENT_POOL + i))
+            return true;
+    return false;
+}
+
+/* --- settings --------------------------------------------------------------------------------- */
+
+static bool is_set_now(const struct world *world, uint32_t id, const uint64_t *values, unsigned row)
+{
+    if (client_parameters[row].unit == UNIT_TEXT)
+        return strcmp(string_at(world, (ref)values[row]), parameter_text(world, id, row)) != 0;
+    const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
+    return values[row] != file[row];
+}
+
+static bool refuse(struct error *error, enum error_id what, unsigned row)
+{
+    return error_set(error, what, (uint16_t)row, client_parameters[row].name, NULL, NULL, NULL);
+}
+
+bool query_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
+{
+    if (!query_op(values[CLIENT_OP])) {
+        for (unsigned row = CLIENT_POOL; row < CLIENT_POOL + POOL_PARAMETERS; row++)
+            if (is_set_now(world, id, values, row))
+                return refuse(error, ERROR_CLIENT_NO_SQL, row);
+        return true;
+    }
+    if (values[CLIENT_PIPELINE] != 1)
+        return refuse(error, ERROR_CLIENT_ONLY_STORE, CLIENT_PIPELINE);
+    if (values[CLIENT_WAIT] != 0)
+        return refuse(error, ERROR_CLIENT_ONLY_STORE, CLIENT_WAIT);
+    if (string_at(world, (ref)values[CLIENT_VIA])[0] != 0)
+        return refuse(error, ERROR_CLIENT_ONLY_STORE, CLIENT_VIA);
+    uint32_t to = component_find(world, string_at(world, (ref)values[CLIENT_TO]));
+    return pools_check_level(world, to, values, CLIENT_POOL, error) &&
+           pools_check(world, id, values, CLIENT_POOL, error);
+}
+
+void query_aim(struct world *world, uint32_t id)
+{
+    struct pools *all = pools_of(world, id);
+    struct pool_target target = {.size = 0};
+    struct text name = TEXT(target.name);
+    bool pooled = client_queries(world, id) && has_pool(world, id);
+    if (!parameter_is_written(world, id, CLIENT_CONNECT_TIMEOUT))
+        parameter_put(world, id, CLIENT_CONNECT_TIMEOUT, pooled ? POOLED_CONNECT_NS : 0);
+    if (!client_queries(world, id))
+        return;
+    text_add(&name, parameter_text(world, id, CLIENT_TO));
+    all->own = 0;
+    if (pooled && !client_closed_loop(world, id)) { /* auto stays: no limit */
+        const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
+        parameter_put(world, id, CLIENT_CONNECTIONS, file[CLIENT_CONNECTIONS]);
+    }
+    if (!pooled) {
+        all->own = 1 + (parameter_get(world, id, CLIENT_KEEPALIVE) != 0 ? POOL_OWN : POOL_NONE);
+        target.size = pool_limit(world, id);
+    }
+    const struct tcp_options options = speak_options(world, id);
+    all->keepalive = options.keepalive;
+    all->keepcnt = options.keepcnt;
+    all->keepidle_ns = options.keepidle_ns;
+    all->keepintvl_ns = options.keepintvl_ns;
+    all->user_timeout_ns = options.user_timeout_ns;
+    pools_use(world, id, &target, 1);
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+static enum pool_op op_of(const struct request *r)
+{
+    return r->type == SQL_SELECT   ? POOL_SELECT
+           : r->type == SQL_INSERT ? POOL_INSERT
+           : r->type == SQL_UPDATE ? POOL_UPDATE
+                                   : POOL_TRANSFER;
+}
+
+static void ask_all(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    bool limited = c->pools.own == 0 && pool_limit(world, id) != CLIENT_CONNECTIONS_AUTO;
+    while (c->first.waiting.first != 0 && (!limited || c->callers < pool_limit(world, id))) {
+        uint32_t request = request_pop(world, &c->first.waiting);
+        struct request *r = request_at(world, request);
+        const struct pool_ask ask = {.caller = request,
+                                     .op = op_of(r),
+                                     .keys = parameter_get(world, id, CLIENT_KEYS),
+                                     .keyed = true,
+                                     .key = r->key,
+                                     .write = r->write,
+                                     .value_bytes = r->value_bytes};
+        c->first.waiting_count--;
+        c->callers++;
+        r->state = REQUEST_ASKED;
+        r->place = pools_ask(world, id, &ask);
+    }
+}
+
+void query_settle(struct world *world, uint32_t id)
+{
+    struct pool_end end;
+    for (ask_all(world, id); pools_next(world, id, &end); ask_all(world, id)) {
+        client_of(world, id)->callers--;
+        arrival_users_done(
+            world, id,
+            end.why == 0 ? request_ack(world, id, end.caller, end.to, end.place)
+                         : request_fail(world, id, end.caller, (enum request_outcome)end.why));
+    }
+}
+
+void query_give_up(struct world *world, uint32_t id, uint32_t request)
+{
+    struct client *c = client_of(world, id);
+    bool goes_on = c->pools.own == 0;
+    if (request_at(world, request)->place != 0)
+        pools_give_up(world, id, request_at(world, request)->place, goes_on);
+    c->callers--;
+    component_log_often(world, id, "java.util.concurrent.TimeoutException");
+    arrival_users_done(world, id, request_fail(world, id, request, REQUEST_TIMED_OUT));
+}

@@ -1,0 +1,18 @@
+/* A client that asks a SQL database: op=select, insert, update, transfer. */
+#ifndef SIM_CLIENT_QUERY_H
+#define SIM_CLIENT_QUERY_H
+
+#include "sim/net/sql.h"
+#include "sim/client/client.h"
+
+bool query_op(uint64_t op);
+static inline bool client_queries(const struct world *world, uint32_t id)
+{
+    return client_of(world, id)->queries != 0;
+}
+bool query_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
+void query_aim(struct world *world, uint32_t id); /* its process started, or a setting changed */
+void query_settle(struct world *world, uint32_t id);
+void query_give_up(struct world *world, uint32_t id, uint32_t request); /* its time is over */
+
+#endif

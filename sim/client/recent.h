@@ -1,0 +1,24 @@
+/* The acks of the last second: how many, and their exact percentiles. */
+#ifndef SIM_CLIENT_RECENT_H
+#define SIM_CLIENT_RECENT_H
+
+#include "sim/engine/world.h"
+
+/* The acks of the last second, exactly: 16 bytes each are 320 KB at 20,000/s, and nothing has to be
+ * guessed from buckets when a lesson asks for the throughput in the second of a fault. */
+struct ack {
+    uint64_t time_ns, latency_ns;
+};
+struct recent {
+    ref ring; /* struct ack each; a power of two of them */
+    uint32_t limit, head, count;
+};
+
+void recent_add(struct world *world, struct recent *recent, uint64_t latency_ns);
+uint32_t recent_count(const struct world *world, const struct recent *recent);
+/* Nearest rank, exact; the ring is not changed.  Count must not be 0. */
+uint64_t recent_percentile(const struct world *world, const struct recent *recent,
+                           uint32_t permille);
+void recent_release(struct world *world, struct recent *recent);
+
+#endif

@@ -1,0 +1,137 @@
+/*
+ * Seats: which connections of op=ws clients share a room.
+ *
+ * The connections of a client are numbered, and each `room` of them in a row share one.  A client
+ * with join= continues the other client's numbers.  So a phone with its own machine and link can
+ * be in the same room as the other connections.
+ */
+#include "sim/client/crowd.h"
+
+#include <string.h>
+
+static bool is_host(const struct world *world, uint32_t id, uint32_t guest)
+{
+    return id != 0 && id != guest && component_at(world, id)->kind == KIND_CLIENT &&
+           parameter_get(world, id, CLIENT_OP) == CLIENT_OP_WS &&
+           parameter_text(world, id, CLIENT_JOIN)[0] == 0;
+}
+
+uint32_t seat_host(const struct world *world, uint32_t id)
+{
+    const char *name = parameter_text(world, id, CLIENT_JOIN);
+    uint32_t host = name[0] == 0 ? id : component_find(world, name);
+    return is_host(world, host, id) ? host : id; /* it may have been removed */
+}
+
+static uint32_t seats_of(const struct world *world, uint32_t id)
+{
+    return (uint32_t)parameter_get(world, id, CLIENT_CONNECTIONS);
+}
+
+static bool is_guest(const struct world *world, uint32_t id, uint32_t host)
+{
+    return id != host && parameter_get(world, id, CLIENT_OP) == CLIENT_OP_WS &&
+           seat_host(world, id) == host;
+}
+
+/* Seats of a host and of its guests, up to one of them; 0: of all. */
+static uint32_t seats_before(const struct world *world, uint32_t host, uint32_t guest)
+{
+    uint32_t seats = seats_of(world, host);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0 && id != guest;)
+        if (is_guest(world, id, host))
+            seats += seats_of(world, id);
+    return seats;
+}
+
+uint32_t seat_number(const struct world *world, uint32_t id, uint32_t number)
+{
+    uint32_t host = seat_host(world, id);
+    return host == id ? number : seats_before(world, host, id) + number;
+}
+
+struct ws_room seat_room(const struct world *world, uint32_t host, uint32_t seat)
+{
+    uint32_t size = (uint32_t)parameter_get(world, host, CLIENT_ROOM);
+    uint32_t first = seat - (seat - 1) % size, all = seats_of(world, host);
+    if (first + size - 1 > all)
+        all = seats_before(world, host, 0);
+    if (all < seat)
+        all = seat;
+    return (struct ws_room){first, all - first + 1 < size ? all - first + 1 : size};
+}
+
+/* Whose connection has this seat, and its number there. */
+static uint32_t seat_owner(const struct world *world, uint32_t host, uint32_t *seat)
+{
+    uint32_t id = host;
+    for (uint32_t next = 0; *seat > seats_of(world, id);) {
+        *seat -= seats_of(world, id);
+        do
+            next = component_next(world, next, KIND_CLIENT);
+        while (next != 0 && !is_guest(world, next, host));
+        if (next == 0)
+            return 0;
+        id = next;
+    }
+    return id;
+}
+
+/* NULL: nobody sits there. */
+static const struct member *seat_member(const struct world *world, uint32_t host, uint32_t seat,
+                                        uint32_t *owner)
+{
+    uint32_t id = *owner = seat_owner(world, host, &seat);
+    const struct client *c = id == 0 ? NULL : client_of(world, id);
+    return c != NULL && c->is_crowd && !c->crowd.is_location && seat <= c->crowd.limit
+               ? member_at(world, c, seat)
+               : NULL;
+}
+
+bool seat_is_open(const struct world *world, uint32_t host, uint32_t seat)
+{
+    uint32_t owner;
+    const struct member *member = seat_member(world, host, seat, &owner);
+    return member != NULL && member->state == MEMBER_OPEN;
+}
+
+uint32_t seat_socket(const struct world *world, uint32_t host, uint32_t seat, uint32_t *owner)
+{
+    const struct member *member = seat_member(world, host, seat, owner);
+    return member == NULL ? 0 : member->socket;
+}
+
+uint32_t seats_all(const struct world *world, uint32_t host)
+{
+    return seats_before(world, host, 0);
+}
+
+bool seat_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
+{
+    const char *name = string_at(world, (ref)values[CLIENT_JOIN]);
+    bool same = strcmp(name, parameter_text(world, id, CLIENT_JOIN)) == 0;
+    if (name[0] == 0 || same)
+        return true;
+    uint32_t host = component_find(world, name);
+    if (host == 0)
+        return error_set(error, ERROR_NOTHING_NAMED, CLIENT_JOIN, name, NULL, NULL, NULL);
+    return is_host(world, host, id) ||
+           error_set(error, ERROR_CLIENT_NO_ROOMS, CLIENT_JOIN, name, NULL, NULL, NULL);
+}
+
+void seats_anew(struct world *world, uint32_t changed)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        struct client *c = client_of(world, id);
+        bool guest = parameter_text(world, id, CLIENT_JOIN)[0] != 0 || id == changed;
+        if (!guest || c->state != CLIENT_RUNNING || !c->is_crowd || c->crowd.is_location)
+            continue;
+        for (uint32_t number = 1; number <= c->crowd.begun; number++) {
+            unsigned state = member_at(world, c, number)->state;
+            if (state != MEMBER_OPEN && state != MEMBER_CONNECTING)
+                continue;
+            member_close(world, id, number);
+            member_connect(world, id, number);
+        }
+    }
+}

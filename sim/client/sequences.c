@@ -1,0 +1,124 @@
+/*
+ * The numbers of an idempotent producer: by them a broker knows what it has, as Kafka's
+ * TransactionManager gives them.
+ *
+ * A record gets its number when its batch is first sent, and keeps it in each further try.  When a
+ * batch is given up nobody knows whether it was written: no new one gets numbers until all that are
+ * under way in its partition have ended.  If the last of them had no OK, the producer takes its
+ * next epoch there, and counts from 0.
+ */
+#include "sim/kafka/shared.h"
+#include "sim/client/producer.h"
+
+static bool is_busy(const struct world *world, const struct producer *p, const struct lane *lane)
+{
+    return lane->batches.first != 0 && batch_at(world, p, lane->batches.first)->numbered != 0;
+}
+
+/* What is under way gets other numbers with its next try. */
+static void counts_anew(const struct world *world, const struct producer *p, struct lane *lane)
+{
+    lane->epoch = p->epoch;
+    lane->sequence = lane->acked = lane->unresolved = 0;
+    for (uint32_t i = lane->batches.first; i != 0; i = batch_at(world, p, i)->after) {
+        struct batch *batch = batch_at(world, p, i);
+        if (batch->numbered == 0)
+            continue;
+        batch->sequence = lane->sequence;
+        batch->renumbered = 1;
+        lane->sequence += batch->count;
+    }
+}
+
+static void epoch_next(const struct world *world, struct producer *p, struct lane *lane)
+{
+    p->epoch++; /* other partitions follow when nothing of theirs is under way */
+    counts_anew(world, p, lane);
+}
+
+void sequences_identify(struct world *world, struct producer *p, bool idempotent)
+{
+    if ((p->id != 0) == idempotent)
+        return;
+    p->id = idempotent ? log_producer_new(world) : 0;
+    p->epoch = 0;
+    for (uint32_t place = 0; place < p->lanes.count; place++)
+        counts_anew(world, p, lane_at(world, p, place));
+}
+
+bool sequences_are_free(const struct world *world, struct producer *p, struct lane *lane)
+{
+    if (p->id == 0)
+        return true;
+    if ((lane->unresolved != 0 || lane->epoch != p->epoch) && is_busy(world, p, lane))
+        return false;
+    if (lane->unresolved != 0 && lane->acked != lane->sequence)
+        epoch_next(world, p, lane);
+    else if (lane->epoch != p->epoch)
+        counts_anew(world, p, lane);
+    lane->unresolved = 0;
+    return true;
+}
+
+bool sequences_put(struct world *world, const struct producer *p, const struct lane *lane,
+                   struct batch *batch)
+{
+    if (batch->renumbered != 0) { /* a broker may still read the old ones */
+        uint32_t first = log_record_new(world, batch->count);
+        if (first == 0)
+            return false;
+        for (uint32_t i = 0; i < batch->count; i++)
+            *log_record(world, first + i) = *log_record(world, batch->first + i);
+        batch->first = first;
+        batch->renumbered = 0;
+    } else if (batch->numbered != 0) {
+        return true;
+    } else {
+        batch->sequence = lane->sequence;
+    }
+    for (uint32_t i = 0; i < batch->count; i++) {
+        struct log_record *record = log_record(world, batch->first + i);
+        record->producer = p->id;
+        record->epoch = lane->epoch;
+        record->sequence = batch->sequence + i;
+    }
+    return true;
+}
+
+void sequences_sent(struct lane *lane, struct batch *batch)
+{
+    if (batch->numbered != 0)
+        return;
+    batch->numbered = 1;
+    lane->sequence += batch->count;
+}
+
+void sequences_acked(struct lane *lane, const struct batch *batch)
+{
+    uint32_t end = batch->sequence + batch->count;
+    lane->acked = end > lane->acked ? end : lane->acked;
+}
+
+/* One whose only try is still without an answer leaves no doubt behind, as in Kafka: if it was not
+ * written, those after it are refused until their time is over, too. */
+void sequences_given_up(struct lane *lane, const struct batch *batch)
+{
+    uint32_t end = batch->sequence + batch->count;
+    bool was_tried_again = batch->tries > (batch->to != 0);
+    if (was_tried_again && end > lane->unresolved)
+        lane->unresolved = end;
+}
+
+void sequences_gap(const struct world *world, struct producer *p, struct lane *lane,
+                   const struct batch *batch)
+{
+    bool is_next = batch->renumbered == 0 && batch->sequence == lane->acked;
+    if (lane->unresolved != 0 ? batch->sequence == lane->unresolved : is_next)
+        epoch_next(world, p, lane);
+}
+
+void sequences_refused(const struct world *world, struct producer *p, struct lane *lane)
+{
+    if (p->id != 0)
+        epoch_next(world, p, lane);
+}
