@@ -3,8 +3,8 @@
 # instructions.  A release compiles them as one, so that such calls go away: runs take a fifth less time.
 # Not all of sim/, since that is done at each link, and tests are linked without it.
 set(HOT_FILES
-  balance/next_upstream server/admit server/call_steps server/intake server/resident server/spoiled client/direct
-  balance/back balance/backends balance/balancer balance/front balance/relay engine/component engine/histogram
+  balancer/next_upstream server/admit server/call_steps server/intake server/resident server/spoiled client/direct
+  balancer/back balancer/backends balancer/balancer balancer/front balancer/relay engine/component engine/histogram
   engine/queue engine/queue_key engine/queue_wheel engine/random engine/region engine/text engine/trace engine/world
   ledger/ledger ledger/ledger_accounts ledger/ledger_check ledger/ledger_members kafka/fetch kafka/fetcher kafka/follower kafka/group
   kafka/kafka kafka/leader kafka/log kafka/log_channels kafka/log_peers kafka/replica kafka/shared kafka/view machine/answer

@@ -2,7 +2,7 @@
  * sim/server/walls.c. */
 #include "sim/walls.h"
 
-#include "sim/balance/balancer.h"
+#include "sim/balancer/balancer.h"
 #include "sim/machine/cpu_use.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp_inside.h"

@@ -7,7 +7,7 @@
 
 #include "lab/import/haproxy_file.h"
 
-#define BACKENDS_MOST 16u /* behind one balancer (sim/balance/backends.c) */
+#define BACKENDS_MOST 16u /* behind one balancer (sim/balancer/backends.c) */
 #define REDIS_PORT    6379u
 
 struct maker {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/import/nginx.h"
-#include "sim/balance/nginx.h"
+#include "sim/balancer/nginx.h"
 
 #define WORDS_BYTES 200
 

@@ -6,7 +6,7 @@
 #ifndef LAB_LOOK_LOOK_WAITS_H
 #define LAB_LOOK_LOOK_WAITS_H
 
-#include "sim/balance/backend_view.h"
+#include "sim/balancer/backend_view.h"
 #include "sim/monitor/monitor.h"
 #include "sim/server/queue_view.h"
 #include "sim/sql/lock_view.h"

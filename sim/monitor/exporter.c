@@ -5,7 +5,7 @@
  * shares the fate of the process that it stands beside: killed, nobody listens; paused, nobody
  * answers.
  */
-#include "sim/balance/balancer.h"
+#include "sim/balancer/balancer.h"
 #include "sim/engine/counted.h"
 #include "sim/fleet/fleet.h"
 #include "sim/monitor/monitor_state.h"

@@ -5,7 +5,7 @@
  */
 #include "sim/tools/inside.h"
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/server/server_state.h"
 #include "sim/tools/redis.h"
 

@@ -5,7 +5,7 @@
  */
 #include "tests/unit/plain_world.h"
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/server/server_state.h"
 #include "sim/client/client.h"
 

@@ -1,7 +1,7 @@
 /* The words of limit_req= and proxy_next_upstream=, as nginx.conf has them. */
 #include <string.h>
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 #define COUNT_MOST 1000000u
 #define BETWEEN    " ,"

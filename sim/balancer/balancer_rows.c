@@ -2,7 +2,7 @@
  * The tables of the kind `balancer`: its parameters and its metrics.
  */
 #include "sim/engine/ready.h"
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
 

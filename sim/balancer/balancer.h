@@ -1,8 +1,8 @@
 /*
  * The kind `balancer`: one address, many servers behind it (after HAProxy 2.6).
  */
-#ifndef SIM_BALANCE_BALANCER_H
-#define SIM_BALANCE_BALANCER_H
+#ifndef SIM_BALANCER_BALANCER_H
+#define SIM_BALANCER_BALANCER_H
 
 #include "sim/engine/world.h"
 

@@ -5,7 +5,7 @@
  * server may have done it.  Errors and time-outs always count for max_fails; a status only when it
  * is named, and 403 and 404 never.  The last server's answer is passed on as it is.
  */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 uint32_t next_retries(const struct world *world, uint32_t id)
 {

@@ -9,7 +9,7 @@
  * the one before. So a refused server is out after (fall-1) * inter and what was left of the
  * interval, one that is silent after fall * inter more (TRUTH net.lb.failover.*).
  */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/net/connector.h"
 #include "sim/net/resp.h"
 

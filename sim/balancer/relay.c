@@ -2,7 +2,7 @@
  * What goes through a balancer: an answer piece by piece as the client's socket takes it; in
  * mode=tcp, and once a WebSocket is open, all of it, both ways.
  */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 static void answer_over(struct world *world, uint32_t id, uint32_t front, uint32_t back)
 {

@@ -1,6 +1,6 @@
 /* A balancer's servers for who looks at the world: how their checks go, and who waits for them. */
-#ifndef SIM_BALANCE_BACKEND_VIEW_H
-#define SIM_BALANCE_BACKEND_VIEW_H
+#ifndef SIM_BALANCER_BACKEND_VIEW_H
+#define SIM_BALANCER_BACKEND_VIEW_H
 
 #include "sim/engine/world.h"
 

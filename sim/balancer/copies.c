@@ -1,7 +1,7 @@
 /* A balancer whose list names a server that has copies (sim/fleet). */
-#include "sim/balance/copies.h"
+#include "sim/balancer/copies.h"
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/fleet/fleet.h"
 
 /* Copies come and go: a place that nothing refers to any more is given again.  0: there is none. */

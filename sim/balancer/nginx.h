@@ -2,8 +2,8 @@
  * What a balancer can do of nginx 1.22: limit_req, limit_conn, worker_connections and
  * proxy_next_upstream.  All of it is off until a parameter asks for it.
  */
-#ifndef SIM_BALANCE_NGINX_H
-#define SIM_BALANCE_NGINX_H
+#ifndef SIM_BALANCER_NGINX_H
+#define SIM_BALANCER_NGINX_H
 
 #include "sim/engine/row_list.h"
 #include "sim/engine/world.h"

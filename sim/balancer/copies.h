@@ -1,6 +1,6 @@
 /* What copies.c and backends.c call of each other. */
-#ifndef SIM_BALANCE_COPIES_H
-#define SIM_BALANCE_COPIES_H
+#ifndef SIM_BALANCER_COPIES_H
+#define SIM_BALANCER_COPIES_H
 
 #include "sim/engine/world.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/engine/depend.h"
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/fleet/fleet.h"
 #include "sim/net/payload.h"
 

@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 #define FRONTEND_NAME "front" /* of the only one there is */
 #define BACKEND_NAME  "back"

@@ -5,7 +5,7 @@
  * of milliseconds (ngx_http_limit_req_module; TRUTH cures.nginx.limit_req).  A refused request adds
  * nothing to it.  limit_conn is asked after it, so a request that waits is not under way yet.
  */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 #define PLACES_FIRST 16u
 

@@ -2,7 +2,7 @@
  * Connections to the servers: made when none waits, kept for the next request, closed when the
  * server closes.
  */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/net/connector.h"
 
 static struct row_links idle_links(const struct world *world, const struct balancer *b)

@@ -7,7 +7,7 @@
  * may begin with the preface of HTTP/2, too: HAProxy takes it unless option disable-h2-upgrade is
  * set.
  */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/net/payload.h"
 
 #define RESET_BYTES 13u /* RST_STREAM: RFC 9113 6.4 */

@@ -1,16 +1,16 @@
 /*
- * The state of a balancer's process, and what its files (sim/balance) call of each other.
+ * The state of a balancer's process, and what its files (sim/balancer) call of each other.
  *
  * A client's connection is a front, one to a server a back.  mode=http: a request is sent over a
  * back, answered, and the back waits for the next; mode=tcp: a front and a back belong to each
  * other for life.  What a socket or a timer brings is only noted; balancer_settle then goes on with
  * all that can.
  */
-#ifndef SIM_BALANCE_BALANCER_STATE_H
-#define SIM_BALANCE_BALANCER_STATE_H
+#ifndef SIM_BALANCER_BALANCER_STATE_H
+#define SIM_BALANCER_BALANCER_STATE_H
 
-#include "sim/balance/balancer.h"
-#include "sim/balance/nginx.h"
+#include "sim/balancer/balancer.h"
+#include "sim/balancer/nginx.h"
 #include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"

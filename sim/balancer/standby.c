@@ -11,7 +11,7 @@
  */
 #include <string.h>
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/net/way.h"
 
 #define ADVERT_BYTES     32u /* IP 20, VRRPv3 8, one address 4 */

@@ -1,5 +1,5 @@
 /* What HAProxy 2.6 writes to its log when a server goes or comes. */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 static const char *reason_of(enum check_status status)
 {

@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "sim/engine/ready.h"
-#include "sim/balance/balancer_state.h"
-#include "sim/balance/copies.h"
+#include "sim/balancer/balancer_state.h"
+#include "sim/balancer/copies.h"
 
 #define HASH_TRIES 20u                 /* then nginx lets them take turns */
 #define TURN       (UINT64_C(1) << 32) /* of a server of weight 1 */

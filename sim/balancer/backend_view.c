@@ -1,7 +1,7 @@
 /* What a person sees of a balancer's servers. */
-#include "sim/balance/backend_view.h"
+#include "sim/balancer/backend_view.h"
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 static void connecting_count(const struct world *world, const struct balancer *b, uint32_t place,
                              struct backend_view *view)

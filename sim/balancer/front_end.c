@@ -1,5 +1,5 @@
 /* How a request ends without a server's answer: the balancer's own page, or a closed connection. */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 void front_close(struct world *world, uint32_t id, uint32_t front)
 {

@@ -14,7 +14,7 @@
  */
 #include <string.h>
 
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 #include "sim/net/address.h"
 #include "sim/net/payload.h"
 

@@ -6,7 +6,7 @@
  * cures.nginx.worker_connections). All workers share one count here.  Idle connections to servers
  * do not count: without `keepalive` nginx has none.
  */
-#include "sim/balance/balancer_state.h"
+#include "sim/balancer/balancer_state.h"
 
 #define WORKERS_OWN  2u /* the listening socket, and the channel to the master */
 #define SCARCE_SHARE 16u
