@@ -1,7 +1,7 @@
 /* The parameters of the kind `client`. */
 #include "sim/client/client.h"
 
-#include "sim/cure/cure_rows.h"
+#include "sim/resilience/cure_rows.h"
 #include "sim/pool/pool_rows.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)

@@ -1,7 +1,7 @@
 /* The metrics of the kind `client`. */
 #include "sim/client/client.h"
 
-#include "sim/cure/cure_rows.h"
+#include "sim/resilience/cure_rows.h"
 #include "sim/net/deliveries.h"
 #include "sim/ledger/ledger.h"
 #include "sim/pool/pool_rows.h"

@@ -33,7 +33,7 @@ enum refusal {
     REFUSED_MASTERDOWN,
     REFUSED_MOVED,
     REFUSED_CLUSTERDOWN,
-    REFUSED_BREAKER, /* from here on by the caller itself (sim/cure) */
+    REFUSED_BREAKER, /* from here on by the caller itself (sim/resilience) */
     REFUSED_RATE_LIMITER,
     REFUSED_BULKHEAD,
     REFUSED_BUDGET

@@ -15,7 +15,7 @@
 #ifndef SIM_POOL_POOL_H
 #define SIM_POOL_POOL_H
 
-#include "sim/cure/cure.h"
+#include "sim/resilience/cure.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/engine/world.h"

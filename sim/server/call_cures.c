@@ -1,5 +1,5 @@
 /*
- * Retry, circuit breaker, rate limiter and bulkhead around the calls of a request (sim/cure).
+ * Retry, circuit breaker, rate limiter and bulkhead around the calls of a request (sim/resilience).
  *
  * Each name of calls= has its own.  While a job waits in them it keeps its thread, as the real one
  * sleeps.  Bus, cache and sessions are asked without them, and so are the calls at the start.

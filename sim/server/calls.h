@@ -70,7 +70,7 @@ enum call_step {
 #define JOB_MISSED  8u  /* the cache did not have its key */
 #define JOB_KEYED   16u /* its key is drawn */
 #define JOB_LEADS   32u /* others may wait for its answer (single_flight) */
-#define JOB_GATED   64u /* it waits in sim/cure: nothing is sent */
+#define JOB_GATED   64u /* it waits in sim/resilience: nothing is sent */
 
 struct cache {
     uint64_t hits, misses;

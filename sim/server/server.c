@@ -5,7 +5,7 @@
  * its sockets are closed by the kernel, requests under way get no answer; or it finishes them first
  * (lifetime.c).
  */
-#include "sim/cure/cure_rows.h"
+#include "sim/resilience/cure_rows.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/process.h"
 #include "sim/net/protocol.h"

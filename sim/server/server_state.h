@@ -140,7 +140,7 @@ struct job {
     uint8_t marks;
     uint8_t worked;     /* 1: a thread has begun it */
     uint32_t in_flight; /* requests under way when it was let in; 0: the limit does not count it */
-    uint32_t cure;      /* its call in sim/cure; 0 none */
+    uint32_t cure;      /* its call in sim/resilience; 0 none */
 };
 
 enum line_state { LINE_IDLE = 1, LINE_CONNECTS, LINE_BUSY };

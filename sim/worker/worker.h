@@ -53,7 +53,7 @@ struct task {
     uint64_t tag;
     uint32_t connection; /* on which it came, as `connections` counts */
     uint32_t acked;      /* 1: acked already, so the broker will not deliver it again */
-    uint32_t cure;       /* its call in sim/cure; 0 none */
+    uint32_t cure;       /* its call in sim/resilience; 0 none */
     uint32_t unused;
 };
 

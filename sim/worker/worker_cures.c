@@ -1,7 +1,7 @@
 /*
  * A worker's call from its beginning to its end, through retry, circuit breaker, rate limiter and
- * bulkhead (sim/cure).  The thread is held meanwhile.  When all attempts have failed the message is
- * done once more, or with fallback=yes counts as done without the call.
+ * bulkhead (sim/resilience).  The thread is held meanwhile.  When all attempts have failed the
+ * message is done once more, or with fallback=yes counts as done without the call.
  */
 #include "sim/worker/worker.h"
 

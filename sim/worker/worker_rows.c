@@ -1,5 +1,5 @@
 /* The tables of the kind `worker`: its parameters and its metrics. */
-#include "sim/cure/cure_rows.h"
+#include "sim/resilience/cure_rows.h"
 #include "sim/kafka/log.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/rabbitmq/broker.h"

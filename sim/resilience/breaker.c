@@ -1,6 +1,6 @@
 /* The circuit breaker: a window of results, and three states (CircuitBreakerStateMachine.java). */
-#include "sim/cure/cure_rows.h"
-#include "sim/cure/gate.h"
+#include "sim/resilience/cure_rows.h"
+#include "sim/resilience/gate.h"
 
 static const char *const state_names[] = {"CLOSED", "HALF_OPEN", "OPEN"};
 

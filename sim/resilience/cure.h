@@ -8,8 +8,8 @@
  * time-out, and tells cure_answered.  Nothing calls back, and nothing moves but in cure_next: a
  * paused process does not ask.  While they are off, it sends by itself and counts `attempts`.
  */
-#ifndef SIM_CURE_CURE_H
-#define SIM_CURE_CURE_H
+#ifndef SIM_RESILIENCE_CURE_H
+#define SIM_RESILIENCE_CURE_H
 
 #include "sim/engine/random.h"
 #include "sim/engine/row_list.h"

@@ -2,7 +2,7 @@
  */
 #include <string.h>
 
-#include "sim/cure/gate.h"
+#include "sim/resilience/gate.h"
 
 #define THROW_NS (100 * US_NS) /* until an app that gets an exception at once calls again */
 

@@ -1,7 +1,7 @@
 /* The exceptions that callers get, in the words of the real libraries. */
 #include <string.h>
 
-#include "sim/cure/gate.h"
+#include "sim/resilience/gate.h"
 
 #define NO_MORE "does not permit further calls"
 

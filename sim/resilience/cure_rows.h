@@ -1,8 +1,8 @@
 /* The rows of the cures that client, server and worker share in their tables. */
-#ifndef SIM_CURE_CURE_ROWS_H
-#define SIM_CURE_CURE_ROWS_H
+#ifndef SIM_RESILIENCE_CURE_ROWS_H
+#define SIM_RESILIENCE_CURE_ROWS_H
 
-#include "sim/cure/cure.h"
+#include "sim/resilience/cure.h"
 
 #define CURE_YEAR_MS    (365 * 86400 * 1000ull)
 #define CURE_YEAR_NS    (CURE_YEAR_MS * MS_NS)

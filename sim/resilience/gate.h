@@ -1,8 +1,8 @@
 /* What the files of the cures share: the state before one target. */
-#ifndef SIM_CURE_GATE_H
-#define SIM_CURE_GATE_H
+#ifndef SIM_RESILIENCE_GATE_H
+#define SIM_RESILIENCE_GATE_H
 
-#include "sim/cure/cure.h"
+#include "sim/resilience/cure.h"
 
 #define BUDGET_NONE    UINT64_MAX /* the words of retry_budget; else thousandths of a percent */
 #define BUDGET_ENVOY   2000001

@@ -1,6 +1,6 @@
 /* The rate limiter (AtomicRateLimiter.java), and the retry budgets of Finagle, Envoy and gRPC. */
-#include "sim/cure/cure_rows.h"
-#include "sim/cure/gate.h"
+#include "sim/resilience/cure_rows.h"
+#include "sim/resilience/gate.h"
 
 #define FINAGLE_FREE  10 /* retries a second */
 #define ENVOY_PERCENT 20
