@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/engine/need.h"
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/pairs.h"
 #include "sim/parts.h"
 

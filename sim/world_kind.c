@@ -1,7 +1,7 @@
 /* The kind `world`: the world as a component, with its totals over all clients. */
 #include "sim/walls.h"
 #include "sim/fault/fault.h"
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 #include "sim/parts.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/machine/machine.h"
 #include "lab/look/tracks.h"
 #include "sim/net/way.h"

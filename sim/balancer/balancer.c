@@ -7,7 +7,7 @@
 
 #include "sim/engine/depend.h"
 #include "sim/balancer/balancer_state.h"
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/net/payload.h"
 
 #include "sim/net/process.h"

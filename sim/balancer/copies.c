@@ -1,8 +1,8 @@
-/* A balancer whose list names a server that has copies (sim/fleet). */
+/* A balancer whose list names a server that has copies (sim/kubernetes). */
 #include "sim/balancer/copies.h"
 
 #include "sim/balancer/balancer_state.h"
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 
 /* Copies come and go: a place that nothing refers to any more is given again.  0: there is none. */
 static uint32_t copy_place(struct world *world, uint32_t id, uint32_t component)

@@ -7,7 +7,7 @@
  */
 #include "sim/balancer/balancer.h"
 #include "sim/engine/counted.h"
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/monitor/monitor_state.h"
 #include "sim/net/http.h"
 #include "sim/net/payload.h"

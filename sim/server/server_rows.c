@@ -1,7 +1,7 @@
 /*
  * The tables of the kind `server`: its parameters and its metrics.
  */
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/resilience/cure_rows.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/server/server_state.h"

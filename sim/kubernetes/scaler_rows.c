@@ -1,5 +1,5 @@
 /* The parameters and metrics of an autoscaler. */
-#include "sim/fleet/scaler.h"
+#include "sim/kubernetes/scaler.h"
 
 #define HOUR_NS (3600 * SECOND_NS)
 

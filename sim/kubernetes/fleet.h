@@ -4,8 +4,8 @@
  * The first server gives the fleet its name and is never removed by it.  Each copy stands on a
  * machine of its own and goes with it.  A server has a fleet from its first autoscaler or `deploy`.
  */
-#ifndef SIM_FLEET_FLEET_H
-#define SIM_FLEET_FLEET_H
+#ifndef SIM_KUBERNETES_FLEET_H
+#define SIM_KUBERNETES_FLEET_H
 
 #include "sim/engine/world.h"
 

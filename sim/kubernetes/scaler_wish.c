@@ -2,7 +2,7 @@
  * How many copies an autoscaler wants: the rules of Kubernetes's replica_calculator.go and
  * horizontal.go, with the default `behavior` of autoscaling/v2.
  */
-#include "sim/fleet/scaler.h"
+#include "sim/kubernetes/scaler.h"
 #include "sim/machine/machine.h"
 
 #define CPU_INITIALIZATION_NS (300 * SECOND_NS)

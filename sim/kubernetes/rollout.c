@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 
 #define LOOK_NS      (100 * MS_NS) /* while something is about to change */
 #define LOOK_CALM_NS SECOND_NS

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "sim/engine/ready.h"
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 #include "sim/net/link.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/tcp/tcp_tell.h"

@@ -1,8 +1,8 @@
 /* The kinds `hpa` and `asg`: what their files share. */
-#ifndef SIM_FLEET_SCALER_H
-#define SIM_FLEET_SCALER_H
+#ifndef SIM_KUBERNETES_SCALER_H
+#define SIM_KUBERNETES_SCALER_H
 
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 
 /* The order of the rows in scaler_rows.c. */
 enum scaler_parameter {

@@ -1,6 +1,6 @@
 /* The kinds `hpa` and `asg`: a process that reads the metrics of a fleet and says how large it is.
  */
-#include "sim/fleet/scaler.h"
+#include "sim/kubernetes/scaler.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Fleets: who belongs to one, its versions, and what it counts. */
-#include "sim/fleet/fleet.h"
+#include "sim/kubernetes/fleet.h"
 
 #include <string.h>
 
