@@ -79,7 +79,7 @@ if(APPLE)
 else()
   list(FILTER LAB_SOURCES EXCLUDE REGEX "(_mac|/lab/term/sockets_none)\\.c$")
 endif()
-list(FILTER LAB_SOURCES EXCLUDE REGEX "/lab/[a-z]+/page/[a-z_]+\\.c$") # setup/page builds those
+list(FILTER LAB_SOURCES EXCLUDE REGEX "/lab/[a-z/]+/page/[a-z_]+\\.c$") # setup/page builds those
 # Lua 5.1 runs the scripts of EVAL.  It is linked into the program; without it EVAL answers with an error.
 find_path(LUA_HEADERS lua5.1/lua.h)
 find_library(LUA NAMES liblua5.1.a lua5.1)

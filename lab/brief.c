@@ -9,7 +9,7 @@
 #include "lab/batch/manual.h"
 #include "lab/brief/brief.h"
 #include "lab/export/json.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "sim/engine/need.h"
 
 #define LINE_BYTES 8192

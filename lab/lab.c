@@ -18,7 +18,7 @@
 #include "lab/screens/lesson/save.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/brief/brief.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "lab/plain/plain.h"
 #include "lab/serve/serve.h"
 #include "lab/session/link.h"

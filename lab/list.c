@@ -10,7 +10,7 @@
 #include "lab/brief/brief.h"
 #include "lab/canvas/canvas.h"
 #include "lab/oncall/shelf.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 #define KIND_CELLS  10
 #define NAME_CELLS  21 /* 05-all-disconnected, and two blanks */

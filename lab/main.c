@@ -18,7 +18,7 @@
 #include "lab/language/help.h"
 #include "lab/limit/report.h"
 #include "lab/worst/worst.h"
-#include "lab/places/address.h"
+#include "lab/base/paths/address.h"
 #include "lab/progress/commands.h"
 #include "lab/serve/serve.h"
 

@@ -8,7 +8,7 @@
 #include "lab/lab.h"
 #include "lab/oncall/shelf.h"
 #include "lab/plain/plain_call.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define OFFERS_MOST 64
 

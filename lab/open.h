@@ -3,7 +3,7 @@
 #define LAB_OPEN_H
 
 #include "lab/app/model.h"
-#include "lab/places/address.h"
+#include "lab/base/paths/address.h"
 
 /* The path that a word means: by itself, as a name or as an address.  The caller frees; NULL: an
  * address that names no place. */

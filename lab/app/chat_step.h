@@ -8,7 +8,7 @@
 #define LAB_APP_CHAT_STEP_H
 
 #include "lab/app/model.h"
-#include "lab/chat/chat.h"
+#include "lab/base/paste/chat.h"
 
 #define CHAT_PEOPLE 4
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 static bool lesson_add(struct model *model, const struct content *place, struct text *why)
 {

@@ -3,7 +3,7 @@
 #define LAB_APP_LINKED_H
 
 #include "lab/app/model.h"
-#include "lab/places/address.h"
+#include "lab/base/paths/address.h"
 
 /* The run of an address, from its beginning.  False with the reason in the message. */
 bool linked_open(struct model *model, const struct address *address);

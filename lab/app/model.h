@@ -19,7 +19,7 @@
 #include "lab/lesson/pace.h"
 #include "lab/progress/progress.h"
 #include "lab/look/look.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 struct screen; /* or a field that is open on one: screens.h */
 struct guide;

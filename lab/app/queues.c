@@ -6,7 +6,7 @@
 
 #include "lab/app/drive.h"
 #include "lab/look/tracks.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "sim/kafka/log.h"
 
 #define BESIDE_LETTERS 20 /* what stands before and behind them */

@@ -7,7 +7,7 @@
 #ifndef LAB_APP_ROOMS_H
 #define LAB_APP_ROOMS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "sim/engine/trace.h"
 #include "sim/net/ws.h"
 #include "sim/server/server.h"

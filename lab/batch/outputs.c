@@ -4,8 +4,8 @@
 #include "lab/batch/outputs.h"
 
 #include "lab/export/disk_files.h"
-#include "lab/files/folder.h"
-#include "lab/files/output_file.h"
+#include "lab/base/files/folder.h"
+#include "lab/base/files/output_file.h"
 
 /* Of a run that was not carried out nothing is kept. */
 static bool file_end(struct output_file *file, bool held, struct error *error)

@@ -17,7 +17,7 @@
 #include "lab/session/session.h"
 #include "sim/net/deliveries.h"
 #include "sim/ledger/ledger.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define SETS_MAX      1024
 #define HISTORY_BYTES (256ull << 20) /* of a script that goes back */

@@ -10,8 +10,8 @@
 #include <stdio.h>
 
 #include "lab/batch/batch.h"
-#include "lab/files/grow.h"
-#include "lab/files/output_file.h"
+#include "lab/base/files/grow.h"
+#include "lab/base/files/output_file.h"
 
 #define SWEEP_SETTINGS_MAX 72        /* of one run: --set and --vary */
 #define SWEEP_METRICS_MAX  32        /* of one run */

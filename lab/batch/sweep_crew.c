@@ -18,8 +18,8 @@
 #include <unistd.h>
 
 #include "lab/batch/sweep_plan.h"
-#include "lab/files/program.h"
-#include "lab/files/thread.h"
+#include "lab/base/files/program.h"
+#include "lab/base/files/thread.h"
 #include "lab/term/wall.h"
 
 #define RING    (4u * SWEEP_COMBINATIONS_MAX) /* outcomes that may wait for an earlier one */

@@ -3,7 +3,7 @@
  * only from some time on.
  */
 #include "lab/batch/sweep_plan.h"
-#include "lab/files/memory.h"
+#include "lab/base/files/memory.h"
 
 /* 0: it acts from the start; else one more than its time. */
 static uint64_t rank_of(const struct sweep_setting *setting)

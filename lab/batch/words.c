@@ -9,10 +9,10 @@
 
 #include "lab/batch/batch.h"
 #include "lab/batch/manual.h"
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/language/language.h"
 #include "lab/language/text_file.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 #define LINE_BYTES 1024
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "lab/price/price.h"
 
 enum key { KEY_BUDGET, KEY_YOURS, KEY_GIVEN, KEYS };

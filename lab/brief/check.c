@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "lab/lesson/check.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "lab/price/price.h"
 
 #define SAID_BYTES 65536

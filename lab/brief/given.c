@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 static const char *name_of(const struct world *world, uint32_t id)
 {

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "lab/files/program.h"
-#include "lab/files/thread.h"
+#include "lab/base/files/program.h"
+#include "lab/base/files/thread.h"
 
 #define JOBS_MOST    16
 #define SLICE_EVENTS 200000

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/language/language.h"
 #include "lab/language/text_file.h"
 

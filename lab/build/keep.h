@@ -4,7 +4,7 @@
 #ifndef LAB_BUILD_KEEP_H
 #define LAB_BUILD_KEEP_H
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 #define KEEP_NAME_BYTES 64
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/build/plan.h"
-#include "lab/files/grow.h"
+#include "lab/base/files/grow.h"
 
 enum writing { UNWRITTEN, UNDER_WAY, WRITTEN };
 

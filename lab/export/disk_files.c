@@ -6,9 +6,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include "lab/files/folder.h"
+#include "lab/base/files/folder.h"
 #include "lab/term/wall.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "sim/redis/real_files.h"
 #include "sim/redis/store.h"
 #include "sim/engine/need.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/export/exporter_names.h"
-#include "lab/files/grow.h"
+#include "lab/base/files/grow.h"
 #include "sim/monitor/exporter.h"
 #include "sim/monitor/samples.h"
 

@@ -10,7 +10,7 @@
 #include <stdio.h>
 
 #include "lab/export/pcap.h"
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/session/session.h"
 
 #define PCAP_RECENT 1024

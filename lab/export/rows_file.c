@@ -7,7 +7,7 @@
 
 #include "lab/export/document.h"
 #include "lab/export/telling.h"
-#include "lab/files/grow.h"
+#include "lab/base/files/grow.h"
 
 void rows_file_open(struct rows_file *rows, FILE *to, const char *script, bool goes_back)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/export/run_chart_state.h"
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/language/commands.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/need.h"

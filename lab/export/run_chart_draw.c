@@ -8,7 +8,7 @@
 #include "lab/export/run_chart_world.h"
 #include "lab/export/svg.h"
 #include "lab/report/meaning.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define WIDTH        1280
 #define HEIGHT       720

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define FLAG_ROW    30
 #define FLAG_GAP    7   /* between pole and words */

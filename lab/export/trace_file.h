@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/session/session.h"
 
 struct trace_file {

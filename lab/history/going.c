@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/files/memory.h"
+#include "lab/base/files/memory.h"
 #include "lab/history/timeline.h"
 
 /* --- replaying -------------------------------------------------------------------------------- */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 static void fail(struct incident_check *check, enum language language, uint32_t line,
                  const char *word, enum error_id id, const char *a, const char *b)

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define MINUTE_NS (60 * SECOND_NS)
 

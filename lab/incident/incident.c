@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/lesson/reading.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 #define PATH_BYTES 4096
 

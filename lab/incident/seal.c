@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/batch/batch.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define COLUMNS         76
 #define LINES_TO_READ   5

@@ -8,10 +8,10 @@
 #include <unistd.h>
 
 #include "lab/batch/batch.h"
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/incident/authoring.h"
 #include "lab/lesson/reading.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 #define PATH_BYTES 4096
 #define SEEDS      2 /* before it leaves the house; `outage check` tries more */

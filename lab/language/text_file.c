@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistr.h>
 
-#include "lab/files/input_file.h"
+#include "lab/base/files/input_file.h"
 #include "lab/language/text_file.h"
 
 /* --- UTF-16 --------------------------------------------------------------------------------- */

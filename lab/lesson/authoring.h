@@ -5,7 +5,7 @@
 #define LAB_LESSON_AUTHORING_H
 
 #include "lab/batch/batch.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 /* What authors write: a folder with world.lab and a text in each language.  What stands above the
  * lessons has its row in lab/authored.c, too. */

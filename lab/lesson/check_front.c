@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 #define MINUTES_MOST 120
 

@@ -4,7 +4,7 @@
 #include <strings.h>
 
 #include "lab/lesson/run.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 __extension__ typedef __int128 wide;
 

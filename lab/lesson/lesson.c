@@ -11,7 +11,7 @@
 
 #include "lab/language/text_file.h"
 #include "lab/lesson/reading.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 static const char *const step_names[STEP_COUNT] = {"brief",   "try",  "predict", "watch",
                                                    "explain", "vary", "work",    "review"};

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/files/program.h"
+#include "lab/base/files/program.h"
 #include "lab/lesson/lesson.h"
 
 #define PATH_BYTES  4096

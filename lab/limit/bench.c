@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/files/grow.h"
+#include "lab/base/files/grow.h"
 
 static bool changes_equal(const struct limit_kept *kept, const struct limit_changes *changes)
 {

@@ -6,7 +6,7 @@
 
 #include "lab/batch/batch.h"
 #include "lab/batch/manual.h"
-#include "lab/files/program.h"
+#include "lab/base/files/program.h"
 #include "lab/limit/report.h"
 #include "lab/term/wall.h"
 

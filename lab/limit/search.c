@@ -3,7 +3,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "lab/files/thread.h"
+#include "lab/base/files/thread.h"
 #include "lab/limit/bench.h"
 
 #define SLICE_EVENTS 20000 /* between two looks whether the step is still wanted */

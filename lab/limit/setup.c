@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/files/grow.h"
+#include "lab/base/files/grow.h"
 #include "lab/language/commands.h"
 #include "lab/limit/bench.h"
 #include "sim/engine/need.h"

@@ -6,7 +6,7 @@
 #define LAB_LOOK_WRITES_H
 
 #include "lab/look/look.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 struct writes {
     int64_t acked, safe, risk, gone;

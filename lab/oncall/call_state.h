@@ -6,7 +6,7 @@
 
 #include "lab/oncall/group.h"
 #include "lab/oncall/retro.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "lab/oncall/nights.h"
 #include "sim/reach.h"
 

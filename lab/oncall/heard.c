@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/chat/chat.h"
+#include "lab/base/paste/chat.h"
 #include "lab/session/shell.h"
 
 #define HEARD_MOST 256

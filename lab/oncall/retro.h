@@ -8,7 +8,7 @@
 #define LAB_ONCALL_RETRO_H
 
 #include "lab/oncall/call.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "lab/progress/progress.h"
 
 #define ONCALL_QUESTIONS 3

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/files/grow.h"
+#include "lab/base/files/grow.h"
 #include "lab/language/help.h"
 #include "lab/session/shell.h"
 #include "sim/engine/need.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/oncall/group.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define LINE_BYTES   1024
 #define MOMENTS_MOST 256

@@ -11,7 +11,7 @@
 #define LAB_PRICE_PRICE_H
 
 #include "lab/look/look.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 #define PRICES_MOST 256 /* rows */
 

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/term/wall.h"
 #include "lab/language/language.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "lab/progress/progress.h"
 #include "lab/progress/retro.h"
 

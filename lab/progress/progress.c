@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "lab/progress/rows.h"
 #include "lab/progress/store.h"
 

@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "lab/progress/retro.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 static uint32_t least(uint32_t a, uint32_t b)
 {

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/files/thread.h"
+#include "lab/base/files/thread.h"
 #include "lab/report/spof_run.h"
 
 #define JOBS_MOST 64

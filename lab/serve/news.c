@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/serve/serve_state.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "sim/ledger/ledger.h"
 #include "sim/redis/store.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/serve/serve_state.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "sim/engine/need.h"
 
 #define FIRST_STORE    16379u

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/batch/manual.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "lab/serve/serve_state.h"
 
 #define SLICE_EVENTS 2000

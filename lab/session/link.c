@@ -7,7 +7,7 @@
 #include <zlib.h>
 
 #include "lab/language/commands.h"
-#include "lab/places/address.h"
+#include "lab/base/paths/address.h"
 #include "lab/version.h"
 
 #define SUM_BYTES 4

@@ -9,7 +9,7 @@
 #ifndef LAB_SESSION_SESSION_H
 #define LAB_SESSION_SESSION_H
 
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/history/history.h"
 #include "lab/language/language.h"
 

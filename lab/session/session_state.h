@@ -4,11 +4,11 @@
 #ifndef LAB_SESSION_SESSION_STATE_H
 #define LAB_SESSION_SESSION_STATE_H
 
-#include "lab/files/grow.h"
+#include "lab/base/files/grow.h"
 #include "lab/history/tape.h"
 #include "lab/language/commands.h"
 #include "lab/session/shell.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 #define ANSWER_BYTES    262144
 #define MAX_DEFAULT_NS  (3600 * SECOND_NS) /* of `run until` without max */

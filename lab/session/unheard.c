@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 /* Does a setting of a part have this value? */
 static bool has(const struct world *world, uint32_t id, const char *setting, const char *value)

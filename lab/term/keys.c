@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/chat/chat.h"
+#include "lab/base/paste/chat.h"
 
 enum { ESCAPE = 0x1b };
 

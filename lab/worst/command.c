@@ -11,10 +11,10 @@
 #include "lab/batch/batch.h"
 #include "lab/batch/manual.h"
 #include "lab/export/json.h"
-#include "lab/files/program.h"
-#include "lab/files/thread.h"
+#include "lab/base/files/program.h"
+#include "lab/base/files/thread.h"
 #include "lab/term/wall.h"
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 #include "lab/worst/worst.h"
 
 #define REPORT_BYTES   1048576

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/files/grow.h"
-#include "lab/files/thread.h"
+#include "lab/base/files/grow.h"
+#include "lab/base/files/thread.h"
 
 #define JOBS_MOST 64
 

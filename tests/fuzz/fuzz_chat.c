@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistr.h>
 
-#include "lab/chat/chat.h"
+#include "lab/base/paste/chat.h"
 
 static void check(const char *text)
 {

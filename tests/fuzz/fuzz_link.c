@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/places/address.h"
+#include "lab/base/paths/address.h"
 #include "lab/session/link.h"
 
 /* The lines that the address holds; NULL: none. */

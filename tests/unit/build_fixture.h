@@ -16,7 +16,7 @@
 #include "lab/build/recipe.h"
 #include "lab/build/remove.h"
 #include "lab/language/text_file.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 static struct plan plan;
 static char story[1 << 16]; /* what was done, for a test that fails */

@@ -2,7 +2,7 @@
 #include "tests/unit/chat_fixture.h"
 
 #include "lab/app/for_chat.h"
-#include "lab/chat/chat.h"
+#include "lab/base/paste/chat.h"
 #include "lab/oncall/nights.h"
 #include "lab/open.h"
 #include "lab/screens/lesson/meeting/guest.h"

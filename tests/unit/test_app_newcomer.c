@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "lab/screens/home/cursor.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 static struct lab *open_lesson(const char *number)
 {

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "lab/lesson/lesson.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 
 static void test_guesses(void **state)
 {

@@ -1,5 +1,5 @@
 /* `outage check`: a right lesson is green, and each way to damage it is red at its place. */
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "tests/unit/lesson_copy.h"
 
 static void test_a_right_lesson_is_green(void **state)

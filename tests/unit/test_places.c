@@ -3,7 +3,7 @@
 
 #include <unistd.h>
 
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "tests/unit/shell.h"
 
 static char root[64], said[8192];

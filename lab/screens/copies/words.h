@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_COPIES_WORDS_H
 #define LAB_SCREENS_COPIES_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(WHO_BELIEVES_WHAT, "Who takes whom for the master", "누구를 마스터로 보나");
 OWN_WORD(BELIEF_VOTE, "votes %s (%u)", "%s에 투표 (%u)");

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_FOUND_WORDS_H
 #define LAB_SCREENS_FOUND_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(FOUND_COUNT, "%u found", "%u개 찾음");
 OWN_WORD(FOUND_WHOLE, "Enter shows all of it.", "Enter로 전부 봅니다.");

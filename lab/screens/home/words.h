@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_HOME_WORDS_H
 #define LAB_SCREENS_HOME_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(OPEN_FILE, "open a file", "파일 열기");
 OWN_WORD(FILE_SHORT, "file", "파일 열기");

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LADDER_WORDS_H
 #define LAB_SCREENS_LADDER_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(IS_DOWN, "down", "꺼짐");
 OWN_WORD(IS_OFF, "no power", "전원 없음");

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/canvas/canvas.h"
-#include "lab/chat/answers.h"
+#include "lab/base/paste/answers.h"
 #include "lab/lesson/run.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/meeting/guest.h"

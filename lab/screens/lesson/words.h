@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_WORDS_H
 #define LAB_SCREENS_LESSON_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(TO_THE_END, "run to the end", "끝까지");
 OWN_WORD(TO_HOME, "done, back home", "마치고 처음 화면으로");

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LIFE_WORDS_H
 #define LAB_SCREENS_LIFE_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(NO_SUCH_WRITE, "there is no such write; a number from 1 on",
          "그런 쓰기는 없습니다; 1부터의 번호를 써 주세요");

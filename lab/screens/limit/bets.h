@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LIMIT_BETS_H
 #define LAB_SCREENS_LIMIT_BETS_H
 
-#include "lab/chat/chat.h"
+#include "lab/base/paste/chat.h"
 #include "lab/progress/progress.h"
 
 #define BETS_MOST 5 /* their names have room below the axis */

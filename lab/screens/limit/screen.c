@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/chat_step.h"
-#include "lab/chat/answers.h"
+#include "lab/base/paste/answers.h"
 #include "lab/app/drive.h"
 #include "lab/app/guide.h"
 #include "lab/app/keys.h"

@@ -8,7 +8,7 @@
 #include "lab/app/for_chat.h"
 #include "lab/app/keys.h"
 #include "lab/oncall/nights.h"
-#include "lab/places/address.h"
+#include "lab/base/paths/address.h"
 #include "lab/screens/on_call/screen.h"
 #include "lab/screens/on_call/words.h"
 #include "lab/view/inside.h"

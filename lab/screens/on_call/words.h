@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_ON_CALL_WORDS_H
 #define LAB_SCREENS_ON_CALL_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(RUNNING, "run", "진행");
 OWN_WORD(CALL_BUSY, "The command before is not back yet. Ctrl-C stops it",

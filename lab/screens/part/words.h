@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_PART_WORDS_H
 #define LAB_SCREENS_PART_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(SETTINGS, "settings", "설정");
 OWN_WORD(DEFAULT, "default", "기본값");

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_PARTITIONS_WORDS_H
 #define LAB_SCREENS_PARTITIONS_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(LOG_BROKERS, "brokers", "브로커");
 OWN_WORD(LOG_LEADS, "leads %u", "%u개 이끔");

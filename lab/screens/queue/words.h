@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_QUEUE_WORDS_H
 #define LAB_SCREENS_QUEUE_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(QUEUE_NO_MESSAGE, "There is no message here now.", "지금 여기에는 메시지가 없습니다.");
 OWN_WORD(QUEUE_WAITING, "Waiting", "기다리는 메시지");

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_ROOM_WORDS_H
 #define LAB_SCREENS_ROOM_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(ROOM_HEADING, "room %u of %u: %llu sent a message. Who got it, and when?",
          "방 %u / %u: %llu번이 메시지를 보냈습니다. 누가 언제 받았나요?");

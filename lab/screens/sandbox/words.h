@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_SANDBOX_WORDS_H
 #define LAB_SCREENS_SANDBOX_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(PLAIN_NO_WORLD, "Type a number from the list.", "목록에 있는 번호를 써 주세요.");
 OWN_WORD(SANDBOX_WORDS, "Nothing is scheduled in these. Whatever you break, 9 starts over.",

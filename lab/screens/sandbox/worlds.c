@@ -7,7 +7,7 @@
 
 #include "lab/app/screens.h"
 #include "lab/build/plan.h"
-#include "lab/places/places.h"
+#include "lab/base/paths/places.h"
 #include "lab/screens/sandbox/screen.h"
 
 static void take(char *to, size_t bytes, const char *words)

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_SERVED_WORDS_H
 #define LAB_SCREENS_SERVED_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(SERVE_TYPE, "Type commands, such as `power-cut redis-1`, `power-on redis-1`, `help`",
          "명령을 입력하세요. 예: `power-cut redis-1`, `power-on redis-1`, `help`");

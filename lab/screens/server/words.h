@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_SERVER_WORDS_H
 #define LAB_SCREENS_SERVER_WORDS_H
 
-#include "lab/words/words.h"
+#include "lab/base/words/words.h"
 
 OWN_WORD(UNLIMITED, "unlimited", "제한 없음");
 OWN_WORD(WALL_CONNECTIONS, "connections", "연결");

@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "lab/app/home.h"
-#include "lab/files/output_file.h"
+#include "lab/base/files/output_file.h"
 #include "lab/progress/retro.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/words.h"

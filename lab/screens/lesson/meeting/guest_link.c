@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/for_chat.h"
-#include "lab/chat/chat.h"
+#include "lab/base/paste/chat.h"
 #include "lab/screens/lesson/flow.h"
 
 /* The questions that are still to come. */

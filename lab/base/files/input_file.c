@@ -1,0 +1,86 @@
+/*
+ * Files that a person names to be read.
+ */
+#include "lab/base/files/input_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define PIECE_BYTES ((size_t)1 << 16)
+#define WRITER_MS   3000 /* how long a FIFO may be silent at first */
+
+/* Opens without waiting for a FIFO's writer, who may never come. */
+static int file_open(const char *path)
+{
+    struct stat about;
+    int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (file < 0 || fstat(file, &about) != 0)
+        return file;
+    struct pollfd first = {.fd = file, .events = POLLIN};
+    int reason = S_ISDIR(about.st_mode) ? EISDIR : 0;
+    /* /dev/fd/N has its writer already, who may take as long as he likes. */
+    if (S_ISFIFO(about.st_mode) && strncmp(path, "/dev/", 5) != 0 &&
+        poll(&first, 1, WRITER_MS) == 0)
+        reason = ETIMEDOUT;
+    if (reason == 0 && fcntl(file, F_SETFL, 0) == 0)
+        return file;
+    close(file);
+    errno = reason ? reason : errno;
+    return -1;
+}
+
+static char *fail(char *text, int reason)
+{
+    free(text);
+    errno = reason;
+    return NULL;
+}
+
+static char *read_all(int file, size_t (*most)(const char *beginning), size_t *bytes)
+{
+    size_t room = 2 * PIECE_BYTES;
+    char *text = malloc(room);
+    *bytes = 0;
+    while (text) {
+        ssize_t got = read(file, text + *bytes, PIECE_BYTES);
+        if (got < 0 && errno == EINTR)
+            continue;
+        if (got < 0)
+            return fail(text, errno);
+        size_t seen = *bytes < 2 ? 0 : *bytes - 2;
+        *bytes += (size_t)got;
+        text[*bytes] = 0;
+        if (*bytes > most(text)) {
+            *bytes = most(text);
+            return fail(text, EFBIG);
+        }
+        if (got == 0 || memmem(text + seen, *bytes - seen, "\0\0", 3))
+            return text;
+        if (*bytes + PIECE_BYTES < room)
+            continue;
+        char *larger = realloc(text, room *= 2);
+        if (!larger)
+            return fail(text, ENOMEM);
+        text = larger;
+    }
+    return NULL;
+}
+
+char *input_file_read(const char *path, size_t (*most)(const char *beginning), size_t *bytes)
+{
+    if (strcmp(path, "-") == 0)
+        return read_all(STDIN_FILENO, most, bytes);
+    int file = file_open(path);
+    if (file < 0)
+        return NULL;
+    char *text = read_all(file, most, bytes);
+    int reason = errno;
+    close(file);
+    errno = reason;
+    return text;
+}

@@ -1,0 +1,67 @@
+/* What Linux says of memory.  See memory.h. */
+#include "lab/base/files/memory_system.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+#define LEFT_BYTES ((uint64_t)128 << 20) /* of the computer: for the others */
+
+/* Column `which` of /proc/self/statm, in bytes: 0 the addresses, 1 what is in memory. */
+static uint64_t taken_now(unsigned which)
+{
+    unsigned long pages[2] = {0, 0};
+    FILE *file = fopen("/proc/self/statm", "r");
+    if (!file)
+        return 0;
+    if (fscanf(file, "%lu %lu", &pages[0], &pages[1]) != 2)
+        pages[which] = 0;
+    fclose(file);
+    return (uint64_t)pages[which] * (uint64_t)sysconf(_SC_PAGESIZE);
+}
+
+uint64_t memory_addresses_taken(void)
+{
+    return taken_now(0);
+}
+
+/* The number in a file of one line; UINT64_MAX: none, or `max`. */
+static uint64_t number_in(const char *path)
+{
+    unsigned long long number;
+    FILE *file = fopen(path, "r");
+    if (!file)
+        return UINT64_MAX;
+    bool read = fscanf(file, "%llu", &number) == 1;
+    fclose(file);
+    return read ? number : UINT64_MAX;
+}
+
+/* What the container may take, as it is seen from inside: control groups 2, then 1. */
+static uint64_t container_most(void)
+{
+    uint64_t most = number_in("/sys/fs/cgroup/memory.max");
+    return most != UINT64_MAX ? most : number_in("/sys/fs/cgroup/memory/memory.limit_in_bytes");
+}
+
+/* What the computer has for new pages, disk for swapping included. */
+static uint64_t computer_left(void)
+{
+    char line[128];
+    unsigned long long kilobytes, left = 0;
+    FILE *file = fopen("/proc/meminfo", "r");
+    if (!file)
+        return UINT64_MAX;
+    while (fgets(line, sizeof line, file))
+        if (sscanf(line, "MemAvailable: %llu", &kilobytes) == 1 ||
+            sscanf(line, "SwapFree: %llu", &kilobytes) == 1)
+            left += kilobytes;
+    fclose(file);
+    return left ? left * 1024 : UINT64_MAX;
+}
+
+bool memory_is_short(uint64_t *taken)
+{
+    uint64_t most = container_most();
+    *taken = taken_now(1);
+    return (most != UINT64_MAX && *taken > most - most / 16) || computer_left() < LEFT_BYTES;
+}

@@ -1,0 +1,35 @@
+/* What macOS says of memory.  See memory.h. */
+#include "lab/base/files/memory_system.h"
+
+#include <mach/mach.h>
+#include <sys/sysctl.h>
+
+#define PRESSURE_CRITICAL 4 /* as DISPATCH_MEMORYPRESSURE_CRITICAL */
+
+/* All 0: unknown. */
+static task_vm_info_data_t taken_now(void)
+{
+    task_vm_info_data_t info = {0};
+    mach_msg_type_number_t count = TASK_VM_INFO_COUNT;
+    if (task_info(mach_task_self(), TASK_VM_INFO, (task_info_t)&info, &count) != KERN_SUCCESS)
+        return (task_vm_info_data_t){0};
+    return info;
+}
+
+uint64_t memory_addresses_taken(void)
+{
+    return taken_now().virtual_size;
+}
+
+/* macOS compresses memory and adds files for swapping, so free pages say nothing.  The pressure may
+ * be another program's and pass: it counts when this one has a quarter of the computer's memory. */
+bool memory_is_short(uint64_t *taken)
+{
+    uint32_t pressure = 0;
+    uint64_t all = 0;
+    size_t pressure_bytes = sizeof pressure, all_bytes = sizeof all;
+    *taken = taken_now().phys_footprint;
+    sysctlbyname("kern.memorystatus_vm_pressure_level", &pressure, &pressure_bytes, NULL, 0);
+    sysctlbyname("hw.memsize", &all, &all_bytes, NULL, 0);
+    return pressure == PRESSURE_CRITICAL && *taken > all / 4;
+}

@@ -1,0 +1,326 @@
+/*
+ * Output files: complete, or as they were before.
+ */
+#include "lab/base/files/output_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define LINKS_MOST 40 /* as the kernel follows */
+#define PARTS_MOST 99 /* left by programs that were killed, or written by others now */
+
+static struct output_file *first; /* all that are open */
+
+static bool fail(struct error *error, enum error_id id, const char *path, int reason)
+{
+    return error_set(error, id, 0, path, reason ? strerror(reason) : NULL, NULL, NULL);
+}
+
+/* --- programs that are ended ------------------------------------------------------------------ */
+
+void output_files_remove(void)
+{
+    for (const struct output_file *output = first; output; output = output->next)
+        if (output->part)
+            unlink(output->part);
+}
+
+static void on_end(int number)
+{
+    output_files_remove();
+    signal(number, SIG_DFL); /* not before: the same signal may come twice at once */
+    raise(number);           /* the parent sees what ended the program */
+}
+
+/* Where a signal would end the program.  The lab's own handlers stay. */
+static void watch_signals(void)
+{
+    static const int signals[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE, SIGXFSZ};
+    struct sigaction action = {.sa_handler = on_end}, old;
+    sigemptyset(&action.sa_mask);
+    for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
+        if (sigaction(signals[i], NULL, &old) == 0 && old.sa_handler == SIG_DFL)
+            sigaction(signals[i], &action, NULL);
+}
+
+/* --- where it goes ---------------------------------------------------------------------------- */
+
+/* The number in /dev/fd/N; -1: it is another path.  /dev/stdout leads there by a link. */
+static int descriptor_of(const char *path)
+{
+    static const char *const folders[] = {"/dev/fd/", "/proc/self/fd/"};
+    for (size_t i = 0; i < 2; i++) {
+        size_t bytes = strlen(folders[i]);
+        char *end;
+        if (strncmp(path, folders[i], bytes) != 0)
+            continue;
+        long number = strtol(path + bytes, &end, 10);
+        if (end > path + bytes && !*end && number >= 0 && number <= INT_MAX)
+            return (int)number;
+    }
+    return -1;
+}
+
+static size_t folder_bytes(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? (size_t)(slash + 1 - path) : 0;
+}
+
+/* Follows the last name's links, also of one that leads to nothing yet.  False (errno). */
+static bool place_find(char place[PATH_MAX], const char *path)
+{
+    char to[PATH_MAX], next[PATH_MAX];
+    if (strlen(path) >= PATH_MAX) {
+        errno = ENAMETOOLONG;
+        return false;
+    }
+    strcpy(place, path);
+    for (unsigned i = 0; i < LINKS_MOST; i++) {
+        ssize_t bytes = descriptor_of(place) < 0 ? readlink(place, to, sizeof to - 1) : -1;
+        if (bytes < 0)
+            return true;
+        to[bytes] = 0;
+        int folder = to[0] == '/' ? 0 : (int)folder_bytes(place);
+        if (snprintf(next, sizeof next, "%.*s%s", folder, place, to) >= (int)sizeof next) {
+            errno = ENAMETOOLONG;
+            return false;
+        }
+        strcpy(place, next);
+    }
+    errno = ELOOP;
+    return false;
+}
+
+static void folder_stat(const char *place, struct stat *about)
+{
+    char folder[PATH_MAX];
+    snprintf(folder, sizeof folder, "%.*s.", (int)folder_bytes(place), place);
+    if (stat(folder, about) != 0)
+        memset(about, 0, sizeof *about);
+}
+
+static bool same(const struct stat *a, const struct stat *b)
+{
+    return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
+}
+
+/* Another output goes to this place; it may not be there yet. */
+static bool written_now(const struct output_file *output, const struct stat *there)
+{
+    struct stat about;
+    const char *name = output->place + folder_bytes(output->place);
+    if (there && fstat(STDOUT_FILENO, &about) == 0 && same(&about, there))
+        return true;
+    for (const struct output_file *other = first; other; other = other->next) {
+        if (!other->own)
+            continue;
+        if (there ? stat(other->place, &about) == 0 && same(&about, there)
+                  : same(&other->folder, &output->folder) &&
+                        strcmp(other->place + folder_bytes(other->place), name) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_input(const char *input, const struct stat *there)
+{
+    struct stat about;
+    if (!input || !there)
+        return false;
+    int failed = strcmp(input, "-") == 0 ? fstat(STDIN_FILENO, &about) : stat(input, &about);
+    return failed == 0 && same(&about, there);
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+/* A free name beside the place. */
+static FILE *part_open(struct output_file *output, const struct stat *there)
+{
+    size_t room = strlen(output->place) + 16;
+    char *part = malloc(room);
+    int file = -1;
+    for (unsigned i = 1; part && file < 0 && i <= PARTS_MOST; i++) {
+        snprintf(part, room, i > 1 ? "%s.part-%u" : "%s.part", output->place, i);
+        file = open(part, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+        if (file < 0 && errno != EEXIST)
+            break;
+    }
+    /* Whose it is stays as it is: else it is written where it stands. */
+    bool alike = file >= 0 && (!there || ((fchown(file, there->st_uid, there->st_gid) == 0) &&
+                                          fchmod(file, there->st_mode & 07777) == 0));
+    if (alike) {
+        output->part = part;
+        return fdopen(file, "w+");
+    }
+    int reason = errno;
+    if (file >= 0) {
+        unlink(part);
+        close(file);
+    }
+    free(part);
+    errno = reason;
+    return NULL;
+}
+
+static FILE *file_open(struct output_file *output, const struct stat *there)
+{
+    output->own = true;
+    if (there && access(output->place, W_OK) != 0)
+        return NULL;
+    FILE *file = there && there->st_nlink > 1 ? NULL : part_open(output, there);
+    return file || !there ? file : tmpfile();
+}
+
+static FILE *descriptor_open(int descriptor)
+{
+    int copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 3);
+    return copy < 0 ? NULL : fdopen(copy, "w");
+}
+
+static struct output_file *forget(struct output_file *output)
+{
+    free(output->path);
+    free(output->place);
+    free(output->part);
+    free(output);
+    return NULL;
+}
+
+static void note(struct output_file *output)
+{
+    output->next = first;
+    first = output;
+}
+
+static struct output_file *named(const char *path, struct error *error)
+{
+    char place[PATH_MAX];
+    struct output_file *output = calloc(1, sizeof *output);
+    if (!output)
+        abort();
+    errno = EINVAL;
+    if (strcmp(path, "-") == 0 || !place_find(place, path)) {
+        fail(error, ERROR_NO_OUTPUT_FILE, path, errno);
+        return forget(output);
+    }
+    output->path = strdup(path);
+    output->place = strdup(place);
+    if (!output->path || !output->place)
+        abort();
+    folder_stat(place, &output->folder);
+    return output;
+}
+
+struct output_file *output_file_open(const char *path, const char *input, struct error *error)
+{
+    struct stat about;
+    struct output_file *output = named(path, error);
+    if (!output)
+        return NULL;
+    int descriptor = descriptor_of(output->place);
+    bool is_there = stat(output->place, &about) == 0;
+    bool is_file = descriptor < 0 && (!is_there || S_ISREG(about.st_mode));
+    const struct stat *there = is_there ? &about : NULL;
+    if (is_file && (is_input(input, there) || written_now(output, there))) {
+        bool read = is_input(input, there);
+        fail(error, read ? ERROR_OUTPUT_IS_INPUT : ERROR_OUTPUT_TWICE, path, 0);
+        return forget(output);
+    }
+    watch_signals();
+    output->stream = descriptor >= 0 ? descriptor_open(descriptor)
+                     : is_file       ? file_open(output, there)
+                                     : fopen(output->place, "w");
+    if (!output->stream) {
+        fail(error, ERROR_NO_OUTPUT_FILE, path, errno);
+        return forget(output);
+    }
+    note(output);
+    return output;
+}
+
+struct output_file *output_file_new(const char *path, struct error *error)
+{
+    struct stat about;
+    if (lstat(path, &about) == 0 && (S_ISREG(about.st_mode) || S_ISLNK(about.st_mode)) &&
+        strncmp(path, "/dev/", 5) != 0) {
+        fail(error, ERROR_NO_OUTPUT_FILE, path, EEXIST);
+        return NULL;
+    }
+    return output_file_open(path, NULL, error);
+}
+
+/* --- the end ---------------------------------------------------------------------------------- */
+
+/* Where a file cannot be moved to: one with two names, of somebody else, or mounted alone. */
+static bool copy(FILE *from, const char *to)
+{
+    char bytes[16384];
+    size_t got;
+    FILE *file = fopen(to, "w");
+    if (!file)
+        return false;
+    rewind(from);
+    while ((got = fread(bytes, 1, sizeof bytes, from)) > 0)
+        fwrite(bytes, 1, got, file);
+    bool written = !ferror(from) && !ferror(file) && fflush(file) == 0;
+    int reason = errno;
+    written = fclose(file) == 0 && written;
+    errno = written ? 0 : reason ? reason : errno;
+    return written;
+}
+
+static bool move(struct output_file *output)
+{
+    if (!output->part)
+        return copy(output->stream, output->place);
+    if (fsync(fileno(output->stream)) != 0 && errno != EINVAL)
+        return false;
+    if (rename(output->part, output->place) == 0) {
+        free(output->part);
+        output->part = NULL;
+        return true;
+    }
+    return (errno == EBUSY || errno == EXDEV) && copy(output->stream, output->place);
+}
+
+/* All is written.  The reason (errno) of an earlier error is forgotten: writing once more meets it
+ * again. */
+static bool flush(FILE *stream)
+{
+    bool good = !ferror(stream);
+    clearerr(stream);
+    errno = 0;
+    if (!good)
+        putc('\n', stream);
+    return fflush(stream) == 0 && good;
+}
+
+bool output_file_keep(struct output_file *output, struct error *error)
+{
+    bool written = flush(output->stream);
+    written = written && (!output->own || move(output));
+    if (!written)
+        fail(error, ERROR_NO_OUTPUT_FILE, output->path, errno ? errno : EIO);
+    output_file_drop(output);
+    return written;
+}
+
+void output_file_drop(struct output_file *output)
+{
+    struct output_file **at = &first;
+    if (!output)
+        return;
+    if (output->part)
+        unlink(output->part);
+    while (*at != output)
+        at = &(*at)->next;
+    *at = output->next;
+    fclose(output->stream);
+    forget(output);
+}

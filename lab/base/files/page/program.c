@@ -1,0 +1,18 @@
+/* This program in a page.  See program.h. */
+#include "lab/base/files/program.h"
+
+void program_path(char *path, size_t bytes)
+{
+    (void)bytes;
+    path[0] = 0;
+}
+
+const char *program_called(void)
+{
+    return "outage";
+}
+
+uint32_t program_cores(void)
+{
+    return 1;
+}

@@ -1,0 +1,31 @@
+/* This program on macOS.  See program.h. */
+#include "lab/base/files/program.h"
+
+#include <crt_externs.h>
+#include <limits.h>
+#include <mach-o/dyld.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+/* dyld names the file as it was started, which may be a link in Homebrew's bin. */
+void program_path(char *path, size_t bytes)
+{
+    char started[2 * PATH_MAX], real[PATH_MAX];
+    uint32_t room = sizeof started;
+    if (_NSGetExecutablePath(started, &room) != 0 || !realpath(started, real))
+        real[0] = 0;
+    snprintf(path, bytes, "%s", real);
+}
+
+/* getprogname() leaves the folder out, and `play` alone is no command. */
+const char *program_called(void)
+{
+    return (*_NSGetArgv())[0];
+}
+
+uint32_t program_cores(void)
+{
+    long online = sysconf(_SC_NPROCESSORS_ONLN);
+    return online > 0 ? (uint32_t)online : 1;
+}

@@ -1,0 +1,215 @@
+/* How people write in a chat: small talk, words around an answer, names that are nearly the same.
+ */
+#include "lab/base/paste/answers.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <unistr.h>
+
+#define WORDS_MOST  12
+#define AROUND_MOST 4 /* more words around a number are talk about it */
+#define COUNT(list) (sizeof(list) / sizeof *(list))
+
+static bool is_among(const char *word, size_t bytes, const char *const *list, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (strlen(list[i]) == bytes && strncasecmp(word, list[i], bytes) == 0)
+            return true;
+    return false;
+}
+
+/* A letter or digit of any script; not a sign, an emoji, or a lone Hangul letter as in ㅋㅋ. */
+static bool says_something(ucs4_t sign)
+{
+    if (sign < 0x80)
+        return (sign >= '0' && sign <= '9') || ((sign | 0x20) >= 'a' && (sign | 0x20) <= 'z');
+    return (sign < 0x2000 && sign != 0xb7) || (sign >= 0x3040 && sign < 0x3131) ||
+           (sign > 0x318e && sign < 0xd800);
+}
+
+/* Without what says nothing at its ends; a sign of a number and % stay. */
+static void trim(char *text)
+{
+    size_t first = 0, end = 0;
+    for (size_t at = 0, all = strlen(text); at < all;) {
+        ucs4_t sign;
+        size_t bytes = (size_t)u8_mbtouc(&sign, (const uint8_t *)text + at, all - at);
+        bool of_number = (sign == '-' || sign == '.') && text[at + 1] >= '0' && text[at + 1] <= '9';
+        if (says_something(sign) || sign == '%' || of_number) {
+            first = end ? first : at;
+            end = at + bytes;
+        }
+        at += bytes;
+    }
+    memmove(text, text + first, end - first);
+    text[end - first] = 0;
+}
+
+bool chat_is_small_talk(const char *text)
+{
+    static const char *const talk[] = {"ok",
+                                       "okay",
+                                       "lol",
+                                       "haha",
+                                       "hahaha",
+                                       "hmm",
+                                       "wow",
+                                       "yes",
+                                       "yeah",
+                                       "wait",
+                                       "thanks",
+                                       "hi",
+                                       "hello",
+                                       "네",
+                                       "넵",
+                                       "넹",
+                                       "응",
+                                       "음",
+                                       "흠",
+                                       "오",
+                                       "와",
+                                       "헐",
+                                       "아",
+                                       "하하",
+                                       "잠깐",
+                                       "잠깐만",
+                                       "잠깐만요",
+                                       "잠시만요",
+                                       "안녕하세요",
+                                       "감사합니다",
+                                       "사진",
+                                       "이모티콘",
+                                       "Photo",
+                                       "Emoticons",
+                                       "edited",
+                                       "수정됨",
+                                       "삭제된 메시지입니다"};
+    char word[CHAT_TEXT_BYTES];
+    snprintf(word, sizeof word, "%s", text);
+    trim(word);
+    return !word[0] || is_among(word, strlen(word), talk, COUNT(talk));
+}
+
+static void squeeze(char to[CHAT_NAME_BYTES], const char *name)
+{
+    size_t used = 0;
+    for (; *name && used + 1 < CHAT_NAME_BYTES; name++)
+        if (*name != ' ')
+            to[used++] = (char)(*name >= 'A' && *name <= 'Z' ? *name | 0x20 : *name);
+    to[used] = 0;
+}
+
+int chat_names_alike(const char *one, const char *other)
+{
+    char a[CHAT_NAME_BYTES], b[CHAT_NAME_BYTES];
+    squeeze(a, one);
+    squeeze(b, other);
+    if (a[0] && strcmp(a, b) == 0)
+        return 2;
+    return strlen(a) > 2 && strlen(b) > 2 && (strstr(a, b) || strstr(b, a));
+}
+
+/* Takes one ending off; false: it has none. */
+static bool shorten(char *text)
+{
+    static const char *const endings[] = {"입니다", "이에요", "예요", "이요", "요",
+                                          "쯤",     "정도",   "이상", "으로", "로",
+                                          "일듯",   "인듯",   "일",   "이",   "ish"};
+    size_t all = strlen(text);
+    for (size_t i = 0; i < COUNT(endings); i++) {
+        size_t bytes = strlen(endings[i]);
+        if (all > bytes && strcmp(text + all - bytes, endings[i]) == 0) {
+            text[all - bytes] = 0;
+            trim(text);
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool span_reads(const char *from, const char *end, chat_reads *reads, void *user, char *to)
+{
+    snprintf(to, CHAT_TEXT_BYTES, "%.*s", (int)(end - from), from);
+    trim(to);
+    if (strncmp(to, "약", strlen("약")) == 0 || strncmp(to, "한", strlen("한")) == 0)
+        memmove(to, to + strlen("약"), strlen(to) - strlen("약") + 1);
+    do {
+        if (to[0] && to[0] != ' ' && reads(user, to))
+            return true;
+    } while (shorten(to));
+    return false;
+}
+
+bool chat_answer(const char *text, chat_reads *reads, void *user, char to[CHAT_TEXT_BYTES])
+{
+    static const char *const corrects[] = {"아니", "말고", "정정", "no", "actually", "sorry"};
+    const char *starts[WORDS_MOST], *ends[WORDS_MOST];
+    char span[CHAT_TEXT_BYTES];
+    unsigned count = 0, found = 0, around = 0;
+    for (const char *at = text; *(at += strspn(at, " ")); count++) {
+        if (count == WORDS_MOST)
+            return false;
+        starts[count] = at;
+        ends[count] = at += strcspn(at, " ");
+    }
+    for (unsigned first = 0; first < count;) {
+        unsigned end = count;
+        while (end > first && !span_reads(starts[first], ends[end - 1], reads, user, span))
+            end--;
+        if (end > first) {
+            memcpy(to, span, strlen(span) + 1);
+            found++;
+            first = end;
+            continue;
+        }
+        if (is_among(starts[first], strcspn(starts[first], " ,.!"), corrects, COUNT(corrects)))
+            found = 0;
+        around++;
+        first++;
+    }
+    return found == 1 && around <= AROUND_MOST;
+}
+
+/* -1: it names no choice. */
+static int choice_of(const char *word, int count)
+{
+    int at = word[0] >= '1' && word[0] <= '9' ? word[0] - '1' : (word[0] | 0x20) - 'a';
+    return at >= 0 && at < count && (!word[1] || strcmp(word + 1, "번") == 0) ? at : -1;
+}
+
+static bool reads_choice(void *user, const char *words)
+{
+    return choice_of(words, *(const int *)user) >= 0;
+}
+
+int chat_choice(const char *text, int count)
+{
+    char word[CHAT_TEXT_BYTES];
+    const char *article = strncasecmp(text, "a ", 2) == 0 ? text : strstr(text, " a ");
+    if (article && (article[2 + (article != text)] | 0x20) >= 'a' &&
+        (article[2 + (article != text)] | 0x20) <= 'z')
+        return -1; /* "wait a second" */
+    return chat_answer(text, reads_choice, &count, word) ? choice_of(word, count) : -1;
+}
+
+void chat_name_first(struct chat_line *line, chat_reads *reads, void *user)
+{
+    static const char *const no_names[] = {
+        "한",       "약",    "대략",     "대충", "아마", "저는", "전",   "나는",  "난",
+        "저도",     "나도",  "아니",     "그럼", "그냥", "답은", "정정", "about", "around",
+        "roughly",  "maybe", "probably", "like", "just", "only", "over", "under", "no",
+        "actually", "sorry", "say",      "my",   "it's", "I'd",  "I'll"};
+    char word[CHAT_TEXT_BYTES], answer[CHAT_TEXT_BYTES];
+    size_t bytes = strcspn(line->text, " ");
+    if (line->name[0] || !line->text[bytes] || bytes < 2 || bytes >= CHAT_NAME_BYTES)
+        return;
+    memcpy(word, line->text, bytes);
+    word[bytes] = 0;
+    if (strpbrk(word, "0123456789,") || is_among(word, bytes, no_names, COUNT(no_names)) ||
+        chat_is_small_talk(word) || reads(user, word) ||
+        !chat_answer(line->text + bytes, reads, user, answer))
+        return;
+    memcpy(line->name, word, bytes + 1);
+    memmove(line->text, line->text + bytes + 1, strlen(line->text + bytes));
+}

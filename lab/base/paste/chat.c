@@ -1,0 +1,169 @@
+/* Bytes to clean lines, and each line to the writer whose head stands before it. */
+#include "lab/base/paste/chat.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unictype.h>
+#include <uninorm.h>
+#include <unistr.h>
+
+#include "lab/base/paste/heads.h"
+
+#define RAW_BYTES 2048 /* a whole text in decomposed Hangul, and its head */
+
+/* False: it was cut, between two characters. */
+static bool copy(char *to, size_t size, const char *from, size_t bytes)
+{
+    bool whole = bytes < size;
+    if (!whole)
+        for (bytes = size - 1; bytes && ((unsigned char)from[bytes] & 0xc0) == 0x80;)
+            bytes--;
+    memcpy(to, from, bytes);
+    to[bytes] = 0;
+    return whole;
+}
+
+static bool is_blank(ucs4_t sign)
+{
+    return sign == ' ' || sign == '\t' || sign == 0xa0 || (sign >= 0x2000 && sign <= 0x200a) ||
+           sign == 0x2028 || sign == 0x202f || sign == 0x3000;
+}
+
+static bool is_unseen(ucs4_t sign)
+{
+    return sign < ' ' || (sign >= 0x7f && sign < 0xa0) || sign == 0xfffd ||
+           uc_is_general_category(sign, UC_CATEGORY_Cf);
+}
+
+static void compose(char line[RAW_BYTES])
+{
+    size_t bytes = 0;
+    uint8_t *composed = u8_normalize(UNINORM_NFC, (uint8_t *)line, strlen(line), NULL, &bytes);
+    if (composed)
+        copy(line, RAW_BYTES, (char *)composed, bytes);
+    free(composed);
+}
+
+/* Takes one line off the bytes; returns what follows it. */
+static const char *line_take(const char *at, const char *end, char line[RAW_BYTES])
+{
+    size_t used = 0;
+    bool blank = false;
+    while (at < end && *at != '\n' && *at != '\r') {
+        ucs4_t sign;
+        int bytes = u8_mbtoucr(&sign, (const uint8_t *)at, (size_t)(end - at));
+        if (bytes > 0 && is_blank(sign)) {
+            blank = used > 0;
+        } else if (bytes > 0 && !is_unseen(sign) && used + 1 + (size_t)bytes < RAW_BYTES) {
+            if (blank)
+                line[used++] = ' ';
+            memcpy(line + used, at, (size_t)bytes);
+            used += (size_t)bytes;
+            blank = false;
+        }
+        at += bytes > 0 ? bytes : 1;
+    }
+    line[used] = 0;
+    compose(line);
+    return at + (at < end);
+}
+
+/* FNV-1a */
+static uint64_t hash(uint64_t sum, const char *text)
+{
+    do
+        sum = (sum ^ (unsigned char)*text) * UINT64_C(1099511628211);
+    while (*text++);
+    return sum;
+}
+
+/* The message that is being read. */
+struct writer {
+    char name[CHAT_NAME_BYTES], clock[16];
+    bool after_text; /* the line before had no head */
+    bool quoted;     /* a row of a CSV file */
+};
+
+static void add(struct chat *chat, const struct writer *writer, const char *text)
+{
+    size_t bytes = strlen(text);
+    bytes -= writer->quoted && bytes && text[bytes - 1] == '"';
+    if (!bytes)
+        return;
+    if (chat->count == CHAT_LINES) {
+        chat->too_many = true;
+        return;
+    }
+    struct chat_line *line = &chat->lines[chat->count];
+    memcpy(line->name, writer->name, sizeof line->name);
+    line->cut = !copy(line->text, sizeof line->text, text, bytes);
+    line->timed = writer->clock[0];
+    line->mark = hash(hash(hash(UINT64_C(14695981039346656037), line->name), writer->clock), text);
+    for (uint32_t i = 0; line->timed && i < chat->count; i++) /* said twice in one minute */
+        line->mark += chat->lines[i].mark == line->mark;
+    chat->count++;
+}
+
+/* Meet, and Discord in a browser, give the name on one line and the time on the next. */
+static void take_name_back(struct chat *chat, struct writer *writer)
+{
+    const char *last = chat->count ? chat->lines[chat->count - 1].text : "";
+    if (!writer->after_text || !head_may_be_name(last, last + strlen(last)))
+        return;
+    copy(writer->name, sizeof writer->name, last, strlen(last));
+    chat->count--;
+}
+
+static void line_read(struct chat *chat, struct writer *writer, const char *line, struct head head)
+{
+    if (head.kind == HEAD_NOTICE) {
+        chat->notices++;
+        *writer = (struct writer){0};
+        return;
+    }
+    /* Below a program's head all is that writer's, also "fine: host-b1". */
+    if (head.kind == HEAD_NAME && writer->clock[0] && head.text[0])
+        head = (struct head){.text = line};
+    if (head.kind == HEAD_TIME && head.half_day)
+        take_name_back(chat, writer);
+    if (head.kind == HEAD_NAME || head.kind == HEAD_TIMED) {
+        *writer = (struct writer){.quoted = head.name > line && head.name[-1] == '"'};
+        copy(writer->name, sizeof writer->name, head.name, (size_t)(head.name_end - head.name));
+    }
+    if (head.kind == HEAD_TIME || head.kind == HEAD_TIMED)
+        copy(writer->clock, sizeof writer->clock, head.clock,
+             (size_t)(head.clock_end - head.clock));
+    add(chat, writer, head.text);
+    if (head.kind == HEAD_NAME && head.text[0])
+        *writer = (struct writer){0};
+    writer->after_text = head.kind == HEAD_NONE;
+}
+
+void chat_read(struct chat *chat, const char *bytes, size_t count, const char *const *names,
+               uint32_t name_count)
+{
+    struct writer writer = {0};
+    char line[RAW_BYTES];
+    chat->count = chat->notices = 0;
+    chat->too_many = false;
+    for (const char *end = bytes + count; bytes < end && !chat->too_many;) {
+        bytes = line_take(bytes, end, line);
+        const char *from = line + (strncmp(line, "— ", strlen("— ")) == 0 ? strlen("— ") : 0);
+        if (from[0] && strcmp(from, "—") != 0)
+            line_read(chat, &writer, from, head_read(from, names, name_count));
+    }
+}
+
+bool chat_is_pasted(const char *bytes, size_t count)
+{
+    char line[RAW_BYTES];
+    unsigned named = 0;
+    for (const char *end = bytes + count; bytes < end;) {
+        bytes = line_take(bytes, end, line);
+        struct head head = head_read(line, NULL, 0);
+        named += head.kind == HEAD_NAME;
+        if (head.kind == HEAD_TIMED || head.kind == HEAD_NOTICE || named > 1)
+            return true;
+    }
+    return false;
+}

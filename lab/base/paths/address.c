@@ -1,0 +1,86 @@
+/* Reads an address.  See address.h. */
+#include "lab/base/paths/address.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+bool address_is(const char *word)
+{
+    const char *scheme = strstr(word, "://");
+    bool url = scheme && word + strspn(word, "abcdefghijklmnopqrstuvwxyz") == scheme;
+    return (word[0] == '#' || url) && access(word, F_OK) != 0;
+}
+
+static int hex(char digit)
+{
+    return digit >= '0' && digit <= '9'   ? digit - '0'
+           : digit >= 'a' && digit <= 'f' ? digit - 'a' + 10
+           : digit >= 'A' && digit <= 'F' ? digit - 'A' + 10
+                                          : -1;
+}
+
+char address_byte(const char **at, const char *end)
+{
+    const char *first = (*at)++;
+    if (*first != '%' || end - first < 3 || hex(first[1]) < 0 || hex(first[2]) < 0)
+        return *first;
+    *at += 2;
+    return (char)(hex(first[1]) * 16 + hex(first[2]));
+}
+
+/* Some programs encode the `&`, too. */
+static const char *part_end(const char *at, const char *end, const char **next)
+{
+    for (*next = at; *next < end; at = *next)
+        if (address_byte(next, end) == '&')
+            return at;
+    return end;
+}
+
+static void part_read(const char *at, const char *end, struct address *address)
+{
+    char words[ADDRESS_NAME_BYTES] = "";
+    for (size_t used = 0; at < end && used + 1 < sizeof words; used++) {
+        char byte = address_byte(&at, end);
+        words[used] = (char)(byte >= 'A' && byte <= 'Z' ? byte - 'A' + 'a' : byte ? byte : '.');
+        if (strcmp(words, "run=") == 0) {
+            address->run = at;
+            address->run_bytes = (size_t)(end - at);
+            return;
+        }
+    }
+    bool ko = strcmp(words, "lang=ko") == 0;
+    if (ko || strcmp(words, "lang=en") == 0) {
+        address->language = ko ? LANGUAGE_KO : LANGUAGE_EN;
+        address->language_told = true;
+    } else if (strncmp(words, "meeting=", 8) == 0) {
+        address->meets = true;
+        snprintf(address->lessons, sizeof address->lessons, "%s", words + 8);
+    } else if (strncmp(words, "v=", 2) == 0) {
+        int digits = (int)strspn(words + 2, "0123456789.");
+        digits -= digits && words[1 + digits] == '.'; /* a sentence ends behind the link */
+        snprintf(address->version, sizeof address->version, "%.*s", digits < 20 ? digits : 20,
+                 words + 2);
+    } else if (strncmp(words, "seed=", 5) == 0) {
+        address->seed = strtoull(words + 5, NULL, 10);
+    } else if (strcmp(words, "embed") == 0) {
+        address->embed = true;
+    } else if (!address->name[0] && !strchr(words, '=')) {
+        memcpy(address->name, words, sizeof words);
+    }
+}
+
+void address_read(const char *word, struct address *address)
+{
+    const char *hash = strchr(word, '#'), *end = word + strlen(word), *next;
+    *address = (struct address){0};
+    for (const char *at = hash ? hash + 1 : end; at < end; at = next)
+        part_read(at, part_end(at, end, &next), address);
+}
+
+char *address_place(const struct address *address, enum shelf *shelf)
+{
+    return address->name[0] ? places_look_up(address->name, shelf) : NULL;
+}

@@ -1,0 +1,37 @@
+/*
+ * Addresses: what stands behind the `#` of a link.  `#connections`, `#9&lang=ko`,
+ * `#run=LETTERS&embed`.  An address is a stranger's text, and never names a path.
+ */
+#ifndef LAB_BASE_PATHS_ADDRESS_H
+#define LAB_BASE_PATHS_ADDRESS_H
+
+#include "lab/base/paths/places.h"
+
+#define ADDRESS_NAME_BYTES 128
+
+struct address {
+    char name[ADDRESS_NAME_BYTES]; /* without percent signs, in small letters; "" none */
+    const char *run;               /* its letters, within the word that was read; NULL none */
+    size_t run_bytes;
+    bool meets;                       /* `meeting=`: a guest opens ... */
+    char lessons[ADDRESS_NAME_BYTES]; /* ... these, with commas */
+    char version[24];                 /* `v=` of the lab that made it; "" not told */
+    uint64_t seed;                    /* `seed=` of an incident; 0: its own */
+    bool embed;
+    bool language_told;
+    enum language language;
+};
+
+/* It begins with `#`, or is a whole URL; and no file is called so. */
+bool address_is(const char *word);
+/* Parts that it does not know are passed over: sites add their own to a link. */
+void address_read(const char *word, struct address *address);
+/* The next byte of percent-encoded text; moves *at, which stands before `end`. */
+char address_byte(const char **at, const char *end);
+
+/* The lesson, world or incident of its name.  The caller frees the path; NULL: none. */
+char *address_place(const struct address *address, enum shelf *shelf);
+/* Adds the name that is nearest to the word, if one is near (names.c). */
+void places_nearest(const char *word, struct text *name);
+
+#endif

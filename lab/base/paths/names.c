@@ -1,0 +1,250 @@
+/* Places by name. */
+#include "lab/base/paths/places.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "lab/base/paths/address.h"
+#include "sim/engine/need.h"
+#include "sim/engine/text.h"
+
+#define NAME_LENGTH 256
+
+static const char *last_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? slash + 1 : path;
+}
+
+/* The path without slashes at its end; `.` and `..` are what they stand for. */
+static void plain_path(const char *path, char plain[PLACE_BYTES])
+{
+    char real[PLACE_BYTES];
+    size_t bytes = strlen(path);
+    while (bytes > 1 && path[bytes - 1] == '/')
+        bytes--;
+    snprintf(plain, PLACE_BYTES, "%.*s", (int)bytes, path);
+    const char *name = last_name(plain);
+    if (!name[strspn(name, ".")] && realpath(plain, real))
+        memcpy(plain, real, sizeof real);
+}
+
+void place_name(const char *path, struct text *name)
+{
+    char plain[PLACE_BYTES];
+    plain_path(path, plain);
+    text_add(name, last_name(plain));
+}
+
+/* The name of the folder that a person made: course of course/lessons; it stays one word. */
+static void course_add(struct text *id, char *folder)
+{
+    for (unsigned shelf = 0; shelf < SHELVES; shelf++)
+        if (strcmp(last_name(folder), shelf_folders[shelf]) == 0) {
+            *strrchr(folder, '/') = 0;
+            break;
+        }
+    for (char *blank = folder; (blank = strchr(blank, ' ')) != NULL;)
+        *blank = '-';
+    text_add_char(id, '@');
+    text_add(id, last_name(folder));
+}
+
+void place_id(const char *path, struct text *id)
+{
+    char plain[PLACE_BYTES], real[PLACE_BYTES], home[PLACE_BYTES];
+    struct stat about;
+    plain_path(path, plain);
+    text_add(id, last_name(plain));
+    if (stat(plain, &about) != 0 || !S_ISDIR(about.st_mode))
+        return;
+    *(char *)(last_name(plain)) = 0;
+    if (!realpath(plain[0] ? plain : ".", real))
+        return;
+    for (unsigned shelf = 0; shelf < SHELVES; shelf++)
+        if (places_home((enum shelf)shelf, home) && strcmp(home, real) == 0)
+            return;
+    course_add(id, real);
+}
+
+static void short_name(const char *path, char name[NAME_LENGTH])
+{
+    const char *whole = last_name(path);
+    const char *dash = *whole >= '0' && *whole <= '9' ? strchr(whole, '-') : NULL;
+    size_t bytes = strlen(whole);
+    bool world = bytes > 4 && strcmp(whole + bytes - 4, ".lab") == 0;
+    if (world)
+        bytes -= 4;
+    else if (dash)
+        bytes -= (size_t)(dash + 1 - whole);
+    snprintf(name, NAME_LENGTH, "%.*s", (int)bytes, world || !dash ? whole : dash + 1);
+}
+
+void place_word(const char *path, struct text *word)
+{
+    char plain[PLACE_BYTES], name[NAME_LENGTH];
+    plain_path(path, plain);
+    short_name(plain, name);
+    text_add(word, name);
+}
+
+/* How well the word names the place, 0 not at all: an id names one alone, a name the user's own
+ * before the program's. */
+static unsigned names(const char *word, const struct content *place)
+{
+    char name[NAME_LENGTH], id[NAME_LENGTH], *end;
+    struct text text = TEXT(id);
+    unsigned long number = strtoul(word, &end, 10);
+    if (*word >= '0' && *word <= '9' && !*end)
+        return place->number && place->number == number ? 3 : 0;
+    text_clear(&text);
+    if (place->number || strchr(word, '@'))
+        place_id(place->path, &text);
+    if (strcmp(id, word) == 0)
+        return 3;
+    short_name(place->path, name);
+    if (strcmp(name, word) == 0 || strcmp(last_name(place->path), word) == 0)
+        return place->own ? 2 : 1;
+    return 0;
+}
+
+char *places_named(enum shelf shelf, const char *word)
+{
+    uint32_t count;
+    struct content *places = places_list(shelf, &count);
+    unsigned best = 0;
+    char *path = NULL;
+    for (uint32_t i = 0; i < count; i++) {
+        unsigned rank = names(word, &places[i]);
+        if (rank <= best)
+            continue;
+        best = rank;
+        free(path);
+        path = strdup(places[i].path);
+    }
+    places_free(places, count);
+    return path;
+}
+
+char *places_look_up(const char *word, enum shelf *shelf)
+{
+    static const enum shelf order[] = {SHELF_LESSONS, SHELF_WORLDS, SHELF_ON_CALL, SHELF_BRIEFS};
+    char *found = NULL;
+    for (unsigned i = 0; i < SHELVES && !found; i++) {
+        *shelf = order[i];
+        found = places_named(order[i], word);
+    }
+    return found;
+}
+
+/* The short name that is nearest to the word; "" none is near. */
+static void nearest_name(const char *word, char near[NAME_LENGTH])
+{
+    unsigned distance = 99;
+    near[0] = 0;
+    for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
+        uint32_t count;
+        struct content *places = places_list((enum shelf)shelf, &count);
+        for (uint32_t i = 0; i < count; i++) {
+            char name[NAME_LENGTH];
+            const char *best = NULL;
+            short_name(places[i].path, name);
+            nearest_try(word, name, &best, &distance);
+            if (shelf != SHELF_WORLDS)
+                nearest_try(word, last_name(places[i].path), &best, &distance);
+            if (best)
+                snprintf(near, NAME_LENGTH, "%s", best);
+        }
+        places_free(places, count);
+    }
+}
+
+void places_nearest(const char *word, struct text *name)
+{
+    char near[NAME_LENGTH];
+    nearest_name(word, near);
+    text_add(name, near);
+}
+
+bool place_is_path(const char *word)
+{
+    char world[PLACE_BYTES];
+    struct stat about;
+    if (stat(word, &about) != 0)
+        return false;
+    snprintf(world, sizeof world, "%s/world.lab", word);
+    return !S_ISDIR(about.st_mode) || access(world, F_OK) == 0;
+}
+
+void place_typed(const char *word, char path[PLACE_BYTES])
+{
+    const char *home = strncmp(word, "~/", 2) == 0 ? getenv("HOME") : NULL;
+    snprintf(path, PLACE_BYTES, "%s%s", home ? home : "", home ? word + 1 : word);
+}
+
+bool place_is_known(const char *word)
+{
+    enum shelf shelf;
+    char *path = access(word, F_OK) == 0 ? strdup(word) : places_look_up(word, &shelf);
+    free(path);
+    return path != NULL;
+}
+
+static char *world_in(const char *folder)
+{
+    size_t bytes = strlen(folder) + sizeof "/world.lab";
+    char *path = malloc(bytes);
+    if (!path)
+        abort();
+    snprintf(path, bytes, "%s/world.lab", folder);
+    return path;
+}
+
+/* Its folder is there: `lessons/slots`, whose own name is 06-slots. */
+static bool in_a_shelf(const char *word)
+{
+    const char *name = last_name(word);
+    for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
+        size_t bytes = strlen(shelf_folders[shelf]);
+        if (name > word + bytes && name[-1] == '/' &&
+            strncmp(name - 1 - bytes, shelf_folders[shelf], bytes) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* A path, or a name with an ending, is a file's: its error is the system's. */
+static char *not_there(const char *word, int reason, struct error *error)
+{
+    char near[NAME_LENGTH] = "";
+    bool name = !strpbrk(word, "/.");
+    if (name || in_a_shelf(word))
+        nearest_name(last_name(word), near);
+    if (near[0])
+        error_set(error, ERROR_UNKNOWN_PLACE, 0, word, near, NULL, NULL);
+    else if (name && reason == ENOENT)
+        error_set(error, ERROR_NO_PLACE, 0, word, NULL, NULL, NULL);
+    else
+        error_set(error, ERROR_NO_FILE, 0, word, strerror(reason), NULL, NULL);
+    return NULL;
+}
+
+char *places_world(const char *word, struct error *error)
+{
+    struct stat about;
+    enum shelf shelf;
+    bool folder = stat(word, &about) == 0 && S_ISDIR(about.st_mode);
+    int reason = folder ? EISDIR : errno;
+    if (place_is_path(word))
+        return folder ? world_in(word) : strdup(word);
+    char *place = strchr(word, '/') ? NULL : places_look_up(word, &shelf);
+    if (!place)
+        return not_there(word, reason, error);
+    char *path = shelf == SHELF_WORLDS ? strdup(place) : world_in(place);
+    free(place);
+    return path;
+}

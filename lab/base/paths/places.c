@@ -1,0 +1,234 @@
+/* The folders in which lessons, incidents and worlds are, and what is in them. */
+#include "lab/base/paths/places.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "lab/base/files/program.h"
+
+#define LEVELS  4 /* a test's program is that deep in the build folder */
+#define FOLDERS 4 /* of a shelf: the program's own, and three of the user's */
+#define SUFFIX  ".lab"
+
+const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds", "briefs"};
+static const char *const variables[SHELVES] = {"OUTAGE_LESSONS", "OUTAGE_ONCALL", "OUTAGE_WORLDS",
+                                               "OUTAGE_BRIEFS"};
+
+static bool is_folder(const char *path)
+{
+    struct stat about;
+    return stat(path, &about) == 0 && S_ISDIR(about.st_mode);
+}
+
+/* --- folders ---------------------------------------------------------------------------------- */
+
+/* DATA/lessons, without links, so that messages name the checkout. */
+static bool home_in(const char *data, enum shelf shelf, char path[PLACE_BYTES])
+{
+    char folder[PLACE_BYTES + 64];
+    snprintf(folder, sizeof folder, "%s/%s", data, shelf_folders[shelf]);
+    return is_folder(folder) && realpath(folder, path) != NULL;
+}
+
+bool places_home(enum shelf shelf, char path[PLACE_BYTES])
+{
+    char program[PLACE_BYTES], data[PLACE_BYTES + 16];
+    const char *told = getenv("OUTAGE_DATA");
+    if (told && home_in(told, shelf, path))
+        return true;
+    program_path(program, sizeof program);
+    for (unsigned i = 0; i < LEVELS; i++) {
+        char *slash = strrchr(program, '/');
+        if (!slash)
+            return false;
+        *slash = 0;
+        snprintf(data, sizeof data, "%s/share/outage", program);
+        if (home_in(data, shelf, path))
+            return true;
+    }
+    return false;
+}
+
+bool places_user_data(char path[PLACE_BYTES])
+{
+    const char *data = getenv("XDG_DATA_HOME"), *home = getenv("HOME");
+    if (data && data[0] == '/') /* the specification: a relative one is ignored */
+        snprintf(path, PLACE_BYTES, "%s/outage", data);
+    else if (home && home[0] == '/')
+        snprintf(path, PLACE_BYTES, "%s/.local/share/outage", home);
+    else
+        return false;
+    return true;
+}
+
+struct folders {
+    char path[FOLDERS][PLACE_BYTES]; /* the program's own first; "" it has none */
+    char real[FOLDERS][PLACE_BYTES];
+    unsigned count;
+};
+
+static void folder_add(struct folders *folders, const char *path)
+{
+    char *real = folders->real[folders->count];
+    if (!path || !is_folder(path) || !realpath(path, real))
+        return;
+    for (unsigned i = 0; i < folders->count; i++)
+        if (strcmp(folders->real[i], real) == 0)
+            return;
+    snprintf(folders->path[folders->count++], PLACE_BYTES, "%s", path);
+}
+
+static void folders_of(enum shelf shelf, struct folders *folders)
+{
+    char data[PLACE_BYTES], path[PLACE_BYTES + 16];
+    folders->count = 1;
+    if (!places_home(shelf, folders->path[0]))
+        folders->path[0][0] = 0;
+    memcpy(folders->real[0], folders->path[0], PLACE_BYTES);
+    folder_add(folders, getenv(variables[shelf]));
+    folder_add(folders, shelf_folders[shelf]);
+    if (places_user_data(data)) {
+        snprintf(path, sizeof path, "%s/%s", data, shelf_folders[shelf]);
+        folder_add(folders, path);
+    }
+}
+
+/* --- what is in them -------------------------------------------------------------------------- */
+
+static int numbered(const struct dirent *entry)
+{
+    return entry->d_name[0] >= '0' && entry->d_name[0] <= '9' && strchr(entry->d_name, '-');
+}
+
+static int worlds(const struct dirent *entry)
+{
+    size_t bytes = strlen(entry->d_name), suffix = sizeof SUFFIX - 1;
+    return entry->d_name[0] != '.' && bytes > suffix &&
+           strcmp(entry->d_name + bytes - suffix, SUFFIX) == 0;
+}
+
+static int shown(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.' && strcmp(entry->d_name, "skeleton") != 0;
+}
+
+static int by_number(const struct dirent **a, const struct dirent **b)
+{
+    long x = strtol((*a)->d_name, NULL, 10), y = strtol((*b)->d_name, NULL, 10);
+    return x < y ? -1 : x > y ? 1 : strcmp((*a)->d_name, (*b)->d_name);
+}
+
+struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count)
+{
+    struct dirent **entries = NULL;
+    int (*fits)(const struct dirent *) = shelf == SHELF_WORLDS ? worlds : numbered;
+    int found = scandir(folder, &entries, shelf == SHELF_BRIEFS ? shown : fits, by_number);
+    struct content *places = calloc(found > 0 ? (size_t)found : 1, sizeof *places);
+    *count = 0;
+    for (int i = 0; i < found; i++) {
+        char path[PLACE_BYTES];
+        snprintf(path, sizeof path, "%s/%s", folder, entries[i]->d_name);
+        if (places && is_folder(path) == (shelf != SHELF_WORLDS) &&
+            (places[*count].path = strdup(path)))
+            ++*count;
+        free(entries[i]);
+    }
+    free(entries);
+    return places;
+}
+
+void places_free(struct content *places, uint32_t count)
+{
+    for (uint32_t i = 0; places && i < count; i++)
+        free(places[i].path);
+    free(places);
+}
+
+static bool same_bytes(const char *a, const char *b)
+{
+    char x[8192], y[8192];
+    size_t bytes = 1;
+    FILE *one = fopen(a, "rb"), *other = fopen(b, "rb");
+    bool same = one && other;
+    while (same && bytes) {
+        bytes = fread(x, 1, sizeof x, one);
+        same = fread(y, 1, sizeof y, other) == bytes && memcmp(x, y, bytes) == 0;
+    }
+    if (one)
+        fclose(one);
+    if (other)
+        fclose(other);
+    return same;
+}
+
+/* A copy of the program's own, as in a clone beside the installed program, is no other place. */
+static bool is_copy(const char *path, const char *home, enum shelf shelf)
+{
+    static const char *const files[] = {"/world.lab", "/en.md", "/ko.md"};
+    char a[PLACE_BYTES + 16], b[2 * PLACE_BYTES];
+    const char *name = strrchr(path, '/');
+    for (unsigned i = 0; i < (shelf == SHELF_WORLDS ? 1 : 3); i++) {
+        const char *file = shelf == SHELF_WORLDS ? "" : files[i];
+        snprintf(a, sizeof a, "%s%s", path, file);
+        snprintf(b, sizeof b, "%s%s%s", home, name, file);
+        if (!same_bytes(a, b))
+            return false;
+    }
+    return true;
+}
+
+/* Any folder may be called `lessons`: there a lesson is what has a world. */
+static bool is_place(const char *path, enum shelf shelf)
+{
+    char world[PLACE_BYTES + 16];
+    snprintf(world, sizeof world, "%s/world.lab", path);
+    return shelf == SHELF_WORLDS || access(world, F_OK) == 0;
+}
+
+/* The folder's number, or the next that no place has: each number names one. */
+static uint32_t number_of(const struct content *places, uint32_t count, const char *path)
+{
+    uint32_t number = (uint32_t)strtoul(strrchr(path, '/') + 1, NULL, 10), last = 0;
+    bool taken = false;
+    for (uint32_t i = 0; i < count; i++) {
+        taken = taken || places[i].number == number;
+        last = places[i].number > last ? places[i].number : last;
+    }
+    return taken ? last + 1 : number;
+}
+
+struct content *places_list(enum shelf shelf, uint32_t *count)
+{
+    struct folders *folders = malloc(sizeof *folders);
+    struct content *all = NULL;
+    *count = 0;
+    if (!folders)
+        abort();
+    folders_of(shelf, folders);
+    for (unsigned i = 0; i < folders->count; i++) {
+        uint32_t found = 0;
+        struct content *some = places_in(folders->path[i], shelf, &found);
+        struct content *more = realloc(all, (*count + found + 1) * sizeof *all);
+        if (!more || !some)
+            abort();
+        all = more;
+        for (uint32_t k = 0; k < found; k++) {
+            if (((i > 0 || shelf == SHELF_BRIEFS) && !is_place(some[k].path, shelf)) ||
+                (i > 0 && is_copy(some[k].path, folders->path[0], shelf))) {
+                free(some[k].path);
+                continue;
+            }
+            some[k].own = i > 0;
+            if (shelf != SHELF_WORLDS && shelf != SHELF_BRIEFS)
+                some[k].number = number_of(all, *count, some[k].path);
+            all[(*count)++] = some[k];
+        }
+        free(some);
+    }
+    free(folders);
+    return all;
+}

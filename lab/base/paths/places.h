@@ -1,0 +1,73 @@
+/*
+ * Where lessons, incidents, worlds and briefs are: the program's own, and beside them those of its
+ * user.
+ *
+ * The program's own are in share/outage beside the folder of its binary, so that an installed
+ * program can be moved as a whole; in a build folder share/outage is a link to the checkout.
+ * What the folder $OUTAGE_DATA has of them stands in its place.  The user's own are in
+ * $OUTAGE_LESSONS, $OUTAGE_ONCALL, $OUTAGE_WORLDS and $OUTAGE_BRIEFS, in lessons, on-call, worlds
+ * and briefs of the current folder, and in $XDG_DATA_HOME/outage.
+ */
+#ifndef LAB_BASE_PATHS_PLACES_H
+#define LAB_BASE_PATHS_PLACES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "sim/engine/error.h"
+
+#define PLACE_BYTES 4096 /* of a path */
+
+enum shelf { SHELF_LESSONS, SHELF_ON_CALL, SHELF_WORLDS, SHELF_BRIEFS, SHELVES };
+extern const char *const shelf_folders[SHELVES]; /* "lessons", ... */
+
+/* A lesson or an incident by its folder (lessons/01-plug), or a world by its file
+ * (worlds/one-redis.lab).  The folder of a brief needs no number (briefs/shop-sessions). */
+struct content {
+    char *path;
+    uint32_t number; /* the folder's; of a list all differ, so the user's own may get another */
+    bool own;        /* the user's, not the program's */
+};
+
+/* All of a shelf: the program's own by number and name, then the user's.  The caller frees. */
+struct content *places_list(enum shelf shelf, uint32_t *count);
+/* Puts such a list in the order of the file `order` in the program's own folder: an id a line.
+ * Those that it does not name follow as they were. */
+void places_order(enum shelf shelf, struct content *places, uint32_t count);
+/* Those of one folder. */
+struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count);
+void places_free(struct content *places, uint32_t count);
+
+/* The program's own folder of a shelf.  False: the program is there without its data. */
+bool places_home(enum shelf shelf, char path[PLACE_BYTES]);
+/* $XDG_DATA_HOME/outage, or ~/.local/share/outage; false when neither is known. */
+bool places_user_data(char path[PLACE_BYTES]);
+
+/* The last name of a path, also of `.` */
+void place_name(const char *path, struct text *name);
+/* The word by which it is called: plug of 01-plug, one-redis of one-redis.lab. */
+void place_word(const char *path, struct text *word);
+/* What tells a place from all others, also where two have one name: "01-plug" is the program's own,
+ * "01-plug@course" is in course/lessons.  A file has its name alone. */
+void place_id(const char *path, struct text *id);
+
+/* --- by name ---------------------------------------------------------------------------------- */
+
+/* The place of a shelf that a word names: 01-plug, plug, 1, or its id; one-redis or one-redis.lab.
+ * The user's own first.  The caller frees the path; NULL: none is called so. */
+char *places_named(enum shelf shelf, const char *word);
+/* The same of all shelves: lessons, then worlds, then incidents, then briefs. */
+char *places_look_up(const char *word, enum shelf *shelf);
+
+/* The word is a file, or the folder of a lesson or an incident: then it is no name. */
+bool place_is_path(const char *word);
+/* What a person typed into a field: `~/my.lab` is below the home folder, as in a shell. */
+void place_typed(const char *word, char path[PLACE_BYTES]);
+/* The word is a file, a folder, or a name. */
+bool place_is_known(const char *word);
+/* The file of the world that a word means: the file or folder of that name, else a place.  The
+ * caller frees; NULL with an error that names the nearest place. */
+char *places_world(const char *word, struct error *error);
+
+#endif

@@ -1,0 +1,40 @@
+/*
+ * Words of the screens, Korean and English in one row: those of several screens in words.def.
+ */
+#ifndef LAB_BASE_WORDS_WORDS_H
+#define LAB_BASE_WORDS_WORDS_H
+
+#include "sim/engine/error.h"
+
+struct words {
+    const char *in[LANGUAGES];
+};
+
+/* WORD_NAME points to its words. */
+#define WORD(id, en, ko) extern const struct words WORD_##id[1];
+#include "lab/base/words/words.def"
+#undef WORD
+extern const struct words WORDS_OF_STEP[]; /* by enum lesson_step */
+
+/* The same in words.h of a screen's folder.  Two of these are not compared: each file has its own.
+ */
+#define OWN_WORD(id, en, ko) static const struct words WORD_##id[1] = {{{en, ko}}}
+
+const char *word_in(enum language language, const struct words *word);
+
+/* A command's verb as an action on a screen: "pull the plug"; NULL when the verb has no such words.
+ */
+const char *word_verb(enum language language, const char *verb);
+
+/* A lesson's unit beside a number: "orders" is a blank and the word, in Korean a counter: 건. */
+const char *word_unit(enum language language, const char *unit);
+/* The same beside this number: 1 order. */
+const char *word_counted(enum language language, const char *unit, int64_t number);
+
+/* "39,443 orders", in Korean with its counter: 39,443건. */
+void word_amount(struct text *to, enum language language, int64_t number, const char *unit);
+
+/* What a lesson's `price` names: disk, latency, machines, memory. */
+const char *word_price(enum language language, const char *name);
+
+#endif
