@@ -75,9 +75,9 @@ file(GLOB_RECURSE LAB_SOURCES CONFIGURE_DEPENDS lab/*.c)
 list(REMOVE_ITEM LAB_SOURCES ${CMAKE_SOURCE_DIR}/lab/main.c)
 # Where the systems differ, each has a file.  tests/mac leaves out the same ones.
 if(APPLE)
-  list(FILTER LAB_SOURCES EXCLUDE REGEX "(_linux|/lab/term/sockets|/lab/term/sockets_ports)\\.c$")
+  list(FILTER LAB_SOURCES EXCLUDE REGEX "(_linux|/lab/tui/term/sockets|/lab/tui/term/sockets_ports)\\.c$")
 else()
-  list(FILTER LAB_SOURCES EXCLUDE REGEX "(_mac|/lab/term/sockets_none)\\.c$")
+  list(FILTER LAB_SOURCES EXCLUDE REGEX "(_mac|/lab/tui/term/sockets_none)\\.c$")
 endif()
 list(FILTER LAB_SOURCES EXCLUDE REGEX "/lab/[a-z/]+/page/[a-z_]+\\.c$") # setup/page builds those
 # Lua 5.1 runs the scripts of EVAL.  It is linked into the program; without it EVAL answers with an error.

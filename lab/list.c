@@ -8,7 +8,7 @@
 #include "lab/screens/sandbox/worlds.h"
 #include "lab/batch/batch.h"
 #include "lab/brief/brief.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/oncall/shelf.h"
 #include "lab/base/paths/places.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/term/wall.h"
+#include "lab/tui/term/wall.h"
 #include "lab/batch/batch.h"
 #include "lab/lab.h"
 #include "lab/oncall/shelf.h"

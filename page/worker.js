@@ -91,7 +91,7 @@ function forward(descriptor, type) {
   };
 }
 
-// --- the lab calls these: lab/term/page/page.h ---
+// --- the lab calls these: lab/tui/term/page/page.h ---
 
 const worker = {
   /** @param {number} timer @param {number} everyMs */

@@ -73,7 +73,7 @@ foreach(name IN ITEMS test_run test_command_line) # another program's eyes on ou
 endforeach()
 
 # Its own sockets come before those of the library, as on a Mac.
-target_sources(test_no_ports PRIVATE ${CMAKE_SOURCE_DIR}/lab/term/sockets_none.c)
+target_sources(test_no_ports PRIVATE ${CMAKE_SOURCE_DIR}/lab/tui/term/sockets_none.c)
 
 # Beside promtool, where ./check could fetch it; else it is skipped, and says so.
 set_tests_properties(test_promtool PROPERTIES LABELS "unit;large;truth" SKIP_RETURN_CODE 77)

@@ -8,7 +8,7 @@
 #include "lab/app/prompt.h"
 #include "lab/app/twins.h"
 #include "lab/build/recipe.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 
 /* --- one key ---------------------------------------------------------------------------------- */
 

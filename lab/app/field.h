@@ -4,7 +4,7 @@
 #ifndef LAB_APP_FIELD_H
 #define LAB_APP_FIELD_H
 
-#include "lab/term/keys.h"
+#include "lab/tui/term/keys.h"
 
 #define FIELD_BYTES 400
 

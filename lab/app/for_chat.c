@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "lab/app/screens.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/session/link.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 #include "lab/version.h"
 
 #define NAME_TOPIC "chat-name"

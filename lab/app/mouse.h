@@ -3,7 +3,7 @@
 #define LAB_APP_MOUSE_H
 
 #include "lab/app/model.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 
 /* What is not the mouse goes to update_key. */
 void mouse_or_key(struct model *model, const struct canvas *seen, const struct key *key);

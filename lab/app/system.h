@@ -6,7 +6,7 @@
 #define LAB_APP_SYSTEM_H
 
 #include "lab/app/model.h"
-#include "lab/map/map.h"
+#include "lab/tui/graph/map.h"
 
 struct system {
     struct map_graph graph;

@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-#include "lab/canvas/canvas.h"
-#include "lab/term/sockets.h"
+#include "lab/tui/canvas/canvas.h"
+#include "lab/tui/term/sockets.h"
 
 #define PAGE_CELLS    80
 #define EXAMPLE_CELLS 37 /* of the first page: what an example does begins here */

@@ -20,7 +20,7 @@
 #include "lab/batch/sweep_plan.h"
 #include "lab/base/files/program.h"
 #include "lab/base/files/thread.h"
-#include "lab/term/wall.h"
+#include "lab/tui/term/wall.h"
 
 #define RING    (4u * SWEEP_COMBINATIONS_MAX) /* outcomes that may wait for an earlier one */
 #define LOOK_MS 100u /* how often a signal is looked for, and how far it is */

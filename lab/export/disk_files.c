@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "lab/base/files/folder.h"
-#include "lab/term/wall.h"
+#include "lab/tui/term/wall.h"
 #include "lab/base/words/words.h"
 #include "sim/redis/real_files.h"
 #include "sim/redis/store.h"

@@ -3,7 +3,7 @@
 #ifndef LAB_EXPORT_RUN_CHART_WORLD_H
 #define LAB_EXPORT_RUN_CHART_WORLD_H
 
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/export/svg.h"
 #include "lab/session/session.h"
 

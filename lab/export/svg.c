@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/canvas/grapheme.h"
+#include "lab/tui/canvas/grapheme.h"
 #include "lab/export/svg_put.h"
 
 #define FONTS                                                                                      \

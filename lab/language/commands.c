@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/language/language.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 
 const struct lab_command *lab_command_find(const char *name)
 {

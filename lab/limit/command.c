@@ -8,7 +8,7 @@
 #include "lab/batch/manual.h"
 #include "lab/base/files/program.h"
 #include "lab/limit/report.h"
-#include "lab/term/wall.h"
+#include "lab/tui/term/wall.h"
 
 #define WORDS_MAX    256 /* of one option */
 #define REPORT_BYTES 65536

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/export/json.h"
 #include "lab/limit/cures.h"
 #include "lab/limit/wall.h"

@@ -1,6 +1,6 @@
 /* The retrospective as a page of Markdown, for the team. */
 #include "lab/oncall/call_state.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 
 #include <errno.h>
 #include <stdio.h>

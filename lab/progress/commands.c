@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/base/files/output_file.h"
-#include "lab/term/wall.h"
+#include "lab/tui/term/wall.h"
 #include "lab/language/language.h"
 #include "lab/base/paths/places.h"
 #include "lab/progress/progress.h"

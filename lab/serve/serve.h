@@ -12,7 +12,7 @@
 #define LAB_SERVE_SERVE_H
 
 #include "lab/session/session.h"
-#include "lab/term/sockets.h"
+#include "lab/tui/term/sockets.h"
 #include "lab/through/target.h"
 
 struct serve;

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "lab/session/link.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 #include "sim/engine/need.h"
 #include "sim/redis/query/query.h"
 

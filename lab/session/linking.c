@@ -6,7 +6,7 @@
 
 #include "lab/session/link.h"
 #include "lab/session/session_state.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 #include "sim/engine/need.h"
 
 #define NAMES_TRIED 1000

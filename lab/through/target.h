@@ -3,7 +3,7 @@
 #ifndef LAB_THROUGH_TARGET_H
 #define LAB_THROUGH_TARGET_H
 
-#include "lab/term/sockets_streams.h"
+#include "lab/tui/term/sockets_streams.h"
 #include "sim/engine/error.h"
 
 #define TARGETS_MAX       8u

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/chat_step.h"
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/view/draw.h"
 #include "lab/view/view.h"
 

@@ -5,7 +5,7 @@
 
 #include "lab/app/figures.h"
 #include "lab/look/tracks.h"
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/report/meaning.h"
 
 #define MARKS_MOST    8

@@ -8,7 +8,7 @@
 
 #include "lab/app/figures.h"
 #include "lab/app/model.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 
 #define BODY_TOP     2
 #define MARGIN       1

@@ -11,7 +11,7 @@
 #ifndef LAB_VIEW_FORM_H
 #define LAB_VIEW_FORM_H
 
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/view/picture.h"
 
 /* A box that the screen draws itself, on a canvas of that size. */

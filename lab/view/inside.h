@@ -6,7 +6,7 @@
 #ifndef LAB_VIEW_INSIDE_H
 #define LAB_VIEW_INSIDE_H
 
-#include "lab/draw/sections.h"
+#include "lab/tui/widgets/sections.h"
 #include "lab/view/form.h"
 
 /* Begins a look, and ends the one before: drawing is one at a time. */

@@ -1,5 +1,5 @@
 /* Plain text in some rows of a screen. */
-#include "lab/draw/widgets.h"
+#include "lab/tui/widgets/widgets.h"
 #include "lab/view/draw.h"
 
 int draw_lines(struct canvas *canvas, int row, int top, int end, const char *words)

@@ -5,7 +5,7 @@
 #ifndef LAB_VIEW_MEASURE_H
 #define LAB_VIEW_MEASURE_H
 
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/view/stage.h"
 
 /* From MEASURE_QUEUED on something is wrong: the worse, the later. */

@@ -5,7 +5,7 @@
 #include "lab/app/system.h"
 #include "lab/look/tracks.h"
 #include "lab/look/writes.h"
-#include "lab/draw/nodes.h"
+#include "lab/tui/widgets/nodes.h"
 #include "lab/view/cost.h"
 #include "lab/view/draw.h"
 #include "lab/view/needs.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/view/draw.h"
 
 int sheet_row(const struct sheet *sheet)

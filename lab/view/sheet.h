@@ -4,7 +4,7 @@
 #ifndef LAB_VIEW_SHEET_H
 #define LAB_VIEW_SHEET_H
 
-#include "lab/draw/widgets.h"
+#include "lab/tui/widgets/widgets.h"
 #include "lab/lesson/lesson.h"
 
 struct model;

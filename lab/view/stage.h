@@ -7,7 +7,7 @@
 
 #include "lab/app/model.h"
 #include "lab/look/writes.h"
-#include "lab/draw/widgets.h"
+#include "lab/tui/widgets/widgets.h"
 
 #define STAGE_SIDES 2
 #define STAGE_BYTES 65536 /* of two cases with 250 parts each */

@@ -5,7 +5,7 @@
 #define LAB_VIEW_VIEW_H
 
 #include "lab/app/screens.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 
 /* Draws what the model shows; how far it can be scrolled, for model->scroll_most.  Pure: the same
  * model and size give the same cells. */

@@ -13,7 +13,7 @@
 #include "lab/export/json.h"
 #include "lab/base/files/program.h"
 #include "lab/base/files/thread.h"
-#include "lab/term/wall.h"
+#include "lab/tui/term/wall.h"
 #include "lab/base/words/words.h"
 #include "lab/worst/worst.h"
 

@@ -1,4 +1,4 @@
-// For emcc: the functions of lab/term/page/page.h that the lab calls.  page/worker.js has them, as `worker`.
+// For emcc: the functions of lab/tui/term/page/page.h that the lab calls.  page/worker.js has them, as `worker`.
 // An address above 2 GiB comes as a negative number.
 mergeInto(LibraryManager.library, {
   worker_timer: function (timer, everyMs) {

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "bench_common.h"
-#include "lab/term/screen.h"
+#include "lab/tui/term/screen.h"
 
 #define LINES_HERE   60
 #define COLUMNS_HERE 200

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/term/keys.h"
+#include "lab/tui/term/keys.h"
 
 static void check(void *user, const struct key *key)
 {

@@ -5,7 +5,7 @@
 enum { SIZES = 3, TAKES = SIZES * LANGUAGES, KEPT_MOST = 12 };
 
 static const int sizes[SIZES][2] = {{24, 80}, {40, 120}, {60, 200}};
-/* Those of lab/term/screen.c. */
+/* Those of lab/tui/term/screen.c. */
 static const char *const colours[STYLE_COUNT] = {
     [STYLE_PLAIN] = "0",          [STYLE_DIM] = "2",
     [STYLE_TITLE] = "1",          [STYLE_STRONG] = "1",

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/term/loop.h"
-#include "lab/term/screen.h"
+#include "lab/tui/term/loop.h"
+#include "lab/tui/term/screen.h"
 
 struct demo {
     struct loop *loop;

@@ -1,11 +1,11 @@
-/* A host that a test steers, in place of lab/term/host.c; and frames as the loop gives them. */
+/* A host that a test steers, in place of lab/tui/term/host.c; and frames as the loop gives them. */
 #ifndef TESTS_UNIT_HOST_FIXTURE_H
 #define TESTS_UNIT_HOST_FIXTURE_H
 
 #include "lab/app/task.h"
 #include "lab/open.h"
 #include "lab/session/link.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 #include "tests/unit/lab_fixture.h"
 
 static struct {

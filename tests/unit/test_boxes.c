@@ -7,7 +7,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "tests/unit/dice.h"
 
 #define SCREENS 4000

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "lab/term/keys.h"
+#include "lab/tui/term/keys.h"
 
 struct got {
     struct key keys[64];

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "lab/map/map.h"
+#include "lab/tui/graph/map.h"
 #include "tests/unit/dice.h"
 
 static unsigned systems = 500;

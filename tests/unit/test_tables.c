@@ -8,9 +8,9 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "lab/draw/field.h"
-#include "lab/draw/log.h"
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/field.h"
+#include "lab/tui/widgets/log.h"
+#include "lab/tui/widgets/table.h"
 
 #define ROWS_MOST    12
 #define COLUMNS_MOST 70

@@ -9,8 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "lab/canvas/grapheme.h"
-#include "lab/draw/widgets.h"
+#include "lab/tui/canvas/grapheme.h"
+#include "lab/tui/widgets/widgets.h"
 #include "tests/unit/dice.h"
 
 #define ROUNDS       400

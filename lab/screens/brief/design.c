@@ -7,7 +7,7 @@
 #include "lab/app/prompt.h"
 #include "lab/build/recipe.h"
 #include "lab/screens/brief/state.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 
 static char *copy_of(const char *text)
 {

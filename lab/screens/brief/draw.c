@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "lab/app/task.h"
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/screens/brief/state.h"
 #include "lab/view/form.h"
 #include "lab/view/measure.h"

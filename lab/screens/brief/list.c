@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/app/keys.h"
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/plain/plain_say.h"
 #include "lab/screens/brief/state.h"
 #include "lab/view/draw.h"

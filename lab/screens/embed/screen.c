@@ -6,7 +6,7 @@
 #include "lab/app/drive.h"
 #include "lab/app/guide.h"
 #include "lab/app/keys.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 
 #define END_SHOWN_NS  (4 * SECOND_NS)
 #define AFTER_LAST_NS (10 * SECOND_NS) /* a run is often shared right after its fault */

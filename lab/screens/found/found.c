@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "lab/draw/widgets.h"
+#include "lab/tui/widgets/widgets.h"
 #include "lab/screens/found/words.h"
 #include "lab/view/draw.h"
 #include "lab/view/sheet.h"

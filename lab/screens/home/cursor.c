@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/screens.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 
 #define ROWS_MOST   (HOME_LESSONS + 3 + HOME_ENTRIES)
 #define ROWS_AROUND 29 /* of a large screen: all but the list of lessons */

@@ -1,7 +1,7 @@
 /* Home's one offer: orders run into a Redis, and beside it is its plug. */
 #include "lab/screens/home/offer.h"
 
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/home/cursor.h"
 #include "lab/screens/home/orders.h"
 #include "lab/screens/home/words.h"

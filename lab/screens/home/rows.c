@@ -2,7 +2,7 @@
 #include "lab/screens/home/offer.h"
 
 #include "lab/app/screens.h"
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/screens/home/cursor.h"
 #include "lab/screens/home/words.h"
 

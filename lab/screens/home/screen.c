@@ -10,7 +10,7 @@
 #include "lab/screens/home/cursor.h"
 #include "lab/screens/home/orders.h"
 #include "lab/screens/home/words.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 
 #define SECOND_DIGIT_NS SECOND_NS /* `1` is the plug, and the beginning of 12 */
 

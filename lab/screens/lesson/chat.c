@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/base/paste/answers.h"
 #include "lab/lesson/run.h"
 #include "lab/screens/lesson/flow.h"

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "lab/screens/lesson/flow.h"
-#include "lab/draw/answer.h"
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/answer.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/words.h"
 #include "lab/view/draw.h"
 #include "lab/view/form.h"

@@ -6,7 +6,7 @@
 #define LAB_SCREENS_LESSON_LIVE_H
 
 #include "lab/app/model.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 
 void view_live(const struct model *model, struct canvas *canvas);
 

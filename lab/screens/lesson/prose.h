@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LESSON_PROSE_H
 
 #include "lab/app/model.h"
-#include "lab/draw/widgets.h"
+#include "lab/tui/widgets/widgets.h"
 
 #define PROSE_PARAGRAPHS 96
 #define ALL_PARAGRAPHS   1000u

@@ -5,7 +5,7 @@
 
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/flow.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 
 static const struct look *told(const struct model *model)
 {

@@ -2,7 +2,7 @@
  */
 #include <string.h>
 
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/prose.h"
 #include "lab/screens/lesson/screen.h"

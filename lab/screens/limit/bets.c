@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/field.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/lesson/lesson.h"
 
 #define NAME_COLUMNS 8

@@ -2,8 +2,8 @@
  * load as a large number, and the axis with steps and guesses. */
 #include <string.h>
 
-#include "lab/draw/scale.h"
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/scale.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/screens/limit/findings.h"
 #include "lab/view/draw.h"
 #include "lab/view/form.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/draw/field.h"
+#include "lab/tui/widgets/field.h"
 #include "lab/screens/on_call/words.h"
 #include "lab/view/draw.h"
 #include "lab/view/inside.h"

@@ -5,7 +5,7 @@
 #ifndef LAB_SCREENS_ON_CALL_SEEN_H
 #define LAB_SCREENS_ON_CALL_SEEN_H
 
-#include "lab/draw/nodes.h"
+#include "lab/tui/widgets/nodes.h"
 #include "lab/screens/on_call/state.h"
 #include "lab/view/inside.h"
 

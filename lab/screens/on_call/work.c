@@ -1,5 +1,5 @@
 /* On call: alerts, what is known of the parts, four graphs as they were scraped, and one prompt. */
-#include "lab/draw/field.h"
+#include "lab/tui/widgets/field.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/screens/on_call/seen.h"
 #include "lab/screens/on_call/words.h"

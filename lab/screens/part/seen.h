@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_PART_SEEN_H
 #define LAB_SCREENS_PART_SEEN_H
 
-#include "lab/draw/log.h"
+#include "lab/tui/widgets/log.h"
 #include "lab/view/inside.h"
 
 struct part_seen {

@@ -1,7 +1,7 @@
 /* The worlds that are there to be broken, and beside the list the parts of the chosen one. */
 #include <stdio.h>
 
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/screens/sandbox/screen.h"
 #include "lab/screens/sandbox/words.h"
 #include "lab/view/draw.h"

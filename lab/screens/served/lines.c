@@ -13,8 +13,8 @@
 #include "lab/plain/plain_say.h"
 #include "lab/screens/served/screen.h"
 #include "lab/screens/served/words.h"
-#include "lab/term/unattended.h"
-#include "lab/term/wall.h"
+#include "lab/tui/term/unattended.h"
+#include "lab/tui/term/wall.h"
 
 #define TYPED_BYTES 8192
 

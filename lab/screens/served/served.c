@@ -1,5 +1,5 @@
 /* An app outside: what it said, the keys that it was told OK for, the plug, and what is gone. */
-#include "lab/draw/field.h"
+#include "lab/tui/widgets/field.h"
 #include "lab/screens/served/seen.h"
 #include "lab/screens/served/screen.h"
 

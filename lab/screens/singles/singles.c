@@ -1,7 +1,7 @@
 /* What takes everything down: the parts, and a lane for each with what the clients got without it.
  */
 #include "lab/app/singles.h"
-#include "lab/draw/lanes.h"
+#include "lab/tui/widgets/lanes.h"
 #include "lab/screens/singles/screen.h"
 #include "lab/view/form.h"
 

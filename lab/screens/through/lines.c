@@ -4,7 +4,7 @@
 
 #include "lab/batch/batch.h"
 #include "lab/screens/through/run.h"
-#include "lab/term/unattended.h"
+#include "lab/tui/term/unattended.h"
 #include "lab/through/typed.h"
 
 struct input {

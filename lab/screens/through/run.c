@@ -9,9 +9,9 @@
 #include "lab/app/update.h"
 #include "lab/batch/batch.h"
 #include "lab/screens/through/screen.h"
-#include "lab/term/loop.h"
-#include "lab/term/screen.h"
-#include "lab/term/wall.h"
+#include "lab/tui/term/loop.h"
+#include "lab/tui/term/screen.h"
+#include "lab/tui/term/wall.h"
 #include "lab/through/words.h"
 #include "lab/view/view.h"
 

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_WORLD_LIMITS_H
 #define LAB_SCREENS_WORLD_LIMITS_H
 
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/view/stage.h"
 
 #define LIMITS_MOST 4

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/draw/table.h"
+#include "lab/tui/widgets/table.h"
 #include "lab/view/cost.h"
 #include "lab/view/form.h"
 #include "lab/view/measure.h"

@@ -9,7 +9,7 @@
 #include "lab/progress/retro.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 
 #define COPIES_MOST 100
 #define PATH_BYTES  4096

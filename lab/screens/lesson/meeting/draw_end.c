@@ -6,7 +6,7 @@
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 #include "lab/view/draw.h"
 #include "lab/screens/lesson/screen.h"
 

@@ -10,7 +10,7 @@
 #include "lab/app/home.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/meeting/meeting.h"
-#include "lab/term/host.h"
+#include "lab/tui/term/host.h"
 #include "lab/view/draw.h"
 #include "lab/view/sheet.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/screens/lesson/meeting/save_meeting.h"
-#include "lab/canvas/canvas.h"
+#include "lab/tui/canvas/canvas.h"
 #include "lab/app/screens.h"
 #include "lab/screens/lesson/words.h"
 

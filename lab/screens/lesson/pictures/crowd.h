@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_PICTURES_CROWD_H
 #define LAB_SCREENS_LESSON_PICTURES_CROWD_H
 
-#include "lab/draw/crowd.h"
+#include "lab/tui/widgets/crowd.h"
 #include "lab/screens/lesson/pictures/picture.h"
 
 #define HALL_SERVERS 4

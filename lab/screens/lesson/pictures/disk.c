@@ -1,6 +1,6 @@
 /* `view: disk`: what users write goes into a memory, from there into the kernel's page cache, and
  * only then to the disk. */
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/picture.h"
 
 /* A memory without a log is judged by all that it took until the fault, one with a log by the last

@@ -1,5 +1,5 @@
 /* `view: keys`: one MSET, the slots of its keys, and whether the node of a cluster takes it. */
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/picture.h"
 #include "lab/screens/lesson/screen.h"
 #include "sim/net/slot.h"

@@ -2,9 +2,9 @@
 #ifndef LAB_SCREENS_LESSON_PICTURES_LINEUP_H
 #define LAB_SCREENS_LESSON_PICTURES_LINEUP_H
 
-#include "lab/draw/boxes.h"
-#include "lab/draw/crowd.h"
-#include "lab/draw/lanes.h"
+#include "lab/tui/widgets/boxes.h"
+#include "lab/tui/widgets/crowd.h"
+#include "lab/tui/widgets/lanes.h"
 #include "lab/screens/lesson/pictures/picture.h"
 
 #define LINEUP_MOST 4

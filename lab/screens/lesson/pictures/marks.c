@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "lab/look/tracks.h"
-#include "lab/draw/boxes.h"
-#include "lab/draw/lanes.h"
+#include "lab/tui/widgets/boxes.h"
+#include "lab/tui/widgets/lanes.h"
 #include "lab/report/spof.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/guesses.h"

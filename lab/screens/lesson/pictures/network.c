@@ -1,6 +1,6 @@
 /* `view: ports`, `view: time-wait`, `view: connections`: what the two ends of a connection keep of
  * it. */
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/packets.h"
 #include "lab/screens/lesson/pictures/picture.h"
 

@@ -2,7 +2,7 @@
  * way ends at its dot, so that people see who waits for whom.  A request that passes the end of its
  * connection is drawn with it, time running down. */
 #include "lab/screens/lesson/pictures/packets.h"
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/picture.h"
 #include "lab/screens/lesson/screen.h"
 

@@ -1,6 +1,6 @@
 /* `view: sentinels`: they wait before they act, and meanwhile nobody is served.  `view: masters`:
  * an old master that wakes up goes on saying OK. */
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/picture.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /* `view: slots`: the masters of a cluster share the keys.  One that is dead takes its part along;
  * by default the others then refuse, too. */
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/picture.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /* `view: stairs`: the first requests of an app as bars, one below the other: how much of
  * its time each connects, and how much it asks. */
-#include "lab/draw/boxes.h"
+#include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/packets.h"
 #include "lab/screens/lesson/pictures/picture.h"
 

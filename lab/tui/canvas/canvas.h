@@ -1,0 +1,121 @@
+/*
+ * A grid of cells between drawing and the terminal: drawing fills it, tests read it, screen.c shows
+ * it.
+ */
+#ifndef LAB_TUI_CANVAS_CANVAS_H
+#define LAB_TUI_CANVAS_CANVAS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* What a cell means; the terminal decides how it looks.  Nothing is said by colour alone. */
+enum style {
+    STYLE_PLAIN,
+    STYLE_DIM, /* rules, help lines */
+    STYLE_TITLE,
+    STYLE_STRONG,
+    STYLE_SELECTED, /* reverse */
+    STYLE_SAFE,     /* on disk, running: green */
+    STYLE_RISK,     /* at risk: yellow */
+    STYLE_GONE,     /* lost, off: red */
+    STYLE_ACTION,   /* what can be pressed: cyan */
+    STYLE_A,        /* twins */
+    STYLE_B,
+    STYLE_MOVES,     /* there and moving: blue */
+    STYLE_GUESS,     /* the nearest guess, and what a guess hides: violet */
+    STYLE_GUESS_DIM, /* the other guesses */
+    STYLE_COUNT
+};
+
+/* What a click on a cell means.  Cells carry it, so it moves with them, and goes when they are
+ * written over. */
+enum spot_kind { SPOT_NONE, SPOT_KEY, SPOT_PART, SPOT_ROW };
+struct spot {
+    enum spot_kind kind;
+    int32_t value;
+};
+struct spot spot_key(const char *label); /* as the key line says it: "3", "Enter"; "1-8" is none */
+struct spot spot_part(const char *name);
+struct spot spot_row(int steps); /* so many times Down from the chosen row; less than 0: Up */
+bool spot_is(struct spot one, struct spot other);
+
+/* What went wrong at a cell.  Nothing shows it: tests look for it on whole screens. */
+enum flaw { FLAW_NONE, FLAW_WORDS_CUT, FLAW_NUMBER_CUT, FLAW_COVERS };
+
+struct cell {
+    char bytes[24]; /* one grapheme in UTF-8, NUL-ended; "" is the second half of a wide one */
+    uint8_t width;  /* 1, 2; 0 second half */
+    uint8_t style;
+    bool joined : 1; /* it goes on with the number that the cell before it holds a part of */
+    unsigned flaw : 2;
+    uint8_t spot_kind;
+    int32_t spot_value;
+};
+
+/* From this size on the same is shown larger, then more. */
+#define CANVAS_LARGE_COLUMNS 120
+#define CANVAS_LARGE_ROWS    40
+
+struct canvas {
+    int rows, columns;
+    struct cell *cells; /* rows * columns */
+    bool large;         /* as its size says; of a part of a screen, as the screen is */
+    bool ascii;         /* signs that are not one cell wide here: frames and digits in ASCII */
+    int cursor_row, cursor_column; /* -1: hidden */
+    uint32_t scroll_most;          /* how far what was drawn can be scrolled */
+};
+
+bool canvas_init(struct canvas *canvas, int rows, int columns); /* false: no memory */
+void canvas_release(struct canvas *canvas);
+bool canvas_resize(struct canvas *canvas, int rows, int columns);
+void canvas_clear(struct canvas *canvas);
+/* What was drawn has so many lines, of which so many are seen at once. */
+void canvas_scrolls(struct canvas *canvas, int lines, int seen);
+
+/* Writes text from a cell on, cut at whole graphemes at the right end `limit` (a column; 0: the
+ * canvas's end).  Returns the column after it.  A wide sign that would be split is left out.  Row
+ * or column outside: nothing.
+ * A number is whole or not there: of one that would be cut, or is partly written over, the rest is
+ * blank, since half a number is another one. */
+int canvas_write(struct canvas *canvas, int row, int column, int limit, enum style style,
+                 const char *text);
+int canvas_print(struct canvas *canvas, int row, int column, int limit, enum style style,
+                 const char *format, ...) __attribute__((format(printf, 6, 7)));
+
+/* Cells that a text takes; the same rules as drawing. */
+int canvas_width(const char *text);
+
+/* Wraps text at blanks (Korean: never inside a word) to lines of `width` cells: calls back for each
+ * line. */
+typedef void canvas_line(void *user, const char *line);
+int canvas_wrap(const char *text, int width, canvas_line *line, void *user); /* how many lines */
+
+/* Frames, rules, bars and three-row digits: by box signs or ASCII. */
+void canvas_rule(struct canvas *canvas, int row);
+void canvas_box(struct canvas *canvas, int row, int column, int rows, int columns, enum style style,
+                const char *title);
+/* `parts` thousandths: filled █ (#), at risk ░ (:), gone x; the rest blank. */
+void canvas_bar(struct canvas *canvas, int row, int column, int columns,
+                const uint32_t thousandths[3]);
+/* Digits three rows high (five in ASCII, and at twice the size on a large canvas) from the top
+ * left; as text where they have no room.  Returns the column after.  Text may hold 0-9 , . % - */
+int canvas_digits(struct canvas *canvas, int row, int column, enum style style, const char *number);
+int canvas_digits_rows(const struct canvas *canvas);
+
+bool canvas_is_blank(const struct canvas *canvas, int row, int column); /* from this cell on */
+/* Puts a canvas into another one, as far as it fits, with its cursor where it has one. */
+void canvas_paste(struct canvas *canvas, int row, int column, const struct canvas *part);
+
+/* Marks cells that are drawn already, as far as they are on the canvas. */
+void canvas_spot(struct canvas *canvas, int row, int column, int rows, int columns,
+                 struct spot spot);
+struct spot canvas_spot_at(const struct canvas *canvas, int row, int column);
+
+/* The name of which a cell holds a letter: letters, digits, - and _ of ASCII; "" none. */
+void canvas_name_at(const struct canvas *canvas, int row, int column, char *to, size_t bytes);
+
+/* A row as text (tests, --plain): trailing blanks cut. */
+void canvas_row(const struct canvas *canvas, int row, char *to, size_t bytes);
+
+#endif

@@ -1,0 +1,73 @@
+/* What a click means, cell by cell. */
+#include "lab/tui/canvas/canvas.h"
+
+#include <string.h>
+
+/* FNV-1a: a cell has no room for a name.  Who reads the spot tries the names that there are. */
+static int32_t digest_of(const char *name)
+{
+    uint32_t digest = 2166136261u;
+    for (; *name; name++)
+        digest = (digest ^ (unsigned char)*name) * 16777619u;
+    return (int32_t)(digest >> 1);
+}
+
+struct spot spot_key(const char *label)
+{
+    bool several = label[0] >= '0' && label[0] <= '9' && label[1];
+    return label[0] && !several ? (struct spot){SPOT_KEY, digest_of(label)} : (struct spot){0};
+}
+
+struct spot spot_part(const char *name)
+{
+    return (struct spot){SPOT_PART, digest_of(name)};
+}
+
+struct spot spot_row(int steps)
+{
+    return (struct spot){SPOT_ROW, steps};
+}
+
+bool spot_is(struct spot one, struct spot other)
+{
+    return one.kind == other.kind && one.value == other.value;
+}
+
+void canvas_spot(struct canvas *canvas, int row, int column, int rows, int columns,
+                 struct spot spot)
+{
+    for (int y = row > 0 ? row : 0; y < row + rows && y < canvas->rows; y++)
+        for (int x = column > 0 ? column : 0; x < column + columns && x < canvas->columns; x++) {
+            struct cell *cell = canvas->cells + (size_t)y * (size_t)canvas->columns + x;
+            cell->spot_kind = (uint8_t)spot.kind;
+            cell->spot_value = spot.value;
+        }
+}
+
+struct spot canvas_spot_at(const struct canvas *canvas, int row, int column)
+{
+    if (row < 0 || row >= canvas->rows || column < 0 || column >= canvas->columns)
+        return (struct spot){0};
+    const struct cell *cell = canvas->cells + (size_t)row * (size_t)canvas->columns + column;
+    return (struct spot){(enum spot_kind)cell->spot_kind, cell->spot_value};
+}
+
+static bool is_of_name(const struct cell *cell)
+{
+    return strspn(cell->bytes,
+                  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_") == 1;
+}
+
+void canvas_name_at(const struct canvas *canvas, int row, int column, char *to, size_t bytes)
+{
+    size_t used = 0;
+    to[0] = 0;
+    if (row < 0 || row >= canvas->rows || column < 0 || column >= canvas->columns)
+        return;
+    const struct cell *cells = canvas->cells + (size_t)row * (size_t)canvas->columns;
+    while (column > 0 && is_of_name(&cells[column]) && is_of_name(&cells[column - 1]))
+        column--;
+    for (; column < canvas->columns && is_of_name(&cells[column]) && used + 1 < bytes; column++)
+        to[used++] = cells[column].bytes[0];
+    to[used] = 0;
+}

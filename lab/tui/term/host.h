@@ -1,0 +1,14 @@
+/* Where the program runs: in a terminal, or in a page of a browser, which has its own host.c. */
+#ifndef LAB_TUI_TERM_HOST_H
+#define LAB_TUI_TERM_HOST_H
+
+#include <stdbool.h>
+
+bool host_is_page(void);
+void host_link(const char *url);          /* the page's address changes to it */
+void host_copy(const char *text);         /* into the clipboard, where the host allows it */
+void host_mouse(bool selects);            /* a terminal keeps the mouse, to select text */
+void host_file_written(const char *path); /* the page offers the closed file as a download */
+void host_unsaved(bool unsaved);          /* the page asks before its tab is closed */
+
+#endif

@@ -1,0 +1,186 @@
+/* The loop of a page: the worker's messages and timers call in, and nothing here waits. */
+#include "lab/tui/term/loop.h"
+
+#include <emscripten.h>
+#include <emscripten/eventloop.h>
+#include <stdlib.h>
+
+#include "lab/tui/term/page/page.h"
+#include "lab/tui/term/screen.h"
+#include "lab/tui/term/wall.h"
+
+enum {
+    FRAME_MS = 33,
+    TICK_MS = 500,
+    ESCAPE_MS = 25,
+    HUNG_UP_STATUS = 129,
+    INTERRUPTED_STATUS = 130
+};
+#define FRAME_MOST_NS UINT64_C(100000000) /* a tab that was hidden does not jump */
+
+struct loop {
+    struct loop_callbacks callbacks;
+    struct keys keys;
+    uint64_t last_frame_ns;
+    bool frames_wanted, ticks_wanted, stopped;
+    int status;
+};
+
+static struct loop *running; /* NULL: not yet, or not any more */
+
+struct loop *loop_open(const struct loop_callbacks *callbacks)
+{
+    struct loop *loop = calloc(1, sizeof *loop);
+    if (loop)
+        loop->callbacks = *callbacks;
+    return loop;
+}
+
+void loop_close(struct loop *loop)
+{
+    free(loop);
+}
+
+void loop_stop(struct loop *loop, int status)
+{
+    if (!loop->stopped)
+        loop->status = status;
+    loop->stopped = true;
+}
+
+/* Before the worker waits again: one picture, or the end. */
+static void end_turn(struct loop *loop)
+{
+    if (!loop->stopped && loop->callbacks.draw)
+        loop->callbacks.draw(loop->callbacks.user);
+    if (!loop->stopped)
+        return;
+    int status = loop->status;
+    running = NULL;
+    if (loop->callbacks.ended)
+        loop->callbacks.ended(loop->callbacks.user);
+    worker_exit(status);
+}
+
+/* The callers' variables stay on the stack, where callbacks may use them. */
+int loop_run(struct loop *loop)
+{
+    running = loop;
+    end_turn(loop);
+    emscripten_unwind_to_js_event_loop();
+}
+
+static void on_key(void *user, const struct key *key)
+{
+    struct loop *loop = user;
+    if (loop->stopped)
+        return;
+    /* Of a terminal it would come as a signal. */
+    if (key->code != KEY_CODE_CONTROL || key->letter != 'c' || key->pasted)
+        loop->callbacks.key(loop->callbacks.user, key);
+    else if (loop->callbacks.interrupted)
+        loop->callbacks.interrupted(loop->callbacks.user);
+    else
+        loop_stop(loop, INTERRUPTED_STATUS);
+}
+
+static void forget_key(void *user, const struct key *key)
+{
+    (void)user, (void)key;
+}
+
+void loop_drop_keys(struct loop *loop)
+{
+    if (!loop->keys.pasting)
+        worker_drop_keys();
+}
+
+EMSCRIPTEN_KEEPALIVE void page_typed(const char *bytes, size_t count, bool dropped)
+{
+    struct loop *loop = running;
+    if (!loop)
+        return;
+    keys_feed(&loop->keys, bytes, count, dropped ? forget_key : on_key, loop);
+    worker_timer(PAGE_ESCAPE, keys_waiting(&loop->keys) ? ESCAPE_MS : 0);
+    end_turn(loop);
+}
+
+EMSCRIPTEN_KEEPALIVE void page_hang_up(void)
+{
+    if (!running)
+        return;
+    loop_stop(running, HUNG_UP_STATUS);
+    end_turn(running);
+}
+
+static void on_frame(struct loop *loop)
+{
+    uint64_t now_ns = wall_ns(), elapsed_ns = now_ns - loop->last_frame_ns;
+    loop->last_frame_ns = now_ns;
+    if (loop->callbacks.frame)
+        loop->callbacks.frame(loop->callbacks.user,
+                              elapsed_ns < FRAME_MOST_NS ? elapsed_ns : FRAME_MOST_NS);
+}
+
+EMSCRIPTEN_KEEPALIVE void page_timer(enum page_timer timer)
+{
+    struct loop *loop = running;
+    if (!loop)
+        return;
+    if (timer == PAGE_FRAME) {
+        on_frame(loop);
+    } else if (timer == PAGE_ESCAPE) {
+        worker_timer(PAGE_ESCAPE, 0);
+        keys_flush(&loop->keys, on_key, loop);
+    } else if (loop->callbacks.tick) {
+        loop->callbacks.tick(loop->callbacks.user);
+    }
+    end_turn(loop);
+}
+
+EMSCRIPTEN_KEEPALIVE void page_size(int rows, int columns)
+{
+    struct loop *loop = running;
+    screen_set_size(rows, columns);
+    if (!loop)
+        return;
+    screen_size(&rows, &columns);
+    if (loop->callbacks.resized)
+        loop->callbacks.resized(loop->callbacks.user, rows, columns);
+    end_turn(loop);
+}
+
+void loop_want_frames(struct loop *loop, bool wanted)
+{
+    if (wanted == loop->frames_wanted)
+        return;
+    loop->frames_wanted = wanted;
+    loop->last_frame_ns = wall_ns();
+    worker_timer(PAGE_FRAME, wanted ? FRAME_MS : 0);
+}
+
+void loop_want_ticks(struct loop *loop, bool wanted)
+{
+    if (wanted == loop->ticks_wanted)
+        return;
+    loop->ticks_wanted = wanted;
+    worker_timer(PAGE_TICK, wanted ? TICK_MS : 0);
+}
+
+/* A page has no other descriptor, and no editor beside it. */
+
+void loop_watch_descriptor(struct loop *loop, int descriptor, void (*readable)(void *user))
+{
+    (void)loop, (void)descriptor, (void)readable;
+}
+
+bool loop_watch_file(struct loop *loop, const char *path)
+{
+    (void)loop, (void)path;
+    return false;
+}
+
+void loop_unwatch_file(struct loop *loop, const char *path)
+{
+    (void)loop, (void)path;
+}

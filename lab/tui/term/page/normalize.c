@@ -1,0 +1,24 @@
+/* libunistring's u8_normalize for a page: the browser composes, and the download has no tables for
+ * it. */
+#include <stdlib.h>
+#include <string.h>
+#include <uninorm.h>
+
+#include "lab/tui/term/page/page.h"
+
+/* The only form that the lab asks for. */
+const struct unicode_normalization_form {
+    char unused;
+} uninorm_nfc = {0};
+
+uint8_t *u8_normalize(uninorm_t form, const uint8_t *text, size_t bytes, uint8_t *room,
+                      size_t *size)
+{
+    size_t room_bytes = room ? *size : 0;
+    uint8_t *composed = worker_compose(text, bytes, size);
+    if (!composed || !room || *size > room_bytes)
+        return composed;
+    memcpy(room, composed, *size);
+    free(composed);
+    return room;
+}

@@ -1,0 +1,200 @@
+/* The screen of a page: what changed in a canvas becomes text for xterm.js. */
+#include "lab/tui/term/screen.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/tui/term/page/page.h"
+
+enum { SIDE_MOST = 1000 }; /* rows or columns */
+
+static struct {
+    bool open, send_all, ascii, colors, mouse;
+    int rows, columns;
+    struct canvas shown;
+    char unsent[65536];
+    size_t unsent_bytes;
+} screen = {.rows = 24, .columns = 80};
+
+/* The attributes of curses, as SGR has them. */
+enum { A_NORMAL = 0, A_BOLD = 1, A_DIM = 2, A_UNDERLINE = 4, A_REVERSE = 7 };
+
+static const struct look {
+    int attribute, without_color, color;
+} looks[STYLE_COUNT] = {
+#define LOOK(style, attribute, without_color, of_256, ...)                                         \
+    [style] = {attribute, without_color, of_256},
+#include "lab/tui/term/looks.def"
+};
+
+static void send(void)
+{
+    if (screen.unsent_bytes)
+        worker_show(screen.unsent, screen.unsent_bytes);
+    screen.unsent_bytes = 0;
+}
+
+/* A sign or a sequence, which is never sent in halves. */
+static void put(const char *text)
+{
+    size_t bytes = strlen(text);
+    if (screen.unsent_bytes + bytes > sizeof screen.unsent)
+        send();
+    memcpy(screen.unsent + screen.unsent_bytes, text, bytes);
+    screen.unsent_bytes += bytes;
+}
+
+static void put_place(int row, int column)
+{
+    char text[32];
+    snprintf(text, sizeof text, "\033[%d;%dH", row + 1, column + 1);
+    put(text);
+}
+
+static void put_style(int style)
+{
+    char text[32];
+    const struct look *look = &looks[style];
+    if (screen.colors && look->color)
+        snprintf(text, sizeof text, "\033[0;%d;38;5;%dm", look->attribute, look->color);
+    else
+        snprintf(text, sizeof text, "\033[0;%dm",
+                 screen.colors ? look->attribute : look->without_color);
+    put(text);
+}
+
+bool screen_set_locale(void)
+{
+    return true;
+}
+
+enum screen_error screen_open(const struct screen_options *options)
+{
+    const char *wish = getenv("NO_COLOR");
+    if (!canvas_init(&screen.shown, screen.rows, screen.columns))
+        return SCREEN_CANNOT_OPEN;
+    screen.open = screen.send_all = true;
+    screen.ascii = options->ascii;
+    screen.colors = !options->no_color && !(wish && *wish);
+    screen.mouse = !options->no_mouse;
+    /* A screen of its own, no line that wraps, marks around a paste; buttons and the wheel. */
+    put("\033[?1049h\033[?7l\033[?25l\033[?2004h");
+    put(screen.mouse ? "\033[?1000h\033[?1006h" : "");
+    return SCREEN_OPENED;
+}
+
+void screen_error_text(enum screen_error error, enum language language, char *to, size_t bytes)
+{
+    (void)error;
+    snprintf(to, bytes, "%s",
+             language == LANGUAGE_KO ? "화면을 그릴 메모리가 없습니다. 다른 탭을 닫아 보세요"
+                                     : "there is no memory for the screen; close other tabs");
+}
+
+void screen_close(void)
+{
+    if (!screen.open)
+        return;
+    screen.open = false;
+    canvas_release(&screen.shown);
+    put("\033[0m\033[?1000l\033[?1006l\033[?2004l\033[?25h\033[?7h\033[?1049l");
+    send();
+}
+
+bool screen_is_ascii(void)
+{
+    return screen.ascii;
+}
+
+bool screen_has_mouse(void)
+{
+    return screen.mouse;
+}
+
+void screen_size(int *rows, int *columns)
+{
+    *rows = screen.rows;
+    *columns = screen.columns;
+}
+
+void screen_set_size(int rows, int columns)
+{
+    if (rows < 1 || columns < 1)
+        return;
+    screen.rows = rows < SIDE_MOST ? rows : SIDE_MOST;
+    screen.columns = columns < SIDE_MOST ? columns : SIDE_MOST;
+    screen.send_all = true;
+}
+
+void screen_redraw(void)
+{
+    screen.send_all = true;
+}
+
+/* The canvas, and blanks beyond it or where a wide sign is cut. */
+static const struct cell *cell_for(const struct canvas *canvas, int row, int column)
+{
+    static const struct cell blank = {.bytes = " ", .width = 1, .style = STYLE_PLAIN};
+    if (row >= canvas->rows || column >= canvas->columns)
+        return &blank;
+    const struct cell *cell = canvas->cells + (size_t)row * (size_t)canvas->columns + column;
+    return column + cell->width > screen.columns ? &blank : cell;
+}
+
+/* xterm.js may count another width than the lab for an emoji or a sign of several code points. */
+static bool width_is_agreed(const struct cell *cell)
+{
+    const unsigned char first = (unsigned char)cell->bytes[0];
+    const bool hangul = first >= 0xea && first <= 0xed;
+    return strlen(cell->bytes) <= 3 && (cell->width == 1 || hangul);
+}
+
+static void show_row(const struct canvas *canvas, int row, int *style)
+{
+    struct cell *shown = screen.shown.cells + (size_t)row * (size_t)screen.columns;
+    int cursor = -1;
+    for (int column = 0; column < screen.columns; column++) {
+        const struct cell *cell = cell_for(canvas, row, column);
+        if (memcmp(&shown[column], cell, sizeof *cell) == 0)
+            continue;
+        shown[column] = *cell;
+        if (cell->width == 0)
+            continue;
+        if (cursor != column)
+            put_place(row, column);
+        if (*style != cell->style)
+            put_style(*style = cell->style);
+        if (cell->width > 1 && !width_is_agreed(cell))
+            put("\033[2X"); /* nothing old stays in its second cell */
+        put(cell->bytes);
+        cursor = width_is_agreed(cell) ? column + cell->width : -1;
+    }
+}
+
+void screen_show(const struct canvas *canvas)
+{
+    struct canvas *shown = &screen.shown;
+    if (!screen.open || ((shown->rows != screen.rows || shown->columns != screen.columns) &&
+                         !canvas_resize(shown, screen.rows, screen.columns)))
+        return;
+    bool changed = screen.send_all || shown->cursor_row != canvas->cursor_row ||
+                   shown->cursor_column != canvas->cursor_column;
+    int style = -1;
+    if (screen.send_all) {
+        canvas_clear(shown);
+        put("\033[0m\033[2J");
+    }
+    screen.send_all = false;
+    for (int row = 0; row < screen.rows; row++)
+        show_row(canvas, row, &style);
+    shown->cursor_row = canvas->cursor_row;
+    shown->cursor_column = canvas->cursor_column;
+    if (!changed && style < 0)
+        return;
+    bool visible = canvas->cursor_row >= 0 && canvas->cursor_column >= 0;
+    if (visible)
+        put_place(canvas->cursor_row, canvas->cursor_column);
+    put(visible ? "\033[?25h" : "\033[?25l");
+    send();
+}

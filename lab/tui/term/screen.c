@@ -1,0 +1,462 @@
+/* The terminal through ncurses, the only file that knows it: an own grid, and only what changed is
+ * added. */
+#include "lab/tui/term/screen.h"
+#include "lab/tui/term/screen_host.h"
+
+#include <curses.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <langinfo.h>
+#include <locale.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <termios.h>
+#include <unistd.h>
+#include <unistr.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
+#include "lab/tui/canvas/grapheme.h"
+#include "lab/tui/term/crash.h"
+#include "lab/tui/term/probe.h"
+
+static struct {
+    SCREEN *curses; /* NULL: closed */
+    FILE *input, *output;
+    struct termios before;
+    struct canvas shown; /* what the terminal shows */
+    bool send_all, ascii, suspended, mouse, lent;
+    uint32_t wide;    /* signs that are not one cell wide here, as in grapheme_signs */
+    char typed[4096]; /* while the terminal was asked; from typed_from on not read yet */
+    size_t typed_count, typed_from;
+    attr_t attributes[STYLE_COUNT];
+} screen;
+
+static const struct look {
+    attr_t attributes, without_color;
+    short of_256, of_16, of_8; /* 0: the terminal's own */
+} looks[STYLE_COUNT] = {
+#define LOOK(style, ...) [style] = {__VA_ARGS__},
+#include "lab/tui/term/looks.def"
+};
+
+bool screen_set_locale(void)
+{
+    if (setlocale(LC_CTYPE, "") && strcmp(nl_langinfo(CODESET), "UTF-8") == 0)
+        return true;
+    if (!setlocale(LC_CTYPE, "C.UTF-8"))
+        setlocale(LC_CTYPE, "en_US.UTF-8"); /* macOS before 15 */
+    return false;
+}
+
+static void set_styles(bool no_color)
+{
+    const char *wish = getenv("NO_COLOR");
+    bool colors = !no_color && !(wish && *wish) && has_colors() && start_color() == OK;
+    short background = COLOR_BLACK;
+    if (colors && use_default_colors() == OK)
+        background = -1;
+    for (short style = 0; style < STYLE_COUNT; style++) {
+        const struct look *look = &looks[style];
+        short color = COLORS == 256 ? look->of_256 : COLORS == 16 ? look->of_16 : look->of_8;
+        screen.attributes[style] = colors ? look->attributes : look->without_color;
+        if (colors && color > 0 && init_pair((short)(style + 1), color, background) == OK)
+            screen.attributes[style] |= (attr_t)COLOR_PAIR(style + 1);
+    }
+}
+
+static const char *capability(const char *name)
+{
+    const char *value = tigetstr(name);
+    return value && value != (const char *)-1 ? value : "";
+}
+
+/* Bracketed paste: text that is pasted comes between two marks, so that it is no row of keys.  A
+ * terminal whose description does not name it gets it when its own sequences begin with CSI: those
+ * leave out a private mode that they do not know (ECMA-48). */
+static const char *paste_marks(bool on)
+{
+    const char *own = capability(on ? "BE" : "BD");
+    if (*own || strncmp(capability("cup"), "\033[", 2) != 0)
+        return own;
+    return on ? "\033[?2004h" : "\033[?2004l";
+}
+
+/* Buttons and the wheel, but no movement (mode 1000); as decimal numbers (mode 1006). */
+static const char *mouse_reports(bool on)
+{
+    return !screen.mouse ? "" : on ? "\033[?1000h\033[?1006h" : "\033[?1000l\033[?1006l";
+}
+
+static void ask_for_reports(bool on)
+{
+    fputs(paste_marks(on), screen.output);
+    fputs(mouse_reports(on && !screen.lent), screen.output);
+    fflush(screen.output);
+}
+
+static void add_sequence(char *bytes, size_t room, size_t *length, const char *value)
+{
+    while (*value && *length < room) {
+        if (strncmp(value, "$<", 2) == 0 && strchr(value, '>'))
+            value = strchr(value, '>') + 1; /* a delay for terminals of metal */
+        else
+            bytes[(*length)++] = *value++;
+    }
+}
+
+/* The bytes that leave the screen, for the day on which curses cannot be asked. */
+static void guard_against_crashes(void)
+{
+    static const char *const names[] = {"sgr0", "rmkx", "cnorm", "rmcup"};
+    char bytes[256];
+    size_t length = 0;
+    add_sequence(bytes, sizeof bytes, &length, paste_marks(false));
+    add_sequence(bytes, sizeof bytes, &length, mouse_reports(false));
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        add_sequence(bytes, sizeof bytes, &length, capability(names[i]));
+    crash_guard(fileno(screen.input), &screen.before, bytes, length);
+}
+
+/* Two own opens of the terminal: non-blocking is a property of the open file, which fd 1 shares
+ * with the shell. */
+static bool open_terminal(void)
+{
+    const char *name = ttyname(STDOUT_FILENO);
+    /* After `su` the device is another user's; the controlling terminal opens all the same. */
+    if (!name || access(name, R_OK | W_OK) != 0)
+        name = "/dev/tty";
+    int input = open(name, O_RDWR | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
+    int output = open(name, O_WRONLY | O_CLOEXEC | O_NOCTTY);
+    screen.input = input < 0 ? NULL : fdopen(input, "r");
+    screen.output = output < 0 ? NULL : fdopen(output, "w");
+    return screen.input && screen.output && tcgetattr(input, &screen.before) == 0;
+}
+
+static void close_terminal(void)
+{
+    if (screen.input)
+        fclose(screen.input);
+    if (screen.output)
+        fclose(screen.output);
+    screen.input = NULL;
+    screen.output = NULL;
+}
+
+/* Keys one by one, unseen; Ctrl-C and Ctrl-Z stay signals; Ctrl-S does not freeze the lab, Ctrl-V
+ * is a key. */
+static void set_modes(void)
+{
+    struct termios modes;
+    cbreak();
+    noecho();
+    nonl();
+    if (tcgetattr(fileno(screen.input), &modes) == 0) {
+        modes.c_iflag &= ~(tcflag_t)IXON;
+        modes.c_lflag &= ~(tcflag_t)IEXTEN;
+        tcsetattr(fileno(screen.input), TCSADRAIN, &modes);
+    }
+    def_prog_mode();
+    typeahead(-1); /* or refresh() stops half way while keys wait */
+    curs_set(0);
+}
+
+static void choose_signs(const struct screen_options *options, bool locale_is_utf8)
+{
+    const uint32_t frames = ((uint32_t)1 << GRAPHEME_FRAME_SIGNS) - 1;
+    screen.ascii = options->ascii;
+    screen.wide = 0;
+    screen.typed_from = 0;
+    screen.typed_count = 0;
+    if (options->ascii)
+        return;
+    bool answers = probe_signs(fileno(screen.input), fileno(screen.output), &screen.wide,
+                               screen.typed, sizeof screen.typed, &screen.typed_count);
+    screen.ascii = answers ? (screen.wide & frames) != 0 : !locale_is_utf8;
+}
+
+static enum screen_error start_curses(void)
+{
+    if (!open_terminal())
+        return SCREEN_CANNOT_OPEN;
+    screen.curses = newterm(NULL, screen.output, screen.input);
+    if (!screen.curses)
+        return SCREEN_UNKNOWN_TERM;
+    if (!*capability("cup"))
+        return SCREEN_DUMB_TERM;
+    return canvas_init(&screen.shown, LINES, COLS) ? SCREEN_OPENED : SCREEN_CANNOT_OPEN;
+}
+
+/* Each frame takes and frees a canvas for each box: glibc would give that memory back to the kernel
+ * eight times a second. */
+static void keep_freed_memory(void)
+{
+#ifdef __GLIBC__
+    mallopt(M_MMAP_THRESHOLD, 4 << 20);
+    mallopt(M_TRIM_THRESHOLD, 8 << 20);
+#endif
+}
+
+enum screen_error screen_open(const struct screen_options *options)
+{
+    keep_freed_memory();
+    static bool at_exit;
+    if (!isatty(STDOUT_FILENO))
+        return SCREEN_NO_TERMINAL;
+    bool locale_is_utf8 = screen_set_locale();
+    enum screen_error error = start_curses();
+    if (error != SCREEN_OPENED) {
+        screen_close();
+        return error;
+    }
+    if (!at_exit)
+        atexit(screen_close);
+    at_exit = true;
+    screen.mouse = !options->no_mouse && strncmp(capability("kmous"), "\033[", 2) == 0;
+    guard_against_crashes();
+    set_modes();
+    ask_for_reports(true);
+    set_styles(options->no_color);
+    screen_fit();
+    refresh();
+    choose_signs(options, locale_is_utf8);
+    return SCREEN_OPENED;
+}
+
+void screen_error_text(enum screen_error error, enum language language, char *to, size_t bytes)
+{
+    static const char *const sentences[][2] = {
+        [SCREEN_OPENED] = {"", ""},
+        [SCREEN_NO_TERMINAL] =
+            {"stdout is not a terminal; `outage run` works without one",
+             "표준 출력이 터미널이 아닙니다. 터미널 없이는 `outage run`을 쓰세요"},
+        [SCREEN_UNKNOWN_TERM] = {"nothing is known here about the terminal '%s'; try "
+                                 "TERM=xterm-256color",
+                                 "터미널 '%s'의 정보가 없습니다. TERM=xterm-256color로 해 보세요"},
+        [SCREEN_DUMB_TERM] = {"the terminal '%s' cannot place the cursor; try "
+                              "TERM=xterm-256color, or outage --plain",
+                              "터미널 '%s'은(는) 커서를 옮기지 못합니다. TERM=xterm-256color로 "
+                              "하거나, outage --plain을 쓰세요"},
+        [SCREEN_CANNOT_OPEN] = {"the terminal's device cannot be opened; try `outage run`, which "
+                                "needs none",
+                                "터미널 장치를 열지 못합니다. 터미널 없이는 `outage run`을 쓰세요"},
+    };
+    const char *sentence = sentences[error][language == LANGUAGE_KO];
+    const char *place = strstr(sentence, "%s");
+    const char *term = getenv("TERM");
+    if (place)
+        snprintf(to, bytes, "%.*s%.64s%s", (int)(place - sentence), sentence, term ? term : "",
+                 place + 2);
+    else
+        snprintf(to, bytes, "%s", sentence);
+}
+
+static void leave_curses(void)
+{
+    ask_for_reports(false);
+    endwin();
+}
+
+void screen_close(void)
+{
+    if (screen.curses) {
+        if (!isendwin())
+            leave_curses();
+        delscreen(screen.curses);
+        /* Unread keys were typed for the lab, not for the shell. */
+        tcsetattr(fileno(screen.input), TCSAFLUSH, &screen.before);
+    }
+    screen.curses = NULL;
+    screen.suspended = false;
+    crash_release();
+    close_terminal();
+    canvas_release(&screen.shown);
+}
+
+bool screen_is_ascii(void)
+{
+    return screen.ascii;
+}
+
+void screen_lend_mouse(bool lent)
+{
+    if (!screen.output || lent == screen.lent)
+        return;
+    screen.lent = lent;
+    fputs(mouse_reports(!lent), screen.output);
+    fflush(screen.output);
+}
+
+void screen_copy(const char *text)
+{
+    static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    if (!screen.output)
+        return;
+    fputs("\033]52;c;", screen.output);
+    for (size_t at = 0, bytes = strlen(text); at < bytes; at += 3) {
+        unsigned three = 0;
+        for (size_t i = 0; i < 3; i++)
+            three = three << 8 | (at + i < bytes ? (unsigned char)text[at + i] : 0u);
+        for (size_t i = 0; i < 4; i++)
+            putc(at + i <= bytes ? base64[three >> (18 - 6 * i) & 63] : '=', screen.output);
+    }
+    fputs("\a", screen.output);
+    fflush(screen.output);
+}
+
+bool screen_has_mouse(void)
+{
+    return screen.mouse;
+}
+
+void screen_size(int *rows, int *columns)
+{
+    *rows = LINES;
+    *columns = COLS;
+}
+
+static void add_cell(int row, int column, const struct cell *cell)
+{
+    wchar_t text[CCHARW_MAX + 1];
+    size_t length = 0;
+    const uint8_t *next = (const uint8_t *)grapheme_narrow(cell->bytes, screen.wide);
+    while (*next && length < CCHARW_MAX) {
+        ucs4_t code_point;
+        next += u8_strmbtouc(&code_point, next);
+        text[length++] = (wchar_t)code_point;
+    }
+    text[length] = L'\0';
+    cchar_t sign;
+    attr_t attributes = screen.attributes[cell->style];
+    setcchar(&sign, text, attributes, (short)PAIR_NUMBER(attributes), NULL);
+    mvadd_wch(row, column, &sign);
+}
+
+/* What belongs at a place of the terminal: the canvas, and blanks beyond it or where a wide sign is
+ * cut. */
+static const struct cell *cell_for(const struct canvas *canvas, int row, int column)
+{
+    static const struct cell blank = {.bytes = " ", .width = 1, .style = STYLE_PLAIN};
+    if (row >= canvas->rows || column >= canvas->columns)
+        return &blank;
+    const struct cell *cell = canvas->cells + (size_t)row * (size_t)canvas->columns + column;
+    return column + cell->width > screen.shown.columns ? &blank : cell;
+}
+
+static bool show_row(const struct canvas *canvas, int row)
+{
+    bool changed = false;
+    struct cell *shown = screen.shown.cells + (size_t)row * (size_t)screen.shown.columns;
+    for (int column = 0; column < screen.shown.columns; column++) {
+        const struct cell *cell = cell_for(canvas, row, column);
+        if (memcmp(&shown[column], cell, sizeof *cell) == 0)
+            continue;
+        shown[column] = *cell;
+        changed = true;
+        if (cell->width > 0)
+            add_cell(row, column, cell);
+    }
+    return changed;
+}
+
+static bool row_is_shown(const struct canvas *canvas, int row)
+{
+    size_t columns = (size_t)canvas->columns;
+    return canvas->columns == screen.shown.columns && row < canvas->rows &&
+           memcmp(screen.shown.cells + (size_t)row * columns, canvas->cells + (size_t)row * columns,
+                  columns * sizeof(struct cell)) == 0;
+}
+
+static bool show_cursor(const struct canvas *canvas)
+{
+    bool same = screen.shown.cursor_row == canvas->cursor_row &&
+                screen.shown.cursor_column == canvas->cursor_column;
+    screen.shown.cursor_row = canvas->cursor_row;
+    screen.shown.cursor_column = canvas->cursor_column;
+    bool visible = canvas->cursor_row >= 0 && canvas->cursor_column >= 0;
+    if (!same)
+        curs_set(visible ? 1 : 0);
+    if (visible)
+        move(canvas->cursor_row, canvas->cursor_column);
+    return !same;
+}
+
+void screen_show(const struct canvas *canvas)
+{
+    if (!screen.curses || screen.suspended)
+        return;
+    if (screen.shown.rows != LINES || screen.shown.columns != COLS) {
+        if (!canvas_resize(&screen.shown, LINES, COLS))
+            return;
+        screen.send_all = true;
+    }
+    bool changed = screen.send_all;
+    if (screen.send_all) {
+        canvas_clear(&screen.shown);
+        clear(); /* and the next refresh sends everything */
+    }
+    screen.send_all = false;
+    for (int row = 0; row < screen.shown.rows; row++)
+        if (!row_is_shown(canvas, row))
+            changed = show_row(canvas, row) || changed;
+    if (show_cursor(canvas) || changed)
+        refresh();
+}
+
+void screen_redraw(void)
+{
+    screen.send_all = true;
+}
+
+int screen_descriptor(void)
+{
+    return screen.input ? fileno(screen.input) : -1;
+}
+
+int screen_read(char *to, size_t bytes)
+{
+    size_t waiting = screen.typed_count - screen.typed_from;
+    if (waiting > 0) {
+        size_t count = waiting < bytes ? waiting : bytes;
+        memcpy(to, screen.typed + screen.typed_from, count);
+        screen.typed_from += count;
+        return (int)count;
+    }
+    ssize_t count = read(fileno(screen.input), to, bytes);
+    if (count > 0)
+        return (int)count;
+    return count < 0 && (errno == EAGAIN || errno == EINTR) ? 0 : -1;
+}
+
+bool screen_fit(void)
+{
+    struct winsize size;
+    if (ioctl(fileno(screen.output), TIOCGWINSZ, &size) != 0 || size.ws_row == 0 ||
+        size.ws_col == 0 || (size.ws_row == LINES && size.ws_col == COLS))
+        return false;
+    resizeterm(size.ws_row, size.ws_col);
+    return true;
+}
+
+void screen_suspend(void)
+{
+    if (!screen.curses || screen.suspended)
+        return;
+    leave_curses();
+    screen.suspended = true;
+}
+
+void screen_resume(void)
+{
+    if (!screen.curses)
+        return;
+    reset_prog_mode(); /* the shell may have changed the modes even when this was not asked to
+                          suspend */
+    ask_for_reports(true);
+    screen.suspended = false;
+    screen_fit();
+    screen_redraw();
+}

@@ -1,0 +1,294 @@
+/* Connections of other programs on this computer.  See sockets.h; their ports are in
+ * sockets_ports.c. */
+#include "lab/tui/term/sockets.h"
+
+#include <errno.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/timerfd.h>
+#include <unistd.h>
+
+#include "lab/tui/term/sockets_state.h"
+
+#define PIECE_BYTES (64u << 10) /* that are read of one connection in a turn */
+#define KEPT_BYTES  (64u << 10) /* memory that a connection without unread answers may keep */
+#define EVENTS      256
+
+static struct connection *connection_of(struct sockets *sockets, uint32_t number)
+{
+    struct connection *connection =
+        number == 0 || number > SOCKETS_MAX ? NULL : &sockets->connections[number - 1];
+    return connection && connection->descriptor >= 0 ? connection : NULL;
+}
+
+/* --- watching --------------------------------------------------------------------------------- */
+
+static void watch(struct sockets *sockets, uint32_t number)
+{
+    struct connection *connection = connection_of(sockets, number);
+    uint32_t wanted =
+        (connection->held || connection->ended ? 0 : EPOLLIN) | (connection->rests ? EPOLLOUT : 0);
+    struct epoll_event event = {.events = wanted, .data.u32 = number};
+    if (wanted == connection->watched)
+        return;
+    connection->watched = wanted;
+    epoll_ctl(sockets->epoll, EPOLL_CTL_MOD, connection->descriptor, &event);
+}
+
+void sockets_wake(struct sockets *sockets, uint64_t wall_ns)
+{
+    struct itimerspec when = {.it_value = {.tv_sec = (time_t)(wall_ns / 1000000000),
+                                           .tv_nsec = (long)(wall_ns % 1000000000)}};
+    if (wall_ns == sockets->wakes_ns)
+        return;
+    sockets->wakes_ns = wall_ns;
+    timerfd_settime(sockets->timer, TFD_TIMER_ABSTIME, &when, NULL);
+}
+
+int sockets_descriptor(const struct sockets *sockets)
+{
+    return sockets->epoll;
+}
+
+/* --- connections ------------------------------------------------------------------------------ */
+
+static void forget(struct connection *connection)
+{
+    close(connection->descriptor);
+    free(connection->unsent);
+    *connection = (struct connection){.descriptor = -1};
+}
+
+void sockets_connected(struct sockets *sockets, int descriptor, uint32_t port)
+{
+    static const char full[] = "-ERR max number of clients reached\r\n";
+    const int on = 1;
+    uint32_t number = 1;
+    while (number <= SOCKETS_MAX && connection_of(sockets, number))
+        number++;
+    struct epoll_event event = {.events = EPOLLIN, .data.u32 = number};
+    if (number > SOCKETS_MAX || epoll_ctl(sockets->epoll, EPOLL_CTL_ADD, descriptor, &event) != 0) {
+        (void)!write(descriptor, full, sizeof full - 1);
+        close(descriptor);
+        return;
+    }
+    setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+    sockets->connections[number - 1] =
+        (struct connection){.descriptor = descriptor, .watched = EPOLLIN};
+    sockets->callbacks.opened(sockets->callbacks.user, number, port);
+}
+
+static void gone(struct sockets *sockets, uint32_t number)
+{
+    bool told = connection_of(sockets, number)->finishing;
+    forget(connection_of(sockets, number));
+    if (!told)
+        sockets->callbacks.ended(sockets->callbacks.user, number, true);
+}
+
+static void read_piece(struct sockets *sockets, uint32_t number)
+{
+    struct connection *connection = connection_of(sockets, number);
+    ssize_t bytes = recv(connection->descriptor, sockets->piece, PIECE_BYTES, 0);
+    if (bytes > 0) {
+        sockets->callbacks.said(sockets->callbacks.user, number, sockets->piece, (size_t)bytes);
+    } else if (bytes == 0) {
+        connection->ended = true;
+        watch(sockets, number);
+        sockets->callbacks.ended(sockets->callbacks.user, number, false);
+    } else if (errno != EAGAIN && errno != EINTR) {
+        gone(sockets, number);
+    }
+}
+
+/* Hands over to the kernel what it takes. */
+static void send_unsent(struct sockets *sockets, uint32_t number)
+{
+    struct connection *connection = connection_of(sockets, number);
+    while (connection->sent < connection->bytes) {
+        ssize_t sent = send(connection->descriptor, connection->unsent + connection->sent,
+                            connection->bytes - connection->sent, MSG_NOSIGNAL);
+        if (sent < 0 && errno == EINTR)
+            continue;
+        if (sent < 0 && errno != EAGAIN) {
+            gone(sockets, number);
+            return;
+        }
+        if (sent < 0)
+            break;
+        connection->sent += (size_t)sent;
+    }
+    bool rests = connection->sent < connection->bytes;
+    bool changed = rests != connection->rests;
+    if (!rests)
+        connection->sent = connection->bytes = 0;
+    if (!rests && connection->room > KEPT_BYTES) {
+        free(connection->unsent);
+        connection->unsent = NULL;
+        connection->room = 0;
+    }
+    connection->rests = rests;
+    if (!rests && connection->finishing) {
+        forget(connection);
+        return;
+    }
+    watch(sockets, number);
+    if (changed && !connection->finishing)
+        sockets->callbacks.rests(sockets->callbacks.user, number, rests);
+}
+
+void sockets_say(struct sockets *sockets, uint32_t number, const char *at, size_t bytes)
+{
+    struct connection *connection = connection_of(sockets, number);
+    if (!connection || connection->finishing)
+        return;
+    if (connection->sent > 0 && connection->bytes + bytes > connection->room) {
+        connection->bytes -= connection->sent;
+        memmove(connection->unsent, connection->unsent + connection->sent, connection->bytes);
+        connection->sent = 0;
+    }
+    if (connection->bytes + bytes > connection->room) {
+        size_t room = connection->room ? connection->room : 256;
+        while (room < connection->bytes + bytes)
+            room *= 2;
+        char *moved = realloc(connection->unsent, room);
+        if (!moved) {
+            sockets_reset(sockets, number);
+            return;
+        }
+        connection->unsent = moved;
+        connection->room = room;
+    }
+    memcpy(connection->unsent + connection->bytes, at, bytes);
+    connection->bytes += bytes;
+    if (!connection->listed)
+        sockets->listed[sockets->listed_count++] = number;
+    connection->listed = true;
+}
+
+void sockets_flush(struct sockets *sockets)
+{
+    uint32_t count = sockets->listed_count;
+    for (uint32_t i = 0; i < count; i++) {
+        struct connection *connection = connection_of(sockets, sockets->listed[i]);
+        if (!connection || !connection->listed)
+            continue;
+        connection->listed = false;
+        if (!connection->rests)
+            send_unsent(sockets, sockets->listed[i]);
+    }
+    sockets->listed_count = 0;
+}
+
+void sockets_hear(struct sockets *sockets, uint32_t number, bool hears)
+{
+    struct connection *connection = connection_of(sockets, number);
+    if (!connection)
+        return;
+    connection->held = !hears;
+    watch(sockets, number);
+}
+
+void sockets_finish(struct sockets *sockets, uint32_t number)
+{
+    struct connection *connection = connection_of(sockets, number);
+    if (!connection)
+        return;
+    connection->finishing = connection->ended = true;
+    if (!connection->rests)
+        send_unsent(sockets, number);
+    else
+        watch(sockets, number);
+}
+
+void sockets_reset(struct sockets *sockets, uint32_t number)
+{
+    static const struct linger now = {.l_onoff = 1};
+    struct connection *connection = connection_of(sockets, number);
+    if (!connection)
+        return;
+    if (connection->bytes > connection->sent) /* it was heard before */
+        (void)!send(connection->descriptor, connection->unsent + connection->sent,
+                    connection->bytes - connection->sent, MSG_NOSIGNAL);
+    setsockopt(connection->descriptor, SOL_SOCKET, SO_LINGER, &now, sizeof now);
+    forget(connection);
+}
+
+/* --- all of them ------------------------------------------------------------------------------ */
+
+void sockets_turn(struct sockets *sockets)
+{
+    struct epoll_event events[EVENTS];
+    int count = epoll_wait(sockets->epoll, events, EVENTS, 0);
+    for (int i = 0; i < count; i++) {
+        uint32_t who = events[i].data.u32;
+        if (who == TIMER)
+            sockets->wakes_ns = 0; /* not read: setting it again empties it, too */
+        else if (who >= FIRST_PORT)
+            sockets_accept(sockets, who - FIRST_PORT);
+        else if (connection_of(sockets, who) && (events[i].events & EPOLLOUT))
+            send_unsent(sockets, who);
+        else if (connection_of(sockets, who) && connection_of(sockets, who)->ended)
+            gone(sockets, who); /* nobody reads there any more */
+        else if (connection_of(sockets, who))
+            read_piece(sockets, who);
+    }
+}
+
+/* Many systems let a program open 1,024 descriptors, and more when it asks. */
+static void descriptors_ask(void)
+{
+    struct rlimit limit;
+    const rlim_t wanted = SOCKETS_MAX + 200;
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted)
+        return;
+    limit.rlim_cur = limit.rlim_max < wanted ? limit.rlim_max : wanted;
+    setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+bool sockets_exist(void)
+{
+    return true;
+}
+
+struct sockets *sockets_open(const struct sockets_callbacks *callbacks)
+{
+    struct sockets *sockets = calloc(1, sizeof *sockets);
+    if (!sockets)
+        return NULL;
+    descriptors_ask();
+    sockets->callbacks = *callbacks;
+    sockets->piece = malloc(PIECE_BYTES);
+    sockets->epoll = epoll_create1(EPOLL_CLOEXEC);
+    sockets->timer = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
+    for (uint32_t i = 0; i < SOCKETS_MAX; i++)
+        sockets->connections[i].descriptor = -1;
+    for (uint32_t i = 0; i < PORTS_MAX; i++)
+        sockets->ports[i] = (struct port){.descriptor = -1, .filler = -1};
+    struct epoll_event event = {.events = EPOLLIN, .data.u32 = TIMER};
+    if (sockets->piece && sockets->epoll >= 0 && sockets->timer >= 0 &&
+        epoll_ctl(sockets->epoll, EPOLL_CTL_ADD, sockets->timer, &event) == 0)
+        return sockets;
+    sockets_close(sockets);
+    return NULL;
+}
+
+void sockets_close(struct sockets *sockets)
+{
+    if (!sockets)
+        return;
+    for (uint32_t number = 1; number <= SOCKETS_MAX; number++)
+        sockets_reset(sockets, number);
+    sockets_close_ports(sockets);
+    if (sockets->timer >= 0)
+        close(sockets->timer);
+    if (sockets->epoll >= 0)
+        close(sockets->epoll);
+    free(sockets->piece);
+    free(sockets);
+}

@@ -1,0 +1,114 @@
+/* The ports of sockets.h: open, refusing, or as silent as a machine without power. */
+#include <errno.h>
+#include <netinet/in.h>
+#include <sys/epoll.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "lab/tui/term/sockets_state.h"
+
+#define QUEUE       511 /* tcp-backlog of Redis */
+#define A_TURN_MOST 64
+
+static struct sockaddr_in address_of(uint16_t port)
+{
+    return (struct sockaddr_in){
+        .sin_family = AF_INET, .sin_port = htons(port), .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+}
+
+bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port)
+{
+    const int on = 1;
+    struct sockaddr_in address = address_of(port);
+    int descriptor = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (descriptor < 0)
+        return false;
+    /* Connections of an earlier run may still wait for their end.  Who listens there is found only
+     * by listening. */
+    setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+    if (bind(descriptor, (struct sockaddr *)&address, sizeof address) != 0 ||
+        listen(descriptor, QUEUE) != 0) {
+        int reason = errno;
+        close(descriptor);
+        errno = reason;
+        return false;
+    }
+    shutdown(descriptor, SHUT_RD);
+    sockets->ports[place] = (struct port){.descriptor = descriptor, .filler = -1};
+    return true;
+}
+
+/* Linux sends no answer to a SYN when the queue is full: it is made as short as can be, and a
+ * connection of our own fills it.  Who connected before is let in. */
+static void fall_silent(struct sockets *sockets, uint32_t place)
+{
+    struct port *port = &sockets->ports[place];
+    struct sockaddr_in address;
+    socklen_t bytes = sizeof address;
+    sockets_accept(sockets, place);
+    listen(port->descriptor, 0);
+    epoll_ctl(sockets->epoll, EPOLL_CTL_DEL, port->descriptor, NULL);
+    port->filler = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (port->filler >= 0 &&
+        getsockname(port->descriptor, (struct sockaddr *)&address, &bytes) == 0)
+        (void)!connect(port->filler, (struct sockaddr *)&address, sizeof address);
+}
+
+/* Takes our own connection out of the queue again. */
+static void empty_queue(struct port *port)
+{
+    int descriptor;
+    if (port->filler < 0)
+        return;
+    while ((descriptor = accept4(port->descriptor, NULL, NULL, SOCK_CLOEXEC)) >= 0)
+        close(descriptor);
+    close(port->filler);
+    port->filler = -1;
+}
+
+/* A port that listens no more stays taken, and refuses. */
+static void refuse(struct sockets *sockets, struct port *port)
+{
+    epoll_ctl(sockets->epoll, EPOLL_CTL_DEL, port->descriptor, NULL);
+    shutdown(port->descriptor, SHUT_RD);
+}
+
+bool sockets_set_port(struct sockets *sockets, uint32_t place, enum port_state state)
+{
+    struct port *port = &sockets->ports[place];
+    struct epoll_event event = {.events = EPOLLIN, .data.u32 = FIRST_PORT + place};
+    if (port->state == state)
+        return true;
+    empty_queue(port);
+    if (state == PORT_REFUSES)
+        refuse(sockets, port);
+    else if (listen(port->descriptor, QUEUE) != 0)
+        return false;
+    else if (port->state != PORT_OPEN)
+        epoll_ctl(sockets->epoll, EPOLL_CTL_ADD, port->descriptor, &event);
+    port->state = state;
+    if (state == PORT_SILENT)
+        fall_silent(sockets, place);
+    return true;
+}
+
+void sockets_accept(struct sockets *sockets, uint32_t place)
+{
+    for (int i = 0; i < A_TURN_MOST; i++) {
+        int descriptor =
+            accept4(sockets->ports[place].descriptor, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        if (descriptor < 0)
+            return;
+        sockets_connected(sockets, descriptor, place);
+    }
+}
+
+void sockets_close_ports(struct sockets *sockets)
+{
+    for (uint32_t i = 0; i < PORTS_MAX; i++) {
+        if (sockets->ports[i].filler >= 0)
+            close(sockets->ports[i].filler);
+        if (sockets->ports[i].descriptor >= 0)
+            close(sockets->ports[i].descriptor);
+    }
+}
