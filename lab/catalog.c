@@ -3,7 +3,7 @@
  * each, and the metrics of a run as a whole.  The session, help and completion read it.
  */
 #include "lab/export/run_chart.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 
 #include "lab/export/disk_files.h"
 #include "lab/report/report.h"

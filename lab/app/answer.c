@@ -8,7 +8,7 @@
 #include "lab/app/guide.h"
 #include "lab/app/twins.h"
 #include "lab/app/twins_words.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 
 enum meaning app_answer_word(struct model *model, const char *line)

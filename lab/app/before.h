@@ -5,7 +5,7 @@
 #ifndef LAB_APP_BEFORE_H
 #define LAB_APP_BEFORE_H
 
-#include "lab/look/look.h"
+#include "lab/session/snapshot/look.h"
 
 #define BEFORE_SIDES 2
 

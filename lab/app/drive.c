@@ -8,7 +8,7 @@
 #include "lab/app/past.h"
 #include "lab/app/screens.h"
 #include "lab/app/slow.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/app/trails.h"
 #include "lab/app/twins.h"
 #include "sim/redis/journal/journal.h"

@@ -7,7 +7,7 @@
 
 #include "lab/app/drive.h"
 #include "lab/app/guide.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 
 /* A rate goes to and fro while it runs: only three digits mean something then.  A count stays as it
  * is: 42,300 would be more than the 42,274 at which it ends. */

@@ -14,7 +14,7 @@
 #include "lab/app/system.h"
 #include "lab/app/twins.h"
 #include "lab/app/task.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/text_file.h"
 
 #define HISTORY_BYTES (256ull << 20)
 

@@ -18,7 +18,7 @@
 #include "lab/lesson/lesson.h"
 #include "lab/lesson/pace.h"
 #include "lab/progress/progress.h"
-#include "lab/look/look.h"
+#include "lab/session/snapshot/look.h"
 #include "lab/base/words/words.h"
 
 struct screen; /* or a field that is open on one: screens.h */

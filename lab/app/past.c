@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/app/drive.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/app/trails.h"
 #include "lab/app/twins.h"
 

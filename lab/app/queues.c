@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/drive.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/base/words/words.h"
 #include "sim/kafka/log.h"
 

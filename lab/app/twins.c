@@ -10,7 +10,7 @@
 #include "lab/app/panel.h"
 #include "lab/app/prompt.h"
 #include "lab/app/screens.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 
 bool twins_exist(const struct model *model)
 {

@@ -6,7 +6,7 @@
 
 #include "lab/app/figures.h"
 #include "lab/app/guide.h"
-#include "lab/look/writes.h"
+#include "lab/session/snapshot/writes.h"
 
 const struct look *twins_look_of(const struct model *model, unsigned side)
 {

@@ -5,7 +5,7 @@
 #define LAB_APP_TWINS_WORDS_H
 
 #include "lab/app/twins.h"
-#include "lab/look/writes.h"
+#include "lab/session/snapshot/writes.h"
 
 /* The figures of a side. */
 const struct look *twins_look_of(const struct model *model, unsigned side);

@@ -28,8 +28,8 @@ void batch_guard(void);
 
 #define SEALED "outage sealed " /* how a sealed file begins: lab/incident/seal.h */
 
-/* The text of a world (lab/language/text_file.h): of a file, of a lesson's folder, or by name
- * (01-plug, one-redis).  NULL with the reason on standard error. */
+/* The text of a world (lab/session/language/text_file.h): of a file, of a lesson's folder, or by
+ * name (01-plug, one-redis).  NULL with the reason on standard error. */
 char *batch_read(const char *word, size_t *bytes, enum language language);
 /* The same of any other file: it has no name but its path. */
 char *batch_read_file(const char *path, size_t *bytes, enum language language);

@@ -6,7 +6,7 @@
 #include "lab/batch/batch.h"
 #include "lab/export/json.h"
 #include "lab/version.h"
-#include "lab/language/help.h"
+#include "lab/session/language/help.h"
 #include "sim/engine/need.h"
 
 #define TEXT_BYTES 262144

@@ -10,8 +10,8 @@
 #include "lab/batch/batch.h"
 #include "lab/batch/manual.h"
 #include "lab/base/files/output_file.h"
-#include "lab/language/language.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/language.h"
+#include "lab/session/language/text_file.h"
 #include "lab/base/paths/places.h"
 
 #define LINE_BYTES 1024

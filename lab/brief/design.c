@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 
 #define DESIGN_BYTES 262144
 #define LINES_MOST   1000 /* that build */

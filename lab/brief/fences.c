@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 
 #define TRIAL_BYTES 8192
 

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "lab/base/files/output_file.h"
-#include "lab/language/language.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/language.h"
+#include "lab/session/language/text_file.h"
 
 #define SUFFIX      ".lab"
 #define FOLDER_MODE 0700

@@ -4,7 +4,7 @@
 #ifndef LAB_BUILD_PLAN_H
 #define LAB_BUILD_PLAN_H
 
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 #include "sim/net/sql.h"
 
 #define PLAN_BYTES 16384

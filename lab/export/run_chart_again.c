@@ -4,7 +4,7 @@
 
 #include "lab/export/run_chart_state.h"
 #include "lab/base/files/output_file.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/need.h"
 

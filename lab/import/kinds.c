@@ -8,7 +8,7 @@
 
 #include "lab/batch/batch.h"
 #include "lab/import/kinds.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/text_file.h"
 
 #define LINE_MOST (1 << 20)
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 
 char line_peek(const struct line_reader *reader, ptrdiff_t ahead)
 {

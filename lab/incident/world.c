@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "sim/engine/need.h"
 
 struct world_reading {

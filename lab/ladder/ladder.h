@@ -7,7 +7,7 @@
 #ifndef LAB_LADDER_LADDER_H
 #define LAB_LADDER_LADDER_H
 
-#include "lab/history/history.h"
+#include "lab/session/history/history.h"
 #include "sim/net/wire.h"
 
 #define LADDER_WORDS 48

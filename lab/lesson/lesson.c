@@ -9,7 +9,7 @@
 #include <uninorm.h>
 #include <unistr.h>
 
-#include "lab/language/text_file.h"
+#include "lab/session/language/text_file.h"
 #include "lab/lesson/reading.h"
 #include "lab/base/paths/places.h"
 

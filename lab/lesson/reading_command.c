@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 
 /* One command that is being read. */
 struct lesson_command {

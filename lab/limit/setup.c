@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/base/files/grow.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/limit/bench.h"
 #include "sim/engine/need.h"
 #include "sim/client/client.h"

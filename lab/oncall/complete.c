@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 
 static bool hides(void *user, const char *metric)

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "sim/engine/need.h"
 #include "sim/net/sql.h"
 #include "sim/redis/query/query.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/base/files/grow.h"
-#include "lab/language/help.h"
+#include "lab/session/language/help.h"
 #include "lab/session/shell.h"
 #include "sim/engine/need.h"
 

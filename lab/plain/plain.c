@@ -10,7 +10,7 @@
 #include "lab/app/panel.h"
 #include "lab/app/twins.h"
 #include "lab/app/twins_words.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/plain/plain_say.h"
 
 #define FRAME_NS (100 * MS_NS)

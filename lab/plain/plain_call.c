@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/base/words/words.h"
 
 #define LINE_BYTES  1024

@@ -10,7 +10,7 @@
 #ifndef LAB_PRICE_PRICE_H
 #define LAB_PRICE_PRICE_H
 
-#include "lab/look/look.h"
+#include "lab/session/snapshot/look.h"
 #include "lab/base/paths/places.h"
 
 #define PRICES_MOST 256 /* rows */

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/language/language.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/language.h"
+#include "lab/session/language/text_file.h"
 
 #define EXAMPLE    "price cores=2 ram=1GiB 7 USD 10,000 KRW"
 #define LINE_BYTES (2 * COMMAND_BYTES)

@@ -7,7 +7,7 @@
 
 #include "lab/base/files/output_file.h"
 #include "lab/tui/term/wall.h"
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 #include "lab/base/paths/places.h"
 #include "lab/progress/progress.h"
 #include "lab/progress/retro.h"

@@ -1,5 +1,5 @@
 /* Marks on a lesson's map by name: the page knows only bits, the lesson's world what they mean. */
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 #include "lab/session/session.h"
 #include "lab/lesson/run.h"
 #include "lab/progress/retro.h"

@@ -1,7 +1,7 @@
 /* One run in which parts are taken away, and what it says of each of them. */
 #include <string.h>
 
-#include "lab/history/history.h"
+#include "lab/session/history/history.h"
 #include "lab/report/spof_run.h"
 
 #define TRIES_MOST 10000 /* of going on after a line of the file that failed */

@@ -6,7 +6,7 @@
 #define ZLIB_CONST
 #include <zlib.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/base/paths/address.h"
 #include "lab/version.h"
 

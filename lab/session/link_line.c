@@ -6,7 +6,7 @@
 #include <string.h>
 #include <zlib.h>
 
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 #include "lab/version.h"
 
 #define CHECK_DIGITS 4

@@ -1,7 +1,7 @@
 /*
  * What the prompt asks for: help, the words that may come next, and its shell.
  */
-#include "lab/language/help.h"
+#include "lab/session/language/help.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/need.h"
 

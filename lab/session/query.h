@@ -2,7 +2,7 @@
 #ifndef LAB_SESSION_QUERY_H
 #define LAB_SESSION_QUERY_H
 
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 
 struct query_words {
     char words[COMMAND_BYTES]; /* the expression */

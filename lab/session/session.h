@@ -10,8 +10,8 @@
 #define LAB_SESSION_SESSION_H
 
 #include "lab/base/files/output_file.h"
-#include "lab/history/history.h"
-#include "lab/language/language.h"
+#include "lab/session/history/history.h"
+#include "lab/session/language/language.h"
 
 #define VARIANTS_MAX 8
 #define WATCHED_MAX  1024

@@ -5,8 +5,8 @@
 #define LAB_SESSION_SESSION_STATE_H
 
 #include "lab/base/files/grow.h"
-#include "lab/history/tape.h"
-#include "lab/language/commands.h"
+#include "lab/session/history/tape.h"
+#include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 #include "lab/base/words/words.h"
 

@@ -2,7 +2,7 @@
 #ifndef LAB_SESSION_SHELL_H
 #define LAB_SESSION_SHELL_H
 
-#include "lab/language/shell/shell.h"
+#include "lab/session/language/shell/shell.h"
 #include "lab/session/session.h"
 
 struct shell *session_shell(struct session *session);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/figures.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/tui/widgets/boxes.h"
 #include "lab/report/meaning.h"
 

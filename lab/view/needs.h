@@ -5,7 +5,7 @@
 #ifndef LAB_VIEW_NEEDS_H
 #define LAB_VIEW_NEEDS_H
 
-#include "lab/look/look.h"
+#include "lab/session/snapshot/look.h"
 
 struct needs {
     const struct look *look;

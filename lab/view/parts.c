@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "lab/app/system.h"
-#include "lab/look/tracks.h"
-#include "lab/look/writes.h"
+#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/writes.h"
 #include "lab/tui/widgets/nodes.h"
 #include "lab/view/cost.h"
 #include "lab/view/draw.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/view/stage.h"
 
 static bool is_hidden(const struct look *look, const struct part *part, const char *metric)

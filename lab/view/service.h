@@ -2,7 +2,7 @@
 #ifndef LAB_VIEW_SERVICE_H
 #define LAB_VIEW_SERVICE_H
 
-#include "lab/look/look.h"
+#include "lab/session/snapshot/look.h"
 
 struct service {
     int64_t answered, due;        /* a second */

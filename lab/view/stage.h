@@ -6,7 +6,7 @@
 #define LAB_VIEW_STAGE_H
 
 #include "lab/app/model.h"
-#include "lab/look/writes.h"
+#include "lab/session/snapshot/writes.h"
 #include "lab/tui/widgets/widgets.h"
 
 #define STAGE_SIDES 2

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/worst/search.h"
 #include "sim/client/client.h"
 

@@ -15,7 +15,7 @@
 #include "lab/build/edit.h"
 #include "lab/build/recipe.h"
 #include "lab/build/remove.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/text_file.h"
 #include "lab/base/paths/places.h"
 
 static struct plan plan;

@@ -8,7 +8,7 @@
 
 #include "lab/app/building.h"
 #include "lab/app/twins.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/text_file.h"
 
 static char data[] = "/tmp/outage-building-XXXXXX", worlds[80];
 

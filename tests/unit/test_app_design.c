@@ -3,7 +3,7 @@
 #include "tests/unit/progress_fixture.h"
 
 #include "lab/app/task.h"
-#include "lab/language/text_file.h"
+#include "lab/session/language/text_file.h"
 #include "lab/screens/brief/state.h"
 #include "lab/screens/lesson/save.h"
 

@@ -2,7 +2,7 @@
 #include "tests/unit/lab_fixture.h"
 
 #include "lab/app/panel.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 
 static const char script[] = "machine redis-1\n"
                              "machine app-1\n"

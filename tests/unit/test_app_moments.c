@@ -3,7 +3,7 @@
 #include "tests/unit/lab_fixture.h"
 
 #include "lab/app/health.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/app/twins.h"
 
 #define SLICES 12 /* of work, between two stops */

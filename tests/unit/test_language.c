@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 
 static void assert_words(const char *line, unsigned count, const char *const *words)
 {

@@ -7,7 +7,7 @@
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/ours_run.h"
 #include "lab/app/twins.h"
-#include "lab/look/writes.h"
+#include "lab/session/snapshot/writes.h"
 
 static unsigned losses_seen;
 

@@ -1,7 +1,7 @@
 /* Until the retrospective nothing that can be typed, completed or looked at tells the cause. */
 #include "tests/unit/oncall_fixture.h"
 
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 
 /* The world's file, its schedule, the events of its fault, and what only the ledger knows. */
 static const char *const secrets[] = {"plug",      "mark fault", "stop api-1",  "variant",

@@ -1,7 +1,7 @@
 /*
  * What an app outside said is part of the run: any way of going through time plays it again.
  */
-#include "lab/history/tape.h"
+#include "lab/session/history/tape.h"
 #include "tests/unit/dice.h"
 #include "tests/unit/outside_fixture.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/app/home.h"
-#include "lab/language/help.h"
+#include "lab/session/language/help.h"
 #include "lab/screens/found/screen.h"
 #include "lab/screens/found/words.h"
 

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "lab/language/text_file.h"
+#include "lab/session/language/text_file.h"
 #include "lab/screens/home/cursor.h"
 
 #define BEAT_NS  (SECOND_NS / BEATS_PER_SECOND)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/drive.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/screens/lesson/aside.h"
 #include "lab/screens/lesson/save.h"
 #include "lab/lesson/run.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/figures.h"
-#include "lab/language/language.h"
+#include "lab/session/language/language.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/words.h"

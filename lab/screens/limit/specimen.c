@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/task.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 
 #define SCRIPT_BYTES (1u << 20)
 #define WARM_NS      (2 * SECOND_NS)  /* rates count the last second */

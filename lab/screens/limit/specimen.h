@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LIMIT_SPECIMEN_H
 
 #include "lab/limit/limit.h"
-#include "lab/look/look.h"
+#include "lab/session/snapshot/look.h"
 
 struct specimen {
     struct session *session; /* NULL: none runs */

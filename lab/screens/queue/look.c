@@ -3,7 +3,7 @@
 #include "lab/screens/queue/seen.h"
 
 #include "lab/app/queues.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/screens/queue/words.h"
 
 #define NUMBERS_MOST 24

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "lab/batch/batch.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 #include "lab/plain/plain_say.h"
 #include "lab/screens/served/screen.h"
 #include "lab/screens/served/words.h"

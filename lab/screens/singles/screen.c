@@ -7,7 +7,7 @@
 #include "lab/app/guide.h"
 #include "lab/app/keys.h"
 #include "lab/app/singles.h"
-#include "lab/language/commands.h"
+#include "lab/session/language/commands.h"
 
 #define SPEED_REPLAY 8 /* x5: thirty seconds take six */
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "sim/net/sql.h"
 
 #define QUIET_NS (2 * SECOND_NS) /* so long a world runs before it is told what never happens */

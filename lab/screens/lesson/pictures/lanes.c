@@ -1,7 +1,7 @@
 /* `view: lanes`: a server's threads, queue, errors and CPU: which reaches its limit first? */
 #include <string.h>
 
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/screens/lesson/pictures/lineup.h"
 
 #define NEARLY 20 /* a full queue has a few places free at most instants: one of so many */

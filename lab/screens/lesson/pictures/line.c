@@ -1,6 +1,6 @@
 /* `view: line`: writes on their way from a master to its replica.  What is on the line when both
  * it and the master go is in neither of them; a FLUSHALL crosses it like any write. */
-#include "lab/look/writes.h"
+#include "lab/session/snapshot/writes.h"
 #include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/pictures/picture.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 
 #define WIRE_LEAST 3
 #define WIRE_SHARE 25 /* and a column more for so many of the picture */

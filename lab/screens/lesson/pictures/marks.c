@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/tui/widgets/boxes.h"
 #include "lab/tui/widgets/lanes.h"
 #include "lab/report/spof.h"

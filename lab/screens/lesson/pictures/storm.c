@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/lesson/lesson.h"
-#include "lab/look/tracks.h"
+#include "lab/session/snapshot/tracks.h"
 #include "lab/screens/lesson/pictures/shop.h"
 
 #define QUEUE_FULL 400 /* requests that fill the frame; more share it */

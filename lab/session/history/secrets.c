@@ -1,0 +1,117 @@
+/* Passwords that an app sends: AUTH, HELLO ... AUTH, MIGRATE, CONFIG SET, ACL SETUSER. */
+#include "lab/session/history/secrets.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/net/redis_string.h"
+
+/* The words are in memory that can be written to. */
+static void star(struct string word)
+{
+    char *to;
+    memcpy(&to, &word.at, sizeof to);
+    memset(to, '*', word.bytes);
+}
+
+static bool ends_in(struct string word, const char *end)
+{
+    uint32_t bytes = (uint32_t)strlen(end);
+    return word.bytes >= bytes &&
+           string_is((struct string){word.at + word.bytes - bytes, bytes}, end);
+}
+
+/* requirepass, masterauth, tls-key-file-pass */
+static bool names_password(struct string parameter)
+{
+    return ends_in(parameter, "pass") || ends_in(parameter, "auth");
+}
+
+/* AUTH PASSWORD | AUTH USER PASSWORD */
+static void hide_auth(const char *at, const char *end)
+{
+    struct string word;
+    for (bool first = true; string_next(&at, end, &word); first = false)
+        if (!first || at == end)
+            star(word);
+}
+
+/* Behind a word in an option of HELLO and MIGRATE: AUTH USER PASSWORD | AUTH PASSWORD */
+static void hide_option(const char *at, const char *end, uint32_t behind_auth)
+{
+    struct string word;
+    for (uint32_t behind = 0; string_next(&at, end, &word);) {
+        if (behind > 0 && --behind == 0)
+            star(word);
+        else if (behind == 0 && string_is(word, "AUTH"))
+            behind = behind_auth;
+        else if (behind == 0 && string_is(word, "AUTH2"))
+            behind = 2;
+    }
+}
+
+/* CONFIG SET PARAMETER VALUE ... */
+static void hide_config(const char *at, const char *end)
+{
+    struct string word, parameter;
+    if (!string_next(&at, end, &word) || !string_is(word, "SET"))
+        return;
+    while (string_next(&at, end, &parameter) && string_next(&at, end, &word))
+        if (names_password(parameter))
+            star(word);
+}
+
+/* ACL SETUSER NAME >PASSWORD #HASH ... */
+static void hide_acl(const char *at, const char *end)
+{
+    struct string word;
+    while (string_next(&at, end, &word))
+        if (word.bytes > 1 && strchr("><#!", word.at[0]) != NULL)
+            star((struct string){word.at + 1, word.bytes - 1});
+}
+
+static void hide(struct string command, const char *at, const char *end)
+{
+    if (string_is(command, "AUTH"))
+        hide_auth(at, end);
+    else if (string_is(command, "CONFIG"))
+        hide_config(at, end);
+    else if (string_is(command, "ACL"))
+        hide_acl(at, end);
+    else
+        hide_option(at, end, string_is(command, "HELLO") ? 2 : 1);
+}
+
+/* Each request is asked, and its first letter decides for most. */
+static bool may_have_password(struct string command)
+{
+    switch (command.at[0] & ~0x20) {
+    case 'A':
+        return string_is(command, "AUTH") || string_is(command, "ACL");
+    case 'C':
+        return string_is(command, "CONFIG");
+    case 'H':
+        return string_is(command, "HELLO");
+    case 'M':
+        return string_is(command, "MIGRATE");
+    default:
+        return false;
+    }
+}
+
+char *secrets_hide(struct guest_input *input)
+{
+    struct string command;
+    const char *at = input->words;
+    if (input->kind != GUEST_SAYS || !string_next(&at, input->words + input->bytes, &command))
+        return NULL;
+    if (!may_have_password(command))
+        return NULL;
+    char *copy = malloc(input->bytes);
+    if (copy == NULL)
+        abort(); /* else it would be kept */
+    memcpy(copy, input->words, input->bytes);
+    hide(command, copy + (at - input->words), copy + input->bytes);
+    input->words = copy;
+    return copy;
+}

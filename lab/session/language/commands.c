@@ -1,0 +1,54 @@
+/* A row of the lab's commands by its name or its line. */
+#include "lab/session/language/commands.h"
+
+#include <string.h>
+
+#include "lab/session/language/language.h"
+#include "lab/tui/term/host.h"
+
+const struct lab_command *lab_command_find(const char *name)
+{
+    for (const struct lab_command *row = lab_commands; row->name; row++)
+        if (strcmp(row->name, name) == 0)
+            return row;
+    return NULL;
+}
+
+bool lab_command_writes(const char *line)
+{
+    struct command command;
+    struct error error;
+    const struct lab_command *row = language_split(&command, line, 0, &error) && command.count
+                                        ? lab_command_find(command_word(&command, 0))
+                                        : NULL;
+    return row && (row->flags & COMMAND_FILES) != 0;
+}
+
+bool lab_command_works(const struct lab_command *row)
+{
+    return !(row->flags & COMMAND_FOLDER) || !host_is_page();
+}
+
+bool lab_same_line(const char *a, const char *b)
+{
+    struct command commands[2];
+    struct error error;
+    char joined[2][COMMAND_BYTES];
+    const char *lines[2] = {a, b};
+    for (int i = 0; i < 2; i++) {
+        struct text text = TEXT(joined[i]);
+        if (!language_split(&commands[i], lines[i], 0, &error))
+            return false;
+        language_join(&text, &commands[i]);
+    }
+    return strcmp(joined[0], joined[1]) == 0;
+}
+
+bool lab_word_leaves(const char *line)
+{
+    static const char *const words[] = {"q", "quit", "exit", "끝"};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (strcmp(line, words[i]) == 0)
+            return true;
+    return false;
+}

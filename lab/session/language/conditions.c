@@ -1,0 +1,129 @@
+/*
+ * Conditions as they are written: METRIC OP VALUE [within W].  Which metric is meant, and what it
+ * is now, the session knows.
+ */
+#include "lab/session/language/language.h"
+
+#include <string.h>
+
+__extension__ typedef __int128 wide;
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+bool language_operator(const struct command *command, unsigned word, uint16_t *operator,
+                       struct error * error)
+{
+    static const char *const signs[] = {"==", "!=", "<", "<=", ">", ">=", "~="};
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+        if (strcmp(command_word(command, word), signs[i]) == 0) {
+            *operator=(uint16_t) i;
+            return true;
+        }
+    return error_set(error, ERROR_NOT_AN_OPERATOR, (uint16_t)word, command_word(command, word),
+                     NULL, NULL, NULL);
+}
+
+bool unit_is_words(enum unit unit)
+{
+    return unit == UNIT_TEXT || unit == UNIT_CHOICE;
+}
+
+/* Units that count the same thing share a family. */
+enum unit unit_family(enum unit unit)
+{
+    switch (unit) {
+    case UNIT_REDIS:
+    case UNIT_JVM:
+        return UNIT_SIZE;
+    case UNIT_BOOLEAN:
+    case UNIT_UNIXTIME:
+    case UNIT_PER_SECOND:
+        return UNIT_COUNT;
+    case UNIT_CHOICE:
+        return UNIT_TEXT;
+    default:
+        return unit;
+    }
+}
+
+static bool plain_number(const char *words)
+{
+    return *words && !words[strspn(words, "0123456789,")];
+}
+
+/* A number as the metric counts it.  Sizes of the store are plain bytes in its own tool, too. */
+bool language_number(const char *words, enum unit unit, int64_t *number, struct error *error)
+{
+    bool negative = words[0] == '-';
+    uint64_t read;
+    words += negative;
+    if (unit == UNIT_BOOLEAN && strlen(words) == 1 && (*words == '0' || *words == '1'))
+        unit = UNIT_COUNT;
+    if (unit == UNIT_UNIXTIME || (unit_family(unit) == UNIT_SIZE && plain_number(words)))
+        unit = UNIT_COUNT;
+    bool rate = unit == UNIT_PER_SECOND && strchr(words, '/');
+    if (!value_parse(words, rate ? UNIT_RATE : unit, NULL, &read, error))
+        return false;
+    if (unit == UNIT_PERCENT && read > 100 * PERCENT_ONE)
+        return error_set(error, ERROR_OUT_OF_RANGE, 0, words, "0%", "100%", NULL);
+    if (rate && read % RATE_ONE != 0)
+        return error_set(error, ERROR_BAD_VALUE, 0, words, "whole number a second", "1000/s", NULL);
+    if (rate)
+        read /= RATE_ONE;
+    if (read > INT64_MAX)
+        return error_set(error, ERROR_OUT_OF_RANGE, 0, words, "0", "9223372036854775807", NULL);
+    *number = negative ? -(int64_t)read : (int64_t)read;
+    return true;
+}
+
+/* A name before a dot or a colon: only a metric is written so. */
+bool language_is_metric(const struct command *command, unsigned word)
+{
+    const char *words = command_word(command, word);
+    return !command->words[word].quoted && words[0] >= 'a' && words[0] <= 'z' &&
+           words[strcspn(words, ".")] == '.';
+}
+
+/* --- comparing -------------------------------------------------------------------------------- */
+
+static bool near(int64_t left, int64_t right, const struct condition *condition)
+{
+    wide apart = (wide)left - right;
+    wide size = right < 0 ? -(wide)right : right;
+    if (apart < 0)
+        apart = -apart;
+    if (condition->within_percent)
+        return apart * 100 * PERCENT_ONE <= size * condition->within;
+    return apart <= condition->within;
+}
+
+bool condition_compare(int64_t left, int64_t right, const struct condition *condition)
+{
+    switch ((enum condition_operator)condition->operator) {
+    case OP_EQUAL:
+        return left == right;
+    case OP_NOT_EQUAL:
+        return left != right;
+    case OP_LESS:
+        return left < right;
+    case OP_LESS_EQUAL:
+        return left <= right;
+    case OP_GREATER:
+        return left > right;
+    case OP_GREATER_EQUAL:
+        return left >= right;
+    case OP_NEAR:
+        return near(left, right, condition);
+    }
+    return false;
+}
+
+void found_add(struct text *text, const struct value *value, bool known, enum language language)
+{
+    if (known && value->unit == UNIT_BOOLEAN)
+        text_add_i64(text, value->number); /* yes or no are 1 or 0 */
+    else if (known)
+        value_add_whole(text, value);
+    else
+        text_add(text, language == LANGUAGE_KO ? "아직 값이 없음" : "no value yet");
+}

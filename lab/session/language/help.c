@@ -1,0 +1,438 @@
+/*
+ * Help on a topic, from the tables: commands, kinds, parameters, metrics.
+ */
+#include "lab/session/language/help.h"
+
+#include <string.h>
+
+#include "lab/session/language/commands.h"
+#include "sim/engine/need.h"
+
+#define MENTIONS_MOST 8
+
+static bool is_letter(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+}
+
+static const char *in(enum language language, const char *en, const char *ko)
+{
+    return language == LANGUAGE_KO ? ko : en;
+}
+
+static void row_add(struct text *text, const char *usage, const char *sentence, size_t cells)
+{
+    size_t at = text->used;
+    text_add(text, "  ");
+    text_add(text, usage);
+    do
+        text_add_char(text, ' ');
+    while (text->used - at < cells);
+    text_add(text, sentence);
+    text_add_char(text, '\n');
+}
+
+static void usage_add(struct text *text, const char *usage, const char *sentence)
+{
+    text_add(text, usage);
+    text_add(text, "\n  ");
+    text_add(text, sentence);
+    text_add_char(text, '\n');
+}
+
+/* "appendfsync=everysec  always|everysec|no": its default, what it takes, and when. */
+static void parameter_add_about(struct text *text, const struct parameter *row,
+                                enum language language)
+{
+    const char *initial = row->initial ? row->initial : "";
+    enum unit unit = row->unit == UNIT_REDIS ? UNIT_SIZE : row->unit; /* bytes with their unit */
+    bool quoted = !initial[0] || strchr(initial, ' ');
+    text_add(text, row->name);
+    text_add(text, quoted ? "=\"" : "=");
+    text_add(text, initial);
+    text_add(text, quoted ? "\"  " : "  ");
+    if (row->unit == UNIT_BOOLEAN) {
+        text_add(text, "yes|no");
+    } else if (row->unit == UNIT_TEXT || row->unit == UNIT_CHOICE) {
+        text_add(text, row->named ? row->named : in(language, "words", "글자"));
+    } else {
+        value_add_exact(text, row->minimum, unit, NULL);
+        text_add(text, "..");
+        value_add_exact(text, row->maximum, unit, NULL);
+        for (const char *named = row->named; named; named = strchr(named, '|')) {
+            named += *named == '|';
+            text_add_char(text, '|');
+            text_add_bytes(text, named, strcspn(named, "=|"));
+        }
+    }
+    if (!row->running)
+        text_add(text, in(language, "; only when adding", "; 만들 때만"));
+}
+
+static void metric_add_about(struct text *text, const struct kind *kind, const struct metric *row,
+                             enum language language)
+{
+    unsigned place = (unsigned)(row - kind->metrics);
+    const char *named = kind->metric_named ? kind->metric_named(place) : NULL;
+    bool counter = row->type == METRIC_COUNTER;
+    text_add(text, row->name);
+    text_add(text, "  ");
+    text_add(text, named ? named : unit_name(row->unit));
+    text_add(text,
+             counter ? in(language, ", counter", ", 카운터") : in(language, ", gauge", ", 게이지"));
+}
+
+/* As an answer to `help NAME`: of which kind it is comes first. */
+static void parameter_row_add(struct text *text, const struct kind *kind,
+                              const struct parameter *row, enum language language)
+{
+    text_add(text, kind->name);
+    text_add_char(text, ' ');
+    parameter_add_about(text, row, language);
+    usage_add(text, "", in(language, row->en, row->ko));
+}
+
+static void metric_row_add(struct text *text, const struct kind *kind, const struct metric *row,
+                           enum language language)
+{
+    text_add(text, kind->name);
+    text_add_char(text, '.');
+    metric_add_about(text, kind, row, language);
+    usage_add(text, "", in(language, row->en, row->ko));
+}
+
+/* A row under its kind: what it is, and under that its sentence. */
+static void sentence_add(struct text *text, const char *sentence)
+{
+    text_add(text, "\n      ");
+    text_add(text, sentence);
+    text_add_char(text, '\n');
+}
+
+/* What its admin tool is asked most, a row each. */
+void help_tells_add(struct text *text, const struct kind *kind)
+{
+    for (const char *phrase = kind->tells; phrase; phrase = strchr(phrase, '|')) {
+        phrase += *phrase == '|';
+        text_add(text, "  ");
+        text_add_bytes(text, phrase, strcspn(phrase, "|"));
+        text_add_char(text, '\n');
+    }
+}
+
+/* Every command of its admin tool, or the one that is the topic. */
+static void tool_add(struct text *text, const struct kind *kind, const char *topic,
+                     enum language language)
+{
+    struct tool_command command;
+    size_t bytes = strlen(topic); /* redis: redis-server */
+    bool all = kind->program && strncmp(kind->program, topic, bytes) == 0 &&
+               (kind->program[bytes] == '-' || kind->program[bytes] == '\0');
+    for (uint32_t i = 0; kind->tool && kind->tool(i, &command); i++) {
+        char usage[300];
+        struct text words = TEXT(usage);
+        text_clear(&words);
+        text_add(&words, command.name);
+        text_add(&words, *command.arguments ? " " : "");
+        text_add(&words, command.arguments);
+        if (all)
+            row_add(text, usage, command.words[language], 50);
+        else if (text_same_key(topic, command.name))
+            usage_add(text, usage, command.words[language]);
+    }
+}
+
+static void tells_of_all_add(struct text *text, enum language language)
+{
+    for (unsigned k = 1; k < KIND_COUNT; k++) {
+        if (!catalog[k]->tells)
+            continue;
+        text_add(text, catalog[k]->name);
+        text_add_char(text, '\n');
+        help_tells_add(text, catalog[k]);
+        if (!catalog[k]->tool)
+            continue;
+        text_add(text, in(language, "  all: help ", "  모두: help "));
+        text_add_bytes(text, catalog[k]->program, strcspn(catalog[k]->program, "-"));
+        text_add_char(text, '\n');
+    }
+}
+
+static void buildable_add(struct text *text, enum language language)
+{
+    text_add(text, in(language, "kinds; `help KIND` lists the settings of one\n",
+                      "종류; 설정은 `help 종류`에 있습니다\n"));
+    for (unsigned k = 1; k < KIND_COUNT; k++)
+        if (catalog[k]->buildable)
+            row_add(text, catalog[k]->name, in(language, catalog[k]->en, catalog[k]->ko), 12);
+}
+
+void help_kind_add(struct text *text, const struct kind *kind, enum language language)
+{
+    text_add(text, kind->name);
+    text_add(text, ": ");
+    text_add(text, in(language, kind->en, kind->ko));
+    text_add(text, kind->parameter_count ? in(language, "\n parameters\n", "\n 설정\n") : "\n");
+    for (unsigned i = 0; i < kind->parameter_count; i++) {
+        const struct parameter *row = &kind->parameters[i];
+        text_add(text, "  ");
+        parameter_add_about(text, row, language);
+        sentence_add(text, in(language, row->en, row->ko));
+    }
+    if (kind->metric_count)
+        text_add(text, in(language, " metrics\n", " 지표\n"));
+    for (unsigned i = 0; i < kind->metric_count; i++) {
+        const struct metric *row = &kind->metrics[i];
+        text_add(text, "  ");
+        metric_add_about(text, kind, row, language);
+        sentence_add(text, in(language, row->en, row->ko));
+    }
+}
+
+static void list_add(struct text *text, enum language language)
+{
+    text_add(text, in(language, "the world\n", "세계\n"));
+    for (const struct verb *verb = verbs; verb->name; verb++)
+        row_add(text, verb->usage, in(language, verb->en, verb->ko), 50);
+    text_add(text, in(language, "the lab\n", "연습실\n"));
+    for (const struct lab_command *row = lab_commands; row->name; row++)
+        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+            row_add(text, row->usage, in(language, row->en, row->ko), 50);
+    text_add(text, in(language, "kinds\n", "종류\n"));
+    for (unsigned i = 1; i < KIND_COUNT; i++)
+        row_add(text, catalog[i]->name, in(language, catalog[i]->en, catalog[i]->ko), 50);
+}
+
+/* All names, without what they mean. */
+static void names_add(struct text *text, const char *const *names, unsigned count)
+{
+    size_t line = text->used;
+    text_add(text, " ");
+    for (unsigned i = 0; i < count; i++) {
+        if (text->used - line + strlen(names[i]) + 1 > 78) {
+            text_add(text, "\n ");
+            line = text->used - 1;
+        }
+        text_add_char(text, ' ');
+        text_add(text, names[i]);
+    }
+    text_add_char(text, '\n');
+}
+
+void help_names_add(struct text *text, enum language language)
+{
+    const char *names[100] = {NULL};
+    unsigned count = 0;
+    text_add(text, in(language, "the world\n", "세계\n"));
+    for (const struct verb *verb = verbs; verb->name && count < 100; verb++)
+        names[count++] = verb->name;
+    names_add(text, names, count);
+    text_add(text, in(language, "the lab\n", "연습실\n"));
+    count = 0;
+    for (const struct lab_command *row = lab_commands; row->name && count < 100; row++)
+        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+            names[count++] = row->name;
+    names_add(text, names, count);
+    text_add(text, in(language, "kinds\n", "종류\n"));
+    count = 0;
+    for (unsigned i = 1; i < KIND_COUNT; i++)
+        names[count++] = catalog[i]->name;
+    names_add(text, names, count);
+}
+
+/* What a topic is compared with: each name of the tables, once. */
+typedef void name_visitor(void *user, const char *name);
+
+struct name_visit {
+    name_visitor *visit;
+    void *user;
+};
+
+static void word_visit(void *user, const char *name, const char *help)
+{
+    const struct name_visit *to = user;
+    (void)help;
+    to->visit(to->user, name);
+}
+
+static void names_visit(name_visitor *visit, void *user)
+{
+    for (const struct verb *verb = verbs; verb->name; verb++)
+        visit(user, verb->name);
+    for (const struct lab_command *row = lab_commands; row->name; row++)
+        visit(user, row->name);
+    for (const struct command_words *row = command_words; row->command; row++)
+        row->visit(LANGUAGE_EN, word_visit, &(struct name_visit){visit, user});
+    for (unsigned k = 1; k < KIND_COUNT; k++) {
+        visit(user, catalog[k]->name);
+        struct tool_command command;
+        for (uint32_t i = 0; catalog[k]->tool && catalog[k]->tool(i, &command); i++)
+            visit(user, command.name);
+        for (unsigned i = 0; i < catalog[k]->parameter_count; i++)
+            visit(user, catalog[k]->parameters[i].name);
+        for (unsigned i = 0; i < catalog[k]->metric_count; i++)
+            visit(user, catalog[k]->metrics[i].name);
+    }
+}
+
+/* The words of a command as rows, as in `help report`, or the one that is the topic. */
+struct word_rows {
+    struct text *text;
+    const char *command, *topic;
+};
+
+static void word_row_add(void *user, const char *name, const char *help)
+{
+    const struct word_rows *rows = user;
+    char usage[40];
+    struct text words = TEXT(usage);
+    text_clear(&words);
+    text_add(&words, rows->command);
+    text_add_char(&words, ' ');
+    text_add(&words, name);
+    if (text_same_key(rows->topic, rows->command))
+        row_add(rows->text, usage, help, 24);
+    else if (text_same_key(rows->topic, name))
+        usage_add(rows->text, usage, help);
+}
+
+/* --- a word that is no name: where it is mentioned -------------------------------------------- */
+
+struct mentions {
+    struct text *text;
+    const char *topic;
+    unsigned count;
+};
+
+/* A whole word of it: `drain` in "ready|drain|maint". */
+static bool has_word(const char *sentence, const char *word)
+{
+    size_t bytes = strlen(word);
+    for (const char *at = sentence; (at = strstr(at, word)); at++) {
+        bool begins = at == sentence || !is_letter(at[-1]);
+        if (begins && ((unsigned char)word[0] >= 0x80 || !is_letter(at[bytes])))
+            return true;
+    }
+    return false;
+}
+
+static void mention_try(struct mentions *mentions, const char *of, const char *usage,
+                        const char *sentence)
+{
+    char words[300];
+    struct text text = TEXT(words);
+    if (!has_word(usage, mentions->topic) && !has_word(sentence, mentions->topic))
+        return;
+    if (mentions->count++ >= MENTIONS_MOST)
+        return;
+    text_clear(&text);
+    text_add(&text, of);
+    text_add(&text, *of ? " " : "");
+    text_add(&text, usage);
+    usage_add(mentions->text, words, sentence);
+}
+
+static void kind_mentions(struct mentions *mentions, const struct kind *kind,
+                          enum language language)
+{
+    struct tool_command command;
+    for (unsigned i = 0; i < kind->parameter_count; i++)
+        mention_try(mentions, kind->name, kind->parameters[i].name,
+                    in(language, kind->parameters[i].en, kind->parameters[i].ko));
+    for (unsigned i = 0; i < kind->metric_count; i++)
+        mention_try(mentions, kind->name, kind->metrics[i].name,
+                    in(language, kind->metrics[i].en, kind->metrics[i].ko));
+    for (uint32_t i = 0; kind->tool && kind->tool(i, &command); i++) {
+        char usage[300];
+        struct text words = TEXT(usage);
+        text_clear(&words);
+        text_add(&words, command.name);
+        text_add(&words, " ");
+        text_add(&words, command.arguments);
+        mention_try(mentions, kind->program ? kind->program : kind->name, usage,
+                    command.words[language]);
+    }
+}
+
+static bool mentions_add(struct text *text, const char *topic, enum language language)
+{
+    struct mentions mentions = {text, topic, 0};
+    for (const struct verb *verb = verbs; verb->name; verb++)
+        mention_try(&mentions, "", verb->usage, in(language, verb->en, verb->ko));
+    for (const struct lab_command *row = lab_commands; row->name; row++)
+        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+            mention_try(&mentions, "", row->usage, in(language, row->en, row->ko));
+    for (unsigned k = 1; k < KIND_COUNT; k++)
+        kind_mentions(&mentions, catalog[k], language);
+    if (mentions.count > MENTIONS_MOST)
+        text_add(text, "...\n");
+    return mentions.count != 0;
+}
+
+struct guess {
+    const char *topic, *best;
+    unsigned distance;
+};
+
+static void guess_try(void *user, const char *name)
+{
+    struct guess *guess = user;
+    nearest_try(guess->topic, name, &guess->best, &guess->distance);
+}
+
+/* What every process has is told once, of the server. */
+static bool is_told_elsewhere(const struct kind *kind, const char *topic)
+{
+    unsigned first = restart_first_row(kind);
+    int metric = metric_find(kind, topic);
+    return first < kind->parameter_count && kind != catalog[KIND_SERVER] &&
+           (parameter_find(kind, topic) >= (int)first ||
+            metric >= kind->metric_count - RESTART_METRICS);
+}
+
+static void kind_topic_add(struct text *text, const struct kind *kind, const char *topic,
+                           enum language language)
+{
+    if (kind_is_called(kind, topic))
+        help_kind_add(text, kind, language);
+    tool_add(text, kind, topic, language);
+    if (is_told_elsewhere(kind, topic))
+        return;
+    for (unsigned i = 0; i < kind->parameter_count; i++)
+        if (text_same_letters(topic, kind->parameters[i].name))
+            parameter_row_add(text, kind, &kind->parameters[i], language);
+    for (unsigned i = 0; i < kind->metric_count; i++)
+        if (text_same_key(topic, kind->metrics[i].name))
+            metric_row_add(text, kind, &kind->metrics[i], language);
+}
+
+bool help_add(struct text *text, const char *topic, enum language language, struct error *error)
+{
+    size_t before = text->used;
+    if (!topic) {
+        list_add(text, language);
+        return true;
+    }
+    for (const struct verb *verb = verbs; verb->name; verb++)
+        if (text_same_key(topic, verb->name))
+            usage_add(text, verb->usage, in(language, verb->en, verb->ko));
+    if (text_same_key(topic, "add"))
+        buildable_add(text, language);
+    if (text_same_key(topic, "tell"))
+        tells_of_all_add(text, language);
+    for (const struct lab_command *row = lab_commands; row->name; row++)
+        if (text_same_key(topic, row->name))
+            usage_add(text, row->usage, in(language, row->en, row->ko));
+    for (const struct command_words *row = command_words; row->command; row++)
+        row->visit(language, word_row_add, &(struct word_rows){text, row->command, topic});
+    for (unsigned k = 1; k < KIND_COUNT; k++)
+        kind_topic_add(text, catalog[k], topic, language);
+    if (text->used > before)
+        return true;
+    struct guess guess = {topic, NULL, 99};
+    names_visit(guess_try, &guess);
+    if (guess.distance > 1 && mentions_add(text, topic, language))
+        return true;
+    return guess.best ? error_set(error, ERROR_NO_TOPIC, 1, topic, guess.best, NULL, NULL)
+                      : error_set(error, ERROR_NOTHING_ON, 1, topic, NULL, NULL, NULL);
+}

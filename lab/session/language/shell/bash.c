@@ -1,0 +1,195 @@
+/* What bash does before a program runs: $?, $(pgrep NAME), a for loop; and watch, sleep and the
+ * like. */
+#include "lab/session/language/shell/inside.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define HISTORY_LINES 500
+
+/* --- words ------------------------------------------------------------------------------------ */
+
+bool word_append(struct command *words, const char *word, bool quoted)
+{
+    size_t bytes = strlen(word) + 1;
+    if (words->count == COMMAND_WORDS || words->used + bytes > COMMAND_BYTES)
+        return false;
+    words->words[words->count++] = (struct command_word){.start = words->used, .quoted = quoted};
+    memcpy(words->bytes + words->used, word, bytes);
+    words->used = (uint16_t)(words->used + bytes);
+    return true;
+}
+
+/* pidof wants the whole name of a program, pgrep a piece of it. */
+static void pids_append(struct command *words, const struct job *job, const char *name, bool whole)
+{
+    for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
+        const struct component *part = component_at(job->world, id);
+        const char *program = component_program(job->world, id);
+        char pid[16];
+        if (!component_kind(job->world, id)->process || part->machine != job->machine ||
+            !part->up || (whole ? strcmp(program, name) != 0 : !strstr(program, name)))
+            continue;
+        snprintf(pid, sizeof pid, "%u", (unsigned)component_pid(job->world, id));
+        word_append(words, pid, false);
+    }
+}
+
+bool job_expand(struct job *job)
+{
+    struct command words = {0};
+    for (unsigned i = 0; i < job->words.count; i++) {
+        const char *word = job_word(job, i);
+        unsigned last = i + 1 + (strcmp(job_word(job, i + 1), "-f") == 0);
+        const char *name = job_word(job, last), *end = strchr(name, ')');
+        bool quoted = job->words.words[i].quoted;
+        if (!quoted && job->machine && word_among(word, "$(pgrep $(pidof") && end && !end[1]) {
+            char bare[NAME_BYTES];
+            snprintf(bare, sizeof bare, "%.*s", (int)(end - name), name);
+            pids_append(&words, job, bare, word[3] == 'i');
+            i = last;
+        } else if (!quoted && strstr(word, "$(")) {
+            job_refuses(job, "Of $(...) the lab has $(pgrep NAME) and $(pidof NAME), on a machine",
+                        "$(...) 중에는 머신에서 $(pgrep NAME), $(pidof NAME)만 쓸 수 있습니다",
+                        NULL, NULL);
+            return false;
+        } else if (!quoted && strcmp(word, "$?") == 0) {
+            word_append(&words, job->failed_before ? "1" : "0", false);
+        } else if (quoted || !glob_append(&words, job, word)) {
+            word_append(&words, word, quoted);
+        }
+    }
+    job->words = words;
+    return true;
+}
+
+/* --- for -------------------------------------------------------------------------------------- */
+
+static void body_add(struct text *text, const char *body, const char *end, const char *name,
+                     const char *value)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
+    size_t bytes = strlen(name);
+    for (char quote = 0; body < end; body++) {
+        if (strchr("'\"", *body) && (!quote || quote == *body))
+            quote = (char)(quote ? 0 : *body);
+        size_t brace = body[1] == '{';
+        const char *word = body + 1 + brace;
+        if (*body != '$' || quote == '\'' || strspn(word, letters) != bytes ||
+            strncmp(word, name, bytes) != 0 || (brace && word[bytes] != '}')) {
+            text_add_char(text, *body);
+            continue;
+        }
+        text_add(text, value);
+        body += bytes + 2 * brace;
+    }
+}
+
+bool loop_unroll(const char *line, struct text *text)
+{
+    struct command head, words;
+    const char *at = shell_split(&head, line), *body = NULL;
+    if (!at || *at != ';' || head.count < 4 || strcmp(command_word(&head, 0), "for") != 0 ||
+        strcmp(command_word(&head, 2), "in") != 0 || memchr(line, '$', (size_t)(at - line)) ||
+        memchr(line, '{', (size_t)(at - line)))
+        return false;
+    at += 1 + strspn(at + 1, " ");
+    if (strncmp(at, "do ", 3) != 0)
+        return false;
+    body = at + 3;
+    for (at = shell_split(&words, body); at && *at;) {
+        const char *behind = shell_split(&words, at + 1);
+        if (*at == ';' && words.count == 1 && strcmp(command_word(&words, 0), "done") == 0) {
+            text_clear(text);
+            for (unsigned i = 3; i < head.count; i++) {
+                text_add(text, i > 3 ? "; " : "");
+                body_add(text, body, at, command_word(&head, 1), command_word(&head, i));
+            }
+            text_add(text, behind ? behind : "");
+            return behind && (!*behind || *behind == ';') && !text->cut;
+        }
+        at = behind;
+    }
+    return false;
+}
+
+/* --- programs --------------------------------------------------------------------------------- */
+
+void watch_skip(struct job *job)
+{
+    unsigned at = 1;
+    for (; job_word(job, at)[0] == '-'; at++)
+        job_option(job, &at, "-n", "--interval");
+    job_skip(job, at);
+}
+
+void run_sleep(struct job *job)
+{
+    char word[NAME_BYTES];
+    struct error error;
+    uint64_t for_ns;
+    const char *time = job_word(job, 1), *unit = time + strspn(time, "0123456789.");
+    snprintf(word, sizeof word, "%.20s%s", time, !*unit ? "s" : strcmp(unit, "m") ? "" : "in");
+    if (!job->shell->waits) {
+        job_refuses(job, "Here `run 5s` lets time pass", "여기서는 `run 5s`로 시간을 보냅니다",
+                    NULL, NULL);
+    } else if (job->words.count != 2 || !value_parse(word, UNIT_DURATION, NULL, &for_ns, &error)) {
+        job_says(job, "sleep: invalid time interval '{0}'", time, NULL);
+    } else if (for_ns > 60 * SECOND_NS) {
+        job_refuses(job, "`sleep` takes up to a minute here. Write wait {0}",
+                    "`sleep`은 1분까지만 됩니다. wait {0} 형식으로 써 주세요", word, NULL);
+    } else {
+        job_says(job, "", NULL, NULL);
+        job->shell->waits_ns =
+            for_ns > SECOND_NS ? for_ns - SECOND_NS : 0; /* each line takes 1 s */
+    }
+}
+
+/* Shows as many of the last lines as an answer holds. */
+void run_history(struct job *job)
+{
+    char lines[32768], number[16];
+    struct text text = TEXT(lines);
+    const struct shell *shell = job->shell;
+    uint32_t count = 0, last = UINT32_MAX, place = 0;
+    word_number(job_word(job, 1), &last);
+    while (shell->typed(shell->owner, &place))
+        count++;
+    text_clear(&text);
+    place = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const char *line = shell->typed(shell->owner, &place);
+        if (count - i > last || count - i > HISTORY_LINES)
+            continue;
+        snprintf(number, sizeof number, "%5u  ", (unsigned)i + 1);
+        text_add(&text, number);
+        text_add(&text, line);
+        text_add_char(&text, '\n');
+    }
+    shell_filter(shell, &text);
+    const char *from = lines;
+    while ((size_t)(lines + text.used - from) >= sizeof shell->said && strchr(from, '\n'))
+        from = strchr(from, '\n') + 1;
+    job_says(job, "{0}", from, NULL);
+    job->shell->failed = false;
+}
+
+void run_pidof(struct job *job)
+{
+    char line[400];
+    struct text text = TEXT(line);
+    struct command pids = {0};
+    if (!job->machine) {
+        run_tool(job);
+        return;
+    }
+    pids_append(&pids, job, job_word(job, 1), true);
+    text_clear(&text);
+    for (unsigned i = pids.count; i-- > 0;) {
+        text_add(&text, command_word(&pids, i));
+        text_add(&text, i ? " " : "");
+    }
+    shell_filter(job->shell, &text);
+    job_says(job, "{0}", line, NULL);
+    job->shell->failed = pids.count == 0;
+}

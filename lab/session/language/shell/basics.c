@@ -1,0 +1,152 @@
+/* The small programs that every machine has: who, where and when. */
+#include "lab/session/language/shell/inside.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "sim/machine/machine.h"
+#include "sim/net/tcp/tcp.h"
+
+#define FIRST_DAY_S 1767225600 /* the tools begin a world at midnight of January 1, 2026 */
+
+static void date_add(struct text *text, uint64_t now_ns)
+{
+    char words[64];
+    struct tm parts;
+    time_t now_s = (time_t)(FIRST_DAY_S + now_ns / SECOND_NS);
+    if (gmtime_r(&now_s, &parts) && strftime(words, sizeof words, "%a %b %e %T UTC %Y", &parts))
+        text_add(text, words);
+}
+
+const char *directory_of(const struct job *job)
+{
+    const struct shell *shell = job->shell;
+    bool here = strcmp(shell->host, job_name(job, job->machine)) == 0 || !shell->host[0];
+    return here && shell->directory[0] ? shell->directory : "/root";
+}
+
+static void run_cd(struct job *job)
+{
+    char path[sizeof job->shell->directory], name[NAME_BYTES];
+    struct text text = TEXT(path);
+    const char *to = job_word(job, 1), *at = to + (*to == '~');
+    text_clear(&text);
+    text_add(&text, *to == '/' ? "" : *to && *to != '~' ? directory_of(job) : "/root");
+    text.used -= text.used == 1;
+    for (size_t bytes; *(at += strspn(at, "/")); at += bytes) {
+        bytes = strcspn(at, "/");
+        snprintf(name, sizeof name, "/%.*s", (int)bytes, at);
+        if (strcmp(name, "/..") == 0 && text.used)
+            text.used = (size_t)(strrchr(path, '/') - path);
+        path[text.used] = 0;
+        text_add(&text, word_among(name, "/. /..") ? "" : name);
+    }
+    text_add(&text, text.used ? "" : "/");
+    if (text.cut ||
+        !word_among(path, "/ /root /home /tmp /opt /run /proc /usr /etc /etc/redis /var "
+                          "/var/log /var/log/redis /var/lib /var/lib/redis")) {
+        job_says(job, "bash: cd: {0}: No such file or directory", to, NULL);
+        return;
+    }
+    if (!job->shell->host[0] || strcmp(job->shell->host, job_name(job, job->machine)) == 0)
+        memcpy(job->shell->directory, path, sizeof path);
+    job_says(job, "", NULL, NULL);
+}
+
+void directory_name(struct job *job)
+{
+    struct command *words = &job->words;
+    if (!job->machine || !word_among(job_word(job, 0), "ls du") ||
+        (words->count > 1 && job_word(job, words->count - 1u)[0] != '-'))
+        return;
+    const char *path = directory_of(job);
+    if (strcmp(path, "/root") != 0)
+        word_append(words, path, false);
+}
+
+/* Of those that take one word. */
+static bool asked_add(struct text *text, const struct job *job)
+{
+    const char *name = job_word(job, 0), *word = job_word(job, 1);
+    if (strcmp(name, "which") == 0) {
+        if (shell_has_program(word) || basic_is_known(word))
+            text_add_template(text, "/usr/bin/{0}", (const char *const[4]){word});
+        return true;
+    }
+    if (strcmp(name, "hostname") == 0 && word_among(word, "-I -i"))
+        text_add_ip(text, tcp_address(job->world, job->machine));
+    else if (strcmp(name, "uname") == 0 && word_among(word, "-a -r"))
+        text_add_template(
+            text,
+            word[1] == 'r' ? "6.1.0" : "Linux {0} 6.1.0 #1 SMP PREEMPT_DYNAMIC x86_64 GNU/Linux",
+            (const char *const[4]){job_name(job, job->machine)});
+    return text->used > 0;
+}
+
+static bool basic_add(struct text *text, const struct job *job)
+{
+    static const char *const rows[][2] = {{"whoami", "root"},
+                                          {"id", "uid=0(root) gid=0(root) groups=0(root)"},
+                                          {"uname", "Linux"},
+                                          {"clear", ""}};
+    const char *name = job_word(job, 0);
+    if (strcmp(name, "echo") == 0) {
+        for (unsigned i = 1; i < job->words.count; i++) {
+            text_add(text, i > 1 ? " " : "");
+            text_add(text, job_word(job, i));
+        }
+        return !strpbrk(text->at, "$>");
+    }
+    if (job->words.count > 1)
+        return job->words.count == 2 && asked_add(text, job);
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (strcmp(name, rows[i][0]) == 0) {
+            text_add(text, rows[i][1]);
+            return true;
+        }
+    if (strcmp(name, "hostname") == 0)
+        text_add(text, job_name(job, job->machine));
+    else if (strcmp(name, "pwd") == 0)
+        text_add(text, directory_of(job));
+    else if (strcmp(name, "nproc") == 0)
+        text_add_u64(text, parameter_get(job->world, job->machine, MACHINE_CORES));
+    else if (strcmp(name, "date") == 0)
+        date_add(text, job->world->now_ns);
+    return text->used > 0;
+}
+
+/* Debian always has these, so `command not found` would be wrong. */
+bool basic_is_known(const char *program)
+{
+    return word_among(program,
+                      "whoami id uname clear echo hostname nproc date cd pwd which who last "
+                      "find head wc less more vi nano awk sed sort rm mv cp touch mount "
+                      "sysctl ulimit env history watch pidof lsblk lscpu sleep apt "
+                      "reboot shutdown poweroff bash sh cut uniq tr tee xargs stat tar gzip zcat "
+                      "zgrep diff chmod chown mkdir ln printf seq test export alias time timeout "
+                      "nohup getent hostnamectl timedatectl apt-get dpkg crontab for while until "
+                      "if do done then fi");
+}
+
+void run_basic(struct job *job)
+{
+    char words[1024];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    if (strcmp(job_word(job, 0), "cd") == 0) {
+        run_cd(job);
+        return;
+    }
+    if (basic_add(&text, job)) {
+        shell_filter(job->shell, &text);
+        job_says(job, "{0}", words, NULL);
+        job->shell->failed = !text.used && strcmp(job_word(job, 0), "which") == 0;
+        return;
+    }
+    text_clear(&text);
+    programs_add(&text, job->language);
+    job_refuses(job, "A real machine has `{0}`, but the lab does not simulate this use of it.\n{1}",
+                "실제 머신에는 `{0}` 명령이 있지만 여기서는 이렇게 쓸 수 없습니다.\n{1}",
+                job_word(job, 0), words);
+}

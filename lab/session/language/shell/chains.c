@@ -1,0 +1,82 @@
+/* Commands behind ; && and ||: which one is next. */
+#include "lab/session/language/shell/inside.h"
+
+#include <string.h>
+
+static size_t joint_bytes(const char *at)
+{
+    return *at == ';' ? 1 : strncmp(at, "&&", 2) == 0 || strncmp(at, "||", 2) == 0 ? 2 : 0;
+}
+
+/* Behind a command and its pipes. */
+static const char *pipeline_end(const char *line)
+{
+    struct command words;
+    const char *at = shell_split(&words, line);
+    while (at && *at && !joint_bytes(at))
+        at = shell_split(&words, at + 1);
+    return at ? at : line + strlen(line);
+}
+
+bool chain_keep(struct job *job, const char *rest, bool remote)
+{
+    char all[COMMAND_BYTES];
+    struct text text = TEXT(all);
+    if (!job->shell->chains || !joint_bytes(rest))
+        return false;
+    text_clear(&text);
+    while (remote && *rest) { /* each goes there by itself */
+        const char *at = rest + joint_bytes(rest), *end = pipeline_end(at);
+        text_add_bytes(&text, rest, joint_bytes(rest));
+        text_add(&text, " ssh ");
+        text_add(&text, job_name(job, job->machine));
+        text_add(&text, " \"");
+        for (at += strspn(at, " "); at < end; at++) {
+            text_add(&text, strchr("\"\\", *at) ? "\\" : "");
+            text_add_char(&text, *at);
+        }
+        text_add_char(&text, '"');
+        rest = end[strspn(end, "; ")] ? end : "";
+    }
+    text_add(&text, rest);
+    text_add(&text, job->shell->rest);
+    if (!text.cut)
+        memcpy(job->shell->rest, all, text.used + 1);
+    return !text.cut;
+}
+
+bool shell_next(struct shell *shell, struct text *line)
+{
+    const char *at = shell->rest;
+    while (*at && *at == (shell->failed ? '&' : '|'))
+        at = pipeline_end(at + 2);
+    at += joint_bytes(at);
+    text_clear(line);
+    text_add(line, at + strspn(at, " "));
+    shell->rest[0] = 0;
+    return line->used != 0 && !line->cut;
+}
+
+bool shell_has_failed(const struct shell *shell, const struct text *answer)
+{
+    /* The tools give no exit status: it is read from what they say when they fail. */
+    static const char *const signs[] = {": No such file or directory",
+                                        ": Name or service not known",
+                                        "curl: (",
+                                        "nc: connect to",
+                                        " 100% packet loss",
+                                        "Could not connect to",
+                                        " could not be found.",
+                                        "Active: inactive",
+                                        "Active: failed",
+                                        "Active: activating"};
+    if (shell->filter_count)
+        return shell->filters[shell->filter_count - 1].program == FILTER_GREP &&
+               (!answer->used || strcmp(answer->at, "0\n") == 0);
+    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+        if (strstr(answer->at, signs[i]))
+            return true;
+    if (strstr(shell->line, " is-active "))
+        return strcmp(answer->at, "active\n") != 0;
+    return !answer->used && (strstr(shell->line, " grep ") || strstr(shell->line, " pgrep "));
+}

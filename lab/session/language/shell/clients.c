@@ -1,0 +1,345 @@
+/* Client programs: which part they reach, or what they print when they reach none. */
+#include "lab/session/language/shell/inside.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "lab/session/language/language.h"
+#include "sim/net/tcp/tcp.h"
+#include "sim/net/way.h"
+#include "sim/reach.h"
+
+#define TIMED_OUT_NS (127 * SECOND_NS) /* connect(2): tcp_syn_retries 6 */
+
+struct client {
+    const char *kinds; /* that speak its protocol */
+    uint16_t port;
+    const char *unknown, *failed; /* {0}: the host; in `failed` with its port, and {1}: why */
+    const char *address;          /* of the host and the port, for printf */
+    const char *example;
+};
+
+static const struct client redis = {"store sentinel",
+                                    6379,
+                                    "Could not connect to Redis at {0}: Name or service not known",
+                                    "Could not connect to Redis at {0}: {1}",
+                                    "%s:%u",
+                                    "redis-cli -h NAME INFO"};
+static const struct client psql = {
+    "postgres pgbouncer",
+    5432,
+    "psql: error: could not translate host name \"{1}\" to address: Name or service not known",
+    "psql: error: connection to server at {0} failed: {1}\n"
+    "\tIs the server running on that host and accepting TCP/IP connections?",
+    "\"%s\", port %u",
+    "psql -h NAME -c \"SELECT ...\""};
+static const struct client mysql = {
+    "mysql mariadb",
+    3306,
+    "ERROR 2005 (HY000): Unknown MySQL server host '{1}' (-2)",
+    "ERROR 2003 (HY000): Can't connect to MySQL server on {0} ({1})",
+    "'%s:%u'",
+    "mysql -h NAME -e \"SHOW ...\""};
+
+/* The next part of these kinds: on this machine, or with 0 on any. */
+static uint32_t part_next(const struct job *job, uint32_t id, const char *kinds, uint32_t machine)
+{
+    while ((id = component_next(job->world, id, KIND_NONE)) != 0)
+        if (word_among(component_kind(job->world, id)->name, kinds) &&
+            (!machine || component_at(job->world, id)->machine == machine))
+            break;
+    return id;
+}
+
+/* The only one there is; else the job ends with their names. */
+static uint32_t part_only(struct job *job, const char *kinds, const char *example)
+{
+    char names[600];
+    struct text text = TEXT(names);
+    uint32_t first = part_next(job, 0, kinds, job->machine);
+    if (first && !part_next(job, first, kinds, job->machine))
+        return first;
+    text_clear(&text);
+    for (uint32_t id = first; id; id = part_next(job, id, kinds, job->machine)) {
+        text_add(&text, id == first ? "" : ", ");
+        text_add(&text, job_name(job, id));
+    }
+    if (first)
+        job_refuses(job, "Which of {0}? Write {1}", "{0} 중 어느 것인가요? 이렇게 써 주세요: {1}",
+                    names, example);
+    else
+        job_says(job, "bash: {0}: command not found", job_word(job, 0), NULL);
+    return 0;
+}
+
+static bool is_cut(const struct world *world, uint32_t from, uint32_t to)
+{
+    uint32_t way = way_find(world, from, to);
+    return way != 0 && way_at(world, way)->cut != 0;
+}
+
+struct reach job_reach(const struct job *job, uint32_t id)
+{
+    const struct reach reach = world_reach(job->world, id);
+    uint32_t machine = component_at(job->world, id)->machine;
+    if (job->machine && reach.end != REACH_NO_ROUTE &&
+        (is_cut(job->world, job->machine, machine) || is_cut(job->world, machine, job->machine)))
+        return (struct reach){REACH_TIMED_OUT, TIMED_OUT_NS};
+    return reach;
+}
+
+/* Who listens there.  A part's name is enough; of a machine the port tells which part it is. */
+static uint32_t listener(const struct job *job, const struct client *client, uint32_t named,
+                         uint32_t port)
+{
+    uint32_t machine = component_at(job->world, named)->machine, id = 0;
+    if (word_among(component_kind(job->world, named)->name, client->kinds) &&
+        (!port || port == component_port(job->world, named)))
+        return named;
+    while ((id = part_next(job, id, client->kinds, machine)) != 0)
+        if (component_port(job->world, id) == (port ? port : client->port))
+            break;
+    return id;
+}
+
+/* The part that takes the connection; 0: the job has ended. */
+static uint32_t client_connect(struct job *job, const struct client *client, const char *host,
+                               uint32_t port)
+{
+    char address[NAME_BYTES + 100];
+    if (!host && !job->machine && part_next(job, 0, client->kinds, 0))
+        return part_only(job, client->kinds, client->example);
+    host = host ? host : "127.0.0.1";
+    uint32_t named = job_find(job, host), id = named ? listener(job, client, named, port) : 0;
+    uint32_t machine = named ? component_at(job->world, named)->machine : 0;
+    snprintf(address, sizeof address, client->address, host,
+             id     ? component_port(job->world, id)
+             : port ? port
+                    : client->port);
+    if (!named && !word_among(host, "localhost 127.0.0.1")) {
+        job_says(job, client->unknown, address, host);
+        return 0;
+    }
+    struct reach reach = named ? job_reach(job, id ? id : machine) : (struct reach){0};
+    if (id && (reach.end == REACH_ANSWERS || reach.end == REACH_SILENT))
+        return id;
+    static const char *const reasons[][2] = {{"Connection refused", "111"},
+                                             {"No route to host", "113"},
+                                             {"Connection timed out", "110"}};
+    unsigned reason = reach.end == REACH_NO_ROUTE ? 1 : reach.end == REACH_TIMED_OUT ? 2 : 0;
+    job_says(job, client->failed, address, reasons[reason][client == &mysql]);
+    job->shell->waits_ns = reach.waits_ns;
+    return 0;
+}
+
+static void session_refuse(struct job *job, const char *example)
+{
+    job_refuses(job, "The lab opens no session of `{0}`; put the command on the same line: {1}",
+                "`{0}` 대화형 모드는 없습니다. 명령을 같은 줄에 써 주세요: {1}", job_word(job, 0),
+                example);
+}
+
+/* --latency, --bigkeys and --scan are the client's own work, so a machine does it. */
+static void mode_run(struct job *job, uint32_t id, const char *mode, const char *pattern,
+                     uint32_t database)
+{
+    const struct command typed = job->words;
+    char port[12], number[12];
+    snprintf(number, sizeof number, "%u", (unsigned)database);
+    snprintf(port, sizeof port, "%u", (unsigned)component_port(job->world, id));
+    command_of(&job->words, "redis-cli", job->shell->filter_count ? "--raw" : "-c", "-h",
+               job_name(job, id), "-p", port, "-n", number, typed.bytes + (mode - job->words.bytes),
+               pattern ? "--pattern" : NULL,
+               pattern ? typed.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
+    run_probe(job);
+}
+
+/* `tell cache -n 1 GET k` */
+static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t database)
+{
+    struct text line = TEXT(job->shell->line);
+    job_skip(job, from);
+    text_clear(&line);
+    text_add(&line, "tell ");
+    text_add(&line, job_name(job, id));
+    text_add(&line, " -n ");
+    text_add_u64(&line, database);
+    text_add_char(&line, ' ');
+    language_join(&line, &job->words);
+    job->shell->end = SHELL_RUNS;
+    if (line.cut)
+        job_refuses(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
+}
+
+/* `tell` has no connection, so a store lists who asks as a client on its own machine.  A first
+ * filter puts the two ends of this connection in that row. */
+static void asker_place(struct job *job, uint32_t id)
+{
+    struct shell *shell = job->shell;
+    struct job sed = *job;
+    char script[120];
+    struct text text = TEXT(script);
+    text_clear(&text);
+    text_add(&text, "s/addr=127.0.0.1:50788 laddr=127.0.0.1:/addr=");
+    if (job->machine)
+        text_add_ip(&text, tcp_address(job->world, job->machine));
+    else
+        text_add(&text, "10.0.0.254"); /* the desk, as `w` shows it */
+    text_add(&text, ":50788 laddr=");
+    text_add_ip(&text, tcp_address(job->world, component_at(job->world, id)->machine));
+    text_add(&text, ":/");
+    command_of(&sed.words, "sed", script, (const char *)NULL);
+    if (shell->filter_count == FILTERS_MAX || !filter_read(&sed))
+        return;
+    const struct shell_filter first = shell->filters[shell->filter_count - 1];
+    memmove(shell->filters + 1, shell->filters, (shell->filter_count - 1) * sizeof first);
+    shell->filters[0] = first;
+}
+
+void run_redis_cli(struct job *job)
+{
+    const char *host = NULL, *mode = NULL, *pattern = NULL, *value;
+    uint32_t port = 0, database = 0;
+    unsigned i = 1;
+    for (; job_word(job, i)[0] == '-'; i++) {
+        const char *word = job_word(job, i);
+        if (word_among(word, "--latency --bigkeys --scan")) {
+            mode = word;
+        } else if (strcmp(word, "--pattern") == 0 && i + 1 < job->words.count) {
+            pattern = job_word(job, ++i);
+        } else if (strcmp(word, "-n") == 0 && word_number(job_word(job, i + 1), &database)) {
+            i++;
+        } else if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
+            host = value;
+        } else if ((value = job_option(job, &i, "-p", "--port")) != NULL
+                       ? !word_number(value, &port)
+                       : !job_option(job, &i, "-a", "--pass") &&
+                             !word_among(word, "-c --no-raw --no-auth-warning")) {
+            job_refuses(job, "The lab's redis-cli cannot take `{0}`; it has {1}",
+                        "이 redis-cli에는 `{0}` 옵션을 쓸 수 없습니다. 사용법: {1}", word,
+                        "redis-cli -h NAME [-p PORT] COMMAND");
+            return;
+        }
+    }
+    uint32_t id = client_connect(job, &redis, host, port);
+    if (id && host && !word_among(host, "localhost 127.0.0.1") &&
+        strcasecmp(job_word(job, i), "client") == 0 &&
+        (strcasecmp(job_word(job, i + 1), "list") == 0 ||
+         strcasecmp(job_word(job, i + 1), "info") == 0))
+        asker_place(job, id);
+    if (id && mode)
+        mode_run(job, id, mode, pattern, database);
+    else if (id && i >= job->words.count)
+        session_refuse(job, redis.example);
+    else if (id && database != 0)
+        database_run(job, id, i, database);
+    else if (id)
+        job_runs(job, "tell", id, i);
+}
+
+void run_sql(struct job *job)
+{
+    bool is_psql = strcmp(job_word(job, 0), "psql") == 0;
+    const struct client *client = is_psql ? &psql : &mysql;
+    const char *host = NULL, *value;
+    char statement[COMMAND_BYTES] = "";
+    struct text text = TEXT(statement);
+    uint32_t port = 0;
+    for (unsigned i = 1; i < job->words.count; i++) {
+        if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
+            host = value;
+        } else if ((value = job_option(job, &i, is_psql ? "-p" : "-P", "--port")) != NULL) {
+            port = word_number(value, &port) ? port : UINT16_MAX;
+        } else if ((value = job_option(job, &i, is_psql ? "-c" : "-e",
+                                       is_psql ? "--command" : "--execute")) != NULL ||
+                   (value = word_among(job_word(job, i), "-tc -Atc -tAc -xc -Ne -Nse -sNe")
+                                ? job_word(job, ++i)
+                                : NULL) != NULL) {
+            text_add(&text, text.used ? "; " : "");
+            text_add(&text, value);
+        }
+    }
+    uint32_t id = client_connect(job, client, host, port);
+    if (id && !text.used) {
+        session_refuse(job, client->example);
+    } else if (id) {
+        command_of(&job->words, statement, (const char *)NULL);
+        job_runs(job, "tell", id, 0);
+    }
+}
+
+/* rabbitmqctl -n rabbit@NAME, kafka-topics --bootstrap-server NAME:9092: the part that is named
+ * so.  The option leaves the words.  False: the job has ended. */
+static bool node_take(struct job *job, const char *kinds, uint32_t *id)
+{
+    for (unsigned i = 1; i < job->words.count; i++) {
+        char name[NAME_BYTES];
+        unsigned from = i;
+        const char *value = job_option(
+            job, &i, "-n", strcmp(kinds, "kafka") == 0 ? "--bootstrap-server" : "--node");
+        if (!value)
+            continue;
+        value = strchr(value, '@') ? strchr(value, '@') + 1 : value;
+        snprintf(name, sizeof name, "%.*s", (int)strcspn(value, ":,"), value);
+        *id = job_find(job, name);
+        if (*id && !word_among(component_kind(job->world, *id)->name, kinds))
+            *id = part_next(job, 0, kinds, component_at(job->world, *id)->machine);
+        if (!*id && !word_among(name, "localhost rabbit")) {
+            job_refuses(job, "No {1} runs at `{0}`", "`{0}`에는 {1} 프로세스가 없습니다", name,
+                        kinds);
+            return false;
+        }
+        unsigned behind = i < job->words.count ? i + 1 : i;
+        memmove(&job->words.words[from], &job->words.words[behind],
+                (job->words.count - behind) * sizeof *job->words.words);
+        job->words.count = (uint16_t)(job->words.count - (behind - from));
+        break;
+    }
+    return true;
+}
+
+void run_admin(struct job *job)
+{
+    const char *program = job_word(job, 0);
+    bool rabbit = strcmp(program, "rabbitmqctl") == 0;
+    const char *kinds = rabbit ? "rabbitmq" : "kafka";
+    uint32_t id = 0;
+    if (program[0] == 'j') { /* of a JVM, by the number of its process */
+        if (!job->machine)
+            run_tool(job);
+        else if ((id = job_process(job, job_word(job, job->words.count - 1u))) == 0)
+            job_says(job, "{0}: No such process", job_word(job, job->words.count - 1u), NULL);
+        else {
+            job->words.count--;
+            job_runs(job, "tell", id, 0);
+        }
+        return;
+    }
+    if (!node_take(job, kinds, &id))
+        return;
+    if (!id)
+        id = part_only(job, kinds, rabbit ? "rabbitmqctl -n NAME ..." : "--bootstrap-server NAME");
+    if (id)
+        job_runs(job, "tell", id, 0);
+}
+
+void run_socat(struct job *job)
+{
+    struct command sent;
+    char line[COMMAND_BYTES];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    for (unsigned i = 1; i < job->words.count; i++) {
+        text_add(&text, job_word(job, i));
+        text_add_char(&text, ' ');
+    }
+    if (!part_next(job, 0, "balancer", job->machine) || !shell_split(&sent, line)) {
+        job_says(job, "socat: E connect(): No such file or directory", NULL, NULL);
+        return;
+    }
+    uint32_t id = part_only(job, "balancer", "tell NAME show stat");
+    job->words = sent;
+    if (id)
+        job_runs(job, "tell", id, 0);
+}

@@ -1,0 +1,211 @@
+/* Filters that look into the fields of a line: sort, uniq, cut and awk '{print $N}'. */
+#include "lab/session/language/shell/inside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define FIELD_LAST UINT32_MAX /* $NF */
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static bool field_take(struct shell_filter *filter, const char **at)
+{
+    size_t digits = strspn(*at, "0123456789");
+    bool last = filter->program == FILTER_AWK && strncmp(*at, "NF", 2) == 0;
+    if ((!last && (digits == 0 || digits > 6)) || filter->field_count == FIELDS_MAX)
+        return false;
+    filter->fields[filter->field_count++] = last ? FIELD_LAST : (uint32_t)strtoul(*at, NULL, 10);
+    *at += last ? 2 : digits;
+    return true;
+}
+
+/* Blanks mean nothing in such a program.  It may begin with NR>N. */
+static bool awk_read(struct shell_filter *awk, const char *program)
+{
+    char bare[PATTERN_BYTES], *end = bare;
+    struct text text = TEXT(bare);
+    text_clear(&text);
+    for (; *program; program++)
+        text_add_bytes(&text, program, *program != ' ');
+    if (strncmp(bare, "NR>", 3) == 0)
+        awk->lines = (uint32_t)strtoul(bare + 3, &end, 10);
+    if (text.cut || strncmp(end, "{print$", 7) != 0)
+        return false;
+    for (const char *at = end + 7; field_take(awk, &at); at += 2)
+        if (strncmp(at, ",$", 2) != 0)
+            return word_among(at, "} ;}");
+    return false;
+}
+
+static bool list_read(struct shell_filter *filter, const char *at)
+{
+    for (; field_take(filter, &at) && filter->fields[filter->field_count - 1]; at++)
+        if (*at != ',')
+            return !*at;
+    return false;
+}
+
+static bool letters_read(struct shell_filter *filter, const char *word, const char *known)
+{
+    filter->inverts = filter->inverts || strchr(word, 'r');
+    filter->numeric = filter->numeric || strchr(word, 'n');
+    filter->unique = filter->unique || strchr(word, 'u');
+    filter->counts = filter->counts || strchr(word, 'c');
+    return !word[strspn(word, known)];
+}
+
+bool fields_read(const struct job *job, struct shell_filter *filter)
+{
+    const char *name = job_word(job, 0), *value;
+    bool sort = name[0] == 's', cut = name[0] == 'c', awk = name[0] == 'a', good = true;
+    filter->program = sort ? FILTER_SORT : cut ? FILTER_CUT : awk ? FILTER_AWK : FILTER_UNIQ;
+    filter->between = cut ? '\t' : 0;
+    for (unsigned i = 1; good && i < job->words.count; i++) {
+        const char *word = job_word(job, i);
+        if (name[0] != 'u' && (value = job_option(job, &i,
+                                                  sort  ? "-t"
+                                                  : cut ? "-d"
+                                                        : "-F",
+                                                  "--delimiter")) != NULL) {
+            filter->between = (char)(awk && *value == ' ' ? 0 : *value);
+            good = strlen(value) == 1;
+        } else if (cut) {
+            value = job_option(job, &i, "-f", "--fields");
+            good = value && list_read(filter, value);
+        } else if (awk) {
+            good = !filter->field_count && awk_read(filter, word);
+        } else if (sort && (value = job_option(job, &i, "-k", "--key")) != NULL) {
+            good = !filter->field_count && field_take(filter, &value) &&
+                   letters_read(filter, value, "nr");
+        } else {
+            good = word[0] == '-' && letters_read(filter, word + 1, sort ? "nru" : "c");
+        }
+    }
+    return good && (filter->field_count || !(cut || awk));
+}
+
+/* --- filtering -------------------------------------------------------------------------------- */
+
+/* Counts from 1; 0 is the whole line.  NULL: it has fewer. */
+static const char *field_find(const char *line, char between, uint32_t number, size_t *bytes)
+{
+    const char ends[] = {(char)(between ? between : ' '), between ? 0 : '\t', 0}, *last = NULL;
+    *bytes = strlen(line);
+    for (uint32_t i = 1; number; i++) {
+        line += between ? 0 : strspn(line, ends);
+        if (!between && !*line)
+            return number == FIELD_LAST ? last : NULL;
+        *bytes = strcspn(line, ends);
+        if (i == number)
+            break;
+        last = line;
+        if (!line[*bytes])
+            return number == FIELD_LAST ? last : NULL;
+        line += *bytes + 1;
+    }
+    return line;
+}
+
+static bool is_listed(const struct shell_filter *cut, uint32_t number)
+{
+    for (uint32_t i = 0; i < cut->field_count; i++)
+        if (cut->fields[i] == number)
+            return true;
+    return false;
+}
+
+static void cut_add(const struct shell_filter *cut, const char *line, struct text *text)
+{
+    const char ends[] = {cut->between, 0};
+    bool first = true, whole = !strchr(line, cut->between);
+    for (uint32_t number = 1;; number++) {
+        size_t bytes = strcspn(line, ends);
+        if (whole || is_listed(cut, number)) {
+            text_add(text, first ? "" : ends);
+            text_add_bytes(text, line, bytes);
+            first = false;
+        }
+        if (!line[bytes])
+            return;
+        line += bytes + 1;
+    }
+}
+
+static void awk_add(const struct shell_filter *awk, const char *line, struct text *text)
+{
+    for (uint32_t i = 0; i < awk->field_count; i++) {
+        size_t bytes;
+        const char *field = field_find(line, awk->between, awk->fields[i], &bytes);
+        text_add(text, i ? " " : "");
+        text_add_bytes(text, field ? field : "", field ? bytes : 0);
+    }
+}
+
+static int key_order(const struct line *a, const struct line *b)
+{
+    return a->key ? strcmp(a->key, b->key) : (a->number > b->number) - (a->number < b->number);
+}
+
+static int line_order(const void *a, const void *b)
+{
+    int order = key_order(a, b);
+    return order ? order : strcmp(((const struct line *)a)->words, ((const struct line *)b)->words);
+}
+
+/* As in the locale C. */
+static void sort_add(const struct shell_filter *sort, struct line *lines, size_t count,
+                     struct text *text)
+{
+    for (size_t i = 0, bytes; i < count; i++) {
+        char digits[40] = "";
+        const char *key = field_find(lines[i].words, sort->between, sort->fields[0], &bytes);
+        key = key ? key : "";
+        lines[i].key = sort->numeric ? NULL : key;
+        key += strspn(key, " \t");
+        text_add_bytes(&TEXT(digits), key, strspn(key, "-.0123456789"));
+        lines[i].number = strtod(digits, NULL);
+    }
+    qsort(lines, count, sizeof *lines, line_order);
+    for (size_t i = 0; i < count; i++) {
+        size_t at = sort->inverts ? count - 1 - i : i;
+        if (sort->unique && at && key_order(&lines[at - 1], &lines[at]) == 0)
+            continue;
+        text_add(text, lines[at].words);
+        text_add_char(text, '\n');
+    }
+}
+
+/* Returns how many lines it stands for. */
+static size_t uniq_add(const struct shell_filter *uniq, const struct line *lines, size_t count,
+                       struct text *text)
+{
+    size_t same = 1;
+    while (same < count && strcmp(lines[0].words, lines[same].words) == 0)
+        same++;
+    if (uniq->counts) {
+        for (size_t wide = 1000000; wide > same; wide /= 10)
+            text_add_char(text, ' ');
+        text_add_u64(text, same);
+        text_add_char(text, ' ');
+    }
+    text_add(text, lines[0].words);
+    return same;
+}
+
+void fields_add(const struct shell_filter *filter, struct line *lines, size_t count,
+                struct text *text)
+{
+    if (filter->program == FILTER_SORT) {
+        sort_add(filter, lines, count, text);
+        return;
+    }
+    for (size_t i = filter->lines; i < count; i++) {
+        if (filter->program == FILTER_UNIQ)
+            i += uniq_add(filter, lines + i, count - i, text) - 1;
+        else if (filter->program == FILTER_CUT)
+            cut_add(filter, lines[i].words, text);
+        else
+            awk_add(filter, lines[i].words, text);
+        text_add_char(text, '\n');
+    }
+}

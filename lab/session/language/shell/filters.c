@@ -1,0 +1,269 @@
+/* What stands behind a `|`: grep, head, tail and wc -l, and those of fields.c. */
+#include "lab/session/language/shell/inside.h"
+
+#include <regex.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define COPIES_MAX 256 /* of a piece of a pattern, as regcomp spells repetitions out */
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static bool pattern_compile(regex_t *regex, const struct shell_filter *grep)
+{
+    return regcomp(regex, grep->pattern,
+                   REG_NOSUB | (grep->extended ? REG_EXTENDED : 0) |
+                       (grep->any_case ? REG_ICASE : 0)) == 0;
+}
+
+/* Back references and repetitions in repetitions take time without a bound. */
+bool pattern_is_cheap(const char *pattern)
+{
+    unsigned long copies = 1;
+    for (const char *at = pattern; *at && copies <= COPIES_MAX; at++) {
+        if (at[0] == '\\' && at[1] >= '1' && at[1] <= '9')
+            return false;
+        if (*at == '+')
+            copies *= 2;
+        if (*at != '{')
+            continue;
+        char *end;
+        unsigned long least = strtoul(at + 1, &end, 10);
+        unsigned long most = *end == ',' ? strtoul(end + 1, NULL, 10) : 0;
+        if (least > COPIES_MAX || most > COPIES_MAX)
+            return false;
+        copies *= (most > least ? most : least) + 1;
+    }
+    return copies <= COPIES_MAX;
+}
+
+static bool pattern_take(struct shell_filter *grep, const char *words, bool fixed, bool whole)
+{
+    struct text pattern = TEXT(grep->pattern);
+    regex_t regex;
+    grep->extended = grep->extended && !fixed;
+    text_clear(&pattern);
+    text_add(&pattern, !whole ? "" : grep->extended ? "\\<(" : "\\<\\(");
+    for (; *words; words++) {
+        if (fixed && strchr(".[\\*^$", *words))
+            text_add_char(&pattern, '\\');
+        text_add_char(&pattern, *words);
+    }
+    text_add(&pattern, !whole ? "" : grep->extended ? ")\\>" : "\\)\\>");
+    if (pattern.cut || !pattern_is_cheap(grep->pattern) || !pattern_compile(&regex, grep))
+        return false;
+    regfree(&regex);
+    return true;
+}
+
+static bool grep_read(const struct job *job, struct shell_filter *grep)
+{
+    const char *pattern = NULL, *value;
+    bool fixed = false, whole = false, good = true;
+    grep->extended = strcmp(job_word(job, 0), "egrep") == 0;
+    for (unsigned i = 1; good && i < job->words.count; i++) {
+        const char *word = job_word(job, i);
+        if ((value = job_option(job, &i, "-A", "--after-context")) != NULL) {
+            good = word_number(value, &grep->after);
+        } else if ((value = job_option(job, &i, "-B", "--before-context")) != NULL) {
+            good = word_number(value, &grep->before);
+        } else if ((value = job_option(job, &i, "-C", "--context")) != NULL) {
+            good = word_number(value, &grep->after) && word_number(value, &grep->before);
+        } else if ((value = job_option(job, &i, "-e", "--regexp")) != NULL || word[0] != '-') {
+            good = !pattern;
+            pattern = value ? value : word;
+        } else if (strncmp(word, "--color", 7) != 0) {
+            good = !word[1 + strspn(word + 1, "ivcEFw")];
+            grep->any_case = grep->any_case || strchr(word, 'i');
+            grep->inverts = grep->inverts || strchr(word, 'v');
+            grep->counts = grep->counts || strchr(word, 'c');
+            grep->extended = grep->extended || strchr(word, 'E');
+            fixed = fixed || strchr(word, 'F');
+            whole = whole || strchr(word, 'w');
+        }
+    }
+    return good && pattern && pattern_take(grep, pattern, fixed, whole);
+}
+
+static bool lines_read(const struct job *job, struct shell_filter *filter)
+{
+    unsigned at = 1;
+    filter->lines = 10;
+    if (job->words.count == 1)
+        return true;
+    const char *value = job_option(job, &at, "-n", "--lines");
+    if (!value)
+        value = job_word(job, 1)[0] == '-' ? job_word(job, 1) + 1 : "";
+    filter->from_start = filter->program == FILTER_TAIL && *value == '+';
+    return at + 1 == job->words.count && word_number(value + filter->from_start, &filter->lines);
+}
+
+bool filter_is_known(const char *program)
+{
+    return word_among(program, "grep egrep head tail wc less more cat sort uniq awk sed cut");
+}
+
+bool filter_read(struct job *job)
+{
+    struct shell *shell = job->shell;
+    const char *program = job_word(job, 0);
+    struct shell_filter filter = {.program = word_among(program, "grep egrep") ? FILTER_GREP
+                                             : strcmp(program, "head") == 0    ? FILTER_HEAD
+                                             : strcmp(program, "tail") == 0    ? FILTER_TAIL
+                                                                               : FILTER_COUNT};
+    if (word_among(program, "less more cat"))
+        return true;
+    if (*program && !filter_is_known(program) && !basic_is_known(program) &&
+        !shell_has_program(program)) {
+        job_says(job, "bash: {0}: command not found", program, NULL);
+        return false;
+    }
+    bool good = strcmp(program, "sed") == 0                ? sed_read(job, &filter)
+                : word_among(program, "sort uniq cut awk") ? fields_read(job, &filter)
+                : filter.program == FILTER_GREP            ? grep_read(job, &filter)
+                : filter.program != FILTER_COUNT
+                    ? lines_read(job, &filter)
+                    : strcmp(program, "wc") == 0 && job->words.count == 2 &&
+                          strcmp(job_word(job, 1), "-l") == 0;
+    if (good && shell->filter_count < FILTERS_MAX) {
+        shell->filters[shell->filter_count++] = filter;
+        return true;
+    }
+    job_refuses(job, "The lab cannot run this `{0}`. After a | it has, up to eight times: {1}",
+                "이 `{0}` 명령은 실행할 수 없습니다. | 뒤에는 여덟 개까지 쓸 수 있습니다: {1}",
+                program,
+                "grep [-ivcwEF] [-A|-B|-C N] PATTERN, head [-N], tail [-N], wc -l, "
+                "sort [-nru] [-k N], uniq [-c], cut -d C -f N, awk [-F C] '{print $N}', "
+                "sed [-nE] 'A,Bp|d|q|s/OLD/NEW/g'");
+    return false;
+}
+
+bool filter_has_file(const struct job *job)
+{
+    const char *last = job_word(job, job->words.count - 1u);
+    bool grep = word_among(job_word(job, 0), "grep egrep");
+    return (grep ? job->words.count > 3 || job_word(job, 0)[0] == 'e'
+                 : word_among(job_word(job, 0), "head wc less more sort uniq") ||
+                       (job->words.count > 2 && word_among(job_word(job, 0), "sed awk cut"))) &&
+           (last[0] == '/' || strstr(last, ".log") || strstr(last, ".conf"));
+}
+
+void run_filter(struct job *job)
+{
+    struct shell *shell = job->shell;
+    const struct command words = job->words;
+    uint32_t behind = shell->filter_count;
+    job->words.count--;
+    if (!filter_read(job))
+        return;
+    if (shell->filter_count > behind) { /* it comes before the pipes */
+        const struct shell_filter first = shell->filters[behind];
+        memmove(shell->filters + 1, shell->filters, behind * sizeof first);
+        shell->filters[0] = first;
+    }
+    snprintf(shell->reader, sizeof shell->reader, "%.7s", command_word(&words, 0));
+    command_of(&job->words, "cat", command_word(&words, words.count - 1u), (const char *)NULL);
+    run_tool(job);
+}
+
+/* --- filtering -------------------------------------------------------------------------------- */
+
+/* Returns how many match. */
+static size_t grep_mark(const struct shell_filter *grep, struct line *lines, size_t count)
+{
+    regex_t regex;
+    size_t found = 0;
+    if (!pattern_compile(&regex, grep))
+        return 0;
+    for (size_t i = 0, left = 0; i < count; i++) {
+        lines[i].matches = (regexec(&regex, lines[i].words, 0, NULL, 0) == 0) != grep->inverts;
+        found += lines[i].matches;
+        left = lines[i].matches ? grep->after + 1u : left - (left > 0);
+        lines[i].kept = left > 0;
+    }
+    for (size_t i = count, left = 0; i-- > 0;) {
+        left = lines[i].matches ? grep->before + 1u : left - (left > 0);
+        lines[i].kept = lines[i].kept || left > 0;
+    }
+    regfree(&regex);
+    return found;
+}
+
+static void lines_add(const struct shell_filter *filter, struct line *lines, size_t count,
+                      struct text *text)
+{
+    size_t found = filter->program == FILTER_GREP ? grep_mark(filter, lines, count) : count;
+    if (filter->counts || filter->program == FILTER_COUNT) {
+        text_add_u64(text, found);
+        text_add_char(text, '\n');
+        return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        bool kept = filter->program == FILTER_GREP   ? lines[i].kept
+                    : filter->program == FILTER_HEAD ? i < filter->lines
+                    : filter->from_start             ? i + 1 >= filter->lines
+                                                     : count - i <= filter->lines;
+        if (!kept)
+            continue;
+        if ((filter->before || filter->after) && text->used && !lines[i - 1].kept)
+            text_add(text, "--\n");
+        text_add(text, lines[i].words);
+        text_add_char(text, '\n');
+    }
+}
+
+static void filter_apply(const struct shell_filter *filter, struct text *text)
+{
+    size_t count = 0, most = 1;
+    for (size_t i = 0; i < text->used; i++)
+        most += text->at[i] == '\n';
+    char *copy = strndup(text->at, text->used);
+    struct line *lines = calloc(most, sizeof *lines);
+    if (!copy || !lines)
+        abort();
+    for (char *at = copy; *at;) {
+        lines[count++].words = at;
+        at += strcspn(at, "\n");
+        if (*at)
+            *at++ = 0;
+    }
+    text_clear(text);
+    if (filter->program == FILTER_SED)
+        sed_add(filter, lines, count, text);
+    else if (filter->program >= FILTER_SORT)
+        fields_add(filter, lines, count, text);
+    else
+        lines_add(filter, lines, count, text);
+    free(lines);
+    free(copy);
+}
+
+/* The program that was typed reports the missing file, not the cat that stands in for it. */
+static void reader_name(const struct shell *shell, struct text *text)
+{
+    char said[400];
+    if (!shell->reader[0] || strncmp(text->at, "cat: ", 5) != 0 || text->used >= sizeof said)
+        return;
+    memcpy(said, text->at, text->used + 1);
+    text_clear(text);
+    text_add(text, strcmp(shell->reader, "egrep") == 0 ? "grep" : shell->reader);
+    text_add(text, said + 3);
+}
+
+void shell_filter(const struct shell *shell, struct text *text)
+{
+    const char *missing = strstr(text->at, ": No such file or directory");
+    if (missing && strcspn(text->at, "\n") + 1 >= text->used) {
+        reader_name(shell, text);
+        return; /* that goes to stderr, past the pipes */
+    }
+    for (uint32_t i = 0; i < shell->filter_count; i++) {
+        filter_apply(&shell->filters[i], text);
+        if (i > 0 || strcmp(shell->reader, "wc") != 0 || !text->used)
+            continue;
+        text->used--; /* wc names its file, the last word of the cat */
+        text_add(text, strrchr(shell->line, ' '));
+        text_add_char(text, '\n');
+    }
+}

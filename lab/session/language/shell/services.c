@@ -1,0 +1,292 @@
+/* Programs that start and end processes, or read their logs: systemctl, kill, docker, kubectl. */
+#include "lab/session/language/shell/inside.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/reach.h"
+
+static bool is_here(const struct job *job, uint32_t id)
+{
+    return component_kind(job->world, id)->process &&
+           (!job->machine || component_at(job->world, id)->machine == job->machine);
+}
+
+/* As Debian names the unit of its program. */
+static bool is_unit_of(const struct job *job, uint32_t id, const char *unit)
+{
+    static const char *const units[][2] = {
+        {"store", "redis"},         {"sentinel", "sentinel"}, {"rabbitmq", "rabbitmq-server"},
+        {"postgres", "postgresql"}, {"mariadb", "mysql"},     {"server", "nginx"}};
+    const char *kind = component_kind(job->world, id)->name;
+    for (size_t i = 0; i < sizeof units / sizeof *units; i++)
+        if (strcmp(kind, units[i][0]) == 0 && strcmp(unit, units[i][1]) == 0)
+            return true;
+    return strcmp(unit, component_program(job->world, id)) == 0 || strcmp(unit, kind) == 0;
+}
+
+/* A part by its name, or the only one with this program; 0: none, or many. */
+static uint32_t unit_find(const struct job *job, const char *word, bool *many)
+{
+    char unit[NAME_BYTES];
+    uint32_t found = 0;
+    word = strchr(word, '/') ? strchr(word, '/') + 1 : word; /* deployment/NAME */
+    const char *ending = strstr(word, ".service");
+    snprintf(unit, sizeof unit, "%.*s", (int)(ending ? (size_t)(ending - word) : strlen(word)),
+             word);
+    uint32_t id = component_find(job->world, unit);
+    *many = false;
+    if (id)
+        return is_here(job, id) ? id : 0;
+    while ((id = component_next(job->world, id, KIND_NONE)) != 0)
+        if (is_here(job, id) && is_unit_of(job, id, unit)) {
+            *many = found != 0;
+            found = id;
+        }
+    return *many ? 0 : found;
+}
+
+/* The same; without one the job ends with `missing`, in which {0} is the word and {1} `with`. */
+static uint32_t unit_need(struct job *job, const char *word, const char *missing, const char *with)
+{
+    bool many;
+    uint32_t id = unit_find(job, word, &many);
+    if (many)
+        job_refuses(job, "More than one part runs `{0}`; write the name of the part",
+                    "`{0}` 프로그램을 쓰는 부품이 여럿입니다. 부품 이름을 써 주세요", word, NULL);
+    else if (!id)
+        job_says(job, missing, word, with);
+    return id;
+}
+
+/* The next word from *at on that is no option, and no option's value; "" at the end. */
+static const char *operand(const struct job *job, unsigned *at)
+{
+    while (job_word(job, *at)[0] == '-')
+        *at += word_among(job_word(job, *at), "-n --namespace --tail --since -s --signal") ? 2 : 1;
+    return job_word(job, (*at)++);
+}
+
+static void change(struct job *job, const char *verb, uint32_t id)
+{
+    const struct component *part = component_at(job->world, id);
+    bool is_so = strcmp(verb, "start") == 0    ? part->up
+                 : strcmp(verb, "resume") == 0 ? part->up && !part->paused
+                                               : strcmp(verb, "stop") == 0 && !part->up;
+    if (is_so && world_reach(job->world, part->machine).end == REACH_ANSWERS) {
+        job_says(job, "", NULL, NULL); /* there is nothing to do, and that is no error */
+        return;
+    }
+    if (strcmp(verb, "restart") != 0) {
+        job_runs(job, verb, id, COMMAND_WORDS);
+        return;
+    }
+    command_of(&job->words, "clean", (const char *)NULL);
+    job_runs(job, "restart", id, 0);
+}
+
+static void one_refuse(struct job *job)
+{
+    job_refuses(job, "Give `{0}` exactly one name or process",
+                "`{0}` 명령에는 이름이나 프로세스를 하나만 써 주세요", job_word(job, 0), NULL);
+}
+
+/* From the desk a question about a unit goes to its machine. */
+static void unit_ask(struct job *job, const char *unit)
+{
+    if (!job->machine && *unit) {
+        uint32_t id = unit_need(job, unit, "Unit {0}.service could not be found.", NULL);
+        if (!id)
+            return;
+        job->machine = component_at(job->world, id)->machine;
+    }
+    run_tool(job);
+}
+
+void run_systemctl(struct job *job)
+{
+    unsigned at = 1;
+    const char *verb = operand(job, &at), *unit = operand(job, &at);
+    if (word_among(verb, "reload daemon-reload enable disable mask reboot poweroff")) {
+        job_refuses(
+            job,
+            "The lab has no `systemctl {0}`; it has status, start, stop, restart, kill. "
+            "`set NAME key=value` changes a setting",
+            "`systemctl {0}` 명령은 없습니다. status, start, stop, restart, kill이 있습니다. "
+            "설정은 `set NAME key=value`로 바꿉니다",
+            verb, NULL);
+    } else if (!word_among(verb, "start stop restart kill")) {
+        unit_ask(job, unit);
+    } else if (!*unit || *operand(job, &at)) {
+        one_refuse(job);
+    } else {
+        bool hard = false;
+        for (unsigned i = 1; i < job->words.count; i++)
+            hard =
+                hard || strstr(job_word(job, i), "KILL") || word_among(job_word(job, i), "9 -s9");
+        uint32_t id = unit_need(job, unit,
+                                strstr(unit, ".service")
+                                    ? "Failed to {1} {0}: Unit {0} not found."
+                                    : "Failed to {1} {0}.service: Unit {0}.service not found.",
+                                verb);
+        if (id)
+            change(job, verb[0] == 'k' && !hard ? "stop" : verb, id);
+    }
+}
+
+void run_service(struct job *job)
+{
+    const struct command words = job->words;
+    command_of(&job->words, "systemctl", command_word(&words, 2), command_word(&words, 1),
+               (const char *)NULL);
+    run_systemctl(job);
+}
+
+void run_journalctl(struct job *job)
+{
+    const char *unit = NULL;
+    for (unsigned i = 1; !unit && i < job->words.count; i++)
+        unit = word_among(job_word(job, i), "-fu -xeu -eu") ? job_word(job, i + 1)
+                                                            : job_option(job, &i, "-u", "--unit");
+    unit_ask(job, unit ? unit : "");
+}
+
+/* --- signals ---------------------------------------------------------------------------------- */
+
+uint32_t job_process(const struct job *job, const char *pid)
+{
+    uint32_t number, id = 0;
+    if (!job->machine || !word_number(pid, &number))
+        return 0;
+    while ((id = component_next(job->world, id, KIND_NONE)) != 0)
+        if (is_here(job, id) && component_at(job->world, id)->up &&
+            component_pid(job->world, id) == number)
+            break;
+    return id;
+}
+
+/* What the language calls it; NULL: it has no word for it. */
+static const char *signal_verb(const char *signal)
+{
+    static const char *const rows[][2] = {
+        {"9 KILL", "kill"}, {"15 TERM 2 INT", "stop"}, {"19 STOP", "pause"}, {"18 CONT", "resume"}};
+    signal += strncmp(signal, "SIG", 3) == 0 ? 3 : 0;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (word_among(signal, rows[i][0]))
+            return rows[i][1];
+    return NULL;
+}
+
+void run_kill(struct job *job)
+{
+    const char *signal = "TERM", *program = job_word(job, 0);
+    unsigned at = 1;
+    uint32_t id, number;
+    for (; job_word(job, at)[0] == '-'; at++) {
+        const char *value = job_option(job, &at, "-s", "--signal");
+        if (value || strcmp(job_word(job, at), "-f") != 0)
+            signal = value ? value : job_word(job, at) + 1;
+    }
+    const char *whom = job_word(job, at), *verb = signal_verb(signal);
+    if (at + 1 != job->words.count) {
+        one_refuse(job);
+    } else if (!verb) {
+        job_refuses(job, "The lab has no signal {0}; it has TERM, KILL, STOP and CONT",
+                    "{0} 시그널은 없습니다. TERM, KILL, STOP, CONT가 있습니다", signal, NULL);
+    } else if (!word_number(whom, &number)) {
+        if ((id = unit_need(job, whom, strcmp(program, "pkill") ? "{0}: no process found" : "",
+                            NULL)) != 0)
+            change(job, verb, id);
+    } else if (!job->machine) {
+        run_tool(job);
+    } else if ((id = job_process(job, whom)) != 0) {
+        change(job, verb, id);
+    } else {
+        job_says(job, "bash: kill: ({0}) - No such process", whom, NULL);
+    }
+}
+
+/* --- logs and containers ---------------------------------------------------------------------- */
+
+/* --tail N is a `| tail` before all other pipes. */
+static void tail_take(struct job *job)
+{
+    struct shell *shell = job->shell;
+    struct shell_filter tail = {.program = FILTER_TAIL};
+    for (unsigned i = 1; i < job->words.count && shell->filter_count < FILTERS_MAX; i++) {
+        const char *value = job_option(job, &i, "-n", "--tail");
+        if (!value || !word_number(value, &tail.lines))
+            continue;
+        memmove(shell->filters + 1, shell->filters, shell->filter_count++ * sizeof tail);
+        shell->filters[0] = tail;
+    }
+}
+
+static void log_show(struct job *job, uint32_t id)
+{
+    tail_take(job);
+    command_of(&job->words, "log", (const char *)NULL);
+    job_runs(job, "show", id, 0);
+}
+
+void run_logs(struct job *job)
+{
+    unsigned at = 1;
+    const char *name = operand(job, &at);
+    uint32_t id = job_find(job, name);
+    if (id)
+        log_show(job, id);
+    else
+        job_refuses(job, "Whose log? Write logs NAME, with the name of a part or a machine",
+                    "어느 로그인가요? logs 뒤에 부품이나 머신 이름을 써 주세요", NULL, NULL);
+}
+
+static bool has_containers(const struct job *job)
+{
+    for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
+        int by = parameter_find(component_kind(job->world, id), "restart_by");
+        if (is_here(job, id) && by >= 0 && parameter_get(job->world, id, (unsigned)by) != 0)
+            return true;
+    }
+    return false;
+}
+
+void run_containers(struct job *job)
+{
+    bool docker = job_word(job, 0)[0] == 'd';
+    unsigned at = 1;
+    const char *verb = operand(job, &at);
+    if (word_among(verb, "compose container rollout"))
+        verb = operand(job, &at);
+    const char *name = operand(job, &at);
+    if (word_among(name, "deployment deploy statefulset pod"))
+        name = operand(job, &at);
+    if (docker && job->machine && strcmp(verb, "ps") == 0 && !has_containers(job)) {
+        job_says(job, "CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES",
+                 NULL, NULL);
+        job->shell->failed = false;
+        return;
+    }
+    if (!word_among(verb, docker ? "logs restart start stop kill" : "logs restart")) {
+        job_refuses(job, "Parts are processes here, not containers. These work: {0}",
+                    "여기서 부품은 컨테이너가 아니라 프로세스입니다. 쓸 수 있는 명령: {0}",
+                    docker ? "docker logs|restart|start|stop|kill NAME, ssh HOST ps aux"
+                           : "kubectl logs NAME, kubectl rollout restart NAME, ssh HOST ps aux",
+                    NULL);
+        return;
+    }
+    if (!*name || *operand(job, &at)) {
+        one_refuse(job);
+        return;
+    }
+    if (!docker)
+        job->machine = 0; /* it reaches all of them from anywhere */
+    uint32_t id = unit_need(job, name,
+                            docker ? "Error response from daemon: No such container: {0}"
+                                   : "Error from server (NotFound): pods \"{0}\" not found",
+                            NULL);
+    if (id && strcmp(verb, "logs") == 0)
+        log_show(job, id);
+    else if (id)
+        change(job, verb, id);
+}

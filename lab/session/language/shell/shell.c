@@ -1,0 +1,498 @@
+/* Which program a line means, and on which machine it runs. */
+#include "lab/session/language/shell/inside.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/session/language/commands.h"
+#include "sim/reach.h"
+
+#define HOPS_MAX 8 /* ssh in sudo in ssh ... */
+
+/* Of a machine, beside those that its kind offers for completion. */
+static const char tools[] =
+    "top free df ls dmesg ip ss nstat cat grep ps tail netstat iostat uptime "
+    "vmstat";
+
+static void job_run(struct job *job, unsigned hops);
+
+static bool is_tool(const char *program)
+{
+    size_t bytes = strlen(program);
+    for (const char *at = catalog[KIND_MACHINE]->tells; at; at = strchr(at, '|')) {
+        at += *at == '|';
+        if (strcspn(at, " |") == bytes && strncmp(at, program, bytes) == 0)
+            return true;
+    }
+    return word_among(program, tools);
+}
+
+/* --- machines --------------------------------------------------------------------------------- */
+
+void run_tool(struct job *job)
+{
+    char line[200];
+    struct text text = TEXT(line);
+    if (job->machine) {
+        job_runs(job, "tell", job->machine, 0);
+        return;
+    }
+    text_clear(&text);
+    language_join(&text, &job->words);
+    language_clean(&text, 0);
+    job_refuses(job, "On which machine? Write ssh HOST {0}, or log in with ssh HOST",
+                "어느 머신에서 실행할까요? ssh HOST {0} 형식으로 쓰거나 ssh HOST로 접속해 주세요",
+                line, NULL);
+}
+
+static bool answers(const struct job *job, uint32_t machine)
+{
+    return world_reach(job->world, machine).end == REACH_ANSWERS;
+}
+
+/* The desk has no place in the network.  Its packets leave from the monitor's machine, as from a
+ * bastion; else from a client's, or from any that answers. */
+void run_probe(struct job *job)
+{
+    static const enum kind_id kinds[] = {KIND_MONITOR, KIND_CLIENT, KIND_MACHINE};
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        for (uint32_t id = 0; !job->machine && (id = component_next(job->world, id, kinds[i]));) {
+            uint32_t machine = component_at(job->world, id)->machine;
+            if (!answers(job, machine))
+                continue;
+            job->machine = machine;
+            job_remarks(job, "(from {0})", "({0}에서 실행)", job_name(job, machine), NULL);
+        }
+    run_tool(job);
+}
+
+/* False: ssh has said why not. */
+static bool job_reaches(struct job *job, uint32_t machine)
+{
+    const struct reach reach = job_reach(job, machine);
+    struct text text = TEXT(job->shell->said);
+    job->machine = machine;
+    if (reach.end == REACH_ANSWERS)
+        return true;
+    text_clear(&text);
+    reach_add(&text, job->world, machine, reach.end);
+    job->shell->end = SHELL_SAYS;
+    job->shell->failed = true;
+    job->shell->waits_ns = reach.waits_ns;
+    return false;
+}
+
+static bool pipes_read(struct job *job, const char *rest, bool remote);
+
+/* The words are a command for the job's machine; one word in quotes is a whole line. */
+static void remote_run(struct job *job, unsigned hops)
+{
+    char line[COMMAND_BYTES];
+    struct shell *shell = job->shell;
+    if (job->words.count == 1 && job->words.words[0].quoted) {
+        struct shell_filter outer[FILTERS_MAX];
+        uint32_t count = shell->filter_count;
+        memcpy(outer, shell->filters, sizeof outer);
+        snprintf(line, sizeof line, "%s", job_word(job, 0));
+        shell->filter_count = 0;
+        if (!pipes_read(job, shell_split(&job->words, line), job->machine != 0))
+            return;
+        for (uint32_t i = 0; i < count && shell->filter_count < FILTERS_MAX; i++)
+            shell->filters[shell->filter_count++] = outer[i];
+    }
+    job_run(job, hops + 1);
+}
+
+static void ssh(struct job *job, unsigned hops)
+{
+    unsigned at = 1;
+    while (job_word(job, at)[0] == '-')
+        at += word_among(job_word(job, at), "-i -l -p -o -J -F") ? 2 : 1;
+    const char *host = job_word(job, at);
+    host = strchr(host, '@') ? strchr(host, '@') + 1 : host;
+    uint32_t id = job_find(job, host);
+    if (!*host) {
+        job_says(job, "usage: ssh destination [command [argument ...]]", NULL, NULL);
+    } else if (!id) {
+        job_says(job, "ssh: Could not resolve hostname {0}: Name or service not known", host, NULL);
+    } else if (!job_reaches(job, component_at(job->world, id)->machine)) {
+        return;
+    } else if (at + 1 < job->words.count) {
+        job_skip(job, at + 1);
+        remote_run(job, hops);
+    } else {
+        snprintf(job->shell->login, NAME_BYTES, "%s", job_name(job, job->machine));
+        job_runs(job, "show", job->machine, COMMAND_WORDS);
+    }
+}
+
+/* --- programs --------------------------------------------------------------------------------- */
+
+static const struct program {
+    const char *name;
+    void (*run)(struct job *job);
+    const char *en, *ko; /* NULL: completion does not offer it */
+} programs[] = {
+    {"ssh", NULL, "logs in on a machine, or runs a command there",
+     "머신에 접속하거나 명령을 실행합니다"},
+    {"sudo", NULL, NULL, NULL},
+    {"ping", run_probe, "does a machine answer?", "머신이 응답하는지 봅니다"},
+    {"curl", run_probe, "sends one HTTP request", "HTTP 요청을 하나 보냅니다"},
+    {"dig", run_probe, "looks up the address of a name", "이름의 주소를 찾습니다"},
+    {"nc", run_probe, "is a port open?", "포트가 열려 있는지 봅니다"},
+    {"redis-cli", run_redis_cli, "redis-cli -h NAME COMMAND", "redis-cli -h NAME COMMAND"},
+    {"psql", run_sql, "psql -h NAME -c \"SQL\"", "psql -h NAME -c \"SQL\""},
+    {"mysql", run_sql, "mysql -h NAME -e \"SQL\"", "mysql -h NAME -e \"SQL\""},
+    {"mariadb", run_sql, NULL, NULL},
+    {"rabbitmqctl", run_admin, "the admin tool of RabbitMQ", "RabbitMQ 관리 도구입니다"},
+    {"kafka-topics", run_admin, NULL, NULL},
+    {"kafka-topics.sh", run_admin, NULL, NULL},
+    {"kafka-consumer-groups", run_admin, NULL, NULL},
+    {"kafka-consumer-groups.sh", run_admin, NULL, NULL},
+    {"jstack", run_admin, NULL, NULL},
+    {"socat", run_socat, NULL, NULL},
+    {"logs", run_logs, "shows the log of a part", "부품의 로그를 보여 줍니다"},
+    {"journalctl", run_journalctl, "journalctl -u NAME", "journalctl -u NAME"},
+    {"systemctl", run_systemctl, "status, start, stop, restart", "status, start, stop, restart"},
+    {"service", run_service, NULL, NULL},
+    {"docker", run_containers, NULL, NULL},
+    {"kubectl", run_containers, NULL, NULL},
+    {"find", run_find, NULL, NULL},
+    {"pidof", run_pidof, NULL, NULL},
+    {"sleep", run_sleep, NULL, NULL},
+    {"kill", run_kill, NULL, NULL},
+    {"pkill", run_kill, NULL, NULL},
+    {"killall", run_kill, NULL, NULL}};
+
+static const struct program *program_find(const char *name)
+{
+    for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
+        if (strcmp(programs[i].name, name) == 0)
+            return &programs[i];
+    return NULL;
+}
+
+bool shell_has_program(const char *name)
+{
+    return program_find(name) || is_tool(name);
+}
+
+void programs_add(struct text *text, enum language language)
+{
+    text_add(text,
+             language == LANGUAGE_KO ? "이 머신에서 쓸 수 있는 명령: " : "This machine has: ");
+    text_add(text, "top, ps, uptime, free, df, ls, vmstat, iostat, ss, netstat, ip, dmesg, tail, "
+                   "journalctl, systemctl, kill, ping, curl, dig, nc, redis-cli");
+}
+
+static void not_found(struct job *job)
+{
+    char list[400];
+    struct text text = TEXT(list);
+    text_clear(&text);
+    programs_add(&text, job->language);
+    job_says(job, "bash: {0}: command not found\n{1}", job_word(job, 0), list);
+    job->shell->filter_count = 0;
+}
+
+/* A prompt has no screen to draw again, so the command runs once. */
+static void watch(struct job *job, unsigned hops)
+{
+    watch_skip(job);
+    remote_run(job, hops);
+    if (job->shell->end == SHELL_RUNS && !job->shell->said[0])
+        job_remarks(job, "(watch runs it once here; type it again for the next look)",
+                    "(여기서 watch는 한 번만 실행합니다. 다시 보려면 다시 입력하세요)", NULL, NULL);
+}
+
+static void job_run(struct job *job, unsigned hops)
+{
+    if (!word_among(job_word(job, 0), "ssh sudo watch") && !job_expand(job))
+        return;
+    const char *name = job_word(job, 0);
+    const struct program *program = program_find(name);
+    unsigned at = 1;
+    if (hops > HOPS_MAX) {
+        job_refuses(job, "Too many ssh and sudo in one line", "한 줄에 ssh와 sudo가 너무 많습니다",
+                    NULL, NULL);
+    } else if (job->words.count == 0) {
+        job_says(job, "", NULL, NULL);
+    } else if (strcmp(name, "ssh") == 0) {
+        ssh(job, hops);
+    } else if (strcmp(name, "watch") == 0) {
+        watch(job, hops);
+    } else if (word_among(name, "sudo su")) { /* everybody is root already */
+        while (job_word(job, at)[0] == '-')
+            at += strcmp(job_word(job, at), "-u") == 0 ? 2 : 1;
+        job_skip(job, name[2] ? at : COMMAND_WORDS);
+        job_run(job, hops + 1);
+    } else if (strcmp(name, "history") == 0 && job->shell->typed) {
+        run_history(job);
+    } else if (program) {
+        program->run(job);
+    } else if (job->machine && filter_has_file(job)) {
+        run_filter(job);
+    } else if (is_tool(name)) {
+        directory_name(job);
+        run_tool(job);
+    } else if ((job->machine || strcmp(name, "echo") == 0) && basic_is_known(name)) {
+        run_basic(job);
+    } else {
+        not_found(job);
+    }
+}
+
+/* --- a line ----------------------------------------------------------------------------------- */
+
+static bool pipes_read(struct job *job, const char *rest, bool remote)
+{
+    struct job behind = *job;
+    while (rest && rest[0] == '|' && rest[1] != '|') {
+        if ((rest = shell_split(&behind.words, rest + 1)) == NULL)
+            break;
+        unsigned program = strcmp(job_word(&behind, 0), "sudo") == 0;
+        if (strcmp(job_word(job, 0), "echo") == 0 &&
+            word_among(job_word(&behind, program), "socat nc")) {
+            struct command *words = &job->words; /* socat sends what echo says */
+            if (words->used + sizeof "socat" > COMMAND_BYTES)
+                break;
+            words->words[0].start = words->used;
+            memcpy(words->bytes + words->used, "socat", sizeof "socat");
+            words->used += sizeof "socat";
+        } else if (!filter_read(&behind)) {
+            return false;
+        }
+    }
+    if (rest && rest[strspn(rest, "; ")] && chain_keep(job, rest, remote))
+        return true;
+    if (!rest)
+        job_refuses(job, "A quote is not closed, or the line is too long",
+                    "따옴표가 닫히지 않았거나 명령이 너무 깁니다", NULL, NULL);
+    else if (rest[strspn(rest, "; ")])
+        job_refuses(job, "One command a line, please: without ; && ||",
+                    "한 줄에 명령 하나만 써 주세요. ; && || 기호는 쓸 수 없습니다", NULL, NULL);
+    return rest && !rest[strspn(rest, "; ")];
+}
+
+/* False: the job has ended. */
+static bool job_read(struct job *job, const char *line)
+{
+    return pipes_read(job, shell_split(&job->words, line), false);
+}
+
+/* SQL and what `at` or `every` plan have a ; of their own. */
+static bool joins_commands(const struct job *job, const char *joint, const char *next)
+{
+    const char *name = job_word(job, 0);
+    if (word_among(name, "show start stop restart kill"))
+        return true;
+    if (!job->shell->chains || (joint[0] != ';' && joint[0] != joint[1]) ||
+        joint[strspn(joint, ";&|")] != ' ')
+        return false;
+    if (strcmp(name, "tell") == 0)
+        return strcmp(next, "tell") == 0;
+    return word_among(name, "set print pause resume isolate heal cut power-cut power-on run") &&
+           (verb_find(next) || lab_command_find(next) || shell_has_program(next));
+}
+
+/* A line of the language may have a | of its own, in SQL or a key: only one before a filter is a
+ * pipe. */
+static void own_read(struct job *job, const char *line)
+{
+    struct command behind;
+    const char *rest = shell_split(&job->words, line);
+    while (rest && *rest) {
+        const char *next = shell_split(&behind, rest + 1 + (rest[0] == '|' && rest[1] == '|'));
+        bool piped = rest[0] == '|' && rest[1] != '|';
+        if (piped ? filter_is_known(command_word(&behind, 0)) ||
+                        strcmp(command_word(&behind, 0), "jq") == 0
+                  : joins_commands(job, rest, command_word(&behind, 0))) {
+            snprintf(job->shell->line, COMMAND_BYTES, "%.*s", (int)(rest - line), line);
+            pipes_read(job, rest, false);
+            return;
+        }
+        rest = next;
+    }
+}
+
+/* Is it for a program, and no command of the language? */
+static bool is_of_shell(const struct job *job, const char *line)
+{
+    const char *name = job_word(job, 0), *next = job_word(job, 1);
+    if (strcmp(name, "kill") == 0)
+        return next[0] == '-' || next[0] == '$' || (next[0] >= '0' && next[0] <= '9');
+    if (strcmp(name, "watch") == 0) /* the language's watch takes metrics */
+        return next[0] == '-' || shell_has_program(next) || strchr(next, ' ') ||
+               (job->machine && basic_is_known(next));
+    if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
+        return false;
+    return job->machine || (job->shell->typed && strcmp(name, "history") == 0) ||
+           program_find(name) || is_tool(name) ||
+           (strcmp(name, "echo") == 0 && (job->shell->chains || strstr(line, "socat")));
+}
+
+/* `tell MACHINE WORDS` is ssh, but for the machine's own tools. */
+static bool is_remote(const struct job *job, uint32_t machine)
+{
+    return strcmp(job_word(job, 0), "tell") == 0 && job->words.count > 2 && machine &&
+           component_at(job->world, machine)->kind == KIND_MACHINE &&
+           (program_find(job_word(job, 2)) || !is_tool(job_word(job, 2)));
+}
+
+bool shell_leaves(const struct shell *shell, const char *line)
+{
+    return shell->host[0] && word_among(line, "exit logout");
+}
+
+static bool is_text(const char *line)
+{
+    size_t bytes;
+    while ((bytes = language_character_bytes(line)) != 0)
+        line += bytes;
+    return !*line;
+}
+
+void shell_read(struct shell *shell, const struct world *world, const char *line,
+                enum language language)
+{
+    char unrolled[COMMAND_BYTES];
+    struct job job = {shell, world,        language, component_find(world, shell->host),
+                      {0},   shell->failed};
+    if (!job.machine || component_at(world, job.machine)->kind != KIND_MACHINE) {
+        job.machine = 0; /* it was removed, or the clock went back */
+        shell->host[0] = 0;
+    }
+    shell->end = SHELL_RUNS;
+    shell->said[0] = shell->login[0] = shell->rest[0] = shell->reader[0] = 0;
+    if (!job.machine && !shell->chains)
+        shell->directory[0] = 0;
+    shell->failed = false;
+    shell->waits_ns = shell->filter_count = 0;
+    snprintf(shell->line, sizeof shell->line, "%s", line);
+    if (!is_text(line))
+        return;
+    if (shell->chains && loop_unroll(line, &TEXT(unrolled)))
+        line = unrolled;
+    snprintf(shell->line, sizeof shell->line, "%s", line);
+    shell_split(&job.words, line);
+    uint32_t told = component_find(world, job_word(&job, 1));
+    if (job.words.count == 1 && shell_leaves(shell, job_word(&job, 0))) {
+        job_says(&job, "logout\nConnection to {0} closed.", shell->host, NULL);
+        shell->host[0] = 0;
+        shell->failed = false;
+    } else if (is_remote(&job, told)) {
+        job.machine = 0; /* `tell` goes from the desk */
+        if (job_read(&job, line) && job_reaches(&job, told)) {
+            job_skip(&job, 2);
+            remote_run(&job, 0);
+        }
+    } else if (!is_of_shell(&job, line)) {
+        own_read(&job, line);
+    } else if (job.machine && !answers(&job, job.machine)) {
+        job_says(&job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
+        shell->host[0] = 0;
+    } else if (job_read(&job, line)) {
+        job_run(&job, 0);
+    }
+}
+
+/* Puts Debian's greeting before the answer of `show`, and says that the rest is the lab's. */
+static void banner_put(struct text *text, const char *host, enum language language)
+{
+    char banner[400];
+    struct text words = TEXT(banner);
+    const char *const names[4] = {host};
+    size_t answer = text->used;
+    text_clear(&words);
+    text_add_template(&words, "Linux {0} 6.1.0 #1 SMP PREEMPT_DYNAMIC x86_64\n", names);
+    text_add(&words, "Last login: Wed Dec 31 17:42:10 2025 from 10.0.0.254\n");
+    text_add_template(&words,
+                      language == LANGUAGE_KO
+                          ? "(아래는 머신의 출력이 아니라 outage의 안내입니다: show {0})\n"
+                          : "(The rest is from the lab, not from the machine: show {0})\n",
+                      names);
+    text_add(text, banner); /* makes the room */
+    if (text->cut)
+        return;
+    memmove(text->at + words.used, text->at, answer);
+    memcpy(text->at, banner, words.used);
+}
+
+void shell_enter(struct shell *shell, struct text *text, enum language language)
+{
+    if (!shell->login[0])
+        return;
+    memcpy(shell->host, shell->login, sizeof shell->host);
+    shell->login[0] = shell->directory[0] = 0;
+    banner_put(text, shell->host, language);
+    programs_add(text, language);
+    text_add(text, language == LANGUAGE_KO ? ". exit로 나갑니다.\n" : ". `exit` logs out.\n");
+}
+
+/* --- completion ------------------------------------------------------------------------------- */
+
+static void offer(const char *last, const char *word, const char *help,
+                  language_candidate *candidate, void *user)
+{
+    if (strncmp(word, last, strlen(last)) == 0)
+        candidate(user, word, help);
+}
+
+static void list_offer(const char *last, const char *list, language_candidate *candidate,
+                       void *user)
+{
+    char word[40];
+    while (text_list_next(&list, word, sizeof word))
+        offer(last, word, "", candidate, user);
+}
+
+static void programs_offer(const struct shell *shell, enum language language, const char *last,
+                           language_candidate *candidate, void *user)
+{
+    for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
+        if (programs[i].en && (*last || shell->host[0]))
+            offer(last, programs[i].name, language == LANGUAGE_KO ? programs[i].ko : programs[i].en,
+                  candidate, user);
+    if (shell->host[0]) {
+        list_offer(last, tools, candidate, user);
+        offer(last, "exit", "", candidate, user);
+    }
+}
+
+bool shell_complete(const struct shell *shell, const struct language_names *names, const char *line,
+                    language_candidate *candidate, void *user)
+{
+    char as[COMMAND_BYTES + NAME_BYTES + 8];
+    struct command words;
+    line += strspn(line, " ");
+    line += strncmp(line, "sudo ", 5) == 0 ? 5 : 0;
+    const char *last = strrchr(line, ' ') ? strrchr(line, ' ') + 1 : line;
+    const char *pipe = strrchr(line, '|');
+    shell_split(&words, line);
+    const char *name = command_word(&words, 0);
+    unsigned before = *last && words.count ? words.count - 1u : words.count; /* whole words */
+    if (pipe && pipe + 1 + strspn(pipe + 1, " ") == last) {
+        list_offer(last, "grep head tail wc sort uniq cut awk sed", candidate, user);
+        return true;
+    }
+    if (last == line) {
+        programs_offer(shell, names->language, last, candidate, user);
+        return false;
+    }
+    if (word_among(name, "systemctl docker kubectl") && before == 1) {
+        list_offer(last, name[0] == 's' ? "status start stop restart" : "logs", candidate, user);
+        return true;
+    }
+    if (strcmp(name, "ssh") == 0 && before > 1)
+        snprintf(as, sizeof as, "tell %s", line + 4);
+    else if (strcmp(name, "redis-cli") == 0 && before > 2 && strncmp(line + 9, " -h ", 4) == 0)
+        snprintf(as, sizeof as, "tell %s", line + 13);
+    else if (program_find(name) && !verb_find(name))
+        snprintf(as, sizeof as, "show %s", last);
+    else if (shell->host[0] && is_tool(name))
+        snprintf(as, sizeof as, "tell %s %s", shell->host, line);
+    else
+        return false;
+    language_complete(names, as, candidate, user);
+    return true;
+}

@@ -1,0 +1,172 @@
+/* The words of a job: how sh splits them, their options, and the line that they become. */
+#include "lab/session/language/shell/inside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/net/tcp/tcp.h"
+
+/* --- splitting -------------------------------------------------------------------------------- */
+
+/* The quote at this place, also as a chat program bends it; 0: none. */
+static char quote_at(const char *at, size_t *bytes)
+{
+    *bytes = 1;
+    if (*at == '"' || *at == '\'')
+        return *at;
+    if (strncmp(at, "\xE2\x80", 2) != 0 || !at[2] || !strchr("\x98\x99\x9C\x9D", at[2]))
+        return 0;
+    *bytes = 3;
+    return strchr("\x98\x99", at[2]) ? '\'' : '"';
+}
+
+static size_t blank_bytes(const char *at)
+{
+    return *at == ' ' || *at == '\t' || *at == '\r' ? 1
+           : strncmp(at, "\xC2\xA0", 2) == 0        ? 2
+           : strncmp(at, "\xE3\x80\x80", 3) == 0    ? 3
+                                                    : 0;
+}
+
+/* Returns the place behind the word; NULL: its quote is open. */
+static const char *word_take(struct text *word, const char *at, uint16_t *quoted)
+{
+    char open = 0;
+    while (*at && (open || (!blank_bytes(at) && !strchr("|;&", *at)))) {
+        size_t bytes;
+        char quote = quote_at(at, &bytes);
+        if (quote && (!open || open == quote)) {
+            open = (char)(open ? 0 : quote);
+            *quoted = 1;
+        } else if (*at == '\\' && at[1] && (!open || (open == '"' && strchr("\"\\", at[1])))) {
+            text_add_char(word, *++at);
+        } else {
+            text_add_bytes(word, at, bytes);
+        }
+        at += bytes;
+    }
+    return open ? NULL : at;
+}
+
+/* There is one stream of answers here, so where errors go makes no difference. */
+static size_t ignored_bytes(const char *at)
+{
+    return strncmp(at, "2>&1", 4) == 0           ? 4
+           : strncmp(at, "2>/dev/null", 11) == 0 ? 11
+                                                 : blank_bytes(at);
+}
+
+const char *shell_split(struct command *words, const char *line)
+{
+    memset(words, 0, sizeof *words);
+    for (;;) {
+        while (ignored_bytes(line))
+            line += ignored_bytes(line);
+        if (*line == '#')
+            line += strlen(line);
+        if (!*line || strchr("|;&", *line))
+            return line;
+        if (words->count == COMMAND_WORDS || words->used >= COMMAND_BYTES)
+            return NULL;
+        struct command_word *place = &words->words[words->count++];
+        struct text word = {words->bytes + words->used, COMMAND_BYTES - words->used, 0, false};
+        place->start = words->used;
+        line = word_take(&word, line, &place->quoted);
+        if (!line || word.cut)
+            return NULL;
+        words->used = (uint16_t)(words->used + word.used + 1);
+    }
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+bool word_among(const char *word, const char *list)
+{
+    char known[40];
+    while (text_list_next(&list, known, sizeof known))
+        if (strcmp(word, known) == 0)
+            return true;
+    return false;
+}
+
+bool word_number(const char *word, uint32_t *number)
+{
+    size_t digits = strspn(word, "0123456789");
+    if (digits == 0 || digits > 9 || word[digits])
+        return false;
+    *number = (uint32_t)strtoul(word, NULL, 10);
+    return true;
+}
+
+void job_skip(struct job *job, unsigned count)
+{
+    const struct command all = job->words;
+    command_tail(&job->words, &all, count < all.count ? count : all.count);
+}
+
+const char *job_option(const struct job *job, unsigned *at, const char *letter, const char *name)
+{
+    const char *word = job_word(job, *at);
+    size_t bytes = strlen(name);
+    if (strcmp(word, letter) == 0 || strcmp(word, name) == 0)
+        return job_word(job, ++*at);
+    if (strncmp(word, letter, 2) == 0)
+        return word + 2;
+    return strncmp(word, name, bytes) == 0 && word[bytes] == '=' ? word + bytes + 1 : NULL;
+}
+
+uint32_t job_find(const struct job *job, const char *name)
+{
+    uint32_t id = component_find(job->world, name);
+    if (id)
+        return component_at(job->world, id)->machine ? id : 0;
+    if (word_among(name, "localhost 127.0.0.1"))
+        return job->machine;
+    while ((id = component_next(job->world, id, KIND_MACHINE)) != 0) {
+        char address[16];
+        struct text text = TEXT(address);
+        text_clear(&text);
+        text_add_ip(&text, tcp_address(job->world, id));
+        if (strcmp(address, name) == 0)
+            break;
+    }
+    return id;
+}
+
+/* --- ends ------------------------------------------------------------------------------------- */
+
+void job_remarks(struct job *job, const char *en, const char *ko, const char *a, const char *b)
+{
+    struct text text = TEXT(job->shell->said);
+    text_clear(&text);
+    text_add_template(&text, job->language == LANGUAGE_KO ? ko : en,
+                      (const char *const[4]){a, b, NULL, NULL});
+}
+
+void job_says(struct job *job, const char *words, const char *a, const char *b)
+{
+    job_remarks(job, words, words, a, b);
+    job->shell->end = SHELL_SAYS;
+    job->shell->failed = *words != 0;
+}
+
+void job_refuses(struct job *job, const char *en, const char *ko, const char *a, const char *b)
+{
+    job_remarks(job, en, ko, a, b);
+    job->shell->end = SHELL_REFUSES;
+}
+
+void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from)
+{
+    struct text line = TEXT(job->shell->line);
+    text_clear(&line);
+    text_add(&line, verb); /* first: it may be one of the job's words */
+    job_skip(job, from);
+    text_add_char(&line, ' ');
+    text_add(&line, job_name(job, id));
+    text_add(&line, job->words.count ? " " : "");
+    language_join(&line, &job->words);
+    job->shell->end = SHELL_RUNS;
+    if (line.cut)
+        job_refuses(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
+}

@@ -1,0 +1,95 @@
+/*
+ * Reading text files: their size, their encoding.
+ */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistr.h>
+
+#include "lab/base/files/input_file.h"
+#include "lab/session/language/text_file.h"
+
+/* --- UTF-16 --------------------------------------------------------------------------------- */
+
+enum order { ORDER_NONE, ORDER_LITTLE, ORDER_BIG };
+
+/* By the byte-order mark, or by the NUL beside each of the first two letters. */
+static enum order order_of(const unsigned char *at, size_t bytes)
+{
+    if (bytes < 2 || bytes % 2 != 0)
+        return ORDER_NONE;
+    if (at[0] == 0xFF && at[1] == 0xFE)
+        return ORDER_LITTLE;
+    if (at[0] == 0xFE && at[1] == 0xFF)
+        return ORDER_BIG;
+    if (bytes < 4)
+        return ORDER_NONE;
+    if (at[0] && !at[1] && at[2] && !at[3])
+        return ORDER_LITTLE;
+    return !at[0] && at[1] && !at[2] && at[3] ? ORDER_BIG : ORDER_NONE;
+}
+
+/* The same text in UTF-8; NULL: it is no UTF-16. */
+static char *utf8_of(const unsigned char *at, size_t *bytes, enum order order)
+{
+    size_t units = *bytes / 2, room = 0;
+    uint16_t *wide = malloc(*bytes + 1);
+    if (!wide)
+        return NULL;
+    for (size_t i = 0; i < units; i++) {
+        unsigned first = at[2 * i], second = at[2 * i + 1];
+        wide[i] = (uint16_t)(order == ORDER_LITTLE ? second << 8 | first : first << 8 | second);
+    }
+    size_t mark = wide[0] == 0xFEFF;
+    uint8_t *narrow = u16_to_u8(wide + mark, units - mark, NULL, &room);
+    free(wide);
+    char *text = narrow ? realloc(narrow, room + 1) : NULL;
+    if (!text)
+        return NULL;
+    text[room] = 0;
+    *bytes = room;
+    return text;
+}
+
+/* -------------------------------------------------------------------------------------------- */
+
+/* Lines that end by CR alone, as some spreadsheets and old editors write them. */
+static void lines_end(char *text, size_t bytes)
+{
+    if (memchr(text, '\n', bytes))
+        return;
+    for (char *at = text; (at = memchr(at, '\r', bytes - (size_t)(at - text))) != NULL;)
+        *at = '\n';
+}
+
+/* A shared run holds all that an app wrote. */
+static size_t most_of(const char *beginning)
+{
+    static const char shared[] = "made-with ";
+    return (size_t)(strncmp(beginning, shared, sizeof shared - 1) == 0 ? 512 : 32) << 20;
+}
+
+char *text_file_read(const char *path, size_t *bytes, struct error *error)
+{
+    char limit[32];
+    char *text = input_file_read(path, most_of, bytes);
+    if (!text && errno == EFBIG) {
+        snprintf(limit, sizeof limit, "%zu MiB", *bytes >> 20);
+        error_set(error, ERROR_FILE_HUGE, 0, limit, NULL, NULL, NULL);
+        return NULL;
+    }
+    if (!text) {
+        error_set(error, ERROR_NO_FILE, 0, path, strerror(errno), NULL, NULL);
+        return NULL;
+    }
+    enum order order = order_of((unsigned char *)text, *bytes);
+    char *changed = order ? utf8_of((unsigned char *)text, bytes, order) : NULL;
+    if (changed)
+        free(text);
+    else if (*bytes >= 3 && memcmp(text, "\xEF\xBB\xBF", 3) == 0)
+        memmove(text, text + 3, (*bytes -= 3) + 1);
+    text = changed ? changed : text;
+    lines_end(text, *bytes);
+    return text;
+}

@@ -1,0 +1,289 @@
+/* The copy of a world's parts and figures that the screens draw from. */
+#include "lab/session/snapshot/look.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/kubernetes/fleet.h"
+#include "sim/machine/machine.h"
+#include "lab/session/snapshot/tracks.h"
+#include "sim/net/way.h"
+
+void look_release(struct look *look)
+{
+    tracks_release(&look->tracks);
+    free(look->figures);
+    free(look->settings);
+    look->figures = NULL;
+    look->settings = NULL;
+    look->figure_count = look->figure_room = look->part_count = 0;
+    look->setting_count = look->setting_room = 0;
+}
+
+static struct figure *figure_add(struct look *look)
+{
+    if (look->figure_count == look->figure_room) {
+        uint32_t room = look->figure_room ? 2 * look->figure_room : 256;
+        struct figure *more = realloc(look->figures, room * sizeof *more);
+        if (!more)
+            return NULL;
+        look->figures = more;
+        look->figure_room = room;
+    }
+    struct figure *figure = &look->figures[look->figure_count++];
+    memset(figure, 0, sizeof *figure);
+    return figure;
+}
+
+static void take_figures(struct look *look, struct world *world, struct part *part,
+                         look_hidden *hidden, void *user)
+{
+    const struct kind *kind = component_kind(world, part->id);
+    part->first_figure = look->figure_count;
+    part->hides = false;
+    for (unsigned i = 0; i < kind->metric_count; i++) {
+        struct figure *figure = figure_add(look);
+        if (!figure)
+            return;
+        char name[2 * NAME_BYTES];
+        snprintf(name, sizeof name, "%s.%s", part->name, kind->metrics[i].name);
+        figure->hidden = hidden && hidden(user, name);
+        figure->value.unit = kind->metrics[i].unit;
+        figure->known = metric_read(world, part->id, i, &figure->value);
+        part->hides = part->hides || figure->hidden;
+    }
+}
+
+/* What is lost is said by the store that comes back, and no sooner: until then it is no 0. */
+static void mark_uncounted(struct look *look, const struct part *part)
+{
+    int lost = metric_find(catalog[part->kind], "acked_lost");
+    uint32_t at = part->first_figure + (uint32_t)lost;
+    if (lost >= 0 && at < look->figure_count)
+        look->figures[at].counting = look_number(look, part, "unreachable") > 0;
+}
+
+static void take_settings(struct look *look, const struct world *world, struct part *part)
+{
+    const struct kind *kind = component_kind(world, part->id);
+    uint32_t count = look->setting_count + kind->parameter_count;
+    part->first_setting = look->setting_count;
+    if (count > look->setting_room) {
+        uint64_t *more = realloc(look->settings, 2 * count * sizeof *more);
+        if (!more)
+            return;
+        look->settings = more;
+        look->setting_room = 2 * count;
+    }
+    for (unsigned i = 0; i < kind->parameter_count; i++)
+        look->settings[look->setting_count++] =
+            kind->parameters[i].unit == UNIT_TEXT
+                ? strcmp(parameter_text(world, part->id, i), kind->parameters[i].initial) != 0
+                : parameter_get(world, part->id, i);
+}
+
+static bool is_cut(const struct world *world, uint32_t from, uint32_t to)
+{
+    uint32_t way = way_find(world, from, to);
+    return way != 0 && way_at(world, way)->cut != 0;
+}
+
+/* Where its requests go, whether they are writes and whether they can arrive. */
+static void take_way(struct world *world, struct part *part)
+{
+    const struct kind *kind = component_kind(world, part->id);
+    unsigned asks = kind->asks ? kind->asks(world, part->id) : 0;
+    part->writes = (asks & ASKS_WRITES) != 0;
+    part->stays = (asks & ASKS_STAYS) != 0;
+    part->to = kind->leads_to ? kind->leads_to(world, part->id, 0) : 0;
+    if (part->to && component_at(world, part->to)->kind == KIND_NONE)
+        part->to = 0; /* the Sentinels still name a master that was removed */
+    if (!part->to)
+        return;
+    uint32_t there = component_at(world, part->to)->machine;
+    part->cut_to = is_cut(world, part->machine, there);
+    part->cut_back = is_cut(world, there, part->machine);
+}
+
+void look_take(struct look *look, struct world *world, look_hidden *hidden, void *user)
+{
+    look->now_ns = world->now_ns;
+    look->seed = world->seed;
+    uint32_t before = look->part_count;
+    look->part_count = look->figure_count = look->setting_count = 0;
+    for (uint32_t id = component_next(world, 0, KIND_NONE); id;
+         id = component_next(world, id, KIND_NONE)) {
+        const struct component *component = component_at(world, id);
+        const struct kind *kind = component_kind(world, id);
+        if (kind->role == ROLE_RULES || look->part_count == LOOK_PARTS)
+            continue;
+        struct part *part = &look->parts[look->part_count++];
+        /* A copy that was promoted stays where one saw it, beside what it was a copy of. */
+        uint32_t family = look->part_count <= before && part->id == id ? part->family : id;
+        memset(part, 0, sizeof *part);
+        part->family = family;
+        part->stopped_ns = component->stopped_ns;
+        part->full = kind->is_full && kind->is_full(world, id);
+        part->dark = kind->is_dark && kind->is_dark(world, id);
+        part->coming = kind->keeps ? coming_fault(world, id) : COMING_NOTHING;
+        memcpy(part->name, component->name, sizeof part->name);
+        part->kind = component->kind;
+        if (part->kind == KIND_MACHINE)
+            snprintf(part->zone, sizeof part->zone, "%s", parameter_text(world, id, MACHINE_ZONE));
+        part->up = component->up;
+        part->paused = component->paused;
+        part->awaited = !part->up && fleet_awaits(world, id);
+        part->id = id;
+        part->machine = component->machine;
+        part->rows = kind->on_map ? kind->on_map(world, id) : NULL;
+        part->kept = ledger_kept_by(world, id);
+        take_way(world, part);
+        take_figures(look, world, part, hidden, user);
+        mark_uncounted(look, part);
+        take_settings(look, world, part);
+    }
+    look_take_calls(look, world);
+    sight_take(world, &look->crowd);
+    server_walls_take(world, &look->walls);
+    look_waits_take(&look->waits, world, hidden, user);
+}
+
+void look_chart(struct look *look, const char *name, uint32_t unit, bool hidden)
+{
+    for (uint32_t i = 0; i < look->chart_count; i++) {
+        if (strcmp(look->charts[i].name, name) == 0) {
+            look->charts[i].hidden = hidden;
+            return;
+        }
+    }
+    if (look->chart_count == LOOK_CHARTS)
+        return;
+    struct chart *chart = &look->charts[look->chart_count++];
+    snprintf(chart->name, sizeof chart->name, "%s", name);
+    chart->unit = unit;
+    chart->hidden = hidden;
+    chart->step_ns = LOOK_SAMPLE_NS;
+    chart->first = chart->count = 0;
+}
+
+uint32_t look_sample_at(const struct chart *chart, uint64_t time_ns)
+{
+    uint64_t at = time_ns ? (time_ns - 1) / chart->step_ns : 0;
+    return at < UINT32_MAX ? (uint32_t)at : UINT32_MAX;
+}
+
+/* Half as many, of twice the time each. */
+static void samples_join(struct chart *chart)
+{
+    for (uint32_t i = 0; i < chart->count; i += 2) {
+        int64_t a = chart->samples[i], b = i + 1 < chart->count ? chart->samples[i + 1] : a;
+        chart->samples[i / 2] = a > b ? a : b;
+    }
+    chart->first /= 2;
+    chart->count = (chart->count + 1) / 2;
+    chart->step_ns *= 2;
+}
+
+void chart_sample(struct chart *to, uint64_t time_ns, int64_t value)
+{
+    while (look_sample_at(to, time_ns) >= LOOK_SAMPLES)
+        samples_join(to);
+    uint32_t at = look_sample_at(to, time_ns);
+    if (to->count == 0)
+        to->first = to->count = at;
+    bool again = at < to->count && to->step_ns > LOOK_SAMPLE_NS && to->samples[at] > value;
+    while (to->count <= at)
+        to->samples[to->count++] = value;
+    if (!again)
+        to->samples[at] = value;
+}
+
+void chart_back(struct chart *chart, uint64_t now_ns)
+{
+    uint32_t kept = (uint32_t)(now_ns / chart->step_ns);
+    if (kept < chart->count)
+        chart->count = kept > chart->first ? kept : 0;
+}
+
+void look_sample(struct look *look, uint32_t chart, uint64_t time_ns, int64_t value)
+{
+    chart_sample(&look->charts[chart], time_ns, value);
+}
+
+void look_samples_back(struct look *look, uint64_t now_ns)
+{
+    for (uint32_t i = 0; i < look->chart_count; i++)
+        chart_back(&look->charts[i], now_ns);
+    tracks_back(&look->tracks, now_ns);
+}
+
+bool look_has_process(const struct look *look)
+{
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if (catalog[look->parts[i].kind]->process)
+            return true;
+    return false;
+}
+
+const struct part *look_user(const struct look *look)
+{
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if (part_is_user(&look->parts[i]) && look->parts[i].to)
+            return &look->parts[i];
+    return NULL;
+}
+
+const struct part *look_part(const struct look *look, const char *name)
+{
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if (strcmp(look->parts[i].name, name) == 0)
+            return &look->parts[i];
+    return NULL;
+}
+
+const struct part *look_part_of(const struct look *look, const char *metric)
+{
+    const char *point = strchr(metric, '.');
+    char owner[NAME_BYTES];
+    if (!point || (size_t)(point - metric) >= sizeof owner)
+        return NULL;
+    memcpy(owner, metric, (size_t)(point - metric));
+    owner[point - metric] = 0;
+    return look_part(look, owner);
+}
+
+const struct part *look_part_id(const struct look *look, uint32_t id)
+{
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if (look->parts[i].id == id)
+            return &look->parts[i];
+    return NULL;
+}
+
+const struct figure *look_figure_of(const struct look *look, const struct part *part,
+                                    const char *metric)
+{
+    int row = part ? metric_find(catalog[part->kind], metric) : -1;
+    uint32_t at = row < 0 ? 0 : part->first_figure + (uint32_t)row;
+    return row < 0 || at >= look->figure_count ? NULL : &look->figures[at];
+}
+
+const struct figure *look_figure(const struct look *look, const char *name)
+{
+    const struct part *part = look_part_of(look, name);
+    return part ? look_figure_of(look, part, strchr(name, '.') + 1) : NULL;
+}
+
+uint64_t look_setting(const struct look *look, const struct part *part, const char *parameter)
+{
+    int row = part ? parameter_find(catalog[part->kind], parameter) : -1;
+    uint32_t at = row < 0 ? 0 : part->first_setting + (uint32_t)row;
+    return row < 0 || at >= look->setting_count ? 0 : look->settings[at];
+}
+
+int64_t look_number(const struct look *look, const struct part *part, const char *metric)
+{
+    const struct figure *figure = look_figure_of(look, part, metric);
+    return figure && figure->known && !figure->hidden ? figure->value.number : 0;
+}

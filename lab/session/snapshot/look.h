@@ -1,0 +1,148 @@
+/*
+ * What the screens know of a world: a copy of its parts and figures, taken at most four times a
+ * second while it runs, so that drawing is pure and numbers can be read.
+ */
+#ifndef LAB_SESSION_SNAPSHOT_LOOK_H
+#define LAB_SESSION_SNAPSHOT_LOOK_H
+
+#include "lab/session/snapshot/look_waits.h"
+#include "sim/ledger/ledger.h"
+#include "sim/machine/coming.h"
+#include "sim/server/server.h"
+#include "sim/sim.h"
+#include "sim/client/sight.h"
+
+#define LOOK_PARTS   256
+#define LOOK_CALLS   512
+#define LOOK_CHARTS  4
+#define LOOK_SAMPLES 512
+
+/* Stands for a count that nobody knows yet: screens say "counting", never 0. */
+#define NOT_COUNTED INT64_MIN
+
+struct figure {
+    struct value value;
+    bool known;    /* it has a value */
+    bool hidden;   /* a prediction is open */
+    bool counting; /* it is not known yet: who has to say it does not answer */
+};
+
+struct part {
+    char name[NAME_BYTES];
+    char zone[NAME_BYTES]; /* of a machine */
+    uint16_t kind;         /* enum kind_id */
+    bool up, paused;
+    bool awaited;                /* a copy of a server that is yet to start */
+    uint32_t id;                 /* the component */
+    uint32_t machine;            /* the component it stands on */
+    uint32_t to;                 /* the component it talks to, 0 none */
+    bool writes;                 /* what it is told OK for is a write */
+    bool stays;                  /* its connections stay (op=ws, op=location) */
+    bool cut_to, cut_back;       /* the way there, and back, is cut */
+    const struct map_rows *rows; /* what the map says of it; NULL nothing */
+    uint32_t first_figure, first_setting;
+    bool hides;              /* one of its metrics is hidden: its log and files too */
+    uint32_t family;         /* id of the first part that it copied or stood in for; else its own */
+    uint64_t stopped_ns;     /* since when it does not run, or is paused */
+    bool full;               /* at one of its limits */
+    bool dark;               /* a client that gets no answers now */
+    enum coming coming;      /* the scheduled fault that takes it next */
+    struct ledger_kept kept; /* the writes for which it answers */
+};
+
+/* A call from one part to another, or data to its copy; also when nothing can arrive now. */
+struct look_call {
+    uint32_t from, to; /* components */
+    uint16_t need;     /* of the parts that are called for one, any is enough */
+    bool optional;     /* the caller answers without it, too */
+    bool taken;        /* work that is handed out: it is `to` that needs `from` */
+    bool copies;       /* data to a copy */
+    bool used;         /* the caller would send there now */
+    bool cut;          /* one of the two ways is */
+};
+
+/* A watched metric over simulated time, from the start to the end of what was run: sample i is the
+ * largest of the step_ns that end at (i + 1) * step_ns. */
+#define LOOK_SAMPLE_NS (SECOND_NS / 2)
+struct chart {
+    char name[2 * NAME_BYTES];
+    uint32_t unit;
+    bool hidden;
+    uint64_t step_ns; /* LOOK_SAMPLE_NS, doubled as often as the run needs */
+    uint32_t first;   /* it is watched since then */
+    uint32_t count;   /* samples, the last one is the newest */
+    int64_t samples[LOOK_SAMPLES];
+};
+
+/* For each part the figures over time that its kind lists (struct over_time): tracks.h. */
+struct tracks {
+    struct chart *all; /* "cache.keys" */
+    uint32_t count, room;
+};
+
+struct look {
+    uint64_t now_ns, seed;
+    char title[120];
+    uint32_t part_count, figure_count, figure_room;
+    struct part parts[LOOK_PARTS];
+    uint32_t call_count;
+    struct look_call calls[LOOK_CALLS];
+    struct figure *figures;
+    uint64_t *settings; /* of each part its parameters; of a text 1 if it is not the default */
+    uint32_t setting_count, setting_room;
+    uint32_t chart_count;
+    struct chart charts[LOOK_CHARTS];
+    struct tracks tracks;
+    /* Hidden by nothing: who draws them asks the metrics that say the same. */
+    struct crowd_sight crowd;
+    struct server_walls walls;
+    struct look_waits waits;
+};
+
+void look_release(struct look *look);
+
+/* Takes everything over from a world; `hidden` says whether a metric's name is. */
+typedef bool look_hidden(void *user, const char *metric);
+void look_take(struct look *look, struct world *world, look_hidden *hidden, void *user);
+
+/* Of look_take: families and calls (look_calls.c). */
+void look_take_calls(struct look *look, struct world *world);
+
+/* Charts: names once, then samples; look_samples_back drops those later than now_ns. */
+void look_chart(struct look *look, const char *name, uint32_t unit, bool hidden);
+void look_sample(struct look *look, uint32_t chart, uint64_t time_ns, int64_t value);
+void look_samples_back(struct look *look, uint64_t now_ns);
+/* The same for a chart by itself. */
+void chart_sample(struct chart *chart, uint64_t time_ns, int64_t value);
+void chart_back(struct chart *chart, uint64_t now_ns);
+/* The sample in which a time is. */
+uint32_t look_sample_at(const struct chart *chart, uint64_t time_ns);
+
+/* A part that asks for users, and one that keeps what is written. */
+static inline bool part_is_user(const struct part *part)
+{
+    return catalog[part->kind]->role == ROLE_USER;
+}
+static inline bool part_keeps(const struct part *part)
+{
+    return catalog[part->kind]->keeps;
+}
+/* Is there anything but machines? */
+bool look_has_process(const struct look *look);
+/* The first user that talks to another part; NULL none. */
+const struct part *look_user(const struct look *look);
+
+const struct part *look_part(const struct look *look, const char *name);
+const struct part *look_part_id(const struct look *look, uint32_t id);
+const struct part *look_part_of(const struct look *look, const char *metric); /* "cache.keys" */
+
+/* The figure "cache.keys", or of a part; NULL when there is no such metric. */
+const struct figure *look_figure(const struct look *look, const char *name);
+const struct figure *look_figure_of(const struct look *look, const struct part *part,
+                                    const char *metric);
+/* Its number, 0 when it has none. */
+/* A parameter of a part; 0 when it has none of this name. */
+uint64_t look_setting(const struct look *look, const struct part *part, const char *parameter);
+int64_t look_number(const struct look *look, const struct part *part, const char *metric);
+
+#endif

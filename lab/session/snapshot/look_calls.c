@@ -1,0 +1,116 @@
+/* Finds the calls between parts: by their settings, and by where the next request would go. */
+#include <string.h>
+
+#include "lab/session/snapshot/look.h"
+#include "sim/engine/depend.h"
+#include "sim/net/way.h"
+
+/* The family of `part` becomes that of the one whose data or place it may take. */
+static void join(struct look *look, uint32_t part, uint32_t of)
+{
+    const struct part *a = part ? look_part_id(look, part) : NULL;
+    const struct part *b = of ? look_part_id(look, of) : NULL;
+    if (!a || !b || b->family == a->family)
+        return;
+    uint32_t to = b->family, from = a->family;
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if (look->parts[i].family == from)
+            look->parts[i].family = to;
+}
+
+static bool is_cut(const struct world *world, uint32_t from, uint32_t to)
+{
+    uint32_t way = way_find(world, from, to);
+    return way != 0 && way_at(world, way)->cut != 0;
+}
+
+static void add(struct look *look, const struct world *world, uint32_t from, struct look_call call)
+{
+    for (uint32_t i = 0; i < look->call_count; i++)
+        if (look->calls[i].from == from && look->calls[i].to == call.to) {
+            look->calls[i].used = look->calls[i].used || call.used;
+            return;
+        }
+    if (!call.to || call.to == from || look->call_count == LOOK_CALLS)
+        return;
+    uint32_t here = component_at(world, from)->machine,
+             there = component_at(world, call.to)->machine;
+    call.from = from;
+    call.cut = is_cut(world, here, there) || is_cut(world, there, here);
+    look->calls[look->call_count++] = call;
+}
+
+/* The way of the work: it goes from a queue to its worker, though the worker connects. */
+static void add_way(struct look *look, const struct world *world, uint32_t id,
+                    struct look_call call)
+{
+    const struct kind *kind = component_kind(world, id);
+    bool takes = call.to != 0 && kind->asks && (kind->asks(world, id) & ASKS_TAKES) != 0 &&
+                 component_kind(world, call.to)->hands_out;
+    uint32_t from = takes ? call.to : id;
+    call.to = takes ? id : call.to;
+    call.taken = takes;
+    add(look, world, from, call);
+}
+
+/* Of those that could answer for each other only the first is called. */
+static bool is_spare(const struct look *look, const struct dependencies *on, uint32_t at)
+{
+    const struct part *part = look_part_id(look, on->at[at].part);
+    for (uint32_t i = 0; part && i < at; i++) {
+        const struct part *other = look_part_id(look, on->at[i].part);
+        if (other && on->at[i].need == on->at[at].need && other->family == part->family)
+            return true;
+    }
+    return false;
+}
+
+/* For which of its needs a part calls another one. */
+static struct look_call call_to(const struct dependencies *on, uint32_t to)
+{
+    for (uint32_t i = 0; i < on->count; i++)
+        if (on->at[i].part == to)
+            return (struct look_call){
+                .to = to, .need = on->at[i].need, .optional = on->at[i].optional};
+    return (struct look_call){.to = to};
+}
+
+/* A stand-in that took over the part's address gets the calls to it. */
+static uint32_t who_answers(const struct look *look, const struct world *world, uint32_t id)
+{
+    const struct kind *kind = component_kind(world, id);
+    uint32_t spare = kind->stands_in ? kind->stands_in(world, id) : 0;
+    const struct part *part = spare ? look_part_id(look, spare) : NULL;
+    return part && look_number(look, part, "addresses") > 1 ? spare : id;
+}
+
+void look_take_calls(struct look *look, struct world *world)
+{
+    look->call_count = 0;
+    for (uint32_t i = 0; i < look->part_count; i++) {
+        const struct part *part = &look->parts[i];
+        const struct kind *kind = catalog[part->kind];
+        uint32_t copied = kind->copy_of ? kind->copy_of(world, part->id) : 0;
+        join(look, part->id, copied);
+        join(look, kind->stands_in ? kind->stands_in(world, part->id) : 0, part->id);
+        add(look, world, copied, (struct look_call){.to = copied ? part->id : 0, .copies = true});
+    }
+    for (uint32_t i = 0; i < look->part_count; i++) {
+        uint32_t id = look->parts[i].id;
+        const struct kind *kind = catalog[look->parts[i].kind];
+        struct dependencies on;
+        if (kind->role == ROLE_GROUND)
+            continue;
+        dependencies_of(world, id, &on);
+        for (uint32_t k = 0; k < on.count; k++)
+            if (!is_spare(look, &on, k))
+                add_way(look, world, id, call_to(&on, on.at[k].part));
+        for (uint32_t k = 0, to; kind->leads_to && (to = kind->leads_to(world, id, k)) != 0; k++) {
+            if (component_at(world, to)->kind == KIND_NONE)
+                continue; /* it was removed, and the caller does not know yet */
+            struct look_call call = call_to(&on, who_answers(look, world, to));
+            call.used = true;
+            add_way(look, world, id, call);
+        }
+    }
+}

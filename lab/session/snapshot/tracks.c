@@ -1,0 +1,215 @@
+/* The figures of the parts over simulated time. */
+#include "lab/session/snapshot/tracks.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TRACKS_MOST 512u
+#define NOT_KNOWN   (-1) /* a latency without a request: no metric that is shown here is negative */
+
+/* --- taking them ------------------------------------------------------------------------------ */
+
+static bool is_named(const struct chart *chart, const char *part, const char *metric)
+{
+    size_t bytes = strlen(part);
+    return strncmp(chart->name, part, bytes) == 0 && chart->name[bytes] == '.' &&
+           strcmp(chart->name + bytes + 1, metric) == 0;
+}
+
+/* They are taken in the same order each time: it stands most likely at `from`. */
+static struct chart *find(const struct tracks *tracks, uint32_t from, const char *part,
+                          const char *metric)
+{
+    for (uint32_t i = 0; i < tracks->count; i++) {
+        struct chart *chart = &tracks->all[(from + i) % tracks->count];
+        if (is_named(chart, part, metric))
+            return chart;
+    }
+    return NULL;
+}
+
+static bool make_room(struct tracks *tracks, uint32_t wanted)
+{
+    if (wanted <= tracks->room)
+        return true;
+    uint32_t room = tracks->room ? tracks->room : 8;
+    while (room < wanted)
+        room *= 2;
+    struct chart *more = realloc(tracks->all, room * sizeof *more);
+    if (!more)
+        return false;
+    tracks->all = more;
+    tracks->room = room;
+    return true;
+}
+
+static struct chart *add(struct tracks *tracks, const char *part, const char *metric)
+{
+    if (tracks->count == TRACKS_MOST || !make_room(tracks, tracks->count + 1))
+        return NULL;
+    struct chart *chart = &tracks->all[tracks->count++];
+    memset(chart, 0, sizeof *chart);
+    snprintf(chart->name, sizeof chart->name, "%s.%s", part, metric);
+    chart->step_ns = LOOK_SAMPLE_NS;
+    return chart;
+}
+
+/* The row of the first metric of a+b; `rest` is what stands behind it, NULL nothing. */
+static int next_metric(const struct kind *kind, const char *words, const char **rest)
+{
+    char name[NAME_BYTES];
+    *rest = NULL;
+    if (!words)
+        return -1;
+    size_t bytes = strcspn(words, "+");
+    snprintf(name, sizeof name, "%.*s", (int)bytes, words);
+    *rest = words[bytes] ? words + bytes + 1 : NULL;
+    return metric_find(kind, name);
+}
+
+static int64_t sum_of(struct world *world, uint32_t id, const char *metrics)
+{
+    int64_t sum = 0;
+    bool known = false;
+    while (metrics) {
+        struct value value;
+        int row = next_metric(component_kind(world, id), metrics, &metrics);
+        if (row < 0 || !metric_read(world, id, (unsigned)row, &value))
+            continue;
+        sum += value.number;
+        known = true;
+    }
+    return known ? sum : NOT_KNOWN;
+}
+
+void tracks_sample(struct tracks *tracks, struct world *world)
+{
+    uint32_t next = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct over_time *rows = component_kind(world, id)->over_time;
+        const char *part = component_at(world, id)->name;
+        for (unsigned i = 0; rows && rows[i].metric; i++) {
+            struct chart *chart = find(tracks, next, part, rows[i].metric);
+            int64_t sum = sum_of(world, id, rows[i].metric);
+            if (!chart && sum == NOT_KNOWN)
+                continue; /* a machine whose network card has no limit */
+            if (!chart)
+                chart = add(tracks, part, rows[i].metric);
+            if (!chart)
+                return;
+            chart_sample(chart, world->now_ns, sum);
+            next = (uint32_t)(chart - tracks->all) + 1;
+        }
+    }
+}
+
+void tracks_back(struct tracks *tracks, uint64_t time_ns)
+{
+    for (uint32_t i = 0; i < tracks->count; i++)
+        chart_back(&tracks->all[i], time_ns);
+}
+
+void tracks_copy(struct tracks *to, const struct tracks *from)
+{
+    to->count = 0;
+    if (!from->count || !make_room(to, from->count))
+        return;
+    memcpy(to->all, from->all, from->count * sizeof *from->all);
+    to->count = from->count;
+}
+
+void tracks_release(struct tracks *tracks)
+{
+    free(tracks->all);
+    memset(tracks, 0, sizeof *tracks);
+}
+
+/* --- reading them ----------------------------------------------------------------------------- */
+
+/* The figures as they are now; false: a prediction hides one of them. */
+static bool read_now(const struct look *look, const struct part *part, const char *metrics,
+                     struct track *track)
+{
+    while (metrics) {
+        int row = next_metric(catalog[part->kind], metrics, &metrics);
+        uint32_t at = part->first_figure + (uint32_t)row;
+        if (row < 0 || at >= look->figure_count)
+            continue;
+        const struct figure *figure = &look->figures[at];
+        if (figure->hidden)
+            return false;
+        track->now += figure->known ? figure->value.number : 0;
+        track->known = track->known || figure->known;
+    }
+    return true;
+}
+
+static bool track_open(const struct look *look, const struct part *part, const char *metrics,
+                       const struct chart *chart, struct track *track)
+{
+    const struct kind *kind = catalog[part->kind];
+    const char *rest;
+    int row = next_metric(kind, metrics, &rest);
+    *track = (struct track){.chart = chart};
+    if (!chart || row < 0 || !read_now(look, part, metrics, track))
+        return false;
+    const struct metric *metric = &kind->metrics[row];
+    track->grows = metric->type == METRIC_COUNTER;
+    track->unit = track->grows && metric->unit != UNIT_SIZE ? UNIT_PER_SECOND : metric->unit;
+    if (track->grows) /* of the last second, or the last sample */
+        track->known = track_mean(track, SECOND_NS, look->now_ns, &track->now);
+    return true;
+}
+
+bool track_of(const struct look *look, const struct part *part, unsigned row, struct track *track)
+{
+    const char *metrics = catalog[part->kind]->over_time[row].metric;
+    return track_open(look, part, metrics, find(&look->tracks, 0, part->name, metrics), track);
+}
+
+bool track_named(const struct look *look, const struct part *part, const char *metric,
+                 struct track *track)
+{
+    const struct over_time *rows = catalog[part->kind]->over_time;
+    for (unsigned i = 0; rows && rows[i].metric; i++)
+        if (strcmp(rows[i].metric, metric) == 0)
+            return track_of(look, part, i, track);
+    return false;
+}
+
+const struct part *track_watched(const struct look *look, uint32_t i, struct track *track)
+{
+    const char *name = look->charts[i].name;
+    const struct part *part = look_part_of(look, name);
+    return part && track_open(look, part, strchr(name, '.') + 1, &look->charts[i], track) ? part
+                                                                                          : NULL;
+}
+
+bool track_at(const struct track *track, uint32_t sample, int64_t *value)
+{
+    const struct chart *chart = track->chart;
+    if (sample < chart->first + track->grows || sample >= chart->count)
+        return false;
+    *value = chart->samples[sample];
+    if (!track->grows || *value < 0)
+        return *value >= 0;
+    int64_t grown = *value - chart->samples[sample - 1]; /* less: its process began anew */
+    *value = grown > 0 ? grown * (int64_t)SECOND_NS / (int64_t)chart->step_ns : 0;
+    return true;
+}
+
+bool track_mean(const struct track *track, uint64_t last_ns, uint64_t to_ns, int64_t *value)
+{
+    uint64_t step_ns = track->chart->step_ns, end = to_ns / step_ns;
+    uint64_t wanted = last_ns > step_ns ? last_ns / step_ns : 1;
+    int64_t sum = 0, count = 0, one;
+    for (uint64_t i = end > wanted ? end - wanted : 0; i < end; i++) {
+        if (!track_at(track, (uint32_t)i, &one))
+            continue;
+        sum += one;
+        count++;
+    }
+    *value = count ? (sum + count / 2) / count : 0;
+    return count > 0;
+}

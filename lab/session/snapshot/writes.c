@@ -1,0 +1,149 @@
+/* What became of the writes: counted from the figures of clients and stores. */
+#include "lab/session/snapshot/writes.h"
+
+/* A prediction is open that hides what became of writes somewhere. */
+static bool are_hidden(const struct look *look)
+{
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if ((look->parts[i].writes || part_keeps(&look->parts[i])) && look->parts[i].hides)
+            return true;
+    return false;
+}
+
+/* What the next fault would take, or its start misses while it is down. */
+static int64_t risk_of(const struct look *look, const struct part *store)
+{
+    const struct part *machine = look_part_id(look, store->machine);
+    bool killed = !store->up && machine && machine->up;
+    if (look_figure_of(look, store, "at_risk"))
+        return look_number(look, store, "at_risk");
+    return look_number(look, store, killed ? "at_risk_kill" : "at_risk_power");
+}
+
+/* What only copies of this store have, that answer for no writes themselves. */
+static int64_t risk_of_copies(const struct look *look, const struct part *store)
+{
+    int64_t risk = 0;
+    for (uint32_t i = 0; i < look->part_count; i++) {
+        const struct part *copy = &look->parts[i];
+        if (copy != store && copy->up && copy->kept.kin == store->kept.kin && !copy->kept.acked)
+            risk += risk_of(look, copy);
+    }
+    return risk;
+}
+
+/* Other brokers run, too, and what one would lose may be theirs as well: it does not say. */
+static bool is_held_together(const struct look *look, const struct part *store)
+{
+    bool others = false;
+    for (uint32_t i = 0; i < look->part_count; i++)
+        others = others || (&look->parts[i] != store && look->parts[i].up &&
+                            look->parts[i].kind == store->kind);
+    return others && catalog[store->kind]->hands_out && !look_figure_of(look, store, "only_copied");
+}
+
+struct writes writes_of(const struct look *look, const struct part *store)
+{
+    struct writes writes = {.acked = (int64_t)store->kept.acked,
+                            .gone = (int64_t)store->kept.losses.lost,
+                            .any = true,
+                            .hidden = are_hidden(look),
+                            .judged = store->kept.losses.unreachable == 0,
+                            .coming = store->coming};
+    if (writes.acked == 0)
+        return writes;
+    writes.risk = risk_of(look, store);
+    writes.copies = look_number(look, store, "connected_replicas") > 0;
+    writes.copied = look_number(look, store, "only_copied");
+    writes.together = is_held_together(look, store);
+    writes.counting = store->up && !writes.judged;
+    /* Without power, or without its process: not on disk; a loss is judged when it is back. */
+    int64_t missing = store->up ? 0 : writes.risk;
+    writes.gone += missing;
+    writes.risk += (store->up ? risk_of_copies(look, store) : writes.copied) - missing;
+    if (writes.risk > writes.acked - writes.gone) /* a broker has some that got no OK yet */
+        writes.risk = writes.acked > writes.gone ? writes.acked - writes.gone : 0;
+    writes.safe = writes.acked - writes.risk - writes.gone;
+    if (writes.safe < 0)
+        writes.safe = 0;
+    return writes;
+}
+
+/* People who talk, and a store that keeps nothing of it: it only hands on what they say. */
+static bool only_talk(const struct look *look)
+{
+    bool talk = false;
+    for (uint32_t i = 0; i < look->part_count; i++) {
+        const struct part *part = &look->parts[i];
+        if (part->writes || part->kept.acked)
+            return false;
+        talk = talk || part->stays;
+    }
+    return talk;
+}
+
+struct writes writes_of_all(const struct look *look)
+{
+    struct writes all = {.judged = true};
+    bool one = true; /* fault, of all */
+    for (uint32_t i = 0; i < look->part_count; i++) {
+        if (!part_keeps(&look->parts[i]))
+            continue;
+        struct writes writes = writes_of(look, &look->parts[i]);
+        all.acked += writes.acked;
+        all.safe += writes.safe;
+        all.risk += writes.risk;
+        all.gone += writes.gone;
+        all.copied += writes.copied;
+        all.copies = all.copies || writes.copies;
+        all.together = all.together || writes.together;
+        all.any = !only_talk(look);
+        all.hidden = all.hidden || writes.hidden;
+        all.judged = all.judged && writes.judged;
+        all.counting = all.counting || writes.counting;
+        one = one && (!all.coming || !writes.coming || all.coming == writes.coming);
+        all.coming = writes.coming ? writes.coming : all.coming;
+    }
+    all.coming = one ? all.coming : COMING_NOTHING;
+    return all;
+}
+
+enum writes_state writes_state(const struct writes *writes)
+{
+    return writes->counting    ? WRITES_COUNTING
+           : writes->gone == 0 ? WRITES_AT_RISK
+           : writes->judged    ? WRITES_LOST
+                               : WRITES_NOT_ON_DISK;
+}
+
+int64_t writes_number(const struct writes *writes, enum writes_state state)
+{
+    if (state == WRITES_COUNTING)
+        return NOT_COUNTED;
+    return state == WRITES_AT_RISK ? writes->risk : writes->gone;
+}
+
+const struct words *writes_risk_word(const struct writes *writes)
+{
+    if (writes_only_copied(writes))
+        return WORD_OK_ONLY_COPIED;
+    if (writes->together)
+        return WORD_AT_RISK_TOGETHER;
+    return writes->coming == COMING_KILL  ? WORD_AT_RISK_KILL
+           : writes->coming == COMING_CUT ? WORD_AT_RISK_CUT
+                                          : WORD_AT_RISK_NOW;
+}
+
+const struct words *writes_word(const struct writes *writes, enum writes_state state)
+{
+    return state == WRITES_AT_RISK       ? writes_risk_word(writes)
+           : state == WRITES_NOT_ON_DISK ? WORD_OK_NOT_ON_DISK
+                                         : WORD_OK_THEN_LOST;
+}
+
+const struct words *writes_word_short(enum writes_state state)
+{
+    return state == WRITES_AT_RISK       ? WORD_AT_RISK
+           : state == WRITES_NOT_ON_DISK ? WORD_NOT_ON_DISK
+                                         : WORD_GONE;
+}
