@@ -8,7 +8,7 @@
 #include "lab/batch/batch.h"
 #include "lab/batch/manual.h"
 #include "lab/brief/brief.h"
-#include "lab/export/json.h"
+#include "lab/output/export/json.h"
 #include "lab/base/paths/places.h"
 #include "sim/engine/need.h"
 

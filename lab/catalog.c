@@ -2,11 +2,11 @@
  * The catalog of the lab's language: every command that the lab adds to the world's own, one row
  * each, and the metrics of a run as a whole.  The session, help and completion read it.
  */
-#include "lab/export/run_chart.h"
+#include "lab/output/export/run_chart.h"
 #include "lab/session/language/commands.h"
 
-#include "lab/export/disk_files.h"
-#include "lab/report/report.h"
+#include "lab/output/export/disk_files.h"
+#include "lab/output/report/report.h"
 #include "lab/session/session_state.h"
 
 const struct lab_command lab_commands[] = {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "lab/export/run_chart_world.h"
+#include "lab/output/export/run_chart_world.h"
 #include "lab/view/measure.h"
 #include "lab/view/picture.h"
 #include "lab/view/vitals.h"

@@ -7,7 +7,7 @@
 #ifndef LAB_APP_LADDERS_H
 #define LAB_APP_LADDERS_H
 
-#include "lab/ladder/ladder.h"
+#include "lab/output/ladder/ladder.h"
 
 #define LADDER_SIDES 2
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/batch/batch.h"
-#include "lab/export/json.h"
+#include "lab/output/export/json.h"
 #include "lab/version.h"
 #include "lab/session/language/help.h"
 #include "sim/engine/need.h"

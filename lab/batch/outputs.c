@@ -3,7 +3,7 @@
  */
 #include "lab/batch/outputs.h"
 
-#include "lab/export/disk_files.h"
+#include "lab/output/export/disk_files.h"
 #include "lab/base/files/folder.h"
 #include "lab/base/files/output_file.h"
 

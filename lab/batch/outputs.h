@@ -1,16 +1,16 @@
 /*
  * The files that `outage run` writes beside its standard output: an option, and a row, each.
  *
- * A new one gets a row in RUN_OUTPUTS, its two functions in outputs.c or in a file of lab/export,
- * and a member of struct outputs for what it keeps meanwhile.
+ * A new one gets a row in RUN_OUTPUTS, its two functions in outputs.c or in a file of
+ * lab/output/export, and a member of struct outputs for what it keeps meanwhile.
  */
 #ifndef LAB_BATCH_OUTPUTS_H
 #define LAB_BATCH_OUTPUTS_H
 
-#include "lab/export/openmetrics.h"
-#include "lab/export/pcap_file.h"
-#include "lab/export/run_chart.h"
-#include "lab/export/trace_file.h"
+#include "lab/output/export/openmetrics.h"
+#include "lab/output/export/pcap_file.h"
+#include "lab/output/export/run_chart.h"
+#include "lab/output/export/trace_file.h"
 #include "lab/session/session.h"
 
 /* Its option is --NAME FILE; NAME_begin and NAME_end are its functions. */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/batch/batch.h"
-#include "lab/export/exporter_names.h"
+#include "lab/output/export/exporter_names.h"
 #include "lab/session/session.h"
 #include "sim/monitor/promql.h"
 

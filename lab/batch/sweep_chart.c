@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/batch/sweep.h"
-#include "lab/export/svg.h"
+#include "lab/output/export/svg.h"
 
 #define WIDTH       1280
 #define TOP         76 /* the title */

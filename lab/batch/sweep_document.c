@@ -3,7 +3,7 @@
  */
 #include "lab/batch/sweep.h"
 
-#include "lab/export/json.h"
+#include "lab/output/export/json.h"
 
 static void number_put(struct json *json, const char *name, const struct sweep_metric *metric,
                        int64_t number)

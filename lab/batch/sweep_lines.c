@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/export/document.h"
+#include "lab/output/export/document.h"
 
 #define FIRST       "file,variant,until,combination,seed"
 #define LAST        "expects_failed,error,digest,version,columns"

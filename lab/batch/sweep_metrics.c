@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/batch/sweep_plan.h"
-#include "lab/export/telling.h"
+#include "lab/output/export/telling.h"
 #include "sim/ledger/ledger.h"
 
 struct look {

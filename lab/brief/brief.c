@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "lab/base/paths/places.h"
-#include "lab/price/price.h"
+#include "lab/output/price/price.h"
 
 enum key { KEY_BUDGET, KEY_YOURS, KEY_GIVEN, KEYS };
 static const char *const keys[KEYS + 1] = {"budget", "yours", "given", NULL};

@@ -7,7 +7,7 @@
 
 #include "lab/lesson/check.h"
 #include "lab/base/paths/places.h"
-#include "lab/price/price.h"
+#include "lab/output/price/price.h"
 
 #define SAID_BYTES 65536
 

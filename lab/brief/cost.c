@@ -1,7 +1,7 @@
 /* What a design costs: all its machines but the given ones. */
 #include "lab/brief/inside.h"
 
-#include "lab/price/price.h"
+#include "lab/output/price/price.h"
 
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
                  const struct saying *saying)

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "lab/price/price.h"
+#include "lab/output/price/price.h"
 #include "sim/kafka/producing.h"
 #include "sim/client/client.h"
 

@@ -15,7 +15,7 @@ static const struct {
     const char *metric, *name;
 } exported[] = {
 #define EXPORTED(kind, metric, name, labels) {metric, name},
-#include "lab/export/exporters.def"
+#include "lab/output/export/exporters.def"
 };
 
 /* Whose processes an exporter's own `up` is about. */

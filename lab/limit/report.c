@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/tui/canvas/canvas.h"
-#include "lab/export/json.h"
+#include "lab/output/export/json.h"
 #include "lab/limit/cures.h"
 #include "lab/limit/wall.h"
 

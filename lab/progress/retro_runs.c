@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/export/run_chart.h"
+#include "lab/output/export/run_chart.h"
 #include "lab/progress/retro.h"
 
 void retro_run_name(const struct retro *retro, const char *lesson, bool folder, char *to,

@@ -1,5 +1,5 @@
 /*
- * Inside of a session: what lab/session and the commands of lab/report share.
+ * Inside of a session: what lab/session and the commands of lab/output/report share.
  */
 #ifndef LAB_SESSION_SESSION_STATE_H
 #define LAB_SESSION_SESSION_STATE_H

@@ -1,7 +1,7 @@
 /* What machines cost, in the words of the map.  See cost.h. */
 #include "lab/view/cost.h"
 
-#include "lab/price/price.h"
+#include "lab/output/price/price.h"
 
 void cost_show(struct stage *stage)
 {

@@ -6,7 +6,7 @@
 #include "lab/app/figures.h"
 #include "lab/session/snapshot/tracks.h"
 #include "lab/tui/widgets/boxes.h"
-#include "lab/report/meaning.h"
+#include "lab/output/report/meaning.h"
 
 #define MARKS_MOST    8
 #define SPAN_STEP     40 /* samples by which the axis grows */

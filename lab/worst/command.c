@@ -10,7 +10,7 @@
 
 #include "lab/batch/batch.h"
 #include "lab/batch/manual.h"
-#include "lab/export/json.h"
+#include "lab/output/export/json.h"
 #include "lab/base/files/program.h"
 #include "lab/base/files/thread.h"
 #include "lab/tui/term/wall.h"

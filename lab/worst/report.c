@@ -1,7 +1,7 @@
 /* What the search for the worst case found: for people, and as JSON. */
 #include <string.h>
 
-#include "lab/export/json.h"
+#include "lab/output/export/json.h"
 #include "lab/worst/worst.h"
 
 #define PLAIN_WORD  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:/%@"

@@ -1,7 +1,7 @@
 /* One try: a copy of the settled world gets its faults, has time to recover, and is judged. */
 #include <stdlib.h>
 
-#include "lab/report/spof_run.h"
+#include "lab/output/report/spof_run.h"
 #include "lab/worst/search.h"
 
 #define SLICE_EVENTS 20000 /* between two questions whether the search goes on */

@@ -9,7 +9,7 @@
 #define LAB_WORST_WORST_H
 
 #include "lab/limit/goals.h"
-#include "lab/report/spof.h"
+#include "lab/output/report/spof.h"
 
 #define WORST_FOR_NS     (60 * SECOND_NS) /* on the clock of this computer */
 #define WORST_FAULTS_MAX 8                /* lines of a set */

@@ -1,7 +1,7 @@
 /* A new kind is a folder and a row: the lab knows the rest from what the kind says of itself. */
 #include "tests/unit/lab_fixture.h"
 
-#include "lab/report/spof.h"
+#include "lab/output/report/spof.h"
 
 static const char script[] = "seed 7\nmachine app-1\nmachine echo-1\nadd echo hall on echo-1\n"
                              "add client users on app-1 to=hall op=echo rate=50/s connections=5\n";

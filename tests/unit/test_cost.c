@@ -2,7 +2,7 @@
 #include "tests/unit/lab_fixture.h"
 #include "tests/unit/progress_fixture.h"
 
-#include "lab/price/price.h"
+#include "lab/output/price/price.h"
 
 #define GIB (UINT64_C(1) << 30)
 

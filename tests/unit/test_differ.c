@@ -2,7 +2,7 @@
  * In what two worlds differ: nothing between a world and itself, each thing that was changed and
  * what came of it, and nothing that a prediction hides.
  */
-#include "lab/report/differ.h"
+#include "lab/output/report/differ.h"
 #include "tests/unit/session_fixture.h"
 
 #define FOUND_MAX 400

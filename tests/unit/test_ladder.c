@@ -4,7 +4,7 @@
  */
 #include "tests/unit/lab_fixture.h"
 
-#include "lab/ladder/ladder.h"
+#include "lab/output/ladder/ladder.h"
 
 #define WORLD                                                                                      \
     "seed 7\n"                                                                                     \

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "lab/report/differ.h"
+#include "lab/output/report/differ.h"
 #include "tests/unit/random_script.h"
 
 #define SEEDS        50

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "lab/export/run_chart.h"
-#include "lab/export/svg.h"
+#include "lab/output/export/run_chart.h"
+#include "lab/output/export/svg.h"
 #include "lab/lab.h"
 
 /* --- documents -------------------------------------------------------------------------------- */

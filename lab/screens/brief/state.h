@@ -7,7 +7,7 @@
 
 #include "lab/app/menu.h"
 #include "lab/brief/brief.h"
-#include "lab/price/price.h"
+#include "lab/output/price/price.h"
 #include "lab/screens/brief/screen.h"
 
 #define UNDO_MOST     64

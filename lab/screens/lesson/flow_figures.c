@@ -3,7 +3,7 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/app/twins.h"
 #include "lab/lesson/run.h"
-#include "lab/report/life.h"
+#include "lab/output/report/life.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "lab/app/guide.h"
 #include "lab/app/keys.h"
 #include "lab/app/twins.h"
-#include "lab/report/life.h"
+#include "lab/output/report/life.h"
 #include "lab/screens/life/words.h"
 #include "sim/ledger/ledger.h"
 

@@ -6,7 +6,7 @@
 #include "lab/session/snapshot/tracks.h"
 #include "lab/tui/widgets/boxes.h"
 #include "lab/tui/widgets/lanes.h"
-#include "lab/report/spof.h"
+#include "lab/output/report/spof.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/guesses.h"
 #include "lab/screens/lesson/words.h"

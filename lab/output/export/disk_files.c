@@ -1,0 +1,130 @@
+/*
+ * What the stores have on their simulated disks, as real files.  See disk_files.h.
+ */
+#include "lab/output/export/disk_files.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "lab/base/files/folder.h"
+#include "lab/tui/term/wall.h"
+#include "lab/base/words/words.h"
+#include "sim/redis/real_files.h"
+#include "sim/redis/store.h"
+#include "sim/engine/need.h"
+
+struct disk_files {
+    struct session *session;
+    struct folder folder;
+    uint32_t stores, files;
+    int why; /* errno of what could not be written */
+    bool full;
+};
+
+static void take(void *user, const char *bytes, size_t count)
+{
+    fwrite(bytes, 1, count, user);
+}
+
+/* NAME/dump.rdb, of a variant VARIANT/NAME/dump.rdb */
+static bool file_write(struct disk_files *files, const struct variant *variant, uint32_t store,
+                       uint32_t file)
+{
+    struct world *world = variant->world;
+    char path[256];
+    struct text text = TEXT(path);
+    text_clear(&text);
+    text_add(&text, variant->name);
+    text_add(&text, variant->name[0] ? "/" : "");
+    text_add(&text, component_at(world, store)->name);
+    text_add_char(&text, '/');
+    real_file_add_path(&text, world, file);
+    FILE *to = folder_file(&files->folder, path);
+    if (to) {
+        uint64_t now_ms = world->now_ns / MS_NS;
+        files->full = !real_file_write(world, file, wall_ms() - now_ms, take, to);
+        bool written = !ferror(to);
+        if (fclose(to) == 0 && written && !files->full) {
+            files->files++;
+            return true;
+        }
+    }
+    files->why = errno;
+    return false;
+}
+
+static bool store_write(struct disk_files *files, const struct variant *variant, uint32_t store)
+{
+    uint32_t file = real_file_next(variant->world, store, 0);
+    files->stores += file != 0;
+    for (; file != 0; file = real_file_next(variant->world, store, file))
+        if (!file_write(files, variant, store, file))
+            return false;
+    return true;
+}
+
+static bool variant_write(struct disk_files *files, const struct variant *variant)
+{
+    for (uint32_t id = 0; (id = component_next(variant->world, id, KIND_STORE)) != 0;)
+        if (!store_write(files, variant, id))
+            return false;
+    return true;
+}
+
+/* What it is, and how to look at it. */
+static bool readme_write(struct disk_files *files)
+{
+    char time[40];
+    struct text text = TEXT(time);
+    FILE *to = folder_file(&files->folder, "README.txt");
+    text_clear(&text);
+    value_add_exact(&text, session_now(files->session), UNIT_DURATION, NULL);
+    if (to) {
+        fprintf(to, word_in(files->session->options.language, WORD_DISK_README), time);
+        bool written = !ferror(to);
+        if (fclose(to) == 0 && written)
+            return true;
+    }
+    files->why = errno;
+    return false;
+}
+
+/* The first store's name, for the hint when none has a file. */
+static const char *any_store(const struct session *session)
+{
+    const struct world *world = session->variants[0].world;
+    uint32_t store = component_next(world, 0, KIND_STORE);
+    return store == 0 ? "cache" : component_at(world, store)->name;
+}
+
+static bool all_write(struct disk_files *files, struct error *error)
+{
+    const struct session *session = files->session;
+    bool written = readme_write(files);
+    for (uint32_t i = 0; i < session->variant_count && written; i++)
+        written = variant_write(files, &session->variants[i]);
+    if (files->full)
+        return error_set(error, ERROR_WORLD_MEMORY, 0, NULL, NULL, NULL, NULL);
+    if (!written)
+        return error_set(error, ERROR_NO_FOLDER, 1, files->folder.path, strerror(files->why), NULL,
+                         NULL);
+    return files->files != 0 ||
+           error_set(error, ERROR_NO_STORE_FILES, 0, any_store(session), NULL, NULL, NULL);
+}
+
+bool disk_files_write(struct session *session, const char *folder, struct error *error)
+{
+    struct disk_files files = {.session = session};
+    return folder_open(&files.folder, folder, error) &&
+           folder_close(&files.folder, all_write(&files, error), error);
+}
+
+bool act_files(struct session *session, struct call *call)
+{
+    if (!need_count(call->command, 2, 2, lab_command_find("files")->usage, call->error))
+        return false;
+    if (!disk_files_write(session, command_word(call->command, 1), call->error))
+        return false;
+    session_say_written(session, call, WORD_FILES_WRITTEN);
+    return true;
+}

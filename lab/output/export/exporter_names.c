@@ -1,0 +1,41 @@
+/* What the lab's metrics are called in Prometheus. */
+#include "lab/output/export/exporter_names.h"
+
+#include <string.h>
+
+static const struct {
+    unsigned kind;
+    const char *metric, *name, *labels;
+} exported[] = {
+#define EXPORTED(kind, metric, name, labels) {KIND_##kind, metric, name, labels},
+#include "lab/output/export/exporters.def"
+#undef EXPORTED
+};
+
+const char *exporter_name_add(struct text *text, const struct kind *kind, unsigned metric,
+                              bool *known)
+{
+    const char *name = kind->metrics[metric].name;
+    for (size_t i = 0; i < sizeof exported / sizeof *exported; i++)
+        if (catalog[exported[i].kind] == kind && strcmp(exported[i].metric, name) == 0) {
+            *known = true;
+            text_add(text, exported[i].name);
+            return exported[i].labels;
+        }
+    *known = false;
+    text_add(text, "outage_");
+    text_add(text, kind->name);
+    text_add_char(text, '_');
+    for (; *name; name++)
+        if (*name == '-' || *name == '.')
+            text_add_char(text, '_');
+        else
+            text_add_char(text, *name);
+    return NULL;
+}
+
+/* redis_master_link_up is 1 for up, the first word of the metric here. */
+uint64_t exporter_word(const struct kind *kind, unsigned metric, uint64_t place)
+{
+    return strcmp(kind->metrics[metric].name, "master_link_status") == 0 ? place == 0 : place;
+}

@@ -1,0 +1,262 @@
+/* A run as samples for Prometheus: one table of numbers a part, a row of it at each sample. */
+#include "lab/output/export/openmetrics.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/output/export/exporter_names.h"
+#include "lab/base/files/grow.h"
+#include "sim/monitor/exporter.h"
+#include "sim/monitor/samples.h"
+
+/* A part in one variant.  Column 0 is `up`, then come the kind's metrics, a histogram with all its
+ * buckets; NAN: no value. */
+struct table {
+    char variant[32], name[NAME_BYTES];
+    const struct kind *kind;
+    uint32_t first; /* the sample of its first row */
+    uint32_t rows, row_limit;
+    uint32_t columns;
+    uint32_t *column; /* of each metric */
+    double *values;
+};
+
+struct openmetrics {
+    uint64_t *times_ns;
+    uint32_t time_count, time_limit;
+    struct table *tables;
+    uint32_t table_count, table_limit;
+    uint32_t next; /* where the next part is looked for first: they mostly come in the same order */
+};
+
+struct openmetrics *openmetrics_open(void)
+{
+    struct openmetrics *metrics = calloc(1, sizeof *metrics);
+    if (!metrics)
+        abort();
+    return metrics;
+}
+
+void openmetrics_close(struct openmetrics *metrics)
+{
+    for (uint32_t i = 0; metrics && i < metrics->table_count; i++) {
+        free(metrics->tables[i].column);
+        free(metrics->tables[i].values);
+    }
+    if (metrics) {
+        free(metrics->tables);
+        free(metrics->times_ns);
+    }
+    free(metrics);
+}
+
+/* --- while it runs ---------------------------------------------------------------------------- */
+
+static struct table *table_new(struct openmetrics *metrics, const char *variant, const char *name,
+                               const struct kind *kind)
+{
+    metrics->tables = array_grow(metrics->tables, metrics->table_count, &metrics->table_limit,
+                                 sizeof *metrics->tables);
+    struct table *table = &metrics->tables[metrics->table_count++];
+    *table = (struct table){.kind = kind, .first = metrics->time_count - 1, .columns = 1};
+    struct text label = TEXT(table->variant), part = TEXT(table->name);
+    text_add(&label, variant);
+    text_add(&part, name);
+    table->column = calloc(kind->metric_count + 1u, sizeof *table->column);
+    if (!table->column)
+        abort();
+    for (unsigned i = 0; i < kind->metric_count; i++) {
+        table->column[i] = table->columns;
+        table->columns += metric_is_histogram(&kind->metrics[i]) ? BUCKETS : 1;
+    }
+    return table;
+}
+
+static struct table *table_of(struct openmetrics *metrics, const char *variant, const char *name,
+                              const struct kind *kind)
+{
+    for (uint32_t i = 0; i < metrics->table_count; i++) {
+        uint32_t at = (metrics->next + i) % metrics->table_count;
+        struct table *table = &metrics->tables[at];
+        if (table->kind == kind && strcmp(table->name, name) == 0 &&
+            strcmp(table->variant, variant) == 0) {
+            metrics->next = at + 1;
+            return table;
+        }
+    }
+    return table_new(metrics, variant, name, kind);
+}
+
+/* The row of this sample; of those that it missed nothing is known. */
+static double *row_add(struct openmetrics *metrics, struct table *table)
+{
+    while (table->first + table->rows < metrics->time_count) {
+        table->values = array_grow(table->values, table->rows, &table->row_limit,
+                                   table->columns * sizeof *table->values);
+        double *row = &table->values[(size_t)table->rows++ * table->columns];
+        for (uint32_t i = 0; i < table->columns; i++)
+            row[i] = NAN;
+    }
+    return &table->values[(size_t)(table->rows - 1) * table->columns];
+}
+
+static void part_sample(struct openmetrics *metrics, const char *variant, struct world *world,
+                        uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    struct exported values[EXPORTED_MOST];
+    struct table *table = table_of(metrics, variant, part->name, component_kind(world, id));
+    double *row = row_add(metrics, table);
+    uint32_t count = part->up && !part->paused ? exporter_values(world, id, values, NULL) : 0;
+    row[0] = count > 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct exported *value = &values[i];
+        bool word = table->kind->metrics[value->metric].unit == UNIT_CHOICE;
+        row[table->column[value->metric] + (value->bucket ? value->bucket - 1u : 0u)] =
+            word ? (double)exporter_word(table->kind, value->metric, (uint64_t)value->value)
+                 : value->value;
+    }
+}
+
+void openmetrics_sample(struct openmetrics *metrics, struct session *session)
+{
+    metrics->times_ns = array_grow(metrics->times_ns, metrics->time_count, &metrics->time_limit,
+                                   sizeof *metrics->times_ns);
+    metrics->times_ns[metrics->time_count++] = session_now(session);
+    for (uint32_t i = 0; i < session_variants(session); i++) {
+        const struct variant *variant = session_variant(session, i);
+        struct world *world = variant->world;
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+            if (kind_is_scraped(component_kind(world, id)))
+                part_sample(metrics, variant->name, world, id);
+    }
+}
+
+void openmetrics_rewound(struct openmetrics *metrics, uint64_t time_ns)
+{
+    while (metrics->time_count && metrics->times_ns[metrics->time_count - 1] > time_ns)
+        metrics->time_count--;
+    for (uint32_t i = 0; i < metrics->table_count; i++) {
+        struct table *table = &metrics->tables[i];
+        uint32_t most = table->first < metrics->time_count ? metrics->time_count - table->first : 0;
+        table->rows = table->rows < most ? table->rows : most;
+        table->first = table->rows ? table->first : metrics->time_count;
+    }
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+/* The shortest that reads back as the same number. */
+static void number_put(FILE *file, double number)
+{
+    char words[32];
+    snprintf(words, sizeof words, "%.15g", number);
+    if (strtod(words, NULL) != number)
+        snprintf(words, sizeof words, "%.17g", number);
+    fputs(words, file);
+}
+
+static void sample_put(FILE *file, const struct table *table, const char *metric,
+                       const char *labels, unsigned bucket, double value, uint64_t time_ns)
+{
+    char time[32];
+    struct text text = TEXT(time);
+    text_add_decimal(&text, (int64_t)time_ns, 9);
+    fprintf(file, "%s{name=\"%s\"", metric, table->name);
+    if (table->variant[0])
+        fprintf(file, ",variant=\"%s\"", table->variant);
+    if (labels)
+        fprintf(file, ",%s", labels);
+    if (bucket)
+        fprintf(file, ",le=\"%s\"", bucket_bound(bucket));
+    fputs("} ", file);
+    number_put(file, value);
+    fprintf(file, " %s\n", time);
+}
+
+static void column_put(const struct openmetrics *metrics, FILE *file, const struct table *table,
+                       uint32_t column, unsigned buckets, const char *metric, const char *labels)
+{
+    for (uint32_t row = 0; row < table->rows; row++)
+        for (unsigned i = 0; i < (buckets ? buckets : 1); i++) {
+            double value = table->values[(size_t)row * table->columns + column + i];
+            if (!isnan(value))
+                sample_put(file, table, metric, labels, buckets ? i + 1 : 0, value,
+                           metrics->times_ns[table->first + row]);
+        }
+}
+
+static bool ends_with(const char *words, const char *end)
+{
+    size_t bytes = strlen(words), last = strlen(end);
+    return bytes > last && strcmp(words + bytes - last, end) == 0;
+}
+
+/* A counter's name has to end with _total there; what does not is of an unknown type. */
+static void head_put(FILE *file, const struct metric *row, const char *name)
+{
+    bool total = ends_with(name, "_total"), histogram = metric_is_histogram(row);
+    const char *type = histogram                     ? "histogram"
+                       : total                       ? "counter"
+                       : row->type == METRIC_COUNTER ? "unknown"
+                                                     : "gauge";
+    size_t bytes = strlen(name) - (total       ? strlen("_total")
+                                   : histogram ? strlen(BUCKET_SUFFIX)
+                                               : 0);
+    fprintf(file, "# TYPE %.*s %s\n# HELP %.*s ", (int)bytes, name, type, (int)bytes, name);
+    for (const char *words = row->en; *words; words++) {
+        if (*words == '\\' || *words == '"')
+            putc('\\', file);
+        putc(*words, file);
+    }
+    putc('\n', file);
+}
+
+/* Two metrics of the lab may be one outside: only the first is written. */
+static bool name_first(const struct kind *kind, unsigned metric, struct text *name,
+                       const char **labels)
+{
+    char other[160];
+    bool known;
+    text_clear(name);
+    *labels = exporter_name_add(name, kind, metric, &known);
+    for (unsigned i = 0; i < metric; i++) {
+        struct text text = TEXT(other);
+        exporter_name_add(&text, kind, i, &known);
+        if (strcmp(other, name->at) == 0)
+            return false;
+    }
+    return true;
+}
+
+static void metric_put(const struct openmetrics *metrics, FILE *file, const struct kind *kind,
+                       unsigned metric)
+{
+    const struct metric *row = &kind->metrics[metric];
+    char words[160];
+    struct text name = TEXT(words);
+    const char *labels;
+    if (row->unit == UNIT_TEXT || !name_first(kind, metric, &name, &labels))
+        return;
+    head_put(file, row, words);
+    for (uint32_t i = 0; i < metrics->table_count; i++)
+        if (metrics->tables[i].kind == kind)
+            column_put(metrics, file, &metrics->tables[i], metrics->tables[i].column[metric],
+                       metric_is_histogram(row) ? BUCKETS : 0, words, labels);
+}
+
+void openmetrics_write(const struct openmetrics *metrics, FILE *file)
+{
+    fputs("# TYPE up gauge\n# HELP up 1: its exporter answers\n", file);
+    for (uint32_t i = 0; i < metrics->table_count; i++)
+        column_put(metrics, file, &metrics->tables[i], 0, 0, "up", NULL);
+    for (unsigned id = 1; id < KIND_COUNT; id++) {
+        bool any = false;
+        for (uint32_t i = 0; i < metrics->table_count; i++)
+            any |= metrics->tables[i].kind == catalog[id];
+        for (unsigned metric = 0; any && metric < catalog[id]->metric_count; metric++)
+            metric_put(metrics, file, catalog[id], metric);
+    }
+    fputs("# EOF\n", file);
+}

@@ -1,0 +1,324 @@
+/* The samples of a run's chart: which figures, and how they are kept. */
+#include "lab/output/export/run_chart_state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct run_chart *run_chart_open(enum language language)
+{
+    struct run_chart *chart = calloc(1, sizeof *chart);
+    if (!chart)
+        abort();
+    chart->language = language;
+    chart->width_ns = RUN_CHART_STEP_NS;
+    return chart;
+}
+
+static void tracks_free(struct chart_track **tracks)
+{
+    for (uint32_t i = 0; i < CHART_ROWS; i++) {
+        free(tracks[i]);
+        tracks[i] = NULL;
+    }
+}
+
+void run_chart_close(struct run_chart *chart)
+{
+    if (!chart)
+        return;
+    tracks_free(chart->base);
+    for (uint32_t i = 0; i < VARIANTS_MAX; i++)
+        tracks_free(chart->lanes[i]);
+    free(chart);
+}
+
+uint64_t run_chart_share_samples(struct run_chart *chart, uint64_t every_ns)
+{
+    uint64_t times = (every_ns + RUN_CHART_MOST_NS - 1) / RUN_CHART_MOST_NS;
+    chart->shared = true;
+    for (uint64_t more = times; more && more < times + 1000; more++)
+        if (every_ns % more == 0)
+            return every_ns / more;
+    return every_ns;
+}
+
+/* --- which figures ---------------------------------------------------------------------------- */
+
+/* "orders.acked", or "blue:orders.acked" of one variant. */
+static void row_watch(struct run_chart *chart, const char *name)
+{
+    struct chart_row *row = &chart->rows[chart->row_count++];
+    size_t label = strcspn(name, ":.");
+    bool labelled = name[label] == ':' && label < sizeof row->only;
+    struct text only = TEXT(row->only), metric = TEXT(row->metrics[0]), words = TEXT(row->label);
+    if (labelled)
+        text_add_bytes(&only, name, label);
+    text_add(&metric, labelled ? name + label + 1 : name);
+    text_add(&words, name);
+}
+
+static void row_of_part(struct run_chart *chart, const char *part, const struct over_time *figure)
+{
+    struct chart_row *row = &chart->rows[chart->row_count++];
+    size_t first = strcspn(figure->metric, "+");
+    struct text words = TEXT(row->label);
+    text_add(&words, part);
+    text_add(&words, ": ");
+    text_add(&words, figure->words[chart->language]);
+    for (unsigned i = 0; i < 2 && (i == 0 || figure->metric[first]); i++) {
+        struct text metric = TEXT(row->metrics[i]);
+        text_add(&metric, part);
+        text_add_char(&metric, '.');
+        if (i == 0)
+            text_add_bytes(&metric, figure->metric, first);
+        else
+            text_add(&metric, figure->metric + first + 1);
+    }
+}
+
+/* The first figure of each part, then the second ones: of the users, then of all others. */
+static void rows_of_parts(struct run_chart *chart, const struct world *world, bool users)
+{
+    bool more = true;
+    for (unsigned i = 0; more; i++) {
+        more = false;
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+            const struct kind *kind = component_kind(world, id);
+            const struct over_time *rows = kind->over_time;
+            unsigned count = 0;
+            while (rows && count <= i && rows[count].metric)
+                count++;
+            if (count <= i || (kind->role == ROLE_USER) != users)
+                continue;
+            if (chart->row_count == CHART_ROWS)
+                return;
+            row_of_part(chart, component_at(world, id)->name, &rows[i]);
+            more = true;
+        }
+    }
+}
+
+static void rows_choose(struct run_chart *chart, struct session *session)
+{
+    const struct world *world = session_variant(session, 0)->world;
+    while (chart->watched < session_watched(session) && chart->row_count < CHART_ROWS &&
+           chart->row_count == chart->watched)
+        row_watch(chart, session_watched_name(session, chart->watched++));
+    if (chart->row_count)
+        return;
+    rows_of_parts(chart, world, true);
+    rows_of_parts(chart, world, false);
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+static enum unit drawn_unit(enum unit unit)
+{
+    return unit == UNIT_REDIS || unit == UNIT_JVM ? UNIT_SIZE : unit;
+}
+
+/* False: there is no such part now, or it has no value. */
+static bool row_read(struct run_chart *chart, struct chart_row *row, struct world *world,
+                     int64_t *sum)
+{
+    bool known = false;
+    *sum = 0;
+    for (unsigned i = 0; i < 2 && row->metrics[i][0]; i++) {
+        struct metric_ref place;
+        struct error error;
+        struct value value;
+        if (!world_metric(world, row->metrics[i], &place, &error))
+            continue;
+        const struct metric *metric = world_metric_row(world, place);
+        if (!row->known) {
+            row->grows = !chart->watched && metric->type == METRIC_COUNTER;
+            row->unit = row->grows ? UNIT_PER_SECOND : drawn_unit(metric->unit);
+            row->words = !chart->watched                  ? NULL
+                         : chart->language == LANGUAGE_KO ? metric->ko
+                                                          : metric->en;
+            row->known = true;
+        }
+        if (row->unit == UNIT_TEXT || row->unit == UNIT_CHOICE || !world_read(world, place, &value))
+            continue;
+        *sum += value.number;
+        known = true;
+    }
+    return known;
+}
+
+/* How much it grew in the last second.  False: a tenth of a second is not over, or half a second is
+ * not known yet. */
+static bool rate_of(struct chart_track *track, uint64_t now_ns, int64_t count, int64_t *rate)
+{
+    uint32_t last = (track->counted + CHART_TENTHS - 1) % CHART_TENTHS;
+    if (track->counted && now_ns < track->times_ns[last] + SECOND_NS / 10)
+        return false;
+    if (track->counted && count < track->counts[last]) /* its process began anew */
+        memset(track->counts, 0, sizeof track->counts);
+    uint32_t at = track->counted++ % CHART_TENTHS;
+    track->counts[at] = count;
+    track->times_ns[at] = now_ns;
+    uint32_t first = track->counted > CHART_TENTHS ? track->counted % CHART_TENTHS : 0;
+    uint64_t span_ns = now_ns - track->times_ns[first];
+    if (span_ns < SECOND_NS / 2)
+        return false;
+    double grown = (double)(count - track->counts[first]) * (double)SECOND_NS / (double)span_ns;
+    *rate = (int64_t)(grown + 0.5);
+    return true;
+}
+
+static struct chart_track *track_open(void)
+{
+    struct chart_track *track = calloc(1, sizeof *track);
+    for (uint32_t i = 0; track && i < CHART_SLOTS; i++)
+        track->slots[i] = SLOT_EMPTY;
+    return track;
+}
+
+static void slot_add(struct slot *slot, int64_t value)
+{
+    if (slot->least > slot->most)
+        *slot = (struct slot){value, value};
+    slot->least = value < slot->least ? value : slot->least;
+    slot->most = value > slot->most ? value : slot->most;
+}
+
+static void track_sample(struct run_chart *chart, struct chart_track **track, struct chart_row *row,
+                         struct world *world)
+{
+    int64_t value;
+    bool known = row_read(chart, row, world, &value);
+    if (!known && !*track)
+        return;
+    if (!*track && !(*track = track_open()))
+        return;
+    uint64_t now_ns = world->now_ns;
+    struct slot *slot = &(*track)->slots[now_ns ? (now_ns - 1) / chart->width_ns : 0];
+    if (!known) {
+        if (slot->least > slot->most)
+            *slot = SLOT_NOTHING;
+        (*track)->counted = 0;
+        return;
+    }
+    if (!row->grows || rate_of(*track, now_ns, value, &value))
+        slot_add(slot, value);
+}
+
+/* --- a longer run ----------------------------------------------------------------------------- */
+
+static void track_widen(struct chart_track *track)
+{
+    for (uint32_t i = 0; track && i < CHART_SLOTS; i++) {
+        struct slot both = SLOT_EMPTY;
+        for (uint32_t k = 2 * i; k < 2 * i + 2 && k < CHART_SLOTS; k++) {
+            const struct slot *one = &track->slots[k];
+            if (one->least <= one->most) {
+                slot_add(&both, one->least);
+                slot_add(&both, one->most);
+            } else if (both.least > both.most && one->most == 0) {
+                both = SLOT_NOTHING;
+            }
+        }
+        track->slots[i] = both;
+    }
+}
+
+/* Two slots become one, and samples are taken half as often. */
+static void widen(struct run_chart *chart, struct session *session)
+{
+    for (uint32_t i = 0; i < CHART_ROWS; i++) {
+        track_widen(chart->base[i]);
+        for (uint32_t lane = 0; lane < VARIANTS_MAX; lane++)
+            track_widen(chart->lanes[lane][i]);
+    }
+    chart->width_ns *= 2;
+    if (!chart->shared)
+        session_sample_each(session, chart->width_ns < RUN_CHART_MOST_NS ? chart->width_ns
+                                                                         : RUN_CHART_MOST_NS);
+}
+
+/* --- variants --------------------------------------------------------------------------------- */
+
+/* A variant begins with what the world was before. */
+static void lane_open(struct run_chart *chart)
+{
+    struct chart_track **lane = chart->lanes[chart->lane_count++];
+    for (uint32_t i = 0; i < CHART_ROWS; i++)
+        if (chart->base[i] && (lane[i] = malloc(sizeof *lane[i])))
+            memcpy(lane[i], chart->base[i], sizeof *lane[i]);
+}
+
+/* The fork is over: the world goes on as the variant that is left, or as it was before. */
+static void lanes_join(struct run_chart *chart)
+{
+    if (chart->lane_count == 1) {
+        tracks_free(chart->base);
+        memcpy(chart->base, chart->lanes[0], sizeof chart->base);
+        memset(chart->lanes[0], 0, sizeof chart->lanes[0]);
+    }
+    for (uint32_t i = 0; i < chart->lane_count; i++)
+        tracks_free(chart->lanes[i]);
+    chart->lane_count = 0;
+    for (uint32_t i = 0; i < chart->mark_count; i++)
+        chart->marks[i].variants = 0;
+}
+
+void run_chart_closed(struct run_chart *chart, int variant)
+{
+    uint32_t from = (uint32_t)variant;
+    chart_marks_closed(chart, variant);
+    if (from >= chart->lane_count)
+        return;
+    tracks_free(chart->lanes[from]);
+    chart->lane_count--;
+    memmove(chart->lanes[from], chart->lanes[from + 1],
+            (chart->lane_count - from) * sizeof *chart->lanes);
+    memset(chart->lanes[chart->lane_count], 0, sizeof *chart->lanes);
+}
+
+/* --- the run ---------------------------------------------------------------------------------- */
+
+void run_chart_sample(struct run_chart *chart, struct session *session)
+{
+    bool forked = session_forked(session);
+    if (!forked && chart->lane_count)
+        lanes_join(chart);
+    while (forked && chart->lane_count < session_variants(session))
+        lane_open(chart);
+    while (session_now(session) > chart->width_ns * CHART_SLOTS)
+        widen(chart, session);
+    rows_choose(chart, session);
+    for (uint32_t i = 0; i < session_variants(session); i++) {
+        const struct variant *variant = session_variant(session, i);
+        for (uint32_t row = 0; row < chart->row_count; row++) {
+            const char *only = chart->rows[row].only;
+            if (!only[0] || strcmp(only, variant->name) == 0)
+                track_sample(chart, forked ? &chart->lanes[i][row] : &chart->base[row],
+                             &chart->rows[row], variant->world);
+        }
+    }
+}
+
+/* A slot that may hold later samples, too, is dropped with them: it is less than a pixel. */
+static void tracks_cut(const struct run_chart *chart, struct chart_track **tracks, uint64_t now_ns)
+{
+    uint64_t kept = now_ns / chart->width_ns;
+    for (uint32_t i = 0; i < CHART_ROWS; i++) {
+        if (!tracks[i])
+            continue;
+        tracks[i]->counted = 0;
+        for (uint64_t k = kept; k < CHART_SLOTS; k++)
+            tracks[i]->slots[k] = SLOT_EMPTY;
+    }
+}
+
+void run_chart_rewound(struct run_chart *chart, int variant, const struct world *world)
+{
+    if (variant < 0 && chart->lane_count)
+        lanes_join(chart);
+    if (variant < 0)
+        tracks_cut(chart, chart->base, world->now_ns);
+    else if ((uint32_t)variant < chart->lane_count)
+        tracks_cut(chart, chart->lanes[variant], world->now_ns);
+    chart_marks_back(chart, world);
+}

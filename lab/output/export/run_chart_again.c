@@ -1,0 +1,137 @@
+/* The chart of a run that is over, or stands somewhere: it is gone through once more. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/output/export/run_chart_state.h"
+#include "lab/base/files/output_file.h"
+#include "lab/session/language/commands.h"
+#include "lab/session/session_state.h"
+#include "sim/engine/need.h"
+
+/* --- one more run ----------------------------------------------------------------------------- */
+
+static void on_sample(void *user, struct session *session)
+{
+    run_chart_sample(user, session);
+}
+
+static void on_record(void *user, int variant, struct world *world, const struct record *record)
+{
+    run_chart_record(user, variant, world, record);
+}
+
+static void on_acted(void *user, uint64_t time_ns, const struct command *command)
+{
+    run_chart_acted(user, time_ns, command);
+}
+
+static void on_rewound(void *user, int variant, const struct world *world)
+{
+    run_chart_rewound(user, variant, world);
+}
+
+static void on_closed(void *user, int variant)
+{
+    run_chart_closed(user, variant);
+}
+
+/* What only tells: a chart within the chart would never end. */
+static bool only_tells(void *user, const struct command *command)
+{
+    static const char *const names[] = {"chart", "share", "files", "report", "trace-write"};
+    (void)user;
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (strcmp(command_word(command, 0), names[i]) == 0)
+            return true;
+    return false;
+}
+
+static void rows_hide(struct run_chart *chart, const struct session *of)
+{
+    for (uint32_t i = 0; of && i < chart->row_count; i++)
+        for (unsigned k = 0; k < 2; k++)
+            if (session_hidden(of, chart->rows[i].metrics[k]))
+                chart->rows[i].hidden = true;
+}
+
+/* Lines of the file may go back in time: then it comes by `now` more than once, and is there at its
+ * end. */
+static bool run_again(struct session *session, const struct session *of)
+{
+    enum session_state state = session_finish(session, of ? session_now(of) : TIME_NEVER);
+    if (of && state != SESSION_FAILED && strstr(session_script(session), "rewind") &&
+        session_digest(session) != session_digest(of))
+        state = session_finish(session, TIME_NEVER);
+    return state != SESSION_FAILED;
+}
+
+bool run_chart_again(const char *script, size_t bytes, enum language language,
+                     const struct session *of, FILE *file, struct error *error)
+{
+    struct run_chart *chart = run_chart_open(language);
+    struct session_options options = {.language = language,
+                                      .sample_ns = RUN_CHART_STEP_NS,
+                                      .leaves_out = only_tells,
+                                      .output = {.user = chart,
+                                                 .acted = on_acted,
+                                                 .record = on_record,
+                                                 .rewound = on_rewound,
+                                                 .closed = on_closed,
+                                                 .sample = on_sample}};
+    struct session *session = session_open(script, bytes, &options, error);
+    bool done = session && run_again(session, of);
+    if (done) {
+        run_chart_sample(chart, session);
+        rows_hide(chart, of);
+        chart->hides = of;
+        run_chart_write(chart, session, file);
+    } else if (session) {
+        *error = *session_error(session);
+    }
+    session_close(session);
+    run_chart_close(chart);
+    return done;
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
+
+static void line_put(void *user, const char *line)
+{
+    fputs(line, user);
+    putc('\n', user);
+}
+
+static bool chart_write(struct session *session, FILE *file, struct error *error)
+{
+    char *script = NULL;
+    size_t bytes = 0;
+    FILE *to = open_memstream(&script, &bytes);
+    bool shared = to && session_share(session, line_put, to);
+    if (to && fclose(to) != 0)
+        shared = false;
+    if (!shared)
+        error_set(error, ERROR_WORLD_MEMORY, 0, NULL, NULL, NULL, NULL);
+    shared =
+        shared && run_chart_again(script, bytes, session->options.language, session, file, error);
+    free(script);
+    return shared;
+}
+
+bool act_chart(struct session *session, struct call *call)
+{
+    if (!need_count(call->command, 2, 2, lab_command_find("chart")->usage, call->error))
+        return false;
+    struct output_file *output =
+        output_file_open(command_word(call->command, 1), session->options.file, call->error);
+    call->error->word = output ? 0 : 1;
+    if (!output)
+        return false;
+    if (!chart_write(session, output->stream, call->error)) {
+        output_file_drop(output);
+        return false;
+    }
+    if (!output_file_keep(output, call->error))
+        return false;
+    session_say_written(session, call, WORD_CHART_WRITTEN);
+    return true;
+}

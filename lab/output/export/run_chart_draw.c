@@ -1,0 +1,461 @@
+/* A run's chart as a picture: panels above one time axis, and what was done, each at its time. */
+#include "lab/output/export/run_chart_state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/output/export/run_chart_draw.h"
+#include "lab/output/export/run_chart_world.h"
+#include "lab/output/export/svg.h"
+#include "lab/output/report/meaning.h"
+#include "lab/base/words/words.h"
+
+#define WIDTH        1280
+#define HEIGHT       720
+#define RIGHT        1220
+#define PLOT_LEAST   110 /* pixels: of more panels the picture becomes higher */
+#define PANELS       8
+#define PANELS_CHOSE 3 /* when nobody said what to watch */
+#define CURVES_CHOSE 4
+#define PANEL_GAP    10
+#define HEAD_GAP     6
+#define AXIS_WORDS   70 /* from it to the base line of the words below the times */
+#define AREA_SLOTS   8u /* that make one step of an area's edge: some pixels */
+#define AREA_WAYS    60
+#define AXIS_ROOM    74 /* below the last panel */
+
+/* Of what only moves, and of variants: none that says safe, waiting or lost. */
+static const char *const plain_colours[SVG_CURVES] = {SVG_MOVES, SVG_INK,   "#2b9bd8", "#6e7781",
+                                                      "#0b3a66", "#0e8a94", "#8c959f", "#5470c6"};
+
+/* What has one unit; of variants, one figure. */
+struct panel {
+    enum unit unit;
+    const struct chart_row *title; /* of variants; NULL: the legend names the curves */
+    const struct chart_track *tracks[SVG_CURVES];
+    const char *names[SVG_CURVES], *colours[SVG_CURVES];
+    char described[SVG_CURVES][400]; /* with what it is */
+    uint32_t count;
+    struct svg_axis y;
+};
+
+struct picture {
+    const struct run_chart *chart;
+    struct svg svg;
+    struct panel panels[PANELS];
+    uint32_t panel_count;
+    const char *variants[VARIANTS_MAX], *legend[VARIANTS_MAX];
+    char described[VARIANTS_MAX][300];
+    uint32_t variant_count; /* 0: there is one world */
+    struct svg_axis time;
+    double left;
+    struct chart_world worlds[VARIANTS_MAX];
+    bool areas; /* some curves are */
+};
+
+/* --- what is drawn ---------------------------------------------------------------------------- */
+
+static bool range_of(const struct chart_track *track, int64_t *least, int64_t *most)
+{
+    bool any = false;
+    for (uint32_t i = 0; track && i < CHART_SLOTS; i++) {
+        const struct slot *slot = &track->slots[i];
+        if (slot->least > slot->most)
+            continue;
+        *least = slot->least < *least ? slot->least : *least;
+        *most = slot->most > *most ? slot->most : *most;
+        any = true;
+    }
+    return any;
+}
+
+/* Of what nobody asked for, a figure that is always 0 says nothing. */
+static bool is_drawn(const struct run_chart *chart, const struct chart_track *track)
+{
+    int64_t least = 0, most = 0;
+    return range_of(track, &least, &most) && (chart->watched || least < 0 || most > 0);
+}
+
+static struct panel *panel_add(struct picture *picture, enum unit unit)
+{
+    if (picture->panel_count == (picture->chart->watched ? PANELS : PANELS_CHOSE))
+        return NULL;
+    struct panel *panel = &picture->panels[picture->panel_count++];
+    panel->unit = unit;
+    return panel;
+}
+
+static struct panel *panel_of(struct picture *picture, enum unit unit)
+{
+    uint32_t most = picture->chart->watched ? SVG_CURVES : CURVES_CHOSE;
+    for (uint32_t i = 0; i < picture->panel_count; i++)
+        if (picture->panels[i].unit == unit && picture->panels[i].count < most)
+            return &picture->panels[i];
+    return panel_add(picture, unit);
+}
+
+static void describe(char *to, size_t bytes, const struct chart_row *row)
+{
+    struct text words = {to, bytes, 0, false};
+    const char *remark = row->words ? strstr(row->words, " (") : NULL;
+    text_clear(&words);
+    text_add(&words, row->label);
+    if (row->words) {
+        text_add(&words, ": ");
+        text_add_bytes(&words, row->words,
+                       remark ? (size_t)(remark - row->words) : strlen(row->words));
+    }
+}
+
+static void take_row(struct picture *picture, uint32_t i)
+{
+    const struct run_chart *chart = picture->chart;
+    const struct chart_row *row = &chart->rows[i];
+    if (!is_drawn(chart, chart->base[i]))
+        return;
+    struct panel *panel = panel_of(picture, row->unit);
+    if (!panel)
+        return;
+    panel->tracks[panel->count] = chart->base[i];
+    enum meaning meaning = meaning_of(row->metrics[0]);
+    panel->colours[panel->count] = meaning == MEANING_GONE    ? SVG_GONE
+                                   : meaning == MEANING_WAITS ? SVG_WAITS
+                                                              : plain_colours[panel->count];
+    panel->names[panel->count] = row->label;
+    describe(panel->described[panel->count], sizeof panel->described[0], row);
+    panel->count++;
+}
+
+static void take_row_of_variants(struct picture *picture, uint32_t i)
+{
+    const struct run_chart *chart = picture->chart;
+    bool any = false;
+    for (uint32_t lane = 0; lane < chart->lane_count; lane++)
+        any = any || is_drawn(chart, chart->lanes[lane][i]);
+    struct panel *panel = any ? panel_add(picture, chart->rows[i].unit) : NULL;
+    if (!panel)
+        return;
+    panel->title = &chart->rows[i];
+    panel->count = chart->lane_count;
+    for (uint32_t lane = 0; lane < chart->lane_count; lane++)
+        panel->tracks[lane] = chart->lanes[lane][i];
+}
+
+/* From 0 on; a share that is nearly whole from near it, or nobody would see it fall. */
+static void scale(struct panel *panel, unsigned steps)
+{
+    int64_t least = INT64_MAX, most = 0;
+    for (uint32_t i = 0; i < panel->count; i++)
+        range_of(panel->tracks[i], &least, &most);
+    bool nearly_whole =
+        panel->unit == UNIT_PERCENT && least >= 80 * (int64_t)PERCENT_ONE && most > least;
+    panel->y = svg_axis_of(panel->unit, least < 0 || nearly_whole ? least : 0, most, steps);
+}
+
+/* --- curves ----------------------------------------------------------------------------------- */
+
+struct points {
+    struct svg_point at[4 * CHART_SLOTS];
+    size_t count;
+};
+
+/* In a level stretch only its ends matter. */
+static void point_add(struct points *points, int64_t x, int64_t y)
+{
+    struct svg_point *last = points->at + points->count;
+    if (points->count >= 2 && last[-1].y == y && last[-2].y == y)
+        last[-1].x = x;
+    else
+        points->at[points->count++] = (struct svg_point){x, y};
+}
+
+/* The nearer end of a slot first, so that the line does not jump needlessly. */
+static void slot_points(struct points *points, int64_t x, const struct slot *slot)
+{
+    int64_t before = points->count ? points->at[points->count - 1].y : SVG_GAP;
+    bool down = before != SVG_GAP && before > slot->least + (slot->most - slot->least) / 2;
+    point_add(points, x, down ? slot->most : slot->least);
+    if (slot->least != slot->most)
+        point_add(points, x, down ? slot->least : slot->most);
+}
+
+/* It was asked for and had no value. */
+static bool is_nothing(const struct slot *slot)
+{
+    return slot->least > slot->most && slot->most == SLOT_NOTHING.most;
+}
+
+static int64_t slot_x(const struct picture *picture, uint32_t i)
+{
+    int64_t x = (int64_t)((i + 1) * picture->chart->width_ns);
+    return x < picture->time.to ? x : picture->time.to;
+}
+
+static void line_points(const struct picture *picture, const struct chart_track *track,
+                        struct points *points)
+{
+    for (uint32_t i = 0; i < CHART_SLOTS; i++) {
+        const struct slot *slot = &track->slots[i];
+        if (slot->least <= slot->most)
+            slot_points(points, slot_x(picture, i), slot);
+        else if (is_nothing(slot) && points->count && points->at[points->count - 1].y != SVG_GAP)
+            point_add(points, slot_x(picture, i), SVG_GAP);
+    }
+}
+
+/* What some slots have together. */
+static struct slot slots_join(const struct slot *slots, uint32_t count)
+{
+    struct slot all = SLOT_EMPTY;
+    for (uint32_t i = 0; i < count; i++) {
+        if (slots[i].least > slots[i].most)
+            continue;
+        all.least = slots[i].least < all.least ? slots[i].least : all.least;
+        all.most = slots[i].most > all.most ? slots[i].most : all.most;
+    }
+    return all;
+}
+
+/* Along the greatest values, and back along the least.  Where there is none for a while, the area
+ * ends, and another one begins. */
+static void area_points(const struct picture *picture, const struct chart_track *track,
+                        struct points *points)
+{
+    struct slot joined[CHART_SLOTS / AREA_SLOTS + 1];
+    for (uint32_t i = 0; i < CHART_SLOTS / AREA_SLOTS; i++)
+        joined[i] = slots_join(&track->slots[i * AREA_SLOTS], AREA_SLOTS);
+    joined[CHART_SLOTS / AREA_SLOTS] = SLOT_EMPTY;
+    for (uint32_t i = 0, end; i < CHART_SLOTS / AREA_SLOTS; i = end + 1) {
+        for (end = i; joined[end].least <= joined[end].most; end++)
+            point_add(points, slot_x(picture, (end + 1) * AREA_SLOTS - 1), joined[end].most);
+        for (uint32_t k = end; k-- > i;)
+            point_add(points, slot_x(picture, (k + 1) * AREA_SLOTS - 1), joined[k].least);
+        if (end > i)
+            point_add(points, 0, SVG_GAP);
+    }
+}
+
+/* A figure that goes up and down all the time would be a wall as a line: it goes over the whole
+ * height so many times. */
+static bool is_area(const struct chart_track *track, const struct svg_axis *y)
+{
+    double way = 0, height = (double)y->to - (double)y->from;
+    const struct slot *before = NULL;
+    for (uint32_t i = 0; i < CHART_SLOTS; i++) {
+        const struct slot *slot = &track->slots[i];
+        if (slot->least > slot->most)
+            continue;
+        way += (double)slot->most - (double)slot->least;
+        if (before && slot->least > before->most)
+            way += (double)slot->least - (double)before->most;
+        if (before && before->least > slot->most)
+            way += (double)before->least - (double)slot->most;
+        before = slot;
+    }
+    return way > AREA_WAYS * height;
+}
+
+static void draw_curve(struct picture *picture, const struct svg_plot *plot, uint32_t number,
+                       const struct chart_track *track, struct points *points)
+{
+    points->count = 0;
+    if (!track)
+        return;
+    bool area = is_area(track, &plot->y);
+    if (area)
+        area_points(picture, track, points);
+    else
+        line_points(picture, track, points);
+    picture->areas = picture->areas || area;
+    svg_curve(&picture->svg, plot, number, points->at, points->count,
+              SVG_LINE | (area ? SVG_AREA : 0));
+}
+
+/* --- the picture ------------------------------------------------------------------------------ */
+
+/* Rows of words above a panel. */
+static uint32_t head_rows(const struct picture *picture, const struct panel *panel)
+{
+    return panel->title ? 1 : svg_legend_rows(RIGHT - picture->left, panel->names, panel->count);
+}
+
+/* Says what each figure is where there is room for it.  How many rows of words in all. */
+static uint32_t heads(struct picture *picture)
+{
+    uint32_t rows = 0, more = picture->panel_count > 2 ? 1 : 2;
+    for (uint32_t i = 0; i < picture->panel_count; i++) {
+        struct panel *panel = &picture->panels[i], described = *panel;
+        for (uint32_t k = 0; k < panel->count; k++)
+            described.names[k] = panel->described[k];
+        uint32_t least = head_rows(picture, panel), wanted = head_rows(picture, &described);
+        if (!panel->title && wanted <= least + more) {
+            memcpy(panel->names, described.names, sizeof panel->names);
+            more -= wanted - least;
+        }
+        rows += head_rows(picture, panel);
+    }
+    return rows;
+}
+
+static void draw_head(struct picture *picture, struct panel *panel, double y)
+{
+    char words[400], cut[400];
+    double width = RIGHT - picture->left;
+    if (!panel->title) {
+        svg_legend(&picture->svg, picture->left, y, width, panel->names, panel->count, SVG_LINE);
+        return;
+    }
+    describe(words, sizeof words, panel->title);
+    svg_text_cut(cut, sizeof cut, words, SVG_SIZE, width);
+    svg_text(&picture->svg, picture->left, y, SVG_START, SVG_SIZE, SVG_INK, cut);
+}
+
+static void draw_panels(struct picture *picture, struct chart_flags *flags, double y, double height,
+                        struct points *points)
+{
+    enum language language = picture->chart->language;
+    for (uint32_t i = 0; i < picture->panel_count; i++) {
+        struct panel *panel = &picture->panels[i];
+        picture->svg.colours = panel->title ? plain_colours : panel->colours;
+        draw_head(picture, panel, y + SVG_SIZE);
+        y += SVG_ROW * head_rows(picture, panel) + HEAD_GAP;
+        y += i == 0 ? chart_flags_height(flags) : 0;
+        bool last = i + 1 == picture->panel_count;
+        struct svg_plot plot = {.left = picture->left,
+                                .top = y,
+                                .width = RIGHT - picture->left,
+                                .height = height,
+                                .x = picture->time,
+                                .y = panel->y,
+                                .below = last ? word_in(language, WORD_CHART_TIME) : NULL};
+        svg_plot(&picture->svg, &plot);
+        chart_flags_draw(flags, &picture->svg, &plot, i == 0);
+        for (uint32_t k = 0; k < panel->count; k++)
+            draw_curve(picture, &plot, k, panel->tracks[k], points);
+        y += height + PANEL_GAP;
+    }
+    if (picture->areas)
+        svg_text(&picture->svg, picture->left, y - PANEL_GAP + AXIS_WORDS, SVG_START, SVG_SIZE,
+                 SVG_DIM, word_in(language, WORD_CHART_AREAS));
+}
+
+/* The world's title, or its file's name. */
+static void title_add(const struct session *session, enum language language, struct text *title)
+{
+    const char *file = session_file(session), *slash = file ? strrchr(file, '/') : NULL;
+    session_title_add(session, language, title);
+    if (!title->used && file)
+        text_add(title, slash ? slash + 1 : file);
+}
+
+/* "sticky: set lb policy=cookie", where all fit with what is different in them. */
+static void name_variants(struct picture *picture, struct session *session)
+{
+    const char *described[VARIANTS_MAX];
+    uint32_t count = picture->chart->lane_count;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct variant *variant = session_variant(session, i);
+        struct text words = TEXT(picture->described[i]);
+        text_add(&words, variant->name);
+        text_add(&words, variant->change[0] ? ": " : "");
+        text_add(&words, variant->change);
+        picture->variants[i] = variant->name;
+        described[i] = picture->described[i];
+    }
+    bool fits = svg_legend_rows(RIGHT - SVG_MARGIN, described, count) <= 2;
+    memcpy(picture->legend, fits ? described : picture->variants, count * sizeof *described);
+    picture->variant_count = count;
+}
+
+static void take_all(struct picture *picture, struct session *session)
+{
+    const struct run_chart *chart = picture->chart;
+    name_variants(picture, session);
+    for (uint32_t i = 0; i < chart->row_count; i++)
+        if (chart->rows[i].hidden)
+            continue;
+        else if (chart->lane_count)
+            take_row_of_variants(picture, i);
+        else
+            take_row(picture, i);
+    picture->time = svg_axis_of_time(session_now(session));
+}
+
+/* Each world as it is at the end; how high they are together. */
+static double worlds_take(struct picture *picture, struct session *session)
+{
+    enum language language = picture->chart->language;
+    uint32_t count = chart_world_take ? session_variants(session) : 0;
+    double height = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        struct chart_world *world = &picture->worlds[i];
+        struct text heading = TEXT(world->heading);
+        text_add(&heading, picture->variant_count ? session_variant(session, i)->name : "");
+        text_add(&heading, picture->variant_count ? ": " : "");
+        text_add(&heading, language == LANGUAGE_KO ? "마지막 상태, " : "at the end, ");
+        clock_add(&heading, session_now(session), 1);
+        chart_world_take(world, session_variant(session, i)->world, language, picture->chart->hides,
+                         count > 1 ? CHART_WORLD_ROWS / 2 : CHART_WORLD_ROWS);
+        height += chart_world_height(world);
+    }
+    return height;
+}
+
+static void worlds_draw(struct picture *picture, double y)
+{
+    for (uint32_t i = 0; i < VARIANTS_MAX; i++) {
+        chart_world_draw(&picture->worlds[i], &picture->svg, y);
+        y += chart_world_height(&picture->worlds[i]);
+        canvas_release(&picture->worlds[i].parts);
+    }
+}
+
+static void draw(struct picture *picture, struct session *session, FILE *file,
+                 struct points *points)
+{
+    uint32_t count = picture->panel_count ? picture->panel_count : 1;
+    double room = 0;
+    for (uint32_t i = 0; i < picture->panel_count; i++) {
+        scale(&picture->panels[i], count > 2 ? 3 : 5);
+        double one = svg_axis_room(&picture->panels[i].y);
+        room = one > room ? one : room;
+    }
+    picture->left = SVG_MARGIN + room;
+    struct chart_flags flags;
+    chart_flags_place(&flags, picture->chart, picture->variants, picture->variant_count,
+                      &(struct svg_plot){.left = picture->left,
+                                         .width = RIGHT - picture->left,
+                                         .x = picture->time});
+    uint32_t legend = svg_legend_rows(RIGHT - SVG_MARGIN, picture->legend, picture->variant_count);
+    double top = 70 + legend * SVG_ROW;
+    double taken = top + heads(picture) * SVG_ROW + chart_flags_height(&flags) +
+                   count * (PANEL_GAP + HEAD_GAP) + AXIS_ROOM;
+    double height = (HEIGHT - taken) / count;
+    height = height < PLOT_LEAST ? PLOT_LEAST : height;
+    double end = taken + height * count;
+    char title[160];
+    title_add(session, picture->chart->language, &TEXT(title));
+    double below = end + chart_flags_list_height(&flags);
+    svg_open(&picture->svg, file, WIDTH, (int)(below + worlds_take(picture, session)), title);
+    picture->svg.colours = plain_colours;
+    svg_legend(&picture->svg, SVG_MARGIN, 70 + SVG_SIZE, RIGHT - SVG_MARGIN, picture->legend,
+               picture->variant_count, SVG_LINE);
+    draw_panels(picture, &flags, top, height, points);
+    chart_flags_list(&flags, &picture->svg, end);
+    worlds_draw(picture, below);
+    svg_close(&picture->svg);
+}
+
+void run_chart_write(struct run_chart *chart, struct session *session, FILE *file)
+{
+    struct picture *picture = calloc(1, sizeof *picture);
+    struct points *points = malloc(sizeof *points);
+    if (!picture || !points)
+        abort();
+    run_chart_sample(chart, session);
+    picture->chart = chart;
+    take_all(picture, session);
+    draw(picture, session, file, points);
+    free(points);
+    free(picture);
+}

@@ -1,0 +1,38 @@
+/*
+ * Inside of a run's chart: its marks as flags above the curves, with their words.
+ */
+#ifndef LAB_OUTPUT_EXPORT_RUN_CHART_DRAW_H
+#define LAB_OUTPUT_EXPORT_RUN_CHART_DRAW_H
+
+#include "lab/output/export/run_chart_state.h"
+#include "lab/output/export/svg.h"
+
+#define FLAG_ROWS   5
+#define FLAG_LISTED 40u
+
+/* A pole at its time, and words beside its top. */
+struct chart_flag {
+    double x, begin, end; /* of the words */
+    uint32_t row;         /* 0: right above the plot */
+    char words[160];
+};
+
+/* Where the words would not fit beside each other there are numbers, and a list below the chart. */
+struct chart_flags {
+    const struct run_chart *chart;
+    struct chart_flag flags[CHART_MARKS];
+    uint32_t count, rows;
+    bool listed;
+    enum language language;
+};
+
+void chart_flags_place(struct chart_flags *flags, const struct run_chart *chart,
+                       const char *const *variants, uint32_t variant_count,
+                       const struct svg_plot *plot);
+double chart_flags_height(const struct chart_flags *flags); /* above the first plot */
+void chart_flags_draw(const struct chart_flags *flags, struct svg *svg, const struct svg_plot *plot,
+                      bool first);
+double chart_flags_list_height(const struct chart_flags *flags);
+void chart_flags_list(const struct chart_flags *flags, struct svg *svg, double y);
+
+#endif

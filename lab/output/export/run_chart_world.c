@@ -1,0 +1,145 @@
+/* Cells of the screen as shapes: lines, blocks and dots are drawn, since fonts leave gaps in them.
+ */
+#include "lab/output/export/run_chart_world.h"
+
+#include <string.h>
+
+chart_world_taker *chart_world_take;
+
+#define CELL_WIDTH  11.0
+#define CELL_HEIGHT 24.0
+#define CELL_SIZE   18
+#define HEAD_HEIGHT (2 * SVG_ROW + 24)
+#define VITAL_WIDTH 400
+
+static const char *colour_of(enum style style)
+{
+    static const char *const colours[STYLE_COUNT] = {
+        [STYLE_DIM] = SVG_DIM,   [STYLE_SAFE] = SVG_SAFE,   [STYLE_RISK] = SVG_WAITS,
+        [STYLE_GONE] = SVG_GONE, [STYLE_MOVES] = SVG_MOVES, [STYLE_GUESS] = SVG_GUESS};
+    return colours[style] ? colours[style] : SVG_INK;
+}
+
+enum { LEFT = 1, RIGHT = 2, UP = 4, DOWN = 8, BLOCK = 16, DOT = 32, POINT = 64 };
+
+/* 0: it is a letter. */
+static unsigned shape_of(const char *sign)
+{
+    static const struct {
+        const char *sign;
+        unsigned shape;
+    } shapes[] = {{"─", LEFT | RIGHT},
+                  {"│", UP | DOWN},
+                  {"┌", RIGHT | DOWN},
+                  {"┐", LEFT | DOWN},
+                  {"└", RIGHT | UP},
+                  {"┘", LEFT | UP},
+                  {"├", UP | DOWN | RIGHT},
+                  {"┤", UP | DOWN | LEFT},
+                  {"┬", LEFT | RIGHT | DOWN},
+                  {"┴", LEFT | RIGHT | UP},
+                  {"┼", LEFT | RIGHT | UP | DOWN},
+                  {"█", BLOCK},
+                  {"▒", BLOCK},
+                  {"░", BLOCK},
+                  {"●", DOT},
+                  {"·", POINT}};
+    for (size_t i = 0; i < sizeof shapes / sizeof *shapes; i++)
+        if (strcmp(shapes[i].sign, sign) == 0)
+            return shapes[i].shape;
+    return 0;
+}
+
+/* So many equal cells from x on; y is their middle. */
+static void shape_draw(struct svg *svg, double x, double y, int cells, const struct cell *cell)
+{
+    unsigned shape = shape_of(cell->bytes);
+    const char *colour = colour_of((enum style)cell->style);
+    double middle = x + CELL_WIDTH / 2, end = x + cells * CELL_WIDTH;
+    if (shape == BLOCK)
+        svg_rect(svg, x, y - CELL_HEIGHT / 2, end - x, CELL_HEIGHT,
+                 cell->style == STYLE_DIM ? SVG_RULE : colour);
+    if (shape == POINT)
+        svg_line(svg, x, y, end, y, 2, SVG_RULE, "2 9");
+    if (shape == DOT) {
+        svg_line(svg, x, y, end, y, 2, SVG_DIM, NULL);
+        svg_rect(svg, middle - 4, y - 4, 8, 8, colour);
+    }
+    if (shape & (LEFT | RIGHT))
+        svg_line(svg, shape & LEFT ? x : middle, y, shape & RIGHT ? end : middle, y, 2, colour,
+                 NULL);
+    if (shape & (UP | DOWN))
+        svg_line(svg, middle, y - (shape & UP ? CELL_HEIGHT / 2 : 0), middle,
+                 y + (shape & DOWN ? CELL_HEIGHT / 2 : 0), 2, colour, NULL);
+}
+
+static bool is_blank(const struct cell *cell)
+{
+    return strcmp(cell->bytes, " ") == 0;
+}
+
+/* Words of one style, up to two blanks or a shape; the cell after them. */
+static int words_draw(struct svg *svg, double y, const struct cell *row, int from, int columns)
+{
+    char words[CHART_WORLD_COLUMNS * 4];
+    struct text text = TEXT(words);
+    int at = from;
+    text_clear(&text);
+    for (; at < columns && row[at].style == row[from].style && !shape_of(row[at].bytes); at++) {
+        if (is_blank(&row[at]) &&
+            (at + 1 == columns || is_blank(&row[at + 1]) || shape_of(row[at + 1].bytes)))
+            break;
+        text_add(&text, row[at].bytes);
+    }
+    if (text.used)
+        svg_text(svg, SVG_MARGIN + from * CELL_WIDTH, y + CELL_SIZE * 0.35, SVG_START, CELL_SIZE,
+                 colour_of((enum style)row[from].style), words);
+    return at > from ? at : from + 1;
+}
+
+static void row_draw(struct svg *svg, double y, const struct cell *row, int columns)
+{
+    for (int at = 0, end; at < columns; at = end) {
+        unsigned shape = shape_of(row[at].bytes);
+        bool runs = shape == (LEFT | RIGHT) || shape == BLOCK || shape == POINT;
+        for (end = at + 1; runs && end < columns && row[end].style == row[at].style &&
+                           strcmp(row[end].bytes, row[at].bytes) == 0;)
+            end++;
+        if (shape)
+            shape_draw(svg, SVG_MARGIN + at * CELL_WIDTH, y, end - at, &row[at]);
+        else if (!is_blank(&row[at]))
+            end = words_draw(svg, y, row, at, columns);
+    }
+}
+
+double chart_world_height(const struct chart_world *world)
+{
+    return world->parts.cells ? HEAD_HEIGHT + (world->parts.rows + 1) * CELL_HEIGHT : 0;
+}
+
+void chart_world_draw(const struct chart_world *world, struct svg *svg, double top)
+{
+    const struct canvas *parts = &world->parts;
+    double free = 0;
+    if (!parts->cells)
+        return;
+    svg_line(svg, SVG_MARGIN, top, SVG_MARGIN + parts->columns * CELL_WIDTH, top, 1, SVG_RULE,
+             NULL);
+    svg_text(svg, SVG_MARGIN, top + SVG_ROW, SVG_START, SVG_SIZE, SVG_INK, world->heading);
+    for (int i = 0; i < CHART_VITALS; i++) {
+        double x = SVG_MARGIN + i * VITAL_WIDTH > free ? SVG_MARGIN + i * VITAL_WIDTH : free;
+        double after = x + svg_text_width(world->vitals[i].label, SVG_SIZE) + SVG_SIZE / 2.0;
+        svg_text(svg, x, top + 2 * SVG_ROW + 6, SVG_START, SVG_SIZE, SVG_DIM,
+                 world->vitals[i].label);
+        svg_text(svg, after, top + 2 * SVG_ROW + 6, SVG_START, SVG_SIZE,
+                 colour_of(world->vitals[i].style), world->vitals[i].words);
+        free = after + svg_text_width(world->vitals[i].words, SVG_SIZE) + SVG_SIZE;
+    }
+    fputs("<g font-family=\"'DejaVu Sans Mono', Menlo, Consolas, D2Coding, NanumGothic, "
+          "monospace\">\n",
+          svg->file);
+    for (int row = 0; row < parts->rows; row++)
+        row_draw(svg, top + HEAD_HEIGHT + (row + 0.5) * CELL_HEIGHT,
+                 parts->cells + (size_t)row * (size_t)parts->columns, parts->columns);
+    fputs("</g>\n", svg->file);
+}

@@ -1,0 +1,171 @@
+/* SVG documents: their head, text and lines. */
+#include "lab/output/export/svg.h"
+
+#include <string.h>
+
+#include "lab/tui/canvas/grapheme.h"
+#include "lab/output/export/svg_put.h"
+
+#define FONTS                                                                                      \
+    "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'Apple SD Gothic Neo', "           \
+    "'Malgun Gothic', 'Noto Sans CJK KR', 'Noto Sans KR', NanumGothic, sans-serif"
+
+/* --- numbers and words ------------------------------------------------------------------------ */
+
+void svg_put_number(FILE *file, double pixels)
+{
+    char words[32];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    text_add_decimal(&text, (int64_t)(pixels * 10 + (pixels < 0 ? -0.5 : 0.5)), 1);
+    fputs(words, file);
+}
+
+void svg_put_at(FILE *file, const char *name, double pixels)
+{
+    fprintf(file, " %s=\"", name);
+    svg_put_number(file, pixels);
+    putc('"', file);
+}
+
+static void put_escaped(FILE *file, const char *bytes)
+{
+    for (; *bytes; bytes++)
+        switch (*bytes) {
+        case '&':
+            fputs("&amp;", file);
+            break;
+        case '<':
+            fputs("&lt;", file);
+            break;
+        case '>':
+            fputs("&gt;", file);
+            break;
+        case '"':
+            fputs("&quot;", file);
+            break;
+        default:
+            putc(*bytes, file);
+        }
+}
+
+static void put_words(FILE *file, const char *words)
+{
+    struct grapheme grapheme;
+    while (*words) {
+        words = grapheme_next(words, &grapheme);
+        if (grapheme.width)
+            put_escaped(file, grapheme.bytes);
+    }
+}
+
+/* --- the document ----------------------------------------------------------------------------- */
+
+void svg_open(struct svg *svg, FILE *file, int width, int height, const char *title)
+{
+    *svg = (struct svg){.file = file};
+    fprintf(file,
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" "
+            "viewBox=\"0 0 %d %d\" font-family=\"" FONTS "\">\n",
+            width, height, width, height);
+    if (title) {
+        fputs("<title>", file);
+        put_words(file, title);
+        fputs("</title>\n", file);
+    }
+    svg_rect(svg, 0, 0, width, height, "#ffffff");
+    if (!title)
+        return;
+    char cut[400];
+    double room = width - 2 * SVG_MARGIN;
+    int size = SVG_TITLE_SIZE;
+    while (size > SVG_SIZE && svg_text_width(title, size) > room)
+        size--;
+    svg_text_cut(cut, sizeof cut, title, size, room);
+    svg_text(svg, SVG_MARGIN, 46, SVG_START, size, SVG_INK, cut);
+}
+
+void svg_close(struct svg *svg)
+{
+    fputs("</svg>\n", svg->file);
+}
+
+void svg_text(struct svg *svg, double x, double y, enum svg_anchor anchor, int size,
+              const char *colour, const char *words)
+{
+    static const char *const anchors[] = {"", " text-anchor=\"middle\"", " text-anchor=\"end\""};
+    fputs("<text", svg->file);
+    svg_put_at(svg->file, "x", x);
+    svg_put_at(svg->file, "y", y);
+    fprintf(svg->file, "%s font-size=\"%d\" fill=\"%s\">", anchors[anchor], size, colour);
+    put_words(svg->file, words);
+    fputs("</text>\n", svg->file);
+}
+
+/* Thousandths of the size, as wide fonts (DejaVu Sans, Verdana) have them: a text that is narrower
+ * touches nothing. */
+static unsigned sign_width(const struct grapheme *grapheme)
+{
+    char c = grapheme->bytes[0];
+    if (grapheme->width != 1 || (unsigned char)c >= 0x80)
+        return grapheme->width == 1 ? 640 : grapheme->width * 500u;
+    if (strchr(" .,:;|!'ijlI()[]/", c))
+        return 370;
+    if (strchr("mwMW%@", c))
+        return 960;
+    return c >= 'A' && c <= 'Z' ? 710 : 620;
+}
+
+double svg_text_width(const char *words, int size)
+{
+    struct grapheme grapheme;
+    uint64_t sum = 0;
+    while (*words) {
+        words = grapheme_next(words, &grapheme);
+        sum += sign_width(&grapheme);
+    }
+    return (double)sum * size / 1000;
+}
+
+void svg_text_cut(char *to, size_t bytes, const char *words, int size, double width)
+{
+    struct text text = {to, bytes, 0, false};
+    struct grapheme grapheme;
+    text_clear(&text);
+    bool whole = svg_text_width(words, size) <= width && strlen(words) < bytes;
+    double room = width * 1000 / size - (whole ? 0 : 1000);
+    while (*words) {
+        words = grapheme_next(words, &grapheme);
+        room -= sign_width(&grapheme);
+        if (!whole && (room < 0 || text.used + strlen(grapheme.bytes) + sizeof "…" > bytes))
+            break;
+        text_add(&text, grapheme.bytes);
+    }
+    text_add(&text, whole ? "" : "…");
+}
+
+void svg_line(struct svg *svg, double x1, double y1, double x2, double y2, double width,
+              const char *colour, const char *dash)
+{
+    fputs("<line", svg->file);
+    svg_put_at(svg->file, "x1", x1);
+    svg_put_at(svg->file, "y1", y1);
+    svg_put_at(svg->file, "x2", x2);
+    svg_put_at(svg->file, "y2", y2);
+    fprintf(svg->file, " stroke=\"%s\"", colour);
+    svg_put_at(svg->file, "stroke-width", width);
+    if (dash)
+        fprintf(svg->file, " stroke-dasharray=\"%s\"", dash);
+    fputs("/>\n", svg->file);
+}
+
+void svg_rect(struct svg *svg, double x, double y, double width, double height, const char *colour)
+{
+    fputs("<rect", svg->file);
+    svg_put_at(svg->file, "x", x);
+    svg_put_at(svg->file, "y", y);
+    svg_put_at(svg->file, "width", width);
+    svg_put_at(svg->file, "height", height);
+    fprintf(svg->file, " fill=\"%s\"/>\n", colour);
+}

@@ -1,0 +1,292 @@
+/* Plots of SVG documents: axes with round steps, curves, the legend. */
+#include "lab/output/export/svg.h"
+
+#include "lab/output/export/svg_put.h"
+
+#define TICK_ROOM 12 /* between an axis and its words */
+#define SAMPLE    52 /* of a curve, in the legend */
+
+/* Colours that differ in brightness, too: also without colours, or on a bad projector. */
+static const struct {
+    const char *colour, *dash;
+} curves[SVG_CURVES] = {{"#0060a8", NULL},       {"#d04a02", "14 6"},        {"#0b7a53", "4 5"},
+                        {"#6a3d9a", "16 5 4 5"}, {"#1f2328", "26 8"},        {"#a6611a", "8 8"},
+                        {"#b3247f", "2 8"},      {"#6e7781", "20 5 4 5 4 5"}};
+
+/* --- axes ------------------------------------------------------------------------------------- */
+
+/* What a round number of the unit counts: 1/s is no power of ten. */
+static int64_t one_of(enum unit unit)
+{
+    return unit == UNIT_RATE ? (int64_t)(RATE_ONE / 100000) : 1;
+}
+
+/* The least of 1, 2, 5, 10, ... times `one` that takes at most so many steps to go over the span.
+ */
+static int64_t round_step(int64_t one, int64_t span, unsigned steps)
+{
+    static const int64_t digits[] = {1, 2, 5};
+    for (int64_t ten = one;; ten *= 10)
+        for (unsigned i = 0; i < 3; i++)
+            if ((span - 1) / (ten * digits[i]) < steps || ten > INT64_MAX / 10)
+                return ten * digits[i];
+}
+
+static int64_t floor_to(int64_t value, int64_t step)
+{
+    int64_t rest = value % step;
+    return rest < 0 ? value - rest - step : value - rest;
+}
+
+struct svg_axis svg_axis_of(enum unit unit, int64_t least, int64_t most, unsigned steps)
+{
+    struct svg_axis axis = {.unit = unit};
+    int64_t limit = INT64_MAX / 4; /* room for the steps beyond it */
+    least = least < -limit ? -limit : least;
+    most = most > limit ? limit : most;
+    steps = steps < 2 ? 2 : steps;
+    axis.step = round_step(one_of(unit), most > least ? most - least : 0, steps);
+    axis.from = floor_to(least, axis.step);
+    axis.to = floor_to(most, axis.step);
+    axis.to += axis.to < most || axis.to == axis.from ? axis.step : 0;
+    return axis;
+}
+
+struct svg_axis svg_axis_of_time(uint64_t to_ns)
+{
+    static const int64_t minutes[] = {1, 2, 5, 10, 30, 60, 120, 180, 360, 720, 1440};
+    int64_t to = to_ns ? (int64_t)to_ns : 1, minute = 60 * (int64_t)SECOND_NS;
+    struct svg_axis axis = svg_axis_of(UNIT_DURATION, 0, to, 10);
+    axis.exact = to > 10 * minute;
+    for (size_t i = 0; i < sizeof minutes / sizeof *minutes && axis.exact; i++) {
+        axis.step = minutes[i] * minute;
+        if (to / axis.step < 10)
+            break;
+    }
+    while (axis.exact && to / axis.step >= 10)
+        axis.step *= 2;
+    axis.to = to;
+    return axis;
+}
+
+struct svg_axis svg_axis_named(const char *const *names, uint32_t count)
+{
+    return (struct svg_axis){
+        .unit = UNIT_COUNT, .from = 0, .to = count ? count - 1 : 0, .step = 1, .names = names};
+}
+
+/* With all its digits where the lab's short form would cut them: 1.05 s. */
+static bool is_fine(const struct svg_axis *axis)
+{
+    int64_t most = axis->to > -axis->from ? axis->to : -axis->from, scale = 1;
+    if (axis->unit != UNIT_DURATION && axis->unit != UNIT_SIZE)
+        return false;
+    while (scale < most / 1000)
+        scale *= 1000;
+    return axis->step < scale / 10;
+}
+
+static void value_words(const struct svg_axis *axis, int64_t number, struct text *to)
+{
+    struct value value = {.unit = axis->unit, .number = number};
+    text_clear(to);
+    if (axis->names)
+        text_add(to, axis->names[number]);
+    else if (number > 0 && (axis->exact || is_fine(axis)))
+        value_add_exact(to, (uint64_t)number, axis->unit, NULL);
+    else
+        value_add_screen(to, &value);
+}
+
+double svg_axis_room(const struct svg_axis *axis)
+{
+    char words[160];
+    struct text text = TEXT(words);
+    double most = 0;
+    for (int64_t value = axis->from; value <= axis->to; value += axis->step) {
+        value_words(axis, value, &text);
+        double width = svg_text_width(words, SVG_SIZE);
+        most = width > most ? width : most;
+    }
+    return most + TICK_ROOM;
+}
+
+/* --- the plot --------------------------------------------------------------------------------- */
+
+static double place(const struct svg_axis *axis, int64_t value)
+{
+    if (axis->names)
+        return ((double)value + 0.5) / ((double)axis->to + 1);
+    return axis->to > axis->from
+               ? ((double)value - (double)axis->from) / ((double)axis->to - (double)axis->from)
+               : 0;
+}
+
+double svg_plot_x(const struct svg_plot *plot, int64_t value)
+{
+    return plot->left + plot->width * place(&plot->x, value);
+}
+
+double svg_plot_y(const struct svg_plot *plot, int64_t value)
+{
+    return plot->top + plot->height * (1 - place(&plot->y, value));
+}
+
+/* Words below a value that would touch those before them, or leave the plot far, are left out. */
+static void put_below(struct svg *svg, const struct svg_plot *plot)
+{
+    char words[160];
+    struct text text = TEXT(words);
+    double base = plot->top + plot->height + SVG_SIZE + TICK_ROOM, after = 0;
+    for (int64_t value = plot->x.from; value <= plot->x.to; value += plot->x.step) {
+        value_words(&plot->x, value, &text);
+        double x = svg_plot_x(plot, value), half = svg_text_width(words, SVG_SIZE) / 2;
+        svg_line(svg, x, plot->top + plot->height, x, plot->top + plot->height + 6, 2, SVG_DIM,
+                 NULL);
+        if (x - half < after)
+            continue;
+        svg_text(svg, x, base, SVG_MIDDLE, SVG_SIZE, SVG_DIM, words);
+        after = x + half + SVG_SIZE / 2.0;
+    }
+    svg_text(svg, plot->left + plot->width, base + SVG_ROW, SVG_END, SVG_SIZE, SVG_INK,
+             plot->below);
+}
+
+void svg_plot(struct svg *svg, const struct svg_plot *plot)
+{
+    char words[160];
+    struct text text = TEXT(words);
+    double right = plot->left + plot->width, bottom = plot->top + plot->height;
+    for (int64_t value = plot->y.from; value <= plot->y.to; value += plot->y.step) {
+        double y = svg_plot_y(plot, value);
+        value_words(&plot->y, value, &text);
+        svg_line(svg, plot->left, y, right, y, 1, SVG_RULE, NULL);
+        svg_text(svg, plot->left - TICK_ROOM, y + SVG_SIZE * 0.35, SVG_END, SVG_SIZE, SVG_DIM,
+                 words);
+    }
+    svg_line(svg, plot->left, bottom, right, bottom, 2, SVG_DIM, NULL);
+    if (plot->title)
+        svg_text(svg, plot->left, plot->top - TICK_ROOM, SVG_START, SVG_SIZE, SVG_INK, plot->title);
+    if (plot->below)
+        put_below(svg, plot);
+}
+
+/* --- curves ----------------------------------------------------------------------------------- */
+
+static const char *colour_of(const struct svg *svg, unsigned number)
+{
+    return svg->colours ? svg->colours[number] : curves[number].colour;
+}
+
+/* A mark's path from its middle: as large as a letter. */
+static void put_mark(struct svg *svg, unsigned number, double x, double y)
+{
+    static const struct {
+        const char *path;
+        bool hollow;
+    } marks[SVG_CURVES] = {{"m-7,0a7,7 0 1,0 14,0a7,7 0 1,0 -14,0z", false},
+                           {"m-7,-7h14v14h-14z", false},
+                           {"m0,-9l9,16h-18z", false},
+                           {"m0,-10l10,10l-10,10l-10,-10z", false},
+                           {"m-7,-7l14,14m0,-14l-14,14", false},
+                           {"m-7,0a7,7 0 1,0 14,0a7,7 0 1,0 -14,0z", true},
+                           {"m-7,-7h14v14h-14z", true},
+                           {"m0,9l9,-16h-18z", true}};
+    const char *colour = colour_of(svg, number);
+    fputs("<path d=\"M", svg->file);
+    svg_put_number(svg->file, x);
+    putc(',', svg->file);
+    svg_put_number(svg->file, y);
+    fprintf(svg->file, "%s\" fill=\"%s\" stroke=\"%s\" stroke-width=\"3\"/>\n", marks[number].path,
+            marks[number].hollow ? "#ffffff" : colour, colour);
+}
+
+static void put_path_end(struct svg *svg, unsigned number, unsigned how)
+{
+    bool area = how & SVG_AREA;
+    fprintf(svg->file, "\" fill=\"%s\"", area ? colour_of(svg, number) : "none");
+    fprintf(svg->file, "%s stroke=\"%s\"", area ? " fill-opacity=\"0.3\"" : "",
+            colour_of(svg, number));
+    fprintf(svg->file, " stroke-width=\"%d\" stroke-linejoin=\"round\"", area ? 2 : 4);
+    if (curves[number].dash)
+        fprintf(svg->file, " stroke-dasharray=\"%s\"", curves[number].dash);
+    fputs("/>\n", svg->file);
+}
+
+static void put_line(struct svg *svg, const struct svg_plot *plot, unsigned number,
+                     const struct svg_point *points, size_t count, unsigned how)
+{
+    fputs("<path d=\"", svg->file);
+    for (size_t i = 0; i < count; i++) {
+        bool first = i == 0 || points[i - 1].y == SVG_GAP;
+        if (points[i].y == SVG_GAP)
+            continue;
+        putc(first ? 'M' : 'L', svg->file);
+        svg_put_number(svg->file, svg_plot_x(plot, points[i].x));
+        putc(',', svg->file);
+        svg_put_number(svg->file, svg_plot_y(plot, points[i].y));
+        if (first && (i + 1 == count || points[i + 1].y == SVG_GAP))
+            fputs("h4", svg->file); /* one value alone is a dot */
+    }
+    put_path_end(svg, number, how);
+}
+
+void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned number,
+               const struct svg_point *points, size_t count, unsigned how)
+{
+    number %= SVG_CURVES;
+    if (how & SVG_LINE)
+        put_line(svg, plot, number, points, count, how);
+    for (size_t i = 0; i < count && (how & SVG_MARKS); i++)
+        if (points[i].y != SVG_GAP)
+            put_mark(svg, number, svg_plot_x(plot, points[i].x), svg_plot_y(plot, points[i].y));
+}
+
+/* --- the legend ------------------------------------------------------------------------------- */
+
+/* Where the next name of a legend stands: in this row, or first in another one. */
+struct spot {
+    double x, after;
+    uint32_t row;
+};
+
+static void spot_next(struct spot *spot, double width, const char *name)
+{
+    double room = SAMPLE + TICK_ROOM + svg_text_width(name, SVG_SIZE);
+    room = room < width ? room : width;
+    bool new_row = spot->after > 0 && spot->after + room > width;
+    spot->row += new_row;
+    spot->x = new_row ? 0 : spot->after;
+    spot->after = spot->x + room + SVG_ROW;
+}
+
+uint32_t svg_legend_rows(double width, const char *const *names, uint32_t count)
+{
+    struct spot spot = {0};
+    for (uint32_t i = 0; i < count; i++)
+        spot_next(&spot, width, names[i]);
+    return count ? spot.row + 1 : 0;
+}
+
+void svg_legend(struct svg *svg, double x, double y, double width, const char *const *names,
+                uint32_t count, unsigned how)
+{
+    struct spot spot = {0};
+    char cut[400];
+    for (uint32_t i = 0; i < count; i++) {
+        spot_next(&spot, width, names[i]);
+        double left = x + spot.x, base = y + spot.row * SVG_ROW, middle = base - SVG_SIZE * 0.35;
+        if (how & SVG_LINE) {
+            fputs("<path d=\"M", svg->file);
+            svg_put_number(svg->file, left);
+            putc(',', svg->file);
+            svg_put_number(svg->file, middle);
+            fprintf(svg->file, "h%d", SAMPLE);
+            put_path_end(svg, i % SVG_CURVES, SVG_LINE);
+        }
+        if (how & SVG_MARKS)
+            put_mark(svg, i % SVG_CURVES, left + SAMPLE / 2.0, middle);
+        svg_text_cut(cut, sizeof cut, names[i], SVG_SIZE, width - SAMPLE - TICK_ROOM);
+        svg_text(svg, left + SAMPLE + TICK_ROOM, base, SVG_START, SVG_SIZE, SVG_INK, cut);
+    }
+}

@@ -1,0 +1,12 @@
+/*
+ * Inside of the SVG files: numbers as attributes.
+ */
+#ifndef LAB_OUTPUT_EXPORT_SVG_PUT_H
+#define LAB_OUTPUT_EXPORT_SVG_PUT_H
+
+#include <stdio.h>
+
+void svg_put_number(FILE *file, double pixels); /* with at most one decimal */
+void svg_put_at(FILE *file, const char *name, double pixels);
+
+#endif

@@ -1,0 +1,84 @@
+/* What a machine and a world cost a month.  See price.h. */
+#include "lab/output/price/price.h"
+
+#include <string.h>
+
+#include "sim/machine/machine.h"
+
+const struct price *price_of(const struct prices *prices, uint64_t cores, uint64_t ram_bytes)
+{
+    for (uint32_t i = 0; i < prices->count; i++)
+        if (prices->rows[i].cores >= cores && prices->rows[i].ram_bytes >= ram_bytes)
+            return &prices->rows[i];
+    return NULL;
+}
+
+/* What stands on a machine. */
+enum { HOLDS_USERS = 1, HOLDS_SYSTEM = 2 };
+
+static unsigned holds(unsigned kind)
+{
+    if (kind == KIND_CLIENT || kind == KIND_GUEST)
+        return HOLDS_USERS;
+    return catalog[kind]->process ? HOLDS_SYSTEM : 0;
+}
+
+static struct machine_cost priced(const struct prices *prices, unsigned held, uint64_t cores,
+                                  uint64_t ram_bytes)
+{
+    bool of_users = held == HOLDS_USERS;
+    return (struct machine_cost){of_users, cores, ram_bytes,
+                                 of_users ? NULL : price_of(prices, cores, ram_bytes)};
+}
+
+static void count_in(struct cost *cost, struct machine_cost one, const char name[NAME_BYTES])
+{
+    if (one.of_users)
+        return;
+    cost->machines++;
+    if (one.price) {
+        cost->month.won += one.price->month.won;
+        cost->month.cents += one.price->month.cents;
+    } else if (cost->too_large++ == 0) {
+        memcpy(cost->first_too_large, name, NAME_BYTES);
+    }
+}
+
+struct machine_cost cost_of_machine(const struct prices *prices, const struct world *world,
+                                    uint32_t machine)
+{
+    unsigned held = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id != machine && component_at(world, id)->machine == machine)
+            held |= holds(component_at(world, id)->kind);
+    return priced(prices, held, parameter_get(world, machine, MACHINE_CORES),
+                  parameter_get(world, machine, MACHINE_RAM));
+}
+
+struct cost cost_of_world(const struct prices *prices, const struct world *world)
+{
+    struct cost cost = {0};
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
+        count_in(&cost, cost_of_machine(prices, world, id), component_at(world, id)->name);
+    return cost;
+}
+
+struct machine_cost cost_of_part(const struct prices *prices, const struct look *look,
+                                 const struct part *machine)
+{
+    unsigned held = 0;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part != machine && part->machine == machine->id)
+            held |= holds(part->kind);
+    return priced(prices, held, look_setting(look, machine, "cores"),
+                  look_setting(look, machine, "ram"));
+}
+
+struct cost cost_of_look(const struct prices *prices, const struct look *look)
+{
+    struct cost cost = {0};
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part->kind == KIND_MACHINE)
+            count_in(&cost, cost_of_part(prices, look, part), part->name);
+    return cost;
+}

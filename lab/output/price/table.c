@@ -1,0 +1,251 @@
+/* Finding and reading the table of prices.  See price.h. */
+#include "lab/output/price/price.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/session/language/language.h"
+#include "lab/session/language/text_file.h"
+
+#define EXAMPLE    "price cores=2 ram=1GiB 7 USD 10,000 KRW"
+#define LINE_BYTES (2 * COMMAND_BYTES)
+
+/* --- what is wrong ---------------------------------------------------------------------------- */
+
+enum wrong { NO_ROW, NO_PIECE, TWICE, MISSING, NO_MONEY, TOO_MANY, EMPTY };
+static const char *const sentences[][LANGUAGES] = {
+    [NO_ROW] = {"`{0}` begins no price; write " EXAMPLE,
+                "`{0}`: 요금은 price로 시작합니다; 이렇게 써 주세요: " EXAMPLE},
+    [NO_PIECE] = {"`{0}` is no part of a price; write " EXAMPLE,
+                  "`{0}`: 요금에 쓸 수 없는 단어입니다; 이렇게 써 주세요: " EXAMPLE},
+    [TWICE] = {"this price has {0} twice; keep one", "{0} 값이 두 번 나옵니다; 하나만 남겨 주세요"},
+    [MISSING] = {"this price has no {0}; write " EXAMPLE,
+                 "{0} 값이 없습니다; 이렇게 써 주세요: " EXAMPLE},
+    [NO_MONEY] = {"`{0}` is no amount; write 7 USD, 3.50 USD or 10,000 KRW",
+                  "`{0}`: 금액이 아닙니다; 7 USD, 3.50 USD, 10,000 KRW처럼 써 주세요"},
+    [TOO_MANY] = {"a table has at most 256 prices; leave some out",
+                  "요금은 256개까지 쓸 수 있습니다; 몇 개를 빼 주세요"},
+    [EMPTY] = {"the table has no price; write " EXAMPLE,
+               "요금이 하나도 없습니다; 이렇게 써 주세요: " EXAMPLE},
+};
+
+/* At a word of the line; at the file's beginning without a line. */
+static bool wrong_at(struct prices *prices, const struct command *line, unsigned word,
+                     enum wrong wrong, const char *what)
+{
+    char shown[64];
+    struct text cut = TEXT(shown);
+    text_clear(&cut);
+    text_add(&cut, what);
+    language_clean(&cut, 0);
+    for (unsigned language = 0; language < LANGUAGES; language++) {
+        struct text text = TEXT(prices->trouble[language]);
+        text_clear(&text);
+        text_add(&text, prices->path);
+        text_add_char(&text, ':');
+        text_add_u64(&text, line ? line->line : 1);
+        text_add_char(&text, ':');
+        text_add_u64(&text, line ? line->words[word].column : 1);
+        text_add(&text, ": ");
+        text_add_template(&text, sentences[wrong][language], (const char *const[4]){shown});
+    }
+    prices->count = 0;
+    return false;
+}
+
+/* Without a line the error is of the file, and names it. */
+static bool failed(struct prices *prices, const struct command *line, const struct error *error)
+{
+    for (unsigned language = 0; language < LANGUAGES; language++) {
+        struct text text = TEXT(prices->trouble[language]);
+        text_clear(&text);
+        if (line)
+            language_error(&text, prices->path, line, error, (enum language)language);
+        else
+            error_add(&text, error, (enum language)language);
+    }
+    prices->count = 0;
+    return false;
+}
+
+/* --- a row ------------------------------------------------------------------------------------ */
+
+enum piece { CORES, RAM, USD, KRW, PIECES };
+static const char *const pieces[PIECES] = {"cores=", "ram=", "USD", "KRW"};
+
+/* What begins at this word: cores=2, or 7 USD. */
+static enum piece piece_at(const struct command *line, unsigned word)
+{
+    for (enum piece piece = CORES; piece <= RAM; piece++)
+        if (strncmp(command_word(line, word), pieces[piece], strlen(pieces[piece])) == 0)
+            return piece;
+    for (enum piece piece = USD; piece <= KRW; piece++)
+        if (strcmp(command_word(line, word + 1), pieces[piece]) == 0)
+            return piece;
+    return PIECES;
+}
+
+static bool piece_read(struct prices *prices, const struct command *line, unsigned word,
+                       enum piece piece, uint64_t *number)
+{
+    const char *words = command_word(line, word);
+    struct error error = {0};
+    if (piece >= USD)
+        return (piece == USD ? money_parse_dollars : money_parse_won)(words, number) ||
+               wrong_at(prices, line, word, NO_MONEY, words);
+    size_t key = strlen(pieces[piece]);
+    if (value_parse(words + key, piece == CORES ? UNIT_COUNT : UNIT_SIZE, NULL, number, &error))
+        return true;
+    error.word = (uint16_t)word;
+    error.byte = (uint16_t)key;
+    return failed(prices, line, &error);
+}
+
+static bool costs_less(struct money a, struct money b)
+{
+    return a.won != b.won ? a.won < b.won : a.cents < b.cents;
+}
+
+static bool row_read(struct prices *prices, const struct command *line)
+{
+    uint64_t numbers[PIECES] = {0};
+    bool given[PIECES] = {0};
+    if (strcmp(command_word(line, 0), "price") != 0)
+        return wrong_at(prices, line, 0, NO_ROW, command_word(line, 0));
+    for (unsigned word = 1; word < line->count;) {
+        enum piece piece = piece_at(line, word);
+        if (piece == PIECES)
+            return wrong_at(prices, line, word, NO_PIECE, command_word(line, word));
+        if (given[piece])
+            return wrong_at(prices, line, word, TWICE, pieces[piece]);
+        if (!piece_read(prices, line, word, piece, &numbers[piece]))
+            return false;
+        given[piece] = true;
+        word += piece >= USD ? 2 : 1;
+    }
+    for (unsigned piece = 0; piece < PIECES; piece++)
+        if (!given[piece])
+            return wrong_at(prices, line, 0, MISSING, pieces[piece]);
+    if (prices->count == PRICES_MOST)
+        return wrong_at(prices, line, 0, TOO_MANY, "");
+    struct price row = {numbers[CORES], numbers[RAM], {numbers[KRW], numbers[USD]}};
+    uint32_t at = prices->count++;
+    for (; at && costs_less(row.month, prices->rows[at - 1].month); at--)
+        prices->rows[at] = prices->rows[at - 1];
+    prices->rows[at] = row;
+    return true;
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+static void source_read(struct prices *prices, const char *line)
+{
+    static const char *const marks[LANGUAGES] = {"# Source: ", "# 출처: "};
+    for (unsigned language = 0; language < LANGUAGES; language++) {
+        size_t mark = strlen(marks[language]);
+        if (strncmp(line, marks[language], mark) != 0 || prices->source[language][0])
+            continue;
+        struct text text = TEXT(prices->source[language]);
+        text_add_bytes(&text, line + mark, strcspn(line + mark, "\r"));
+        language_clean(&text, 0);
+    }
+}
+
+static bool line_read(struct prices *prices, const char *at, size_t bytes, uint32_t number)
+{
+    char line[LINE_BYTES];
+    struct command command = {.line = number};
+    struct error error = {0};
+    if (bytes >= sizeof line) {
+        language_too_long(&error);
+        error.column = 1;
+        return failed(prices, &command, &error);
+    }
+    memcpy(line, at, bytes);
+    line[bytes] = 0;
+    source_read(prices, line);
+    if (!language_split(&command, line, number, &error))
+        return failed(prices, &command, &error);
+    return command.count == 0 || row_read(prices, &command);
+}
+
+bool prices_read(struct prices *prices, const char *path, const char *text)
+{
+    memset(prices, 0, sizeof *prices);
+    snprintf(prices->path, sizeof prices->path, "%s", path);
+    for (uint32_t number = 1; *text; number++) {
+        size_t bytes = strcspn(text, "\n");
+        if (!line_read(prices, text, bytes, number))
+            return false;
+        text += bytes + (text[bytes] != 0);
+    }
+    for (unsigned language = 0; language < LANGUAGES; language++)
+        if (!prices->source[language][0])
+            memcpy(prices->source[language], prices->source[!language], sizeof *prices->source);
+    return prices->count || wrong_at(prices, NULL, 0, EMPTY, "");
+}
+
+static bool is_in(const char *folder, const char *below, struct text *path)
+{
+    text_clear(path);
+    if (!folder || !folder[0])
+        return false;
+    text_add(path, folder);
+    text_add(path, below);
+    return access(path->at, F_OK) == 0;
+}
+
+/* The user's table, if there is one. */
+static bool users_find(struct text *path)
+{
+    char folder[PLACE_BYTES];
+    const char *told = getenv("OUTAGE_PRICES");
+    if (told && told[0]) {
+        text_clear(path);
+        text_add(path, strcmp(told, "-") == 0 ? "./-" : told);
+        return true;
+    }
+    return is_in(getenv("OUTAGE_BRIEFS"), "/prices.lab", path) ||
+           is_in("briefs", "/prices.lab", path) ||
+           (places_user_data(folder) && is_in(folder, "/briefs/prices.lab", path));
+}
+
+bool prices_load(struct prices *prices)
+{
+    char path[PLACE_BYTES], home[PLACE_BYTES], real[PLACE_BYTES];
+    struct error error = {0};
+    size_t bytes = 0;
+    bool has_home = places_home(SHELF_BRIEFS, home), is_users = users_find(&TEXT(path));
+    if (!is_users)
+        is_in(has_home ? home : "briefs", "/prices.lab", &TEXT(path));
+    else if (has_home && realpath(path, real) && strncmp(real, home, strlen(home)) == 0)
+        is_users = strcmp(real + strlen(home), "/prices.lab") != 0; /* ./briefs of the checkout */
+    char *text = text_file_read(path, &bytes, &error);
+    if (!text) {
+        memset(prices, 0, sizeof *prices);
+        memcpy(prices->path, path, strlen(path));
+        return failed(prices, NULL, &error);
+    }
+    bool good = prices_read(prices, path, text);
+    prices->is_users = is_users;
+    free(text);
+    return good;
+}
+
+static struct prices used;
+static bool is_loaded;
+
+const struct prices *prices_used(void)
+{
+    if (!is_loaded)
+        prices_load(&used);
+    is_loaded = true;
+    return &used;
+}
+
+void prices_forget(void)
+{
+    is_loaded = false;
+}

@@ -1,0 +1,99 @@
+/* Money and sizes as people write and read them.  See price.h. */
+#include "lab/output/price/price.h"
+
+#define MONEY_MOST 1000000000000ull /* of one price: sums stay far from the end of 64 bits */
+
+static bool is_digit(char letter)
+{
+    return letter >= '0' && letter <= '9';
+}
+
+/* Digits, perhaps in groups of three; NULL, or what follows them. */
+static const char *whole_read(const char *at, uint64_t *number)
+{
+    *number = 0;
+    if (!is_digit(*at))
+        return NULL;
+    for (; is_digit(*at) || *at == ','; at++) {
+        if (*at != ',')
+            *number = *number * 10 + (uint64_t)(*at - '0');
+        else if (!is_digit(at[1]) || !is_digit(at[2]) || !is_digit(at[3]) || is_digit(at[4]))
+            return NULL;
+        if (*number > MONEY_MOST)
+            return NULL;
+    }
+    return at;
+}
+
+bool money_parse_won(const char *word, uint64_t *won)
+{
+    const char *rest = whole_read(word, won);
+    return rest && !*rest;
+}
+
+bool money_parse_dollars(const char *word, uint64_t *cents)
+{
+    const char *rest = whole_read(word, cents);
+    if (!rest)
+        return false;
+    *cents *= 100;
+    if (rest[0] == '.' && is_digit(rest[1])) {
+        *cents += (uint64_t)(rest[1] - '0') * 10;
+        rest += 2;
+        if (is_digit(*rest))
+            *cents += (uint64_t)(*rest++ - '0');
+    }
+    return !*rest;
+}
+
+void money_add_won(struct text *text, uint64_t won, enum language language)
+{
+    text_add_grouped(text, won);
+    text_add(text, language == LANGUAGE_KO ? "원" : " won");
+}
+
+void money_add_dollars(struct text *text, uint64_t cents)
+{
+    text_add_char(text, '$');
+    text_add_grouped(text, cents / 100);
+    if (cents % 100) {
+        text_add_char(text, '.');
+        text_add_padded(text, cents % 100, 2);
+    }
+}
+
+void money_add(struct text *text, struct money money, enum language language)
+{
+    if (language == LANGUAGE_KO) {
+        money_add_won(text, money.won, language);
+        text_add(text, " (");
+        money_add_dollars(text, money.cents);
+    } else {
+        money_add_dollars(text, money.cents);
+        text_add(text, " (");
+        money_add_won(text, money.won, language);
+    }
+    text_add_char(text, ')');
+}
+
+void price_add_size(struct text *text, uint64_t cores, uint64_t ram_bytes, enum language language)
+{
+    text_add_grouped(text, cores);
+    text_add(text, language == LANGUAGE_KO ? "코어, " : cores == 1 ? " core, " : " cores, ");
+    value_add_exact(text, ram_bytes, UNIT_SIZE, NULL);
+}
+
+void cost_add_too_large(struct text *text, const struct cost *cost, enum language language)
+{
+    bool ko = language == LANGUAGE_KO;
+    text_add(text, cost->first_too_large);
+    if (cost->too_large > 1) {
+        text_add(text, ko ? " 외 " : " and ");
+        text_add_grouped(text, cost->too_large - 1);
+        text_add(text, ko ? "대는 prices.lab의 어느 사양보다도 커서 요금을 알 수 없습니다"
+                          : " more are larger than every row of prices.lab, so they have no price");
+    } else {
+        text_add(text, ko ? " 서버는 prices.lab의 어느 사양보다도 커서 요금을 알 수 없습니다"
+                          : " is larger than every row of prices.lab, so it has no price");
+    }
+}

@@ -1,0 +1,299 @@
+/*
+ * The keys of an app outside: `report app` names them with what became of each, and `again` says
+ * which are there with another setting.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/output/report/report.h"
+#include "sim/ledger/ledger.h"
+#include "sim/sim.h"
+#include "sim/redis/store.h"
+#include "sim/client/guest.h"
+
+#define KEYS_MOST  20000u
+#define ROWS_MOST  200u /* of the table */
+#define NAMED_MOST 8u   /* in a sentence */
+#define KEY_CELLS  32u
+
+static bool korean(const struct session *session)
+{
+    return session->options.language == LANGUAGE_KO;
+}
+
+/* A key may hold any bytes; a terminal gets none that would steer it. */
+static void key_add(struct text *text, const struct world *world, uint32_t key)
+{
+    size_t from = text->used;
+    store_key_name(text, world, key);
+    language_clean(text, from);
+}
+
+/* --- report app ------------------------------------------------------------------------------- */
+
+static const char *fate(const struct session *session, uint32_t state)
+{
+    static const char *const words[][2] = {
+        [GUEST_KEY_SAFE] = {"safe", "안전함"},
+        [GUEST_KEY_AT_RISK] = {"not on the disk yet: a power cut takes it",
+                               "아직 디스크에 없음: 정전이 나면 사라짐"},
+        [GUEST_KEY_OLD] = {"not on the disk yet: a power cut brings its old value back",
+                           "아직 디스크에 없음: 정전이 나면 옛 값으로 돌아감"},
+        [GUEST_KEY_GONE] = {"gone", "사라짐"},
+        [GUEST_KEY_WAS] = {"gone: its old value is there", "사라짐: 옛 값이 남아 있음"},
+        [GUEST_KEY_BACK] = {"deleted, and there again", "삭제했는데 되살아남"},
+        [GUEST_KEY_UNDELETE] = {"deleted, but not on the disk yet: a power cut brings it back",
+                                "삭제했지만 아직 디스크에 없음: 정전이 나면 되살아남"}};
+    return words[state][korean(session)];
+}
+
+static void row_add(const struct session *session, struct text *text, const struct world *world,
+                    const struct guest_key *key)
+{
+    size_t from = text->used;
+    clock_add(text, key->acked_ns, 3);
+    text_add(text, "  ");
+    from = text->used;
+    key_add(text, world, key->key);
+    while (text->used - from < KEY_CELLS)
+        text_add_char(text, ' ');
+    text_add(text, "  ");
+    text_add(text, fate(session, key->state));
+    if (key->rewritten)
+        text_add(text,
+                 korean(session) ? " (그 뒤 앱이 다시 씀)" : " (the app wrote it again since)");
+    text_add_char(text, '\n');
+}
+
+void app_say(struct session *session, uint32_t variant)
+{
+    static struct guest_key keys[ROWS_MOST];
+    struct text text = {session->answer, sizeof session->answer, 0, false};
+    const struct world *world = session->variants[variant].world;
+    uint32_t guest = guest_find(world);
+    struct guest_key_counts found = {0};
+    if (guest)
+        found = guest_keys(world, guest, keys, ROWS_MOST);
+    uint32_t deleted = found.back + found.undelete, all = found.all + deleted;
+    char counts[2][24];
+    struct text first = TEXT(counts[0]), second = TEXT(counts[1]);
+    text_clear(&text);
+    text_add_grouped(&first, all - found.rewritten);
+    text_add_grouped(&second, found.lost + found.at_risk + deleted - found.rewritten);
+    const char *const arguments[4] = {counts[0], counts[1]};
+    if (all == 0)
+        text_add(&text, korean(session) ? "앱이 OK를 받은 키가 아직 없습니다.\n"
+                                        : "No app was told OK for a key yet.\n");
+    else
+        text_add_template(&text,
+                          korean(session)
+                              ? "앱이 OK를 받은 키 {0}개, 그중 사라졌거나 사라질 수 있는 키 {1}개\n"
+                              : "keys that an app was told OK for: {0}; gone or at risk: {1}\n",
+                          arguments);
+    if (found.rewritten > 0) {
+        text_add(&text, korean(session) ? "장애로 잃은 뒤 앱이 다시 쓴 키: "
+                                        : "lost in a fault, and written again since: ");
+        text_add_grouped(&text, found.rewritten);
+        text_add_char(&text, '\n');
+    }
+    for (uint32_t i = 0; i < all && i < ROWS_MOST; i++)
+        row_add(session, &text, world, &keys[i]);
+    if (all > ROWS_MOST)
+        text_add(&text, "...\n");
+    session_say(session, (int32_t)variant, session->answer);
+}
+
+/* --- again ------------------------------------------------------------------------------------ */
+
+/* A key that the app had written before the last fault, as it found it afterwards: what the app did
+ * with it since then hides nothing. */
+struct known_key {
+    uint64_t name; /* a sum of it: keys have other numbers in another world */
+    uint32_t key;
+    uint32_t order; /* of the write: 0 is the newest */
+    bool there;
+};
+
+static uint64_t name_sum(const struct world *world, uint32_t key)
+{
+    char name[512];
+    struct text text = TEXT(name);
+    uint64_t sum = 14695981039346656037u;
+    store_key_name(&text, world, key);
+    for (size_t i = 0; i < text.used; i++)
+        sum = (sum ^ (unsigned char)name[i]) * 1099511628211u;
+    return sum;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    const struct known_key *first = a, *second = b;
+    return (first->name > second->name) - (first->name < second->name);
+}
+
+static int by_name_and_order(const void *a, const void *b)
+{
+    const struct known_key *first = a, *second = b;
+    int order = by_name(a, b);
+    return order != 0 ? order : (first->order > second->order) - (first->order < second->order);
+}
+
+/* The app's keys in one world, by name; or those that it had deleted, and that came back. */
+static uint32_t known_keys(const struct world *world, uint64_t fault_ns, bool deleted,
+                           struct known_key *known)
+{
+    static struct guest_key writes[KEYS_MOST];
+    uint32_t guest = guest_find(world), kept = 0;
+    uint32_t count = guest ? guest_writes(world, guest, fault_ns, writes, KEYS_MOST) : 0;
+    for (uint32_t i = 0; i < count; i++)
+        known[i] = (struct known_key){name_sum(world, writes[i].key), writes[i].key, i, false};
+    qsort(known, count, sizeof *known, by_name_and_order);
+    for (uint32_t i = 0; i < count; i++) {
+        struct known_key key = known[i];
+        struct store_key found;
+        while (i + 1 < count && known[i + 1].name == key.name)
+            i++; /* earlier writes */
+        if (!store_key_found(world, writes[key.order].write, fault_ns, &found) ||
+            found.deleted != deleted)
+            continue;
+        key.there = deleted || !found.lost;
+        known[kept++] = key;
+    }
+    return kept;
+}
+
+static uint32_t count_there(const struct known_key *known, uint32_t count)
+{
+    uint32_t there = 0;
+    for (uint32_t i = 0; i < count; i++)
+        there += known[i].there;
+    return there;
+}
+
+static void survivors_add(const struct session *session, struct text *text, uint32_t variant,
+                          uint32_t there, uint32_t count)
+{
+    char counts[2][24];
+    struct text first = TEXT(counts[0]), second = TEXT(counts[1]);
+    const char *const arguments[4] = {session->variants[variant].name, counts[0], counts[1]};
+    text_add_grouped(&first, there);
+    text_add_grouped(&second, count);
+    text_add_template(text,
+                      korean(session) ? "{0}: 앱이 쓴 키 {2}개 가운데 {1}개가 남아 있습니다.\n"
+                                      : "{0}: {1} of the app's {2} keys are there.\n",
+                      arguments);
+}
+
+/* How many keys the app was told OK for in one world or the other. */
+static uint32_t count_all(const struct known_key *first, uint32_t first_count,
+                          const struct known_key *second, uint32_t second_count)
+{
+    uint32_t all = 0;
+    for (uint32_t i = 0, k = 0; i < first_count || k < second_count; all++) {
+        int order = i == first_count ? 1 : k == second_count ? -1 : by_name(&first[i], &second[k]);
+        i += order <= 0;
+        k += order >= 0;
+    }
+    return all;
+}
+
+/* Keys that one world has and the other has not. */
+static void differing_add(const struct session *session, struct text *text, const char *before,
+                          const struct known_key *has, uint32_t count,
+                          const struct known_key *others, uint32_t other_count, uint32_t variant)
+{
+    uint32_t found = 0;
+    for (uint32_t i = 0, k = 0; i < count; i++) {
+        while (k < other_count && others[k].name < has[i].name)
+            k++;
+        bool there = k < other_count && others[k].name == has[i].name && others[k].there;
+        if (!has[i].there || there)
+            continue;
+        if (found++ >= NAMED_MOST)
+            continue;
+        text_add(text, found == 1 ? before : ", ");
+        key_add(text, session->variants[variant].world, has[i].key);
+    }
+    if (found > NAMED_MOST) {
+        text_add(text, ", +");
+        text_add_grouped(text, found - NAMED_MOST);
+    }
+    text_add(text, found > 0 ? "\n" : "");
+}
+
+/* The last fault of a store that the app uses, in either world; without one it is now. */
+static uint64_t last_fault_ns(const struct session *session, struct text *text)
+{
+    uint64_t last_ns = 0;
+    char time[32];
+    struct text clock = TEXT(time);
+    for (uint32_t i = 0; i < 2; i++) {
+        const struct world *world = session->variants[i].world;
+        uint32_t guest = guest_find(world);
+        uint64_t fault_ns = guest ? ledger_fault_ns(world, guest) : 0;
+        last_ns = fault_ns > last_ns ? fault_ns : last_ns;
+    }
+    if (last_ns == 0)
+        return session->variants[0].world->now_ns + 1;
+    text_clear(&clock);
+    clock_add(&clock, last_ns, 1);
+    text_add_template(text,
+                      korean(session)
+                          ? "{0}에 난 고장 전까지 앱이 쓴 키입니다. 고장 직후를 기준으로 셉니다.\n"
+                          : "What the app had written before the fault at {0}, as it found it "
+                            "afterwards:\n",
+                      (const char *const[4]){time, NULL, NULL, NULL});
+    return last_ns;
+}
+
+/* Two lines: what only the second world has, and what only the first one has. */
+static void both_differ_add(const struct session *session, struct text *text,
+                            const char *const before[2], struct known_key known[2][KEYS_MOST],
+                            const uint32_t count[2])
+{
+    for (uint32_t i = 2; i-- > 0;)
+        differing_add(session, text, before[1 - i], known[i], count[i], known[1 - i], count[1 - i],
+                      i);
+}
+
+static void again_say(struct session *session)
+{
+    static struct known_key known[2][KEYS_MOST];
+    static const char *const written[LANGUAGES][2] = {
+        [LANGUAGE_EN] = {"there with the change only: ", "gone with the change only: "},
+        [LANGUAGE_KO] = {"설정을 바꿔서 남은 키: ", "설정을 바꿔서 사라진 키: "}};
+    static const char *const deleted[LANGUAGES][2] = {
+        [LANGUAGE_EN] = {"deleted, and back with the change only: ",
+                         "deleted, and back without the change only: "},
+        [LANGUAGE_KO] = {"설정을 바꿔서 되살아난 키: ", "설정을 바꾸지 않으면 되살아나는 키: "}};
+    struct text text = {session->answer, sizeof session->answer, 0, false};
+    enum language language = session->options.language;
+    uint32_t count[2];
+    text_clear(&text);
+    uint64_t fault_ns = last_fault_ns(session, &text);
+    for (uint32_t i = 0; i < 2; i++)
+        count[i] = known_keys(session->variants[i].world, fault_ns, false, known[i]);
+    uint32_t all = count_all(known[0], count[0], known[1], count[1]);
+    for (uint32_t i = 0; i < 2 && all > 0; i++)
+        survivors_add(session, &text, i, count_there(known[i], count[i]), all);
+    both_differ_add(session, &text, written[language], known, count);
+    for (uint32_t i = 0; i < 2; i++)
+        count[i] = known_keys(session->variants[i].world, fault_ns, true, known[i]);
+    both_differ_add(session, &text, deleted[language], known, count);
+    text_add(&text,
+             language == LANGUAGE_KO
+                 ? "같은 요청과 같은 장애를 같은 시각에 되풀이했습니다. 앱을 다시 돌린 것은 "
+                   "아닙니다. 다른 답을 받았다면 앱이 다르게 움직였을 수 있습니다.\n"
+                 : "These are the same requests and faults at the same times. The app itself "
+                   "did not run again: with other answers it might have done other things.\n");
+    session_say(session, -1, session->answer);
+}
+
+bool act_again(struct session *session, struct call *call)
+{
+    if (!again_begin(session, call))
+        return false;
+    again_say(session);
+    again_end(session);
+    return true;
+}

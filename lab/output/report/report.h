@@ -1,0 +1,31 @@
+/*
+ * What a session says when it is asked: the commands that print, show and report.
+ */
+#ifndef LAB_OUTPUT_REPORT_REPORT_H
+#define LAB_OUTPUT_REPORT_REPORT_H
+
+#include "lab/session/session_state.h"
+
+bool act_print(struct session *session, struct call *call);
+bool act_watch(struct session *session, struct call *call);
+bool act_show(struct session *session, struct call *call);
+bool act_report(struct session *session, struct call *call);
+bool act_report_ladder(struct session *session, struct call *call);
+bool act_trace_write(struct session *session, struct call *call);
+bool act_branch_compare(struct session *session, struct call *call);
+
+void reports_visit(enum language language, command_word_visitor *visitor, void *user);
+bool report_variants(struct session *session, struct call *call);
+void cost_say(struct session *session, uint32_t variant);
+void spof_say(struct session *session, uint32_t variant);
+void availability_say(struct session *session, uint32_t variant);
+void requests_say(struct session *session, uint32_t variant);
+/* For people: a table of each client that the ledger and the deliveries say nothing of. */
+void requests_report(struct world *world, struct text *text, enum language language);
+
+extern const struct run_metrics spof_metrics; /* spof.count, spof.parts, spof.worst_availability */
+
+void app_say(struct session *session, uint32_t variant); /* `report app` */
+bool act_again(struct session *session, struct call *call);
+
+#endif

@@ -1,0 +1,222 @@
+/*
+ * What a part is and how it stands: show.
+ */
+#include <string.h>
+
+#include "lab/output/report/report.h"
+#include "sim/engine/need.h"
+#include "sim/net/link.h"
+#include "sim/net/pair.h"
+
+#define LOG_LINES    20
+#define COLUMN_CELLS 30
+
+static bool korean(const struct session *session)
+{
+    return session->options.language == LANGUAGE_KO;
+}
+
+static void pad_to(struct text *text, size_t line_at, size_t cells)
+{
+    while (text->used - line_at < cells)
+        text_add_char(text, ' ');
+    text_add_char(text, ' ');
+}
+
+/* What the next start goes by, when the process goes by something else now. */
+static void file_say(const struct session *session, struct text *text, const struct world *world,
+                     uint32_t id, unsigned parameter)
+{
+    const struct component *part = component_at(world, id);
+    const struct parameter *row = &component_kind(world, id)->parameters[parameter];
+    uint64_t running = parameter_get(world, id, parameter);
+    if (!component_kind(world, id)->process || part->file == 0)
+        return;
+    uint64_t file = ((const uint64_t *)arena_at(&world->region, part->file))[parameter];
+    bool same = row->unit == UNIT_TEXT
+                    ? strcmp(string_at(world, (ref)running), string_at(world, (ref)file)) == 0
+                    : running == file;
+    if (same)
+        return;
+    text_add(text, korean(session) ? "  (설정 파일에는 " : "  (its file says ");
+    if (row->unit == UNIT_TEXT && string_at(world, (ref)file)[0] == 0)
+        text_add(text, "\"\"");
+    else
+        parameter_add(text, world, row, file);
+    text_add_char(text, ')');
+}
+
+static void parameters_say(const struct session *session, struct text *text,
+                           const struct world *world, uint32_t id)
+{
+    const struct kind *kind = component_kind(world, id);
+    for (unsigned i = 0; i < kind->parameter_count; i++) {
+        const struct parameter *row = &kind->parameters[i];
+        size_t at = text->used;
+        text_add(text, "  ");
+        text_add(text, row->name);
+        pad_to(text, at, COLUMN_CELLS);
+        parameter_add(text, world, row, parameter_get(world, id, i));
+        file_say(session, text, world, id, i);
+        text_add_char(text, '\n');
+    }
+}
+
+static void full_name(struct text *text, const char *part, const char *metric)
+{
+    text_clear(text);
+    text_add(text, part);
+    text_add_char(text, '.');
+    text_add(text, metric);
+}
+
+static void metrics_say(struct session *session, struct text *text, struct world *world,
+                        const struct kind *kind, const char *part)
+{
+    char name[NAME_BYTES + 64];
+    struct text full = TEXT(name);
+    struct metric_ref metric;
+    struct error error;
+    struct value value;
+    for (unsigned i = 0; i < kind->metric_count; i++) {
+        size_t at = text->used;
+        full_name(&full, part, kind->metrics[i].name);
+        if (session_hidden(session, name))
+            continue;
+        text_add(text, "  ");
+        text_add(text, kind->metrics[i].name);
+        pad_to(text, at, COLUMN_CELLS);
+        bool known =
+            world_metric(world, name, &metric, &error) && world_read(world, metric, &value);
+        found_add(text, &value, known, session->options.language);
+        text_add_char(text, '\n');
+    }
+}
+
+static void head_say(const struct session *session, struct text *text, const struct world *world,
+                     uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    const struct kind *kind = component_kind(world, id);
+    bool ko = korean(session);
+    text_add(text, part->name);
+    text_add(text, "  ");
+    text_add(text, kind->name);
+    if (part->machine && part->machine != id) {
+        text_add(text, "  on ");
+        text_add(text, component_at(world, part->machine)->name);
+    }
+    if (kind->process || part->machine == id) {
+        text_add(text, "  ");
+        text_add(text, part->paused ? (ko ? "멈춰 세움" : "paused")
+                       : part->up   ? (ko ? "켜짐" : "up")
+                                    : (ko ? "꺼짐" : "down"));
+    }
+    text_add_char(text, '\n');
+}
+
+static void part_say(struct session *session, uint32_t variant, uint32_t id)
+{
+    struct world *world = session->variants[variant].world;
+    struct text text = {session->answer, sizeof session->answer, 0, false};
+    const struct kind *kind = component_kind(world, id);
+    text_clear(&text);
+    head_say(session, &text, world, id);
+    if (kind->parameter_count)
+        text_add(&text, korean(session) ? " 설정\n" : " parameters\n");
+    parameters_say(session, &text, world, id);
+    if (kind->metric_count)
+        text_add(&text, korean(session) ? " 지표\n" : " metrics\n");
+    metrics_say(session, &text, world, kind, component_at(world, id)->name);
+    if (!hidden_part(session, component_at(world, id)->name)) {
+        size_t before = text.used;
+        text_add(&text, korean(session) ? " 로그\n" : " log\n");
+        size_t at = text.used;
+        component_log_add(world, id, &text, LOG_LINES);
+        if (text.used == at) {
+            text.used = before;
+            text.at[before] = 0;
+        } else if (text.at[text.used - 1] != '\n') {
+            text_add_char(&text, '\n');
+        }
+    }
+    session_say(session, (int32_t)variant, session->answer);
+}
+
+/* The way between two machines: their link, or the network's defaults when they have none. */
+static void way_say(struct session *session, uint32_t variant, uint32_t a, uint32_t b)
+{
+    struct world *world = session->variants[variant].world;
+    struct text text = {session->answer, sizeof session->answer, 0, false};
+    char name[NAME_BYTES];
+    struct text way = TEXT(name);
+    uint32_t link = link_find(world, a, b);
+    if (link) {
+        part_say(session, variant, link);
+        return;
+    }
+    text_clear(&way);
+    text_add(&way, component_at(world, a)->name);
+    text_add_char(&way, '~');
+    text_add(&way, component_at(world, b)->name);
+    text_clear(&text);
+    text_add(&text, name);
+    text_add(&text, korean(session) ? "  link\n 설정 (network의 기본값)\n"
+                                    : "  link\n parameters (the network's defaults)\n");
+    parameters_say(session, &text, world, world->network);
+    text_add(&text, korean(session) ? " 지표\n" : " metrics\n");
+    metrics_say(session, &text, world, catalog[KIND_LINK], name);
+    session_say(session, (int32_t)variant, session->answer);
+}
+
+/* All of it that is kept. */
+static void log_say(struct session *session, uint32_t variant, uint32_t id)
+{
+    const struct world *world = session->variants[variant].world;
+    struct text text = {session->answer, sizeof session->answer, 0, false};
+    text_clear(&text);
+    head_say(session, &text, world, id);
+    if (!hidden_part(session, component_at(world, id)->name))
+        component_log_add(world, id, &text, COMPONENT_LOG_LINES);
+    session_say(session, (int32_t)variant, session->answer);
+}
+
+/* show NAME, show NAME log, show A~B, show A B, show A -> B */
+static bool show_in(struct session *session, uint32_t variant, struct call *call)
+{
+    struct world *world = session->variants[variant].world;
+    const struct command *command = call->command;
+    const char *usage = lab_command_find("show")->usage;
+    bool log = command->count == 3 && text_same_key(command_word(command, 2), "log") &&
+               component_find(world, "log") == 0;
+    uint32_t a, b,
+        id = command->count == 2 || log ? component_find(world, command_word(command, 1)) : 0;
+    bool both;
+    if (id && log) {
+        log_say(session, variant, id);
+        return true;
+    }
+    if (id) {
+        part_say(session, variant, id);
+        return true;
+    }
+    if (command->count == 2 && !strchr(command_word(command, 1), '~'))
+        return need_component(world, command, 1, call->error) != 0;
+    int taken = pair_of_machines(world, command, 1, &a, &b, &both, call->error);
+    if (taken == 0)
+        return need_count(command, 2, 2, usage, call->error);
+    if (taken < 0 || !need_count(command, 2, 1 + (unsigned)taken, usage, call->error))
+        return false;
+    way_say(session, variant, a, b);
+    return true;
+}
+
+bool act_show(struct session *session, struct call *call)
+{
+    if (!need_count(call->command, 2, 4, lab_command_find("show")->usage, call->error))
+        return false;
+    for (uint32_t i = 0; i < session->variant_count; i++)
+        if ((call->mask & 1u << i) && !show_in(session, i, call))
+            return false;
+    return true;
+}

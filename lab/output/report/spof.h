@@ -1,0 +1,161 @@
+/*
+ * Single points of failure, found by trying: a run goes on once for each part, and that part is
+ * taken away for good.  Parts that have nothing to do with each other may go in the same run.
+ *
+ * Each try is the same run in a session and a thread of its own, so that nothing but the part
+ * differs.  It goes on from a copy of the world as it stands when parts are taken away; where lines
+ * that change the world are still to come then, it begins anew.
+ */
+#ifndef LAB_OUTPUT_REPORT_SPOF_H
+#define LAB_OUTPUT_REPORT_SPOF_H
+
+#include "lab/session/session.h"
+
+#define SPOF_PARTS_MAX    2048
+#define SPOF_CLIENTS_MAX  8                /* that are counted one by one, too */
+#define SPOF_UNKNOWN      UINT64_MAX       /* a client that asked for nothing */
+#define SPOF_SETTLE_NS    (30 * SECOND_NS) /* failover has its time */
+#define SPOF_GOES_ON_NS   (30 * SECOND_NS) /* then it is counted */
+#define SPOF_AVAILABILITY (50 * PERCENT_ONE)
+
+/* Why all depends on it, as far as the world's own settings say so. */
+enum spof_reason {
+    SPOF_ASKED_ALONE,  /* a client's to= is this one */
+    SPOF_NO_SUCCESSOR, /* it has a copy, and nobody promotes it */
+    SPOF_STANDS_ON,    /* a machine: `residents` parts stand on it */
+    SPOF_ONLY_WAY,     /* a link */
+    SPOF_WAITED_FOR,   /* others call it */
+    SPOF_BUS           /* servers share their rooms by way of it */
+};
+
+/* Do the clients' requests get there, as far as the world's own settings say so? */
+enum spof_use {
+    SPOF_CALLED,
+    SPOF_NOT_CALLED,
+    SPOF_CALLED_AT_START,
+    SPOF_BEHIND_QUEUE,
+    SPOF_COPY_NOT_CALLED
+};
+
+/* What the clients got in one of the equal slices of a try, from its fault to its end. */
+#define SPOF_SLICES 60
+enum spof_slice {
+    SLICE_QUIET, /* nobody asked */
+    SLICE_WELL,
+    SLICE_SOME, /* failed, or all hang */
+    SLICE_NONE  /* fewer than SPOF_AVAILABILITY were answered */
+};
+
+struct spof_part {
+    char name[NAME_BYTES];
+    const char *kind;              /* "store", "machine", "link", ... */
+    char command[NAME_BYTES * 2];  /* what took it away, as a line */
+    char for_good[NAME_BYTES * 2]; /* a line before it that turns restart= off; "" none */
+    enum spof_reason reason;
+    enum spof_use use;
+    char other[NAME_BYTES];    /* the copy, the client */
+    char balancer[NAME_BYTES]; /* that sends requests to it, too; "" none */
+    uint32_t residents;
+    bool spof;
+    uint64_t availability; /* of requests that finished after the settling; PERCENT_ONE is 1 % */
+    uint64_t answered[SPOF_CLIENTS_MAX]; /* the same of each client, or SPOF_UNKNOWN */
+    uint32_t cut_off;      /* a bit for each client that got answers, and gets none without it */
+    int64_t acked_lost;    /* acked writes that are gone at the end */
+    int64_t unreachable;   /* acked writes whose store does not answer: they may still exist */
+    uint64_t calls_failed; /* failed calls made by servers, after the settling time */
+    uint64_t refused, timed_out; /* since it was taken away */
+    uint64_t recovered_after_ns; /* until requests were answered again; TIME_NEVER: they were not */
+    uint64_t out_after_ns; /* until its balancer took it out, to a tenth of a second; TIME_NEVER: it
+                              did not, or there is none */
+    uint8_t slices[SPOF_SLICES]; /* enum spof_slice */
+};
+
+struct spof {
+    struct spof_part parts[SPOF_PARTS_MAX]; /* the worst first */
+    uint32_t count, spofs;
+    char clients[SPOF_CLIENTS_MAX][NAME_BYTES];
+    uint32_t client_count;
+    uint32_t cut_off; /* clients that some part alone cuts off */
+    /* Faults of the run itself while it is counted: they are in each of the tries. */
+    uint32_t faults;
+    uint64_t first_fault_ns;
+    char first_fault[80];
+    uint64_t taken_ns; /* when each part was taken away */
+    uint64_t settle_ns;
+    uint64_t untouched; /* availability of the run that nobody touched, from the same time on */
+    uint64_t worst_availability; /* of all parts; 100 % when there are none */
+    uint64_t seed;
+};
+
+struct spof_options {
+    enum language language;
+    uint64_t seed; /* 0: what the script says */
+    const char *const *sets;
+    const char *file;
+    uint64_t settle_ns;
+    uint64_t taken_ns; /* TIME_NEVER: half way of the untouched run */
+    uint32_t variant;
+    unsigned jobs;                     /* threads; 0: one a core */
+    const struct world_limits *limits; /* of each world; NULL and 0: the defaults */
+    uint64_t arena_bytes;
+    /* Asked before the first run, when `of` is still 0, and between two: false ends it.  From
+     * several threads, one at a time.  May be NULL. */
+    bool (*goes_on)(void *user, uint32_t done, uint32_t of);
+    void *user;
+};
+
+/* False with the error when the script cannot be run to where parts are taken away, or it was
+ * ended. */
+bool spof_find(struct spof *spof, const char *script, size_t bytes,
+               const struct spof_options *options, struct error *error);
+
+/* The same in slices and without threads: steps of about `budget` events, until one is not
+ * SPOF_MORE.  It keeps its arguments until it is closed, which it may be at any time. */
+enum spof_step { SPOF_MORE, SPOF_DONE, SPOF_FAILED };
+struct spof_search *spof_search_open(struct spof *spof, const char *script, size_t bytes,
+                                     const struct spof_options *options, struct error *error);
+enum spof_step spof_search_step(struct spof_search *search, uint64_t budget, struct error *error);
+/* How many runs it takes; 0: not known yet. */
+uint32_t spof_search_runs(const struct spof_search *search, uint32_t *done);
+void spof_search_close(struct spof_search *search);
+
+/* Equal searches are made once: spof_memory.c; from any thread.  spof_recall fills a zeroed `spof`;
+ * false: this search is not among the last few. */
+bool spof_recall(struct spof *spof, const char *script, size_t bytes,
+                 const struct spof_options *options);
+void spof_remember(const struct spof *spof, const char *script, size_t bytes,
+                   const struct spof_options *options);
+
+/* The parts of a world that can be taken away: spof_parts.c.  Fills names, kinds, commands. */
+uint32_t spof_parts(const struct world *world, struct spof_part *parts, uint32_t room);
+bool spof_parts_full(struct error *error); /* says that a world has too many; false */
+
+/* Would this command bring the part back? */
+bool spof_revives(const struct world *world, const struct spof_part *part,
+                  const struct command *command);
+
+/* Of a session as it is now; NULL when its run cannot be told.  Kept by it until the world
+ * moves. */
+const struct spof *session_spof(struct session *session, uint32_t variant);
+
+/* The same in slices; after SPOF_DONE session_spof answers at once.  NULL: it does so now, or it
+ * cannot be searched. */
+struct session_search *session_search_open(struct session *session, uint32_t variant);
+enum spof_step session_search_step(struct session_search *search, uint64_t budget,
+                                   struct error *error);
+uint32_t session_search_runs(const struct session_search *search, uint32_t *done);
+void session_search_close(struct session_search *search);
+
+/* Why all depends on a part, or how it was got over. */
+void spof_why(struct text *text, const struct spof *spof, const struct spof_part *part,
+              enum language language);
+/* Adds "SPOF 2: cache, lb"; without a SPOF the clients that one part cuts off, or that none is. */
+void spof_sum(struct text *text, const struct spof *spof, enum language language);
+/* That the run has faults of its own; nothing when it has none. */
+void spof_warning(struct text *text, const struct spof *spof, enum language language);
+
+/* A table for people: what was taken away, what the clients heard, which are single points and why.
+ */
+void spof_report(const struct spof *spof, struct text *text, enum language language);
+
+#endif

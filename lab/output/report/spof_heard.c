@@ -1,0 +1,117 @@
+/* What the clients of a world have heard, in all and on each island. */
+#include "lab/output/report/spof_run.h"
+
+#include <string.h>
+
+#include "sim/ledger/ledger.h"
+#include "sim/net/deliveries.h"
+
+enum figure { DELIVERIES, MISSED, ACKED, REFUSED, TIMED_OUT, IN_FLIGHT, CALLS_FAILED, FIGURES };
+
+/* -1: the kind has none.  Figures are read ten times a second, so a name is looked up once. */
+static int row_of(const struct world *world, uint32_t id, enum figure figure)
+{
+    static const char *const names[FIGURES] = {"deliveries", "missed",    "acked",       "refused",
+                                               "timed_out",  "in_flight", "calls_failed"};
+    static _Thread_local bool known[KIND_COUNT][FIGURES];
+    static _Thread_local int rows[KIND_COUNT][FIGURES];
+    unsigned kind = component_at(world, id)->kind;
+    if (!known[kind][figure])
+        rows[kind][figure] = metric_find(component_kind(world, id), names[figure]);
+    known[kind][figure] = true;
+    return rows[kind][figure];
+}
+
+static int64_t number_of(struct world *world, uint32_t id, enum figure figure)
+{
+    struct value value;
+    int row = row_of(world, id, figure);
+    return row >= 0 && metric_read(world, id, (unsigned)row, &value) ? value.number : 0;
+}
+
+static void add(struct heard *to, const struct heard *more, int64_t times)
+{
+    to->acked += times * more->acked;
+    to->refused += times * more->refused;
+    to->timed_out += times * more->timed_out;
+    to->in_flight += times * more->in_flight;
+    to->expected += times * more->expected;
+    to->came += times * more->came;
+    to->missed += times * more->missed;
+    to->calls_failed += times * more->calls_failed;
+    to->lost += times * more->lost;
+    to->unreachable += times * more->unreachable;
+}
+
+struct heard heard_exchange(const struct heard *all, const struct heard *out,
+                            const struct heard *in)
+{
+    struct heard sum = *all;
+    add(&sum, out, -1);
+    add(&sum, in, 1);
+    return sum;
+}
+
+static struct heard heard_by(struct world *world, uint32_t id)
+{
+    int64_t came = number_of(world, id, DELIVERIES), missed = number_of(world, id, MISSED);
+    return (struct heard){.acked = number_of(world, id, ACKED) + came,
+                          .refused = number_of(world, id, REFUSED) + missed,
+                          .timed_out = number_of(world, id, TIMED_OUT),
+                          .in_flight = number_of(world, id, IN_FLIGHT),
+                          .expected = (int64_t)deliveries_of(world, id).expected,
+                          .came = came,
+                          .missed = missed};
+}
+
+static void count_at(const struct islands *islands, uint32_t id, const struct heard *one,
+                     struct heard *rows)
+{
+    add(&rows[0], one, 1);
+    if (islands->of)
+        add(&rows[1 + islands->of[id]], one, 1);
+}
+
+/* Of all writes each counts once; on an island those of its clients, where no server writes. */
+static void losses_take(struct world *world, const struct islands *islands, struct heard *rows)
+{
+    const struct ledger_losses all = ledger_of_all(world);
+    for (uint32_t id = 0; islands->of && (id = component_next_in(world, id, ROLE_USER)) != 0;) {
+        struct heard *row = &rows[1 + islands->of[id]];
+        row->lost += (int64_t)ledger_acked_lost(world, id);
+        row->unreachable += (int64_t)ledger_unreachable(world, id);
+    }
+    rows[0].lost = (int64_t)all.lost;
+    rows[0].unreachable = (int64_t)all.unreachable;
+}
+
+void heard_take(struct world *world, const struct islands *islands, bool losses, struct heard *rows)
+{
+    memset(rows, 0, (1 + islands->count) * sizeof *rows);
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
+        const struct heard one = heard_by(world, id);
+        count_at(islands, id, &one, rows);
+    }
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
+        const struct heard one = {.calls_failed = number_of(world, id, CALLS_FAILED)};
+        count_at(islands, id, &one, rows);
+    }
+    if (losses)
+        losses_take(world, islands, rows);
+}
+
+/* A message that hangs has not come. */
+void heard_clients(struct world *world, struct heard_client clients[SPOF_CLIENTS_MAX])
+{
+    uint32_t count = 0;
+    memset(clients, 0, SPOF_CLIENTS_MAX * sizeof *clients);
+    for (uint32_t id = 0;
+         count < SPOF_CLIENTS_MAX && (id = component_next_in(world, id, ROLE_USER)) != 0;) {
+        const struct heard one = heard_by(world, id);
+        int64_t hang = one.expected - one.came - one.missed;
+        clients[count++] = (struct heard_client){.well = one.acked,
+                                                 .ended = one.acked + one.refused + one.timed_out +
+                                                          (hang > 0 ? hang : 0),
+                                                 .waiting = one.in_flight};
+    }
+}

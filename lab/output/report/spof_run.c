@@ -1,0 +1,266 @@
+/* One run in which parts are taken away, and what it says of each of them. */
+#include <string.h>
+
+#include "lab/session/history/history.h"
+#include "lab/output/report/spof_run.h"
+
+#define TRIES_MOST 10000 /* of going on after a line of the file that failed */
+
+static int64_t finished(const struct heard *from, const struct heard *to)
+{
+    return to->acked + to->refused + to->timed_out - from->acked - from->refused - from->timed_out;
+}
+
+/* Of what finished; of nothing nothing was answered. */
+static uint64_t availability(const struct heard *from, const struct heard *to)
+{
+    int64_t all = finished(from, to), acked = to->acked - from->acked;
+    return all > 0 && acked > 0 ? (uint64_t)(acked * (int64_t)(100 * PERCENT_ONE) / all) : 0;
+}
+
+/* --- one try ---------------------------------------------------------------------------------- */
+
+/* Records a fault that the script itself causes in the untouched run. */
+static void fault_note(const struct spof_try *try, const struct command *command)
+{
+    struct spof *spof = try->notes;
+    struct text words = TEXT(spof->first_fault);
+    if (!verb_find(command_word(command, 0)))
+        return;
+    if (spof->faults++ == 0) {
+        spof->first_fault_ns = session_now(try->session);
+        language_join(&words, command);
+    }
+}
+
+struct world *spof_world(const struct spof_try *try)
+{
+    return session_variant(try->session, try->from ? 0 : try->options->variant)->world;
+}
+
+static bool leaves_out(void *user, const struct command *command)
+{
+    struct spof_try *try = user;
+    if (!try->session || session_now(try->session) < try->taken_ns ||
+        session_only_looks(command_word(command, 0)))
+        return false;
+    try->acts_then = true;
+    if (try->notes)
+        fault_note(try, command);
+    return try->part && spof_revives(spof_world(try), try->part, command);
+}
+
+struct session *spof_open(struct spof_try *try, struct error *error)
+{
+    struct session_options options = {.language = try->options->language,
+                                      .seed = try->options->seed,
+                                      .sets = try->options->sets,
+                                      .file = try->options->file,
+                                      .limits = try->options->limits,
+                                      .arena_bytes = try->options->arena_bytes,
+                                      .alone = true,
+                                      .leaves_out = leaves_out,
+                                      .leaves_out_user = try};
+    if (try->from) { /* seed and settings are in that world */
+        options.seed = 0;
+        options.sets = NULL;
+        if (!session_has_plans(try->from)) /* then no command can ask for the past */
+            options.history_every = HISTORY_NO_PAST;
+        try->session =
+            session_copy_over(try->spent, try->from, try->options->variant, &options, error);
+        try->spent = NULL;
+    } else {
+        try->session = session_open(try->script, try->bytes, &options, error);
+    }
+    return try->session;
+}
+
+bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error)
+{
+    session_build(session);
+    for (unsigned i = 0; i < TRIES_MOST && session_now(session) < time_ns; i++)
+        session_advance(session, time_ns, 0);
+    if (session_now(session) >= time_ns)
+        return true;
+    *error = *session_error(session);
+    return false;
+}
+
+/* The servers that the part's balancer takes for well; -1: it has none. */
+static int64_t backends_of(struct world *world, const struct spof_part *part)
+{
+    uint32_t id = part->balancer[0] ? component_find(world, part->balancer) : 0;
+    int row = id ? metric_find(component_kind(world, id), "backends_up") : -1;
+    struct value value;
+    return row >= 0 && metric_read(world, id, (unsigned)row, &value) ? value.number : -1;
+}
+
+static void look(struct spof_run *run, struct world *world, bool losses)
+{
+    size_t rows = 1 + run->islands->count;
+    heard_take(world, run->islands, losses, run->here);
+    if (run->untouched && run->log)
+        memcpy(&run->log[run->look * rows], run->here, rows * sizeof *run->here);
+}
+
+/* Here on the part's island, and in the untouched run on the others. */
+static struct heard heard_of(const struct spof_run *run, const struct spof_watch *watch)
+{
+    const struct heard *quiet = run->log ? &run->log[run->look * (1 + run->islands->count)] : NULL;
+    if (!quiet || run->untouched)
+        return run->here[0];
+    return heard_exchange(&quiet[0], &quiet[1 + watch->island], &run->here[1 + watch->island]);
+}
+
+static enum spof_slice slice_of(const struct heard *from, const struct heard *to)
+{
+    int64_t ended = finished(from, to);
+    if (ended == 0)
+        return from->in_flight > 0 && to->in_flight > 0 ? SLICE_SOME : SLICE_QUIET;
+    return availability(from, to) < SPOF_AVAILABILITY ? SLICE_NONE
+           : to->acked - from->acked < ended          ? SLICE_SOME
+                                                      : SLICE_WELL;
+}
+
+static void slices_move(struct spof_watch *watch, const struct heard *now, uint64_t now_ns)
+{
+    uint64_t over = (now_ns - watch->taken_ns) * SPOF_SLICES / watch->span_ns;
+    if (over <= watch->slice)
+        return;
+    for (; watch->slice < over && watch->slice < SPOF_SLICES; watch->slice++)
+        watch->part->slices[watch->slice] = (uint8_t)slice_of(&watch->sliced, now);
+    watch->sliced = *now;
+}
+
+/* Keeps the end of the last tenth of a second in which requests failed, or hung. */
+static void watch_move(struct spof_watch *watch, const struct heard *now, struct world *world,
+                       uint64_t now_ns)
+{
+    int64_t ended = finished(&watch->before, now);
+    bool silent = ended == 0 && watch->before.in_flight > 0 && now->in_flight > 0;
+    bool failed = ended > 0 && availability(&watch->before, now) < SPOF_AVAILABILITY;
+    if (silent || failed)
+        watch->bad_ns = now_ns;
+    if (watch->out_ns == TIME_NEVER && backends_of(world, watch->part) < watch->backends)
+        watch->out_ns = now_ns;
+    slices_move(watch, now, now_ns);
+    watch->before = *now;
+}
+
+static bool has_looks_left(const struct spof_run *run)
+{
+    return !run->log || run->look + 1 < run->looks;
+}
+
+/* On to the next look, and takes it. */
+static enum spof_step listen_on(struct spof_run *run, struct session *session, uint64_t until_ns,
+                                uint64_t budget, struct error *error)
+{
+    if (!run->next_ns)
+        run->next_ns = session_now(session) + SPOF_LOOK_NS;
+    uint64_t next_ns = run->next_ns < until_ns ? run->next_ns : until_ns;
+    if (budget && !session_approach(session, next_ns, budget))
+        return SPOF_MORE;
+    if (!spof_go_to(session, next_ns, error))
+        return SPOF_FAILED;
+    run->next_ns = 0;
+    run->look += run->log != NULL;
+    look(run, run->world, run->phase == SPOF_COUNTING && session_now(session) >= until_ns);
+    for (uint32_t i = 0; i < run->watch_count; i++) {
+        const struct heard now = heard_of(run, &run->watches[i]);
+        watch_move(&run->watches[i], &now, run->world, session_now(session));
+    }
+    return SPOF_MORE;
+}
+
+uint64_t heard_availability(const struct heard *from, const struct heard *to)
+{
+    struct heard all = *to;
+    int64_t hang =
+        to->expected - from->expected - (to->came - from->came) - (to->missed - from->missed);
+    all.refused += to->expected > from->expected && hang > 0 ? hang : 0;
+    return availability(from, &all);
+}
+
+static int64_t growth(int64_t from, int64_t to)
+{
+    return to > from ? to - from : 0;
+}
+
+static void count(const struct spof_watch *watch, uint64_t taken_ns, uint64_t end_ns)
+{
+    const struct heard *end = &watch->before;
+    struct spof_part *part = watch->part;
+    part->availability = heard_availability(&watch->settled, end);
+    part->spof = part->availability < SPOF_AVAILABILITY;
+    part->refused = (uint64_t)(end->refused - watch->first.refused);
+    part->timed_out = (uint64_t)(end->timed_out - watch->first.timed_out);
+    part->recovered_after_ns = watch->bad_ns - taken_ns;
+    if (part->spof || watch->bad_ns >= end_ns)
+        part->recovered_after_ns = TIME_NEVER;
+    part->out_after_ns = watch->out_ns == TIME_NEVER ? TIME_NEVER : watch->out_ns - taken_ns;
+    part->calls_failed = (uint64_t)(end->calls_failed - watch->settled.calls_failed);
+    part->acked_lost = growth(watch->first.lost, end->lost);
+    part->unreachable = growth(watch->first.unreachable, end->unreachable);
+}
+
+/* Takes the parts away that are watched, at the instant at which the world stands. */
+static void parts_take(struct spof_run *run, struct session *session, struct world *world)
+{
+    struct error refused;
+    look(run, world, true);
+    for (uint32_t i = 0; i < run->watch_count; i++) {
+        struct spof_watch *watch = &run->watches[i];
+        watch->first = heard_of(run, watch);
+        watch->bad_ns = session_now(session);
+        watch->out_ns = TIME_NEVER;
+        watch->backends = backends_of(world, watch->part);
+    }
+    for (uint32_t i = 0; i < run->watch_count; i++) {
+        const struct spof_part *part = run->watches[i].part;
+        if (part->for_good[0])
+            session_line(session, part->for_good, &refused);
+        if (part->command[0]) /* it may be gone already */
+            session_line(session, part->command, &refused);
+    }
+    look(run, world, true);
+    for (uint32_t i = 0; i < run->watch_count; i++)
+        run->watches[i].before = heard_of(run, &run->watches[i]);
+}
+
+static enum spof_step fault_step(const struct spof *spof, const struct spof_try *try,
+                                 struct spof_run *run, uint64_t budget, struct error *error)
+{
+    if (budget && !session_approach(try->session, spof->taken_ns, budget))
+        return SPOF_MORE;
+    if (!spof_go_to(try->session, spof->taken_ns, error))
+        return SPOF_FAILED;
+    run->world = spof_world(try);
+    parts_take(run, try->session, run->world);
+    for (uint32_t i = 0; i < run->watch_count; i++) {
+        run->watches[i].sliced = run->watches[i].first;
+        run->watches[i].taken_ns = spof->taken_ns;
+        run->watches[i].span_ns = spof->settle_ns + SPOF_GOES_ON_NS;
+    }
+    run->phase = SPOF_SETTLING;
+    return SPOF_MORE;
+}
+
+enum spof_step spof_run_step(const struct spof *spof, const struct spof_try *try,
+                             struct spof_run *run, uint64_t budget, struct error *error)
+{
+    bool settling = run->phase == SPOF_SETTLING;
+    uint64_t until_ns = spof->taken_ns + spof->settle_ns + (settling ? 0 : SPOF_GOES_ON_NS);
+    if (run->phase == SPOF_BEFORE)
+        return fault_step(spof, try, run, budget, error);
+    if (session_now(try->session) < until_ns && has_looks_left(run))
+        return listen_on(run, try->session, until_ns, budget, error);
+    heard_clients(run->world, settling ? run->settled : run->end);
+    for (uint32_t i = 0; i < run->watch_count; i++)
+        if (settling)
+            run->watches[i].settled = run->watches[i].before;
+        else
+            count(&run->watches[i], spof->taken_ns, until_ns);
+    run->phase = SPOF_COUNTING;
+    return settling ? SPOF_MORE : SPOF_DONE;
+}
