@@ -7,7 +7,7 @@
 #include "lab/app/drive.h"
 #include "lab/app/prompt.h"
 #include "lab/app/twins.h"
-#include "lab/build/recipe.h"
+#include "lab/editor/recipe.h"
 #include "lab/tui/term/host.h"
 
 /* --- one key ---------------------------------------------------------------------------------- */

@@ -6,8 +6,8 @@
 #define LAB_APP_BUILDING_H
 
 #include "lab/app/model.h"
-#include "lab/build/keep.h"
-#include "lab/build/plan.h"
+#include "lab/editor/keep.h"
+#include "lab/editor/plan.h"
 
 /* Carries its lines out, all or none, and shows them.  False with the reason in model->message. */
 bool building_do(struct model *model, const struct plan *plan);

@@ -11,7 +11,7 @@
 #include "lab/app/ladders.h"
 #include "lab/app/rooms.h"
 #include "lab/app/trails.h"
-#include "lab/build/mend.h"
+#include "lab/editor/mend.h"
 #include "lab/output/report/differ.h"
 #include "lab/session/session.h"
 #include "lab/output/report/spof.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/build/edit.h"
+#include "lab/editor/edit.h"
 
 /* Each is off by default; a queue is a cure when it is shorter than by default. */
 static const char *const keys[] = {"breaker",           "rate_limit",    "bulkhead",

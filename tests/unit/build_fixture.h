@@ -11,10 +11,10 @@
 
 #include <cmocka.h>
 
-#include "lab/build/add.h"
-#include "lab/build/edit.h"
-#include "lab/build/recipe.h"
-#include "lab/build/remove.h"
+#include "lab/editor/add.h"
+#include "lab/editor/edit.h"
+#include "lab/editor/recipe.h"
+#include "lab/editor/remove.h"
 #include "lab/session/language/text_file.h"
 #include "lab/base/paths/places.h"
 

@@ -1,7 +1,7 @@
 /* The key h: each cure by one key, what the picture and `m` say of it, and the faults of `b`. */
 #include "tests/unit/lab_fixture.h"
 
-#include "lab/build/cure.h"
+#include "lab/editor/cure.h"
 #include "lab/screens/limit/walk.h"
 #include "lab/session/typed.h"
 

@@ -5,7 +5,7 @@
 
 #include "lab/app/drive.h"
 #include "lab/app/prompt.h"
-#include "lab/build/recipe.h"
+#include "lab/editor/recipe.h"
 #include "lab/screens/brief/state.h"
 #include "lab/tui/term/host.h"
 

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "lab/app/prompt.h"
-#include "lab/build/design.h"
-#include "lab/build/recipe.h"
-#include "lab/build/wiring.h"
+#include "lab/editor/design.h"
+#include "lab/editor/recipe.h"
+#include "lab/editor/wiring.h"
 #include "lab/screens/brief/state.h"
 
 #define DIGITS 9 /* rows of a list whose keys are digits */

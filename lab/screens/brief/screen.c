@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/keys.h"
-#include "lab/build/remove.h"
+#include "lab/editor/remove.h"
 #include "lab/plain/plain_say.h"
 #include "lab/screens/brief/state.h"
 

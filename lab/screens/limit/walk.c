@@ -9,7 +9,7 @@
 #include "lab/app/guide.h"
 #include "lab/app/task.h"
 #include "lab/app/twins.h"
-#include "lab/build/recipe.h"
+#include "lab/editor/recipe.h"
 #include "lab/limit/cures.h"
 
 #define STEP_SHOWN_NS  (450 * MS_NS)

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/app/screens.h"
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 #include "lab/base/paths/places.h"
 #include "lab/screens/sandbox/screen.h"
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "lab/app/prompt.h"
-#include "lab/build/add.h"
-#include "lab/build/remove.h"
+#include "lab/editor/add.h"
+#include "lab/editor/remove.h"
 #include "lab/screens/world/menu.h"
 #include "lab/screens/world/screen.h"
 #include "sim/engine/need.h"

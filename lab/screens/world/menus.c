@@ -4,10 +4,10 @@
 
 #include "lab/app/prompt.h"
 #include "lab/app/twins.h"
-#include "lab/build/add.h"
-#include "lab/build/cure.h"
-#include "lab/build/edit.h"
-#include "lab/build/wiring.h"
+#include "lab/editor/add.h"
+#include "lab/editor/cure.h"
+#include "lab/editor/edit.h"
+#include "lab/editor/wiring.h"
 #include "lab/screens/world/menu.h"
 
 static uint32_t part_of(const struct model *model)

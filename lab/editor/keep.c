@@ -1,5 +1,5 @@
 /* The file of a built world: its name, its head, and when it may replace another. */
-#include "lab/build/keep.h"
+#include "lab/editor/keep.h"
 
 #include <stdlib.h>
 #include <string.h>

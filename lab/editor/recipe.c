@@ -1,11 +1,11 @@
 /* Folds the commands of a session into one line a part, in an order that builds. */
-#include "lab/build/recipe.h"
+#include "lab/editor/recipe.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 #include "lab/base/files/grow.h"
 
 enum writing { UNWRITTEN, UNDER_WAY, WRITTEN };

@@ -2,9 +2,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/build/add_plans.h"
-#include "lab/build/calls.h"
-#include "lab/build/wiring.h"
+#include "lab/editor/add_plans.h"
+#include "lab/editor/calls.h"
+#include "lab/editor/wiring.h"
 
 #define INSERTS " calls_op=insert calls_keys=unique"
 

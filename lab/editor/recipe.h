@@ -2,8 +2,8 @@
  * A session's parts and settings as a world file that people can read: one line a part, with all
  * that was set since.  Faults, failovers and the clock are not in it.
  */
-#ifndef LAB_BUILD_RECIPE_H
-#define LAB_BUILD_RECIPE_H
+#ifndef LAB_EDITOR_RECIPE_H
+#define LAB_EDITOR_RECIPE_H
 
 #include "lab/session/typed.h"
 

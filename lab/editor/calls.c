@@ -1,10 +1,10 @@
 /* Reads the list of a server's calls, changes it, and writes it as settings. */
-#include "lab/build/calls.h"
+#include "lab/editor/calls.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/build/wiring.h"
+#include "lab/editor/wiring.h"
 
 static const char *const keys_of_calls[CALL_SETTINGS] = {"calls_op", "calls_keys", "calls_value",
                                                          "calls_connections", "calls_timeout"};

@@ -1,10 +1,10 @@
 /*
  * The calls of a server as a list: `calls=` and the settings that have a value for each of them.
  */
-#ifndef LAB_BUILD_CALLS_H
-#define LAB_BUILD_CALLS_H
+#ifndef LAB_EDITOR_CALLS_H
+#define LAB_EDITOR_CALLS_H
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 #define CALLS_MOST 32
 

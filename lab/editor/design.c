@@ -1,12 +1,12 @@
 /* The additions and settings of a design.  Most plans are the sandbox's, without their clients. */
-#include "lab/build/design.h"
+#include "lab/editor/design.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/build/add_plans.h"
-#include "lab/build/calls.h"
-#include "lab/build/wiring.h"
+#include "lab/editor/add_plans.h"
+#include "lab/editor/calls.h"
+#include "lab/editor/wiring.h"
 
 #define NEW_MACHINE "ram=1GiB"
 

@@ -1,7 +1,7 @@
 /* The table of additions: key, name and sentence of each, and which are usual behind a part. */
-#include "lab/build/add.h"
+#include "lab/editor/add.h"
 
-#include "lab/build/add_plans.h"
+#include "lab/editor/add_plans.h"
 
 /* clang-format off */
 const struct addition additions[ADDITIONS] = {

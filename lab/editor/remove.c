@@ -1,10 +1,10 @@
 /* The lines that remove a part: first its callers are rewired, then it goes with its machine. */
-#include "lab/build/remove.h"
+#include "lab/editor/remove.h"
 
 #include <string.h>
 
-#include "lab/build/calls.h"
-#include "lab/build/wiring.h"
+#include "lab/editor/calls.h"
+#include "lab/editor/wiring.h"
 #include "sim/sentinel/sentinel.h"
 
 #define GONE_MOST 256

@@ -1,5 +1,5 @@
 /* Finding the part that an addition belongs to, and putting parts on new machines. */
-#include "lab/build/wiring.h"
+#include "lab/editor/wiring.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -2,10 +2,10 @@
  * What one key adds to a world: a part with its name, its machine, its connections and settings
  * that work at once.  What it needs and does not find comes with it.
  */
-#ifndef LAB_BUILD_ADD_H
-#define LAB_BUILD_ADD_H
+#ifndef LAB_EDITOR_ADD_H
+#define LAB_EDITOR_ADD_H
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 enum addition_id {
     ADD_USERS,

@@ -1,8 +1,8 @@
 /*
  * A plan: the lines of the language that one key stands for.  Making one changes nothing.
  */
-#ifndef LAB_BUILD_PLAN_H
-#define LAB_BUILD_PLAN_H
+#ifndef LAB_EDITOR_PLAN_H
+#define LAB_EDITOR_PLAN_H
 
 #include "lab/session/language/language.h"
 #include "sim/net/sql.h"

@@ -1,8 +1,8 @@
 /*
  * What is broken in a world and stays so until a command mends it.
  */
-#ifndef LAB_BUILD_MEND_H
-#define LAB_BUILD_MEND_H
+#ifndef LAB_EDITOR_MEND_H
+#define LAB_EDITOR_MEND_H
 
 #include "sim/sim.h"
 

@@ -1,8 +1,8 @@
 /* The table of the most used settings. */
-#include "lab/build/edit.h"
+#include "lab/editor/edit.h"
 
-#include "lab/build/calls.h"
-#include "lab/build/wiring.h"
+#include "lab/editor/calls.h"
+#include "lab/editor/wiring.h"
 
 /* clang-format off */
 #define OF_INNODB {{"innodb_flush_log_at_trx_commit", {"1", "2", "0"}}, \

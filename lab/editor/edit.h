@@ -1,10 +1,10 @@
 /*
  * The four settings of each kind that people change most, with the values that they try.
  */
-#ifndef LAB_BUILD_EDIT_H
-#define LAB_BUILD_EDIT_H
+#ifndef LAB_EDITOR_EDIT_H
+#define LAB_EDITOR_EDIT_H
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 #define EDITS_MOST       4
 #define EDIT_VALUES_MOST 5

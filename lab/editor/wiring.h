@@ -1,10 +1,10 @@
 /*
  * Who is wired to whom in a world, and the lines that put one more part into it.
  */
-#ifndef LAB_BUILD_WIRING_H
-#define LAB_BUILD_WIRING_H
+#ifndef LAB_EDITOR_WIRING_H
+#define LAB_EDITOR_WIRING_H
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 #define FOLLOWED_MOST 8 /* steps from a part to what it asks; calls may go in a circle */
 #define LIST_BYTES    (COMMAND_BYTES / 2)

@@ -1,12 +1,12 @@
 /* The table of cures, and the plan of each.  See cure.h. */
-#include "lab/build/cure.h"
+#include "lab/editor/cure.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/build/add_plans.h"
-#include "lab/build/wiring.h"
+#include "lab/editor/add_plans.h"
+#include "lab/editor/wiring.h"
 #include "sim/machine/machine.h"
 
 #define USUAL_RATE  100 /* a second, where no client has one */

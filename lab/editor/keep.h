@@ -1,8 +1,8 @@
 /*
  * Keeping a built world among the user's own: NAME.lab in $XDG_DATA_HOME/outage/worlds.
  */
-#ifndef LAB_BUILD_KEEP_H
-#define LAB_BUILD_KEEP_H
+#ifndef LAB_EDITOR_KEEP_H
+#define LAB_EDITOR_KEEP_H
 
 #include "lab/base/paths/places.h"
 

@@ -1,10 +1,10 @@
 /*
  * The plan of each addition, for their table.  `chosen` is a part, or 0.
  */
-#ifndef LAB_BUILD_ADD_PLANS_H
-#define LAB_BUILD_ADD_PLANS_H
+#ifndef LAB_EDITOR_ADD_PLANS_H
+#define LAB_EDITOR_ADD_PLANS_H
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 void add_users(struct plan *plan, uint32_t chosen);
 void add_second(struct plan *plan, uint32_t chosen);

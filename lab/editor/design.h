@@ -2,11 +2,11 @@
  * Building a design: its clients are given, so an addition brings none, and each machine has a
  * price.  A design is a text, and these plans are folded into it (recipe_fold).
  */
-#ifndef LAB_BUILD_DESIGN_H
-#define LAB_BUILD_DESIGN_H
+#ifndef LAB_EDITOR_DESIGN_H
+#define LAB_EDITOR_DESIGN_H
 
-#include "lab/build/add.h"
-#include "lab/build/edit.h"
+#include "lab/editor/add.h"
+#include "lab/editor/edit.h"
 
 /* A key of the list means the same whichever part is chosen. */
 #define DESIGN_ADDITIONS 12

@@ -1,5 +1,5 @@
 /* Finds cut lines and disks that are full or fail. */
-#include "lab/build/mend.h"
+#include "lab/editor/mend.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Plans: their lines, free names, and the settings of parts by their keys. */
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 #include <stdarg.h>
 #include <stdio.h>

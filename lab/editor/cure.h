@@ -1,10 +1,10 @@
 /*
  * The standard cures, each as one key: which part gets it, and with a value that fits this world.
  */
-#ifndef LAB_BUILD_CURE_H
-#define LAB_BUILD_CURE_H
+#ifndef LAB_EDITOR_CURE_H
+#define LAB_EDITOR_CURE_H
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 struct cure {
     char key; /* that chooses it in the list; 0 ends the table */

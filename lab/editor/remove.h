@@ -1,10 +1,10 @@
 /*
  * Taking a part out of a world so that the rest still runs.
  */
-#ifndef LAB_BUILD_REMOVE_H
-#define LAB_BUILD_REMOVE_H
+#ifndef LAB_EDITOR_REMOVE_H
+#define LAB_EDITOR_REMOVE_H
 
-#include "lab/build/plan.h"
+#include "lab/editor/plan.h"
 
 /* Who asked it asks what takes its place (a replica, the server behind a balancer), or nobody.
  * What cannot be without it goes too: its machine, the users of the last server, the alerts of a
