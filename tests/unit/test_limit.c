@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "lab/limit/limit.h"
+#include "lab/search/limit/limit.h"
 
 #define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})
 /* One thread, 50 ms a request: 20 a second at the very most. */

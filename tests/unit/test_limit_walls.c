@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "lab/limit/wall.h"
+#include "lab/search/limit/wall.h"
 
 static struct limit_search *search;
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/batch/sweep.h"
+#include "lab/search/sweep/sweep.h"
 #include "tests/unit/shell.h"
 
 static char output[65536];

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/batch/sweep_plan.h"
+#include "lab/search/sweep/sweep_plan.h"
 #include "tests/unit/shell.h"
 
 #define CASES        150

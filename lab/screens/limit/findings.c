@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/limit/cures.h"
+#include "lab/search/limit/cures.h"
 
 #define WORDS_BYTES 1024
 #define RIGHT_TIMES 1.1 /* a guess that is so near is right */

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LIMIT_SPECIMEN_H
 #define LAB_SCREENS_LIMIT_SPECIMEN_H
 
-#include "lab/limit/limit.h"
+#include "lab/search/limit/limit.h"
 #include "lab/session/snapshot/look.h"
 
 struct specimen {

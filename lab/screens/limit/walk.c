@@ -10,7 +10,7 @@
 #include "lab/app/task.h"
 #include "lab/app/twins.h"
 #include "lab/editor/recipe.h"
-#include "lab/limit/cures.h"
+#include "lab/search/limit/cures.h"
 
 #define STEP_SHOWN_NS  (450 * MS_NS)
 #define SPECIMEN_SHARE 5 /* while it searches, the picture gets one of so many slices */

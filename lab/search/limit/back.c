@@ -1,0 +1,85 @@
+/* Going back: after too much load, at how little is the system well again? */
+#include "lab/search/limit/wall.h"
+
+#define SHARES 4
+static const unsigned percents[SHARES] = {80, 40, 20, 10};
+
+static uint64_t share_of(uint64_t limit, unsigned i)
+{
+    uint64_t load = (limit * percents[i] + 50) / 100;
+    return load != 0 ? load : 1;
+}
+
+bool limit_back_find(struct limit_bench *bench, const struct limit_changes *changes,
+                     struct limit_result *result)
+{
+    const struct limit_raised *raised = limit_bench_raised(bench);
+    const uint64_t peak = result->limit + (result->limit + 1) / 2;
+    struct limit_step step = {.load = share_of(result->limit, 0),
+                              .changes = changes,
+                              .wave.peak = peak < raised->most ? peak : raised->most,
+                              .purpose = LIMIT_FOR_BACK};
+    result->went_back = result->cured = false;
+    result->recovers_at = result->recovers_after_ns = 0;
+    if (raised->kept_as != UNIT_RATE) /* people who have connected are not sent away */
+        return true;
+    for (unsigned i = 0; i < SHARES; i++) {
+        step.wave.down = share_of(result->limit, i);
+        const struct limit_verdict *verdict = limit_ask(bench, &step);
+        if (verdict == NULL) {
+            for (unsigned k = i + 1; i != 0 && k < SHARES; k++) { /* mostly the first one holds */
+                step.wave.down = share_of(result->limit, k);
+                limit_foresee(bench, &step);
+            }
+            return false;
+        }
+        if (verdict->refused)
+            return true;
+        if (verdict->held) {
+            result->recovers_at = step.wave.down;
+            result->recovers_after_ns = verdict->well_after_ns;
+            result->cured = i == 0;
+            break;
+        }
+    }
+    result->went_back = true;
+    return true;
+}
+
+void limit_back_add(struct text *text, const struct limit_result *result, enum language language)
+{
+    enum { CURED, LOWER, NEVER };
+    static const char *const words[][LANGUAGES] = {
+        [CURED] =
+            {[LANGUAGE_EN] =
+                 "after 10 s of 1.5 times as much, it is well again at {0} a second within {2} s",
+             [LANGUAGE_KO] =
+                 "10초 동안 1.5배를 받은 뒤 초당 {0}건으로 줄이면 {2}초 안에 회복합니다"},
+        [LOWER] = {[LANGUAGE_EN] = "going back does not cure it: after 10 s of 1.5 times as much, "
+                                   "{0} a second fail, too. It is well again at {1}.",
+                   [LANGUAGE_KO] = "부하를 되돌려도 낫지 않습니다. 10초 동안 1.5배를 받은 뒤에는 "
+                                   "초당 {0}건도 실패하고, 초당 {1}건까지 줄여야 회복합니다."},
+        [NEVER] = {[LANGUAGE_EN] = "going back does not cure it: after 10 s of 1.5 times as much, "
+                                   "it is not well within 30 s, even at {1} a second.",
+                   [LANGUAGE_KO] = "부하를 되돌려도 낫지 않습니다. 10초 동안 1.5배를 받은 뒤에는 "
+                                   "초당 {1}건까지 줄여도 30초 안에 회복하지 않습니다."}};
+    if (!result->went_back)
+        return;
+    const uint64_t seconds = (result->recovers_after_ns + SECOND_NS - 1) / SECOND_NS;
+    const uint64_t numbers[] = {limit_about(share_of(result->limit, 0)),
+                                limit_about(result->recovers_at
+                                                ? result->recovers_at
+                                                : share_of(result->limit, SHARES - 1)),
+                                seconds != 0 ? seconds : 1};
+    char said[3][32];
+    for (unsigned i = 0; i < 3; i++) {
+        struct text number = TEXT(said[i]);
+        text_clear(&number);
+        text_add_grouped(&number, numbers[i]);
+    }
+    text_add_template(text,
+                      words[result->cured         ? CURED
+                            : result->recovers_at ? LOWER
+                                                  : NEVER][language],
+                      (const char *const[4]){said[0], said[1], said[2]});
+}

@@ -1,0 +1,343 @@
+/* Goals are taken from a file or the command line, and a world is judged by them. */
+#include "lab/search/limit/goals.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/client/client.h"
+
+#define GROWN_LEAST      50   /* messages: fewer come and go by chance */
+#define UNANSWERED_LEAST 1000 /* requests, of which a tenth without an answer is no chance */
+#define CHANCE_ASKED     50   /* requests that a slow client may have missed by chance so far */
+
+struct goals_part {
+    uint32_t id;
+    int64_t asked, failed, lost, waiting, slow;
+};
+
+int64_t goals_figure(struct world *world, uint32_t id, const char *metric)
+{
+    struct value value = {0};
+    int row = metric_find(component_kind(world, id), metric);
+    return row >= 0 && metric_read(world, id, (unsigned)row, &value) ? value.number : 0;
+}
+
+bool goals_is_crowd(const struct world *world, uint32_t client)
+{
+    uint64_t op = parameter_get(world, client, CLIENT_OP);
+    return op == CLIENT_OP_WS || op == CLIENT_OP_LOCATION;
+}
+
+int64_t goals_asked(struct world *world, uint32_t client)
+{
+    if (!goals_is_crowd(world, client))
+        return goals_figure(world, client, "sent");
+    return goals_figure(world, client, "deliveries") + goals_figure(world, client, "missed") +
+           goals_figure(world, client, "updates");
+}
+
+int64_t goals_failed(struct world *world, uint32_t client)
+{
+    int64_t failed = goals_figure(world, client, "failed") + goals_figure(world, client, "missed");
+    if (goals_is_crowd(world, client))
+        failed += goals_figure(world, client, "connect_failures");
+    return failed;
+}
+
+int64_t goals_left_out(struct world *world, uint32_t client)
+{
+    if (!goals_is_crowd(world, client))
+        return 0;
+    int64_t out = goals_figure(world, client, "gave_up");
+    /* Phones that ask may connect for each question. */
+    if (parameter_get(world, client, CLIENT_OP) == CLIENT_OP_WS)
+        return out + goals_figure(world, client, "connecting");
+    return goals_figure(world, client, "waits") > (int64_t)SECOND_NS
+               ? out + goals_figure(world, client, "connecting")
+               : out;
+}
+
+int64_t goals_waiting(struct world *world, uint32_t id)
+{
+    if (component_at(world, id)->kind == KIND_CLIENT)
+        return 0;
+    return goals_figure(world, id, "ready") + goals_figure(world, id, "lag");
+}
+
+/* A phone that asks each second sees a move up to a second late, however idle the server is. */
+int64_t goals_slowest_ns(const struct world *world, uint32_t client)
+{
+    bool polls = parameter_get(world, client, CLIENT_OP) == CLIENT_OP_LOCATION &&
+                 parameter_get(world, client, CLIENT_MODE) == 0;
+    return (int64_t)(GOALS_P99_NS + (polls ? parameter_get(world, client, CLIENT_INTERVAL) : 0));
+}
+
+/* --- taking ----------------------------------------------------------------------------------- */
+
+static bool take(struct goals *goals, const struct command *condition, const char *sentence,
+                 bool breaks, struct error *error)
+{
+    uint16_t comparison;
+    if (goals->count == GOALS_MAX)
+        return error_set(error, ERROR_EXTRA_WORD, 0, "goal", "32 goals", NULL, NULL);
+    struct goal *goal = &goals->own[goals->count];
+    struct text words = TEXT(goal->condition), text = TEXT(goal->text);
+    text_clear(&words);
+    language_join(&words, condition);
+    if (condition->count < 3 || words.cut || !language_operator(condition, 1, &comparison, error))
+        return error_set(error, ERROR_MISSING_WORD, 0, goal->condition, "METRIC OP VALUE", NULL,
+                         NULL);
+    text_clear(&text);
+    text_add(&text, sentence);
+    language_clean(&text, 0);
+    goal->breaks = breaks;
+    goals->count++;
+    return true;
+}
+
+bool goals_take(struct goals *goals, const struct command *goal, struct error *error)
+{
+    struct command condition;
+    bool sentence = goal->count > 1 && (goal->words[1].quoted || goal->count == 5);
+    if (goal->count == 5 && strcmp(command_word(goal, 4), "in-all") == 0)
+        sentence = goal->words[1].quoted;
+    command_tail(&condition, goal, sentence ? 2 : 1);
+    if (condition.count == 4 && strcmp(command_word(&condition, 3), "in-all") == 0)
+        condition.count--;
+    return take(goals, &condition, sentence ? command_word(goal, 1) : "", false, error);
+}
+
+bool goals_take_until(struct goals *goals, const char *words, struct error *error)
+{
+    struct command condition;
+    if (!language_split(&condition, words, 0, error))
+        return false;
+    return take(goals, &condition, "", true, error);
+}
+
+bool goals_check(const struct goals *goals, struct session *session, uint32_t *which,
+                 struct error *error)
+{
+    struct value found;
+    bool held;
+    for (*which = 0; *which < goals->count; ++*which)
+        if (!session_holds(session, goals->own[*which].condition, &held, &found, error))
+            return false;
+    return true;
+}
+
+/* --- counting --------------------------------------------------------------------------------- */
+
+static bool p99_find(const struct world *world, uint32_t client, struct metric_ref *metric)
+{
+    char name[NAME_BYTES + 32];
+    struct error error;
+    snprintf(name, sizeof name, "%s.latency_p99.since", component_at(world, client)->name);
+    return world_metric(world, name, metric, &error);
+}
+
+/* Its answers so far that were too slow, whatever the histogram's error of 1 % did to them. */
+static int64_t slow_answers(struct world *world, uint32_t client)
+{
+    const struct histogram *all = &client_of(world, client)->latency;
+    uint64_t slow_ns = (uint64_t)goals_slowest_ns(world, client) / 100 * 103;
+    return (int64_t)(all->count - histogram_up_to(&world->region, all, slow_ns));
+}
+
+bool goals_begin(struct goals_count *count, const struct goals *goals, struct session *session)
+{
+    struct world *world = session_variant(session, 0)->world;
+    struct metric_ref p99;
+    struct error error;
+    uint32_t which;
+    *count = (struct goals_count){goals, calloc(world->components + 1, sizeof *count->parts), 0,
+                                  world->now_ns, NULL};
+    if (!count->parts)
+        return false;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));) {
+        if (!component_is_process(world, id))
+            continue;
+        struct goals_part *part = &count->parts[count->part_count++];
+        *part = (struct goals_part){.id = id, .waiting = goals_waiting(world, id)};
+        if (component_at(world, id)->kind != KIND_CLIENT)
+            continue;
+        part->asked = goals_asked(world, id);
+        part->failed = goals_failed(world, id);
+        part->lost = goals_figure(world, id, "acked_lost");
+        part->slow = slow_answers(world, id);
+        if (p99_find(world, id, &p99))
+            world_watch_peak(world, p99);
+    }
+    goals_check(goals, session, &which, &error); /* what is asked once is watched from then on */
+    world_reset_peaks(world);
+    return true;
+}
+
+void goals_half(struct goals_count *count, struct session *session)
+{
+    struct world *world = session_variant(session, 0)->world;
+    for (uint32_t i = 0; i < count->part_count; i++)
+        if (component_is_process(world, count->parts[i].id))
+            count->parts[i].waiting = goals_waiting(world, count->parts[i].id);
+}
+
+void goals_end(struct goals_count *count)
+{
+    free(count->parts);
+    *count = (struct goals_count){0};
+}
+
+/* --- judging ---------------------------------------------------------------------------------- */
+
+/* They stand in the order of their kinds; the least telling one makes room. */
+static void broken_put(struct goals_judged *judged, const struct goal_broken *broken)
+{
+    uint32_t at = judged->count;
+    while (at > 0 && judged->broken[at - 1].kind > broken->kind)
+        at--;
+    if (at == GOALS_BROKEN_MAX)
+        return;
+    judged->count += judged->count < GOALS_BROKEN_MAX;
+    memmove(&judged->broken[at + 1], &judged->broken[at],
+            (judged->count - 1 - at) * sizeof *broken);
+    judged->broken[at] = *broken;
+}
+
+/* A crowd fails in three ways; the metric with the most failures shows it. */
+static const char *failure_metric(struct world *world, uint32_t client)
+{
+    static const char *const ways[] = {"failed", "missed", "connect_failures"};
+    const char *most = ways[0];
+    if (!goals_is_crowd(world, client))
+        return "availability";
+    for (size_t i = 1; i < sizeof ways / sizeof *ways; i++)
+        if (goals_figure(world, client, ways[i]) > goals_figure(world, client, most))
+            most = ways[i];
+    return most;
+}
+
+static void part_breaks(struct goals_judged *judged, const struct component *part,
+                        const char *metric, enum goal_kind kind, int64_t found, int64_t of)
+{
+    struct goal_broken broken = {.kind = kind, .metric = metric, .found = found, .of = of};
+    memcpy(broken.part, part->name, sizeof broken.part);
+    broken_put(judged, &broken);
+}
+
+static void client_judge(struct world *world, const struct goals_part *part, bool usual,
+                         struct goals_judged *judged)
+{
+    const struct component *client = component_at(world, part->id);
+    struct metric_ref metric;
+    struct value p99 = {0};
+    int64_t asked = goals_asked(world, part->id) - part->asked;
+    int64_t failed = goals_failed(world, part->id) - part->failed;
+    int64_t lost = goals_figure(world, part->id, "acked_lost") - part->lost;
+    if (!p99_find(world, part->id, &metric) || !world_read(world, metric, &p99))
+        p99.number = -1;
+    judged->p99_ns = p99.number > judged->p99_ns ? p99.number : judged->p99_ns;
+    judged->asked += asked;
+    judged->failed += failed;
+    judged->lost += lost > 0 ? lost : 0;
+    if (!usual)
+        return;
+    int64_t people = (int64_t)parameter_get(world, part->id, CLIENT_CONNECTIONS);
+    int64_t out = goals_left_out(world, part->id);
+    int64_t open = goals_figure(world, part->id, "in_flight");
+    if (p99.number > goals_slowest_ns(world, part->id))
+        part_breaks(judged, client, "latency_p99", GOAL_SLOW, p99.number,
+                    goals_slowest_ns(world, part->id));
+    if (out > 0 && out * GOALS_FAIL_ONE_IN >= people)
+        part_breaks(judged, client, "connections", GOAL_LEFT_OUT, people - out, people);
+    else if (failed > 0 && failed * GOALS_FAIL_ONE_IN >= asked)
+        part_breaks(judged, client, failure_metric(world, part->id), GOAL_FAILS, failed,
+                    asked > failed ? asked : failed);
+    if (open > 0 && ((asked > UNANSWERED_LEAST && open > asked / 10) || p99.number < 0))
+        part_breaks(judged, client, "in_flight", GOAL_UNANSWERED, open,
+                    asked > open ? asked : open);
+    if (lost > 0)
+        part_breaks(judged, client, "acked_lost", GOAL_LOST, lost, asked);
+}
+
+/* A queue that grows slowly shows by its length: more than half a second's worth. */
+static void queue_judge(struct world *world, const struct goals_part *part, int64_t a_second,
+                        struct goals_judged *judged)
+{
+    int64_t waiting = goals_waiting(world, part->id), grown = waiting - part->waiting;
+    bool fast = grown > GROWN_LEAST && grown * 10 > part->waiting * 3;
+    if (fast || (grown > 0 && waiting > GROWN_LEAST && waiting > a_second / 2))
+        part_breaks(judged, component_at(world, part->id),
+                    goals_figure(world, part->id, "ready") ? "ready" : "lag", GOAL_GROWS, waiting,
+                    part->waiting);
+}
+
+static void own_judge(const struct goals_count *count, uint32_t own, struct session *session,
+                      struct goals_judged *judged)
+{
+    const struct goal *goal = &count->goals->own[own];
+    struct goal_broken broken = {.kind = GOAL_OWN, .own = own};
+    char metric[sizeof goal->condition];
+    struct error error;
+    bool holds = false;
+    memcpy(metric, goal->condition, sizeof metric);
+    metric[strcspn(metric, " ")] = 0;
+    if (count->base)
+        broken.known = goals_step_holds(count, own, session, &holds, &broken.value);
+    else
+        broken.known = session_figure(session, metric, &broken.value) &&
+                       session_holds(session, goal->condition, &holds, &broken.value, &error);
+    /* No latency, since nobody got an answer, is no good latency. */
+    if (broken.known ? holds == goal->breaks : !goal->breaks || judged->failed > 0)
+        broken_put(judged, &broken);
+}
+
+void goals_judge(const struct goals_count *count, struct session *session,
+                 struct goals_judged *judged)
+{
+    struct world *world = session_variant(session, 0)->world;
+    bool usual = count->goals->count == 0;
+    *judged = (struct goals_judged){.p99_ns = -1};
+    for (uint32_t i = 0; i < count->part_count; i++)
+        if (component_at(world, count->parts[i].id)->kind == KIND_CLIENT)
+            client_judge(world, &count->parts[i], usual, judged);
+    int64_t counted_ms = (int64_t)((world->now_ns - count->began_ns) / MS_NS);
+    for (uint32_t i = 0; usual && counted_ms && i < count->part_count; i++)
+        if (component_is_process(world, count->parts[i].id))
+            queue_judge(world, &count->parts[i], judged->asked * 1000 / counted_ms, judged);
+    for (uint32_t i = 0; i < count->goals->count; i++)
+        own_judge(count, i, session, judged);
+}
+
+/* --- before the time is over ------------------------------------------------------------------ */
+
+bool goals_are_lost(const struct goals_count *count, struct world *world, uint64_t planned_ns)
+{
+    int64_t counted_ms = (int64_t)((world->now_ns - count->began_ns) / MS_NS);
+    for (uint32_t i = 0; counted_ms && !count->goals->count && i < count->part_count; i++) {
+        const struct goals_part *part = &count->parts[i];
+        if (component_at(world, part->id)->kind != KIND_CLIENT ||
+            parameter_get(world, part->id, CLIENT_RATE) == CLIENT_RATE_MAX)
+            continue; /* a closed loop may speed up */
+        int64_t asked = goals_asked(world, part->id) - part->asked;
+        int64_t most =
+            (asked + asked / 4 + CHANCE_ASKED) * (int64_t)(planned_ns / MS_NS) / counted_ms;
+        if ((slow_answers(world, part->id) - part->slow) * 100 > most ||
+            (goals_failed(world, part->id) - part->failed) * GOALS_FAIL_ONE_IN >= most)
+            return true;
+    }
+    return false;
+}
+
+bool goals_hold_easily(const struct goals_count *count, struct world *world,
+                       const struct goals_judged *judged)
+{
+    if (count->goals->count || judged->count || judged->failed ||
+        judged->p99_ns > (int64_t)GOALS_P99_NS / 2)
+        return false;
+    for (uint32_t i = 0; i < count->part_count; i++)
+        if (component_is_process(world, count->parts[i].id) &&
+            goals_waiting(world, count->parts[i].id) > 0)
+            return false;
+    return true;
+}

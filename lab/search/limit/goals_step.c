@@ -1,0 +1,123 @@
+/*
+ * A file's own goals, over one step only.  The world has served before the step, and metrics that
+ * count from 0 s would mix those answers in.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/search/limit/goals.h"
+#include "lab/session/session_state.h"
+
+enum reading { AS_IT_IS, GROWTH, SINCE_MARK, AVAILABILITY };
+
+static bool condition_of(const struct goal *goal, struct session *session,
+                         struct condition *condition)
+{
+    struct command command;
+    struct error error;
+    unsigned end;
+    return language_split(&command, goal->condition, 0, &error) &&
+           condition_read(session, 0, &command, 0, condition, &end, &error);
+}
+
+static enum reading reading_of(struct session *session, struct metric_ref metric)
+{
+    struct world *world = session_variant(session, 0)->world;
+    const struct metric *row = session_metric_row(session, 0, metric);
+    char name[NAME_BYTES + 80];
+    struct error error;
+    if (metric_is_of_run(metric) || metric.form != METRIC_NOW)
+        return AS_IT_IS;
+    if (row->type != METRIC_GAUGE)
+        return GROWTH;
+    if (strcmp(row->name, "availability") == 0)
+        return AVAILABILITY;
+    if (strncmp(row->name, "connect_", strlen("connect_")) == 0)
+        return AS_IT_IS; /* the step's people connect before it is counted */
+    snprintf(name, sizeof name, "%s.%s.since", component_at(world, metric.component)->name,
+             row->name);
+    return world_metric(world, name, &metric, &error) ? SINCE_MARK : AS_IT_IS;
+}
+
+/* Of one client; of all when `id` is the world. */
+static int64_t answers_of(struct world *world, uint32_t id, bool good)
+{
+    int64_t sum = 0;
+    for (uint32_t client = 0; (client = component_next(world, client, KIND_CLIENT));) {
+        if (client != id && component_at(world, id)->kind == KIND_CLIENT)
+            continue;
+        sum += goals_figure(world, client, good ? "deliveries" : "missed");
+        if (client != id || !goals_is_crowd(world, client))
+            sum += goals_figure(world, client, good ? "acked" : "failed");
+    }
+    return sum;
+}
+
+static int64_t before_take(struct session *session, struct metric_ref metric)
+{
+    struct world *world = session_variant(session, 0)->world;
+    struct value value;
+    switch (reading_of(session, metric)) {
+    case GROWTH:
+        return session_read(session, 0, metric, &value) ? value.number : 0;
+    case AVAILABILITY: /* a settled world has had no failure */
+        return answers_of(world, metric.component, true);
+    case SINCE_MARK:
+        metric.form = METRIC_SINCE;
+        world_watch_peak(world, metric);
+        return 0;
+    default:
+        return 0;
+    }
+}
+
+void goals_base_take(struct goals_base *base, const struct goals *goals, struct session *session)
+{
+    struct condition condition;
+    memset(base, 0, sizeof *base);
+    for (uint32_t i = 0; i < goals->count; i++) {
+        if (!condition_of(&goals->own[i], session, &condition))
+            continue;
+        base->before[i][0] = before_take(session, condition.left);
+        if (condition.right_is_metric)
+            base->before[i][1] = before_take(session, condition.right);
+    }
+}
+
+static bool side_read(struct session *session, struct metric_ref metric, int64_t before,
+                      struct value *value)
+{
+    struct world *world = session_variant(session, 0)->world;
+    enum reading reading = reading_of(session, metric);
+    if (reading == SINCE_MARK)
+        metric.form = METRIC_SINCE;
+    if (!session_read(session, 0, metric, value))
+        return false;
+    if (reading == GROWTH)
+        value->number -= before;
+    if (reading != AVAILABILITY)
+        return true;
+    int64_t good = answers_of(world, metric.component, true) - before;
+    int64_t ended = good + answers_of(world, metric.component, false);
+    value->number = ended ? good * (int64_t)(100 * PERCENT_ONE) / ended : 0;
+    return ended != 0;
+}
+
+bool goals_step_holds(const struct goals_count *count, uint32_t own, struct session *session,
+                      bool *holds, struct value *found)
+{
+    const int64_t *before = count->base->before[own];
+    struct condition condition;
+    bool known;
+    if (!condition_of(&count->goals->own[own], session, &condition) ||
+        !side_read(session, condition.left, before[0], found))
+        return false;
+    struct value right = {.number = condition.number};
+    if (unit_is_words((enum unit)found->unit))
+        *holds = condition_holds(session, 0, &condition, found, &known);
+    else
+        *holds = (!condition.right_is_metric ||
+                  side_read(session, condition.right, before[1], &right)) &&
+                 condition_compare(found->number, right.number, &condition);
+    return true;
+}

@@ -1,0 +1,84 @@
+/* Each thread has one runner.  settle.c prepares the settled world; step.c runs a copy of it. */
+#ifndef LAB_SEARCH_LIMIT_RUNNER_H
+#define LAB_SEARCH_LIMIT_RUNNER_H
+
+#include "lab/search/limit/bench.h"
+
+#define TICK_NS   (100 * MS_NS) /* between two looks at what waits */
+#define SETTLE_NS (5 * SECOND_NS)
+
+enum phase { PHASE_NEW, PHASE_SETTLES, PHASE_WARMS, PHASE_CONNECTS, PHASE_COUNTS, PHASE_OVER };
+
+/* Tracks recovery from an overload: the clients' counters one second ago, the p99 and queue length
+ * before the overload, and the last bad second. */
+struct wave {
+    int64_t asked, failed, usual_p99_ns, usual_waiting;
+    uint64_t ill_ns;
+};
+
+/* A client's `rate` or `send` setting, saved while the runner holds it at 0. */
+struct voice {
+    uint32_t client;
+    unsigned row;
+    uint64_t value;
+    struct stream arrivals; /* as they stood before the load */
+};
+
+/* The world that steps are copied from, with one seed and one list of changes. */
+struct settled {
+    struct session *session;
+    bool is_ready;
+    uint32_t seed;
+    const struct limit_kept *changes;
+    unsigned halvings; /* of the file's own load: what it carries; SETTLED_SILENT: nothing */
+    uint64_t too_much; /* a bit for each number of halvings that left a queue or a failure */
+    struct voice *voices;
+    uint32_t voice_count;
+    uint64_t lead_ns;    /* until all clients have started and a fault is noticed */
+    uint64_t loaded_ns;  /* when the load began */
+    int64_t asked, harm; /* until then */
+    int64_t backlog_sum; /* of the first ticks under load */
+    uint64_t warm_ns;    /* from then on it may be taken; 0: not known yet */
+};
+#define SETTLED_SILENT 63u
+
+struct limit_runner {
+    const struct limit_setup *setup;
+    struct settled settled;
+    struct limit_step step;
+    struct session *session;
+    struct session *spent; /* of the last step: the next one takes over its memory */
+    enum phase phase;
+    uint64_t until_ns, began_ns, planned_ns;
+    int64_t asked;
+    struct goals_base base;
+    struct goals_count count;
+    struct wave wave;
+    struct limit_verdict verdict;
+};
+
+static inline struct world *world_of(struct session *session)
+{
+    return session_variant(session, 0)->world;
+}
+
+/* --- step.c: a line that is not taken refuses the step ---------------------------------------- */
+void runner_refuse(struct limit_runner *runner);
+void runner_set(struct limit_runner *runner, struct session *session, const char *part,
+                const char *key, const char *value);
+void runner_load_set(struct limit_runner *runner, struct session *session, uint64_t load);
+int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id));
+int64_t piled_up(struct world *world); /* how many wait, if more than half a second's worth; or 0 */
+
+/* --- settle.c --------------------------------------------------------------------------------- */
+bool settled_fits(const struct limit_runner *runner); /* this step may go on from it */
+void settle_begin(struct limit_runner *runner);
+void settle_tick(struct limit_runner *runner); /* at until_ns; it may make the world ready */
+/* The load was too much: it begins again with less.  False: the world carried none. */
+bool settle_with_less(struct limit_runner *runner);
+/* Until the last of a client's people has had a turn to connect. */
+uint64_t connecting_ns(const struct world *world, uint32_t client);
+void voices_silence(struct limit_runner *runner, struct session *session);
+void voices_return(struct limit_runner *runner, struct session *session); /* not the raised one */
+
+#endif

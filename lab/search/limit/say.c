@@ -1,0 +1,96 @@
+/* The limit in words. */
+#include <string.h>
+
+#include "lab/search/limit/limit.h"
+
+/* In English of one and of many, and in Korean.  {0} the number, {1} the part, {2} the setting */
+static const char *const load_words[][3] = {
+    [LIMIT_REQUESTS] = {"1 request a second", "{0} requests a second", "초당 요청 {0}건"},
+    [LIMIT_WRITES] = {"1 write a second", "{0} writes a second", "초당 쓰기 {0}건"},
+    [LIMIT_MESSAGES] = {"1 message a second", "{0} messages a second", "초당 메시지 {0}건"},
+    [LIMIT_PEOPLE] = {"1 person", "{0} people", "{0}명"},
+    [LIMIT_CONNECTIONS] = {"1 connection", "{0} connections", "연결 {0}개"},
+    [LIMIT_EACH_SENDS] = {"1 message a second each", "{0} messages a second each",
+                          "한 사람이 초당 메시지 {0}건"},
+    [LIMIT_OTHER] = {"{1}.{2}={0}", "{1}.{2}={0}", "{1}.{2}={0}"}};
+
+/* {0} the load, {1} why, {2} the generator's machine */
+static const char *const answer_words[][LANGUAGES] = {
+    [LIMIT_FOUND] = {"About {0}.", "한계는 {0}입니다."},
+    [LIMIT_NEVER_HOLDS] = {"Even {0} breaks a goal: {1}.", "{0}에서도 목표가 깨집니다: {1}."},
+    [LIMIT_NEVER_BREAKS] = {"No limit up to {0}.", "{0}까지는 한계가 없습니다."},
+    [LIMIT_NO_PORTS] =
+        {"No limit up to {0}: {2} has no ports left. Add a machine and a second "
+         "client; op=ws: join=crowd. Or give the client people=N.",
+         "{0}까지는 한계가 없습니다: {2}에 남은 포트가 없습니다. 머신과 클라이언트를 "
+         "하나씩 더하세요(op=ws: join=crowd). 클라이언트에 people=N을 줘도 됩니다."},
+    [LIMIT_FAILED] = {"The world does not run: {1}.", "세계를 실행할 수 없습니다: {1}."}};
+
+uint64_t limit_about(uint64_t load)
+{
+    uint64_t unit = 1;
+    while (load / unit >= 100)
+        unit *= 10;
+    return (load + unit / 2) / unit * unit;
+}
+
+static void load_add(struct text *text, const struct limit_raised *raised, const char *before,
+                     uint64_t load, enum language language)
+{
+    char number[48];
+    struct text words = TEXT(number);
+    text_clear(&words);
+    text_add(raised->unit == LIMIT_OTHER ? text : &words, before);
+    if (raised->unit == LIMIT_OTHER && raised->kept_as != UNIT_COUNT)
+        value_add_exact(&words, load * raised->one, raised->kept_as, NULL);
+    else
+        text_add_grouped(&words, load);
+    text_add_template(text, load_words[raised->unit][language == LANGUAGE_KO ? 2 : load != 1],
+                      (const char *const[4]){number, raised->part, raised->key});
+}
+
+void limit_load_add(struct text *text, const struct limit_raised *raised, uint64_t load,
+                    enum language language)
+{
+    load_add(text, raised, "", load, language);
+}
+
+void limit_answer_add(struct text *text, const struct limit_result *result, enum language language)
+{
+    char load[200], reason[512];
+    struct text words = TEXT(load), why = TEXT(reason);
+    bool found = result->outcome == LIMIT_FOUND;
+    text_clear(&words);
+    text_clear(&why);
+    load_add(&words, &result->raised, found && language == LANGUAGE_KO ? "약 " : "",
+             found           ? limit_about(result->limit)
+             : result->limit ? result->limit
+                             : 1,
+             language);
+    if (result->outcome == LIMIT_FAILED)
+        error_add(&why, &result->error, language);
+    else if (found && result->wall_count && result->walls[0].words[language][0])
+        text_add(&why, result->walls[0].words[language]);
+    else if (result->broke.count)
+        goals_broken_add(&why, &result->goals, &result->broke.broken[0], language);
+    text_add_template(text, answer_words[result->outcome][language],
+                      (const char *const[4]){load, reason, result->generator});
+    if (found && result->stage > LIMIT_NAMING && reason[0])
+        text_add_template(text, language == LANGUAGE_KO ? " 그 다음에는 {0}." : " Then {0}.",
+                          (const char *const[4]){reason});
+}
+
+void limit_changes_add(struct text *text, const struct limit_changes *changes)
+{
+    for (uint32_t i = 0; i < changes->count; i++) {
+        const struct limit_change *change = &changes->list[i];
+        if (i == 0 || strcmp(change->part, changes->list[i - 1].part) != 0) {
+            text_add(text, i ? "; set " : "set ");
+            text_add(text, change->part);
+        }
+        const char *quote = strchr(change->value, ' ') && change->value[0] != '"' ? "\"" : "";
+        const char *const words[] = {" ", change->key, "=", quote, change->value, quote};
+        for (size_t k = 0; k < sizeof words / sizeof *words; k++)
+            text_add(text, words[k]);
+    }
+}

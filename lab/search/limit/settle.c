@@ -1,0 +1,237 @@
+/*
+ * The world that steps go on from.  Everybody connects in silence; then the file's own load runs,
+ * so that caches, pools and connections are as they are in service.  The world is taken at a moment
+ * without a queue.
+ *
+ * A step must not inherit what a higher load left behind.  So the load is halved until it is no
+ * more than the step's, and again while it builds a queue or fails.  Silence is the last resort.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/search/limit/runner.h"
+#include "sim/client/client.h"
+
+#define SETTLE_FAULT_NS (45 * SECOND_NS) /* Sentinels take 30 s to believe it */
+#define SETTLE_MOST_NS  (3600 * SECOND_NS)
+#define WARM_LEAST_NS   (5 * SECOND_NS)
+#define WARM_MOST_NS    (20 * SECOND_NS)
+#define WARM_ANSWERS    20000
+#define FIRST_TICKS     50 /* their mean backlog is what the load brings by itself */
+#define LOADS_TRIED     4
+/* How long to wait for a moment without a queue.  Kafka's lag falls only every 5 s. */
+#define CALM_WAIT_NS (6 * SECOND_NS)
+
+/* --- voices ----------------------------------------------------------------------------------- */
+
+uint64_t connecting_ns(const struct world *world, uint32_t client)
+{
+    uint64_t rate = parameter_get(world, client, CLIENT_CONNECT_RATE);
+    if (!goals_is_crowd(world, client) || rate == 0 || rate == CLIENT_RATE_MAX)
+        return 0;
+    uint64_t seconds = parameter_get(world, client, CLIENT_CONNECTIONS) * RATE_ONE / rate;
+    return seconds < SETTLE_MOST_NS / SECOND_NS ? seconds * SECOND_NS : SETTLE_MOST_NS;
+}
+
+/* Returns the time by which all clients have started and connected. */
+static uint64_t voices_note(struct settled *settled)
+{
+    struct world *world = world_of(settled->session);
+    uint64_t longest_ns = 0;
+    free(settled->voices);
+    settled->voice_count = 0;
+    if (!(settled->voices = calloc(world->components + 1, sizeof *settled->voices)))
+        abort();
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
+        unsigned row = goals_is_crowd(world, id) ? CLIENT_SEND : CLIENT_RATE;
+        uint64_t takes_ns = parameter_get(world, id, CLIENT_START) + connecting_ns(world, id);
+        settled->voices[settled->voice_count++] =
+            (struct voice){.client = id, .row = row, .value = parameter_get(world, id, row)};
+        longest_ns = takes_ns > longest_ns ? takes_ns : longest_ns;
+    }
+    return longest_ns < SETTLE_MOST_NS ? longest_ns : SETTLE_MOST_NS;
+}
+
+void voices_silence(struct limit_runner *runner, struct session *session)
+{
+    for (uint32_t i = 0; i < runner->settled.voice_count; i++) {
+        const struct voice *voice = &runner->settled.voices[i];
+        runner_set(runner, session, component_at(world_of(session), voice->client)->name,
+                   catalog[KIND_CLIENT]->parameters[voice->row].name, "0/s");
+    }
+}
+
+void voices_return(struct limit_runner *runner, struct session *session)
+{
+    const struct limit_setup *setup = runner->setup;
+    struct world *world = world_of(session);
+    char value[48];
+    struct text text = TEXT(value);
+    for (uint32_t i = 0; i < runner->settled.voice_count; i++) {
+        const struct voice *voice = &runner->settled.voices[i];
+        const struct parameter *row = &catalog[KIND_CLIENT]->parameters[voice->row];
+        const char *name = component_at(world, voice->client)->name;
+        bool rises = setup->raised_is_load && strcmp(name, setup->raised.part) == 0 &&
+                     strcmp(row->name, setup->raised.key) == 0;
+        /* A client with `count` keeps its requests for the step. */
+        bool waits = runner->phase == PHASE_WARMS &&
+                     parameter_get(world, voice->client, CLIENT_REQUESTS) != UINT64_MAX;
+        if (rises || waits || parameter_get(world, voice->client, voice->row) == voice->value)
+            continue;
+        text_clear(&text);
+        parameter_add(&text, world, row, voice->value);
+        runner_set(runner, session, name, row->name, value);
+    }
+}
+
+/* --- which load ------------------------------------------------------------------------------- */
+
+/* It depends only on the step, and not on the steps that this runner had before. */
+static unsigned halvings_for(const struct limit_runner *runner)
+{
+    uint64_t own = runner->setup->raised.start;
+    unsigned first = 0;
+    if (!runner->setup->raised_is_load) /* no load to halve */
+        return runner->settled.too_much ? SETTLED_SILENT : 0;
+    while (own >> first > runner->step.load)
+        first++;
+    for (unsigned i = first; i < first + LOADS_TRIED && own >> i; i++)
+        if (!(runner->settled.too_much >> i & 1))
+            return i;
+    return SETTLED_SILENT;
+}
+
+bool settled_fits(const struct limit_runner *runner)
+{
+    return runner->settled.is_ready && runner->settled.halvings == halvings_for(runner);
+}
+
+void settle_begin(struct limit_runner *runner)
+{
+    const struct limit_setup *setup = runner->setup;
+    struct settled *settled = &runner->settled;
+    settled->is_ready = false;
+    session_close(settled->session);
+    settled->session = limit_setup_build(setup, settled->seed, &runner->verdict.error);
+    if (!settled->session) {
+        runner_refuse(runner);
+        return;
+    }
+    runner->phase = PHASE_SETTLES;
+    if (world_of(settled->session)->shapes.count) /* a spike belongs to the step */
+        settled->too_much = UINT64_MAX;
+    settled->halvings = halvings_for(runner);
+    for (uint32_t i = 0; settled->changes && i < settled->changes->count; i++) {
+        const struct limit_change *change = &settled->changes->list[i];
+        runner_set(runner, settled->session, change->part, change->key, change->value);
+    }
+    if (!setup->raised_is_load)
+        runner_load_set(runner, settled->session, runner->step.load);
+    else
+        runner_set(runner, settled->session, setup->raised.part, "count", "unlimited");
+    uint64_t load = setup->raised.start >> settled->halvings;
+    if (setup->raised.unit == LIMIT_PEOPLE || setup->raised.unit == LIMIT_CONNECTIONS)
+        runner_load_set(runner, settled->session, load ? load : 1);
+    settled->lead_ns = voices_note(settled) + (setup->has_faults ? SETTLE_FAULT_NS : 0);
+    voices_silence(runner, settled->session);
+    runner->until_ns = settled->lead_ns + (setup->has_faults ? 0 : SETTLE_NS);
+}
+
+bool settle_with_less(struct limit_runner *runner)
+{
+    if (runner->settled.halvings == SETTLED_SILENT)
+        return false;
+    runner->settled.too_much |= (uint64_t)1 << runner->settled.halvings;
+    settle_begin(runner);
+    return true;
+}
+
+/* --- under load ------------------------------------------------------------------------------- */
+
+static int64_t harm_of(struct world *world, uint32_t client)
+{
+    return goals_failed(world, client) + goals_figure(world, client, "acked_lost");
+}
+
+/* Requests and messages that are under way or wait; *queued: requests that wait for a thread or for
+ * a connection of a pool. */
+static int64_t backlog_of(struct world *world, int64_t *queued)
+{
+    int64_t backlog = 0;
+    *queued = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));) {
+        if (component_at(world, id)->kind == KIND_CLIENT)
+            backlog += goals_figure(world, id, "in_flight");
+        else if (component_is_process(world, id))
+            backlog += goals_waiting(world, id);
+        if (component_at(world, id)->kind == KIND_SERVER)
+            *queued += goals_figure(world, id, "queued") + goals_figure(world, id, "pool_pending");
+    }
+    return backlog;
+}
+
+static void load_begin(struct limit_runner *runner)
+{
+    const struct limit_raised *raised = &runner->setup->raised;
+    struct settled *settled = &runner->settled;
+    struct world *world = world_of(settled->session);
+    runner->phase = PHASE_WARMS;
+    settled->asked = clients_sum(world, goals_asked);
+    settled->harm = clients_sum(world, harm_of);
+    settled->backlog_sum = 0;
+    settled->warm_ns = 0;
+    for (struct voice *at = settled->voices; at < settled->voices + settled->voice_count; at++)
+        at->arrivals = client_of(world, at->client)->arrivals;
+    if (runner->setup->raised_is_load && raised->kept_as == UNIT_RATE)
+        runner_load_set(runner, settled->session, raised->start >> settled->halvings);
+    voices_return(runner, settled->session);
+}
+
+/* A step draws the gaps between its requests from the beginning of the stream.  So its luck does
+ * not depend on the load before it, and `outage run` at its load has the same bursts.  Keys go on:
+ * the same ones again would all be in the cache. */
+static void arrivals_rewind(const struct settled *settled)
+{
+    struct world *world = world_of(settled->session);
+    for (uint32_t i = 0; i < settled->voice_count; i++)
+        if (!goals_is_crowd(world, settled->voices[i].client)) /* a crowd would repeat its draws */
+            client_of(world, settled->voices[i].client)->arrivals = settled->voices[i].arrivals;
+}
+
+/* False: the load is too much. */
+static bool load_look(struct limit_runner *runner)
+{
+    struct settled *settled = &runner->settled;
+    struct world *world = world_of(settled->session);
+    uint64_t ran_ns = world->now_ns - settled->loaded_ns;
+    int64_t queued, backlog = backlog_of(world, &queued);
+    if (piled_up(world) || clients_sum(world, harm_of) > settled->harm ||
+        clients_sum(world, goals_left_out))
+        return false;
+    if (ran_ns <= FIRST_TICKS * TICK_NS)
+        settled->backlog_sum += backlog;
+    bool enough = clients_sum(world, goals_asked) - settled->asked >= WARM_ANSWERS;
+    if (!settled->warm_ns && ran_ns >= (enough ? WARM_LEAST_NS : WARM_MOST_NS))
+        settled->warm_ns = ran_ns;
+    if (!settled->warm_ns)
+        return true;
+    settled->is_ready = queued == 0 && backlog * FIRST_TICKS <= settled->backlog_sum;
+    if (settled->is_ready)
+        arrivals_rewind(settled);
+    return settled->is_ready || ran_ns < settled->warm_ns + CALM_WAIT_NS;
+}
+
+void settle_tick(struct limit_runner *runner)
+{
+    runner->until_ns += TICK_NS;
+    if (runner->phase == PHASE_WARMS) {
+        if (!load_look(runner))
+            settle_with_less(runner);
+        return;
+    }
+    runner->settled.loaded_ns = session_now(runner->settled.session);
+    if (runner->settled.halvings == SETTLED_SILENT)
+        runner->settled.is_ready = true;
+    else
+        load_begin(runner);
+}

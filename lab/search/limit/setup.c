@@ -1,0 +1,413 @@
+/* What is tried: the lines of a file that build its world, its goals, and what rises. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/grow.h"
+#include "lab/session/language/commands.h"
+#include "lab/search/limit/bench.h"
+#include "sim/engine/need.h"
+#include "sim/client/client.h"
+
+#define LINE_BYTES  (2 * COMMAND_BYTES)
+#define LOAD_MOST   1000000000000u
+#define START_USUAL 50 /* where the file's own value is none: 0/s, max, auto */
+
+struct opening {
+    struct limit_bench *bench;
+    struct limit_setup *setup;
+    const struct limit_options *options;
+    struct text trouble;
+    uint32_t goal_lines[GOALS_MAX];
+};
+
+static bool wrong(struct opening *opening, const char *place, const struct command *command,
+                  const struct error *error)
+{
+    if (command || (place == opening->options->file && error->line)) {
+        language_error(&opening->trouble, place, command, error, opening->options->language);
+    } else {
+        text_add(&opening->trouble, place ? place : "");
+        text_add(&opening->trouble, place ? ": " : "");
+        error_add(&opening->trouble, error, opening->options->language);
+    }
+    language_clean(&opening->trouble, 0);
+    return false;
+}
+
+/* {0} is what was given. */
+static bool refuse(struct opening *opening, const char *given, const char *en, const char *ko)
+{
+    text_add_template(&opening->trouble, opening->options->language == LANGUAGE_KO ? ko : en,
+                      (const char *const[4]){given});
+    language_clean(&opening->trouble, 0);
+    return false;
+}
+
+static void lines_add(struct limit_lines *lines, const char *line)
+{
+    lines->at = (char **)array_grow((void *)lines->at, lines->count, &lines->room, sizeof(char *));
+    if (!(lines->at[lines->count++] = strdup(line)))
+        abort();
+}
+
+static void lines_close(struct limit_lines *lines)
+{
+    for (uint32_t i = 0; i < lines->count; i++)
+        free(lines->at[i]);
+    free((void *)lines->at);
+}
+
+void limit_set_add(struct text *text, const char *part, const char *key, const char *value)
+{
+    const char *quote = strchr(value, ' ') && value[0] != '"' ? "\"" : "";
+    const char *const words[] = {"set ", part, " ", key, "=", quote, value, quote};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        text_add(text, words[i]);
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+/* What is none of the lab's own commands stays: the world takes it, or says what is wrong. */
+static bool line_builds(const struct command *command)
+{
+    const char *name = command_word(command, 0);
+    return command->count > 0 && !lab_command_find(name) && !strchr(name, ':');
+}
+
+static void plan_note(struct limit_plans *plans, const struct command *command)
+{
+    const char *name = command_word(command, 0);
+    bool once = strcmp(name, "at") == 0 || strcmp(name, "after") == 0;
+    uint64_t *first_ns = once ? &plans->once_ns : &plans->every_ns, time_ns;
+    struct error error;
+    if ((once || strcmp(name, "every") == 0) &&
+        value_parse(command_word(command, 1), UNIT_DURATION, NULL, &time_ns, &error) &&
+        time_ns < *first_ns)
+        *first_ns = time_ns;
+}
+
+static bool script_take(struct opening *opening, char *rest)
+{
+    struct limit_setup *setup = opening->setup;
+    struct command command;
+    struct error error = {0};
+    char *to = setup->script;
+    bool built = false, own = !opening->options->untils || !opening->options->untils[0];
+    uint32_t number = 1;
+    setup->plans = (struct limit_plans){TIME_NEVER, TIME_NEVER};
+    for (char *line; (line = strsep(&rest, "\n")); number++) {
+        if (!language_split(&command, line, number, &error))
+            return wrong(opening, opening->options->file, &command, &error);
+        const char *name = command_word(&command, 0);
+        built |= strcmp(name, "run") == 0;
+        if (own && strcmp(name, "goal") == 0) {
+            if (!goals_take(&setup->goals, &command, &error))
+                return wrong(opening, opening->options->file, &command, &error);
+            opening->goal_lines[setup->goals.count - 1] = number;
+        }
+        if (!built)
+            plan_note(&setup->plans, &command);
+        if ((!built && line_builds(&command)) || command.count == 0)
+            to = stpcpy(to, line);
+        to = stpcpy(to, rest ? "\n" : "");
+    }
+    return true;
+}
+
+static struct session *session_of(const struct limit_setup *setup, uint32_t seed,
+                                  struct error *error)
+{
+    const struct session_options options = {.seed = LIMIT_SEED_FIRST + seed,
+                                            .limits = &setup->limits,
+                                            .arena_bytes = setup->arena_bytes,
+                                            .alone = true};
+    return session_open(setup->script, strlen(setup->script), &options, error);
+}
+
+struct session *limit_setup_build(const struct limit_setup *setup, uint32_t seed,
+                                  struct error *error)
+{
+    struct session *session = session_of(setup, seed, error);
+    if (!session)
+        return NULL;
+    bool good = session_build(session) != SESSION_FAILED;
+    if (!good)
+        *error = *session_error(session);
+    for (uint32_t i = 0; good && i < setup->start.count; i++)
+        good = session_line(session, setup->start.at[i], error);
+    if (good)
+        return session;
+    session_close(session);
+    return NULL;
+}
+
+static bool world_build(struct opening *opening)
+{
+    struct error error = {0};
+    struct session *built = opening->bench->built = session_of(opening->setup, 0, &error);
+    if (!built)
+        return wrong(opening, opening->options->file, NULL, &error);
+    if (session_build(built) == SESSION_FAILED)
+        return wrong(opening, opening->options->file, session_failed_command(built),
+                     session_error(built));
+    return true;
+}
+
+/* --- the options ------------------------------------------------------------------------------ */
+
+static bool start_add(struct opening *opening, const char *option, const char *line)
+{
+    struct error error;
+    if (!session_line(opening->bench->built, line, &error))
+        return wrong(opening, option, NULL, &error);
+    lines_add(&opening->setup->start, line);
+    return true;
+}
+
+static bool sets_take(struct opening *opening)
+{
+    char line[LINE_BYTES];
+    struct text text = TEXT(line);
+    struct command command;
+    for (const char *const *set = opening->options->sets; set && *set; set++) {
+        command_of(&command, "set", *set, (const char *)NULL);
+        text_clear(&text);
+        language_join(&text, &command);
+        if (!start_add(opening, "--set", line))
+            return false;
+    }
+    return true;
+}
+
+/* A time in it counts from the first request. */
+static bool later_add(struct opening *opening, const struct command *command)
+{
+    char line[LINE_BYTES];
+    struct text text = TEXT(line);
+    struct command tail;
+    struct error error;
+    const char *name = command_word(command, 0);
+    command_tail(&tail, command, 1);
+    text_clear(&text);
+    text_add(&text, strcmp(name, "at") == 0 ? "after" : name);
+    text_add_char(&text, ' ');
+    language_join(&text, &tail);
+    if (!session_line(opening->bench->built, line, &error))
+        return wrong(opening, "--with", NULL, &error);
+    lines_add(&opening->setup->later, line);
+    return true;
+}
+
+static bool with_take(struct opening *opening, const char *line)
+{
+    struct command command;
+    struct error error = {0};
+    if (!language_split(&command, line, 0, &error))
+        return wrong(opening, "--with", NULL, &error);
+    const char *name = command_word(&command, 0);
+    if (strcmp(name, "at") == 0 || strcmp(name, "after") == 0 || strcmp(name, "every") == 0 ||
+        strcmp(name, "ramp") == 0)
+        return later_add(opening, &command);
+    if (command.count == 0 || lab_command_find(name))
+        return refuse(
+            opening, line, "--with: \"{0}\" breaks nothing; write a fault, e.g. \"kill web-1\"",
+            "--with: 장애를 내는 명령이 아닙니다: \"{0}\"; 이렇게 써 주세요: \"kill web-1\"");
+    opening->setup->has_faults = true;
+    return start_add(opening, "--with", line);
+}
+
+static bool goals_settle(struct opening *opening)
+{
+    struct goals *goals = &opening->setup->goals;
+    struct error error = {0};
+    char place[COMMAND_BYTES];
+    uint32_t which;
+    for (const char *const *until = opening->options->untils; until && *until; until++) {
+        if (goals_take_until(goals, *until, &error))
+            continue;
+        if (goals->count == GOALS_MAX)
+            return wrong(opening, "--until", NULL, &error);
+        return refuse(opening, *until,
+                      "--until: \"{0}\" is no condition; write METRIC > VALUE, e.g. "
+                      "\"users.latency_p99 > 200ms\"",
+                      "--until: 조건이 아닙니다: \"{0}\"; METRIC > VALUE 꼴로 써 주세요. 예: "
+                      "\"users.latency_p99 > 200ms\"");
+    }
+    if (goals_check(goals, opening->bench->built, &which, &error))
+        return true;
+    snprintf(place, sizeof place, "%s:%u", opening->options->file ? opening->options->file : "",
+             opening->goal_lines[which]);
+    return wrong(opening, goals->own[which].breaks ? "--until" : place, NULL, &error);
+}
+
+/* --- what rises ------------------------------------------------------------------------------- */
+
+static bool cannot_rise(struct opening *opening)
+{
+    return refuse(opening, opening->options->raise,
+                  "--raise: `{0}` cannot rise; write NAME.SETTING of a number, e.g. users.rate",
+                  "--raise: 올릴 수 없습니다: `{0}`; 숫자인 설정을 NAME.SETTING 꼴로 써 주세요. "
+                  "예: users.rate");
+}
+
+static bool raised_find(struct opening *opening, uint32_t *id, int *row)
+{
+    struct world *world = limit_bench_world(opening->bench);
+    const char *raise = opening->options->raise, *dot = strchr(raise, '.');
+    struct command command;
+    struct error error = {0};
+    char name[NAME_BYTES];
+    if (!dot || strchr(raise, '='))
+        return cannot_rise(opening);
+    snprintf(name, sizeof name, "%.*s", (int)(dot - raise), raise);
+    command_of(&command, name, (const char *)NULL);
+    if (!(*id = need_component(world, &command, 0, &error)))
+        return wrong(opening, "--raise", NULL, &error);
+    const struct kind *kind = component_kind(world, *id);
+    if ((*row = parameter_find(kind, dot + 1)) < 0) {
+        need_parameter(kind, dot + 1, 0, &error);
+        return wrong(opening, "--raise", NULL, &error);
+    }
+    enum unit unit = kind->parameters[*row].unit;
+    return (unit != UNIT_TEXT && unit != UNIT_CHOICE && unit != UNIT_BOOLEAN) ||
+           cannot_rise(opening);
+}
+
+static uint64_t one_of(enum unit unit)
+{
+    if (unit == UNIT_DURATION || unit == UNIT_SECONDS)
+        return MS_NS;
+    if (unit == UNIT_RATE)
+        return RATE_ONE;
+    return unit == UNIT_PERCENT ? PERCENT_ONE : unit == UNIT_FACTOR ? FACTOR_ONE : 1;
+}
+
+static enum limit_unit unit_of(const struct world *world, uint32_t client, int row)
+{
+    uint64_t op = parameter_get(world, client, CLIENT_OP);
+    bool crowd = goals_is_crowd(world, client);
+    if (row == CLIENT_CONNECTIONS)
+        return crowd ? LIMIT_PEOPLE : LIMIT_CONNECTIONS;
+    if (row == CLIENT_SEND && op == CLIENT_OP_WS)
+        return LIMIT_EACH_SENDS;
+    if (row != CLIENT_RATE || crowd)
+        return LIMIT_OTHER;
+    if (op == CLIENT_OP_PUBLISH || op == CLIENT_OP_PRODUCE)
+        return LIMIT_MESSAGES;
+    const struct kind *kind = component_kind(world, client);
+    return kind->asks && kind->asks(world, client) & ASKS_WRITES ? LIMIT_WRITES : LIMIT_REQUESTS;
+}
+
+static void raised_put(struct limit_setup *setup, const struct world *world, uint32_t id, int row)
+{
+    struct limit_raised *raised = &setup->raised;
+    const struct parameter *parameter = &component_kind(world, id)->parameters[row];
+    bool client = component_at(world, id)->kind == KIND_CLIENT;
+    uint64_t own = parameter_get(world, id, (unsigned)row);
+    memcpy(raised->part, component_at(world, id)->name, sizeof raised->part);
+    snprintf(raised->key, sizeof raised->key, "%s", parameter->name);
+    raised->unit = client ? unit_of(world, id, row) : LIMIT_OTHER;
+    raised->kept_as = parameter->unit;
+    raised->one = one_of(parameter->unit);
+    raised->most = parameter->maximum / raised->one;
+    raised->most = raised->most < LOAD_MOST ? raised->most : LOAD_MOST;
+    raised->start = own == 0 || own > parameter->maximum ? START_USUAL : own / raised->one;
+    if (raised->start == 0 || (own == 0 && raised->unit == LIMIT_EACH_SENDS))
+        raised->start = 1;
+    setup->raised_is_load = raised->unit != LIMIT_OTHER;
+    bool connects = raised->unit == LIMIT_PEOPLE || raised->unit == LIMIT_CONNECTIONS;
+    int people = client ? parameter_find(component_kind(world, id), "people") : -1;
+    raised->with_people = connects && people >= 0 && parameter_get(world, id, (unsigned)people);
+    setup->ports_end_it = connects && !raised->with_people;
+    if (setup->ports_end_it)
+        raised->most = LIMIT_PORTS_MOST;
+    raised->start = raised->start < raised->most ? raised->start : raised->most;
+}
+
+/* The load generator is no part of the system: it may use all ports of its machine. */
+static bool ports_widen(struct opening *opening, uint32_t client)
+{
+    struct limit_setup *setup = opening->setup;
+    struct world *world = limit_bench_world(opening->bench);
+    uint32_t machine = component_at(world, client)->machine;
+    struct limit_change *ports = &setup->ports;
+    char line[LINE_BYTES];
+    struct text text = TEXT(line);
+    memcpy(setup->generator, component_at(world, machine)->name, sizeof setup->generator);
+    *ports = (struct limit_change){.key = "ip_local_port_range", .value = LIMIT_PORTS};
+    int row = parameter_find(component_kind(world, machine), ports->key);
+    snprintf(ports->was, sizeof ports->was, "%s", parameter_text(world, machine, (unsigned)row));
+    setup->own_ports = (uint64_t)goals_figure(world, client, "free_ports");
+    if (strcmp(ports->was, ports->value) == 0)
+        return true;
+    memcpy(ports->part, setup->generator, sizeof ports->part);
+    text_clear(&text);
+    limit_set_add(&text, ports->part, ports->key, ports->value);
+    return start_add(opening, NULL, line);
+}
+
+static bool raised_take(struct opening *opening)
+{
+    struct world *world = limit_bench_world(opening->bench);
+    const char *file = opening->options->file;
+    uint32_t client = component_next(world, 0, KIND_CLIENT), id = client;
+    if (!client)
+        return refuse(
+            opening, file ? file : "This world",
+            "{0} has no client, so nothing can rise; add one: add client users on "
+            "MACHINE to=PART",
+            "클라이언트가 없어서 올릴 부하가 없습니다; 하나 더해 주세요: add client users "
+            "on MACHINE to=PART");
+    int row = goals_is_crowd(world, id) || parameter_get(world, id, CLIENT_RATE) == CLIENT_RATE_MAX
+                  ? CLIENT_CONNECTIONS
+                  : CLIENT_RATE;
+    if (opening->options->raise && !raised_find(opening, &id, &row))
+        return false;
+    raised_put(opening->setup, world, id, row);
+    return ports_widen(opening, component_at(world, id)->kind == KIND_CLIENT ? id : client);
+}
+
+void limit_setup_load_add(struct text *text, const struct limit_setup *setup, uint64_t load)
+{
+    const struct limit_raised *raised = &setup->raised;
+    char value[48];
+    struct text words = TEXT(value);
+    text_clear(&words);
+    value_add_exact(&words, load * raised->one, raised->kept_as, NULL);
+    limit_set_add(text, raised->part, raised->key, value);
+    if (raised->with_people) {
+        text_add(text, " people=");
+        text_add(text, value);
+    }
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+bool limit_setup_open(struct limit_bench *bench, const char *script, size_t bytes,
+                      const struct limit_options *options, struct limit_trouble *trouble)
+{
+    struct limit_setup *setup = &bench->setup;
+    struct opening opening = {bench, setup, options, TEXT(trouble->words), {0}};
+    char *copy = strndup(script, bytes);
+    text_clear(&opening.trouble);
+    if (!copy || !(setup->script = calloc(1, bytes + 1)))
+        abort();
+    if (options->limits)
+        setup->limits = *options->limits;
+    setup->arena_bytes = options->arena_bytes;
+    bool good = script_take(&opening, copy) && world_build(&opening) && sets_take(&opening);
+    free(copy);
+    for (const char *const *with = options->withs; good && with && *with; with++)
+        good = with_take(&opening, *with);
+    return good && raised_take(&opening) && goals_settle(&opening);
+}
+
+void limit_setup_close(struct limit_bench *bench)
+{
+    if (bench->built)
+        session_close(bench->built);
+    free(bench->setup.script);
+    lines_close(&bench->setup.start);
+    lines_close(&bench->setup.later);
+}

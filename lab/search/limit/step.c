@@ -1,0 +1,374 @@
+/*
+ * Runs one step: a copy of the settled world gets the load, and is counted.
+ */
+#include <stdlib.h>
+
+#include "lab/search/limit/runner.h"
+#include "sim/client/client.h"
+
+#define COUNT_MOST_NS  (20 * SECOND_NS)
+#define COUNT_LEAST_NS (5 * SECOND_NS)
+#define COUNT_ANSWERS  200000
+#define PILE_LEAST     20 /* so many wait by chance */
+#define WAVE_PART_NS   (10 * SECOND_NS)
+#define WAVE_BACK_NS   (30 * SECOND_NS)
+#define WAVE_WELL_NS   (4 * SECOND_NS) /* so long it has to stay well */
+#define WAVE_WAITING   50
+#define LINE_BYTES     320
+
+void runner_refuse(struct limit_runner *runner)
+{
+    runner->verdict.refused = true;
+    runner->verdict.held = false;
+    runner->phase = PHASE_OVER;
+}
+
+static bool line_act(struct limit_runner *runner, struct session *session, const char *line)
+{
+    if (runner->phase != PHASE_OVER && !session_line(session, line, &runner->verdict.error))
+        runner_refuse(runner);
+    return runner->phase != PHASE_OVER;
+}
+
+void runner_set(struct limit_runner *runner, struct session *session, const char *part,
+                const char *key, const char *value)
+{
+    char line[LINE_BYTES];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    limit_set_add(&text, part, key, value);
+    line_act(runner, session, line);
+}
+
+void runner_load_set(struct limit_runner *runner, struct session *session, uint64_t load)
+{
+    char line[LINE_BYTES];
+    struct text text = TEXT(line);
+    text_clear(&text);
+    limit_setup_load_add(&text, runner->setup, load);
+    line_act(runner, session, line);
+}
+
+int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id))
+{
+    int64_t sum = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));)
+        sum += of(world, id);
+    return sum;
+}
+
+/* --- counting --------------------------------------------------------------------------------- */
+
+int64_t piled_up(struct world *world)
+{
+    int64_t messages = 0, queued = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
+        uint64_t rate = parameter_get(world, id, CLIENT_RATE);
+        int64_t open = goals_figure(world, id, "in_flight");
+        if (parameter_get(world, id, CLIENT_OP) == CLIENT_OP_WS)
+            messages += goals_figure(world, id, "connections") *
+                        (int64_t)(parameter_get(world, id, CLIENT_SEND) / (RATE_ONE / 1000)) / 1000;
+        else if (goals_is_crowd(world, id) || rate == CLIENT_RATE_MAX)
+            queued -= (int64_t)parameter_get(world, id, CLIENT_CONNECTIONS);
+        else if (open > (int64_t)(rate / RATE_ONE / 2) + PILE_LEAST)
+            return open;
+        else
+            queued -= open;
+    }
+    for (uint32_t id = 0; messages && (id = component_next(world, id, KIND_SERVER));)
+        queued += goals_figure(world, id, "queued");
+    return messages && queued > messages / 2 + PILE_LEAST ? queued : 0;
+}
+
+static void look(struct limit_runner *runner)
+{
+    struct world *world = world_of(runner->session);
+    uint32_t client = component_find(world, runner->setup->raised.part);
+    if (client && component_at(world, client)->kind == KIND_CLIENT) {
+        uint64_t ports = (uint64_t)goals_figure(world, client, "free_ports");
+        if (ports < runner->verdict.free_ports)
+            runner->verdict.free_ports = ports;
+    }
+    if (runner->step.look)
+        runner->step.look(runner->session, runner->verdict.counted_ns, runner->verdict.notes);
+}
+
+static bool has_left_out(const struct goals_judged *judged)
+{
+    for (uint32_t i = 0; i < judged->count; i++)
+        if (judged->broken[i].kind == GOAL_LEFT_OUT)
+            return true;
+    return false;
+}
+
+/* Own goals may allow a long wait: with them a step ends early only when one is broken, too. */
+static bool ends_early(struct limit_runner *runner)
+{
+    struct goals_judged *judged = &runner->verdict.judged;
+    int64_t piled = piled_up(world_of(runner->session));
+    if (!piled && runner->verdict.counted_ns != SECOND_NS)
+        return false;
+    goals_judge(&runner->count, runner->session, judged);
+    if (runner->setup->goals.count)
+        return piled && judged->count;
+    if (has_left_out(judged))
+        return true;
+    if (piled) {
+        struct world *world = world_of(runner->session);
+        const char *client = runner->setup->raised_is_load
+                                 ? runner->setup->raised.part
+                                 : component_at(world, component_next(world, 0, KIND_CLIENT))->name;
+        judged->broken[0] =
+            (struct goal_broken){.kind = GOAL_PILES_UP, .metric = "latency_p99", .found = piled};
+        memcpy(judged->broken[0].part, client, NAME_BYTES);
+        judged->count = 1;
+    }
+    return piled;
+}
+
+/* Half of the shortest count tells how long the answers will take to come. */
+static void time_plan(struct limit_runner *runner)
+{
+    int64_t asked = clients_sum(world_of(runner->session), goals_asked) - runner->asked;
+    uint64_t takes_ns = COUNT_ANSWERS * (COUNT_LEAST_NS / 2) / (uint64_t)(asked > 0 ? asked : 1);
+    takes_ns = (takes_ns + SECOND_NS / 2) / SECOND_NS * SECOND_NS;
+    if (takes_ns < COUNT_MOST_NS && runner->setup->later.count == 0)
+        runner->planned_ns = takes_ns > COUNT_LEAST_NS ? takes_ns : COUNT_LEAST_NS;
+}
+
+/* Is the verdict known before the planned time?  Only where the rest of it brings nothing new: no
+ * scheduled fault, no spike. */
+static bool is_decided(struct limit_runner *runner)
+{
+    struct limit_verdict *verdict = &runner->verdict;
+    struct world *world = world_of(runner->session);
+    if (runner->setup->later.count || world->shapes.count ||
+        verdict->counted_ns < COUNT_LEAST_NS / 2)
+        return false;
+    bool lost = goals_are_lost(&runner->count, world, runner->planned_ns);
+    if (!lost && verdict->counted_ns != runner->step.enough_ns)
+        return false;
+    goals_judge(&runner->count, runner->session, &verdict->judged);
+    verdict->held = goals_hold_easily(&runner->count, world, &verdict->judged);
+    return verdict->held || (lost && verdict->judged.count);
+}
+
+/* The planned time, not the counted one: a plain run has other random moments, and may need longer
+ * to break than a step that ended early.  Memory and ports began to fill under the load before the
+ * step; a queue did not, and more time would only blur the step's latency. */
+static uint64_t plain_run_ns(const struct limit_runner *runner)
+{
+    const struct settled *settled = &runner->settled;
+    const struct goal_broken *broken = runner->verdict.judged.broken;
+    bool waited = broken->kind == GOAL_OWN
+                      ? broken->value.unit == UNIT_DURATION
+                      : broken->kind == GOAL_PILES_UP || broken->kind == GOAL_SLOW ||
+                            broken->kind == GOAL_GROWS;
+    uint64_t from_ns = waited ? session_now(settled->session) : settled->loaded_ns;
+    return settled->lead_ns + runner->began_ns - from_ns + runner->planned_ns;
+}
+
+static void count_tick(struct limit_runner *runner)
+{
+    struct limit_verdict *verdict = &runner->verdict;
+    if (verdict->counted_ns == COUNT_LEAST_NS / 2)
+        time_plan(runner);
+    if (verdict->counted_ns == runner->planned_ns / 2)
+        goals_half(&runner->count, runner->session);
+    bool over = ends_early(runner);
+    if (!over && verdict->counted_ns >= runner->planned_ns) {
+        goals_judge(&runner->count, runner->session, &verdict->judged);
+        verdict->held = verdict->judged.count == 0;
+        over = true;
+    }
+    over = over || is_decided(runner);
+    if (over || verdict->counted_ns % SECOND_NS == 0)
+        look(runner);
+    if (!over)
+        return;
+    verdict->plain_run_ns = plain_run_ns(runner);
+    runner->phase = PHASE_OVER;
+}
+
+/* --- a wave ----------------------------------------------------------------------------------- */
+
+/* Was the last second well?  Before the peak it only learns what is usual. */
+static bool second_is_well(struct limit_runner *runner, bool learns)
+{
+    struct world *world = world_of(runner->session);
+    struct wave *wave = &runner->wave;
+    int64_t asked = clients_sum(world, goals_asked), failed = clients_sum(world, goals_failed);
+    int64_t waiting = 0, people = (int64_t)runner->step.wave.down;
+    bool well = (failed - wave->failed) * GOALS_FAIL_ONE_IN <= asked - wave->asked &&
+                clients_sum(world, goals_left_out) * GOALS_FAIL_ONE_IN < people &&
+                (runner->setup->goals.count || !piled_up(world));
+    wave->asked = asked;
+    wave->failed = failed;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
+        int64_t p99_ns = goals_figure(world, id, "last_latency_p99");
+        if (learns && p99_ns > wave->usual_p99_ns)
+            wave->usual_p99_ns = p99_ns;
+        well &= p99_ns <= wave->usual_p99_ns || p99_ns <= goals_slowest_ns(world, id);
+    }
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE));) {
+        int64_t here = goals_waiting(world, id);
+        waiting = here > waiting ? here : waiting;
+    }
+    if (learns && waiting > wave->usual_waiting)
+        wave->usual_waiting = waiting;
+    return well && waiting <= wave->usual_waiting + WAVE_WAITING;
+}
+
+static void wave_tick(struct limit_runner *runner)
+{
+    struct limit_verdict *verdict = &runner->verdict;
+    uint64_t now_ns = verdict->counted_ns, down_ns = 2 * WAVE_PART_NS;
+    if (now_ns % SECOND_NS)
+        return;
+    if (!second_is_well(runner, now_ns <= WAVE_PART_NS) || now_ns <= down_ns)
+        runner->wave.ill_ns = now_ns;
+    look(runner);
+    if (now_ns == WAVE_PART_NS)
+        runner_load_set(runner, runner->session, runner->step.wave.peak);
+    if (now_ns == down_ns)
+        runner_load_set(runner, runner->session, runner->step.wave.down);
+    verdict->held = now_ns - runner->wave.ill_ns >= WAVE_WELL_NS;
+    if (verdict->held)
+        verdict->well_after_ns = runner->wave.ill_ns - down_ns;
+    if (verdict->held || runner->wave.ill_ns > down_ns + WAVE_BACK_NS)
+        runner->phase = PHASE_OVER;
+}
+
+/* --- from phase to phase ---------------------------------------------------------------------- */
+
+static void count_begin(struct limit_runner *runner)
+{
+    const struct limit_setup *setup = runner->setup;
+    runner->phase = PHASE_COUNTS;
+    runner->began_ns = session_now(runner->session);
+    runner->until_ns = runner->began_ns + TICK_NS;
+    runner->planned_ns = COUNT_MOST_NS;
+    runner->asked = clients_sum(world_of(runner->session), goals_asked);
+    if (!goals_begin(&runner->count, &setup->goals, runner->session))
+        abort();
+    runner->count.base = &runner->base;
+    look(runner);
+    if (setup->raised_is_load && setup->raised.unit != LIMIT_PEOPLE)
+        runner_load_set(runner, runner->session, runner->step.load);
+    voices_return(runner, runner->session);
+    for (uint32_t i = 0; i < setup->later.count; i++)
+        line_act(runner, runner->session, setup->later.at[i]);
+}
+
+static void branch(struct limit_runner *runner)
+{
+    const struct session_options options = {.alone = true};
+    runner->session = session_copy_over(runner->spent, runner->settled.session, 0, &options,
+                                        &runner->verdict.error);
+    runner->spent = NULL;
+    if (!runner->session) {
+        runner_refuse(runner);
+        return;
+    }
+    goals_base_take(&runner->base, &runner->setup->goals, runner->session);
+    const struct limit_raised *raised = &runner->setup->raised;
+    struct world *world = world_of(runner->session);
+    uint32_t id = component_find(world, raised->part);
+    uint64_t think_ns =
+        raised->unit == LIMIT_CONNECTIONS ? parameter_get(world, id, CLIENT_THINK) : 0;
+    if (raised->unit != LIMIT_PEOPLE && !think_ns) {
+        count_begin(runner);
+        return;
+    }
+    /* The additional people connect in silence.  Additional users of a closed loop all ask at once,
+     * and that burst is not counted. */
+    runner->phase = PHASE_CONNECTS;
+    (think_ns ? voices_return : voices_silence)(runner, runner->session);
+    runner_load_set(runner, runner->session, runner->step.load);
+    runner->until_ns = world->now_ns + SETTLE_NS + connecting_ns(world, id);
+}
+
+static void time_is_up(struct limit_runner *runner)
+{
+    if (!runner->session) {
+        settle_tick(runner);
+        if (runner->settled.is_ready)
+            branch(runner);
+    } else if (runner->phase == PHASE_CONNECTS) {
+        count_begin(runner);
+    } else {
+        runner->verdict.counted_ns = runner->until_ns - runner->began_ns;
+        runner->until_ns += TICK_NS;
+        (runner->step.wave.peak ? wave_tick : count_tick)(runner);
+    }
+}
+
+static void step_end(struct limit_runner *runner)
+{
+    goals_end(&runner->count);
+    if (runner->session)
+        runner->spent = runner->session;
+    runner->session = NULL;
+}
+
+const struct limit_verdict *limit_runner_work(struct limit_runner *runner, uint64_t budget)
+{
+    if (runner->phase == PHASE_NEW)
+        (settled_fits(runner) ? branch : settle_begin)(runner);
+    for (uint64_t used = 0; runner->phase != PHASE_OVER && used < budget; used++) {
+        struct session *session = runner->session ? runner->session : runner->settled.session;
+        uint64_t before = session_events(session);
+        bool there = session_advance(session, runner->until_ns, budget - used);
+        used += session_events(session) - before;
+        if (session_state(session) == SESSION_FAILED) {
+            if (runner->session || !settle_with_less(runner)) {
+                runner->verdict.error = *session_error(session);
+                runner_refuse(runner);
+            }
+        } else if (there) {
+            time_is_up(runner);
+        }
+    }
+    if (runner->phase != PHASE_OVER)
+        return NULL;
+    step_end(runner);
+    return &runner->verdict;
+}
+
+void limit_runner_begin(struct limit_runner *runner, const struct limit_entry *entry)
+{
+    struct settled *settled = &runner->settled;
+    step_end(runner);
+    if (!runner->setup->raised_is_load || settled->seed != entry->step.seed ||
+        settled->changes != entry->changes) {
+        settled->is_ready = false;
+        settled->too_much = 0;
+    }
+    settled->seed = entry->step.seed;
+    settled->changes = entry->changes;
+    runner->step = entry->step;
+    runner->phase = PHASE_NEW;
+    runner->wave = (struct wave){0};
+    runner->verdict = (struct limit_verdict){
+        .judged.p99_ns = -1, .well_after_ns = TIME_NEVER, .free_ports = UINT64_MAX};
+}
+
+struct limit_runner *limit_runner_open(const struct limit_setup *setup)
+{
+    struct limit_runner *runner = calloc(1, sizeof *runner);
+    if (!runner)
+        abort();
+    runner->setup = setup;
+    return runner;
+}
+
+void limit_runner_close(struct limit_runner *runner)
+{
+    if (!runner)
+        return;
+    step_end(runner);
+    session_close(runner->spent);
+    session_close(runner->settled.session);
+    free(runner->settled.voices);
+    free(runner);
+}

@@ -1,0 +1,29 @@
+/*
+ * What ends a system at its limit, and the way back from beyond it.  Both ask for steps as
+ * lab/search/limit/step.h says: false means that a step is not known yet; call again when it is.
+ */
+#ifndef LAB_SEARCH_LIMIT_WALL_H
+#define LAB_SEARCH_LIMIT_WALL_H
+
+#include "lab/search/limit/limit.h"
+
+/* Names the wall by moving it.  `before` are the changes with which `limit` held and `breaks_at`
+ * did not.  Fills wall->moved (only what is new) and wall->words; leaves the rest.
+ * *of_generator: wall->moved are settings of the load generator, which is no part of the system:
+ * search again with them. */
+bool limit_wall_find(struct limit_bench *bench, const struct limit_changes *before, uint64_t limit,
+                     uint64_t breaks_at, struct limit_wall *wall, bool *of_generator);
+
+/* Fills went_back, recovers_at, recovers_after_ns and cured, from result->limit. */
+bool limit_back_find(struct limit_bench *bench, const struct limit_changes *changes,
+                     struct limit_result *result);
+
+/* --- in words ----------------------------------------------------------------------------------
+ */
+
+/* "going back does not cure it: ... It is well again at 200."; nothing if it was not tried. */
+void limit_back_add(struct text *text, const struct limit_result *result, enum language language);
+
+/* wall->words are whole clauses: "Then WORDS." and "그 다음에는 WORDS." make a sentence of them. */
+
+#endif

@@ -1,0 +1,83 @@
+/* All pairs of parts, those first that are likely to break a goal. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/search/spof/search.h"
+#include "sim/engine/depend.h"
+
+enum likely { LIKELY_UNUSED, LIKELY_ANY, LIKELY_SAME_KIND, LIKELY_TWINS, LIKELY_COPY };
+
+struct table {
+    const struct world *world;
+    uint32_t count;
+    uint32_t *row_of; /* by component: its part + 1; 0 none */
+    uint8_t *likely;  /* count * count: enum likely, at [lower][higher] */
+};
+
+static void rows_raise(struct table *table, uint32_t a, uint32_t b, enum likely likely)
+{
+    if (!a || !b || a == b)
+        return;
+    uint8_t *at = &table->likely[((a < b ? a : b) - 1) * table->count + (a < b ? b : a) - 1];
+    if (*at < likely)
+        *at = (uint8_t)likely;
+}
+
+/* Their machines take them away, too. */
+static void parts_raise(struct table *table, uint32_t a, uint32_t b, enum likely likely)
+{
+    const uint32_t ones[] = {a, component_at(table->world, a)->machine};
+    const uint32_t others[] = {b, component_at(table->world, b)->machine};
+    for (unsigned i = 0; a != b && i < 4; i++)
+        rows_raise(table, table->row_of[ones[i / 2]], table->row_of[others[i % 2]], likely);
+}
+
+/* A copy and its master; parts of which any one is enough for this one. */
+static void relatives_raise(struct table *table, uint32_t id)
+{
+    const struct kind *kind = component_kind(table->world, id);
+    uint32_t master = kind->copy_of ? kind->copy_of(table->world, id) : 0;
+    struct dependencies on;
+    if (master)
+        parts_raise(table, id, master, LIKELY_COPY);
+    dependencies_of(table->world, id, &on);
+    for (uint32_t i = 0; i < on.count; i++)
+        for (uint32_t j = 0; j < i; j++)
+            if (on.at[i].need == on.at[j].need)
+                parts_raise(table, on.at[i].part, on.at[j].part, LIKELY_TWINS);
+}
+
+static enum likely likely_by_kind(const struct spof_part *a, const struct spof_part *b)
+{
+    if (a->use == SPOF_NOT_CALLED || b->use == SPOF_NOT_CALLED)
+        return LIKELY_UNUSED;
+    return strcmp(a->kind, b->kind) == 0 ? LIKELY_SAME_KIND : LIKELY_ANY;
+}
+
+void worst_pairs_list(struct worst_search *search)
+{
+    const struct world *world = session_variant(search->settled, 0)->world;
+    uint32_t count = search->part_count, last = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));)
+        last = id > last ? id : last;
+    struct table table = {world, count, calloc(last + 1, sizeof *table.row_of),
+                          calloc((size_t)count * count + 1, 1)};
+    search->pairs = calloc((size_t)count * count / 2 + 1, sizeof *search->pairs);
+    if (!table.row_of || !table.likely || !search->pairs)
+        abort();
+    for (uint32_t a = 0; a < count; a++) {
+        table.row_of[component_find(world, search->parts[a].name)] = a + 1;
+        for (uint32_t b = a + 1; b < count; b++)
+            rows_raise(&table, a + 1, b + 1, likely_by_kind(&search->parts[a], &search->parts[b]));
+    }
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));)
+        relatives_raise(&table, id);
+    for (int likely = LIKELY_COPY; likely >= LIKELY_UNUSED; likely--)
+        for (uint32_t a = 0; a < count; a++)
+            for (uint32_t b = a + 1; b < count; b++)
+                if (table.likely[a * count + b] == likely)
+                    search->pairs[search->pair_count++] =
+                        (struct worst_pair){(uint16_t)a, (uint16_t)b};
+    free(table.row_of);
+    free(table.likely);
+}

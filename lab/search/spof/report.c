@@ -1,0 +1,210 @@
+/* What the search for the worst case found: for people, and as JSON. */
+#include <string.h>
+
+#include "lab/output/export/json.h"
+#include "lab/search/spof/worst.h"
+
+#define PLAIN_WORD  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:/%@"
+#define WORDS_BYTES 262144 /* of one set: its command has each --set */
+
+static char words[WORDS_BYTES];
+
+struct said {
+    struct text text;
+    const struct worst *worst;
+    const struct spof_options *options;
+};
+
+/* {0} and {1} are the numbers. */
+static void say(struct said *said, const char *en, const char *ko, uint64_t first, uint64_t second)
+{
+    char numbers[2][32] = {"", ""};
+    text_add_grouped(&TEXT(numbers[0]), first);
+    text_add_grouped(&TEXT(numbers[1]), second);
+    text_add_template(&said->text, said->options->language == LANGUAGE_KO ? ko : en,
+                      (const char *const[4]){numbers[0], numbers[1]});
+}
+
+static void fault_add(struct text *text, const struct worst_fault *fault)
+{
+    if (fault->after_ns) {
+        text_add(text, "after ");
+        value_add_exact(text, fault->after_ns, UNIT_DURATION, NULL);
+        text_add(text, " ");
+    }
+    text_add(text, fault->line);
+}
+
+/* As a shell takes it. */
+static void word_add(struct text *text, const char *before, const char *word)
+{
+    bool plain = word[strspn(word, PLAIN_WORD)] == 0;
+    text_add(text, before);
+    text_add(text, plain ? "" : "'");
+    for (const char *at = word; *at; at++)
+        *at == '\'' ? text_add(text, "'\\''") : text_add_char(text, *at);
+    text_add(text, plain ? "" : "'");
+}
+
+static void repeat_add(struct text *text, const struct worst_set *set,
+                       const struct spof_options *options)
+{
+    word_add(text, "outage spof ", options->file);
+    for (const char *const *each = options->sets; each && *each; each++)
+        word_add(text, " --set ", *each);
+    if (options->seed) {
+        text_add(text, " --seed ");
+        value_add_exact(text, options->seed, UNIT_COUNT, NULL);
+    }
+    if (set->settle_ns != SPOF_SETTLE_NS) {
+        text_add(text, " --settle ");
+        value_add_exact(text, set->settle_ns, UNIT_DURATION, NULL);
+    }
+    text_add(text, set->count ? "" : " --two");
+    for (uint32_t i = 0; i < set->count; i++) {
+        char line[WORST_LINE_BYTES + 48] = "";
+        fault_add(&TEXT(line), &set->faults[i]);
+        word_add(text, " --with ", line);
+    }
+}
+
+/* --- for people ------------------------------------------------------------------------------- */
+
+static void head_add(struct said *said, bool given)
+{
+    const struct worst *worst = said->worst;
+    uint64_t singles = 0;
+    for (uint32_t i = 0; i < worst->count; i++)
+        singles += worst->sets[i].part_count == 1;
+    if (worst->count == 0 && worst->whole)
+        say(said, "No single fault and no pair breaks a goal.\n",
+            "장애 하나로도, 두 개로도 목표가 깨지지 않습니다.\n", 0, 0);
+    else if (worst->count == 0)
+        say(said, "The search ended before it found a set that breaks a goal.\n",
+            "목표를 깨는 조합을 찾기 전에 탐색이 끝났습니다.\n", 0, 0);
+    else if (given && worst->sets[0].judged.count)
+        say(said, "This set breaks a goal.\n", "이 조합은 목표를 깹니다.\n", 0, 0);
+    else if (given)
+        say(said, "All goals hold with this set.\n", "이 조합에서는 목표를 모두 지킵니다.\n", 0, 0);
+    else if (worst->sets[0].count == 0)
+        say(said, "A goal breaks without any fault. Mend that first, or write your own goal.\n",
+            "장애가 없어도 목표가 깨집니다. 먼저 고치거나 goal을 직접 쓰세요.\n", 0, 0);
+    else
+        say(said, "What breaks a goal: single faults {0}, pairs {1}.\n",
+            "목표를 깨는 장애: 단일 장애 {0}개, 두 장애의 조합 {1}개.\n", singles,
+            worst->count - singles);
+}
+
+static void set_add(struct said *said, const struct worst_set *set, bool given)
+{
+    struct text *text = &said->text;
+    text_add(text, "\n  ");
+    if (set->count == 0)
+        say(said, "no fault", "장애 없음", 0, 0);
+    for (uint32_t i = 0; i < set->count; i++) {
+        text_add(text, i ? "; " : "");
+        fault_add(text, &set->faults[i]);
+    }
+    if (set->part_count == 2 && set->faults[set->count - 1].after_ns)
+        say(said, "   (both at once break no goal)", "   (동시에 나면 목표를 지킵니다)", 0, 0);
+    for (uint32_t i = 0; i < set->judged.count; i++) {
+        const struct goal_broken *broken = &set->judged.broken[i];
+        if (i && broken->kind == GOAL_UNANSWERED && broken->found * 10 <= broken->of)
+            continue; /* the few that are on their way to fail like the others */
+        text_add(text, "\n    ");
+        if (broken->part[0] && broken->kind != GOAL_GROWS)
+            text_add_template(text, "{0}: ", (const char *const[4]){broken->part});
+        goals_broken_add(text, &said->worst->goals, broken, said->options->language);
+    }
+    say(said, "\n    availability ", "\n    가용성 ", 0, 0);
+    value_add_screen(text,
+                     &(struct value){.unit = UNIT_PERCENT, .number = (int64_t)set->availability});
+    say(said, ", acked writes lost: {0}\n", ", OK를 받고 유실된 쓰기 {0}건\n", set->acked_lost, 0);
+    if (given)
+        return;
+    text_add(text, "    ");
+    repeat_add(text, set, said->options);
+    text_add(text, "\n");
+}
+
+static void foot_add(struct said *said, bool given)
+{
+    const struct worst *worst = said->worst;
+    say(said, "\ngoals: ", "\n목표: ", 0, 0);
+    goals_add(&said->text, &worst->goals, said->options->language);
+    if (!worst->goals.count)
+        say(said, ", no acked write is lost", ", 유실 없음", 0, 0);
+    say(said, "\ncounted for {0} s, from ", "\n집계: {0}초 동안, 마지막 장애 ",
+        SPOF_GOES_ON_NS / SECOND_NS, 0);
+    value_add_screen(&said->text, &(struct value){.unit = UNIT_DURATION,
+                                                  .number = (int64_t)said->options->settle_ns});
+    say(said, " after the last fault\n", " 뒤부터\n", 0, 0);
+    if (!worst->whole)
+        say(said, "sets tried: {0}; not tried: {1}. A longer --for tries more.\n",
+            "시험한 조합 {0}개, 시험하지 못한 조합 {1}개. --for를 늘리면 더 시험합니다.\n",
+            worst->tried, worst->not_tried);
+    else if (!given)
+        say(said, "sets tried: {0}; not tried: 0\n", "시험한 조합 {0}개, 시험하지 못한 조합 0개\n",
+            worst->tried, 0);
+}
+
+static void said_put(FILE *file, struct said *said)
+{
+    fputs(words, file);
+    text_clear(&said->text);
+}
+
+void worst_report_put(FILE *file, const struct worst *worst, const struct worst_options *options)
+{
+    struct said said = {TEXT(words), worst, options->spof};
+    bool given = options->withs && options->withs[0];
+    text_clear(&said.text);
+    head_add(&said, given);
+    for (uint32_t i = 0; i < worst->count; i++) {
+        set_add(&said, &worst->sets[i], given);
+        said_put(file, &said);
+    }
+    foot_add(&said, given);
+    said_put(file, &said);
+}
+
+/* --- JSON ------------------------------------------------------------------------------------- */
+
+static void set_put(struct json *json, const struct worst *worst, const struct worst_set *set,
+                    const struct spof_options *options)
+{
+    struct text text = TEXT(words);
+    json_open(json, NULL, '{');
+    json_open(json, "commands", '[');
+    for (uint32_t i = 0; i < set->count; i++) {
+        text_clear(&text);
+        fault_add(&text, &set->faults[i]);
+        json_string(json, NULL, words);
+    }
+    json_close(json, ']');
+    json_open(json, "broken", '[');
+    for (uint32_t i = 0; i < set->judged.count; i++) {
+        text_clear(&text);
+        goals_broken_add(&text, &worst->goals, &set->judged.broken[i], LANGUAGE_EN);
+        json_string(json, NULL, words);
+    }
+    json_close(json, ']');
+    json_value(json, "availability",
+               &(struct value){.unit = UNIT_PERCENT, .number = (int64_t)set->availability});
+    json_u64(json, "acked_lost", set->acked_lost);
+    text_clear(&text);
+    repeat_add(&text, set, options);
+    json_string(json, "repeat", words);
+    json_close(json, '}');
+}
+
+void worst_json_put(struct json *json, const struct worst *worst,
+                    const struct worst_options *options)
+{
+    json_open(json, "sets", '[');
+    for (uint32_t i = 0; i < worst->count; i++)
+        set_put(json, worst, &worst->sets[i], options->spof);
+    json_close(json, ']');
+    json_u64(json, "tried", worst->tried);
+    json_u64(json, "not_tried", worst->not_tried);
+}

@@ -1,0 +1,235 @@
+/* The rounds of tries, on all cores, and which sets are kept. */
+#include "lab/search/spof/search.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/grow.h"
+#include "lab/base/files/thread.h"
+
+#define JOBS_MOST 64
+
+/* --- what is tried ---------------------------------------------------------------------------- */
+
+static void line_add(struct worst_set *set, const char *line, uint64_t after_ns)
+{
+    struct worst_fault *fault = &set->faults[set->count++];
+    text_add(&TEXT(fault->line), line);
+    fault->after_ns = after_ns;
+}
+
+static void part_add(const struct worst_search *search, struct worst_set *set, uint32_t row,
+                     uint64_t after_ns)
+{
+    const struct spof_part *part = &search->parts[row];
+    if (part->for_good[0])
+        line_add(set, part->for_good, after_ns);
+    line_add(set, part->command, after_ns);
+    set->parts[set->part_count++] = row;
+}
+
+static uint32_t orders_of(uint32_t gap)
+{
+    return gap ? 2 : 1;
+}
+
+static void set_make(const struct worst_search *search, uint32_t which, struct worst_set *set)
+{
+    *set = (struct worst_set){.settle_ns = search->options->spof->settle_ns,
+                              .place = search->round_place + which};
+    if (search->worst->stage == WORST_SINGLES) {
+        part_add(search, set, which, 0);
+        return;
+    }
+    const struct worst_pair *pair = &search->pairs[which / orders_of(search->gap)];
+    bool turned = which % orders_of(search->gap);
+    part_add(search, set, turned ? pair->second : pair->first, 0);
+    part_add(search, set, turned ? pair->first : pair->second, search->gaps_ns[search->gap]);
+}
+
+/* With time between its faults a run is longer, and one of them may then be enough. */
+static bool shrink(struct worst_search *search, struct worst_set *set, struct session **spent)
+{
+    uint64_t gap_ns = search->gaps_ns[search->gap];
+    for (unsigned i = 0; i < 2; i++) {
+        struct worst_set alone = {.settle_ns = set->settle_ns + (i ? 0 : gap_ns),
+                                  .place = set->place};
+        part_add(search, &alone, set->parts[i], i ? gap_ns : 0);
+        if (!worst_try(search, &alone, spent))
+            return false;
+        if (alone.judged.count) {
+            *set = alone;
+            break;
+        }
+    }
+    return true;
+}
+
+/* --- what is kept ----------------------------------------------------------------------------- */
+
+static void set_keep(struct worst *worst, const struct worst_set *set)
+{
+    worst->sets = array_grow(worst->sets, worst->count, &worst->room, sizeof *set);
+    worst->sets[worst->count++] = *set;
+}
+
+static int smaller(const void *a, const void *b)
+{
+    const struct worst_set *x = a, *y = b;
+    if (x->part_count != y->part_count)
+        return x->part_count < y->part_count ? -1 : 1;
+    return (x->place > y->place) - (x->place < y->place);
+}
+
+/* Drops each set and pair that holds all parts of a set before it.  named[a][a] is a single. */
+static void round_sum(struct worst_search *search)
+{
+    struct worst *worst = search->worst;
+    size_t parts = search->part_count;
+    bool *named = calloc(parts * parts + 1, sizeof *named);
+    uint32_t kept = 0;
+    if (!named)
+        abort();
+    if (worst->count)
+        qsort(worst->sets, worst->count, sizeof *worst->sets, smaller);
+    for (uint32_t i = 0; i < worst->count; i++) {
+        size_t a = worst->sets[i].parts[0], b = worst->sets[i].parts[worst->sets[i].part_count - 1];
+        if (named[a * parts + a] || named[b * parts + b] || named[a * parts + b])
+            continue;
+        named[a * parts + b] = named[b * parts + a] = true;
+        memmove(&worst->sets[kept++], &worst->sets[i], sizeof *worst->sets);
+    }
+    worst->count = kept;
+    kept = 0;
+    for (uint32_t i = 0; i < search->pair_count; i++) {
+        size_t a = search->pairs[i].first, b = search->pairs[i].second;
+        if (!named[a * parts + a] && !named[b * parts + b] && !named[a * parts + b])
+            search->pairs[kept++] = search->pairs[i];
+    }
+    search->pair_count = kept;
+    free(named);
+}
+
+/* --- rounds ----------------------------------------------------------------------------------- */
+
+static void *work(void *user)
+{
+    struct worst_search *search = user;
+    struct session *spent = NULL;
+    struct worst_set set;
+    for (;;) {
+        pthread_mutex_lock(&search->lock);
+        bool more = search->next < search->tries;
+        if (more)
+            set_make(search, search->next++, &set);
+        pthread_mutex_unlock(&search->lock);
+        if (!more || !worst_try(search, &set, &spent) ||
+            (set.judged.count && search->gap && !shrink(search, &set, &spent)))
+            break;
+        pthread_mutex_lock(&search->lock);
+        search->worst->tried++;
+        search->worst->not_tried--;
+        if (set.judged.count)
+            set_keep(search->worst, &set);
+        pthread_mutex_unlock(&search->lock);
+    }
+    session_close(spent);
+    return NULL;
+}
+
+/* The tries of the rounds of pairs from this one on, if no more pair breaks a goal. */
+static uint64_t tries_from(const struct worst_search *search, uint32_t gap)
+{
+    uint64_t tries = 0;
+    for (; gap < search->gap_count; gap++)
+        tries += (uint64_t)search->pair_count * orders_of(gap);
+    return tries;
+}
+
+static void round_run(struct worst_search *search, uint32_t tries, uint32_t next_gap)
+{
+    struct worst *worst = search->worst;
+    pthread_t threads[JOBS_MOST];
+    unsigned jobs = search->options->spof->jobs, started = 0;
+    search->next = 0;
+    search->tries = tries;
+    search->round_place = worst->tried;
+    worst->not_tried = tries + tries_from(search, next_gap);
+    while (started + 1 < jobs && started + 1 < tries && started < JOBS_MOST &&
+           thread_start(&threads[started], work, search))
+        started++;
+    work(search);
+    for (unsigned i = 0; i < started; i++)
+        pthread_join(threads[i], NULL);
+    round_sum(search);
+    worst->not_tried = search->round_place + tries - worst->tried + tries_from(search, next_gap);
+}
+
+/* At once, before anybody has noticed the first fault, in the middle of failover, and after it. */
+static void gaps_choose(struct worst_search *search)
+{
+    const uint64_t settle_ns = search->options->spof->settle_ns;
+    const uint64_t gaps_ns[] = {SECOND_NS, settle_ns / 3 / SECOND_NS * SECOND_NS, settle_ns};
+    search->gap_count = 1;
+    for (unsigned i = 0; i < sizeof gaps_ns / sizeof *gaps_ns; i++)
+        if (gaps_ns[i] > search->gaps_ns[search->gap_count - 1])
+            search->gaps_ns[search->gap_count++] = gaps_ns[i];
+}
+
+/* False: no fault is to be tried, e.g. since a goal breaks without one. */
+static bool untouched_holds(struct worst_search *search)
+{
+    struct worst *worst = search->worst;
+    struct worst_set none = {.settle_ns = search->options->spof->settle_ns};
+    if (!worst_try(search, &none, NULL))
+        return false;
+    worst->untouched = none.availability;
+    if (search->given.count)
+        return true;
+    if (none.judged.count) {
+        set_keep(worst, &none);
+        worst->not_tried = 0;
+        return false;
+    }
+    if (none.judged.asked == 0 && !worst->goals.count)
+        return worst_refuse(
+            search, search->options->spof->file,
+            "No client sends anything while it is counted. Let one go on sending.",
+            "집계하는 동안 요청을 보내는 클라이언트가 없습니다. 계속 보내게 하세요.");
+    return true;
+}
+
+static void given_try(struct worst_search *search)
+{
+    struct worst *worst = search->worst;
+    search->given.settle_ns = search->options->spof->settle_ns;
+    worst->not_tried = 1;
+    if (!worst_try(search, &search->given, NULL) || !untouched_holds(search))
+        return;
+    set_keep(worst, &search->given);
+    worst->tried = 1;
+    worst->not_tried = 0;
+}
+
+static void all_try(struct worst_search *search)
+{
+    struct worst *worst = search->worst;
+    gaps_choose(search);
+    worst_pairs_list(search);
+    worst->not_tried = search->part_count + tries_from(search, 0);
+    if (!untouched_holds(search))
+        return;
+    worst->stage = WORST_SINGLES;
+    round_run(search, search->part_count, 0);
+    for (; !search->ended && search->gap < search->gap_count; search->gap++) {
+        worst->stage = search->gap ? WORST_TIMES : WORST_PAIRS;
+        round_run(search, search->pair_count * orders_of(search->gap), search->gap + 1);
+    }
+}
+
+bool worst_find(struct worst_search *search)
+{
+    (search->given.count ? given_try : all_try)(search);
+    search->worst->whole = !search->ended;
+    return !search->worst->trouble[0];
+}

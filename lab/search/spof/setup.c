@@ -1,0 +1,219 @@
+/* Before the tries: the file's world and goals, the faults of --with, and the settling. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/session/language/commands.h"
+#include "lab/search/spof/search.h"
+#include "sim/client/client.h"
+
+#define SETTLED_NS      (30 * SECOND_NS) /* replicas have their copy, Sentinels know each other */
+#define SETTLED_MOST_NS (600 * SECOND_NS)
+#define AFTER_MOST_NS   (3600 * SECOND_NS)
+
+bool worst_goes_on(struct worst_search *search)
+{
+    const struct worst_options *options = search->options;
+    pthread_mutex_lock(&search->lock);
+    if (!search->ended && options->goes_on && !options->goes_on(options->user, search->worst))
+        search->ended = true;
+    bool goes_on = !search->ended;
+    pthread_mutex_unlock(&search->lock);
+    return goes_on;
+}
+
+bool worst_refuse(struct worst_search *search, const char *place, const char *en, const char *ko)
+{
+    struct text text = TEXT(search->worst->trouble);
+    pthread_mutex_lock(&search->lock);
+    text_clear(&text);
+    text_add(&text, place ? place : "");
+    text_add(&text, place ? ": " : "");
+    text_add(&text, search->options->spof->language == LANGUAGE_KO ? ko : en);
+    language_clean(&text, 0);
+    search->ended = true;
+    pthread_mutex_unlock(&search->lock);
+    return false;
+}
+
+bool worst_fail(struct worst_search *search, const char *place, const struct error *error)
+{
+    char words[sizeof search->worst->trouble];
+    struct text text = TEXT(words);
+    const struct spof_options *options = search->options->spof;
+    bool has_line = place && place == options->file && error->line;
+    text_clear(&text);
+    if (has_line)
+        language_error(&text, place, NULL, error, options->language);
+    else
+        error_add(&text, error, options->language);
+    return worst_refuse(search, has_line ? NULL : place, words, words);
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+/* Keeps the lines before the first `run` that are no commands of the lab, each at its number. */
+static bool script_take(struct worst_search *search, char *rest, uint32_t goal_lines[GOALS_MAX])
+{
+    struct worst *worst = search->worst;
+    struct command command;
+    struct error error = {0};
+    char *to = worst->script;
+    bool built = false;
+    uint32_t number = 1;
+    for (char *line; (line = strsep(&rest, "\n")); number++) {
+        bool split = language_split(&command, line, number, &error);
+        const char *name = split ? command_word(&command, 0) : "";
+        bool is_goal = strcmp(name, "goal") == 0;
+        if (!split || (is_goal && !goals_take(&worst->goals, &command, &error))) {
+            error.line = number;
+            error.column = language_column(&command, &error);
+            return worst_fail(search, search->options->spof->file, &error);
+        }
+        if (is_goal)
+            goal_lines[worst->goals.count - 1] = number;
+        built |= strcmp(name, "run") == 0;
+        if (command.count == 0 || (!built && !lab_command_find(name) && !strchr(name, ':')))
+            to = stpcpy(to, line);
+        to = stpcpy(to, rest ? "\n" : "");
+    }
+    return true;
+}
+
+static bool world_build(struct worst_search *search, const uint32_t goal_lines[GOALS_MAX])
+{
+    const struct spof_options *spof = search->options->spof;
+    const struct session_options options = {.language = spof->language,
+                                            .seed = spof->seed,
+                                            .sets = spof->sets,
+                                            .file = spof->file,
+                                            .alone = true};
+    struct worst *worst = search->worst;
+    struct error error = {0};
+    uint32_t which;
+    search->settled = session_open(worst->script, strlen(worst->script), &options, &error);
+    if (!search->settled)
+        return worst_fail(search, spof->file, &error);
+    if (session_build(search->settled) == SESSION_FAILED) {
+        const struct command *failed = session_failed_command(search->settled);
+        error = *session_error(search->settled);
+        error.line = error.line || !failed ? error.line : failed->line;
+        error.column = language_column(failed, &error);
+        return worst_fail(search, spof->file, &error);
+    }
+    if (!goals_check(&worst->goals, search->settled, &which, &error)) {
+        error.line = goal_lines[which];
+        return worst_fail(search, spof->file, &error);
+    }
+    const struct world *world = session_variant(search->settled, 0)->world;
+    worst->seed = world->seed;
+    if (!worst->goals.count && !component_next(world, 0, KIND_CLIENT))
+        return worst_refuse(search, spof->file,
+                            "This world has no client and no goal. Add one of them.",
+                            "이 세계에는 클라이언트도 goal도 없습니다. 둘 중 하나를 넣으세요.");
+    return true;
+}
+
+/* --- --with ----------------------------------------------------------------------------------- */
+
+static bool with_take(struct worst_search *search, const char *words)
+{
+    struct worst_set *set = &search->given;
+    struct worst_fault fault = {0};
+    struct text line = TEXT(fault.line);
+    struct command whole, command;
+    struct error error = {0};
+    if (!language_split(&whole, words, 0, &error))
+        return worst_fail(search, "--with", &error);
+    bool later = whole.count > 2 && strcmp(command_word(&whole, 0), "after") == 0;
+    if (later &&
+        !value_parse(command_word(&whole, 1), UNIT_DURATION, NULL, &fault.after_ns, &error))
+        return worst_fail(search, "--with", &error);
+    command_tail(&command, &whole, later ? 2 : 0);
+    language_join(&line, &command);
+    if (set->count == WORST_FAULTS_MAX || line.cut || fault.after_ns > AFTER_MOST_NS)
+        return worst_refuse(search, "--with", "Give up to 8 commands of 255 bytes, within 1h.",
+                            "명령은 8개까지, 하나에 255바이트까지, 1h 안으로 쓰세요.");
+    if (!verb_find(command_word(&command, 0)))
+        return worst_refuse(search, "--with",
+                            "Give a fault, such as 'kill web-1' or 'after 10s kill web-1'.",
+                            "장애를 쓰세요. 예: 'kill web-1', 'after 10s kill web-1'");
+    uint32_t at = set->count++;
+    for (; at > 0 && set->faults[at - 1].after_ns > fault.after_ns; at--)
+        set->faults[at] = set->faults[at - 1];
+    set->faults[at] = fault;
+    return true;
+}
+
+static bool withs_take(struct worst_search *search)
+{
+    for (const char *const *with = search->options->withs; with && *with; with++)
+        if (!with_take(search, *with))
+            return false;
+    return true;
+}
+
+/* --- settling --------------------------------------------------------------------------------- */
+
+static bool all_have_come(struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));)
+        if (parameter_get(world, id, CLIENT_START) >= world->now_ns ||
+            goals_left_out(world, id) > 0)
+            return false;
+    return true;
+}
+
+static bool settle(struct worst_search *search)
+{
+    struct world *world = session_variant(search->settled, 0)->world;
+    struct error error = {0};
+    bool goes_on;
+    do
+        goes_on = worst_go_to(search, search->settled, world->now_ns + SETTLED_NS);
+    while (goes_on && world->now_ns < SETTLED_MOST_NS && !all_have_come(world));
+    search->worst->taken_ns = world->now_ns;
+    search->part_count = spof_parts(world, search->parts, SPOF_PARTS_MAX);
+    if (search->part_count == SPOF_PARTS_MAX && !spof_parts_full(&error))
+        return worst_fail(search, search->options->spof->file, &error);
+    return !search->worst->trouble[0];
+}
+
+struct worst_search *worst_open(struct worst *worst, const char *script,
+                                const struct worst_options *options)
+{
+    uint32_t goal_lines[GOALS_MAX] = {0};
+    struct worst_search *search = calloc(1, sizeof *search);
+    char *lines = strdup(script);
+    *worst = (struct worst){.script = calloc(1, strlen(script) + 1), .untouched = SPOF_UNKNOWN};
+    if (!search || !lines || !worst->script ||
+        !(search->parts = calloc(SPOF_PARTS_MAX, sizeof *search->parts)))
+        abort();
+    search->worst = worst;
+    search->options = options;
+    pthread_mutex_init(&search->lock, NULL);
+    bool ready = withs_take(search) && script_take(search, lines, goal_lines) &&
+                 world_build(search, goal_lines) && settle(search);
+    free(lines);
+    if (ready)
+        return search;
+    worst_close(search);
+    return NULL;
+}
+
+void worst_close(struct worst_search *search)
+{
+    if (!search)
+        return;
+    if (search->settled)
+        session_close(search->settled);
+    pthread_mutex_destroy(&search->lock);
+    free(search->parts);
+    free(search->pairs);
+    free(search);
+}
+
+void worst_free(struct worst *worst)
+{
+    free(worst->script);
+    free(worst->sets);
+}

@@ -1,0 +1,274 @@
+/*
+ * outage sweep FILE: a world with many seeds and settings, on all cores.
+ */
+#include <getopt.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/search/sweep/sweep_plan.h"
+#include "lab/version.h"
+
+#define OUTPUT_BYTES 65536 /* more than a line: each is written whole */
+#define SEEDS        "1..100"
+
+struct sweep {
+    struct sweep_plan plan;
+    struct sweep_form form;
+    struct sweep_results results;
+    struct sweep_tally tally;
+    const char *metrics[SWEEP_METRICS_MAX];
+    uint32_t metric_count;
+    uint64_t shard, shards;
+    bool said[SWEEP_COMBINATIONS_MAX]; /* why a run of this combination ended early */
+    uint32_t expects_left;
+    uint64_t taken; /* runs whose results are in the output */
+};
+
+/* --- options ---------------------------------------------------------------------------------- */
+
+static bool usage(const struct sweep *sweep, const char *word)
+{
+    return batch_usage(word, "sweep", sweep->plan.language) == STATUS_HELD;
+}
+
+static bool metric_take(struct sweep *sweep, const char *name)
+{
+    if (sweep->metric_count == SWEEP_METRICS_MAX)
+        return usage(sweep, name);
+    sweep->metrics[sweep->metric_count++] = name;
+    return true;
+}
+
+static bool until_take(struct sweep *sweep, struct error *error)
+{
+    struct text until = TEXT(sweep->plan.until);
+    if (!value_parse(optarg, UNIT_DURATION, NULL, &sweep->plan.until_ns, error))
+        return false;
+    text_clear(&until);
+    value_add_exact(&until, sweep->plan.until_ns, UNIT_DURATION, NULL);
+    return true;
+}
+
+static bool jobs_take(struct sweep *sweep, struct error *error)
+{
+    uint64_t jobs;
+    if (!value_parse(optarg, UNIT_COUNT, NULL, &jobs, error))
+        return false;
+    if (jobs > SWEEP_JOBS_MAX)
+        return error_set(error, ERROR_OUT_OF_RANGE, 0, optarg, "0", "256", NULL);
+    sweep->plan.jobs = jobs ? (uint32_t)jobs : sweep_cores();
+    return true;
+}
+
+/* "2/8": the second of eight parts. */
+static bool shard_take(struct sweep *sweep, struct error *error)
+{
+    char *slash, *end = NULL;
+    sweep->shard = strtoull(optarg, &slash, 10);
+    sweep->shards = *slash == '/' ? strtoull(slash + 1, &end, 10) : 0;
+    if (strspn(optarg, "0123456789/") == strlen(optarg) && end && *end == 0 && sweep->shard >= 1 &&
+        sweep->shard <= sweep->shards)
+        return true;
+    return error_set(error, ERROR_BAD_VALUE, 0, optarg, "shard", "1/4", NULL);
+}
+
+static const struct option options[] = {
+    {"vary", required_argument, NULL, 'v'},   {"set", required_argument, NULL, 'p'},
+    {"seeds", required_argument, NULL, 's'},  {"until", required_argument, NULL, 'u'},
+    {"metric", required_argument, NULL, 'm'}, {"jobs", required_argument, NULL, 'n'},
+    {"shard", required_argument, NULL, 'i'},  {"csv", no_argument, NULL, 'c'},
+    {"no-header", no_argument, NULL, 'h'},    {"json", no_argument, NULL, 'j'},
+    {"svg", required_argument, NULL, 'g'},    {NULL, 0, NULL, 0}};
+
+static bool value_take(struct sweep *sweep, int option, struct error *error)
+{
+    switch (option) {
+    case 'v':
+    case 'p':
+        return sweep_setting_take(&sweep->plan, optarg, option == 'v', error);
+    case 's':
+        return sweep_seeds_take(&sweep->plan, optarg, error);
+    case 'u':
+        return until_take(sweep, error);
+    case 'n':
+        return jobs_take(sweep, error);
+    default:
+        return shard_take(sweep, error);
+    }
+}
+
+/* False with the reason on standard error. */
+static bool option_take(struct sweep *sweep, int option, const char *name)
+{
+    char words[32];
+    struct text text = TEXT(words);
+    struct error error = {0};
+    if (sweep_form_take(&sweep->form, option, optarg))
+        return true;
+    if (option == 'm')
+        return metric_take(sweep, optarg);
+    if (value_take(sweep, option, &error))
+        return true;
+    text_clear(&text);
+    text_add(&text, "--");
+    text_add(&text, name);
+    batch_error(words, NULL, &error, sweep->plan.language);
+    return false;
+}
+
+static bool options_read(struct sweep *sweep, int argc, char **argv)
+{
+    int option, place = 0;
+    opterr = 0;
+    optind = 0;
+    while ((option = getopt_long(argc, argv, ":", options, &place)) != -1) {
+        if (option == ':')
+            return batch_misuse(ERROR_OPTION_VALUE, argv[optind - 1], NULL, "sweep",
+                                sweep->plan.language) == STATUS_HELD;
+        if (option == '?')
+            return usage(sweep, argv[optind - 1]);
+        if (!option_take(sweep, option, options[place].name))
+            return false;
+    }
+    if (argc - optind != 1)
+        return usage(sweep, argc - optind > 1 ? argv[optind + 1] : "");
+    sweep->plan.file = argv[optind];
+    return sweep_form_open(&sweep->form, sweep->plan.file);
+}
+
+/* --- what comes ------------------------------------------------------------------------------- */
+
+static void say_error(struct sweep *sweep, const struct sweep_run *run, const char *said)
+{
+    char words[4096];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    sweep_command_add(&text, &sweep->results.columns, run);
+    fprintf(stderr, "%s%s\n  %s\n", sweep->plan.tells ? "\r\033[K" : "", said, words);
+}
+
+/* The runs of one number: a line each, at once, or kept for the table. */
+static bool outcome_take(void *user, uint64_t number, struct sweep_outcome *outcome)
+{
+    struct sweep *sweep = user;
+    struct sweep_results *results = &sweep->results;
+    uint32_t combination = (uint32_t)(number % sweep->plan.combinations);
+    const char *labels[SWEEP_SETTINGS + SWEEP_SETTINGS_MAX + 1];
+    labels[SWEEP_FILE] = sweep->plan.file;
+    labels[SWEEP_UNTIL] = sweep->plan.until;
+    labels[SWEEP_VERSION] = OUTAGE_VERSION;
+    sweep_sets(&sweep->plan, combination, labels + SWEEP_SETTINGS);
+    for (uint32_t i = 0; i < results->columns.setting_count; i++)
+        labels[SWEEP_SETTINGS + i] += strlen(results->columns.settings[i]) + 1;
+    for (uint32_t i = 0; i < outcome->count; i++) {
+        struct sweep_run *run = outcome->runs[i];
+        labels[SWEEP_VARIANT] = outcome->variants[i];
+        run->group = sweep_group(results, combination * outcome->count + i + 1, labels);
+        sweep_tally_add(&sweep->tally, &results->columns, run);
+        if (i == 0 && outcome->said && !sweep->said[combination])
+            say_error(sweep, run, outcome->said);
+        if (sweep->form.csv)
+            sweep_line_put(stdout, &results->columns, run);
+        if (sweep->form.csv && !sweep->form.svg)
+            sweep_run_free(run);
+        else
+            sweep_keep(results, run);
+    }
+    sweep->taken++;
+    sweep->said[combination] |= outcome->said != NULL;
+    sweep->expects_left |= outcome->expects_left;
+    free(outcome->said);
+    free(outcome);
+    return !sweep->form.csv || fflush(stdout) == 0;
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static bool prepare(struct sweep *sweep)
+{
+    struct sweep_plan *plan = &sweep->plan;
+    struct error error = {0};
+    if (!plan->seeds_count && !sweep_seeds_take(plan, SEEDS, &error))
+        return false;
+    if (!sweep_plan_count(plan, sweep->shard, sweep->shards, &error)) {
+        batch_error("--vary", NULL, &error, plan->language);
+        return false;
+    }
+    plan->script = batch_read(plan->file, &plan->bytes, plan->language);
+    if (plan->script && plan->bytes > strlen(SEALED) &&
+        memcmp(plan->script, SEALED, strlen(SEALED)) == 0) {
+        error_set(&error, ERROR_SEAL_RUN, 0, plan->file, NULL, NULL, NULL);
+        batch_error(plan->file, NULL, &error, plan->language);
+        return false;
+    }
+    return plan->script &&
+           sweep_look(plan, sweep->metrics, sweep->metric_count, &sweep->results.columns);
+}
+
+/* Threads may still be at work: nothing is given back, the program just ends. */
+static _Noreturn void leave_early(struct sweep *sweep)
+{
+    int number = sweep_signal();
+    if (number && !sweep->form.csv && !sweep->form.json) {
+        sweep_order(&sweep->results);
+        sweep_table(&sweep->results, sweep->plan.language);
+    }
+    if (number)
+        fprintf(stderr,
+                sweep->plan.language == LANGUAGE_KO
+                    ? "outage: 중간에 멈췄습니다. 끝난 실행: %" PRIu64 "/%" PRIu64 "\n"
+                    : "outage: ended early, after %" PRIu64 " of %" PRIu64 " runs\n",
+                sweep->taken, sweep->plan.end - sweep->plan.first);
+    int status = batch_flush(STATUS_WRONG, sweep->plan.language);
+    output_files_remove();
+    if (number) { /* the parent sees which signal ended this */
+        signal(number, SIG_DFL);
+        raise(number);
+    }
+    _exit(status);
+}
+
+static int sweep_all(struct sweep *sweep)
+{
+    struct sweep_plan *plan = &sweep->plan;
+    if (!prepare(sweep))
+        return STATUS_WRONG;
+    plan->columns = &sweep->results.columns;
+    plan->tells = isatty(STDERR_FILENO) && !(sweep->form.csv && isatty(STDOUT_FILENO));
+    if (sweep->form.csv && !sweep->form.no_header)
+        sweep_header_put(stdout, plan->columns);
+    if (fflush(stdout) != 0 || !sweep_crew(plan, outcome_take, sweep))
+        leave_early(sweep);
+    sweep_order(&sweep->results);
+    if (sweep->form.json)
+        sweep_json(stdout, &sweep->results);
+    else if (!sweep->form.csv)
+        sweep_table(&sweep->results, plan->language);
+    if (sweep->expects_left)
+        fprintf(stderr,
+                plan->language == LANGUAGE_KO ? "%s: --until 뒤라서 보지 않은 expect: %u개\n"
+                                              : "%s: expects after --until, not looked at: %u\n",
+                plan->file, sweep->expects_left);
+    return sweep_form_close(&sweep->form, &sweep->results,
+                            sweep_tally_say(&sweep->tally, &sweep->form));
+}
+
+int batch_sweep(int argc, char **argv, enum language language)
+{
+    static struct sweep sweep = {.shard = 1, .shards = 1};
+    sweep.plan.language = sweep.form.language = language;
+    sweep.form.command = "sweep";
+    sweep.plan.until_ns = TIME_NEVER;
+    sweep.plan.jobs = sweep_cores();
+    batch_guard();
+    signal(SIGPIPE, SIG_DFL); /* when the reader leaves, so does this */
+    setvbuf(stdout, NULL, _IOFBF, OUTPUT_BYTES);
+    int status = options_read(&sweep, argc, argv) ? sweep_all(&sweep) : STATUS_WRONG;
+    output_file_drop(sweep.form.svg);
+    sweep_plan_close(&sweep.plan);
+    sweep_close(&sweep.results);
+    return batch_flush(status, language);
+}

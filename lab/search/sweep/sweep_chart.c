@@ -1,0 +1,186 @@
+/*
+ * A sweep as a picture: for each metric a row a combination, with the box of its runs.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/search/sweep/sweep.h"
+#include "lab/output/export/svg.h"
+
+#define WIDTH       1280
+#define TOP         76 /* the title */
+#define ROW         44 /* of a combination */
+#define BOX         22
+#define SEED_ROOM   190 /* right of a plot */
+#define NAMES_MOST  420 /* left of it */
+#define WORDS_BYTES 512
+
+#define BOX_COLOUR    "#9ec5e8"
+#define MEDIAN_COLOUR "#0060a8"
+
+enum said { SAID_RUNS, SAID_SEED, SAID_KEY, SAID_ALL, SAID_COUNT };
+static const char *const said[SAID_COUNT][LANGUAGES] = {
+    [SAID_RUNS] = {" runs", "번 실행"},
+    [SAID_SEED] = {"seed of the worst", "최악의 seed"},
+    [SAID_KEY] = {"Box: 5th to 95th percentile. Line in it: median. Dot: the worst run.",
+                  "상자: 5~95번째 백분위수. 상자 안의 선: 중앙값. 점: 최악의 실행."},
+    [SAID_ALL] = {"all runs", "모든 실행"},
+};
+
+struct chart {
+    struct svg svg;
+    const struct sweep_results *results;
+    enum language language;
+    char **names; /* of the rows, from the lowest: the values that differ */
+    double top;
+};
+
+/* The settings that tell the rows apart, or their values in one row. */
+static void differing_add(struct text *text, const struct sweep_results *results,
+                          const struct sweep_group *group)
+{
+    static const char *const names[SWEEP_SETTINGS] = {"file", "variant", "until", "version"};
+    for (uint32_t i = 0; i < SWEEP_SETTINGS + results->columns.setting_count; i++) {
+        if (!sweep_differs(results, i))
+            continue;
+        if (text->used)
+            text_add(text, ", ");
+        if (group)
+            text_add(text, group->labels[i][0] ? group->labels[i] : "\"\"");
+        else
+            text_add(text,
+                     i < SWEEP_SETTINGS ? names[i] : results->columns.settings[i - SWEEP_SETTINGS]);
+    }
+}
+
+static void names_make(struct chart *chart)
+{
+    uint32_t count = chart->results->group_count;
+    chart->names = sweep_memory((count + 1) * sizeof *chart->names);
+    for (uint32_t i = 0; i < count; i++) {
+        char words[WORDS_BYTES];
+        struct text text = TEXT(words);
+        text_clear(&text);
+        differing_add(&text, chart->results, chart->results->groups[count - 1 - i]);
+        if (!text.used)
+            text_add(&text, said[SAID_ALL][chart->language]);
+        while (svg_text_width(words, SVG_SIZE) > NAMES_MOST && text.used > 4) {
+            do /* to the beginning of a letter */
+                text.used--;
+            while (text.used > 4 && ((unsigned char)words[text.used] & 0xC0) == 0x80);
+            strcpy(words + text.used, "...");
+        }
+        chart->names[i] = sweep_words(words, strlen(words));
+    }
+}
+
+static void row_put(struct chart *chart, const struct svg_plot *plot, int64_t place,
+                    const struct sweep_statistics *found)
+{
+    const struct svg_point worst = {found->worst, place};
+    char words[24];
+    struct text seed = TEXT(words);
+    double y = svg_plot_y(plot, place), low = svg_plot_x(plot, found->low);
+    double median = svg_plot_x(plot, found->median);
+    svg_line(&chart->svg, svg_plot_x(plot, found->best), y, svg_plot_x(plot, found->worst), y, 2,
+             SVG_DIM, NULL);
+    svg_rect(&chart->svg, low, y - BOX / 2.0, svg_plot_x(plot, found->high) - low, BOX, BOX_COLOUR);
+    svg_line(&chart->svg, median, y - BOX / 2.0, median, y + BOX / 2.0, 4, MEDIAN_COLOUR, NULL);
+    svg_curve(&chart->svg, plot, 0, &worst, 1, SVG_MARKS);
+    text_clear(&seed);
+    text_add_u64(&seed, found->at->seed);
+    svg_text(&chart->svg, WIDTH - SVG_MARGIN, y + SVG_SIZE * 0.35, SVG_END, SVG_SIZE, SVG_DIM,
+             words);
+}
+
+/* From the least to the largest value of all rows. */
+static struct svg_axis values_axis(const struct sweep_results *results, uint32_t metric,
+                                   const struct sweep_statistics *found)
+{
+    int64_t least = INT64_MAX, most = INT64_MIN;
+    for (uint32_t g = 0; g < results->group_count; g++) {
+        if (!found[g].runs)
+            continue;
+        int64_t low = found[g].worst < found[g].best ? found[g].worst : found[g].best;
+        int64_t high = found[g].worst < found[g].best ? found[g].best : found[g].worst;
+        least = low < least ? low : least;
+        most = high > most ? high : most;
+    }
+    return svg_axis_of(results->columns.metrics[metric].unit, least, most, 5);
+}
+
+static double plot_height(const struct sweep_results *results)
+{
+    return results->group_count * ROW;
+}
+
+static void metric_put(struct chart *chart, uint32_t metric, const struct sweep_statistics *found)
+{
+    uint32_t count = chart->results->group_count;
+    struct svg_axis rows = svg_axis_named((const char *const *)chart->names, count);
+    double left = SVG_MARGIN + svg_axis_room(&rows);
+    const struct svg_plot plot = {.left = left,
+                                  .top = chart->top + SVG_ROW,
+                                  .width = WIDTH - SVG_MARGIN - SEED_ROOM - left,
+                                  .height = plot_height(chart->results),
+                                  .x = values_axis(chart->results, metric, found),
+                                  .y = rows,
+                                  .title = chart->results->columns.metrics[metric].name,
+                                  .below = ""};
+    svg_plot(&chart->svg, &plot);
+    svg_text(&chart->svg, WIDTH - SVG_MARGIN, plot.top - SVG_SIZE / 2.0, SVG_END, SVG_SIZE, SVG_DIM,
+             said[SAID_SEED][chart->language]);
+    for (uint32_t g = 0; g < count; g++)
+        if (found[g].runs)
+            row_put(chart, &plot, count - 1 - g, &found[g]);
+    chart->top = plot.top + plot.height + 2 * SVG_ROW;
+}
+
+/* Those that are the same in each run say nothing in a picture. */
+static bool is_drawn(const struct sweep_results *results, uint32_t metric,
+                     struct sweep_statistics **found)
+{
+    uint32_t worst;
+    *found = sweep_statistics_of_all(results, metric, &worst);
+    return (*found)[worst].runs && !sweep_is_constant(results, *found);
+}
+
+static void title_add(struct text *text, const struct chart *chart)
+{
+    const struct sweep_results *results = chart->results;
+    text_clear(text);
+    if (results->group_count && !sweep_differs(results, SWEEP_FILE)) {
+        text_add(text, results->groups[0]->labels[SWEEP_FILE]);
+        text_add(text, ": ");
+    }
+    text_add_grouped(text, results->run_count);
+    text_add(text, said[SAID_RUNS][chart->language]);
+}
+
+void sweep_chart(FILE *file, const struct sweep_results *results, enum language language)
+{
+    struct chart drawn = {.results = results, .language = language}, *chart = &drawn;
+    char words[WORDS_BYTES];
+    struct text text = TEXT(words);
+    struct sweep_statistics *found;
+    double height = TOP + 3 * SVG_ROW;
+    for (uint32_t m = 0; m < results->columns.metric_count; m++, free(found))
+        if (is_drawn(results, m, &found))
+            height += plot_height(results) + 3 * SVG_ROW;
+    names_make(chart);
+    title_add(&text, chart);
+    svg_open(&chart->svg, file, WIDTH, (int)height, words);
+    text_clear(&text);
+    differing_add(&text, results, NULL);
+    svg_text(&chart->svg, SVG_MARGIN, TOP + 8, SVG_START, SVG_SIZE, SVG_DIM, words);
+    chart->top = TOP + SVG_ROW;
+    for (uint32_t m = 0; m < results->columns.metric_count; m++, free(found))
+        if (is_drawn(results, m, &found))
+            metric_put(chart, m, found);
+    svg_text(&chart->svg, SVG_MARGIN, chart->top + SVG_ROW, SVG_START, SVG_SIZE, SVG_DIM,
+             said[SAID_KEY][chart->language]);
+    svg_close(&chart->svg);
+    for (uint32_t i = 0; i < results->group_count; i++)
+        free(chart->names[i]);
+    free(chart->names);
+}

@@ -1,0 +1,111 @@
+/*
+ * A sweep as one JSON document: its combinations with their statistics, and each run.
+ */
+#include "lab/search/sweep/sweep.h"
+
+#include "lab/output/export/json.h"
+
+static void number_put(struct json *json, const char *name, const struct sweep_metric *metric,
+                       int64_t number)
+{
+    const struct value value = {.unit = metric->unit, .number = number};
+    json_value(json, name, &value);
+}
+
+static void columns_put(struct json *json, const struct sweep_columns *columns)
+{
+    json_open(json, "metrics", '[');
+    for (uint32_t i = 0; i < columns->metric_count; i++) {
+        json_open(json, NULL, '{');
+        json_string(json, "name", columns->metrics[i].name);
+        json_string(json, "unit", unit_name(columns->metrics[i].unit));
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+}
+
+static void statistics_put(struct json *json, const struct sweep_columns *columns,
+                           const struct sweep_group *group)
+{
+    json_open(json, "metrics", '{');
+    for (uint32_t i = 0; i < columns->metric_count; i++) {
+        const struct sweep_metric *metric = &columns->metrics[i];
+        struct sweep_statistics found = sweep_statistics(group, columns, i);
+        if (!found.runs)
+            continue;
+        json_open(json, metric->name, '{');
+        json_u64(json, "runs", found.runs);
+        number_put(json, "median", metric, found.median);
+        number_put(json, "p5", metric, found.low);
+        number_put(json, "p95", metric, found.high);
+        number_put(json, "worst", metric, found.worst);
+        json_u64(json, "worst_seed", found.at->seed);
+        json_close(json, '}');
+    }
+    json_close(json, '}');
+}
+
+static void group_put(struct json *json, const struct sweep_columns *columns,
+                      const struct sweep_group *group)
+{
+    uint32_t failed = 0, ended = 0;
+    for (uint32_t i = 0; i < group->run_count; i++) {
+        failed += group->runs[i]->expects_failed > 0;
+        ended += group->runs[i]->error != NULL;
+    }
+    json_open(json, NULL, '{');
+    json_string(json, "file", group->labels[SWEEP_FILE]);
+    json_string(json, "variant", group->labels[SWEEP_VARIANT]);
+    if (group->labels[SWEEP_UNTIL][0])
+        json_string(json, "until", group->labels[SWEEP_UNTIL]);
+    json_string(json, "version", group->labels[SWEEP_VERSION]);
+    json_open(json, "settings", '{');
+    for (uint32_t i = 0; i < columns->setting_count; i++)
+        json_string(json, columns->settings[i], group->labels[SWEEP_SETTINGS + i]);
+    json_close(json, '}');
+    json_u64(json, "runs", group->run_count);
+    json_u64(json, "runs_with_failed_expects", failed);
+    json_u64(json, "runs_with_errors", ended);
+    statistics_put(json, columns, group);
+    json_close(json, '}');
+}
+
+static void run_put(struct json *json, const struct sweep_columns *columns,
+                    const struct sweep_run *run)
+{
+    char digest[17];
+    struct text hex = TEXT(digest);
+    text_clear(&hex);
+    text_add_hex(&hex, run->digest, 16);
+    json_open(json, NULL, '{');
+    json_u64(json, "seed", run->seed);
+    json_u64(json, "combination", run->group->place);
+    json_u64(json, "expects_failed", run->expects_failed);
+    if (run->error)
+        json_string(json, "error", run->error);
+    json_string(json, "digest", digest);
+    json_open(json, "metrics", '{');
+    for (uint32_t i = 0; i < columns->metric_count; i++)
+        if (run->values[i] != SWEEP_NO_VALUE)
+            number_put(json, columns->metrics[i].name, &columns->metrics[i], run->values[i]);
+    json_close(json, '}');
+    json_close(json, '}');
+}
+
+void sweep_json(FILE *file, const struct sweep_results *results)
+{
+    struct json json = {.file = file};
+    json_open(&json, NULL, '{');
+    json_string(&json, "schema", "outage.sweep/1");
+    columns_put(&json, &results->columns);
+    json_open(&json, "combinations", '[');
+    for (uint32_t i = 0; i < results->group_count; i++)
+        group_put(&json, &results->columns, results->groups[i]);
+    json_close(&json, ']');
+    json_open(&json, "runs", '[');
+    for (uint32_t i = 0; i < results->run_count; i++)
+        run_put(&json, &results->columns, results->runs[i]);
+    json_close(&json, ']');
+    json_close(&json, '}');
+    putc('\n', file);
+}

@@ -1,0 +1,274 @@
+/*
+ * A sweep's runs as lines of CSV, written and read again.
+ *
+ * Each line stands alone: its last cell names the settings and metrics that it holds, with their
+ * units, so that lines can be joined, sorted and split without their header.
+ */
+#include "lab/search/sweep/sweep.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/output/export/document.h"
+
+#define FIRST       "file,variant,until,combination,seed"
+#define LAST        "expects_failed,error,digest,version,columns"
+#define FIRST_CELLS 5
+#define LAST_CELLS  5
+#define CELLS_MAX   (FIRST_CELLS + SWEEP_SETTINGS_MAX + SWEEP_METRICS_MAX + LAST_CELLS)
+
+/* The units that a number of a metric can have, by unit_name. */
+static const enum unit units[] = {UNIT_COUNT,   UNIT_DURATION,   UNIT_SIZE,   UNIT_PERCENT,
+                                  UNIT_BOOLEAN, UNIT_PER_SECOND, UNIT_FACTOR, UNIT_UNIXTIME};
+
+static unsigned decimals_of(const struct sweep_metric *metric)
+{
+    return metric->unit == UNIT_PERCENT ? 3 : 0;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+void sweep_header_put(FILE *file, const struct sweep_columns *columns)
+{
+    fputs(FIRST, file);
+    for (uint32_t i = 0; i < columns->setting_count; i++) {
+        putc(',', file);
+        document_csv_words(file, columns->settings[i]);
+    }
+    for (uint32_t i = 0; i < columns->metric_count; i++)
+        fprintf(file, ",%s", columns->metrics[i].name);
+    fputs("," LAST "\n", file);
+}
+
+/* "cache.appendfsync= orders.acked_lost:count": the settings first. */
+static void columns_put(FILE *file, const struct sweep_columns *columns)
+{
+    for (uint32_t i = 0; i < columns->setting_count; i++)
+        fprintf(file, "%s= ", columns->settings[i]);
+    for (uint32_t i = 0; i < columns->metric_count; i++)
+        fprintf(file, "%s%s:%s", i ? " " : "", columns->metrics[i].name,
+                unit_name(columns->metrics[i].unit));
+}
+
+static void value_put(FILE *file, const struct sweep_metric *metric, int64_t number)
+{
+    char words[32];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    if (number != SWEEP_NO_VALUE)
+        text_add_decimal(&text, number, decimals_of(metric));
+    fputs(words, file);
+}
+
+void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struct sweep_run *run)
+{
+    const struct sweep_group *group = run->group;
+    for (unsigned i = SWEEP_FILE; i <= SWEEP_UNTIL; i++) {
+        document_csv_words(file, group->labels[i]);
+        putc(',', file);
+    }
+    fprintf(file, "%" PRIu32 ",%" PRIu64 ",", group->number, run->seed);
+    for (uint32_t i = 0; i < columns->setting_count; i++) {
+        document_csv_words(file, group->labels[SWEEP_SETTINGS + i]);
+        putc(',', file);
+    }
+    for (uint32_t i = 0; i < columns->metric_count; i++) {
+        value_put(file, &columns->metrics[i], run->values[i]);
+        putc(',', file);
+    }
+    fprintf(file, "%" PRIu32 ",", run->expects_failed);
+    document_csv_words(file, run->error ? run->error : "");
+    fprintf(file, ",%016" PRIx64 ",%s,", run->digest, group->labels[SWEEP_VERSION]);
+    columns_put(file, columns);
+    putc('\n', file);
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* Cuts the line into its cells, in place; 0 when a quote is not closed or there are too many. */
+static uint32_t cells_cut(char *line, char *cells[CELLS_MAX])
+{
+    uint32_t count = 0;
+    char *from = line, *to;
+    for (;;) {
+        if (count == CELLS_MAX)
+            return 0;
+        cells[count++] = to = from;
+        bool quoted = *from == '"';
+        from += quoted;
+        while (*from && (quoted || *from != ',')) {
+            if (quoted && *from == '"' && *++from != '"') {
+                quoted = false;
+                continue;
+            }
+            *to++ = *from++;
+        }
+        bool more = *from == ',';
+        *to = 0;
+        if (quoted)
+            return 0;
+        if (!more)
+            return count;
+        from++;
+    }
+}
+
+static bool metric_read_name(struct sweep_metric *metric, const char *word, size_t bytes)
+{
+    const char *colon = NULL; /* the last one */
+    for (size_t i = 0; i < bytes; i++)
+        if (word[i] == ':')
+            colon = word + i;
+    if (!colon || colon == word || (size_t)(colon - word) >= sizeof metric->name)
+        return false;
+    size_t of_unit = bytes - (size_t)(colon + 1 - word);
+    memcpy(metric->name, word, (size_t)(colon - word));
+    for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
+        const char *name = unit_name(units[i]);
+        metric->unit = units[i];
+        if (strlen(name) == of_unit && memcmp(name, colon + 1, of_unit) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* What the last cell of a line names. */
+static bool columns_read(struct sweep_columns *columns, const char *words)
+{
+    while (*words) {
+        size_t bytes = strcspn(words, " ");
+        if (bytes > 1 && words[bytes - 1] == '=' && columns->setting_count < SWEEP_SETTINGS_MAX &&
+            !columns->metric_count)
+            columns->settings[columns->setting_count++] = sweep_words(words, bytes - 1);
+        else if (columns->metric_count == SWEEP_METRICS_MAX ||
+                 !metric_read_name(&columns->metrics[columns->metric_count++], words, bytes))
+            return false;
+        words += bytes + (words[bytes] == ' ');
+    }
+    return columns->metric_count > 0;
+}
+
+static bool number_read(const char *words, int base, uint64_t *number)
+{
+    char *end;
+    *number = strtoull(words, &end, base);
+    return words[0] >= '0' && words[0] <= (base == 16 ? 'f' : '9') && *end == 0;
+}
+
+/* "99.5" of a percentage is 99500. */
+static bool value_read(const char *words, const struct sweep_metric *metric, int64_t *number)
+{
+    unsigned decimals = decimals_of(metric);
+    bool negative = *words == '-', point = false, digit = false;
+    uint64_t sum = 0;
+    *number = SWEEP_NO_VALUE;
+    if (!*words)
+        return true;
+    for (words += negative; *words; words++) {
+        if (*words == '.' && !point && decimals) {
+            point = true;
+            continue;
+        }
+        if (*words < '0' || *words > '9' || (point && decimals == 0) || sum > INT64_MAX / 10 - 9)
+            return false;
+        sum = sum * 10 + (uint64_t)(*words - '0');
+        decimals -= point;
+        digit = true;
+    }
+    while (decimals-- > 0)
+        sum *= 10;
+    *number = negative ? -(int64_t)sum : (int64_t)sum;
+    return digit;
+}
+
+static struct sweep_run *run_read(struct sweep_results *results, char *const *cells)
+{
+    const struct sweep_columns *columns = &results->columns;
+    const char *labels[SWEEP_SETTINGS + SWEEP_SETTINGS_MAX];
+    char *const *values = cells + FIRST_CELLS + columns->setting_count;
+    char *const *last = values + columns->metric_count; /* expects_failed, error, digest, version */
+    uint64_t number, failed;
+    struct sweep_run *run = sweep_run_new(columns);
+    bool right = number_read(cells[3], 10, &number) && number <= UINT32_MAX &&
+                 number_read(cells[4], 10, &run->seed) && number_read(last[0], 10, &failed) &&
+                 failed <= UINT32_MAX && strlen(last[2]) == 16 &&
+                 number_read(last[2], 16, &run->digest);
+    for (uint32_t i = 0; right && i < columns->metric_count; i++)
+        right = value_read(values[i], &columns->metrics[i], &run->values[i]);
+    if (!right) {
+        sweep_run_free(run);
+        return NULL;
+    }
+    run->expects_failed = (uint32_t)failed;
+    run->error = last[1][0] ? sweep_words(last[1], strlen(last[1])) : NULL;
+    for (unsigned i = SWEEP_FILE; i <= SWEEP_UNTIL; i++)
+        labels[i] = cells[i];
+    labels[SWEEP_VERSION] = last[3];
+    for (uint32_t i = 0; i < columns->setting_count; i++)
+        labels[SWEEP_SETTINGS + i] = cells[FIRST_CELLS + i];
+    run->group = sweep_group(results, (uint32_t)number, labels);
+    return run;
+}
+
+static bool is_same_columns(const struct sweep_columns *a, const struct sweep_columns *b)
+{
+    if (a->setting_count != b->setting_count || a->metric_count != b->metric_count)
+        return false;
+    for (uint32_t i = 0; i < a->setting_count; i++)
+        if (strcmp(a->settings[i], b->settings[i]) != 0)
+            return false;
+    for (uint32_t i = 0; i < a->metric_count; i++)
+        if (strcmp(a->metrics[i].name, b->metrics[i].name) != 0 ||
+            a->metrics[i].unit != b->metrics[i].unit)
+            return false;
+    return true;
+}
+
+static bool line_read(struct sweep_results *results, char *line, struct error *error)
+{
+    char *cells[CELLS_MAX];
+    uint32_t count = cells_cut(line, cells);
+    struct sweep_columns columns = {0};
+    bool right = count > FIRST_CELLS + LAST_CELLS && columns_read(&columns, cells[count - 1]) &&
+                 count == FIRST_CELLS + LAST_CELLS + columns.setting_count + columns.metric_count;
+    bool first = results->columns.metric_count == 0;
+    bool same = first || is_same_columns(&columns, &results->columns);
+    if (right && first) {
+        results->columns = columns;
+    } else {
+        for (uint32_t i = 0; i < columns.setting_count; i++)
+            free(columns.settings[i]);
+    }
+    if (right && !same)
+        return error_set(error, ERROR_SWEEP_COLUMNS, 0, NULL, NULL, NULL, NULL);
+    struct sweep_run *run = right ? run_read(results, cells) : NULL;
+    if (run)
+        sweep_keep(results, run);
+    else
+        error_set(error, ERROR_SWEEP_LINE, 0, NULL, NULL, NULL, NULL);
+    return run != NULL;
+}
+
+bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *error)
+{
+    char *line = NULL;
+    size_t room = 0;
+    ssize_t bytes;
+    uint32_t number = 0;
+    bool right = true;
+    while (right && (bytes = getline(&line, &room, file)) > 0) {
+        char *at = line;
+        number++;
+        while (bytes > 0 && (line[bytes - 1] == '\n' || line[bytes - 1] == '\r'))
+            line[--bytes] = 0;
+        if (number == 1 && strncmp(at, "\xEF\xBB\xBF", 3) == 0)
+            at += 3; /* a byte order mark */
+        if (*at && strncmp(at, FIRST ",", strlen(FIRST) + 1) != 0)
+            right = line_read(results, at, error);
+    }
+    free(line);
+    error->line = number;
+    error->column = 1;
+    return right;
+}

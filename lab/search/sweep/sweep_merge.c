@@ -1,0 +1,95 @@
+/*
+ * outage merge FILE...: the lines of several sweeps, or of the parts of one, as one sweep.
+ */
+#include <errno.h>
+#include <getopt.h>
+#include <signal.h>
+#include <string.h>
+
+#include "lab/search/sweep/sweep.h"
+
+static bool options_read(struct sweep_form *form, int argc, char **argv)
+{
+    static const struct option options[] = {{"csv", no_argument, NULL, 'c'},
+                                            {"no-header", no_argument, NULL, 'h'},
+                                            {"json", no_argument, NULL, 'j'},
+                                            {"svg", required_argument, NULL, 'g'},
+                                            {NULL, 0, NULL, 0}};
+    int option;
+    opterr = 0;
+    optind = 0;
+    while ((option = getopt_long(argc, argv, ":", options, NULL)) != -1) {
+        if (option == ':')
+            return batch_misuse(ERROR_OPTION_VALUE, argv[optind - 1], NULL, "merge",
+                                form->language) == STATUS_HELD;
+        if (!sweep_form_take(form, option, optarg))
+            return batch_usage(argv[optind - 1], "merge", form->language) == STATUS_HELD;
+    }
+    if (optind == argc)
+        return batch_usage("", "merge", form->language) == STATUS_HELD;
+    return sweep_form_open(form, argv[optind]);
+}
+
+static bool file_read(struct sweep_results *results, const char *path, enum language language)
+{
+    struct error error = {0};
+    bool input = strcmp(path, "-") == 0;
+    FILE *file = input ? stdin : fopen(path, "r");
+    bool right = file && sweep_lines_read(results, file, &error);
+    if (!file || ferror(file))
+        right = error_set(&error, ERROR_NO_FILE, 0, path, strerror(errno), NULL, NULL);
+    if (file && !input)
+        fclose(file);
+    if (!right)
+        batch_error(path, NULL, &error, language);
+    return right;
+}
+
+/* All files, as one sweep: its runs in order, none twice. */
+static bool files_read(struct sweep_results *results, char **paths, enum language language)
+{
+    for (; *paths; paths++)
+        if (!file_read(results, *paths, language))
+            return false;
+    const struct sweep_run *twice = sweep_order(results);
+    if (!twice)
+        return true;
+    char words[4096];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    sweep_command_add(&text, &results->columns, twice);
+    batch_misuse(ERROR_SWEEP_TWICE, NULL, NULL, "", language);
+    fprintf(stderr, "  %s\n", words);
+    return false;
+}
+
+static int merge(struct sweep_results *results, struct sweep_form *form)
+{
+    struct sweep_tally tally = {0};
+    if (form->csv && !form->no_header && results->run_count)
+        sweep_header_put(stdout, &results->columns);
+    for (uint32_t i = 0; i < results->run_count; i++) {
+        sweep_tally_add(&tally, &results->columns, results->runs[i]);
+        if (form->csv)
+            sweep_line_put(stdout, &results->columns, results->runs[i]);
+    }
+    if (form->json)
+        sweep_json(stdout, results);
+    else if (!form->csv)
+        sweep_table(results, form->language);
+    return sweep_form_close(form, results, sweep_tally_say(&tally, form));
+}
+
+int batch_merge(int argc, char **argv, enum language language)
+{
+    struct sweep_results results = {0};
+    struct sweep_form form = {.language = language, .command = "merge"};
+    int status = STATUS_WRONG;
+    batch_guard();
+    signal(SIGPIPE, SIG_DFL); /* when the reader leaves, so does this */
+    if (options_read(&form, argc, argv) && files_read(&results, argv + optind, language))
+        status = merge(&results, &form);
+    output_file_drop(form.svg);
+    sweep_close(&results);
+    return batch_flush(status, language);
+}

@@ -1,0 +1,207 @@
+/*
+ * Seeds and settings of a sweep, as the command line writes them, and their combinations.
+ */
+#include "lab/search/sweep/sweep_plan.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define VALUE_BYTES 1024
+
+/* --- settings --------------------------------------------------------------------------------- */
+
+static void value_add(struct sweep_setting *setting, const char *value)
+{
+    size_t bytes = strlen(setting->name) + 1 + strlen(value);
+    char *set = sweep_memory(bytes + 1);
+    strcat(strcat(strcpy(set, setting->name), "="), value);
+    for (uint32_t i = 0; i < setting->count; i++)
+        if (strcmp(setting->sets[i], set) == 0) {
+            free(set); /* the same run again tells nothing */
+            return;
+        }
+    setting->sets =
+        array_grow(setting->sets, setting->count, &setting->limit, sizeof *setting->sets);
+    setting->sets[setting->count++] = set;
+}
+
+/* One value of a list, without its quotes; *words goes on to the comma or the end behind it. */
+static bool value_next(const char **words, char value[VALUE_BYTES])
+{
+    bool quoted = false;
+    size_t used = 0;
+    const char *at = *words;
+    for (; *at && (quoted || *at != ','); at++) {
+        if (*at == '"') {
+            quoted = !quoted;
+            continue;
+        }
+        if (quoted && *at == '\\' && (at[1] == '"' || at[1] == '\\'))
+            at++;
+        if (used + 1 == VALUE_BYTES)
+            return false;
+        value[used++] = *at;
+    }
+    value[used] = 0;
+    *words = at;
+    return !quoted;
+}
+
+bool sweep_setting_take(struct sweep_plan *plan, const char *words, bool varied,
+                        struct error *error)
+{
+    const char *sign = strchr(words, '=');
+    if (!sign || sign == words)
+        return error_set(error, ERROR_NOT_KEY_VALUE, 0, words,
+                         varied ? "cache.appendfsync=everysec,always" : "cache.appendfsync=always",
+                         NULL, NULL);
+    char *name = sweep_words(words, (size_t)(sign - words));
+    for (uint32_t i = 0; i < plan->setting_count; i++)
+        if (text_same_key(plan->settings[i].name, name)) {
+            error_set(error, ERROR_SWEEP_SETTING, 0, name, NULL, NULL, NULL);
+            free(name);
+            return false;
+        }
+    if (plan->setting_count == SWEEP_SETTINGS_MAX) {
+        free(name);
+        return error_set(error, ERROR_UNKNOWN_OPTION, 0, words, NULL, NULL, NULL);
+    }
+    struct sweep_setting *setting = &plan->settings[plan->setting_count++];
+    *setting = (struct sweep_setting){.varied = varied, .name = name};
+    if (!varied) {
+        value_add(setting, sign + 1);
+        return true;
+    }
+    for (const char *at = sign + 1;; at++) {
+        char value[VALUE_BYTES];
+        if (!value_next(&at, value))
+            return error_set(error, ERROR_OPEN_QUOTE, 0, NULL, NULL, NULL, NULL);
+        value_add(setting, value);
+        if (!*at)
+            return true;
+    }
+}
+
+void sweep_sets(const struct sweep_plan *plan, uint32_t combination,
+                const char *sets[SWEEP_SETTINGS_MAX + 1])
+{
+    for (uint32_t i = plan->setting_count; i-- > 0;) {
+        const struct sweep_setting *setting = &plan->settings[i];
+        sets[i] = setting->sets[combination % setting->count];
+        combination /= setting->count;
+    }
+    sets[plan->setting_count] = NULL;
+}
+
+/* --- seeds ------------------------------------------------------------------------------------ */
+
+/* Keeps them in order, and joins those that touch. */
+static void seeds_add(struct sweep_plan *plan, struct sweep_seeds seeds)
+{
+    uint32_t at = 0, behind;
+    while (at < plan->seeds_count && plan->seeds[at].to + 1 < seeds.from)
+        at++;
+    for (behind = at; behind < plan->seeds_count && plan->seeds[behind].from <= seeds.to + 1;
+         behind++) {
+        if (plan->seeds[behind].from < seeds.from)
+            seeds.from = plan->seeds[behind].from;
+        if (plan->seeds[behind].to > seeds.to)
+            seeds.to = plan->seeds[behind].to;
+    }
+    plan->seeds =
+        array_grow(plan->seeds, plan->seeds_count, &plan->seeds_limit, sizeof *plan->seeds);
+    memmove(plan->seeds + at + 1, plan->seeds + behind,
+            (plan->seeds_count - behind) * sizeof *plan->seeds);
+    plan->seeds_count = plan->seeds_count + 1 - (behind - at);
+    plan->seeds[at] = seeds;
+}
+
+static bool seed_read(const char **words, uint64_t *seed)
+{
+    char *end;
+    if (**words < '0' || **words > '9')
+        return false;
+    *seed = strtoull(*words, &end, 10);
+    *words = end;
+    return *seed > 0 && *seed <= INT64_MAX;
+}
+
+bool sweep_seeds_take(struct sweep_plan *plan, const char *words, struct error *error)
+{
+    for (const char *at = words;; at++) {
+        struct sweep_seeds seeds;
+        bool right = seed_read(&at, &seeds.from);
+        seeds.to = seeds.from;
+        if (right && strncmp(at, "..", 2) == 0) {
+            at += 2;
+            right = seed_read(&at, &seeds.to) && seeds.to >= seeds.from;
+        }
+        if (!right || (*at && *at != ','))
+            return error_set(error, ERROR_BAD_VALUE, 0, words, "seeds", "1..200 or 1,5,9", NULL);
+        seeds_add(plan, seeds);
+        if (!*at)
+            return true;
+    }
+}
+
+uint64_t sweep_seed_of(const struct sweep_plan *plan, uint64_t run)
+{
+    uint64_t place = run / plan->combinations;
+    const struct sweep_seeds *seeds = plan->seeds;
+    for (; place > seeds->to - seeds->from; seeds++)
+        place -= seeds->to - seeds->from + 1;
+    return seeds->from + place;
+}
+
+/* --- runs ------------------------------------------------------------------------------------- */
+
+static bool combinations_count(struct sweep_plan *plan, struct error *error)
+{
+    char number[24], most[24];
+    struct text of = TEXT(number), limit = TEXT(most);
+    uint64_t count = 1;
+    for (uint32_t i = 0; i < plan->setting_count && count < UINT32_MAX; i++)
+        count *= plan->settings[i].count;
+    plan->combinations = (uint32_t)count;
+    if (count <= SWEEP_COMBINATIONS_MAX)
+        return true;
+    text_clear(&of);
+    text_clear(&limit);
+    text_add_grouped(&of, count);
+    text_add_grouped(&limit, SWEEP_COMBINATIONS_MAX);
+    return error_set(error, ERROR_SWEEP_COMBINATIONS, 0, number, most, NULL, NULL);
+}
+
+/* Where the part of a shard begins: the parts differ by one run at most. */
+static uint64_t begin_of(uint64_t runs, uint64_t shard, uint64_t shards)
+{
+    uint64_t each = runs / shards, more = runs % shards;
+    return each * shard + (shard < more ? shard : more);
+}
+
+bool sweep_plan_count(struct sweep_plan *plan, uint64_t shard, uint64_t shards, struct error *error)
+{
+    uint64_t runs = 0;
+    if (!combinations_count(plan, error))
+        return false;
+    for (uint32_t i = 0; i < plan->seeds_count; i++)
+        runs += plan->seeds[i].to - plan->seeds[i].from + 1;
+    if (runs > UINT32_MAX / plan->combinations)
+        return error_set(error, ERROR_SWEEP_RUNS, 0, "4,294,967,295", NULL, NULL, NULL);
+    runs *= plan->combinations;
+    plan->first = begin_of(runs, shard - 1, shards);
+    plan->end = begin_of(runs, shard, shards);
+    return true;
+}
+
+void sweep_plan_close(struct sweep_plan *plan)
+{
+    for (uint32_t i = 0; i < plan->setting_count; i++) {
+        for (uint32_t v = 0; v < plan->settings[i].count; v++)
+            free(plan->settings[i].sets[v]);
+        free(plan->settings[i].sets);
+        free(plan->settings[i].name);
+    }
+    free(plan->seeds);
+    free(plan->script);
+}

@@ -1,0 +1,282 @@
+/*
+ * The results of a sweep: kept by group, put in order, counted.
+ */
+#include "lab/search/sweep/sweep.h"
+
+#include <search.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- memory ----------------------------------------------------------------------------------- */
+
+void *sweep_memory(size_t bytes)
+{
+    void *memory = calloc(1, bytes);
+    if (!memory)
+        abort();
+    return memory;
+}
+
+char *sweep_words(const char *words, size_t bytes)
+{
+    char *copy = sweep_memory(bytes + 1);
+    memcpy(copy, words, bytes);
+    return copy;
+}
+
+struct sweep_run *sweep_run_new(const struct sweep_columns *columns)
+{
+    struct sweep_run *run = sweep_memory(sizeof *run + columns->metric_count * sizeof *run->values);
+    for (uint32_t i = 0; i < columns->metric_count; i++)
+        run->values[i] = SWEEP_NO_VALUE;
+    return run;
+}
+
+void sweep_run_free(struct sweep_run *run)
+{
+    if (run)
+        free(run->error);
+    free(run);
+}
+
+int sweep_run_status(const struct sweep_run *run)
+{
+    if (run->error)
+        return strncmp(run->error, "defect: ", 8) == 0 ? STATUS_DEFECT : STATUS_WRONG;
+    return run->expects_failed ? STATUS_FAILED : STATUS_HELD;
+}
+
+/* --- groups ----------------------------------------------------------------------------------- */
+
+/* By file, then as the command line has the combinations, then by the other labels. */
+static int group_compare(const void *a, const void *b)
+{
+    const struct sweep_group *x = a, *y = b;
+    int order = strcmp(x->labels[SWEEP_FILE], y->labels[SWEEP_FILE]);
+    if (order == 0 && x->number != y->number)
+        order = x->number < y->number ? -1 : 1;
+    for (uint32_t i = 0; order == 0 && i < x->label_count; i++)
+        order = strcmp(x->labels[i], y->labels[i]);
+    return order;
+}
+
+static int group_pointer_compare(const void *a, const void *b)
+{
+    return group_compare(*(struct sweep_group *const *)a, *(struct sweep_group *const *)b);
+}
+
+static void group_free(struct sweep_group *group)
+{
+    for (uint32_t i = 0; i < group->label_count; i++)
+        free(group->labels[i]);
+    free(group);
+}
+
+struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
+                                const char *const *labels)
+{
+    uint32_t count = SWEEP_SETTINGS + results->columns.setting_count;
+    struct sweep_group *group = sweep_memory(sizeof *group + count * sizeof *group->labels);
+    group->number = number;
+    group->label_count = count;
+    for (uint32_t i = 0; i < count; i++)
+        group->labels[i] = sweep_words(labels[i], strlen(labels[i]));
+    void *found = tsearch(group, &results->tree, group_compare);
+    if (!found)
+        abort();
+    struct sweep_group *kept = *(struct sweep_group **)found;
+    if (kept != group) {
+        group_free(group);
+        return kept;
+    }
+    results->groups = array_grow(results->groups, results->group_count, &results->group_limit,
+                                 sizeof(struct sweep_group *));
+    return results->groups[results->group_count++] = group;
+}
+
+/* --- runs ------------------------------------------------------------------------------------- */
+
+void sweep_keep(struct sweep_results *results, struct sweep_run *run)
+{
+    results->runs = array_grow(results->runs, results->run_count, &results->run_limit,
+                               sizeof(struct sweep_run *));
+    results->runs[results->run_count++] = run;
+}
+
+static int run_compare(const void *a, const void *b)
+{
+    const struct sweep_run *x = *(struct sweep_run *const *)a, *y = *(struct sweep_run *const *)b;
+    if (x->seed != y->seed)
+        return x->seed < y->seed ? -1 : 1;
+    return x->group->place < y->group->place ? -1 : x->group->place > y->group->place;
+}
+
+static bool is_same(const struct sweep_run *a, const struct sweep_run *b, uint32_t metrics)
+{
+    bool error = a->error && b->error ? strcmp(a->error, b->error) == 0 : a->error == b->error;
+    return error && a->digest == b->digest && a->expects_failed == b->expects_failed &&
+           memcmp(a->values, b->values, metrics * sizeof *a->values) == 0;
+}
+
+/* Of equal neighbours the first stays. */
+static const struct sweep_run *doubles_drop(struct sweep_results *results)
+{
+    const struct sweep_run *twice = NULL;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < results->run_count; i++) {
+        struct sweep_run *run = results->runs[i], *last = kept ? results->runs[kept - 1] : NULL;
+        bool doubled = last && last->seed == run->seed && last->group == run->group;
+        bool same = doubled && is_same(last, run, results->columns.metric_count);
+        if (doubled && !same && !twice)
+            twice = run;
+        if (same)
+            sweep_run_free(run);
+        else
+            results->runs[kept++] = run;
+    }
+    results->run_count = kept;
+    return twice;
+}
+
+/* Each group gets its part of one array. */
+static void runs_share_out(struct sweep_results *results)
+{
+    uint32_t at = 0;
+    free(results->by_group);
+    results->by_group = sweep_memory((results->run_count + 1) * sizeof(struct sweep_run *));
+    for (uint32_t i = 0; i < results->group_count; i++)
+        results->groups[i]->run_count = 0;
+    for (uint32_t i = 0; i < results->run_count; i++)
+        results->runs[i]->group->run_count++;
+    for (uint32_t i = 0; i < results->group_count; i++) {
+        struct sweep_group *group = results->groups[i];
+        group->runs = results->by_group + at;
+        at += group->run_count;
+        group->run_count = 0;
+    }
+    for (uint32_t i = 0; i < results->run_count; i++) {
+        struct sweep_group *group = results->runs[i]->group;
+        group->runs[group->run_count++] = results->runs[i];
+    }
+}
+
+const struct sweep_run *sweep_order(struct sweep_results *results)
+{
+    if (results->group_count)
+        qsort(results->groups, results->group_count, sizeof(struct sweep_group *),
+              group_pointer_compare);
+    for (uint32_t i = 0; i < results->group_count; i++)
+        results->groups[i]->place = i;
+    if (results->run_count)
+        qsort(results->runs, results->run_count, sizeof(struct sweep_run *), run_compare);
+    const struct sweep_run *twice = doubles_drop(results);
+    if (!twice)
+        runs_share_out(results);
+    return twice;
+}
+
+void sweep_close(struct sweep_results *results)
+{
+    for (uint32_t i = 0; i < results->group_count; i++)
+        tdelete(results->groups[i], &results->tree, group_compare);
+    for (uint32_t i = 0; i < results->run_count; i++)
+        sweep_run_free(results->runs[i]);
+    for (uint32_t i = 0; i < results->group_count; i++)
+        group_free(results->groups[i]);
+    for (uint32_t i = 0; i < results->columns.setting_count; i++)
+        free(results->columns.settings[i]);
+    free(results->runs);
+    free(results->by_group);
+    free(results->groups);
+    *results = (struct sweep_results){0};
+}
+
+/* --- statistics ------------------------------------------------------------------------------- */
+
+/* Of everything else more is worse: losses, errors, delays, what is used. */
+static const char *const less_is_worse[] = {
+    "acked", "availability", "backends_up", "connections",  "deliveries", "done",
+    "keys",  "throughput",   "up",          "updates_seen", NULL};
+
+bool sweep_is_worse(const struct sweep_metric *metric, int64_t value, int64_t than)
+{
+    const char *name = strchr(metric->name, '.');
+    size_t bytes = name ? strcspn(name + 1, ".") : 0;
+    for (const char *const *less = less_is_worse; bytes && *less; less++)
+        if (strlen(*less) == bytes && memcmp(*less, name + 1, bytes) == 0)
+            return value < than;
+    return value > than;
+}
+
+static int value_compare(const void *a, const void *b)
+{
+    int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
+    return x < y ? -1 : x > y;
+}
+
+/* The nearest rank: so many percent of the runs had at most this. */
+static int64_t percentile(const int64_t *values, uint32_t count, uint32_t percent)
+{
+    uint64_t rank = ((uint64_t)count * percent + 99) / 100;
+    return values[rank ? rank - 1 : 0];
+}
+
+struct sweep_statistics sweep_statistics(const struct sweep_group *group,
+                                         const struct sweep_columns *columns, uint32_t metric)
+{
+    struct sweep_statistics found = {0};
+    const struct sweep_metric *of = &columns->metrics[metric];
+    int64_t *values = sweep_memory((group->run_count + 1) * sizeof *values);
+    for (uint32_t i = 0; i < group->run_count; i++) {
+        int64_t value = group->runs[i]->values[metric];
+        if (value == SWEEP_NO_VALUE)
+            continue;
+        values[found.runs++] = value;
+        if (found.runs == 1 || sweep_is_worse(of, value, found.worst)) {
+            found.worst = value;
+            found.at = group->runs[i];
+        }
+        if (found.runs == 1 || sweep_is_worse(of, found.best, value))
+            found.best = value;
+    }
+    if (found.runs) {
+        qsort(values, found.runs, sizeof *values, value_compare);
+        found.low = percentile(values, found.runs, 5);
+        found.median = percentile(values, found.runs, 50);
+        found.high = percentile(values, found.runs, 95);
+    }
+    free(values);
+    return found;
+}
+
+struct sweep_statistics *sweep_statistics_of_all(const struct sweep_results *results,
+                                                 uint32_t metric, uint32_t *worst)
+{
+    const struct sweep_metric *of = &results->columns.metrics[metric];
+    struct sweep_statistics *found = sweep_memory((results->group_count + 1) * sizeof *found);
+    *worst = 0;
+    for (uint32_t i = 0; i < results->group_count; i++) {
+        found[i] = sweep_statistics(results->groups[i], &results->columns, metric);
+        if (found[i].runs &&
+            (!found[*worst].runs || sweep_is_worse(of, found[i].worst, found[*worst].worst)))
+            *worst = i;
+    }
+    return found;
+}
+
+bool sweep_is_constant(const struct sweep_results *results, const struct sweep_statistics *found)
+{
+    for (uint32_t i = 0; i < results->group_count; i++)
+        if (found[i].runs != results->groups[i]->run_count || found[i].worst != found[0].worst ||
+            found[i].best != found[0].worst)
+            return false;
+    return true;
+}
+
+bool sweep_differs(const struct sweep_results *results, uint32_t label)
+{
+    for (uint32_t i = 1; i < results->group_count; i++)
+        if (strcmp(results->groups[i]->labels[label], results->groups[0]->labels[label]) != 0)
+            return true;
+    return false;
+}

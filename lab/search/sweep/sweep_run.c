@@ -1,0 +1,175 @@
+/*
+ * One run of a sweep: what `outage run FILE --seed N --set ...` makes, without its words.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/search/sweep/sweep_plan.h"
+
+#define SENTENCE_BYTES 1024
+
+struct sweep_running {
+    const struct sweep_plan *plan;
+    uint64_t seed;
+    const char *sets[SWEEP_SETTINGS_MAX + 1];
+    struct session *session; /* NULL: it could not be opened */
+    struct sweep_outcome *outcome;
+    char *error; /* in English */
+};
+
+struct session_options sweep_options(const struct sweep_plan *plan, const char *const *sets,
+                                     uint64_t seed)
+{
+    return (struct session_options){.language = plan->language,
+                                    .seed = seed,
+                                    .sets = sets,
+                                    .timed_sets = true,
+                                    .file = plan->file};
+}
+
+static char *sentence(const char *file, const struct command *command, const struct error *error,
+                      enum language language)
+{
+    char words[SENTENCE_BYTES];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    language_error(&text, file, command, error, language);
+    return sweep_words(words, text.used);
+}
+
+/* The last one is why it ended. */
+static void on_error(void *user, const struct command *command, const struct error *error)
+{
+    struct sweep_running *running = user;
+    const char *file = command && !command->line ? "--set" : running->plan->file;
+    free(running->error);
+    free(running->outcome->said);
+    running->error = sentence(file, command, error, LANGUAGE_EN);
+    running->outcome->said = sentence(file, command, error, running->plan->language);
+}
+
+static void values_read(const struct sweep_columns *columns, struct world *world,
+                        struct sweep_run *run)
+{
+    for (uint32_t i = 0; i < columns->metric_count; i++) {
+        struct metric_ref metric;
+        struct error error;
+        struct value value;
+        if (world_metric(world, columns->metrics[i].name, &metric, &error) &&
+            world_read(world, metric, &value))
+            run->values[i] = value.number;
+    }
+}
+
+/* Largest values and growth are counted from the start on, as when the script names them. */
+static void peaks_ask(const struct sweep_columns *columns, struct session *session)
+{
+    for (uint32_t i = 0; i < columns->metric_count; i++) {
+        const char *name = columns->metrics[i].name, *dot = strrchr(name, '.');
+        struct value value;
+        if (dot && (strcmp(dot, ".peak") == 0 || strcmp(dot, ".since") == 0))
+            session_figure(session, name, &value);
+    }
+}
+
+static void defect_look(struct sweep_running *running, struct world *world)
+{
+    char words[SENTENCE_BYTES];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    text_add(&text, "defect: ");
+    if (world_check(world, &text))
+        return;
+    free(running->error);
+    free(running->outcome->said);
+    running->error = sweep_words(words, text.used);
+    running->outcome->said = sweep_words(words, text.used);
+}
+
+static void result_take(struct sweep_running *running, struct session *session, uint32_t variant,
+                        bool over)
+{
+    struct sweep_outcome *outcome = running->outcome;
+    struct sweep_run *run = outcome->runs[variant] = sweep_run_new(running->plan->columns);
+    const struct variant *of = session_variant(session, variant);
+    memcpy(outcome->variants[variant], of->name, sizeof of->name);
+    run->expects_failed = over;
+    for (uint32_t i = 0; i < session_expectations(session); i++) {
+        const struct expectation *expectation = session_expectation(session, i);
+        /* That of a variant which is gone counts for the first one. */
+        uint32_t where = expectation->variant < 0 ? 0 : (uint32_t)expectation->variant;
+        run->expects_failed += !expectation->held && where == variant;
+    }
+    run->digest = session_digest(session);
+    if (running->error)
+        run->error = sweep_words(running->error, strlen(running->error));
+    else
+        values_read(running->plan->columns, of->world, run);
+}
+
+struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t run,
+                                      const struct session *from)
+{
+    struct sweep_running *running = sweep_memory(sizeof *running);
+    struct error error;
+    running->plan = plan;
+    running->seed = sweep_seed_of(plan, run);
+    running->outcome = sweep_memory(sizeof *running->outcome);
+    sweep_sets(plan, (uint32_t)(run % plan->combinations), running->sets);
+    struct session_options options = sweep_options(plan, running->sets, running->seed);
+    options.output.user = running;
+    options.output.error = on_error;
+    if (from && (running->session = session_clone(from, &options))) {
+        running->outcome->shared_ns = session_now(from);
+    } else if ((running->session = session_open(plan->script, plan->bytes, &options, &error))) {
+        session_build(running->session);
+        peaks_ask(plan->columns, running->session);
+    } else {
+        on_error(running, NULL, &error);
+    }
+    return running;
+}
+
+struct session *sweep_run_branch(struct sweep_running *running, uint64_t time_ns)
+{
+    const struct session_options options = sweep_options(running->plan, NULL, running->seed);
+    if (!running->session || !session_reach(running->session, time_ns, running->plan->until_ns))
+        return NULL;
+    return session_clone(running->session, &options);
+}
+
+static void finish(struct sweep_running *running)
+{
+    struct sweep_outcome *outcome = running->outcome;
+    struct session *session = running->session;
+    enum session_state state = session_finish(session, running->plan->until_ns);
+    if (state != SESSION_FAILED) { /* what was said is no reason to end: an expect tells it */
+        free(running->error);
+        free(outcome->said);
+        running->error = outcome->said = NULL;
+        for (uint32_t i = 0; i < session_variants(session); i++)
+            defect_look(running, session_variant(session, i)->world);
+        outcome->expects_left = state == SESSION_OVER ? 0 : session_expects_left(session);
+    }
+    outcome->count = session_variants(session);
+    for (uint32_t i = 0; i < outcome->count; i++)
+        result_take(running, session, i, state == SESSION_OVER);
+    free(running->error);
+    session_close(session);
+}
+
+struct sweep_outcome *sweep_run_end(struct sweep_running *running)
+{
+    struct sweep_outcome *outcome = running->outcome;
+    if (running->session) {
+        finish(running);
+    } else {
+        outcome->count = 1;
+        outcome->runs[0] = sweep_run_new(running->plan->columns);
+        outcome->runs[0]->error = running->error;
+    }
+    for (uint32_t i = 0; i < outcome->count; i++)
+        outcome->runs[i]->seed = running->seed;
+    free(running);
+    return outcome;
+}
