@@ -5,8 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
-#include "lab/batch/manual.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
 #include "lab/brief/brief.h"
 #include "lab/output/export/json.h"
 #include "lab/base/paths/places.h"

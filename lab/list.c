@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/screens/sandbox/worlds.h"
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/brief/brief.h"
 #include "lab/tui/canvas/canvas.h"
 #include "lab/oncall/shelf.h"

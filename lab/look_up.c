@@ -6,7 +6,7 @@
 
 #include "lab/screens.h"
 #include "lab/screens/found/search.h"
-#include "lab/batch/manual.h"
+#include "lab/cli/manual.h"
 
 static void row_add(struct text *text, const struct model *model, const struct found_row *row)
 {

@@ -9,8 +9,8 @@
 
 #include "lab/lab.h"
 #include "lab/lesson/authoring.h"
-#include "lab/batch/batch.h"
-#include "lab/batch/manual.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
 #include "lab/version.h"
 #include "lab/import/import.h"
 #include "lab/incident/seal.h"
@@ -35,7 +35,7 @@ struct subcommand {
 
 static const struct subcommand subcommands[] = {
 #define COMMAND(function, name, arguments, en, ko) {name, function},
-#include "lab/batch/manual.def"
+#include "lab/cli/manual.def"
     {"-V", version}, {"--version", version}, {NULL, NULL}};
 
 /* --- help ------------------------------------------------------------------------------------- */

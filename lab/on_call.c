@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "lab/tui/term/wall.h"
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/lab.h"
 #include "lab/oncall/shelf.h"
 #include "lab/plain/plain_call.h"

@@ -20,7 +20,7 @@ install(FILES setup/completions/_outage DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh
 install(FILES setup/completions/_outage DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)
 install(FILES setup/completions/outage.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
-# The man page says what the program's own help says: both come from lab/batch/manual.def.
+# The man page says what the program's own help says: both come from lab/cli/manual.def.
 add_executable(manual_page setup/manual_page.c)
 target_link_libraries(manual_page PRIVATE lab)
 foreach(language en ko)

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/batch/manual.h"
+#include "lab/cli/manual.h"
 
 static enum language language;
 

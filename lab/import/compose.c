@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/import/compose_world.h"
 
 #define CLIENTS_MOST 8u

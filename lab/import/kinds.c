@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistr.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/import/kinds.h"
 #include "lab/session/language/text_file.h"
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/import/conf.h"
 #include "lab/import/line_reader.h"
 #include "lab/import/settings_inside.h"

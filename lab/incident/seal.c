@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/base/words/words.h"
 
 #define COLUMNS         76

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/base/files/output_file.h"
 #include "lab/incident/authoring.h"
 #include "lab/lesson/reading.h"

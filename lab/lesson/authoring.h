@@ -4,7 +4,7 @@
 #ifndef LAB_LESSON_AUTHORING_H
 #define LAB_LESSON_AUTHORING_H
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/base/paths/places.h"
 
 /* What authors write: a folder with world.lab and a text in each language.  What stands above the

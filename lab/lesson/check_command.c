@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/batch/manual.h"
+#include "lab/cli/manual.h"
 #include "lab/lesson/authoring.h"
 #include "lab/lesson/lesson.h"
 

@@ -4,7 +4,7 @@
 #ifndef LAB_PROGRESS_COMMANDS_H
 #define LAB_PROGRESS_COMMANDS_H
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 
 /* Each gets its own words (argv[0] is the subcommand's name) and returns the exit status; retro's
  * is STATUS_FAILED when there is no such meeting. */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/batch/manual.h"
+#include "lab/cli/manual.h"
 #include "lab/base/paths/places.h"
 #include "lab/serve/serve_state.h"
 

@@ -1,5 +1,5 @@
 /* Help pages, wrong words and what newcomers type: each has an answer. */
-#include "lab/batch/manual.h"
+#include "lab/cli/manual.h"
 #include "tests/unit/command_line.h"
 
 static void each_subcommand_has_its_help(void **unused)
@@ -45,7 +45,7 @@ static void each_option_stands_in_the_help(void **unused)
     assert_int_equal(
         sh("grep -rhoE '\\{\"[a-z-]+\", (required|no)_argument' lab | cut -d'\"' -f2 | "
            "sort -u | while read -r name; do "
-           "grep -q \"^OPTION(.$name.,\" lab/batch/manual.def || echo \"$name\"; done"),
+           "grep -q \"^OPTION(.$name.,\" lab/cli/manual.def || echo \"$name\"; done"),
         0);
     assert_string_equal(output, "");
     assert_int_equal(sh("$O run --help"), 0);

@@ -1,8 +1,8 @@
 /* Where no ports open (a Mac, a page), nothing offers `serve`, and typing it says why. */
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
-#include "lab/batch/manual.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
 #include "lab/lab.h"
 #include "lab/screens/served/serving.h"
 #include "tests/unit/lab_fixture.h"

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/session/language/commands.h"
 #include "lab/plain/plain_say.h"
 #include "lab/screens/served/screen.h"

@@ -2,7 +2,7 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/screens/through/run.h"
 #include "lab/tui/term/unattended.h"
 #include "lab/through/typed.h"

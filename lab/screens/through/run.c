@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "lab/app/update.h"
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/screens/through/screen.h"
 #include "lab/tui/term/loop.h"
 #include "lab/tui/term/screen.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
-#include "lab/batch/manual.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
 #include "lab/base/files/program.h"
 #include "lab/search/limit/report.h"
 #include "lab/tui/term/wall.h"

@@ -9,7 +9,7 @@
 
 #include <stdio.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/base/files/grow.h"
 #include "lab/base/files/output_file.h"
 

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/batch/batch.h"
-#include "lab/batch/manual.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
 
 #define OPTIONS_MOST 40
 #define FIRST        256 /* behind all letters: optopt is a letter only when one was typed */

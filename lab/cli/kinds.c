@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "lab/batch/batch.h"
+#include "lab/cli/batch.h"
 #include "lab/output/export/json.h"
 #include "lab/version.h"
 #include "lab/session/language/help.h"

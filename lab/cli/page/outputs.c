@@ -1,6 +1,6 @@
 /* A page has no shell to ask `outage run` for files, so its download has no code that writes them.
  */
-#include "lab/batch/outputs.h"
+#include "lab/cli/outputs.h"
 
 bool outputs_begin(struct outputs *outputs, struct error *error)
 {

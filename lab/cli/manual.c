@@ -1,7 +1,7 @@
 /*
  * The pages of the manual: the first screen, one for each subcommand, and lists for programs.
  */
-#include "lab/batch/manual.h"
+#include "lab/cli/manual.h"
 
 #include <string.h>
 
@@ -21,7 +21,7 @@ const struct manual_row manual[] = {
 #define NOTE(en, ko)                               {MANUAL_NOTE, 0, NULL, NULL, en, ko},
 #define EXAMPLE(line, en, ko)                      {MANUAL_EXAMPLE, 0, line, NULL, en, ko},
 #define OPTION(name, letter, argument, en, ko)     {MANUAL_OPTION, letter, name, argument, en, ko},
-#include "lab/batch/manual.def"
+#include "lab/cli/manual.def"
     {MANUAL_END, 0, NULL, NULL, NULL, NULL}};
 
 /* Each subcommand takes these; main has them before anybody else. */

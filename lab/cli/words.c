@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
-#include "lab/batch/manual.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
 #include "lab/base/files/output_file.h"
 #include "lab/session/language/language.h"
 #include "lab/session/language/text_file.h"

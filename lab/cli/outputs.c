@@ -1,7 +1,7 @@
 /*
  * The files that `outage run` writes beside its standard output.
  */
-#include "lab/batch/outputs.h"
+#include "lab/cli/outputs.h"
 
 #include "lab/output/export/disk_files.h"
 #include "lab/base/files/folder.h"

@@ -4,8 +4,8 @@
  * A new one gets a row in RUN_OUTPUTS, its two functions in outputs.c or in a file of
  * lab/output/export, and a member of struct outputs for what it keeps meanwhile.
  */
-#ifndef LAB_BATCH_OUTPUTS_H
-#define LAB_BATCH_OUTPUTS_H
+#ifndef LAB_CLI_OUTPUTS_H
+#define LAB_CLI_OUTPUTS_H
 
 #include "lab/output/export/openmetrics.h"
 #include "lab/output/export/pcap_file.h"

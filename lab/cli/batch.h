@@ -1,8 +1,8 @@
 /*
  * The headless subcommands: what main's table calls.
  */
-#ifndef LAB_BATCH_BATCH_H
-#define LAB_BATCH_BATCH_H
+#ifndef LAB_CLI_BATCH_H
+#define LAB_CLI_BATCH_H
 
 #include <stdio.h>
 

@@ -7,9 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/batch/batch.h"
-#include "lab/batch/manual.h"
-#include "lab/batch/outputs.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
+#include "lab/cli/outputs.h"
 #include "lab/output/export/document.h"
 #include "lab/output/export/rows_file.h"
 #include "lab/output/report/report.h"

@@ -2,8 +2,8 @@
  * The manual: what is typed behind `outage`, with the pages that explain it.  Its rows stand in
  * manual.def.
  */
-#ifndef LAB_BATCH_MANUAL_H
-#define LAB_BATCH_MANUAL_H
+#ifndef LAB_CLI_MANUAL_H
+#define LAB_CLI_MANUAL_H
 
 #include "sim/sim.h"
 
