@@ -1,7 +1,7 @@
 /* The table of what authors write: lessons, incidents to be on call for, and briefs. */
-#include "lab/brief/brief.h"
-#include "lab/incident/authoring.h"
-#include "lab/lesson/authoring.h"
+#include "lab/course/brief/brief.h"
+#include "lab/course/incident/authoring.h"
+#include "lab/course/lesson/authoring.h"
 
 const struct authored authored[] = {{"incident", SHELF_ON_CALL, incident_is_folder, incident_check},
                                     {"brief", SHELF_BRIEFS, brief_is_folder, brief_check},

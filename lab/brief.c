@@ -7,7 +7,7 @@
 
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
-#include "lab/brief/brief.h"
+#include "lab/course/brief/brief.h"
 #include "lab/output/export/json.h"
 #include "lab/base/paths/places.h"
 #include "sim/engine/need.h"

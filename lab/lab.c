@@ -17,7 +17,7 @@
 #include "lab/app/drive.h"
 #include "lab/screens/lesson/save.h"
 #include "lab/screens/on_call/on_call.h"
-#include "lab/brief/brief.h"
+#include "lab/course/brief/brief.h"
 #include "lab/base/paths/places.h"
 #include "lab/plain/plain.h"
 #include "lab/serve/serve.h"

@@ -7,9 +7,9 @@
 
 #include "lab/screens/sandbox/worlds.h"
 #include "lab/cli/batch.h"
-#include "lab/brief/brief.h"
+#include "lab/course/brief/brief.h"
 #include "lab/tui/canvas/canvas.h"
-#include "lab/oncall/shelf.h"
+#include "lab/course/incident/play/shelf.h"
 #include "lab/base/paths/places.h"
 
 #define KIND_CELLS  10

@@ -8,18 +8,18 @@
 #include <unistd.h>
 
 #include "lab/lab.h"
-#include "lab/lesson/authoring.h"
+#include "lab/course/lesson/authoring.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/version.h"
 #include "lab/import/import.h"
-#include "lab/incident/seal.h"
+#include "lab/course/incident/seal.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/language/help.h"
 #include "lab/search/limit/report.h"
 #include "lab/search/spof/worst.h"
 #include "lab/base/paths/address.h"
-#include "lab/progress/commands.h"
+#include "lab/course/progress/commands.h"
 #include "lab/serve/serve.h"
 
 #define TEXT_BYTES 262144

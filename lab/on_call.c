@@ -6,7 +6,7 @@
 #include "lab/tui/term/wall.h"
 #include "lab/cli/batch.h"
 #include "lab/lab.h"
-#include "lab/oncall/shelf.h"
+#include "lab/course/incident/play/shelf.h"
 #include "lab/plain/plain_call.h"
 #include "lab/base/words/words.h"
 

@@ -8,7 +8,7 @@
 
 #include "lab/app/home.h"
 #include "lab/app/linked.h"
-#include "lab/brief/brief.h"
+#include "lab/course/brief/brief.h"
 #include "lab/screens.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/on_call/on_call.h"

@@ -15,9 +15,9 @@
 #include "lab/output/report/differ.h"
 #include "lab/session/session.h"
 #include "lab/output/report/spof.h"
-#include "lab/lesson/lesson.h"
-#include "lab/lesson/pace.h"
-#include "lab/progress/progress.h"
+#include "lab/course/lesson/lesson.h"
+#include "lab/course/lesson/pace.h"
+#include "lab/course/progress/progress.h"
 #include "lab/session/snapshot/look.h"
 #include "lab/base/words/words.h"
 

@@ -1,5 +1,5 @@
 /* A call as lines: the phone, the prompt, and what is said. */
-#include "lab/oncall/group.h"
+#include "lab/course/incident/play/group.h"
 #include "lab/plain/plain_call.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #ifndef LAB_PLAIN_PLAIN_CALL_H
 #define LAB_PLAIN_PLAIN_CALL_H
 
-#include "lab/oncall/retro.h"
+#include "lab/course/incident/play/retro.h"
 
 /* Who plays: the language, where nights are kept (NULL: nowhere) and the program's clock. */
 struct plain_player {

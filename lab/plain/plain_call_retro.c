@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/oncall/group.h"
+#include "lab/course/incident/play/group.h"
 #include "lab/base/words/words.h"
 
 #define LINE_BYTES   1024

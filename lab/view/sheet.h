@@ -5,7 +5,7 @@
 #define LAB_VIEW_SHEET_H
 
 #include "lab/tui/widgets/widgets.h"
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 
 struct model;
 

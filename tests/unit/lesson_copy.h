@@ -13,8 +13,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
-#include "lab/lesson/check.h"
-#include "lab/lesson/reading.h"
+#include "lab/course/lesson/check.h"
+#include "lab/course/lesson/reading.h"
 
 enum { EN = 1, KO = 2, BOTH = 3, WORLD = 4 };
 static const char *const names[] = {"en.md", "ko.md", "world.lab"};

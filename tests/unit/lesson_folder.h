@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/lesson/reading.h"
+#include "lab/course/lesson/reading.h"
 #include "tests/unit/lab_fixture.h"
 
 struct folder {

@@ -5,7 +5,7 @@
 #include "tests/unit/lab_fixture.h"
 
 #include "lab/app/figures.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 
 /* The lesson with this number, in Try. */
 static inline struct lab *open_at(enum language language, uint32_t number)

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/oncall/retro.h"
+#include "lab/course/incident/play/retro.h"
 
 static const char night_world[] =
     "world \"Pages fail\"\n"

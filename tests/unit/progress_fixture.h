@@ -20,7 +20,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "lab/progress/store.h"
+#include "lab/course/progress/store.h"
 #include "tests/unit/shell.h"
 
 #define DAY     UINT64_C(86400000)

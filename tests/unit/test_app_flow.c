@@ -2,7 +2,7 @@
  * at which a goal failed, the cheaper way. */
 #include "tests/unit/flow_steps.h"
 
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 
 /* --- what is known already -------------------------------------------------------------------- */
 

@@ -3,7 +3,7 @@
 
 #include "lab/app/for_chat.h"
 #include "lab/base/paste/chat.h"
-#include "lab/oncall/nights.h"
+#include "lab/course/incident/play/nights.h"
 #include "lab/open.h"
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/screens/on_call/on_call.h"

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/brief/brief.h"
+#include "lab/course/brief/brief.h"
 
 #define FRONT "---\nid: small\ntitle: Small\nbudget: 30,000 KRW\nyours: to retry\n---\n"
 #define PROSE "## brief\n\nKeep 20 logins for 30,000 won.\n\n## trials\n\n"

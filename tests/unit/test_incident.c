@@ -4,7 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "lab/incident/seal.h"
+#include "lab/course/incident/seal.h"
 
 /* A store without a file: a kill loses what it had. */
 static const char world[] = "# the cause stands here\n"

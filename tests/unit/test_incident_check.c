@@ -3,7 +3,7 @@
  */
 #include "tests/unit/lesson_folder.h"
 
-#include "lab/incident/authoring.h"
+#include "lab/course/incident/authoring.h"
 
 static char said[8000];
 

@@ -10,7 +10,7 @@
 #include <unistd.h>
 #include <cmocka.h>
 
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 #include "lab/base/paths/places.h"
 
 static void test_guesses(void **state)

@@ -11,7 +11,7 @@
 #include <unistd.h>
 #include <cmocka.h>
 
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 #include "tests/unit/shell.h"
 
 static char folder[64], said[20000];

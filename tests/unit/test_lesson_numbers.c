@@ -5,7 +5,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "lab/lesson/check.h"
+#include "lab/course/lesson/check.h"
 
 static void test_numbers_of_a_text(void **state)
 {

@@ -3,7 +3,7 @@
 #include "tests/unit/lab_fixture.h"
 
 #include "lab/app/figures.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 
 static struct lab *asked(uint32_t lesson, uint32_t act)
 {

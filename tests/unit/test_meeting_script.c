@@ -4,7 +4,7 @@
 
 #include <sys/stat.h>
 
-#include "lab/progress/retro.h"
+#include "lab/course/progress/retro.h"
 
 /* The three lessons of the script: screens and page stay the same when others are added. */
 static char folder[] = "/tmp/outage-lessons-XXXXXX", shelf[60];

@@ -1,7 +1,7 @@
 /* What is kept of lessons, guesses and reviews. */
 #include "tests/unit/progress_fixture.h"
 
-#include "lab/progress/review.h"
+#include "lab/course/progress/review.h"
 
 /* --- lessons ---------------------------------------------------------------------------------- */
 

@@ -3,7 +3,7 @@
 
 #include <time.h>
 
-#include "lab/progress/retro.h"
+#include "lab/course/progress/retro.h"
 
 static struct question the_question = {.name = "kept", .form = QUESTION_NUMBER, .unit = "orders"};
 static struct question the_choice = {.name = "who", .form = QUESTION_CHOICE};

@@ -1,7 +1,7 @@
 /* Lines as engineers type them: what they become, and that a change stays a change on call. */
 #include "tests/unit/oncall_fixture.h"
 
-#include "lab/oncall/group.h"
+#include "lab/course/incident/play/group.h"
 #include "lab/session/shell.h"
 
 static struct oncall *working(void)

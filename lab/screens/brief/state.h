@@ -6,7 +6,7 @@
 #define LAB_SCREENS_BRIEF_STATE_H
 
 #include "lab/app/menu.h"
-#include "lab/brief/brief.h"
+#include "lab/course/brief/brief.h"
 #include "lab/output/price/price.h"
 #include "lab/screens/brief/screen.h"
 

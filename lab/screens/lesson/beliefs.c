@@ -2,7 +2,7 @@
 #include "lab/screens/lesson/beliefs.h"
 
 #include "lab/app/figures.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/guesses.h"
 #include "lab/screens/lesson/words.h"

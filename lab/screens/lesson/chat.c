@@ -6,7 +6,7 @@
 
 #include "lab/tui/canvas/canvas.h"
 #include "lab/base/paste/answers.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/screens/lesson/meeting/meeting.h"

@@ -11,7 +11,7 @@
 #include "lab/screens/lesson/review_run.h"
 #include "lab/app/panel.h"
 #include "lab/app/update.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/view/view.h"
 
 #define FRAME_NS    (100 * MS_NS)

@@ -5,7 +5,7 @@
 #define LAB_SCREENS_LESSON_CHECK_CUT_H
 
 #include "lab/app/screens.h"
-#include "lab/lesson/pages.h"
+#include "lab/course/lesson/pages.h"
 
 /* Goes through a whole lesson at 80x23 and turns every page; a text of which no page shows all is
  * reported with its line in the file. */

@@ -2,7 +2,7 @@
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/app/twins.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/output/report/life.h"
 
 #include <stdio.h>

@@ -8,7 +8,7 @@
 #include "lab/session/language/commands.h"
 #include "lab/screens/lesson/aside.h"
 #include "lab/screens/lesson/save.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/words.h"
 #include "lab/screens/lesson/meeting/guest.h"
 

@@ -9,7 +9,7 @@
 #include "lab/screens/lesson/meeting/save_meeting.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/app/singles.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/words.h"
 
 #define AFTER_FAULT_NS                                                                             \

@@ -9,7 +9,7 @@
 #include "lab/screens/lesson/aside.h"
 #include "lab/screens/lesson/save.h"
 #include "lab/app/twins.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/words.h"
 
 #define STEP_NS MS_NS /* to the millisecond a goal's first failure is looked for */

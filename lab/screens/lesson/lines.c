@@ -9,7 +9,7 @@
 #include "lab/screens/lesson/save.h"
 #include "lab/screens/lesson/lines.h"
 #include "lab/app/twins.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/prose_words.h"
 #include "lab/app/twins_words.h"

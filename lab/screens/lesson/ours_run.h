@@ -9,7 +9,7 @@
 #define LAB_SCREENS_LESSON_OURS_RUN_H
 
 #include "lab/app/model.h"
-#include "lab/lesson/own.h"
+#include "lab/course/lesson/own.h"
 
 /* What the explanation of the present act offers; its block is NULL when it offers nothing. */
 struct own ours_offered(const struct model *model);

@@ -1,6 +1,6 @@
 /* Where people give their guess: a field each, or the parts that they may mark. */
 #include "lab/app/figures.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/guesses.h"
 #include "lab/screens/lesson/words.h"

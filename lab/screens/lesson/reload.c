@@ -7,7 +7,7 @@
 
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/review_run.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/words.h"
 
 static const char *const files[] = {"world.lab", "en.md", "ko.md"};

@@ -7,7 +7,7 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/app/home.h"
 #include "lab/screens/lesson/save.h"
-#include "lab/lesson/run.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/screen.h"
 #include "lab/screens/lesson/words.h"
 

@@ -6,7 +6,7 @@
 
 #include "lab/app/field.h"
 #include "lab/tui/canvas/canvas.h"
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 
 #define NAME_COLUMNS 8
 #define BET_LARGEST  INT64_C(1000000000000)

@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LIMIT_BETS_H
 
 #include "lab/base/paste/chat.h"
-#include "lab/progress/progress.h"
+#include "lab/course/progress/progress.h"
 
 #define BETS_MOST 5 /* their names have room below the axis */
 

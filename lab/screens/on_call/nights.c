@@ -7,7 +7,7 @@
 #include "lab/app/chat_step.h"
 #include "lab/app/for_chat.h"
 #include "lab/app/keys.h"
-#include "lab/oncall/nights.h"
+#include "lab/course/incident/play/nights.h"
 #include "lab/base/paths/address.h"
 #include "lab/screens/on_call/screen.h"
 #include "lab/screens/on_call/words.h"

@@ -1,8 +1,8 @@
 /*
  * On call: the list of incidents, the phone, the prompt, the retrospective.
  *
- * The call itself is lab/oncall/call.h.  Here stand the keys, what is typed, and which screen shows
- * which stage of it.
+ * The call itself is lab/course/incident/play/call.h.  Here stand the keys, what is typed, and
+ * which screen shows which stage of it.
  */
 #ifndef LAB_SCREENS_ON_CALL_ON_CALL_H
 #define LAB_SCREENS_ON_CALL_ON_CALL_H

@@ -1,6 +1,6 @@
 /*
- * What the screen of a call shows.  All of it comes through lab/oncall/call.h, which gives out only
- * what an engineer on call has.
+ * What the screen of a call shows.  All of it comes through lab/course/incident/play/call.h, which
+ * gives out only what an engineer on call has.
  */
 #ifndef LAB_SCREENS_ON_CALL_SEEN_H
 #define LAB_SCREENS_ON_CALL_SEEN_H

@@ -3,9 +3,9 @@
 #define LAB_SCREENS_ON_CALL_STATE_H
 
 #include "lab/app/screens.h"
-#include "lab/oncall/group.h"
-#include "lab/oncall/retro.h"
-#include "lab/oncall/shelf.h"
+#include "lab/course/incident/play/group.h"
+#include "lab/course/incident/play/retro.h"
+#include "lab/course/incident/play/shelf.h"
 
 #define ONCALL_OFFERS_MAX 64
 

@@ -6,7 +6,7 @@
 
 #include "lab/app/home.h"
 #include "lab/base/files/output_file.h"
-#include "lab/progress/retro.h"
+#include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/words.h"
 #include "lab/tui/term/host.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/progress/retro.h"
+#include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #define ATTEMPTS_MOST 16

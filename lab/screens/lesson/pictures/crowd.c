@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 
 const struct part *crowd_of(const struct stage *stage, unsigned side)
 {

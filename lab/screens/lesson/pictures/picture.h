@@ -1,6 +1,6 @@
 /*
- * The pictures of the live screen: a file each, and a row of lab/lesson/views.def, by which a
- * lesson names it.  A picture draws one world; of two cases each gets a half of the screen.
+ * The pictures of the live screen: a file each, and a row of lab/course/lesson/views.def, by which
+ * a lesson names it.  A picture draws one world; of two cases each gets a half of the screen.
  */
 #ifndef LAB_SCREENS_LESSON_PICTURES_PICTURE_H
 #define LAB_SCREENS_LESSON_PICTURES_PICTURE_H
@@ -8,7 +8,7 @@
 #include "lab/view/picture.h"
 
 #define VIEW(variable, name) extern const struct picture picture_##variable;
-#include "lab/lesson/views.def"
+#include "lab/course/lesson/views.def"
 #undef VIEW
 
 /* Of the part of the lesson that is open. */

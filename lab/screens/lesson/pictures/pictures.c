@@ -6,7 +6,7 @@
 
 static const struct picture *const pictures[] = {
 #define VIEW(variable, name) &picture_##variable,
-#include "lab/lesson/views.def"
+#include "lab/course/lesson/views.def"
 #undef VIEW
     NULL,
 };

@@ -2,7 +2,7 @@
  * what its threads do. */
 #include <string.h>
 
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 #include "lab/session/snapshot/tracks.h"
 #include "lab/screens/lesson/pictures/shop.h"
 

@@ -1,6 +1,6 @@
 /* `view: taxi`: a taxi on its road, and behind it the taxi that one phone shows.  Of two cases:
  * what travels between phone and server, and how many bytes that took. */
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 #include "lab/screens/lesson/pictures/crowd.h"
 
 #define NAME_COLUMNS 12

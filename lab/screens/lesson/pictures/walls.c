@@ -1,6 +1,6 @@
 /* `view: walls`: who comes to a server, what waits in front of it, and a bar for each of its
  * limits. */
-#include "lab/lesson/lesson.h"
+#include "lab/course/lesson/lesson.h"
 #include "lab/screens/lesson/pictures/crowd.h"
 
 /* In the order in which they are drawn.  The last two only where they are nearly full. */

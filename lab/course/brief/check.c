@@ -1,0 +1,289 @@
+/* `outage check` of a brief: its texts, and that each known design does what its name says. */
+#include "lab/course/brief/inside.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "lab/course/lesson/check.h"
+#include "lab/base/paths/places.h"
+#include "lab/output/price/price.h"
+
+#define SAID_BYTES 65536
+
+struct checking {
+    const struct brief *brief;
+    struct check check;
+    struct text said;  /* the worlds, the trials and what they cost: numbers in it are known */
+    struct text money; /* what things cost */
+    struct brief_result result;
+};
+
+static void report(struct checking *checking, const char *file, const char *en, const char *ko,
+                   const char *a, const char *b)
+{
+    char line[2 * PLACE_BYTES] = "";
+    struct text text = TEXT(line);
+    const struct saying saying = {&text, checking->check.language, NULL};
+    if (file)
+        SAY(&saying, "{0}/{1}:1:1: ", "{0}/{1}:1:1: ", checking->brief->folder, file);
+    SAY(&saying, en, ko, a, b);
+    checking->check.failed++;
+    checking->check.report(checking->check.user, line);
+}
+
+/* --- known designs ---------------------------------------------------------------------------- */
+
+static void broken_report(struct checking *checking, const char *file, const char *seed)
+{
+    char words[1024] = "";
+    struct text text = TEXT(words);
+    const struct brief *brief = checking->brief;
+    enum language language = checking->check.language;
+    uint32_t i = 0;
+    while (i < brief->need_count && checking->result.needs[i].held)
+        i++;
+    if (i == brief->need_count) {
+        brief_budget_add(&text, brief, language);
+    } else {
+        text_add(&text, brief->needs[i].words[language]);
+        text_add(&text, ": ");
+        brief_finding_add(&text, brief, &checking->result, i, language);
+    }
+    report(checking, file, "it is to pass, and does not with seed {0}: {1}",
+           "통과해야 하는 설계인데 seed {0}에서 통과하지 못합니다: {1}", seed, words);
+}
+
+/* It is known at the first run that breaks a need: the others are not made. */
+static bool fails(struct checking *checking, const char *design,
+                  const struct brief_options *options, struct text *why)
+{
+    struct brief_result *result = &checking->result;
+    struct brief_trying *trying = brief_trying_open(checking->brief, design, options, result, why);
+    enum brief_step step = trying ? BRIEF_MORE : BRIEF_REFUSED;
+    for (bool broke = !result->within_budget; step == BRIEF_MORE && !broke;) {
+        step = brief_trying_step(trying, 0, why);
+        for (uint32_t i = 0; i < result->run_count; i++)
+            broke = broke || (result->runs[i].done && result->runs[i].broke_ns != TIME_NEVER);
+    }
+    brief_trying_close(trying);
+    return step != BRIEF_REFUSED;
+}
+
+/* Without a seed it is only built. */
+static bool design_try(struct checking *checking, const char *file, const char *design,
+                       unsigned seed, unsigned seeds)
+{
+    char path[PLACE_BYTES], words[PLACE_BYTES + 1024] = "", number[16];
+    struct text why = TEXT(words);
+    const struct brief *brief = checking->brief;
+    const struct brief_options options = {checking->check.language, path, seed > 1 ? seed : 0, 0};
+    bool passes = strncmp(file, "pass-", 5) == 0;
+    snprintf(path, sizeof path, "%s/%s", brief->folder, file);
+    snprintf(number, sizeof number, "%u", seed);
+    if (!seeds)
+        brief_trying_close(brief_trying_open(brief, design, &options, &checking->result, &why));
+    else if (passes)
+        brief_try(brief, design, &options, &checking->result, &why);
+    else
+        fails(checking, design, &options, &why);
+    if (why.used)
+        report(checking, strstr(words, ":1: ") ? NULL : file, "{0}", "{0}", words, NULL);
+    else if (seeds && passes && !checking->result.passed)
+        broken_report(checking, file, number);
+    else if (seeds && !passes && checking->result.passed)
+        report(checking, file, "it is to fail, and passes with seed {0}",
+               "실패해야 하는 설계인데 seed {0}에서 통과합니다", number, NULL);
+    else
+        return true;
+    return false;
+}
+
+static void money_note(struct checking *checking, uint64_t amount)
+{
+    brief_money_add(&checking->money, checking->brief, amount, LANGUAGE_EN);
+    text_add_char(&checking->money, '\n');
+}
+
+static void design_check(struct checking *checking, const char *file, unsigned seeds)
+{
+    char *design = brief_known(checking->brief, file);
+    if (!design) {
+        report(checking, file, "it cannot be read", "읽을 수 없습니다", NULL, NULL);
+        return;
+    }
+    for (unsigned seed = 1; design_try(checking, file, design, seed, seeds) && seed < seeds;)
+        seed++;
+    text_add(&checking->said, design);
+    money_note(checking, checking->result.cost);
+    free(design);
+}
+
+static int is_known(const struct dirent *entry)
+{
+    const char *name = entry->d_name, *dot = strrchr(name, '.');
+    return (strncmp(name, "pass-", 5) == 0 || strncmp(name, "fail-", 5) == 0) && dot &&
+           strcmp(dot, ".lab") == 0;
+}
+
+static void designs_check(struct checking *checking, unsigned seeds)
+{
+    const struct brief *brief = checking->brief;
+    struct dirent **entries = NULL;
+    bool passes = false, cheaper = !brief->cheaper;
+    design_check(checking, "world.lab", seeds);
+    bool runs = checking->check.failed == 0;
+    int count = scandir(brief->folder, &entries, is_known, alphasort);
+    for (int i = 0; i < count; i++) {
+        const char *name = entries[i]->d_name;
+        passes = passes || name[0] == 'p';
+        cheaper = cheaper || (name[0] == 'p' && strcmp(name, brief->cheaper) == 0);
+        design_check(checking, name, runs ? seeds : 0);
+        free(entries[i]);
+    }
+    free(entries);
+    if (!passes)
+        report(checking, "world.lab", "no design is known to pass; put one beside it as pass-1.lab",
+               "통과하는 설계가 없습니다; pass-1.lab 파일로 하나 두세요", NULL, NULL);
+    if (!cheaper)
+        report(checking, "en.md", "cheaper names {0}, which is no pass-*.lab of this folder",
+               "cheaper에 쓴 {0} 파일은 이 폴더의 pass-*.lab이 아닙니다", brief->cheaper, NULL);
+}
+
+/* --- texts ------------------------------------------------------------------------------------ */
+
+static bool is_money(const char *begin, const char *behind, const struct number *number)
+{
+    const char *before = behind - strlen(number->words);
+    return strncmp(behind, " won", 4) == 0 || strncmp(behind, "원", strlen("원")) == 0 ||
+           (before > begin && before[-1] == '$');
+}
+
+/* A price is the budget, or what a known design or a machine costs.  Another number is in the
+ * worlds or the trials, or both languages say it. */
+static void numbers_check(struct checking *checking, enum language language,
+                          const struct block *block)
+{
+    const struct lesson_text *text = &checking->brief->text[language];
+    const char *other = checking->brief->text[!language].source, *at = block->words;
+    struct number number;
+    while (number_next(block->words, &at, &number)) {
+        char place[PLACE_BYTES + 32];
+        snprintf(place, sizeof place, "%s:%u:1", text->path, block->line);
+        if (is_money(block->words, at, &number) && !number_among(checking->money.at, &number))
+            report(checking, NULL,
+                   "{0}: {1} is neither the budget nor what a known design or a machine costs",
+                   "{0}: 금액 {1}: 예산도, 알려진 설계나 머신의 비용도 아닙니다", place,
+                   number.words);
+        else if (!number.known_word && !number_among(checking->said.at, &number) &&
+                 !number_among(other, &number))
+            check_fail(&checking->check, spot_text(text, block->line, number.words),
+                       ERROR_INCIDENT_NUMBER, number.words, NULL, NULL);
+    }
+}
+
+static bool same_words(const char *a, const char *b)
+{
+    return strcmp(a ? a : "", b ? b : "") == 0;
+}
+
+static void front_check(struct checking *checking, const struct lesson_text *text)
+{
+    char id[256] = "", word[64];
+    struct text folder = TEXT(id);
+    struct check *check = &checking->check;
+    const struct front_line *front = text->front, *first = checking->brief->text[0].front;
+    place_word(checking->brief->folder, &folder);
+    if (!same_words(front[FRONT_ID].words, id))
+        check_fail(check, spot_text(text, front[FRONT_ID].line, NULL), ERROR_LESSON_ID,
+                   front[FRONT_ID].words, id, NULL);
+    for (unsigned key = FRONT_MINUTES; key <= FRONT_NEEDS; key++)
+        if (!same_words(front[key].words, first[key].words))
+            check_fail(check, spot_text(text, front[key].line, NULL), ERROR_LESSON_PARITY,
+                       lesson_front_keys[key], NULL, NULL);
+    const char *list = front[FRONT_NEEDS].words ? front[FRONT_NEEDS].words : "";
+    while (text_list_next(&list, word, sizeof word)) {
+        char *lesson = places_named(SHELF_LESSONS, word);
+        if (!lesson)
+            check_fail(check, spot_text(text, front[FRONT_NEEDS].line, word), ERROR_LESSON_NEEDS,
+                       word, NULL, NULL);
+        free(lesson);
+    }
+}
+
+static void text_check(struct checking *checking, enum language language)
+{
+    static const char *const names[SECTIONS] = {"brief", "trials", "hint", "passed", "talk"};
+    const struct brief *brief = checking->brief;
+    const struct lesson_text *text = &brief->text[language], *other = &brief->text[!language];
+    front_check(checking, text);
+    check_file(&checking->check, text);
+    if (!text->block_count[SECTION_BRIEF])
+        check_fail(&checking->check, spot_text(text, 1, NULL), ERROR_INCIDENT_EMPTY, "brief", NULL,
+                   NULL);
+    for (unsigned section = 0; section < SECTIONS; section++) {
+        if (text->block_count[section] < other->block_count[section])
+            check_fail(&checking->check, spot_text(text, text->step_line[section], NULL),
+                       ERROR_LESSON_PARITY, names[section], NULL, NULL);
+        for (uint32_t i = 0; i < text->block_count[section]; i++)
+            numbers_check(checking, language, &text->blocks[section][i]);
+    }
+    for (uint32_t i = 0; i < brief->need_count; i++)
+        if (!brief->needs[i].miss[language] && brief->needs[i].miss[!language])
+            check_fail(&checking->check, spot_text(text, text->step_line[SECTION_TRIALS], NULL),
+                       ERROR_LESSON_PARITY, "miss", NULL, NULL);
+}
+
+/* A slip in `yours` or `given` would fix what is meant to be free, or the other way round. */
+static void keys_check(struct checking *checking, const char *list)
+{
+    char word[SETTING_BYTES];
+    while (text_list_next(&list, word, sizeof word)) {
+        bool known = brief_gives(checking->brief, word);
+        word[strcspn(word, "=")] = 0;
+        const char *dot = strchr(word, '.');
+        for (unsigned i = 1; i < KIND_COUNT; i++)
+            known = known || parameter_find(catalog[i], word) >= 0 ||
+                    (dot && parameter_find(catalog[i], dot + 1) >= 0);
+        if (!known)
+            report(checking, "en.md", "`{0}` in the front matter is no setting and no part",
+                   "머리말의 `{0}`: 그런 설정이나 부품이 없습니다", word, NULL);
+    }
+}
+
+uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
+                     void (*say)(void *user, const char *line), void *user)
+{
+    char words[PLACE_BYTES + 1024] = "", money[8192] = "";
+    struct text why = TEXT(words);
+    struct brief *brief = brief_open(folder, language, &why);
+    if (!brief) {
+        say(user, words);
+        return 1;
+    }
+    struct checking *checking = calloc(1, sizeof *checking);
+    char *said = calloc(SAID_BYTES, 1);
+    if (!checking || !said)
+        abort();
+    checking->brief = brief;
+    checking->check =
+        (struct check){.folder = folder, .language = language, .report = say, .user = user};
+    checking->said = (struct text){said, SAID_BYTES, 0, false};
+    checking->money = TEXT(money);
+    money_note(checking, brief->budget);
+    const struct prices *prices = prices_used();
+    for (uint32_t i = 0; i < prices->count; i++) {
+        money_add(&checking->money, prices->rows[i].month, LANGUAGE_EN);
+        text_add_char(&checking->money, '\n');
+    }
+    keys_check(checking, brief->yours);
+    keys_check(checking, brief->given);
+    designs_check(checking, seeds);
+    for (unsigned i = 0; i < LANGUAGES; i++)
+        text_check(checking, (enum language)i);
+    uint32_t failed = checking->check.failed;
+    free(said);
+    free(checking);
+    brief_close(brief);
+    return failed;
+}

@@ -1,0 +1,218 @@
+/*
+ * The lines of a design.  Only those that build are ever carried out, so it writes no file and
+ * moves no clock.  What its author tried in it is left out; what would change it later is refused.
+ */
+#include "lab/course/brief/inside.h"
+
+#include <stdlib.h>
+
+#include "lab/session/language/commands.h"
+
+#define DESIGN_BYTES 262144
+#define LINES_MOST   1000 /* that build */
+
+enum line_use { LINE_BUILDS, LINE_LOOKS, LINE_BREAKS, LINE_REFUSED };
+
+unsigned brief_scheduled(const struct command *command)
+{
+    unsigned first = 0;
+    while (brief_list_has("at after every", command_word(command, first)))
+        first += 2;
+    return first;
+}
+
+/* Of an admin tool's commands those that are settings. */
+static bool tells_setting(const struct command *line, unsigned first)
+{
+    const char *word = command_word(line, first + 2);
+    return text_same_key(word, "config") || text_same_key(word, "replicaof");
+}
+
+static bool builds(const struct command *line, unsigned first)
+{
+    return brief_list_has("world seed network machine link add set remove cluster alert",
+                          command_word(line, first)) ||
+           (word_is(line, first, "tell") && tells_setting(line, first));
+}
+
+/* A word may name two: a~b, people.rate. */
+static bool names_given(const struct brief *brief, const struct command *line, unsigned first,
+                        char name[NAME_BYTES])
+{
+    for (unsigned i = first + 1; i < line->count; i++)
+        for (const char *at = command_word(line, i); *at; at += *at != 0) {
+            struct text text = {name, NAME_BYTES, 0, false};
+            size_t bytes = strcspn(at, "~.");
+            text_clear(&text);
+            text_add_bytes(&text, at, bytes);
+            if (brief_gives(brief, name))
+                return true;
+            at += bytes;
+        }
+    return false;
+}
+
+static bool is_one_way(const struct command *line)
+{
+    for (unsigned i = 1; i < line->count; i++)
+        if (!line->words[i].quoted && strstr(command_word(line, i), "->"))
+            return true;
+    return false;
+}
+
+struct sorting {
+    const struct brief *brief;
+    const struct saying *saying;
+    bool own, ran;
+    uint32_t lines;
+};
+
+static enum line_use refuse(const struct sorting *sorting, const struct command *line,
+                            const char *en, const char *ko, const char *word)
+{
+    brief_say_line(sorting->saying, line->line);
+    SAY(sorting->saying, en, ko, word);
+    return LINE_REFUSED;
+}
+
+static enum line_use line_use(const struct sorting *sorting, const struct command *line,
+                              const char *words)
+{
+    char name[NAME_BYTES];
+    unsigned first = brief_scheduled(line);
+    const char *verb = command_word(line, first);
+    const struct lab_command *row = lab_command_find(verb);
+    bool changes = builds(line, first) || word_is(line, first, "ramp");
+    if (!first && !sorting->ran && builds(line, 0))
+        return !is_one_way(line) || strstr(sorting->brief->world, words)
+                   ? LINE_BUILDS
+                   : refuse(sorting, line, "the network is given", "네트워크는 주어진 조건입니다",
+                            NULL);
+    bool forks = row ? (row->flags & COMMAND_TIMED) && strcmp(verb, "run") != 0 : !verb_find(verb);
+    if (forks)
+        return refuse(
+            sorting, line, "`{0}` cannot stand in a design, which is one world as it is built",
+            "설계에는 `{0}` 줄을 쓸 수 없습니다. 설계는 처음 만든 그대로의 세계 하나입니다", verb);
+    if (row && !changes)
+        return LINE_LOOKS;
+    if (!sorting->own && names_given(sorting->brief, line, first, name))
+        return refuse(sorting, line, "{0} is given; a design does nothing to it",
+                      "{0}: 주어진 조건이므로 설계에서 건드릴 수 없습니다", name);
+    if (changes)
+        return refuse(
+            sorting, line,
+            "a design does not change while it runs; put its `{0}` before the first run, without "
+            "at or every",
+            "설계는 실행 중에 바뀌지 않습니다; `{0}` 줄은 at이나 every 없이 첫 run 앞에 써 주세요",
+            word_is(line, first, "ramp") ? "set" : verb);
+    return LINE_BREAKS;
+}
+
+/* Says what a run would say of a line that is no command. */
+static bool line_split(struct command *line, const char *words, uint32_t number,
+                       const struct saying *saying)
+{
+    struct error error = {0};
+    if (language_split(line, words, number, &error)) {
+        const char *verb = command_word(line, brief_scheduled(line));
+        if (!line->count || verb_find(verb) || lab_command_find(verb) || strchr(verb, ':'))
+            return true;
+        const struct session_options options = {.language = saying->language};
+        struct session *session = session_open(words, strlen(words), &options, &error);
+        session_close(session);
+        if (session)
+            return true;
+        error.line = number;
+    }
+    language_error(saying->to, saying->file, line, &error, saying->language);
+    return false;
+}
+
+static bool lines_sort(struct design *design, struct sorting *sorting, char *text)
+{
+    struct command line;
+    char *to = design->script;
+    for (uint32_t number = 1; *text; number++) {
+        size_t bytes = strcspn(text, "\n");
+        char *next = text + bytes + (text[bytes] != 0);
+        bytes -= bytes && text[bytes - 1] == '\r';
+        text[bytes] = 0;
+        if (!line_split(&line, text, number, sorting->saying))
+            return false;
+        enum line_use use = line.count ? line_use(sorting, &line, text) : LINE_BUILDS;
+        if (use == LINE_REFUSED)
+            return false;
+        if (use == LINE_BUILDS) {
+            memcpy(to, text, bytes);
+            to += bytes;
+            sorting->lines += line.count > 0;
+        }
+        *to++ = '\n';
+        if (use == LINE_BREAKS && !design->left_out)
+            design->left_out = number;
+        design->seeded = design->seeded || word_is(&line, 0, "seed");
+        sorting->ran = sorting->ran || word_is(&line, 0, "run");
+        text = next;
+    }
+    return true;
+}
+
+static bool too_large(const struct saying *saying)
+{
+    return SAY(saying, "a design has at most 24 machines, 48 parts, 1,000 lines and 256 KiB",
+               "설계는 머신 24대, 부품 48개, 1,000줄, 256 KiB까지입니다", NULL);
+}
+
+static bool is_small(const struct world *world)
+{
+    uint32_t machines = 0, parts = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        machines += component_at(world, id)->kind == KIND_MACHINE;
+        parts += component_is_process(world, id);
+    }
+    return machines <= BRIEF_MACHINES && parts <= BRIEF_PARTS;
+}
+
+static bool design_build(struct design *design, const struct saying *saying)
+{
+    const struct session_options options = {
+        .language = saying->language, .file = saying->file, .alone = true};
+    struct error error = {0};
+    design->session = session_open(design->script, strlen(design->script), &options, &error);
+    if (!design->session) {
+        language_error(saying->to, saying->file, NULL, &error, saying->language);
+        return false;
+    }
+    if (session_build(design->session) == SESSION_FAILED) {
+        language_error(saying->to, saying->file, session_failed_command(design->session),
+                       session_error(design->session), saying->language);
+        return false;
+    }
+    design->world = session_variant(design->session, 0)->world;
+    return is_small(design->world) || too_large(saying);
+}
+
+bool design_open(struct design *design, const struct brief *brief, const char *text, bool own,
+                 const struct saying *saying)
+{
+    struct sorting sorting = {.brief = brief, .saying = saying, .own = own};
+    size_t bytes = strlen(text);
+    *design = (struct design){0};
+    if (bytes > DESIGN_BYTES)
+        return too_large(saying);
+    design->script = calloc(bytes + 2, 1);
+    if (!design->script)
+        abort();
+    char *copy = brief_copy(text);
+    bool sorted = lines_sort(design, &sorting, copy);
+    free(copy);
+    return sorted && (sorting.lines <= LINES_MOST || too_large(saying)) &&
+           design_build(design, saying);
+}
+
+void design_close(struct design *design)
+{
+    session_close(design->session);
+    free(design->script);
+    *design = (struct design){0};
+}

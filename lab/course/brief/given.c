@@ -1,0 +1,211 @@
+/*
+ * What a design may not change: the clients, their machines, the network and the seed.  The built
+ * worlds are compared, not their lines, so it is no matter how a setting got there.
+ */
+#include "lab/course/brief/inside.h"
+
+#include <stdio.h>
+
+#include "lab/base/paths/places.h"
+
+static const char *name_of(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->name;
+}
+
+bool design_is_given(const struct brief *brief, const struct world *world, uint32_t id)
+{
+    uint32_t machine = component_at(world, id)->machine;
+    for (uint32_t part = 0; (part = component_next(world, part, KIND_NONE)) != 0;)
+        if (component_is_process(world, part) && brief_gives(brief, name_of(world, part)) &&
+            (part == id || (component_at(world, part)->machine == id && machine == id)))
+            return true;
+    return false;
+}
+
+bool brief_leaves(const struct brief *brief, const char *part, const char *key)
+{
+    char word[2 * NAME_BYTES];
+    size_t bytes = strlen(part);
+    for (const char *list = brief->yours; text_list_next(&list, word, sizeof word);)
+        if (text_same_key(word, key) || (strncmp(word, part, bytes) == 0 && word[bytes] == '.' &&
+                                         text_same_key(word + bytes + 1, key)))
+            return true;
+    return false;
+}
+
+bool design_preset(const struct world *world, uint32_t id, unsigned parameter, uint64_t *value)
+{
+    for (const struct preset *row = component_kind(world, id)->presets; row && row->choice; row++)
+        if (row->sets == parameter && parameter_get(world, id, row->parameter) == row->choice) {
+            *value = row->value;
+            return true;
+        }
+    return false;
+}
+
+const char *design_setting(char to[SETTING_BYTES], const struct world *world, uint32_t id,
+                           unsigned parameter)
+{
+    struct text text = {to, SETTING_BYTES, 0, false};
+    text_clear(&text);
+    const struct component *part = component_at(world, id);
+    const struct kind *kind = component_kind(world, id);
+    /* A running client has a number in the place of connections=auto, by its op. */
+    const uint64_t *values =
+        arena_at(&world->region, kind->role == ROLE_USER ? part->file : part->running);
+    parameter_add(&text, world, &kind->parameters[parameter], values[parameter]);
+    return to;
+}
+
+bool design_differs(const struct comparing *both, uint32_t id, unsigned parameter,
+                    const char *given)
+{
+    char found[SETTING_BYTES];
+    design_setting(found, both->design, id, parameter);
+    return SAY(both->saying, "{0}.{1} is given: {2}, not {3}",
+               "{0}.{1} 값은 주어진 조건입니다: {2} (이 설계에서는 {3})", name_of(both->design, id),
+               component_kind(both->design, id)->parameters[parameter].name,
+               given[0] ? given : "\"\"", found[0] ? found : "\"\"");
+}
+
+/* A setting that follows from a choice of the learner's: op=produce has a timeout of its own. */
+static bool follows(const struct comparing *both, uint32_t given, uint32_t id, unsigned parameter)
+{
+    uint64_t preset;
+    if (design_preset(both->design, id, parameter, &preset))
+        return preset == parameter_get(both->design, id, parameter) &&
+               !parameter_is_written(both->given, given, parameter);
+    return false;
+}
+
+static bool is_same(const struct comparing *both, uint32_t given, uint32_t id)
+{
+    const struct kind *kind = component_kind(both->given, given);
+    const char *name = name_of(both->given, given);
+    for (unsigned i = 0; i < kind->parameter_count; i++) {
+        char was[SETTING_BYTES], is[SETTING_BYTES], whole[2 * NAME_BYTES];
+        const char *key = kind->parameters[i].name;
+        snprintf(whole, sizeof whole, "%s.%s", name, key);
+        bool left = kind->role == ROLE_USER
+                        ? brief_leaves(both->brief, name, key) || follows(both, given, id, i)
+                        : brief_list_has(both->brief->yours, whole);
+        design_setting(was, both->given, given, i);
+        if (!left && strcmp(was, design_setting(is, both->design, id, i)) != 0)
+            return design_differs(both, id, i, was);
+    }
+    return true;
+}
+
+static bool writes(const struct world *world, uint32_t id)
+{
+    char op[SETTING_BYTES];
+    const struct kind *kind = component_kind(world, id);
+    if (kind->role != ROLE_USER)
+        return false;
+    design_setting(op, world, id, (unsigned)parameter_find(kind, "op"));
+    return (kind->asks(world, id) & ASKS_WRITES) && strcmp(op, "del") != 0;
+}
+
+static bool is_gone(const struct comparing *both, const char *name)
+{
+    return SAY(both->saying, "{0} is gone; the brief gives it",
+               "{0}: 과제에서 주어진 것이므로 뺄 수 없습니다", name);
+}
+
+static bool is_kept(const struct comparing *both, uint32_t given)
+{
+    const struct component *was = component_at(both->given, given);
+    uint32_t id = component_find(both->design, was->name);
+    if (!id || component_at(both->design, id)->kind != was->kind)
+        return is_gone(both, was->name);
+    if (!is_same(both, given, id))
+        return false;
+    if (writes(both->given, given) && !writes(both->design, id))
+        return SAY(both->saying, "it is given that {0} writes; choose an op that does",
+                   "{0}: 쓰기를 보내는 것이 주어진 조건입니다; 쓰기를 하는 op를 골라 주세요",
+                   was->name);
+    return !was->machine || is_same(both, was->machine, component_at(both->design, id)->machine);
+}
+
+/* Of a part or a link of the design. */
+static bool may_be_there(const struct comparing *both, uint32_t id)
+{
+    const struct component *part = component_at(both->design, id);
+    if (part->kind == KIND_LINK && !component_find(both->given, part->name))
+        return SAY(both->saying, "the network is given; it has no link {0}",
+                   "네트워크는 주어진 조건입니다; {0} 링크는 더할 수 없습니다", part->name);
+    if (!component_is_process(both->design, id) || brief_gives(both->brief, part->name))
+        return true;
+    if (component_kind(both->design, id)->role == ROLE_USER)
+        return SAY(both->saying, "the clients are given; {0} is none of them",
+                   "클라이언트는 주어진 조건입니다; {0} 클라이언트는 더할 수 없습니다", part->name);
+    return !design_is_given(both->brief, both->design, part->machine) ||
+           SAY(both->saying, "{1} is given and is not yours; put {0} on a machine that you pay for",
+               "{1} 머신은 주어진 것이라 쓸 수 없습니다; {0} 부품은 비용을 내는 머신에 두세요",
+               part->name, name_of(both->design, part->machine));
+}
+
+/* A trial that names a part of world.lab would pass a design by that has none of this name. */
+static bool has_what_trials_name(const struct comparing *both)
+{
+    char word[2 * NAME_BYTES];
+    for (uint32_t i = 0; i < both->brief->trial_count; i++)
+        for (const char *at = both->brief->trials[i].lines; *at; at += *at != 0) {
+            size_t bytes = strcspn(at, " \n");
+            bool verb = at == both->brief->trials[i].lines || at[-1] == '\n';
+            snprintf(word, sizeof word, "%.*s", (int)bytes, at);
+            if (!verb && !verb_find(word) && component_find(both->given, word) &&
+                !component_find(both->design, word))
+                return is_gone(both, word);
+            at += bytes;
+        }
+    return true;
+}
+
+static bool worlds_compare(const struct comparing *both, bool seeded)
+{
+    const struct world *given = both->given, *design = both->design;
+    char was[24], is[24];
+    snprintf(was, sizeof was, "%llu", (unsigned long long)given->seed);
+    snprintf(is, sizeof is, "%llu", (unsigned long long)design->seed);
+    for (uint32_t id = 0; (id = component_next(given, id, KIND_NONE)) != 0;) {
+        bool part = component_is_process(given, id) && brief_gives(both->brief, name_of(given, id));
+        if ((part || component_at(given, id)->kind == KIND_LINK) && !is_kept(both, id))
+            return false;
+    }
+    if (seeded && given->seed != design->seed)
+        return SAY(both->saying, "seed is given: {0}, not {1}",
+                   "seed 값은 주어진 조건입니다: {0} (이 설계에서는 {1})", was, is);
+    for (uint32_t id = 0; (id = component_next(design, id, KIND_NONE)) != 0;)
+        if (!may_be_there(both, id))
+            return false;
+    return is_same(both, given->network, design->network) && has_what_trials_name(both) &&
+           design_speeds(both);
+}
+
+bool design_admit(struct design *design, const struct brief *brief, const char *text,
+                  const struct saying *saying)
+{
+    char path[PLACE_BYTES];
+    struct design given;
+    const struct saying of_world = {saying->to, saying->language, path};
+    snprintf(path, sizeof path, "%s/world.lab", brief->folder);
+    *design = (struct design){0};
+    bool admitted = design_open(&given, brief, brief->world, true, &of_world) &&
+                    design_open(design, brief, text, false, saying) &&
+                    worlds_compare(&(struct comparing){brief, given.world, design->world, saying},
+                                   design->seeded);
+    design->seed = admitted ? given.world->seed : 0;
+    design_close(&given);
+    return admitted;
+}
+
+bool brief_allows(const struct brief *brief, const char *text, enum language language,
+                  struct text *why)
+{
+    struct design design;
+    bool allowed = design_admit(&design, brief, text, &(struct saying){why, language, NULL});
+    design_close(&design);
+    return allowed;
+}

@@ -1,0 +1,299 @@
+/* One run of a trial.  Its needs are looked at each second, and count where they stand. */
+#include "lab/course/brief/inside.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define TERMS_MOST 64 /* of one sum */
+/* A design that asks in a loop without a pause is refused: in a second, and in a whole run.  A run
+ * of the chat for 50,000 has about 8 million. */
+#define EVENTS_A_SECOND 2000000
+#define EVENTS_A_RUN    50000000
+
+struct watch {
+    struct metric_ref terms[TERMS_MOST];
+    uint32_t count;
+    bool peak;
+    enum unit unit;
+    struct condition condition;
+};
+
+struct running_trial {
+    const struct brief *brief;
+    struct brief_run *run;
+    struct brief_finding *findings;
+    struct session *session;
+    struct world *world; /* NULL while it is built */
+    uint32_t design_lines;
+    uint64_t looked_ns, looked_events;
+    struct watch watches[BRIEF_NEEDS];
+};
+
+/* The words with a part in the place of EACH. */
+static void each_add(struct text *to, const char *words, const char *part)
+{
+    for (const char *each; (each = strstr(words, "EACH")) != NULL; words = each + strlen("EACH")) {
+        text_add_bytes(to, words, (size_t)(each - words));
+        text_add(to, part);
+    }
+    text_add(to, words);
+}
+
+char *run_script(const struct brief *brief, const char *design, const struct brief_run *run)
+{
+    const char *lines = brief->trials[run->trial].lines;
+    size_t bytes = strlen(design) + strlen(lines) * (NAME_BYTES / 4) + 1;
+    struct text script = {calloc(bytes, 1), bytes, 0, false};
+    if (!script.at)
+        abort();
+    text_add(&script, design);
+    each_add(&script, lines, run->part);
+    return script.at;
+}
+
+/* --- what a need names ------------------------------------------------------------------------ */
+
+static bool term_add(struct world *world, struct watch *watch, const char *name,
+                     struct error *error)
+{
+    struct metric_ref metric;
+    if (!world_metric(world, name, &metric, error))
+        return false;
+    enum unit unit = world_metric_row(world, metric)->unit;
+    if (unit_is_words(unit))
+        return error_set(error, ERROR_NO_ORDER, 0, name, NULL, NULL, NULL);
+    if (watch->count && unit_family(unit) != unit_family(watch->unit))
+        return error_set(error, ERROR_UNLIKE_UNITS, 0,
+                         world_metric_row(world, watch->terms[0])->name, name, NULL, NULL);
+    if (watch->count == TERMS_MOST)
+        return error_set(error, ERROR_LESSON_MOST, 0, "+", "64", NULL, NULL);
+    if (metric.form == METRIC_PEAK) { /* of the sum */
+        watch->peak = true;
+        metric.form = METRIC_NOW;
+    }
+    watch->unit = unit;
+    watch->terms[watch->count++] = metric;
+    return metric.form == METRIC_NOW || world_watch_peak(world, metric) ||
+           error_set(error, ERROR_WORLD_MEMORY, 0, NULL, NULL, NULL, NULL);
+}
+
+/* *.METRIC: of all servers; where they have no such metric, of all parts that do. */
+static bool all_add(struct world *world, struct watch *watch, const char *rest, struct error *error)
+{
+    char metric[64], name[4 * NAME_BYTES];
+    bool exists = false;
+    snprintf(metric, sizeof metric, "%.*s", (int)strcspn(rest, "."), rest);
+    for (unsigned i = 1; i < KIND_COUNT; i++)
+        exists = exists || metric_find(catalog[i], metric) >= 0;
+    enum kind_id kind =
+        !exists || metric_find(catalog[KIND_SERVER], metric) >= 0 ? KIND_SERVER : KIND_NONE;
+    for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;) {
+        struct text text = TEXT(name);
+        if (kind == KIND_NONE && (!component_is_process(world, id) ||
+                                  metric_find(component_kind(world, id), metric) < 0))
+            continue;
+        text_clear(&text);
+        text_add_template(&text, "{0}.{1}",
+                          (const char *const[4]){component_at(world, id)->name, rest});
+        if (!term_add(world, watch, name, error))
+            return false;
+    }
+    return true;
+}
+
+static bool watch_read(struct running_trial *trial, const struct brief_need *need,
+                       struct watch *watch, struct error *error)
+{
+    char sum[COMMAND_BYTES] = "", *rest = NULL;
+    struct text text = TEXT(sum);
+    each_add(&text, need->metrics, trial->run->part);
+    for (char *term = strtok_r(sum, "+", &rest); term; term = strtok_r(NULL, "+", &rest))
+        if (!(strncmp(term, "*.", 2) == 0 ? all_add(trial->world, watch, term + 2, error)
+                                          : term_add(trial->world, watch, term, error)))
+            return false;
+    watch->condition.operator= need->operator;
+    return !watch->count ||
+           language_number(need->value, watch->unit, &watch->condition.number, error);
+}
+
+/* --- looking ---------------------------------------------------------------------------------- */
+
+bool need_is_worse(const struct brief_need *need, int64_t a, int64_t b)
+{
+    return need->operator== OP_GREATER || need->operator== OP_GREATER_EQUAL ? a < b : a> b;
+}
+
+static void need_look(struct world *world, const struct watch *watch, struct brief_finding *finding)
+{
+    struct value value, sum = {.unit = watch->unit};
+    bool known = false;
+    for (uint32_t i = 0; i < watch->count; i++)
+        if (world_read(world, watch->terms[i], &value)) {
+            sum.number += value.number;
+            known = true;
+        }
+    if (!watch->peak || (known && (!finding->known || sum.number > finding->found.number))) {
+        finding->found = sum;
+        finding->known = known;
+    }
+    finding->held = finding->known && condition_compare(finding->found.number,
+                                                        watch->condition.number, &watch->condition);
+    if (finding->held)
+        finding->since_ns = TIME_NEVER;
+    else if (finding->since_ns == TIME_NEVER)
+        finding->since_ns = world->now_ns;
+}
+
+static void look(struct running_trial *trial)
+{
+    uint64_t now_ns = trial->world->now_ns;
+    if (now_ns == trial->looked_ns)
+        return;
+    trial->looked_ns = now_ns;
+    trial->looked_events = trial->world->events;
+    trial->run->broke_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < trial->brief->need_count; i++) {
+        const struct brief_need *need = &trial->brief->needs[i];
+        if (need->trial != trial->run->trial)
+            continue;
+        if (now_ns > need->from_ns && now_ns <= need->when_ns)
+            need_look(trial->world, &trial->watches[i], &trial->findings[i]);
+        if (trial->findings[i].since_ns < trial->run->broke_ns)
+            trial->run->broke_ns = trial->findings[i].since_ns;
+    }
+}
+
+/* Needs are looked at before the `mark` or the `run` that follows them. */
+static bool before_line(void *user, const struct command *command)
+{
+    struct running_trial *trial = user;
+    if (trial->world && (word_is(command, 0, "mark") || word_is(command, 0, "run")))
+        look(trial);
+    return false;
+}
+
+static void acted(void *user, uint64_t time_ns, const struct command *command)
+{
+    struct running_trial *trial = user;
+    struct brief_run *run = trial->run;
+    const char *verb = command_word(command, 0), *part = command_word(command, 1);
+    struct text fault = TEXT(run->fault), broken = TEXT(run->broken);
+    if ((!trial->world && command->line <= trial->design_lines) || !verb_find(verb) ||
+        brief_list_has(
+            "set tell add machine network link start resume power-on heal free-disk mend-disk",
+            verb))
+        return;
+    if (!run->fault[0])
+        run->fault_ns = time_ns;
+    text_add(&fault, verb);
+    text_add(&broken, run->part[0] ? run->part : part);
+}
+
+/* --- the run ---------------------------------------------------------------------------------- */
+
+static bool say_error(const struct running_trial *trial, uint32_t line, const struct error *error,
+                      const struct saying *saying)
+{
+    const struct saying at = {saying->to, saying->language, trial->brief->text[LANGUAGE_EN].path};
+    brief_say_line(&at, line);
+    error_add(saying->to, error, saying->language);
+    return false;
+}
+
+static bool run_build(struct running_trial *trial, const char *script, uint64_t seed,
+                      const struct saying *saying)
+{
+    const struct brief *brief = trial->brief;
+    const struct session_options options = {.language = saying->language,
+                                            .seed = seed,
+                                            .alone = true,
+                                            .leaves_out = before_line,
+                                            .leaves_out_user = trial,
+                                            .output = {.user = trial, .acted = acted}};
+    uint32_t line = brief->trials[trial->run->trial].line;
+    struct error error = {0};
+    trial->session = session_open(script, strlen(script), &options, &error);
+    if (!trial->session)
+        return say_error(trial, line, &error, saying);
+    if (session_build(trial->session) == SESSION_FAILED)
+        return say_error(trial, line, session_error(trial->session), saying);
+    trial->world = session_variant(trial->session, 0)->world;
+    for (uint32_t i = 0; i < brief->need_count; i++) {
+        if (brief->needs[i].trial != trial->run->trial)
+            continue;
+        trial->findings[i] = (struct brief_finding){.since_ns = TIME_NEVER};
+        if (!watch_read(trial, &brief->needs[i], &trial->watches[i], &error))
+            return say_error(trial, brief->needs[i].line, &error, saying);
+    }
+    return true;
+}
+
+struct running_trial *run_open(const struct brief *brief, const char *design, uint64_t seed,
+                               struct brief_run *run, struct brief_finding *findings,
+                               const struct saying *saying)
+{
+    struct running_trial *trial = calloc(1, sizeof *trial);
+    if (!trial)
+        abort();
+    trial->brief = brief;
+    trial->run = run;
+    trial->findings = findings;
+    for (const char *at = design; *at; at++)
+        trial->design_lines += *at == '\n';
+    char *script = run_script(brief, design, run);
+    bool built = run_build(trial, script, seed, saying);
+    free(script);
+    if (built)
+        return trial;
+    run_close(trial);
+    return NULL;
+}
+
+/* The design has ended by itself what the trial was to end, or started what it was to start. */
+static bool came_too_late(const struct running_trial *trial)
+{
+    const struct command *command = session_failed_command(trial->session);
+    uint32_t id = component_find(trial->world, command_word(command, 1));
+    if (!id || !verb_find(command_word(command, 0)))
+        return false;
+    bool starts = brief_list_has("start resume power-on", command_word(command, 0));
+    return starts || !component_at(trial->world, id)->up;
+}
+
+static uint64_t next_look(const struct running_trial *trial)
+{
+    uint64_t next_ns = (trial->looked_ns / SECOND_NS + 1) * SECOND_NS;
+    return next_ns < trial->run->end_ns ? next_ns : trial->run->end_ns;
+}
+
+enum brief_step run_step(struct running_trial *trial, uint64_t budget, const struct saying *saying)
+{
+    struct brief_run *run = trial->run;
+    const struct brief_trial *of = &trial->brief->trials[run->trial];
+    bool there = session_advance(trial->session, next_look(trial), budget);
+    run->now_ns = trial->world->now_ns;
+    if (session_state(trial->session) == SESSION_FAILED && !came_too_late(trial)) {
+        say_error(trial, of->line, session_error(trial->session), saying);
+        return BRIEF_REFUSED;
+    }
+    if (trial->world->events - trial->looked_events > EVENTS_A_SECOND ||
+        trial->world->events > EVENTS_A_RUN) {
+        SAY(saying,
+            "\"{0}\" would take too long: something in the design asks again and again without a "
+            "pause",
+            "\"{0}\" 시험이 너무 오래 걸립니다: 설계의 어딘가가 쉬지 않고 요청을 되풀이합니다",
+            of->title[saying->language]);
+        return BRIEF_REFUSED;
+    }
+    if (there)
+        look(trial);
+    run->done = trial->looked_ns >= run->end_ns;
+    return run->done ? BRIEF_DONE : BRIEF_MORE;
+}
+
+void run_close(struct running_trial *trial)
+{
+    if (trial)
+        session_close(trial->session);
+    free(trial);
+}

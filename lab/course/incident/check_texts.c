@@ -1,0 +1,180 @@
+/* Checks of an incident's two texts. */
+#include "lab/course/incident/check.h"
+#include "lab/course/incident/reading.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/paths/places.h"
+
+static void fail(struct incident_check *check, enum language language, uint32_t line,
+                 const char *word, enum error_id id, const char *a, const char *b)
+{
+    check_fail(&check->check, spot_text(&check->incident->text[language], line, word), id, a, b,
+               NULL);
+}
+
+/* The last line of the front matter stands for what is not there. */
+static uint32_t line_of_part(const struct lesson_text *text, unsigned part)
+{
+    return text->step_line[part] ? text->step_line[part] : text->front[FRONT_TITLE].line;
+}
+
+/* --- whole ------------------------------------------------------------------------------------ */
+
+static void parts_check(struct incident_check *check, enum language language)
+{
+    const struct incident *incident = check->incident;
+    const struct lesson_text *text = &incident->text[language];
+    const char *id = text->front[FRONT_ID].words;
+    char own[256];
+    struct text word = TEXT(own);
+    text_clear(&word);
+    place_word(check->check.folder, &word);
+    if (!id || strcmp(id, own) != 0)
+        fail(check, language, text->front[FRONT_ID].line, id, ERROR_LESSON_ID, id ? id : "", own);
+    for (unsigned part = 0; part < INCIDENT_PARTS; part++)
+        if (text->block_count[part] == 0)
+            fail(check, language, line_of_part(text, part), NULL, ERROR_INCIDENT_EMPTY,
+                 incident_form.headings[part], NULL);
+}
+
+static void hints_check(struct incident_check *check, enum language language)
+{
+    const struct lesson_text *text = &check->incident->text[language];
+    char number[8], most[8];
+    struct text count = TEXT(number), asked = TEXT(most);
+    text_clear(&count);
+    text_clear(&asked);
+    text_add_u64(&count, text->block_count[INCIDENT_HINTS]);
+    text_add_u64(&asked, INCIDENT_HINT_COUNT);
+    if (text->block_count[INCIDENT_HINTS] != INCIDENT_HINT_COUNT ||
+        !check->incident->hints[language][INCIDENT_HINT_COUNT - 1])
+        fail(check, language, line_of_part(text, INCIDENT_HINTS), NULL, ERROR_INCIDENT_HINTS,
+             number, most);
+}
+
+static bool names_a_way(const struct incident *incident, const char *item, char name[40])
+{
+    struct text text = {name, 40, 0, false};
+    text_clear(&text);
+    lesson_plain(&text, item, item + strcspn(item, ":"));
+    for (uint32_t i = 0; i < incident->way_count; i++)
+        if (strcmp(incident->ways[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+static void ways_check(struct incident_check *check, enum language language)
+{
+    const struct incident *incident = check->incident;
+    const struct lesson_text *text = &incident->text[language];
+    char name[40];
+    for (uint32_t i = 0; i < text->block_count[INCIDENT_WAYS]; i++) {
+        const struct block *block = &text->blocks[INCIDENT_WAYS][i];
+        if (!names_a_way(incident, block->words, name))
+            fail(check, language, block->line, name, ERROR_INCIDENT_WAY, name, NULL);
+    }
+    for (uint32_t i = 0; i < incident->way_count; i++)
+        if (!incident->ways[i].words[language] || !incident->ways[i].words[language][0])
+            fail(check, language, line_of_part(text, INCIDENT_WAYS), NULL, ERROR_INCIDENT_SENTENCE,
+                 incident->ways[i].name, NULL);
+}
+
+/* --- alike ------------------------------------------------------------------------------------ */
+
+static char *part_words(const struct lesson_text *text, unsigned part)
+{
+    size_t room = 1;
+    for (uint32_t i = 0; i < text->block_count[part]; i++)
+        room += strlen(text->blocks[part][i].words) + 1;
+    char *words = malloc(room);
+    struct text all = {words, room, 0, false};
+    if (!words)
+        abort();
+    text_clear(&all);
+    for (uint32_t i = 0; i < text->block_count[part]; i++) {
+        text_add(&all, text->blocks[part][i].words);
+        text_add_char(&all, '\n');
+    }
+    return words;
+}
+
+/* Each number of one language stands in the same part of the other. */
+static void numbers_check(struct incident_check *check, enum language language)
+{
+    const struct lesson_text *text = &check->incident->text[language];
+    const struct lesson_text *other = &check->incident->text[1 - language];
+    for (unsigned part = 0; part < INCIDENT_PARTS; part++) {
+        char *there = part_words(other, part);
+        for (uint32_t i = 0; i < text->block_count[part]; i++) {
+            const struct block *block = &text->blocks[part][i];
+            const char *at = block->words;
+            struct number number;
+            while (number_next(block->words, &at, &number))
+                if (!number.known_word && !number_among(there, &number))
+                    fail(check, language, block->line, number.words, ERROR_INCIDENT_NUMBER,
+                         number.words, NULL);
+        }
+        free(there);
+    }
+}
+
+/* --- silent ----------------------------------------------------------------------------------- */
+
+static bool letter(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/* Where the word begins in the text, case aside; inside of another word it says nothing. */
+static const char *secret_in(const char *words, const char *secret)
+{
+    size_t bytes = strlen(secret);
+    for (const char *at = words; *at; at++)
+        if (strncasecmp(at, secret, bytes) == 0 &&
+            (at == words || !letter(at[-1]) || !letter(secret[0])))
+            return at;
+    return NULL;
+}
+
+static void told(struct incident_check *check, enum language language, uint32_t line,
+                 const char *words)
+{
+    for (uint32_t i = 0; i < check->incident->secret_count; i++) {
+        char found[64];
+        struct text text = TEXT(found);
+        const char *at = secret_in(words, check->incident->secrets[i]);
+        if (!at)
+            continue;
+        text_clear(&text);
+        text_add_bytes(&text, at, strlen(check->incident->secrets[i]));
+        fail(check, language, line, found, ERROR_INCIDENT_SECRET, check->incident->secrets[i],
+             NULL);
+    }
+}
+
+static void secrets_check(struct incident_check *check, enum language language)
+{
+    const struct lesson_text *text = &check->incident->text[language];
+    for (unsigned key = 0; key < FRONT_KEYS; key++)
+        if (text->front[key].words)
+            told(check, language, text->front[key].line, text->front[key].words);
+    /* The ways are read when the questions are through, as the cause is. */
+    for (unsigned part = 0; part < INCIDENT_WAYS; part++)
+        for (uint32_t i = 0; i < text->block_count[part]; i++)
+            told(check, language, text->blocks[part][i].line, text->blocks[part][i].words);
+}
+
+void incident_check_texts(struct incident_check *check)
+{
+    for (unsigned i = 0; i < LANGUAGES; i++) {
+        enum language language = (enum language)i;
+        check_file(&check->check, &check->incident->text[language]);
+        parts_check(check, language);
+        hints_check(check, language);
+        ways_check(check, language);
+        numbers_check(check, language);
+        secrets_check(check, language);
+    }
+}

@@ -1,0 +1,98 @@
+/* Goals as sentences, and how long a command takes on call. */
+#include "lab/course/incident/incident.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/base/words/words.h"
+
+#define MINUTE_NS (60 * SECOND_NS)
+
+void incident_goal_add(struct text *to, const struct incident_goal *goal, enum language language)
+{
+    static const struct words *const words[INCIDENT_LOSSES] = {WORD_GOAL_LOST, WORD_GOAL_FAILED,
+                                                               WORD_GOAL_DARK};
+    if (goal->condition) {
+        char holds[200];
+        snprintf(holds, sizeof holds, word_in(language, WORD_GOAL_HOLDS), goal->condition);
+        text_add(to, holds);
+        return;
+    }
+    struct value value = {.unit = goal->loss == INCIDENT_DARK ? UNIT_DURATION : UNIT_COUNT,
+                          .number = goal->most};
+    char most[40], sentence[200];
+    struct text text = TEXT(most);
+    text_clear(&text);
+    value_add_screen(&text, &value);
+    bool none = goal->loss == INCIDENT_LOST && goal->most == 0;
+    snprintf(sentence, sizeof sentence,
+             word_in(language, none ? WORD_GOAL_NO_LOSS : words[goal->loss]), most);
+    text_add(to, sentence);
+}
+
+/* The whole word, or the part of `worker.rate`. */
+static bool word_begins(const char *word, const char *with)
+{
+    size_t bytes = strlen(with);
+    return strncmp(word, with, bytes) == 0 && (word[bytes] == 0 || word[bytes] == '.');
+}
+
+/* Does the command begin with these words? */
+static bool begins(const struct command *command, const struct command *with)
+{
+    for (unsigned i = 0; i < with->count; i++)
+        if (!word_begins(command_word(command, i), command_word(with, i)))
+            return false;
+    return command->count >= with->count;
+}
+
+/* The part that `set` changes; 0: another command, or no such part. */
+static uint32_t set_part(const struct world *world, const struct command *command)
+{
+    char name[NAME_BYTES];
+    struct text text = TEXT(name);
+    const char *words = command_word(command, 1);
+    if (strcmp(command_word(command, 0), "set") != 0)
+        return 0;
+    text_clear(&text);
+    text_add_bytes(&text, words, strcspn(words, "."));
+    return component_find(world, name);
+}
+
+/* What only a larger machine has more of. */
+static bool is_size(const char *key)
+{
+    static const char *const keys[] = {"cores",     "ram",      "disk",    "fsync",
+                                       "bandwidth", "baseline", "network", "cpu-speed"};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        if (strncmp(key, keys[i], strlen(keys[i])) == 0)
+            return true;
+    return false;
+}
+
+static bool is_resize(const struct command *command)
+{
+    const char *dot = strchr(command_word(command, 1), '.');
+    bool size = dot && is_size(dot + 1);
+    for (unsigned i = 2; i < command->count; i++)
+        size = size || is_size(command_word(command, i));
+    return size;
+}
+
+uint64_t incident_takes(const struct incident *incident, const struct world *world,
+                        const struct command *command)
+{
+    const char *verb = command_word(command, 0);
+    for (uint32_t i = 0; i < incident->price_count; i++)
+        if (begins(command, &incident->prices[i].words))
+            return incident->prices[i].time_ns;
+    if (strcmp(verb, "power-on") == 0)
+        return 15 * MINUTE_NS;
+    if (strcmp(verb, "machine") == 0 || strcmp(verb, "add") == 0)
+        return 3 * MINUTE_NS;
+    uint32_t part = set_part(world, command);
+    if (part && component_kind(world, part)->role == ROLE_USER)
+        return 10 * MINUTE_NS; /* a new release */
+    bool machine = part && strcmp(component_kind(world, part)->name, "machine") == 0;
+    return machine && is_resize(command) ? 3 * MINUTE_NS : 0;
+}

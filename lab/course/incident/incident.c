@@ -1,0 +1,230 @@
+/* An incident's folder: reading it and giving it back. */
+#include "lab/course/incident/seal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/course/lesson/reading.h"
+#include "lab/base/paths/places.h"
+
+#define PATH_BYTES 4096
+
+static const char *const headings[] = {"page",  "service", "hints",   "ways",
+                                       "cause", "changed", "sources", NULL};
+const struct lesson_form incident_form = {headings, ERROR_INCIDENT_PART, ERROR_INCIDENT_BEFORE,
+                                          ERROR_INCIDENT_FRONT};
+static const char *const text_names[LANGUAGES] = {[LANGUAGE_EN] = "en.md", [LANGUAGE_KO] = "ko.md"};
+
+bool incident_fail(struct text *why, const char *path, const struct command *command,
+                   const struct error *error, enum language language)
+{
+    language_error(why, path, command, error, language);
+    return false;
+}
+
+void *incident_grow(void *array, uint32_t count, size_t item_bytes)
+{
+    char *larger = realloc(array, (count + 1) * item_bytes);
+    if (!larger)
+        abort();
+    memset(larger + count * item_bytes, 0, item_bytes);
+    return larger;
+}
+
+/* --- texts ------------------------------------------------------------------------------------ */
+
+/* Without the marks of **strong** and `code`. */
+static char *plain_words(const char *from, const char *end)
+{
+    size_t bytes = (size_t)(end - from) + 1;
+    struct text words = {malloc(bytes), bytes, 0, false};
+    if (!words.at)
+        abort();
+    text_clear(&words);
+    lesson_plain(&words, from, end);
+    return words.at;
+}
+
+/* "NAME: sentence" of the list under `## ways`. */
+static void way_words(struct incident *incident, enum language language, const char *item)
+{
+    const char *colon = strchr(item, ':');
+    if (!colon)
+        return;
+    char *name = plain_words(item, colon);
+    for (uint32_t i = 0; i < incident->way_count; i++) {
+        struct incident_way *way = &incident->ways[i];
+        if (strcmp(way->name, name) != 0 || way->words[language])
+            continue;
+        const char *sentence = colon + 1 + strspn(colon + 1, " \x01\x02\x03\x04");
+        way->words[language] = plain_words(sentence, sentence + strlen(sentence));
+    }
+    free(name);
+}
+
+static void lists_take(struct incident *incident, enum language language)
+{
+    const struct lesson_text *text = &incident->text[language];
+    uint32_t hints = 0;
+    for (uint32_t i = 0; i < text->block_count[INCIDENT_HINTS]; i++) {
+        const struct block *block = &text->blocks[INCIDENT_HINTS][i];
+        if (block->kind == BLOCK_ITEM && hints < INCIDENT_HINT_COUNT)
+            incident->hints[language][hints++] =
+                plain_words(block->words, block->words + strlen(block->words));
+    }
+    for (uint32_t i = 0; i < text->block_count[INCIDENT_WAYS]; i++)
+        if (text->blocks[INCIDENT_WAYS][i].kind == BLOCK_ITEM)
+            way_words(incident, language, text->blocks[INCIDENT_WAYS][i].words);
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+struct incident *incident_read(const char *path, const struct incident_files *files,
+                               enum language language, struct text *why)
+{
+    char name[PATH_BYTES + 16];
+    struct incident *incident = incident_grow(NULL, 0, sizeof *incident);
+    snprintf(name, sizeof name, "%s/world.lab", path);
+    incident->path = strdup(name);
+    incident->world = strdup(files->world);
+    if (!incident->path || !incident->world)
+        abort();
+    bool read = incident_world_read(incident, language, why);
+    for (unsigned i = 0; read && i < LANGUAGES; i++) {
+        snprintf(name, sizeof name, "%s/%s", path, text_names[i]);
+        read = lesson_text_read(&incident->text[i], name, files->text[i], &incident_form, language,
+                                why);
+        if (read)
+            lists_take(incident, (enum language)i);
+    }
+    if (read)
+        return incident;
+    incident_close(incident);
+    return NULL;
+}
+
+void incident_files_release(struct incident_files *files)
+{
+    free(files->world);
+    for (unsigned i = 0; i < LANGUAGES; i++)
+        free(files->text[i]);
+    memset(files, 0, sizeof *files);
+}
+
+/* A file that is too large is told as that, whatever else follows from it. */
+static bool file_fail(const char *path, enum error_id id, struct error *error,
+                      enum language language, struct text *why)
+{
+    struct command nothing = {.line = 1};
+    if (error->id != ERROR_FILE_HUGE)
+        error_set(error, id, 0, path, NULL, NULL, NULL);
+    return incident_fail(why, path, &nothing, error, language);
+}
+
+static bool folder_read(const char *folder, struct incident_files *files, enum language language,
+                        struct text *why)
+{
+    const char *const file_names[] = {"world.lab", text_names[0], text_names[1]};
+    char **const to[] = {&files->world, &files->text[0], &files->text[1]};
+    for (unsigned i = 0; i < 3; i++) {
+        char path[PATH_BYTES + 16];
+        snprintf(path, sizeof path, "%s/%s", folder, file_names[i]);
+        struct error error;
+        *to[i] = reading_file(path, NULL, &error);
+        if (!*to[i])
+            return file_fail(path, ERROR_INCIDENT_FILE, &error, language, why);
+    }
+    return true;
+}
+
+bool incident_files_read(const char *path, struct incident_files *files, enum language language,
+                         struct text *why)
+{
+    size_t bytes;
+    memset(files, 0, sizeof *files);
+    struct error error = {0};
+    char *sealed = reading_file(path, &bytes, &error); /* a folder is no file */
+    if (error.id == ERROR_FILE_HUGE)
+        return file_fail(path, ERROR_FILE_HUGE, &error, language, why);
+    enum error_id wrong = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;
+    bool read = sealed ? wrong == ERROR_NONE || file_fail(path, wrong, &error, language, why)
+                       : folder_read(path, files, language, why);
+    free(sealed);
+    if (!read)
+        incident_files_release(files);
+    return read;
+}
+
+struct incident *incident_open(const char *path, enum language language, struct text *why)
+{
+    char folder[PATH_BYTES];
+    struct incident_files files;
+    size_t end = strlen(path);
+    while (end > 1 && path[end - 1] == '/')
+        end--;
+    snprintf(folder, sizeof folder, "%.*s", (int)end, path);
+    text_clear(why);
+    if (!incident_files_read(folder, &files, language, why))
+        return NULL;
+    struct incident *incident = incident_read(folder, &files, language, why);
+    incident_files_release(&files);
+    if (!incident)
+        return NULL;
+    struct text id = TEXT(incident->id);
+    place_id(folder, &id);
+    incident->number = (uint32_t)strtoul(incident->id, NULL, 10);
+    return incident;
+}
+
+static void ways_release(struct incident *incident)
+{
+    for (uint32_t i = 0; i < incident->way_count; i++) {
+        free(incident->ways[i].acts);
+        for (unsigned language = 0; language < LANGUAGES; language++)
+            free(incident->ways[i].words[language]);
+    }
+    free(incident->ways);
+}
+
+void incident_close(struct incident *incident)
+{
+    if (!incident)
+        return;
+    ways_release(incident);
+    for (unsigned language = 0; language < LANGUAGES; language++) {
+        lesson_text_release(&incident->text[language]);
+        for (unsigned i = 0; i < INCIDENT_HINT_COUNT; i++)
+            free(incident->hints[language][i]);
+    }
+    for (uint32_t i = 0; i < incident->sign_count; i++) {
+        free(incident->signs[i].word);
+        free(incident->signs[i].command);
+    }
+    for (uint32_t i = 0; i < incident->secret_count; i++)
+        free(incident->secrets[i]);
+    free(incident->secrets);
+    free(incident->signs);
+    free(incident->prices);
+    for (uint32_t i = 0; i < incident->goal_count; i++)
+        free(incident->goals[i].condition);
+    free(incident->goals);
+    free(incident->path);
+    free(incident->world);
+    free(incident->script);
+    free(incident);
+}
+
+bool incident_is_folder(const char *path)
+{
+    char name[PATH_BYTES];
+    bool found = false;
+    for (unsigned i = 0; i < LANGUAGES && !found; i++) {
+        snprintf(name, sizeof name, "%s/%s", path, text_names[i]);
+        struct error error;
+        char *words = reading_file(name, NULL, &error);
+        found = words && strstr(words, "\n## page") != NULL;
+        free(words);
+    }
+    return found;
+}

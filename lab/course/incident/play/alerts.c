@@ -1,0 +1,139 @@
+/* Alerts: who rings the phone, and when it is over. */
+#include "lab/course/incident/play/call_state.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define LATE_NS (300 * SECOND_NS) /* behind the file's end: it rings even if no alert does */
+
+/* --- what is shown ---------------------------------------------------------------------------- */
+
+static struct oncall_alert shown(struct oncall *oncall, const struct alert_view *view)
+{
+    struct world *world = call_world(oncall);
+    int rule = parameter_find(component_kind(world, view->alert), "expr");
+    return (struct oncall_alert){
+        .name = component_at(world, view->alert)->name,
+        .condition = rule < 0 ? "" : parameter_text(world, view->alert, (unsigned)rule),
+        .state = view->state,
+        .since_ns = view->since_ns,
+        .pages_people = view->pages_people,
+        .known = view->known,
+        .thousandths = view->thousandths};
+}
+
+uint32_t oncall_alerts(struct oncall *oncall, struct oncall_alert *alerts, uint32_t most)
+{
+    struct alert_view views[ALERTS_MAX];
+    uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX), count = 0;
+    for (int ticket = 0; ticket < 2; ticket++)
+        for (uint32_t i = 0; i < found && count < most; i++)
+            if (views[i].pages_people != ticket)
+                alerts[count++] = shown(oncall, &views[i]);
+    return count;
+}
+
+bool oncall_page(struct oncall *oncall, struct oncall_alert *alert)
+{
+    struct alert_view views[ALERTS_MAX];
+    uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
+    for (uint32_t i = 0; i < found; i++)
+        if (views[i].alert == oncall->pager) {
+            *alert = shown(oncall, &views[i]);
+            return true;
+        }
+    return false;
+}
+
+bool oncall_is_quiet(struct oncall *oncall)
+{
+    struct alert_view views[ALERTS_MAX];
+    uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
+    for (uint32_t i = 0; i < found; i++)
+        if (views[i].pages_people && views[i].state != ALERT_INACTIVE)
+            return false;
+    return true;
+}
+
+/* --- ringing ---------------------------------------------------------------------------------- */
+
+static void ring(struct oncall *oncall, const char *name)
+{
+    uint64_t now_ns = oncall_now(oncall);
+    bool first = oncall->paged_ns == TIME_NEVER;
+    if (first) {
+        oncall->paged_ns = oncall->changed_ns = now_ns;
+        ways_from_page(oncall);
+    }
+    oncall->woken += oncall->stage == ONCALL_ASLEEP;
+    if (oncall->stage == ONCALL_QUIET || oncall->stage == ONCALL_ASLEEP)
+        oncall->stage = ONCALL_RINGING;
+    oncall->rang_ns = now_ns;
+    oncall->recovered_ns = TIME_NEVER;
+    call_say_with(oncall, ONCALL_PAGED, WORD_CALL_PAGED, name);
+    call_news(oncall);
+}
+
+static struct seen *seen_before(struct oncall *oncall, uint32_t alert)
+{
+    for (uint32_t i = 0; i < oncall->seen_count; i++)
+        if (oncall->seen[i].alert == alert)
+            return &oncall->seen[i];
+    if (oncall->seen_count == ALERTS_MAX)
+        return NULL;
+    struct seen *seen = &oncall->seen[oncall->seen_count++];
+    *seen = (struct seen){.alert = alert};
+    return seen;
+}
+
+static void alert_look(struct oncall *oncall, const struct alert_view *view)
+{
+    struct seen *seen = seen_before(oncall, view->alert);
+    const char *name = component_at(call_world(oncall), view->alert)->name;
+    if (!seen)
+        return;
+    struct seen was = *seen;
+    *seen = (struct seen){view->alert, view->state, view->pages};
+    if (view->pages_people && view->pages > was.pages) {
+        oncall->pager = view->alert;
+        ring(oncall, name);
+        return;
+    }
+    bool turned = (view->state == ALERT_FIRING) != (was.state == ALERT_FIRING);
+    if (!turned || oncall->paged_ns == TIME_NEVER)
+        return;
+    call_say_with(oncall, ONCALL_ALERT,
+                  view->state == ALERT_FIRING ? WORD_CALL_ALERT_BEGAN : WORD_CALL_ALERT_OVER, name);
+    call_news(oncall);
+}
+
+static void script_look(struct oncall *oncall)
+{
+    if (oncall->script_end_ns == TIME_NEVER && session_state(oncall->session) == SESSION_WAITING)
+        oncall->script_end_ns = oncall_now(oncall);
+}
+
+/* The file's last run ends with the page: of a world without a monitor that is all there is. */
+static bool rings_without(const struct oncall *oncall, uint32_t alerts)
+{
+    return oncall->paged_ns == TIME_NEVER && oncall->script_end_ns != TIME_NEVER &&
+           (alerts == 0 || oncall_now(oncall) > oncall->script_end_ns + LATE_NS);
+}
+
+void alerts_look(struct oncall *oncall)
+{
+    struct alert_view views[ALERTS_MAX];
+    uint32_t count = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
+    script_look(oncall);
+    for (uint32_t i = 0; i < count; i++)
+        alert_look(oncall, &views[i]);
+    if (rings_without(oncall, count))
+        ring(oncall, oncall->incident->text[oncall->options.language].title);
+    if (oncall->stage == ONCALL_RINGING && oncall_now(oncall) >= oncall->rang_ns + RINGS_AGAIN_NS) {
+        oncall->rang_ns = oncall_now(oncall);
+        call_say_word(oncall, ONCALL_PAGED, WORD_CALL_RINGS_AGAIN);
+    }
+    if (oncall->paged_ns != TIME_NEVER && oncall->recovered_ns == TIME_NEVER && count &&
+        oncall_is_quiet(oncall))
+        oncall->recovered_ns = oncall_now(oncall);
+}

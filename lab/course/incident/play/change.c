@@ -1,0 +1,226 @@
+/*
+ * Changes: most act at once; a new machine, a release and a call to the building take their time.
+ */
+#include "lab/course/incident/play/call_state.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/engine/need.h"
+
+/* --- is it right? ----------------------------------------------------------------------------- */
+
+/* In a copy of the world, where all that was ordered is there already: who types a wrong name
+ * learns it now, and not in three minutes. */
+static bool would_work(struct oncall *oncall, const struct command *command, struct error *error)
+{
+    const struct session_options options = {.language = oncall->options.language};
+    struct session *trial = session_copy(oncall->session, 0, &options, error);
+    struct error ignored;
+    if (!trial)
+        return false;
+    for (uint32_t i = 0; i < oncall->order_count; i++)
+        session_line(trial, oncall->orders[i].line, &ignored);
+    bool works = session_command(trial, command, error);
+    session_close(trial);
+    return works;
+}
+
+/* `after D COMMAND`: the command, and D. */
+static bool later_take(struct oncall *oncall, const struct command *command, struct command *inner,
+                       uint64_t *later_ns)
+{
+    struct error error;
+    enum act act;
+    *inner = *command;
+    *later_ns = 0;
+    if (strcmp(command_word(command, 0), "after") != 0)
+        return true;
+    if (!need_count(command, 3, COMMAND_WORDS, "after D COMMAND", &error) ||
+        !need_value(command, 1, UNIT_DURATION, NULL, later_ns, &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    command_tail(inner, command, 2);
+    if (!rules_read(oncall, inner, &act, &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    bool changes =
+        act == ACT_CHANGE || (act == ACT_TELL && rules_tell_changes(call_world(oncall), inner));
+    if (changes && strcmp(command_word(inner, 0), "after") != 0)
+        return true;
+    call_say_closed(oncall, command_word(inner, 0));
+    return false;
+}
+
+/* To find the right dump is the engineer's work: the lab does not search all machines for it. */
+static bool restores_unseen(const struct command *command)
+{
+    bool dump = false, where = false;
+    for (unsigned i = 2; i < command->count; i++) {
+        dump = dump || strcmp(command_word(command, i), "from=dump") == 0;
+        where = where || strncmp(command_word(command, i), "on=", 3) == 0;
+    }
+    return strcmp(command_word(command, 0), "restore") == 0 && dump && !where;
+}
+
+/* What no engineer can do from here. */
+static bool is_allowed(struct oncall *oncall, const struct command *command)
+{
+    static const char *const which[LANGUAGES] = {
+        "Which dump? Name its machine with on=MACHINE; `tell MACHINE ls -l` lists the files",
+        "어느 덤프인가요? on=MACHINE으로 머신을 써 주세요. 파일은 `tell MACHINE ls -l`로 봅니다"};
+    const char *verb = command_word(command, 0);
+    if (restores_unseen(command)) {
+        call_say(oncall, ONCALL_REFUSED, which[oncall->options.language]);
+        return false;
+    }
+    if (!rules_customers(oncall, command)) {
+        call_say_word(oncall, ONCALL_REFUSED, WORD_CALL_CUSTOMERS);
+        return false;
+    }
+    if (strcmp(verb, "heal") == 0 && !isolation_is(oncall, command_word(command, 1))) {
+        call_say_word(oncall, ONCALL_REFUSED, WORD_CALL_HEAL);
+        return false;
+    }
+    return true;
+}
+
+/* --- acting ----------------------------------------------------------------------------------- */
+
+/* `set api-1 calls=redis-2` changes nothing while `via=` names others who are asked. */
+static void via_tell(struct oncall *oncall, const struct command *command)
+{
+    const struct world *world = call_world(oncall);
+    uint32_t id = component_find(world, command_word(command, 1));
+    int via = id ? parameter_find(component_kind(world, id), "via") : -1;
+    bool calls = false, asks = via >= 0 && parameter_text(world, id, (unsigned)via)[0];
+    for (unsigned i = 2; i < command->count; i++)
+        calls = calls || strncmp(command_word(command, i), "calls=", 6) == 0;
+    if (strcmp(command_word(command, 0), "set") == 0 && calls && asks)
+        call_say_with(oncall, ONCALL_TOLD, WORD_CALL_VIA, command_word(command, 1));
+}
+
+bool change_now(struct oncall *oncall, const struct command *command)
+{
+    const char *verb = command_word(command, 0);
+    char words[4 * LINE_MAX_BYTES];
+    struct text text = TEXT(words);
+    struct error error;
+    text_clear(&text);
+    if (strcmp(verb, "isolate") == 0)
+        isolation_begin(oncall, command_word(command, 1));
+    oncall->capture = &text;
+    bool done = session_command(oncall->session, command, &error);
+    oncall->capture = NULL;
+    if (!done) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    via_tell(oncall, command);
+    if (strcmp(verb, "heal") == 0)
+        isolation_end(oncall, command_word(command, 1));
+    if (text.used)
+        call_say(oncall, ONCALL_ANSWER, words);
+    return true;
+}
+
+static void order(struct oncall *oncall, const struct command *command, uint64_t takes_ns)
+{
+    char when[32], words[LINE_MAX_BYTES];
+    struct text clock = TEXT(when);
+    if (oncall->order_count == ORDERS_MAX) {
+        call_say_word(oncall, ONCALL_REFUSED, WORD_CALL_TOO_MANY);
+        return;
+    }
+    struct ordered *ordered = &oncall->orders[oncall->order_count++];
+    struct text line = TEXT(ordered->line);
+    ordered->due_ns = oncall_now(oncall) + takes_ns;
+    text_clear(&line);
+    language_join(&line, command);
+    clock_add(&clock, ordered->due_ns, 0);
+    snprintf(words, sizeof words, call_words(oncall, WORD_CALL_ORDERED), when);
+    call_say(oncall, ONCALL_TOLD, words);
+}
+
+static enum act act_of(const struct command *command)
+{
+    return strcmp(command_word(command, 0), "tell") == 0 ? ACT_TELL : ACT_CHANGE;
+}
+
+void change_begin(struct oncall *oncall, const struct command *command)
+{
+    struct command inner;
+    struct reach reach;
+    uint64_t later_ns;
+    if (!later_take(oncall, command, &inner, &later_ns))
+        return;
+    ways_from_repair(oncall);
+    oncall->changes++;
+    oncall->changed_ns = oncall_now(oncall);
+    uint64_t takes_ns = later_ns + incident_takes(oncall->incident, call_world(oncall), &inner);
+    if (takes_ns)
+        order(oncall, &inner, takes_ns);
+    else if (inquiry_unreached(oncall, &inner, act_of(&inner), &reach))
+        inquiry_begin(oncall, &inner, act_of(&inner));
+    else if (change_now(oncall, &inner) && said_typed(oncall))
+        said_typed(oncall)->acts = true;
+}
+
+void change_type(struct oncall *oncall, const struct command *command)
+{
+    struct command inner;
+    struct error error;
+    struct reach reach;
+    uint64_t later_ns;
+    if (!later_take(oncall, command, &inner, &later_ns) || !is_allowed(oncall, &inner))
+        return;
+    if (!inquiry_unreached(oncall, &inner, act_of(&inner), &reach) &&
+        !would_work(oncall, &inner, &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return;
+    }
+    oncall->said[oncall->said_count - 1].changes = true; /* the line itself */
+    if (!bet_asks(oncall, command))
+        change_begin(oncall, command);
+}
+
+/* --- what was ordered ------------------------------------------------------------------------- */
+
+uint64_t change_next(const struct oncall *oncall)
+{
+    uint64_t next_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < oncall->order_count; i++)
+        if (oncall->orders[i].due_ns < next_ns)
+            next_ns = oncall->orders[i].due_ns;
+    for (uint32_t i = 0; i < oncall->wager_count; i++)
+        if (!oncall->wagers[i].turn[0] && oncall->wagers[i].due_ns < next_ns)
+            next_ns = oncall->wagers[i].due_ns;
+    return next_ns;
+}
+
+static void arrive(struct oncall *oncall, uint32_t i)
+{
+    const struct ordered ordered = oncall->orders[i];
+    struct command command;
+    struct error error;
+    memmove(&oncall->orders[i], &oncall->orders[i + 1],
+            (--oncall->order_count - i) * sizeof ordered);
+    call_say_with(oncall, ONCALL_ARRIVED, WORD_CALL_ARRIVED, ordered.line);
+    uint32_t said = oncall->said_count - 1;
+    oncall->said[said].bet = ordered.bet;
+    if (language_split(&command, ordered.line, 0, &error) && change_now(oncall, &command))
+        oncall->said[said].acts = true;
+    call_news(oncall);
+}
+
+void change_due(struct oncall *oncall)
+{
+    for (uint32_t i = 0; i < oncall->order_count;)
+        if (oncall->orders[i].due_ns <= oncall_now(oncall))
+            arrive(oncall, i);
+        else
+            i++;
+    bet_due(oncall);
+}

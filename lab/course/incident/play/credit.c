@@ -1,0 +1,196 @@
+/* What the retrospective says of the night and its people: how it ended, and who did what. */
+#include "lab/course/incident/play/call_state.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define WAYS_MOST  32
+#define SIGN_LEAST 4 /* bytes: a shorter word stands in many answers by chance */
+
+static void print_add(struct text *to, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+static void print_add(struct text *to, const char *format, ...)
+{
+    char words[2 * LINE_MAX_BYTES];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(words, sizeof words, format, arguments);
+    va_end(arguments);
+    text_add(to, words);
+}
+
+/* --- the three lines -------------------------------------------------------------------------- */
+
+static bool is_open(const struct oncall *oncall, uint32_t question)
+{
+    return question >= oncall->answered && !oncall->answers[question][0];
+}
+
+const char *oncall_retro_writer(const struct oncall *oncall, uint32_t question)
+{
+    static const enum oncall_role roles[ONCALL_QUESTIONS] = {ONCALL_HANDS, ONCALL_NOTES,
+                                                             ONCALL_READS};
+    if (question >= ONCALL_QUESTIONS)
+        return "";
+    return is_open(oncall, question) ? oncall_role_person(oncall, roles[question])
+                                     : oncall->writers[question];
+}
+
+uint32_t oncall_retro_place(const struct oncall *oncall, const char *who, const char **words)
+{
+    const char *text = *words;
+    uint32_t number = (uint32_t)(text[0] - '1');
+    if (number < ONCALL_QUESTIONS && text[1] && strchr(".):", text[1]) && text[2] == ' ' &&
+        is_open(oncall, number)) {
+        *words += 3;
+        return number;
+    }
+    for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++)
+        if (who[0] && is_open(oncall, i) && strcmp(oncall_retro_writer(oncall, i), who) == 0)
+            return i;
+    for (number = 0; number < ONCALL_QUESTIONS && !is_open(oncall, number);)
+        number++;
+    return number;
+}
+
+/* --- how it ended ----------------------------------------------------------------------------- */
+
+void oncall_verdict_add(struct oncall *oncall, struct text *to)
+{
+    struct oncall_way ways[WAYS_MOST];
+    uint32_t count = oncall_ways(oncall, ways, WAYS_MOST), place = 0;
+    while (place < count && !ways[place].yours)
+        place++;
+    if (place == count)
+        return;
+    if (ways[place].met)
+        text_add(to, call_in(oncall, "Your way met every goal", "목표를 모두 달성했고"));
+    else
+        text_add(to, call_in(oncall, "Your way missed a goal", "달성하지 못한 목표가 있고"));
+    print_add(to,
+              call_in(oncall, ", and is number %u of %u by its cost.",
+                      ", 손실이 적은 순서로 %u위입니다(방법 %u가지)."),
+              place + 1, count);
+}
+
+void credit_tickets_find(struct oncall *oncall)
+{
+    struct oncall_alert alerts[ALERTS_MAX];
+    uint32_t count = oncall_alerts(oncall, alerts, ALERTS_MAX);
+    for (uint32_t i = 0; i < count && oncall->ticket_count < TICKETS_MAX; i++)
+        if (!alerts[i].pages_people && alerts[i].since_ns < graphs_fault_ns(oncall))
+            snprintf(oncall->tickets[oncall->ticket_count++], NAME_BYTES, "%s", alerts[i].name);
+}
+
+void oncall_remarks_add(struct oncall *oncall, struct text *to)
+{
+    if (oncall->own.of[INCIDENT_LOST] > 0)
+        text_add(to, call_in(oncall,
+                             "A write counts as lost when it is thrown away. It may have got its "
+                             "OK before your first change.\n",
+                             "쓰기는 버려지는 순간에 유실로 셉니다. OK는 첫 조치 전에 받았을 수 "
+                             "있습니다.\n"));
+    for (uint32_t i = 0; i < oncall->ticket_count; i++)
+        print_add(
+            to,
+            call_in(oncall,
+                    "The ticket %s had nothing to do with it: it was open before the fault.\n",
+                    "티켓(%s)은 이 장애와 상관이 없습니다. 장애 전부터 열려 있었습니다.\n"),
+            oncall->tickets[i]);
+}
+
+/* --- who did what ----------------------------------------------------------------------------- */
+
+/* The second word of a command, up to a dot: whom it asks. */
+static bool asks_the_same(const char *typed, const char *command)
+{
+    char part[NAME_BYTES];
+    command += strcspn(command, " ");
+    command += strspn(command, " ");
+    snprintf(part, sizeof part, "%.*s", (int)strcspn(command, " ."), command);
+    return strstr(typed, part) != NULL;
+}
+
+/* The first look whose answer had this sign of the author's; NULL: none had. */
+static const struct said *sign_seen(const struct oncall *oncall, const struct incident_sign *sign)
+{
+    const struct said *typed = NULL;
+    for (const struct said *said = oncall->said; said < oncall->said + oncall->said_count; said++) {
+        if (said->kind == ONCALL_TYPED)
+            typed = typing_is_word(said->words) || said->changes ? NULL : said;
+        if (said->kind != ONCALL_ANSWER || !typed || !strstr(said->words, sign->word))
+            continue;
+        if (strlen(sign->word) < SIGN_LEAST ? text_same_key(typed->words, sign->command)
+                                            : asks_the_same(typed->words, sign->command))
+            return typed;
+    }
+    return NULL;
+}
+
+/* The first note with a word that the author keeps for the cause. */
+static const struct said *cause_named(const struct oncall *oncall)
+{
+    for (const struct said *said = oncall->said; said < oncall->said + oncall->said_count; said++)
+        for (uint32_t i = 0; said->kind == ONCALL_NOTE && i < oncall->incident->secret_count; i++)
+            if (strstr(said->words, oncall->incident->secrets[i]))
+                return said;
+    return NULL;
+}
+
+static void deed_add(const struct oncall *oncall, struct text *to, const char *heading,
+                     const struct said *said)
+{
+    if (!said)
+        return;
+    print_add(to, "%s: %s%s", heading, said->who, said->who[0] ? ", " : "");
+    oncall_since_add(to, (int64_t)said->at_ns - (int64_t)oncall->paged_ns);
+    print_add(to, ", %s\n", said->words);
+}
+
+static void person_add(const struct oncall *oncall, struct text *to, const char *who)
+{
+    unsigned looks = 0, changes = 0, notes = 0, right = 0, judged = 0;
+    for (const struct said *said = oncall->said; said < oncall->said + oncall->said_count; said++) {
+        if (strcmp(said->who, who) != 0 || said->left_out || typing_is_word(said->words))
+            continue;
+        notes += said->kind == ONCALL_NOTE;
+        changes += said->kind == ONCALL_TYPED && said->changes;
+        looks += said->kind == ONCALL_TYPED && !said->changes;
+    }
+    for (uint32_t i = 0; i < oncall->bets_made; i++)
+        if (strcmp(oncall->bets[i].who, who) == 0) {
+            judged += oncall->bets[i].outcome != ONCALL_OPEN;
+            right += oncall->bets[i].outcome == ONCALL_RIGHT;
+        }
+    if (!who[0] && !(looks + changes + notes + judged))
+        return;
+    print_add(
+        to, call_in(oncall, "%s: looks %u, changes %u, notes %u", "%s: 조회 %u, 변경 %u, 메모 %u"),
+        who[0] ? who : call_in(oncall, "At the keyboard", "키보드에서"), looks, changes, notes);
+    if (judged)
+        print_add(to, call_in(oncall, ", right bets %u of %u", ", 맞힌 예측 %u/%u"), right, judged);
+    text_add_char(to, '\n');
+}
+
+void oncall_credits_add(struct oncall *oncall, struct text *to)
+{
+    const struct said *first = NULL;
+    if (!retro_is_open(oncall))
+        return;
+    for (uint32_t i = 0; i < oncall->incident->sign_count; i++) {
+        const struct said *seen = sign_seen(oncall, &oncall->incident->signs[i]);
+        if (seen && (!first || seen < first))
+            first = seen;
+    }
+    deed_add(oncall, to,
+             call_in(oncall, "First saw a sign of the cause", "원인의 단서를 처음 본 때"), first);
+    deed_add(oncall, to, call_in(oncall, "First named the cause", "원인을 처음 말한 때"),
+             cause_named(oncall));
+    if (!oncall->group.there)
+        return;
+    for (uint32_t i = 0; i < oncall->group.count; i++)
+        person_add(oncall, to, oncall->group.names[i]);
+    person_add(oncall, to, "");
+}

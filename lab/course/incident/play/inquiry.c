@@ -1,0 +1,317 @@
+/* Looks: each costs time, and what does not answer costs its time-out. */
+#include "lab/course/incident/play/call_state.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/session/query.h"
+#include "lab/session/shell.h"
+#include "sim/engine/need.h"
+#include "sim/reach.h"
+
+#define TELL_NS     (3 * SECOND_NS)
+#define PRINT_NS    (2 * SECOND_NS)
+#define SHOW_NS     (5 * SECOND_NS)
+#define GIVES_UP_NS (30 * SECOND_NS) /* who asks a process that never answers */
+#define LOG_LINES   30
+#define ANSWER_ROOM 262144
+#define NAME_CELLS  32
+
+/* --- print: the last scrape ------------------------------------------------------------------- */
+
+static void pad(struct text *text, size_t from)
+{
+    do
+        text_add_char(text, ' ');
+    while (text->used - from < NAME_CELLS && !text->cut);
+}
+
+/* Nobody scrapes an alert: the monitor has its figures itself. */
+static bool alert_read(struct world *world, const char *name, struct value *value)
+{
+    struct metric_ref metric;
+    struct error error;
+    return world_metric(world, name, &metric, &error) &&
+           component_at(world, metric.component)->kind == KIND_ALERT &&
+           world_read(world, metric, value);
+}
+
+static void metric_add(struct oncall *oncall, struct text *text, const char *name)
+{
+    struct value value;
+    uint64_t at_ns;
+    char age[80];
+    size_t from = text->used;
+    text_add(text, name);
+    pad(text, from);
+    if (alert_read(call_world(oncall), name, &value)) {
+        value_add_screen(text, &value);
+        text_add_char(text, '\n');
+        return;
+    }
+    if (!monitor_scraped(call_world(oncall), name, &value, &at_ns)) {
+        text_add(text, call_words(oncall, WORD_CALL_NO_VALUE));
+        text_add_char(text, '\n');
+        return;
+    }
+    value_add_screen(text, &value);
+    snprintf(age, sizeof age, call_words(oncall, WORD_CALL_AGE),
+             (unsigned)((oncall_now(oncall) - at_ns) / SECOND_NS));
+    text_add(text, age);
+    text_add_char(text, '\n');
+}
+
+/* Is it a metric, and one that a monitor can know? */
+static bool may_print(struct oncall *oncall, const char *name)
+{
+    struct metric_ref metric;
+    struct error error;
+    if (rules_secret_metric(name)) {
+        call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, name);
+        return false;
+    }
+    if (!world_metric(call_world(oncall), name, &metric, &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    if (metric.form == METRIC_NOW)
+        return true;
+    call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, name);
+    return false;
+}
+
+/* However an expression spells them: NAME.METRIC, *.METRIC, METRIC{name="NAME"}. */
+static bool may_query(struct oncall *oncall, const struct query_words *query)
+{
+    static const char letters[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-0123456789";
+    struct error error;
+    for (const char *at = query->words; *at && !query->alert; at++) {
+        char metric[NAME_BYTES];
+        size_t bytes = strspn(at, letters);
+        snprintf(metric, sizeof metric, ".%.*s", (int)bytes, at);
+        for (char *c = metric; (c = strchr(c, '-')) != NULL;)
+            *c = '_';
+        for (char *c = metric; *c; c++)
+            *c = (char)tolower((unsigned char)*c);
+        if (at[bytes] != '.' && rules_secret_metric(metric)) {
+            call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, metric + 1);
+            return false;
+        }
+    }
+    if (monitor_query_check(call_world(oncall), query, &error))
+        return true;
+    call_say_error(oncall, ONCALL_REFUSED, &error);
+    return false;
+}
+
+static bool may_print_all(struct oncall *oncall, const struct command *command)
+{
+    struct query_words query;
+    struct error error;
+    if (!need_count(command, 2, COMMAND_WORDS, "print NAME.METRIC | ALERT | EXPRESSION", &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    if (monitor_query_read(call_world(oncall), command, &query))
+        return may_query(oncall, &query);
+    for (unsigned i = 1; i < command->count; i++)
+        if (!may_print(oncall, command_word(command, i)))
+            return false;
+    return true;
+}
+
+static void print_answer(struct oncall *oncall, const struct command *command, struct text *text)
+{
+    struct query_words query;
+    if (monitor_query_read(call_world(oncall), command, &query)) {
+        if (may_query(oncall, &query))
+            monitor_query_add(text, call_world(oncall), &query, oncall->options.language);
+        return;
+    }
+    for (unsigned i = 1; i < command->count; i++)
+        metric_add(oncall, text, command_word(command, i));
+}
+
+/* --- show: the configuration file and the log ------------------------------------------------- */
+
+static bool is_default(const struct parameter *row, uint64_t value, const char *words)
+{
+    struct error error;
+    uint64_t initial;
+    if (strcmp(words, row->initial) == 0)
+        return true;
+    return row->unit != UNIT_TEXT &&
+           value_parse(row->initial, row->unit, row->named, &initial, &error) && initial == value;
+}
+
+static void file_add(struct text *text, const struct world *world, uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    const struct kind *kind = component_kind(world, id);
+    const uint64_t *values = arena_at(&world->region, part->file ? part->file : part->running);
+    for (unsigned i = 0; i < kind->parameter_count; i++) {
+        char words[COMMAND_BYTES];
+        struct text value = TEXT(words);
+        text_clear(&value);
+        parameter_add(&value, world, &kind->parameters[i], values[i]);
+        if (is_default(&kind->parameters[i], values[i], words))
+            continue; /* nobody writes those down */
+        size_t from = text->used;
+        text_add(text, "  ");
+        text_add(text, kind->parameters[i].name);
+        pad(text, from);
+        text_add(text, words);
+        text_add_char(text, '\n');
+    }
+}
+
+static void show_answer(struct oncall *oncall, const struct command *command, struct text *text)
+{
+    const struct world *world = call_world(oncall);
+    uint32_t id = component_find(world, command_word(command, 1));
+    struct error error;
+    if (!id) {
+        if (need_count(command, 2, 3, "show NAME [log]", &error))
+            need_component(call_world(oncall), command, 1, &error);
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return;
+    }
+    if (text_same_key(command_word(command, 2), "log")) {
+        component_log_add(world, id, text, COMPONENT_LOG_LINES);
+        text_add(text, text->used ? "" : "-- No entries --\n");
+        return;
+    }
+    const struct component *part = component_at(world, id);
+    text_add(text, part->name);
+    text_add(text, "  ");
+    text_add(text, component_kind(world, id)->name);
+    if (part->machine && part->machine != id) {
+        text_add(text, "  on ");
+        text_add(text, component_at(world, part->machine)->name);
+    }
+    text_add_char(text, '\n');
+    size_t before = text->used;
+    text_add(text, call_words(oncall, WORD_CALL_FILE));
+    text_add_char(text, '\n');
+    size_t file = text->used;
+    file_add(text, world, id);
+    if (text->used == file)
+        text->at[text->used = before] = 0;
+    before = text->used;
+    text_add(text, call_words(oncall, WORD_CALL_LOG));
+    text_add_char(text, '\n');
+    size_t log = text->used;
+    component_log_add(world, id, text, LOG_LINES);
+    if (text->used == log)
+        text->at[text->used = before] = 0;
+}
+
+/* --- tell ------------------------------------------------------------------------------------- */
+
+static void tell_answer(struct oncall *oncall, const struct command *command, struct text *text)
+{
+    struct error error;
+    oncall->capture = text;
+    if (!session_command(oncall->session, command, &error))
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+    oncall->capture = NULL;
+}
+
+/* --- their time ------------------------------------------------------------------------------- */
+
+/* Whom this command has to reach: the part itself, or who logs in on its machine. */
+static uint32_t reaches(const struct oncall *oncall, const struct command *command, enum act act)
+{
+    static const char *const outside[] = {"isolate", "heal", "power-on",
+                                          "machine", "add",  "silence"};
+    const struct world *world = call_world(oncall);
+    struct query_words query;
+    uint32_t id = rules_part(world, command);
+    if (act == ACT_PRINT && monitor_query_read(world, command, &query))
+        return component_next(world, 0, KIND_MONITOR);
+    if (!id || act == ACT_PRINT)
+        return 0;
+    for (size_t i = 0; i < sizeof outside / sizeof *outside; i++)
+        if (strcmp(command_word(command, 0), outside[i]) == 0)
+            return 0; /* nobody has to log in there */
+    return act == ACT_TELL ? id : component_at(world, id)->machine;
+}
+
+bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
+                       struct reach *reach)
+{
+    uint32_t id = reaches(oncall, command, act);
+    if (!id)
+        return false;
+    *reach = world_reach(call_world(oncall), id);
+    return reach->end != REACH_ANSWERS;
+}
+
+void inquiry_begin(struct oncall *oncall, const struct command *command, enum act act)
+{
+    struct reach reach;
+    uint64_t takes_ns = act == ACT_TELL ? TELL_NS : act == ACT_PRINT ? PRINT_NS : SHOW_NS;
+    if (act == ACT_PRINT && !may_print_all(oncall, command))
+        return;
+    if (inquiry_unreached(oncall, command, act, &reach))
+        takes_ns = reach.waits_ns == TIME_NEVER ? GIVES_UP_NS : reach.waits_ns + SECOND_NS;
+    oncall->hand =
+        (struct hand){.busy = true, .act = act, .until_ns = oncall_now(oncall) + takes_ns};
+    oncall->hand.command = *command;
+}
+
+void inquiry_wait(struct oncall *oncall, uint64_t waits_ns)
+{
+    oncall->hand = (struct hand){
+        .busy = true, .act = ACT_CLOSED, .until_ns = oncall_now(oncall) + waits_ns + SECOND_NS};
+}
+
+/* The client program says why nobody answers, or says nothing. */
+static bool is_unanswered(struct oncall *oncall, const struct hand *hand, struct text *text)
+{
+    struct reach reach;
+    if (!inquiry_unreached(oncall, &hand->command, hand->act, &reach))
+        return false;
+    if (reach.end == REACH_SILENT)
+        text_add(text, call_words(oncall, WORD_CALL_GAVE_UP));
+    reach_add(text, call_world(oncall), reaches(oncall, &hand->command, hand->act), reach.end);
+    return true;
+}
+
+void inquiry_end(struct oncall *oncall)
+{
+    const struct hand hand = oncall->hand;
+    struct text text = {malloc(ANSWER_ROOM), ANSWER_ROOM, 0, false};
+    if (!text.at)
+        abort();
+    text_clear(&text);
+    oncall->hand.busy = false;
+    struct shell *shell = session_shell(oncall->session);
+    bool unanswered = hand.act == ACT_CLOSED || is_unanswered(oncall, &hand, &text);
+    if (hand.act == ACT_CLOSED)
+        text_add(&text, shell->said);
+    else if (unanswered)
+        bet_void(oncall); /* what nobody got changed nothing */
+    else if (hand.act == ACT_TELL)
+        tell_answer(oncall, &hand.command, &text);
+    else if (hand.act == ACT_PRINT)
+        print_answer(oncall, &hand.command, &text);
+    else if (hand.act == ACT_SHOW)
+        show_answer(oncall, &hand.command, &text);
+    else
+        change_now(oncall, &hand.command);
+    if (!unanswered) {
+        shell_filter(shell, &text);
+        shell->failed = shell_has_failed(shell, &text);
+        shell_enter(shell, &text, oncall->options.language);
+    }
+    shell->failed = shell->failed || (unanswered && hand.act != ACT_CLOSED);
+    said_typed(oncall)->acts = said_typed(oncall)->changes;
+    if (text.used)
+        call_say(oncall, ONCALL_ANSWER, text.at);
+    free(text.at);
+    typing_go_on(oncall);
+}

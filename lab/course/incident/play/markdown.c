@@ -1,0 +1,264 @@
+/* The retrospective as a page of Markdown, for the team. */
+#include "lab/course/incident/play/call_state.h"
+#include "lab/tui/term/host.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define MOMENTS_MOST 256
+#define WAYS_MOST    32
+#define PAGE_BYTES   262144
+
+/* +1:07; a fault may stand before the page. */
+void oncall_since_add(struct text *to, int64_t from_page_ns)
+{
+    bool before = from_page_ns < 0;
+    uint64_t seconds = (uint64_t)(before ? -from_page_ns : from_page_ns) / SECOND_NS;
+    text_add_char(to, before ? '-' : '+');
+    text_add_u64(to, seconds / 60);
+    text_add_char(to, ':');
+    text_add_padded(to, seconds % 60, 2);
+}
+
+void oncall_losses_add(struct text *to, const struct incident_losses *losses,
+                       enum language language)
+{
+    static const struct words *const words[INCIDENT_LOSSES] = {WORD_CALL_LOST, WORD_CALL_FAILED,
+                                                               WORD_CALL_DARK};
+    for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++) {
+        const struct value value = {.unit = loss == INCIDENT_DARK ? UNIT_DURATION : UNIT_COUNT,
+                                    .number = losses->of[loss]};
+        char number[40], row[120];
+        struct text text = TEXT(number);
+        text_clear(&text);
+        value_add_screen(&text, &value);
+        snprintf(row, sizeof row, word_in(language, words[loss]), number);
+        text_add(to, loss ? ", " : "");
+        text_add(to, row);
+    }
+}
+
+/* A text's own marks as Markdown's. */
+static void prose_marks(struct text *to, const char *words)
+{
+    for (; *words; words++)
+        if (*words == '\x01' || *words == '\x02')
+            text_add(to, "**");
+        else if (*words == '\x03' || *words == '\x04')
+            text_add_char(to, '`');
+        else
+            text_add_char(to, *words);
+}
+
+static void part_add(struct oncall *oncall, struct text *to, enum incident_part part,
+                     const struct words *heading)
+{
+    const struct lesson_text *text = &oncall->incident->text[oncall->options.language];
+    if (text->block_count[part] == 0)
+        return;
+    text_add(to, "\n## ");
+    text_add(to, call_words(oncall, heading));
+    text_add(to, "\n");
+    for (uint32_t i = 0; i < text->block_count[part]; i++) {
+        const struct block *block = &text->blocks[part][i];
+        text_add(to, block->kind == BLOCK_ITEM ? "\n- " : "\n");
+        prose_marks(to, block->words);
+        text_add(to, block->kind == BLOCK_ITEM ? "" : "\n");
+    }
+    text_add(to, "\n");
+}
+
+/* A bar would begin a new cell. */
+static void cell_add(struct text *to, const char *words)
+{
+    text_add(to, " ");
+    for (; *words; words++) {
+        char c = *words;
+        if (c == '|')
+            text_add_char(to, '\\');
+        if (c == '\n')
+            c = ' ';
+        text_add_char(to, c);
+    }
+    text_add(to, " |");
+}
+
+/* The word has the headings, with bars between them. */
+static void table_begin(const struct oncall *oncall, struct text *to, const struct words *headings)
+{
+    const char *words = call_words(oncall, headings);
+    text_add(to, "\n| ");
+    text_add(to, words);
+    text_add(to, " |\n|");
+    for (const char *c = words; c; c = strchr(c + 1, '|'))
+        text_add(to, " --- |");
+    text_add(to, "\n");
+}
+
+static void timeline_add(struct oncall *oncall, struct text *to)
+{
+    static struct oncall_moment moments[MOMENTS_MOST];
+    uint32_t count = oncall_moments(oncall, moments, MOMENTS_MOST);
+    table_begin(oncall, to, WORD_CALL_TABLE_TIME);
+    for (uint32_t i = 0; i < count; i++) {
+        char when[24];
+        struct text text = TEXT(when);
+        text_clear(&text);
+        oncall_since_add(&text, moments[i].from_page_ns);
+        text_add(to, "|");
+        cell_add(to, when);
+        char words[LINE_MAX_BYTES + ONCALL_NAME_BYTES];
+        snprintf(words, sizeof words, "%s%s%s", moments[i].who, moments[i].who[0] ? ": " : "",
+                 moments[i].words);
+        cell_add(to, words);
+        cell_add(to, moments[i].found);
+        text_add(to, "\n");
+    }
+}
+
+static void ways_add(struct oncall *oncall, struct text *to)
+{
+    struct oncall_way ways[WAYS_MOST];
+    uint32_t count = oncall_ways(oncall, ways, WAYS_MOST);
+    text_add(to, "\n## ");
+    text_add(to, call_words(oncall, WORD_CALL_WAYS));
+    text_add(to, "\n");
+    table_begin(oncall, to, WORD_CALL_TABLE_WAYS);
+    for (uint32_t i = 0; i < count; i++) {
+        char losses[200];
+        struct text text = TEXT(losses);
+        text_clear(&text);
+        oncall_losses_add(&text, &ways[i].losses, oncall->options.language);
+        text_add(to, "|");
+        cell_add(to, ways[i].words);
+        cell_add(to, ways[i].known ? losses : "");
+        text_add(to, "\n");
+    }
+}
+
+/* Each line that `add` gives is an item. */
+static void list_add(struct oncall *oncall, struct text *to,
+                     void (*add)(struct oncall *oncall, struct text *to))
+{
+    char words[4096];
+    struct text lines = TEXT(words);
+    text_clear(&lines);
+    add(oncall, &lines);
+    for (const char *line = words; *line;) {
+        size_t bytes = strcspn(line, "\n");
+        text_add(to, line == words ? "\n- " : "- ");
+        text_add_bytes(to, line, bytes);
+        text_add_char(to, '\n');
+        line += bytes + (line[bytes] != 0);
+    }
+}
+
+void oncall_markdown(struct oncall *oncall, struct text *to)
+{
+    text_add(to, "# ");
+    text_add(to, oncall->incident->text[oncall->options.language].title);
+    text_add(to, "\n");
+    if (oncall->counted && retro_is_open(oncall)) {
+        text_add(to, "\n");
+        oncall_verdict_add(oncall, to);
+        text_add(to, "\n");
+        list_add(oncall, to, oncall_credits_add);
+    }
+    timeline_add(oncall, to);
+    for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++) {
+        text_add(to, "\n**");
+        text_add(to, oncall_retro_question(oncall, i));
+        text_add(to, "** ");
+        text_add(to, oncall->writers[i]);
+        text_add(to, oncall->writers[i][0] ? ": " : "");
+        text_add(to, oncall_retro_answer(oncall, i));
+        text_add(to, "\n");
+    }
+    if (!retro_is_open(oncall))
+        return;
+    nights_markdown(oncall, to);
+    ways_add(oncall, to);
+    list_add(oncall, to, oncall_remarks_add);
+    part_add(oncall, to, INCIDENT_CAUSE, WORD_CALL_CAUSE);
+    part_add(oncall, to, INCIDENT_CHANGED, WORD_CALL_CHANGED);
+    part_add(oncall, to, INCIDENT_SOURCES, WORD_CALL_SOURCES);
+}
+
+bool oncall_keep(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
+                 uint64_t now_ms)
+{
+    struct text page = {malloc(PAGE_BYTES), PAGE_BYTES, 0, false};
+    struct oncall_result result;
+    struct saved_call call = {.started_ms = started_ms, .knows = oncall_knows(oncall)};
+    if (!page.at)
+        abort();
+    text_clear(&page);
+    oncall_markdown(oncall, &page);
+    oncall_result(oncall, &result);
+    snprintf(call.incident, sizeof call.incident, "%s", oncall->incident->id);
+    call.seed = oncall->options.seed ? oncall->options.seed : oncall->incident->seed;
+    call.lost = result.all.of[INCIDENT_LOST];
+    call.failed = result.all.of[INCIDENT_FAILED];
+    call.dark_ms = result.all.of[INCIDENT_DARK] / (int64_t)MS_NS;
+    bool kept = result.counted && progress_call(progress, &call, page.at, now_ms);
+    free(page.at);
+    return kept;
+}
+
+/* --- as a file -------------------------------------------------------------------------------- */
+
+#define PAGE_BYTES  262144
+#define NAMES_TRIED 100
+
+const struct oncall_opened oncall_opened[ONCALL_OPENED] = {{INCIDENT_CAUSE, WORD_CALL_CAUSE},
+                                                           {INCIDENT_CHANGED, WORD_CALL_CHANGED},
+                                                           {INCIDENT_SOURCES, WORD_CALL_SOURCES}};
+
+/* The first name that is free: a night may be played again. */
+static FILE *new_file(const char *id, const char *end, char name[ONCALL_FILE_BYTES])
+{
+    FILE *file = NULL;
+    for (unsigned i = 1; !file && i <= NAMES_TRIED; i++) {
+        char number[16] = "";
+        if (i > 1)
+            snprintf(number, sizeof number, "-%u", i);
+        snprintf(name, ONCALL_FILE_BYTES, "on-call-%s%s.%s", id[0] ? id : "retro", number, end);
+        file = fopen(name, "wx");
+        if (!file && errno != EEXIST)
+            break;
+    }
+    return file;
+}
+
+bool oncall_save(struct oncall *oncall, char name[ONCALL_FILE_BYTES])
+{
+    struct text text = {malloc(PAGE_BYTES), PAGE_BYTES, 0, false};
+    if (!text.at)
+        abort();
+    text_clear(&text);
+    oncall_markdown(oncall, &text);
+    FILE *file = new_file(oncall_incident(oncall)->id, "md", name);
+    bool written = file && fputs(text.at, file) >= 0;
+    written = file && fclose(file) == 0 && written;
+    if (file && !written)
+        remove(name);
+    if (written)
+        host_file_written(name);
+    free(text.at);
+    return written;
+}
+
+bool oncall_share(struct oncall *oncall, char name[ONCALL_FILE_BYTES], struct error *error)
+{
+    FILE *file = new_file(oncall->incident->id, "lab", name); /* only to hold the name */
+    if (file)
+        fclose(file);
+    else if (errno == EEXIST)
+        name[0] = 0;
+    bool written = session_share_file(oncall->session, name, false, error);
+    if (file && !written)
+        remove(name);
+    return written;
+}

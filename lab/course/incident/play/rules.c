@@ -1,0 +1,234 @@
+/*
+ * What an engineer on call may type.
+ *
+ * Whoever is at work can ask each part with its own tool, change settings, restart, and order a
+ * machine.  Nobody there sees the schedule, goes back in time or pulls a plug; all that opens with
+ * the retrospective.
+ */
+#include "lab/course/incident/play/call_state.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "lab/session/language/commands.h"
+#include "sim/engine/need.h"
+#include "sim/net/sql.h"
+#include "sim/redis/query/query.h"
+
+static const struct {
+    const char *name;
+    enum act act;
+} commands[] = {{"tell", ACT_TELL},      {"print", ACT_PRINT},    {"show", ACT_SHOW},
+                {"set", ACT_CHANGE},     {"start", ACT_CHANGE},   {"stop", ACT_CHANGE},
+                {"restart", ACT_CHANGE}, {"kill", ACT_CHANGE},    {"isolate", ACT_CHANGE},
+                {"heal", ACT_CHANGE},    {"machine", ACT_CHANGE}, {"add", ACT_CHANGE},
+                {"remove", ACT_CHANGE},  {"cluster", ACT_CHANGE}, {"power-on", ACT_CHANGE},
+                {"silence", ACT_CHANGE}, {"after", ACT_CHANGE},   {"resume", ACT_CHANGE}};
+
+static const size_t command_count = sizeof commands / sizeof *commands;
+
+bool rules_has_database(const struct oncall *oncall)
+{
+    const struct world *world = call_world(oncall);
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;)
+        if (sql_is_database(component_at(world, id)->kind))
+            return true;
+    return false;
+}
+
+static bool is_of_database(const char *verb)
+{
+    static const char *const verbs_of_databases[] = {"promote", "restore", "dump", "base-backup"};
+    for (size_t i = 0; i < sizeof verbs_of_databases / sizeof *verbs_of_databases; i++)
+        if (strcmp(verb, verbs_of_databases[i]) == 0)
+            return true;
+    return false;
+}
+
+bool rules_read(const struct oncall *oncall, const struct command *command, enum act *act,
+                struct error *error)
+{
+    const char *name = command_word(command, 0), *best = NULL;
+    unsigned distance = 99;
+    for (size_t i = 0; i < command_count; i++) {
+        nearest_try(name, commands[i].name, &best, &distance);
+        if (strcmp(name, commands[i].name) == 0) {
+            *act = commands[i].act;
+            return true;
+        }
+    }
+    *act = is_of_database(name) && rules_has_database(oncall) ? ACT_CHANGE : ACT_CLOSED;
+    if (lab_command_find(name) || verb_find(name))
+        return true;
+    return error_set(error, best ? ERROR_UNKNOWN_COMMAND : ERROR_NO_COMMAND, 0, name, best, NULL,
+                     NULL);
+}
+
+/* --- looks and changes ------------------------------------------------------------------------ */
+
+/* Words of the admin tools that change how a system runs: a word, and the one after it. */
+static const char *const changing[][2] = {
+    {"CONFIG", "SET"},        {"CONFIG", "REWRITE"},      {"REPLICAOF", NULL},
+    {"SLAVEOF", NULL},        {"SHUTDOWN", NULL},         {"FLUSHALL", NULL},
+    {"FLUSHDB", NULL},        {"FAILOVER", NULL},         {"DEBUG", NULL},
+    {"CLIENT", "KILL"},       {"CLIENT", "PAUSE"},        {"CLIENT", "UNPAUSE"},
+    {"CLUSTER", "FAILOVER"},  {"CLUSTER", "RESET"},       {"CLUSTER", "SETSLOT"},
+    {"SENTINEL", "FAILOVER"}, {"SENTINEL", "SET"},        {"SENTINEL", "RESET"},
+    {"SENTINEL", "REMOVE"},   {"SENTINEL", "MONITOR"},    {"set", "server"},
+    {"set", "weight"},        {"set", "maxconn"},         {"enable", NULL},
+    {"disable", NULL},        {"shutdown", NULL},         {"purge_queue", NULL},
+    {"delete_queue", NULL},   {"close_connection", NULL}, {"stop_app", NULL},
+    {"start_app", NULL},      {"force_boot", NULL},       {"BGSAVE", NULL},
+    {"SAVE", NULL},           {"BGREWRITEAOF", NULL}};
+
+static bool is_among(const char *word, size_t bytes, const char *list)
+{
+    char known[40];
+    while (text_list_next(&list, known, sizeof known))
+        if (strlen(known) == bytes && strncasecmp(word, known, bytes) == 0)
+            return true;
+    return false;
+}
+
+/* A statement that begins with a word that changes, or calls a function that acts.  What stands in
+ * quotes is only text. */
+static bool sql_changes(const struct command *command)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
+    static const char statements[] =
+        "ALTER DROP TRUNCATE DELETE UPDATE INSERT CREATE LOCK SET KILL START "
+        "STOP CHANGE RESET PURGE FLUSH CHECKPOINT VACUUM SHUTDOWN PAUSE RESUME RECONNECT";
+    static const char functions[] =
+        "pg_promote pg_cancel_backend pg_terminate_backend pg_reload_conf pg_switch_wal "
+        "pg_create_physical_replication_slot pg_drop_replication_slot pg_wal_replay_pause "
+        "pg_wal_replay_resume";
+    bool first = true, quoted = false;
+    const char *option = command_word(command, 3); /* psql -c, mysql -e */
+    unsigned from = strcmp(option, "-c") == 0 || strcmp(option, "-e") == 0 ? 4 : 2;
+    for (unsigned i = from; i < command->count; i++)
+        for (const char *at = command_word(command, i); *at;) {
+            size_t bytes = strspn(at, letters);
+            if (bytes && !quoted && is_among(at, bytes, first ? statements : functions))
+                return true;
+            quoted = quoted != (*at == '\'');
+            first = bytes ? false : first || (*at == ';' && !quoted);
+            at += bytes ? bytes : 1;
+        }
+    return false;
+}
+
+bool rules_is_sql(const struct world *world, const struct command *command)
+{
+    uint32_t id = component_find(world, command_word(command, 1));
+    return strcmp(command_word(command, 0), "tell") == 0 && id &&
+           sql_is_spoken(component_at(world, id)->kind);
+}
+
+bool rules_tell_changes(const struct world *world, const struct command *command)
+{
+    if (rules_is_sql(world, command))
+        return sql_changes(command);
+    unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
+    if (strcmp(command_word(command, 2), "-n") == 0) /* a database of Redis */
+        at = 4;
+    for (size_t i = 0; i < sizeof changing / sizeof *changing; i++)
+        if (text_same_key(command_word(command, at), changing[i][0]) &&
+            (!changing[i][1] || text_same_key(command_word(command, at + 1), changing[i][1])))
+            return true;
+    uint32_t id = component_find(world, command_word(command, 1));
+    const struct redis_command *redis = command_find(string_of(command_word(command, at)));
+    return id && component_at(world, id)->kind == KIND_STORE && redis &&
+           (redis->flags & (COMMAND_WRITES | COMMAND_SCRIPT)) && !(redis->flags & COMMAND_READS);
+}
+
+void rules_kind(const struct command *command, struct text *to)
+{
+    text_clear(to);
+    text_add(to, command_word(command, 0));
+    if (strcmp(command_word(command, 0), "tell") != 0)
+        return;
+    text_add_char(to, ' ');
+    text_add(to, command_word(command, strcmp(command_word(command, 2), "-n") == 0 ? 4 : 2));
+}
+
+uint32_t rules_part(const struct world *world, const struct command *command)
+{
+    char name[NAME_BYTES];
+    struct text part = TEXT(name);
+    const char *words = command_word(command, 1);
+    text_clear(&part);
+    text_add_bytes(&part, words, strcspn(words, ".="));
+    return component_find(world, name);
+}
+
+/* --- customers -------------------------------------------------------------------------------- */
+
+/* The author's own ways turn this part down: then it is a job or an app, and no customer. */
+static bool is_in_a_way(const struct incident *incident, const char *part)
+{
+    for (uint32_t i = 0; i < incident->way_count; i++)
+        for (uint32_t k = 0; k < incident->ways[i].act_count; k++) {
+            const struct command *command = &incident->ways[i].acts[k].command;
+            if (strcmp(command_word(command, 0), "set") == 0 &&
+                strcmp(command_word(command, 1), part) == 0)
+                return true;
+        }
+    return false;
+}
+
+/* Is it about what people want, or how many they are? */
+static bool is_demand(const char *key)
+{
+    static const char *const keys[] = {"rate", "connections", "connect_rate", "count", "think",
+                                       "send", "start",       "op",           "keys",  "value"};
+    size_t bytes = strcspn(key, "=");
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        if (bytes == strlen(keys[i]) && strncmp(key, keys[i], bytes) == 0)
+            return true;
+    return false;
+}
+
+static bool turns_down(const struct command *command)
+{
+    const char *dot = strchr(command_word(command, 1), '.');
+    bool down = dot && is_demand(dot + 1);
+    for (unsigned i = 2; i < command->count; i++)
+        down = down || is_demand(command_word(command, i));
+    return down;
+}
+
+bool rules_customers(const struct oncall *oncall, const struct command *command)
+{
+    static const char *const verbs_of_parts[] = {"stop",  "kill",   "restart",
+                                                 "start", "remove", "resume"};
+    const struct world *world = call_world(oncall);
+    const char *verb = command_word(command, 0);
+    uint32_t id = rules_part(world, command);
+    if (!id || component_kind(world, id)->role != ROLE_USER)
+        return true;
+    const char *name = component_at(world, id)->name;
+    if (strcmp(verb, "set") == 0)
+        return !turns_down(command) || is_in_a_way(oncall->incident, name);
+    for (size_t i = 0; i < sizeof verbs_of_parts / sizeof *verbs_of_parts; i++)
+        if (strcmp(verb, verbs_of_parts[i]) == 0)
+            return strncmp(name, "users", 5) != 0;
+    return true;
+}
+
+/* --- metrics ---------------------------------------------------------------------------------- */
+
+bool rules_secret_metric(const char *metric)
+{
+    /* Of writes that are gone, or would be: no process can count those. */
+    static const char *const secrets[] = {"acked_lost",   "unacked_kept", "unreachable",
+                                          "at_risk",      "only_copied",  "done_twice",
+                                          "out_of_order", "missed",       NULL};
+    const char *dot = strchr(metric, '.');
+    if (strncmp(metric, "world.", 6) == 0 || strncmp(metric, "spof.", 5) == 0)
+        return true;
+    for (const char *const *secret = secrets; dot && *secret; secret++)
+        if (strncmp(dot + 1, *secret, strlen(*secret)) == 0)
+            return true;
+    return false;
+}

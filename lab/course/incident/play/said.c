@@ -1,0 +1,106 @@
+/* What was said in a call, in its order: the prompt's memory, and what the timeline is made from.
+ */
+#include "lab/course/incident/play/call_state.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+const char *call_words(const struct oncall *oncall, const struct words *word)
+{
+    return word_in(oncall->options.language, word);
+}
+
+const char *call_in(const struct oncall *oncall, const char *en, const char *ko)
+{
+    return oncall->options.language == LANGUAGE_KO ? ko : en;
+}
+
+void call_say(struct oncall *oncall, enum oncall_kind kind, const char *words)
+{
+    if (oncall->said_count == oncall->said_limit) {
+        oncall->said_limit = oncall->said_limit ? 2 * oncall->said_limit : 64;
+        oncall->said = realloc(oncall->said, oncall->said_limit * sizeof *oncall->said);
+        if (!oncall->said)
+            abort();
+    }
+    struct said *said = &oncall->said[oncall->said_count++];
+    *said = (struct said){.kind = kind, .at_ns = oncall_now(oncall), .words = strdup(words)};
+    if (!said->words)
+        abort();
+    if (kind == ONCALL_TYPED || kind == ONCALL_NOTE)
+        memcpy(said->who, oncall->speaker, sizeof said->who);
+    said->pasted = oncall->pasted;
+    size_t bytes = strlen(said->words);
+    while (bytes > 0 && said->words[bytes - 1] == '\n')
+        said->words[--bytes] = 0;
+}
+
+void call_say_word(struct oncall *oncall, enum oncall_kind kind, const struct words *word)
+{
+    call_say(oncall, kind, call_words(oncall, word));
+}
+
+void call_say_with(struct oncall *oncall, enum oncall_kind kind, const struct words *word,
+                   const char *with)
+{
+    char words[2 * LINE_MAX_BYTES];
+    snprintf(words, sizeof words, call_words(oncall, word), with);
+    call_say(oncall, kind, words);
+}
+
+void call_say_closed(struct oncall *oncall, const char *verb)
+{
+    char words[LINE_MAX_BYTES];
+    if (strcmp(verb, "share") == 0) {
+        call_say_with(oncall, ONCALL_REFUSED, WORD_CALL_CLOSED, verb);
+        return;
+    }
+    snprintf(
+        words, sizeof words,
+        call_in(
+            oncall,
+            "Nobody on call has `%s`. You have: tell print show, set start stop restart isolate",
+            "온콜에서는 `%s` 명령을 쓸 수 없습니다. tell print show, set start stop restart "
+            "isolate를 쓰세요"),
+        verb);
+    call_say(oncall, ONCALL_REFUSED, words);
+}
+
+void call_say_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error)
+{
+    char words[LINE_MAX_BYTES];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    error_add(&text, error, oncall->options.language);
+    call_say(oncall, kind, words);
+}
+
+uint32_t oncall_said_count(const struct oncall *oncall)
+{
+    return oncall->said_count;
+}
+
+struct oncall_said oncall_said(const struct oncall *oncall, uint32_t i)
+{
+    if (i >= oncall->said_count)
+        return (struct oncall_said){.words = "", .who = ""};
+    const struct said *said = &oncall->said[i];
+    bool held = oncall_holds(oncall) && i == oncall->held_said;
+    return (struct oncall_said){.kind = said->kind,
+                                .at_ns = said->at_ns,
+                                .changes = said->changes && !held,
+                                .bet = said->bet,
+                                .words = said->words,
+                                .who = said->who,
+                                .pasted = said->pasted};
+}
+
+struct said *said_typed(struct oncall *oncall)
+{
+    for (uint32_t i = oncall->said_count; i > 0; i--)
+        if (oncall->said[i - 1].kind == ONCALL_TYPED)
+            return &oncall->said[i - 1];
+    return NULL;
+}

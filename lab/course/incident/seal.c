@@ -1,0 +1,159 @@
+/* Sealed files: three texts become letters, and letters texts. */
+#include "lab/course/incident/seal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/cli/batch.h"
+#include "lab/base/words/words.h"
+
+#define COLUMNS         76
+#define LINES_TO_READ   5
+#define SEAL_BYTES_MOST (4u << 20) /* a world and its texts have some ten thousand */
+
+static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+static const char head[] = SEALED;
+static const char *const names[] = {"world.lab", "en.md", "ko.md"};
+
+static uint64_t digest_of(const char *at, size_t bytes)
+{
+    uint64_t digest = 14695981039346656037ull; /* FNV-1a */
+    for (size_t i = 0; i < bytes; i++)
+        digest = (digest ^ (unsigned char)at[i]) * 1099511628211ull;
+    return digest;
+}
+
+static char **file_at(struct incident_files *files, unsigned i)
+{
+    return i == 0 ? &files->world : &files->text[i == 1 ? LANGUAGE_EN : LANGUAGE_KO];
+}
+
+/* --- sealing ---------------------------------------------------------------------------------- */
+
+static void letters_write(FILE *file, const char *at, size_t bytes)
+{
+    unsigned column = 0;
+    for (size_t i = 0; i < bytes; i += 3) {
+        uint32_t three = (uint32_t)(unsigned char)at[i] << 16;
+        three |= i + 1 < bytes ? (uint32_t)(unsigned char)at[i + 1] << 8 : 0;
+        three |= i + 2 < bytes ? (uint32_t)(unsigned char)at[i + 2] : 0;
+        fputc(letters[three >> 18], file);
+        fputc(letters[three >> 12 & 63], file);
+        fputc(i + 1 < bytes ? letters[three >> 6 & 63] : '=', file);
+        fputc(i + 2 < bytes ? letters[three & 63] : '=', file);
+        column += 4;
+        if (column == COLUMNS || i + 3 >= bytes)
+            fputc('\n', file);
+        column %= COLUMNS;
+    }
+}
+
+void seal_write(FILE *file, const struct incident *incident, const struct incident_files *files)
+{
+    const uint64_t minute_ns = 60 * SECOND_NS;
+    uint64_t minutes = (incident->look_ns + incident->length_ns + minute_ns - 1) / minute_ns;
+    char *packed = NULL;
+    size_t bytes = 0;
+    FILE *memory = open_memstream(&packed, &bytes);
+    if (!memory)
+        abort();
+    for (unsigned i = 0; i < 3; i++) {
+        const char *words = *file_at((struct incident_files *)files, i);
+        fprintf(memory, "%s %zu\n%s", names[i], strlen(words), words);
+    }
+    if (fclose(memory) != 0)
+        abort();
+    fprintf(file, "%s1\n%s / %s\n%u min\nseed %llu\n%s / %s\n\n", head,
+            incident->text[LANGUAGE_EN].title, incident->text[LANGUAGE_KO].title, (unsigned)minutes,
+            (unsigned long long)incident->seed, word_in(LANGUAGE_EN, WORD_ENVELOPE),
+            word_in(LANGUAGE_KO, WORD_ENVELOPE));
+    letters_write(file, packed, bytes);
+    fprintf(file, "end %016llx\n", (unsigned long long)digest_of(packed, bytes));
+    free(packed);
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+/* The bytes of the letters up to `end`; NULL when one of them is none. */
+static char *letters_read(const char *at, const char *end, size_t *bytes)
+{
+    char *packed = malloc((size_t)(end - at) + 1);
+    uint32_t four = 0;
+    unsigned count = 0, padding = 0;
+    *bytes = 0;
+    for (; packed && at < end; at++) {
+        const char *letter = *at ? strchr(letters, *at) : NULL;
+        if (*at == '\n' || *at == '\r' || *at == ' ')
+            continue;
+        if ((!letter && *at != '=') || (letter && padding)) {
+            free(packed);
+            return NULL;
+        }
+        padding += !letter;
+        four = four << 6 | (letter ? (uint32_t)(letter - letters) : 0);
+        if (++count % 4 != 0)
+            continue;
+        for (unsigned i = 0; i < 3 && i + padding < 3; i++)
+            packed[(*bytes)++] = (char)(four >> (16 - 8 * i) & 255);
+    }
+    return packed;
+}
+
+/* "NAME BYTES\n" and so many bytes, three times; nothing behind them. */
+static bool files_take(const char *packed, size_t bytes, struct incident_files *files)
+{
+    size_t at = 0;
+    for (unsigned i = 0; i < 3; i++) {
+        size_t name = strlen(names[i]);
+        const char *end = memchr(packed + at, '\n', bytes - at);
+        if (!end || (size_t)(end - packed) < at + name + 2 ||
+            memcmp(packed + at, names[i], name) != 0)
+            return false;
+        size_t length = strtoull(packed + at + name, NULL, 10);
+        at = (size_t)(end - packed) + 1;
+        if (length > bytes - at || memchr(packed + at, 0, length))
+            return false;
+        *file_at(files, i) = strndup(packed + at, length);
+        at += length;
+    }
+    return at == bytes;
+}
+
+/* Behind the lines that people read; NULL: they are cut off. */
+static const char *letters_find(const char *at, const char *end)
+{
+    for (unsigned line = 0; at && line < LINES_TO_READ; line++) {
+        at = memchr(at, '\n', (size_t)(end - at));
+        if (at)
+            at++;
+    }
+    return at;
+}
+
+enum error_id seal_read(const char *words, size_t bytes, struct incident_files *files)
+{
+    const char *end = words + bytes, *last = NULL;
+    size_t packed_bytes;
+    memset(files, 0, sizeof *files);
+    if (bytes < strlen(head) || memcmp(words, head, strlen(head)) != 0)
+        return ERROR_SEAL_NONE;
+    if (bytes > SEAL_BYTES_MOST)
+        return ERROR_SEAL_HUGE;
+    const char *at = letters_find(words, end);
+    if (!at)
+        return ERROR_SEAL_DAMAGED;
+    if (strtoul(words + strlen(head), NULL, 10) != 1)
+        return ERROR_SEAL_NEWER;
+    last = memmem(at, (size_t)(end - at), "\nend ", 5);
+    if (!last || end - last < 5 + 16)
+        return ERROR_SEAL_DAMAGED;
+    char *packed = letters_read(at, last, &packed_bytes);
+    char digest[17] = "";
+    memcpy(digest, last + 5, 16);
+    bool whole = packed && digest_of(packed, packed_bytes) == strtoull(digest, NULL, 16) &&
+                 files_take(packed, packed_bytes, files);
+    free(packed);
+    if (!whole)
+        incident_files_release(files);
+    return whole ? ERROR_NONE : ERROR_SEAL_DAMAGED;
+}

@@ -1,0 +1,29 @@
+/*
+ * For authors: outage new, outage check.
+ */
+#ifndef LAB_COURSE_LESSON_AUTHORING_H
+#define LAB_COURSE_LESSON_AUTHORING_H
+
+#include "lab/cli/batch.h"
+#include "lab/base/paths/places.h"
+
+/* What authors write: a folder with world.lab and a text in each language.  What stands above the
+ * lessons has its row in lab/authored.c, too. */
+struct authored {
+    const char *name;                    /* as `outage new` says it */
+    enum shelf shelf;                    /* with its skeleton */
+    bool (*is_folder)(const char *path); /* NULL: every folder that is none of the others */
+    uint32_t (*check)(const char *folder, unsigned seeds, enum language language,
+                      void (*report)(void *user, const char *line), void *user);
+};
+extern const struct authored authored[]; /* ends with a NULL name */
+
+/* Its own words (argv[0] is the subcommand's name); the exit status.  Writes FOLDER/NN-NAME with
+ * the next number, never over anything that is there.  FOLDER is `lessons` or `on-call` in the
+ * current folder, which is made when it is not there. */
+int authoring_new(int argc, char **argv, enum language language);
+
+/* Checks lessons and incidents by their rules, and worlds by running them. */
+int authoring_check(int argc, char **argv, enum language language);
+
+#endif

@@ -1,0 +1,137 @@
+/*
+ * outage check [FILE...]: lessons and incidents by their rules, worlds by running them.  Alone it
+ * checks those of the user; when there are none, the program's.
+ */
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "lab/cli/manual.h"
+#include "lab/course/lesson/authoring.h"
+#include "lab/course/lesson/lesson.h"
+
+#define SEEDS      20 /* an answer that holds for so many is no luck; --seeds N asks for others */
+#define SEEDS_MOST 10000
+
+struct tally {
+    enum language language;
+    unsigned passed, failed;
+    unsigned missing; /* files that are not there */
+    unsigned seeds;
+    bool seeds_told;
+};
+
+static void report_line(void *user, const char *line)
+{
+    (void)user;
+    puts(line);
+}
+
+static void note(struct tally *tally, const char *path, bool passed)
+{
+    bool ko = tally->language == LANGUAGE_KO;
+    printf("%s: %s\n", path, passed ? (ko ? "통과" : "passed") : (ko ? "통과하지 못함" : "failed"));
+    fflush(stdout);
+    tally->passed += passed;
+    tally->failed += !passed;
+}
+
+static bool is_folder(const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+}
+
+static void folder_checked(struct tally *tally, const char *folder)
+{
+    const struct authored *row = authored;
+    while (row->is_folder && !row->is_folder(folder))
+        row++;
+    /* One seed of a brief is many runs of large worlds. */
+    unsigned seeds = row->shelf == SHELF_BRIEFS && !tally->seeds_told ? 1 : tally->seeds;
+    note(tally, folder, row->check(folder, seeds, tally->language, report_line, NULL) == 0);
+}
+
+/* A folder is a lesson or an incident; its text stands for it; anything else is a world. */
+static void path_check(struct tally *tally, const char *path)
+{
+    size_t bytes = strlen(path);
+    bool text = bytes > 3 && strcmp(path + bytes - 3, ".md") == 0;
+    if (is_folder(path)) {
+        folder_checked(tally, path);
+    } else if (text) {
+        const char *slash = strrchr(path, '/');
+        char *folder = slash ? strndup(path, (size_t)(slash - path)) : strdup(".");
+        if (!folder)
+            abort();
+        folder_checked(tally, folder);
+        free(folder);
+    } else {
+        note(tally, path, batch_run_file(path, tally->language) == STATUS_HELD);
+    }
+}
+
+/* The places of one owner; how many there are. */
+static uint32_t owned_check(struct tally *tally, bool own)
+{
+    static const enum shelf order[] = {SHELF_ON_CALL, SHELF_LESSONS, SHELF_WORLDS, SHELF_BRIEFS};
+    uint32_t checked = 0;
+    for (unsigned i = 0; i < SHELVES; i++) {
+        uint32_t count;
+        struct content *places = places_list(order[i], &count);
+        for (uint32_t k = 0; k < count; k++)
+            if (places[k].own == own) {
+                path_check(tally, places[k].path);
+                checked++;
+            }
+        places_free(places, count);
+    }
+    return checked;
+}
+
+/* What is not there as a file may be a place's name. */
+static void word_check(struct tally *tally, const char *word)
+{
+    enum shelf shelf;
+    bool path = strcmp(word, "-") == 0 || access(word, F_OK) == 0 || strchr(word, '/');
+    char *place = path ? NULL : places_look_up(word, &shelf);
+    tally->missing += !place && strcmp(word, "-") != 0 && access(word, R_OK) != 0;
+    path_check(tally, place ? place : word);
+    free(place);
+}
+
+static bool option_take(void *user, const struct manual_row *option, const char *value)
+{
+    struct tally *tally = user;
+    uint64_t seeds;
+    struct error error;
+    (void)option; /* there is one */
+    bool fits = value_parse(value, UNIT_COUNT, NULL, &seeds, &error);
+    if (fits && seeds > SEEDS_MOST)
+        error_set(&error, ERROR_OUT_OF_RANGE, 0, value, "0", "10000", NULL);
+    if (!fits || seeds > SEEDS_MOST) {
+        batch_error("--seeds", NULL, &error, tally->language);
+        return false;
+    }
+    tally->seeds = (unsigned)seeds;
+    tally->seeds_told = true;
+    return true;
+}
+
+int authoring_check(int argc, char **argv, enum language language)
+{
+    struct tally tally = {.language = language, .seeds = SEEDS};
+    int first =
+        batch_options("check", argc, argv, &(struct option_taker){language, option_take, &tally});
+    if (!first)
+        return STATUS_WRONG;
+    for (int i = first; i < argc; i++)
+        word_check(&tally, argv[i]);
+    if (argc == first && owned_check(&tally, true) == 0)
+        owned_check(&tally, false);
+    printf(language == LANGUAGE_KO ? "통과 %u개, 통과하지 못함 %u개\n" : "%u passed, %u failed\n",
+           tally.passed, tally.failed);
+    int status = tally.missing ? STATUS_WRONG : tally.failed ? STATUS_FAILED : STATUS_HELD;
+    return batch_flush(status, language);
+}

@@ -1,0 +1,325 @@
+/* A lesson's folder: reading it, giving it back, and where lessons are. */
+#include "lab/course/lesson/lesson.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <uninorm.h>
+#include <unistr.h>
+
+#include "lab/session/language/text_file.h"
+#include "lab/course/lesson/reading.h"
+#include "lab/base/paths/places.h"
+
+static const char *const step_names[STEP_COUNT] = {"brief",   "try",  "predict", "watch",
+                                                   "explain", "vary", "work",    "review"};
+
+const char *lesson_step_name(enum lesson_step step)
+{
+    return step_names[step];
+}
+
+uint32_t lesson_part_of(const struct lesson_text *text, enum lesson_step step, const char *name)
+{
+    for (uint32_t i = 0; name[0] && i < text->part_count[step]; i++)
+        if (strcmp(text->parts[step][i].name, name) == 0)
+            return i;
+    return 0;
+}
+
+enum lesson_step reading_step(const struct reading *reading, const char *name)
+{
+    const char *const *names = reading->form ? reading->form->headings : step_names;
+    for (unsigned i = 0; i < STEP_COUNT && names[i]; i++)
+        if (strcmp(names[i], name) == 0)
+            return (enum lesson_step)i;
+    return STEP_COUNT;
+}
+
+bool reading_fail(struct reading *reading, uint32_t line, uint32_t column, enum error_id id,
+                  const char *a, const char *b)
+{
+    struct error error;
+    if (reading->failed)
+        return false;
+    reading->failed = true;
+    error_set(&error, id, 0, a, b, NULL, NULL);
+    text_add(reading->why, reading->path);
+    text_add_char(reading->why, ':');
+    text_add_u64(reading->why, line);
+    text_add_char(reading->why, ':');
+    text_add_u64(reading->why, column);
+    text_add(reading->why, ": ");
+    const char *own = reading->more ? reading->more->sentence(id, reading->language) : NULL;
+    if (own)
+        text_add_template(reading->why, own, (const char *const[4]){a, b});
+    else
+        error_add(reading->why, &error, reading->language);
+    return false;
+}
+
+struct block *reading_block(struct reading *reading, enum lesson_step step, enum block_kind kind,
+                            const char *words, uint32_t line)
+{
+    struct lesson_text *to = reading->to;
+    struct block *more =
+        realloc(to->blocks[step], (to->block_count[step] + 1) * sizeof *to->blocks[step]);
+    char *copy = strdup(words);
+    if (more)
+        to->blocks[step] = more;
+    if (!more || !copy) {
+        free(copy);
+        reading_fail(reading, line, 1, ERROR_WORLD_MEMORY, NULL, NULL);
+        return NULL;
+    }
+    struct block *block = &more[to->block_count[step]++];
+    *block = (struct block){.kind = kind, .line = line, .part = reading->part, .words = copy};
+    return block;
+}
+
+bool reading_part(struct reading *reading, enum lesson_step step, const char *name, uint32_t line)
+{
+    struct lesson_text *to = reading->to;
+    uint32_t *count = &to->part_count[step];
+    char most[24];
+    struct text words = TEXT(most);
+    for (uint32_t i = 0; i < *count; i++)
+        if (strcmp(to->parts[step][i].name, name) == 0)
+            return reading_fail(reading, line, 5, ERROR_LESSON_TWICE, name, NULL);
+    bool first = to->block_count[step] == 0; /* nothing stands before it */
+    text_clear(&words);
+    text_add_u64(&words, LESSON_PARTS);
+    if (*count == LESSON_PARTS)
+        return reading_fail(reading, line, 5, ERROR_LESSON_MOST, "###", most);
+    if (strlen(name) >= sizeof to->parts[step][0].name)
+        return reading_fail(reading, line, 5, ERROR_LESSON_LONG, name, NULL);
+    reading->part = first ? 0 : (*count)++;
+    struct lesson_part *part = &to->parts[step][reading->part];
+    strcpy(part->name, name);
+    part->line = line;
+    return true;
+}
+
+/* Some programs on a Mac save each letter of a Korean syllable by itself (NFD). */
+static char *composed(char *source, size_t *bytes)
+{
+    size_t length = 0;
+    if (u8_check((uint8_t *)source, *bytes))
+        return source;
+    uint8_t *normal = u8_normalize(UNINORM_NFC, (uint8_t *)source, *bytes + 1, NULL, &length);
+    if (!normal)
+        return source;
+    free(source);
+    *bytes = length - 1;
+    return (char *)normal;
+}
+
+char *reading_file(const char *path, size_t *bytes, struct error *error)
+{
+    struct stat about;
+    size_t read = 0;
+    errno = EISDIR;
+    if (stat(path, &about) != 0 || !S_ISREG(about.st_mode)) {
+        error_set(error, ERROR_NO_FILE, 0, path, strerror(errno), NULL, NULL);
+        return NULL;
+    }
+    char *source = text_file_read(path, &read, error);
+    source = source ? composed(source, &read) : NULL;
+    if (bytes)
+        *bytes = read;
+    return source;
+}
+
+/* One of a lesson's three files. */
+static char *file_read(struct reading *reading)
+{
+    struct error error;
+    char *source = reading_file(reading->path, NULL, &error);
+    if (!source && error.id == ERROR_FILE_HUGE)
+        reading_fail(reading, 1, 1, error.id, error.arguments[0], NULL);
+    else if (!source)
+        reading_fail(reading, 1, 1, ERROR_LESSON_FILE, reading->path, NULL);
+    return source;
+}
+
+/* --- one language ----------------------------------------------------------------------------- */
+
+/* As an editor on another system may save it: no \r before \n. */
+static void plain_lines(char *source)
+{
+    const char *from = source;
+    char *to = source;
+    for (; *from; from++)
+        if (from[0] != '\r' || from[1] != '\n')
+            *to++ = *from;
+    *to = 0;
+}
+
+static bool text_read(struct lesson *lesson, const char *folder, enum language which,
+                      enum language language, struct text *why)
+{
+    char path[4096];
+    struct lesson_text *to = &lesson->text[which];
+    snprintf(path, sizeof path, "%s/%s.md", folder, which == LANGUAGE_KO ? "ko" : "en");
+    to->path = strdup(path);
+    for (unsigned step = 0; step < STEP_COUNT; step++)
+        to->part_count[step] = 1;
+    struct reading reading = {
+        .path = path, .language = language, .lesson = lesson, .to = to, .why = why};
+    if (!to->path)
+        return reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
+    char *source = to->source = file_read(&reading);
+    if (!source)
+        return false;
+    plain_lines(source);
+    reading.source = source;
+    const char *body = reading_front(&reading);
+    if (!body || lesson->whole)
+        return body && reading_markdown(&reading, body);
+    free(source);
+    to->source = NULL;
+    return true;
+}
+
+bool reading_text(struct reading *reading, const char *source)
+{
+    struct lesson_text *to = reading->to;
+    to->path = strdup(reading->path);
+    reading->source = to->source = strdup(source);
+    for (unsigned step = 0; step < STEP_COUNT; step++)
+        to->part_count[step] = 1;
+    if (!to->path || !to->source)
+        return reading_fail(reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
+    plain_lines(to->source);
+    const char *body = reading_front(reading);
+    return body && reading_markdown(reading, body);
+}
+
+bool lesson_text_read(struct lesson_text *to, const char *path, const char *source,
+                      const struct lesson_form *form, enum language language, struct text *why)
+{
+    struct reading reading = {
+        .path = path, .language = language, .form = form, .to = to, .why = why};
+    return reading_text(&reading, source);
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static size_t without_slashes(const char *folder)
+{
+    size_t end = strlen(folder);
+    while (end > 1 && folder[end - 1] == '/')
+        end--;
+    return end;
+}
+
+static struct lesson *open_some(const char *folder, enum language language, bool whole,
+                                struct text *why)
+{
+    struct lesson *lesson = calloc(1, sizeof *lesson);
+    char path[4096];
+    if (!lesson)
+        return NULL;
+    size_t end = without_slashes(folder);
+    struct text id = TEXT(lesson->id);
+    place_id(folder, &id);
+    lesson->number = (uint32_t)strtoul(lesson->id, NULL, 10);
+    lesson->whole = whole;
+    snprintf(path, sizeof path, "%.*s/world.lab", (int)end, folder);
+    lesson->world_path = strdup(path);
+    struct reading reading = {.path = path, .language = language, .why = why};
+    lesson->world = whole ? file_read(&reading) : NULL;
+    if (!lesson->world_path)
+        reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
+    path[end] = 0;
+    if (reading.failed || !text_read(lesson, path, LANGUAGE_EN, language, why) ||
+        !text_read(lesson, path, LANGUAGE_KO, language, why)) {
+        lesson_close(lesson);
+        return NULL;
+    }
+    return lesson;
+}
+
+struct lesson *lesson_open(const char *folder, enum language language, struct text *why)
+{
+    return open_some(folder, language, true, why);
+}
+
+struct lesson *lesson_look(const char *folder, enum language language, struct text *why)
+{
+    return open_some(folder, language, false, why);
+}
+
+bool lesson_read(struct lesson *lesson, enum language language, struct text *why)
+{
+    char folder[4096];
+    size_t bytes = strlen(lesson->world_path) - strlen("/world.lab");
+    if (lesson->whole)
+        return true;
+    snprintf(folder, sizeof folder, "%.*s", (int)bytes, lesson->world_path);
+    struct lesson *read = lesson_open(folder, language, why);
+    if (!read)
+        return false;
+    read->number = lesson->number;
+    struct lesson looked = *lesson; /* others know it by its place: that stays */
+    *lesson = *read;
+    *read = looked;
+    lesson_close(read);
+    return true;
+}
+
+static void question_release(struct question *question)
+{
+    free(question->words);
+    for (unsigned i = 0; i < LESSON_CHOICES; i++)
+        free(question->choices[i]);
+    for (unsigned i = 0; i < LESSON_HIDES; i++)
+        free(question->hides[i]);
+    for (unsigned i = 0; i < LESSON_MARKS; i++)
+        free(question->marks[i]);
+    for (uint32_t i = 0; i < question->belief_count; i++) {
+        free(question->beliefs[i].words);
+        free(question->beliefs[i].mark);
+    }
+    free(question->beliefs);
+}
+
+void lesson_text_release(struct lesson_text *text)
+{
+    for (unsigned key = 0; key < FRONT_KEYS; key++)
+        free(text->front[key].words);
+    for (uint32_t i = 0; i < text->link_count; i++)
+        free(text->links[i].to);
+    free(text->links);
+    free(text->source);
+    free(text->path);
+    for (unsigned step = 0; step < STEP_COUNT; step++) {
+        for (uint32_t i = 0; i < text->block_count[step]; i++)
+            free(text->blocks[step][i].words);
+        free(text->blocks[step]);
+    }
+    for (uint32_t i = 0; i < text->question_count; i++)
+        question_release(&text->questions[i]);
+    free(text->questions);
+    for (uint32_t i = 0; i < text->review_count; i++)
+        question_release(&text->reviews[i]);
+    free(text->reviews);
+    for (uint32_t i = 0; i < text->goal_count; i++) {
+        free(text->goals[i].words);
+        free(text->goals[i].condition);
+    }
+    free(text->goals);
+}
+
+void lesson_close(struct lesson *lesson)
+{
+    if (!lesson)
+        return;
+    lesson_text_release(&lesson->text[LANGUAGE_EN]);
+    lesson_text_release(&lesson->text[LANGUAGE_KO]);
+    free(lesson->world_path);
+    free(lesson->world);
+    free(lesson);
+}

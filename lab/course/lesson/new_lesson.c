@@ -1,0 +1,305 @@
+/* outage new lesson|incident|brief NAME: a copy of its skeleton, under the next number. */
+#include "lab/course/lesson/authoring.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "lab/base/files/program.h"
+#include "lab/course/lesson/lesson.h"
+
+#define PATH_BYTES  4096
+#define NAME_LENGTH 31
+
+static const char *const files[] = {"world.lab", "ko.md", "en.md", "pass-1.lab", "fail-1.lab"};
+#define FILES       (sizeof files / sizeof files[0])
+#define KNOWN_FILES 2 /* the last ones: only a brief has known designs */
+
+struct making {
+    enum language language;
+    const struct authored *kind;
+    const char *name;
+    char parent[PATH_BYTES]; /* the folder of lessons, or of incidents */
+    bool parent_made;        /* it was not there */
+    char folder[PATH_BYTES]; /* of the new one */
+    unsigned made;           /* files so far: taken away again when one fails */
+};
+
+static unsigned file_count(const struct making *making)
+{
+    return making->kind->shelf == SHELF_BRIEFS ? FILES : FILES - KNOWN_FILES;
+}
+
+static bool fail(const struct making *making, const char *path, enum error_id id, const char *a,
+                 const char *b)
+{
+    char words[512];
+    struct text text = TEXT(words);
+    struct error error;
+    error_set(&error, id, 0, a, b, NULL, NULL);
+    text_clear(&text);
+    error_add(&text, &error, making->language);
+    if (path)
+        fprintf(stderr, "outage: %s: %s\n", path, words);
+    else
+        fprintf(stderr, "outage: %s\n", words);
+    return false;
+}
+
+/* What the system refused, and the way out. */
+static bool fail_system(const struct making *making, const char *path, int reason)
+{
+    bool full = reason == ENOSPC || reason == EDQUOT;
+    bool closed = reason == EACCES || reason == EPERM || reason == EROFS;
+    return fail(making, path,
+                full     ? ERROR_NEW_FULL
+                : closed ? ERROR_NEW_CLOSED
+                         : ERROR_NEW_FAILED,
+                strerror(reason), NULL);
+}
+
+/* --- the skeleton ----------------------------------------------------------------------------- */
+
+static void skeleton_path(const struct making *making, const char *file, char path[PATH_BYTES])
+{
+    char home[PATH_BYTES];
+    bool found = places_home(making->kind->shelf, home);
+    snprintf(path, PATH_BYTES, "%.*s/skeleton/%s", PATH_BYTES - 64,
+             found ? home : shelf_folders[making->kind->shelf], file);
+}
+
+static char *skeleton_read(const char *path)
+{
+    size_t room = 1 << 16, used = 0, got;
+    char *words = malloc(room);
+    FILE *file = fopen(path, "r");
+    while (file && words && (got = fread(words + used, 1, room - used - 1, file)) > 0) {
+        used += got;
+        if (used + 1 == room) {
+            char *more = realloc(words, room *= 2);
+            if (!more)
+                free(words);
+            words = more;
+        }
+    }
+    bool whole = file && words && !ferror(file) && used > 0;
+    if (file)
+        fclose(file);
+    if (whole) {
+        words[used] = 0;
+        return words;
+    }
+    free(words);
+    return NULL;
+}
+
+/* Its id becomes the new name; all else is as it was. */
+static bool skeleton_write(FILE *file, const char *words, const char *name)
+{
+    static const char id[] = "\nid: skeleton\n";
+    const char *at = strstr(words, id);
+    if (at) {
+        fwrite(words, 1, (size_t)(at - words), file);
+        fprintf(file, "\nid: %s\n", name);
+        words = at + strlen(id);
+    }
+    fputs(words, file);
+    return fflush(file) == 0 && !ferror(file);
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static bool file_make(struct making *making, const char *name)
+{
+    char from[PATH_BYTES], to[PATH_BYTES + 16];
+    skeleton_path(making, name, from);
+    snprintf(to, sizeof to, "%s/%s", making->folder, name);
+    char *words = skeleton_read(from);
+    if (!words)
+        return fail(making, from, ERROR_NEW_SKELETON, NULL, NULL);
+    int descriptor = open(to, O_WRONLY | O_CREAT | O_EXCL, 0666);
+    int reason = errno;
+    FILE *file = descriptor >= 0 ? fdopen(descriptor, "w") : NULL;
+    if (file) {
+        making->made++;
+        errno = 0;
+        bool written = skeleton_write(file, words, making->name);
+        reason = errno;
+        if (fclose(file) == 0 && written)
+            reason = 0;
+        else if (!reason)
+            reason = errno ? errno : EIO;
+    } else if (descriptor >= 0) {
+        reason = errno;
+        close(descriptor);
+    }
+    free(words);
+    return (file && !reason) || fail_system(making, to, reason);
+}
+
+/* Half a lesson is none: what was made goes away again. */
+static void folder_unmake(const struct making *making)
+{
+    char path[PATH_BYTES + 16];
+    for (unsigned i = 0; i < making->made; i++) {
+        snprintf(path, sizeof path, "%s/%s", making->folder, files[i]);
+        unlink(path);
+    }
+    rmdir(making->folder);
+}
+
+static bool folder_make(struct making *making)
+{
+    if (mkdir(making->folder, 0777) != 0)
+        return fail_system(making, making->folder, errno);
+    for (unsigned i = 0; i < file_count(making); i++) {
+        if (!file_make(making, files[i])) {
+            folder_unmake(making);
+            return false;
+        }
+    }
+    return true;
+}
+
+/* --- which folder ----------------------------------------------------------------------------- */
+
+static bool is_name(const char *words)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyz0123456789-";
+    return words[0] >= 'a' && words[0] <= 'z' && !words[strspn(words, letters)] &&
+           strlen(words) <= NAME_LENGTH;
+}
+
+/* Goes through places: the largest number, and the one that has the name already. */
+static void look_through(const struct making *making, struct content *places, uint32_t count,
+                         long *last, char there[PATH_BYTES])
+{
+    for (uint32_t i = 0; i < count; i++) {
+        const char *folder = strrchr(places[i].path, '/') + 1;
+        long number = strtol(folder, NULL, 10);
+        const char *name = making->kind->shelf == SHELF_BRIEFS ? folder : strchr(folder, '-') + 1;
+        if (strcmp(name, making->name) == 0 && !there[0])
+            snprintf(there, PATH_BYTES, "%s", folder);
+        *last = number > *last ? number : *last;
+    }
+    places_free(places, count);
+}
+
+/* The next number; false when the name is taken.  In the user's own folder it is the next one of
+ * all, so that each number and name opens one lesson. */
+static bool folder_choose(struct making *making, bool elsewhere)
+{
+    uint32_t count;
+    long last = 0;
+    char there[PATH_BYTES] = "";
+    struct content *places = places_in(making->parent, making->kind->shelf, &count);
+    look_through(making, places, count, &last, there);
+    if (!elsewhere) {
+        places = places_list(making->kind->shelf, &count);
+        look_through(making, places, count, &last, there);
+    }
+    bool numbered = making->kind->shelf != SHELF_BRIEFS;
+    if (!numbered && strcmp(making->name, "skeleton") == 0) /* no list has it */
+        strcpy(there, "skeleton");
+    if (there[0])
+        return fail(making, making->parent, ERROR_NEW_TAKEN, making->name, there);
+    char number[24] = "";
+    if (numbered)
+        snprintf(number, sizeof number, "%02ld-", last + 1);
+    int length = snprintf(making->folder, sizeof making->folder, "%s/%s%s", making->parent, number,
+                          making->name);
+    return length < (int)sizeof making->folder || fail_system(making, making->parent, ENAMETOOLONG);
+}
+
+/* A folder that was named is there; the usual one is made. */
+static bool parent_check(struct making *making, bool elsewhere)
+{
+    struct stat about;
+    if (stat(making->parent, &about) == 0 && S_ISDIR(about.st_mode))
+        return true;
+    if (elsewhere)
+        return fail(making, making->parent, ERROR_NEW_FOLDER, NULL, NULL);
+    making->parent_made = mkdir(making->parent, 0777) == 0;
+    return making->parent_made || fail_system(making, making->parent, errno);
+}
+
+/* A word as a shell reads it back. */
+static void put_word(const char *word)
+{
+    static const char plain[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./+@:,=";
+    if (!word[strspn(word, plain)]) {
+        fputs(word, stdout);
+        return;
+    }
+    putchar('\'');
+    for (; *word; word++)
+        if (*word == '\'')
+            fputs("'\\''", stdout);
+        else
+            putchar(*word);
+    putchar('\'');
+}
+
+static void put_line(const char *subcommand, const char *folder)
+{
+    fputs("    ", stdout);
+    put_word(program_called());
+    printf(" %s", subcommand);
+    put_word(folder);
+    putchar('\n');
+}
+
+/* What was made, and what to type next. */
+static void report(const struct making *making)
+{
+    for (unsigned i = 0; i < file_count(making); i++)
+        printf("%s/%s\n", making->folder, files[i]);
+    printf("%s\n", making->language == LANGUAGE_KO ? "다음에 칠 줄:" : "Next:");
+    put_line("check ", making->folder);
+    put_line(making->kind->shelf == SHELF_BRIEFS ? "brief " : "", making->folder);
+}
+
+int authoring_new(int argc, char **argv, enum language language)
+{
+    struct making making = {.language = language, .kind = authored};
+    const char *in = NULL;
+    char command[32];
+    while (argc > 1 && making.kind->name && strcmp(argv[1], making.kind->name) != 0)
+        making.kind++;
+    if (argc < 2 || !making.kind->name)
+        return batch_usage(argc < 2 ? "" : argv[1], "new", language);
+    snprintf(command, sizeof command, "new %s", making.kind->name);
+    for (int i = 2; i < argc; i++) {
+        bool folder = strcmp(argv[i], "--in") == 0;
+        if (folder ? i + 1 == argc || in : argv[i][0] == '-' || making.name)
+            return batch_usage(argv[i], command, language);
+        if (folder)
+            in = argv[++i];
+        else
+            making.name = argv[i];
+    }
+    if (!making.name)
+        return batch_usage("", command, language);
+    if (!is_name(making.name)) {
+        fail(&making, NULL, ERROR_BAD_NAME, making.name, NULL);
+        return STATUS_WRONG;
+    }
+    const char *parent = in ? in : shelf_folders[making.kind->shelf];
+    size_t bytes = strlen(parent);
+    while (bytes > 1 && parent[bytes - 1] == '/')
+        bytes--;
+    snprintf(making.parent, sizeof making.parent, "%.*s", (int)bytes, parent);
+    if (!parent_check(&making, in != NULL))
+        return STATUS_WRONG;
+    if (!folder_choose(&making, in != NULL) || !folder_make(&making)) {
+        if (making.parent_made)
+            rmdir(making.parent);
+        return STATUS_WRONG;
+    }
+    report(&making);
+    return batch_flush(STATUS_HELD, language);
+}

@@ -1,0 +1,108 @@
+/* The runs of a meeting as files beside its page, so that whoever reads it can replay them, and
+ * each run's chart. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/output/export/run_chart.h"
+#include "lab/course/progress/retro.h"
+
+void retro_run_name(const struct retro *retro, const char *lesson, bool folder, char *to,
+                    size_t bytes)
+{
+    const char *slash = strrchr(retro->path, '/');
+    const char *name = folder || !slash ? retro->path : slash + 1;
+    size_t length = strlen(name);
+    if (length > 3 && strcmp(name + length - 3, ".md") == 0)
+        length -= 3;
+    snprintf(to, bytes, "%.*s-%s.lab", (int)length, name, lesson);
+}
+
+static bool write_new(const char *path, const char *words)
+{
+    int number = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    FILE *file = number >= 0 ? fdopen(number, "w") : NULL;
+    if (!file)
+        return false;
+    bool written = fputs(words, file) >= 0 && fflush(file) == 0;
+    int reason = errno;
+    written = fclose(file) == 0 && written;
+    if (!written) {
+        unlink(path);
+        errno = reason ? reason : EIO;
+    }
+    return written;
+}
+
+void retro_chart_name(const struct retro *retro, const char *lesson, bool folder, char *to,
+                      size_t bytes)
+{
+    retro_run_name(retro, lesson, folder, to, bytes);
+    size_t length = strlen(to);
+    if (length > 4 && strcmp(to + length - 4, ".lab") == 0)
+        memcpy(to + length - 4, ".svg", 4);
+}
+
+/* A run that does not go any more has no chart. */
+static bool write_chart(const struct retro *retro, const char *path, const char *run)
+{
+    struct error error;
+    int number = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    FILE *file = number >= 0 ? fdopen(number, "w") : NULL;
+    if (!file)
+        return false;
+    bool drawn = run_chart_again(run, strlen(run), retro->language, NULL, file, &error);
+    bool written = !ferror(file);
+    written = fclose(file) == 0 && written;
+    if (!drawn || !written)
+        unlink(path);
+    return written;
+}
+
+/* False with the path: neither of the two is left. */
+static bool write_run(const struct retro *retro, const struct saved_attempt *attempt, char *path,
+                      size_t bytes)
+{
+    char *words = progress_run_find(retro->progress, attempt);
+    char run[4096];
+    retro_run_name(retro, attempt->lesson, true, run, sizeof run);
+    snprintf(path, bytes, "%s", run);
+    bool written = !words || write_new(run, words);
+    if (words && written) {
+        retro_chart_name(retro, attempt->lesson, true, path, bytes);
+        written = write_chart(retro, path, words);
+        int reason = errno;
+        if (!written)
+            unlink(run);
+        errno = reason;
+    }
+    free(words);
+    return written;
+}
+
+bool retro_runs_write(const struct retro *retro, const struct saved_meeting *meeting, char *path,
+                      size_t bytes)
+{
+    struct saved_attempt *attempts = calloc(PAGE_ATTEMPTS, sizeof *attempts);
+    bool written = true;
+    uint32_t i = 0, count = 0;
+    if (attempts)
+        count = progress_meeting_attempts(retro->progress, meeting->started_ms, attempts,
+                                          PAGE_ATTEMPTS);
+    for (; written && i < count && i < PAGE_ATTEMPTS; i++)
+        written = write_run(retro, &attempts[i], path, bytes);
+    int reason = errno;
+    for (uint32_t k = 0; !written && k + 1 < i; k++) {
+        char earlier[4096];
+        retro_run_name(retro, attempts[k].lesson, true, earlier, sizeof earlier);
+        unlink(earlier);
+        retro_chart_name(retro, attempts[k].lesson, true, earlier, sizeof earlier);
+        unlink(earlier);
+    }
+    errno = reason;
+    free(attempts);
+    return written;
+}
