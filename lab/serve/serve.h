@@ -13,7 +13,7 @@
 
 #include "lab/session/session.h"
 #include "lab/tui/term/sockets.h"
-#include "lab/through/target.h"
+#include "lab/serve/proxy/target.h"
 
 struct serve;
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 
-#include "lab/through/typed.h"
+#include "lab/serve/proxy/typed.h"
 
 static enum target_error read_one(const char *words)
 {

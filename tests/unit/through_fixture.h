@@ -16,7 +16,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "lab/through/through.h"
+#include "lab/serve/proxy/through.h"
 
 struct rig {
     struct through *through;

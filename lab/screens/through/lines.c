@@ -5,7 +5,7 @@
 #include "lab/cli/batch.h"
 #include "lab/screens/through/run.h"
 #include "lab/tui/term/unattended.h"
-#include "lab/through/typed.h"
+#include "lab/serve/proxy/typed.h"
 
 struct input {
     char line[256];

@@ -1,6 +1,6 @@
 /* Draws app, plug and server, a bar for each connection that waits, and the longest wait. */
 #include "lab/screens/through/screen.h"
-#include "lab/through/words.h"
+#include "lab/serve/proxy/words.h"
 #include "lab/view/form.h"
 
 #define SCALE_LEAST_NS (5 * THROUGH_SECOND)

@@ -12,7 +12,7 @@
 #include "lab/tui/term/loop.h"
 #include "lab/tui/term/screen.h"
 #include "lab/tui/term/wall.h"
-#include "lab/through/words.h"
+#include "lab/serve/proxy/words.h"
 #include "lab/view/view.h"
 
 struct run {

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_THROUGH_RUN_H
 #define LAB_SCREENS_THROUGH_RUN_H
 
-#include "lab/through/through.h"
+#include "lab/serve/proxy/through.h"
 
 /* Runs until it is left; returns the exit status.  `port` 0: the plug chooses. */
 int through_run(const struct targets *targets, uint16_t port, bool plain, enum language language);

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/through/words.h"
+#include "lab/serve/proxy/words.h"
 
 struct plug_state *plug_of(const struct model *model)
 {

@@ -3,7 +3,7 @@
 #define LAB_SCREENS_THROUGH_SCREEN_H
 
 #include "lab/app/screens.h"
-#include "lab/through/through.h"
+#include "lab/serve/proxy/through.h"
 
 #define PLUG_LOG 8
 

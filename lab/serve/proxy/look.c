@@ -1,5 +1,5 @@
 /* A snapshot of one line: its counts, and the connections that have waited longest. */
-#include "lab/through/state.h"
+#include "lab/serve/proxy/state.h"
 
 static bool comes_before(const struct link_look *a, const struct link_look *b)
 {

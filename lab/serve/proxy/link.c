@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/through/state.h"
+#include "lab/serve/proxy/state.h"
 
 #define ALL_BYTES   (64u << 20) /* above this a side holds one small piece only */
 #define SMALL_BYTES 2048u

@@ -2,7 +2,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "lab/through/state.h"
+#include "lab/serve/proxy/state.h"
 
 #define PORT_ABOVE   10000u /* 15432 for 5432 */
 #define PORTS_TRIED  100u

@@ -1,5 +1,5 @@
 /* Reads NAME=HOST:PORT, and refuses every host but this computer.  See target.h. */
-#include "lab/through/target.h"
+#include "lab/serve/proxy/target.h"
 
 #include <stdio.h>
 #include <string.h>

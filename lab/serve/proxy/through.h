@@ -5,10 +5,10 @@
  * Bytes pass unchanged.  The plug knows no protocol, and nothing here hands their content out.
  * The loop watches through_descriptor and calls through_turn when it is readable.
  */
-#ifndef LAB_THROUGH_THROUGH_H
-#define LAB_THROUGH_THROUGH_H
+#ifndef LAB_SERVE_PROXY_THROUGH_H
+#define LAB_SERVE_PROXY_THROUGH_H
 
-#include "lab/through/target.h"
+#include "lab/serve/proxy/target.h"
 
 #define THROUGH_LINKS_MAX  10000u       /* connections of all lines */
 #define THROUGH_FLOW_BYTES (256u << 10) /* held of one connection in one direction */

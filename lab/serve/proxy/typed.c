@@ -1,10 +1,10 @@
 /* Reads the plug's commands and prints their answers.  See typed.h. */
-#include "lab/through/typed.h"
+#include "lab/serve/proxy/typed.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/through/words.h"
+#include "lab/serve/proxy/words.h"
 
 #define BLANKS " \t\r"
 

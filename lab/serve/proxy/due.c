@@ -1,5 +1,5 @@
 /* The connections that have work to do, the earliest first. */
-#include "lab/through/state.h"
+#include "lab/serve/proxy/state.h"
 
 static void put(struct through *through, struct link *link, uint32_t place)
 {

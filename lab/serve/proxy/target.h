@@ -1,7 +1,7 @@
 /* The servers that `serve --through` may stand in front of: those of this computer, and no other.
  * Reading a target looks up no name and opens no socket. */
-#ifndef LAB_THROUGH_TARGET_H
-#define LAB_THROUGH_TARGET_H
+#ifndef LAB_SERVE_PROXY_TARGET_H
+#define LAB_SERVE_PROXY_TARGET_H
 
 #include "lab/tui/term/sockets_streams.h"
 #include "sim/engine/error.h"

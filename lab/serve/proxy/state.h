@@ -1,8 +1,8 @@
 /* What the files of the plug share. */
-#ifndef LAB_THROUGH_STATE_H
-#define LAB_THROUGH_STATE_H
+#ifndef LAB_SERVE_PROXY_STATE_H
+#define LAB_SERVE_PROXY_STATE_H
 
-#include "lab/through/through.h"
+#include "lab/serve/proxy/through.h"
 
 #define PIECE_BYTES (64u << 10)
 #define DUE_NEVER   UINT64_MAX

@@ -1,8 +1,8 @@
 /* What the plug's screen and its lines both say. */
-#ifndef LAB_THROUGH_WORDS_H
-#define LAB_THROUGH_WORDS_H
+#ifndef LAB_SERVE_PROXY_WORDS_H
+#define LAB_SERVE_PROXY_WORDS_H
 
-#include "lab/through/through.h"
+#include "lab/serve/proxy/through.h"
 
 struct line_words {
     const char *verb;            /* that is typed */

@@ -1,5 +1,5 @@
 /* The faults of a line in words.  See words.h. */
-#include "lab/through/words.h"
+#include "lab/serve/proxy/words.h"
 
 #include <stdio.h>
 

@@ -1,10 +1,10 @@
 /* The plug by words: `cut db`, `slow 250ms`, `mend`, `status`. */
-#ifndef LAB_THROUGH_TYPED_H
-#define LAB_THROUGH_TYPED_H
+#ifndef LAB_SERVE_PROXY_TYPED_H
+#define LAB_SERVE_PROXY_TYPED_H
 
 #include <stdio.h>
 
-#include "lab/through/through.h"
+#include "lab/serve/proxy/through.h"
 
 /* Says for each server where the app has to connect. */
 void through_greet(const struct through *through, enum language language, FILE *to);
