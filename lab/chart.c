@@ -5,9 +5,9 @@
 #include <stdlib.h>
 
 #include "lab/output/export/run_chart_world.h"
-#include "lab/view/measure.h"
-#include "lab/view/picture.h"
-#include "lab/view/vitals.h"
+#include "lab/app/view/measure.h"
+#include "lab/app/view/picture.h"
+#include "lab/app/view/vitals.h"
 
 static bool is_hidden(void *user, const char *metric)
 {

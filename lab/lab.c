@@ -19,7 +19,7 @@
 #include "lab/screens/on_call/on_call.h"
 #include "lab/course/brief/brief.h"
 #include "lab/base/paths/places.h"
-#include "lab/plain/plain.h"
+#include "lab/app/plain/plain.h"
 #include "lab/serve/serve.h"
 #include "lab/session/link.h"
 #include "lab/screens/lesson/reload.h"
@@ -30,7 +30,7 @@
 #include "lab/app/task.h"
 #include "lab/tui/term/loop.h"
 #include "lab/tui/term/screen.h"
-#include "lab/view/view.h"
+#include "lab/app/view/view.h"
 #include "lab/app/for_chat.h"
 
 #define FRAME_WORK_NS (20 * MS_NS) /* of a frame's 33 ms: keys never wait longer */

@@ -7,7 +7,7 @@
 #include "lab/cli/batch.h"
 #include "lab/lab.h"
 #include "lab/course/incident/play/shelf.h"
-#include "lab/plain/plain_call.h"
+#include "lab/app/plain/plain_call.h"
 #include "lab/base/words/words.h"
 
 #define OFFERS_MOST 64

@@ -1,7 +1,7 @@
 /*
  * The program's state: which screen is open, the world behind it, the lesson, what is being typed.
  *
- * update.h changes it, lab/view draws it.  No terminal, no clock of the wall, no drawing here.
+ * update.h changes it, lab/app/view draws it.  No terminal, no clock of the wall, no drawing here.
  */
 #ifndef LAB_APP_MODEL_H
 #define LAB_APP_MODEL_H

@@ -8,7 +8,7 @@
 #include "lab/app/drive.h"
 #include "lab/app/model.h"
 #include "lab/screens.h"
-#include "lab/view/view.h"
+#include "lab/app/view/view.h"
 
 static const char crowd[] =
     "seed 9\n"

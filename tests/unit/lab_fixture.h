@@ -19,7 +19,7 @@
 #include "lab/app/prompt.h"
 #include "lab/app/update.h"
 #include "lab/screens.h"
-#include "lab/view/view.h"
+#include "lab/app/view/view.h"
 
 #define FRAME_NS (33 * MS_NS)
 

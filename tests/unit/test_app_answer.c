@@ -3,7 +3,7 @@
 #include "tests/unit/lab_fixture.h"
 
 #include "lab/app/twins.h"
-#include "lab/plain/plain.h"
+#include "lab/app/plain/plain.h"
 
 #define WORLD OUTAGE_SOURCE_DIR "/worlds/one-redis.lab"
 

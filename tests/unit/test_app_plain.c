@@ -1,7 +1,7 @@
 /* The lessons as lines: from a pipe, from nothing, in both languages. */
 #include "tests/unit/lesson_folder.h"
 
-#include "lab/plain/plain.h"
+#include "lab/app/plain/plain.h"
 
 /* What it says to these lines; free it. */
 static char *say(enum language language, const char *lines)

@@ -9,7 +9,7 @@
 #include "tests/unit/lab_fixture.h"
 
 #include "lab/app/figures.h"
-#include "lab/view/picture.h"
+#include "lab/app/view/picture.h"
 
 #define PARTS_MOST 30
 

@@ -2,7 +2,7 @@
  * each size has the whole form. */
 #include "tests/unit/lab_fixture.h"
 
-#include "lab/view/measure.h"
+#include "lab/app/view/measure.h"
 
 #define SHOP                                                                                       \
     "seed 1\nmachine u\nmachine a\nmachine r1\nmachine r2\nadd store cache on r1 save=\"\"\n"      \

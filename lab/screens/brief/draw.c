@@ -4,10 +4,10 @@
 #include "lab/app/task.h"
 #include "lab/tui/widgets/table.h"
 #include "lab/screens/brief/state.h"
-#include "lab/view/form.h"
-#include "lab/view/measure.h"
-#include "lab/view/rows.h"
-#include "lab/view/sheet.h"
+#include "lab/app/view/form.h"
+#include "lab/app/view/measure.h"
+#include "lab/app/view/rows.h"
+#include "lab/app/view/sheet.h"
 
 #define WIDE       110 /* columns: a trial's line stays beside its result */
 #define TEXT_WIDTH 100

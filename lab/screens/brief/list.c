@@ -4,11 +4,11 @@
 
 #include "lab/app/keys.h"
 #include "lab/tui/widgets/table.h"
-#include "lab/plain/plain_say.h"
+#include "lab/app/plain/plain_say.h"
 #include "lab/screens/brief/state.h"
-#include "lab/view/draw.h"
-#include "lab/view/sheet.h"
-#include "lab/view/stage.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/sheet.h"
+#include "lab/app/view/stage.h"
 
 static void listed_add(struct model *model, const char *folder, const struct brief *brief)
 {

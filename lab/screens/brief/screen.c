@@ -6,7 +6,7 @@
 
 #include "lab/app/keys.h"
 #include "lab/editor/remove.h"
-#include "lab/plain/plain_say.h"
+#include "lab/app/plain/plain_say.h"
 #include "lab/screens/brief/state.h"
 
 static void read_section(struct model *model, enum brief_section section)

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_COPIES_SEEN_H
 #define LAB_SCREENS_COPIES_SEEN_H
 
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 #define SEATS_MOST 256
 

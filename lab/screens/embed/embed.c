@@ -5,9 +5,9 @@
 #include "lab/app/guide.h"
 #include "lab/app/update.h"
 #include "lab/screens/embed/screen.h"
-#include "lab/view/draw.h"
-#include "lab/view/title.h"
-#include "lab/view/vitals.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/title.h"
+#include "lab/app/view/vitals.h"
 
 static void picture_draw(struct canvas *canvas, const void *what)
 {

@@ -6,8 +6,8 @@
 
 #include "lab/tui/widgets/widgets.h"
 #include "lab/screens/found/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/sheet.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/sheet.h"
 
 void view_found(const struct model *model, struct canvas *canvas)
 {

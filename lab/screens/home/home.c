@@ -8,8 +8,8 @@
 #include "lab/screens/home/orders.h"
 #include "lab/screens/home/screen.h"
 #include "lab/screens/home/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/form.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/form.h"
 
 static void take_orders(struct stage *stage, const struct model *model)
 {

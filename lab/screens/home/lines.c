@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/home.h"
-#include "lab/plain/plain_say.h"
+#include "lab/app/plain/plain_say.h"
 #include "lab/screens/home/words.h"
 
 static void say_home(const struct model *model)

@@ -3,7 +3,7 @@
 #ifndef LAB_SCREENS_HOME_OFFER_H
 #define LAB_SCREENS_HOME_OFFER_H
 
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 void offer_draw(struct canvas *canvas, const void *what);   /* the running Redis and its plug */
 void lessons_draw(struct canvas *canvas, const void *what); /* the other questions */

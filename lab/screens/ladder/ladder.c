@@ -3,7 +3,7 @@
  * sent; two variants side by side.
  */
 #include "lab/screens/ladder/seen.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 #include "lab/screens/ladder/screen.h"
 
 /* As far as it came, but at least as long as its words. */

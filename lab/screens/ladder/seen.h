@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LADDER_SEEN_H
 
 #include "lab/app/ladders.h"
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 /* What stands between the two bars in one row. */
 struct rung {

@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LESSON_BELIEFS_H
 
 #include "lab/screens/lesson/prose.h"
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 void beliefs_put(struct stage *stage, struct prose *prose);
 /* "Nearest guess: B (557 orders apart)"; of one guess only how far it was.  NULL: no number. */

@@ -12,7 +12,7 @@
 #include "lab/app/panel.h"
 #include "lab/app/update.h"
 #include "lab/course/lesson/run.h"
-#include "lab/view/view.h"
+#include "lab/app/view/view.h"
 
 #define FRAME_NS    (100 * MS_NS)
 #define ROWS_KEPT   4096

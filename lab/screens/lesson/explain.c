@@ -9,7 +9,7 @@
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/pictures/picture.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 #include "lab/screens/lesson/screen.h"
 
 #define PICTURE_ROWS 8  /* with the three numbers below it */

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_GOALS_H
 #define LAB_SCREENS_LESSON_GOALS_H
 
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 int goals_rows(struct stage *stage, int columns);
 void goals_draw(struct canvas *canvas, const void *what); /* points to a pointer to the stage */

@@ -9,8 +9,8 @@
 #include "lab/tui/widgets/answer.h"
 #include "lab/tui/widgets/boxes.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/form.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/form.h"
 #include "lab/screens/lesson/pictures/marks.h"
 #include "lab/screens/lesson/pictures/picture.h"
 

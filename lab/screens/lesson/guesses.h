@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LESSON_GUESSES_H
 
 #include "lab/screens/lesson/state.h"
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 /* What they would like, and without which the bar would be missing. */
 int guesses_rows(const struct stage *stage, bool large);

@@ -1,5 +1,5 @@
 /* A lesson as lines: its questions, the guesses beside what was counted in words, goals. */
-#include "lab/plain/plain.h"
+#include "lab/app/plain/plain.h"
 
 #include <stdio.h>
 #include <string.h>

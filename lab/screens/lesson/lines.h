@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_LINES_H
 #define LAB_SCREENS_LESSON_LINES_H
 
-#include "lab/plain/plain_say.h"
+#include "lab/app/plain/plain_say.h"
 
 void plain_prose(const struct model *model, const char *words);
 void plain_question(const struct model *model, const struct question *question);

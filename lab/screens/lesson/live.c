@@ -5,9 +5,9 @@
 #include "lab/screens/lesson/guesses.h"
 #include "lab/screens/lesson/pictures/picture.h"
 #include "lab/screens/lesson/prose.h"
-#include "lab/view/draw.h"
-#include "lab/view/form.h"
-#include "lab/view/rows.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/form.h"
+#include "lab/app/view/rows.h"
 
 #define DIFFER_ROWS 7
 

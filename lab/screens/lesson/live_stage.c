@@ -4,7 +4,7 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/app/twins.h"
 #include "lab/screens/lesson/pictures/picture.h"
-#include "lab/view/compare.h"
+#include "lab/app/view/compare.h"
 
 static struct asked asked_at(const struct model *model, uint32_t at)
 {

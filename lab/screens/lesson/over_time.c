@@ -6,7 +6,7 @@
 #include "lab/app/drive.h"
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/pictures/picture.h"
-#include "lab/view/form.h"
+#include "lab/app/view/form.h"
 
 #define MARKS_MOST    4
 #define SAMPLES_LEAST 12

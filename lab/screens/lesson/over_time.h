@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_OVER_TIME_H
 #define LAB_SCREENS_LESSON_OVER_TIME_H
 
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 #define OVER_TIME_ROWS 5 /* the least: its name, two of the curve, the axis, the marks */
 

@@ -2,9 +2,9 @@
 #include "lab/screens/lesson/page.h"
 
 #include "lab/screens/lesson/flow.h"
-#include "lab/view/draw.h"
-#include "lab/view/title.h"
-#include "lab/view/vitals.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/title.h"
+#include "lab/app/view/vitals.h"
 
 struct body {
     struct stage *stage;

@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LESSON_PAGE_H
 
 #include "lab/screens/lesson/prose.h"
-#include "lab/view/form.h"
+#include "lab/app/view/form.h"
 
 /* Of `form` only the title, the step and the clock count; without a title it is the open lesson's.
  * `body` gets what lies between the title and the answer line. */

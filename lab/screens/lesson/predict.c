@@ -4,7 +4,7 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/guesses.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 
 #define TYPED_CELLS 16
 

@@ -4,7 +4,7 @@
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/review_run.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 #include "lab/screens/lesson/screen.h"
 
 /* The paragraphs before the question in its part; or those behind it. */

@@ -7,8 +7,8 @@
 #include "lab/screens/lesson/prose.h"
 #include "lab/screens/lesson/screen.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/view.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/view.h"
 
 /* Without its variant: hidden is it in all of them. */
 static const char *metric_of(const char *hidden)

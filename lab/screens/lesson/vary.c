@@ -8,8 +8,8 @@
 #include "lab/screens/lesson/pictures/picture.h"
 #include "lab/screens/lesson/prose_words.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/rows.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/rows.h"
 #include "lab/screens/lesson/screen.h"
 
 #define CHANGES_LISTED  3

@@ -2,7 +2,7 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 #include "lab/screens/lesson/screen.h"
 
 /* Presented, only the lines to type are left. */

@@ -1,6 +1,6 @@
 /* The life of one write, line by line. */
-#include "lab/view/draw.h"
-#include "lab/view/inside.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/inside.h"
 
 #include "lab/screens/life/screen.h"
 

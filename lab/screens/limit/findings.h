@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LIMIT_FINDINGS_H
 
 #include "lab/screens/limit/walk.h"
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 #define FINDINGS_MOST 8
 

@@ -5,8 +5,8 @@
 #include "lab/tui/widgets/scale.h"
 #include "lab/tui/widgets/table.h"
 #include "lab/screens/limit/findings.h"
-#include "lab/view/draw.h"
-#include "lab/view/form.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/form.h"
 
 #define HEIGHTS_ROWS 6 /* with fewer there are no columns */
 #define TRIES_MOST   (LIMIT_TRIED_MAX + 3)

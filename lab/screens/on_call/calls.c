@@ -5,8 +5,8 @@
 
 #include "lab/screens/on_call/seen.h"
 #include "lab/screens/on_call/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/sheet.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/sheet.h"
 #include "lab/screens/on_call/screen.h"
 
 #define PRICES_MOST 12

@@ -11,8 +11,8 @@
 #include "lab/base/paths/address.h"
 #include "lab/screens/on_call/screen.h"
 #include "lab/screens/on_call/words.h"
-#include "lab/view/inside.h"
-#include "lab/view/sheet.h"
+#include "lab/app/view/inside.h"
+#include "lab/app/view/sheet.h"
 
 #define LOSS_WIDTH 9
 

@@ -6,10 +6,10 @@
 
 #include "lab/tui/widgets/field.h"
 #include "lab/screens/on_call/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/inside.h"
-#include "lab/view/picture.h"
-#include "lab/view/sheet.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/inside.h"
+#include "lab/app/view/picture.h"
+#include "lab/app/view/sheet.h"
 #include "lab/screens/on_call/screen.h"
 #include "lab/screens/on_call/nights.h"
 

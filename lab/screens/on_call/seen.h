@@ -7,7 +7,7 @@
 
 #include "lab/tui/widgets/nodes.h"
 #include "lab/screens/on_call/state.h"
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 #define ALERTS_MOST 32
 #define SCRAPES     48 /* that a graph shows */

@@ -3,8 +3,8 @@
 #include "lab/screens/on_call/on_call.h"
 #include "lab/screens/on_call/seen.h"
 #include "lab/screens/on_call/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/sheet.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/sheet.h"
 #include "lab/screens/on_call/screen.h"
 
 /* --- graphs ----------------------------------------------------------------------------------- */

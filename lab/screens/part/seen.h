@@ -3,7 +3,7 @@
 #define LAB_SCREENS_PART_SEEN_H
 
 #include "lab/tui/widgets/log.h"
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 struct part_seen {
     struct stage *stage;

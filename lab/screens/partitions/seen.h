@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_PARTITIONS_SEEN_H
 #define LAB_SCREENS_PARTITIONS_SEEN_H
 
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 struct partitions_seen {
     struct stage *stage;

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_QUEUE_SEEN_H
 #define LAB_SCREENS_QUEUE_SEEN_H
 
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 struct queue_seen {
     struct stage *stage;

@@ -4,7 +4,7 @@
 #define LAB_SCREENS_ROOM_SEEN_H
 
 #include "lab/app/rooms.h"
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 #define ROOM_LANES (ROOM_HOPS + 2)
 

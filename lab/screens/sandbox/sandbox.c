@@ -4,8 +4,8 @@
 #include "lab/tui/widgets/table.h"
 #include "lab/screens/sandbox/screen.h"
 #include "lab/screens/sandbox/words.h"
-#include "lab/view/draw.h"
-#include "lab/view/stage.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/stage.h"
 #include "sim/net/sql.h"
 
 struct seen {

@@ -7,7 +7,7 @@
 #include "lab/app/keys.h"
 #include "lab/screens/sandbox/words.h"
 #include "lab/screens/sandbox/worlds.h"
-#include "lab/plain/plain_say.h"
+#include "lab/app/plain/plain_say.h"
 
 static void press_sandbox(struct model *model)
 {

@@ -10,7 +10,7 @@
 
 #include "lab/cli/batch.h"
 #include "lab/session/language/commands.h"
-#include "lab/plain/plain_say.h"
+#include "lab/app/plain/plain_say.h"
 #include "lab/screens/served/screen.h"
 #include "lab/screens/served/words.h"
 #include "lab/tui/term/unattended.h"

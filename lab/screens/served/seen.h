@@ -3,7 +3,7 @@
 #define LAB_SCREENS_SERVED_SEEN_H
 
 #include "lab/app/panel.h"
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 struct served_seen {
     struct stage *stage;

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_SERVER_SEEN_H
 #define LAB_SCREENS_SERVER_SEEN_H
 
-#include "lab/view/inside.h"
+#include "lab/app/view/inside.h"
 
 /* What left it in each step, the newest last. */
 struct traffic {

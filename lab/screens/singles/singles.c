@@ -3,7 +3,7 @@
 #include "lab/app/singles.h"
 #include "lab/tui/widgets/lanes.h"
 #include "lab/screens/singles/screen.h"
-#include "lab/view/form.h"
+#include "lab/app/view/form.h"
 
 #define WORDS_BYTES 500
 #define LANES_MOST  128 /* around the cursor: more than any screen has rows */

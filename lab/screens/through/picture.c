@@ -1,7 +1,7 @@
 /* Draws app, plug and server, a bar for each connection that waits, and the longest wait. */
 #include "lab/screens/through/screen.h"
 #include "lab/serve/proxy/words.h"
-#include "lab/view/form.h"
+#include "lab/app/view/form.h"
 
 #define SCALE_LEAST_NS (5 * THROUGH_SECOND)
 #define LONG_WAIT_NS   (100 * THROUGH_MS) /* a shorter one is ordinary work */

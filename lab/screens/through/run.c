@@ -13,7 +13,7 @@
 #include "lab/tui/term/screen.h"
 #include "lab/tui/term/wall.h"
 #include "lab/serve/proxy/words.h"
-#include "lab/view/view.h"
+#include "lab/app/view/view.h"
 
 struct run {
     struct through *through;

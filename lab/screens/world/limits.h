@@ -3,7 +3,7 @@
 #define LAB_SCREENS_WORLD_LIMITS_H
 
 #include "lab/tui/widgets/table.h"
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 #define LIMITS_MOST 4
 

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "lab/tui/widgets/table.h"
-#include "lab/view/cost.h"
-#include "lab/view/form.h"
-#include "lab/view/measure.h"
+#include "lab/app/view/cost.h"
+#include "lab/app/view/form.h"
+#include "lab/app/view/measure.h"
 
 #define COMMANDS_MOST 40
 #define HALVES_FROM   8 /* rows */

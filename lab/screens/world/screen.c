@@ -3,9 +3,9 @@
 
 #include "lab/app/keys.h"
 #include "lab/app/twins.h"
-#include "lab/plain/plain_say.h"
+#include "lab/app/plain/plain_say.h"
 #include "lab/screens/world/building_keys.h"
-#include "lab/view/view.h"
+#include "lab/app/view/view.h"
 
 static void draw(const struct model *model, struct canvas *canvas)
 {

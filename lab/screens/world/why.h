@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_WORLD_WHY_H
 #define LAB_SCREENS_WORLD_WHY_H
 
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 #define WHY_MOST 3
 

@@ -6,13 +6,13 @@
 #include "lab/screens/world/limits.h"
 #include "lab/screens/world/screen.h"
 #include "lab/screens/world/why.h"
-#include "lab/view/compare.h"
-#include "lab/view/cost.h"
-#include "lab/view/curves.h"
-#include "lab/view/draw.h"
-#include "lab/view/measure.h"
-#include "lab/view/rows.h"
-#include "lab/view/view.h"
+#include "lab/app/view/compare.h"
+#include "lab/app/view/cost.h"
+#include "lab/app/view/curves.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/measure.h"
+#include "lab/app/view/rows.h"
+#include "lab/app/view/view.h"
 
 #define EMPTY_MOST   8   /* machines that are shown without a part */
 #define BESIDE_LEAST 44  /* columns of the number and its bar, beside the curves */

@@ -6,7 +6,7 @@
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/pictures/picture.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 #include "lab/screens/lesson/screen.h"
 
 #define NAME_COLUMNS 18

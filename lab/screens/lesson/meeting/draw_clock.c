@@ -1,6 +1,6 @@
 /* The clock of a meeting, in the rule below the title: it says how late it is, and what to leave
  * out. */
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 
 #include <stdio.h>
 

@@ -7,7 +7,7 @@
 #include "lab/screens/lesson/page.h"
 #include "lab/screens/lesson/words.h"
 #include "lab/tui/term/host.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 #include "lab/screens/lesson/screen.h"
 
 #define NUMBER_COLUMNS 30

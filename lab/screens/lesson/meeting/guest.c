@@ -11,8 +11,8 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/tui/term/host.h"
-#include "lab/view/draw.h"
-#include "lab/view/sheet.h"
+#include "lab/app/view/draw.h"
+#include "lab/app/view/sheet.h"
 
 struct visit {
     uint32_t places[MEETING_LESSONS], count, at; /* count 0: this is no guest's lab */

@@ -10,7 +10,7 @@
 #include "lab/screens/lesson/meeting/save_meeting.h"
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/vitals.h"
+#include "lab/app/view/vitals.h"
 
 static void add_part(struct text *to, const char *words)
 {

@@ -10,7 +10,7 @@
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/guesses.h"
 #include "lab/screens/lesson/words.h"
-#include "lab/view/draw.h"
+#include "lab/app/view/draw.h"
 
 #define AWAY_SECONDS ((int)(SPOF_SETTLE_NS / SECOND_NS)) /* the length of a lane */
 #define LAST_NS      (5 * SECOND_NS)                     /* of them decide */

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_PICTURES_MARKS_H
 #define LAB_SCREENS_LESSON_PICTURES_MARKS_H
 
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 /* Before the guess what may be marked, by digit; after it what users get without each part. */
 void marks_draw(struct stage *stage, struct canvas *canvas);

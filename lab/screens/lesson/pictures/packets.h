@@ -6,7 +6,7 @@
 #define LAB_SCREENS_LESSON_PICTURES_PACKETS_H
 
 #include "lab/app/ladders.h"
-#include "lab/view/stage.h"
+#include "lab/app/view/stage.h"
 
 /* What was heard of a side; NULL: nothing yet. */
 const struct ladder_side *packets_heard(const struct stage *stage, unsigned side);

@@ -5,7 +5,7 @@
 #ifndef LAB_SCREENS_LESSON_PICTURES_PICTURE_H
 #define LAB_SCREENS_LESSON_PICTURES_PICTURE_H
 
-#include "lab/view/picture.h"
+#include "lab/app/view/picture.h"
 
 #define VIEW(variable, name) extern const struct picture picture_##variable;
 #include "lab/course/lesson/views.def"

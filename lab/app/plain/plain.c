@@ -1,0 +1,156 @@
+/* The lab as lines: what a screen shows is said, what is asked is read from standard input. */
+#include "lab/app/plain/plain.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/app/building.h"
+#include "lab/app/drive.h"
+#include "lab/app/panel.h"
+#include "lab/app/twins.h"
+#include "lab/app/twins_words.h"
+#include "lab/session/language/commands.h"
+#include "lab/app/plain/plain_say.h"
+
+#define FRAME_NS (100 * MS_NS)
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+static void say_panel(const struct model *model)
+{
+    struct panel_row rows[PANEL_MAX];
+    unsigned count = panel_rows(model, rows);
+    for (unsigned i = 0; i < count; i++)
+        if (rows[i].words[0] || rows[i].line[0])
+            printf("%u  %s%s%s\n", i + 1, rows[i].words,
+                   rows[i].words[0] && rows[i].line[0] ? "  " : "", rows[i].line);
+    printf("9  %s\n", model_say(model, WORD_BEGIN));
+}
+
+void plain_run_out(struct model *model)
+{
+    while (drive_moving(&model->drive)) {
+        drive_time(model, FRAME_NS);
+        while (drive_work(model))
+            ;
+    }
+}
+
+/* The error with its place, or the answer, or what was done and when; both of a file that was
+ * written. */
+static void say_outcome(const struct model *model, const char *command, bool done)
+{
+    char when[32];
+    struct text clock = TEXT(when);
+    clock_add(&clock, model->session ? session_now(model->session) : 0, 1);
+    if (done && model->answer[0] && lab_command_writes(command))
+        printf("%s  %s\n", when, command);
+    if (model->answer[0])
+        printf("%s\n", model->answer);
+    else if (model->message[0] && model->wrong && !done)
+        printf("%u: %s\n", (unsigned)model->wrong, model->message);
+    else if (model->message[0])
+        printf("%s\n", model->message);
+    else if (done)
+        printf("%s  %s\n", when, command);
+}
+
+/* Both, one below the other, and in what they differ. */
+void plain_twins(const struct model *model)
+{
+    char words[4 * LINE_BYTES];
+    struct text to = TEXT(words);
+    if (!twins_exist(model))
+        return;
+    text_clear(&to);
+    twins_add(&to, model);
+    printf("%s", words);
+}
+
+void plain_report(struct model *model, const char *line)
+{
+    bool done = model_command(model, line);
+    model->overlay = OVERLAY_NONE;
+    say_outcome(model, line, done);
+}
+
+/* A screen that opened and only prints what it shows. */
+static bool say_screen(struct model *model)
+{
+    char words[ANSWER_BYTES];
+    struct text to = TEXT(words);
+    if (!model->screen->tell)
+        return false;
+    text_clear(&to);
+    model->screen->tell(model, &to);
+    printf("%s\n", words);
+    model_back(model);
+    return true;
+}
+
+void plain_show(struct model *model, const struct app_answer *answer)
+{
+    bool answered = strcmp(answer->command, "&") == 0;
+    model->overlay = OVERLAY_NONE;
+    if (say_screen(model))
+        return;
+    say_outcome(model, answer->command, answer->meaning == MEANS_DONE);
+    if (twins_shown(model) && !answered)
+        plain_twins(model);
+}
+
+static void carry_out(struct model *model, const char *line)
+{
+    struct app_answer answer;
+    app_answer(model, line, &answer);
+    if (!model->guide && model->drive.playing) /* the first part starts a clock that never ends */
+        drive_play(model, false);
+    plain_run_out(model);
+    plain_show(model, &answer);
+}
+
+enum plain_way plain_commands(struct model *model, unsigned offers,
+                              bool (*own)(struct model *model, const char *line))
+{
+    char line[LINE_BYTES];
+    say_panel(model);
+    printf("(%s)\n", model_say(model, WORD_PLAIN_ENTER));
+    for (;;) {
+        enum plain_way way = plain_read(model, line, sizeof line, offers | PLAIN_AT_COMMANDS);
+        if (way != PLAIN_LINE || !line[0])
+            return way;
+        if (!own || !own(model, line))
+            carry_out(model, line);
+        if (model->asking)
+            return PLAIN_LINE;
+    }
+}
+
+/* --- loops------------------------------------------------------------------------------------ */
+
+enum plain_way plain_world(struct model *model)
+{
+    enum plain_way way;
+    printf("%s\n", model->look.title[0] ? model->look.title : model->file);
+    do
+        way = plain_commands(model, 0, NULL);
+    while (way == PLAIN_LINE);
+    if (isatty(STDIN_FILENO) && building_rescue(model)) /* a script has its lines itself */
+        printf("%s\n", model->message);
+    return way;
+}
+
+int plain_run(struct model *model)
+{
+    enum plain_way way;
+    if (model->message[0])
+        printf("%s\n", model->message);
+    while ((way = model->screen->lines(model)) != PLAIN_OVER) {
+        if (way != PLAIN_HOME)
+            continue;
+        model_home(model);
+        printf("\n");
+    }
+    return 0;
+}

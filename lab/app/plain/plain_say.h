@@ -1,0 +1,38 @@
+/*
+ * What the files of the lab as lines share: reading a line, the words that mean the same at each
+ * question, commands.
+ */
+#ifndef LAB_APP_PLAIN_PLAIN_SAY_H
+#define LAB_APP_PLAIN_PLAIN_SAY_H
+
+#include "lab/app/answer.h"
+#include "lab/app/screens.h"
+
+/* What can be typed at a question besides its answer; `?` lists it. */
+enum {
+    PLAIN_AT_HOME = 1,
+    PLAIN_AT_COMMANDS = 2,
+    PLAIN_AT_GUESS = 4,
+    PLAIN_AT_VARY = 8,
+    PLAIN_IN_LESSON = 16,
+    PLAIN_TEXT = 32,   /* any sentence is an answer: only whole words are commands */
+    PLAIN_SERVING = 64 /* the clock runs by itself */
+};
+
+/* Reads a line and carries out what is the same everywhere: `?`, `L`. */
+enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigned offers);
+void plain_say(const struct model *model, const struct words *word);
+void plain_run_out(struct model *model);     /* the clock, until it stands */
+void plain_twins(const struct model *model); /* in what two worlds differ; nothing of one */
+void plain_show(struct model *model, const struct app_answer *answer);
+void plain_help(const struct model *model, unsigned offers); /* what can be typed */
+void plain_report(struct model *model, const char *line);    /* `report ...`, and nothing more */
+/* Lines until an empty one; `own` takes those that are no commands.  PLAIN_LINE after the empty
+ * one, also when the plug is in the hand. */
+enum plain_way plain_commands(struct model *model, unsigned offers,
+                              bool (*own)(struct model *model, const char *line));
+
+/* A world without a lesson: Enter lists what can be done once more. */
+enum plain_way plain_world(struct model *model);
+
+#endif

@@ -1,0 +1,38 @@
+/* A picture of the live screen draws one world; of two cases each gets a half of the screen. */
+#ifndef LAB_APP_VIEW_PICTURE_H
+#define LAB_APP_VIEW_PICTURE_H
+
+#include "lab/app/view/stage.h"
+
+/* The number that runs towards the guesses. */
+struct tally {
+    bool known;
+    int64_t number;
+    enum fill fill;
+    const char *words; /* what it counts: "orders gone" */
+};
+
+/* There is nothing to count, and the words say why. */
+static inline struct tally tally_none(const char *why)
+{
+    return (struct tally){false, 0, FILL_OVER, why};
+}
+
+struct picture {
+    const char *name;
+    void (*draw)(struct stage *stage, unsigned side, struct canvas *canvas);
+    /* The number while it runs; false: the metric that answers the question is the number.  NULL:
+     * it always is. */
+    bool (*count)(struct stage *stage, unsigned side, struct tally *tally);
+    const char *unit; /* what LOST counts, where that is not the unit of the question */
+    bool whole;       /* draws both cases by itself */
+    bool machines;    /* calls stores by their machines, and so do the news beside it */
+};
+
+extern const struct picture picture_parts; /* follows from the parts */
+/* The same; `machines`: each box names its machine, where it has room. */
+void parts_draw(struct stage *stage, unsigned side, struct canvas *canvas, bool machines);
+/* Rows in which nothing of it is folded. */
+int parts_rows(const struct stage *stage);
+
+#endif

@@ -1,0 +1,305 @@
+/* What the live screen draws from, taken from the model's figures. */
+#include "lab/app/view/stage.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/figures.h"
+#include "lab/app/twins.h"
+#include "lab/app/view/picture.h"
+#include "lab/app/view/service.h"
+
+void stage_take(struct stage *stage, const struct model *model)
+{
+    memset(stage, 0, offsetof(struct stage, words));
+    stage->model = model;
+    stage->sides = 1;
+    stage->looks[0] = &model->look;
+    stage->cases[0] = stage->cases[1] = "";
+    stage->variants[0] = twins_exist(model) ? twins_focus(model) : 0;
+    stage->before[0] = before_fault(
+        &model->before, twins_exist(model) && stage->variants[0] == twins_variant(model, 1));
+    stage->beat = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
+    stage->picture = &picture_parts;
+    stage->prices = NULL;
+    stage->unit = figures_unit(model);
+}
+
+void stage_take_twins(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    if (!twins_exist(model) || model->twins.large)
+        return;
+    stage->sides = STAGE_SIDES;
+    for (unsigned side = 0; side < stage->sides; side++) {
+        uint32_t variant = twins_variant(model, side);
+        stage->variants[side] = variant;
+        stage->before[side] = before_fault(&model->before, side);
+        stage->looks[side] = &model->twins.looks[variant];
+        stage->cases[side] = session_variant(model->session, variant)->name;
+    }
+}
+
+const char *stage_print(struct stage *stage, const char *format, ...)
+{
+    char *at = stage->words + stage->used;
+    size_t room = sizeof stage->words - stage->used;
+    va_list arguments;
+    va_start(arguments, format);
+    int length = vsnprintf(at, room, format, arguments);
+    va_end(arguments);
+    if (length < 0 || (size_t)length + 1 > room)
+        return "";
+    stage->used += (size_t)length + 1;
+    return at;
+}
+
+const char *stage_say(const struct stage *stage, const struct words *word)
+{
+    return model_say(stage->model, word);
+}
+
+const char *stage_count(struct stage *stage, int64_t number)
+{
+    char words[40];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    figures_add_count(&text, stage->model, number);
+    return stage_print(stage, "%s", words);
+}
+
+const char *stage_value(struct stage *stage, enum unit unit, int64_t number)
+{
+    char words[40];
+    struct text text = TEXT(words);
+    text_clear(&text);
+    figures_add_value(&text, stage->model, &(struct value){.unit = unit, .number = number});
+    return stage_print(stage, "%s", words);
+}
+
+const char *stage_amount(struct stage *stage, int64_t number)
+{
+    return stage_amount_of(stage, number, stage->unit);
+}
+
+const char *stage_amount_of(struct stage *stage, int64_t number, const char *unit)
+{
+    const char *word = word_counted(stage->model->language, unit, number);
+    const char *blank = stage->model->language == LANGUAGE_EN || word == unit ? " " : "";
+    return stage_print(stage, "%s%s%s", stage_count(stage, number), blank, word);
+}
+
+const char *stage_in(const struct stage *stage, const char *en, const char *ko)
+{
+    return model_in(stage->model, en, ko);
+}
+
+/* --- parts ------------------------------------------------------------------------------------ */
+
+const struct part *stage_user(const struct stage *stage, unsigned side)
+{
+    return look_user(stage->looks[side]);
+}
+
+const struct part *stage_store(const struct stage *stage, unsigned side)
+{
+    const struct look *look = stage->looks[side];
+    const struct part *first = NULL;
+    for (uint32_t i = 0; i < look->part_count; i++) {
+        const struct part *part = &look->parts[i];
+        if (!part_keeps(part))
+            continue;
+        if (part->kept.acked)
+            return part;
+        first = first ? first : part;
+    }
+    return first;
+}
+
+struct writes stage_writes(const struct stage *stage, unsigned side)
+{
+    const struct look *look = stage->looks[side], *before = stage->before[side];
+    const struct part *store = stage_store(stage, side);
+    struct writes writes = writes_of_all(look);
+    bool reads = look_number(look, store, "loading") || look_number(look, store, "recovering");
+    if (!store || !before || writes.gone > 0 || !reads)
+        return writes;
+    bool powerless = stage_lost_power(stage, side, store);
+    writes.gone = look_number(before, look_part(before, store->name),
+                              powerless ? "at_risk_power" : "at_risk_kill");
+    writes.risk = 0;
+    writes.safe = writes.acked - writes.gone;
+    return writes;
+}
+
+bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part)
+{
+    return stage_state(stage, side, part) != NULL;
+}
+
+const char *stage_state(const struct stage *stage, unsigned side, const struct part *part)
+{
+    const struct part *machine = part ? look_part_id(stage->looks[side], part->machine) : NULL;
+    if (!part || (part->up && !part->paused && (!machine || machine->up)))
+        return NULL;
+    return machine && !machine->up ? stage_in(stage, "NO POWER", "전원 없음")
+           : !part->up             ? stage_in(stage, "DEAD", "죽음")
+                                   : stage_in(stage, "STOPPED", "멈춤");
+}
+
+bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news)
+{
+    return side < stage->sides && news->time_ns <= stage->looks[side]->now_ns &&
+           (news->variant < 0 || (uint32_t)news->variant == stage->variants[side]);
+}
+
+bool stage_lost_power(const struct stage *stage, unsigned side, const struct part *part)
+{
+    const struct model *model = stage->model;
+    const struct part *machine = look_part_id(stage->looks[side], part->machine);
+    for (uint32_t i = model->news_count; machine && i-- > 0;) {
+        const struct news *news = &model->news[i];
+        if (!stage_has_news(stage, side, news) || !(trace_roles(news->what) & TRACE_IS_FAULT))
+            continue;
+        return strcmp(news->who, machine->name) == 0;
+    }
+    return false;
+}
+
+bool stage_is_cut(const struct stage *stage, unsigned side, const struct part *a,
+                  const struct part *b)
+{
+    const struct look *look = stage->looks[side];
+    for (uint32_t i = 0; i < look->call_count; i++) {
+        const struct look_call *call = &look->calls[i];
+        if (call->cut && ((call->from == a->id && call->to == b->id) ||
+                          (call->from == b->id && call->to == a->id)))
+            return true;
+    }
+    return false;
+}
+
+int64_t stage_setting(const struct stage *stage, unsigned side, const struct part *part,
+                      const char *parameter)
+{
+    int row = parameter_find(catalog[part->kind], parameter);
+    int64_t number = (int64_t)look_setting(stage->looks[side], part, parameter);
+    bool ms = row >= 0 && catalog[part->kind]->parameters[row].unit == UNIT_MS;
+    return ms ? number * (int64_t)MS_NS : number;
+}
+
+const char *stage_machine(const struct stage *stage, unsigned side, const struct part *part)
+{
+    const struct part *machine = part ? look_part_id(stage->looks[side], part->machine) : NULL;
+    return machine ? machine->name : "";
+}
+
+const char *stage_who(const struct stage *stage, const char *name)
+{
+    const struct part *part = look_part(stage->looks[0], name);
+    bool machine = stage->picture->machines && part && part_keeps(part);
+    return machine ? stage_machine(stage, 0, part) : name;
+}
+
+const char *stage_seconds(struct stage *stage, int64_t time_ns)
+{
+    int64_t tenths = time_ns / (int64_t)(SECOND_NS / 10);
+    return stage_print(stage, "%d.%d", (int)(tenths / 10), (int)(tenths % 10));
+}
+
+/* Three times the deviation of what comes at random: the square root of how many are due. */
+bool stage_is_less(int64_t now, int64_t due)
+{
+    int64_t less = due - now;
+    return less > due / 10 && less * less > 9 * due;
+}
+
+int64_t stage_due(const struct look *look, const struct part *user)
+{
+    int64_t due = look_number(look, user, "due");
+    return look_number(look, user, "sent") > due ? due : look_number(look, user, "throughput");
+}
+
+bool stage_asks(const struct stage *stage, unsigned side, const struct part *user)
+{
+    const struct look *look = stage->looks[side];
+    const struct figure *due = look_figure_of(look, user, "due");
+    uint64_t sent = (uint64_t)look_number(look, user, "sent");
+    bool idle = due && due->known && due->value.number == 0;
+    bool ended = sent >= look_setting(look, user, "count");
+    return look_number(look, user, "in_flight") > 0 || (sent > 0 && !idle && !ended);
+}
+
+bool stage_is_reached(const struct stage *stage, unsigned side, const struct part *user)
+{
+    return service_reaches(stage->looks[side], user);
+}
+
+bool stage_is_answered(const struct stage *stage, unsigned side, const struct part *user)
+{
+    const struct look *look = stage->looks[side];
+    const struct figure *answers = look_figure_of(look, user, "throughput");
+    int64_t waiting = look_number(look, user, "in_flight");
+    if (answers && answers->hidden) /* a guess is about it */
+        return true;
+    if (!stage_is_reached(stage, side, user))
+        return false;
+    return look_number(look, user, "throughput") > 0 || !stage_asks(stage, side, user) ||
+           look_number(look, user, "sent") == waiting; /* the first ones are still under way */
+}
+
+bool stage_is_back(const struct stage *stage, unsigned side)
+{
+    const struct model *model = stage->model;
+    const struct part *user = stage_user(stage, side);
+    const struct part *asked = user ? look_part_id(stage->looks[side], user->to) : NULL;
+    if (!asked || stage_is_dead(stage, side, asked) || stage_is_cut(stage, side, user, asked))
+        return false;
+    for (uint32_t i = model->news_count; i-- > 0;) {
+        const struct news *news = &model->news[i];
+        if (news->what == TRACE_READY && stage_has_news(stage, side, news) &&
+            strcmp(news->who, asked->name) == 0)
+            return stage->looks[side]->now_ns - news->time_ns < SECOND_NS;
+    }
+    return false;
+}
+
+struct tank stage_user_tank(struct stage *stage, unsigned side)
+{
+    const struct part *user = stage_user(stage, side);
+    struct tank tank = {.title = user ? user->name : ""};
+    if (!user)
+        return tank;
+    bool answered = stage_is_answered(stage, side, user);
+    int64_t waiting = look_number(stage->looks[side], user, "in_flight");
+    const struct figure *rate = look_figure_of(stage->looks[side], user, "throughput");
+    if (rate && rate->hidden) {
+        tank.lines[0] = (struct phrase){"?/s", STYLE_GUESS};
+        return tank;
+    }
+    tank.lines[0] = (struct phrase){
+        answered
+            ? stage_print(stage, "%s/s",
+                          stage_count(stage, look_number(stage->looks[side], user, "throughput")))
+            : stage_in(stage, "gets no OK", "OK 없음"),
+        answered ? STYLE_PLAIN : STYLE_GONE};
+    if (!answered && stage_is_back(stage, side))
+        tank.lines[0] = (struct phrase){stage_in(stage, "reconnects", "다시 연결 중"), STYLE_RISK};
+    if (!answered && waiting > 0)
+        tank.lines[1] = (struct phrase){stage_print(stage, stage_in(stage, "%s wait", "%s건 대기"),
+                                                    stage_count(stage, waiting)),
+                                        STYLE_RISK};
+    return tank;
+}
+
+struct wire stage_user_wire(struct stage *stage, unsigned side)
+{
+    const struct part *user = stage_user(stage, side);
+    return (struct wire){.flows = user && stage->looks[side]->now_ns > 0,
+                         .fails = user && !stage_is_answered(stage, side, user) &&
+                                  !stage_is_back(stage, side),
+                         .beat = stage->beat};
+}

@@ -1,0 +1,112 @@
+/*
+ * What the live screen draws from: the figures of one world or of two cases side by side, the
+ * question that is asked, and room for the words of its widgets.  Nothing here reads a world.
+ */
+#ifndef LAB_APP_VIEW_STAGE_H
+#define LAB_APP_VIEW_STAGE_H
+
+#include "lab/app/model.h"
+#include "lab/session/snapshot/writes.h"
+#include "lab/tui/widgets/widgets.h"
+
+#define STAGE_SIDES 2
+#define STAGE_BYTES 65536 /* of two cases with 250 parts each */
+/* Between the halves of so many columns: both are as wide, so that equal amounts look equal. */
+#define STAGE_GAP(columns) (4 - (columns) % 2)
+
+struct question;
+/* A question, and whether its guess is open: what answers it is hidden then.  A screen that asks
+ * fills it in. */
+struct asked {
+    const struct question *question; /* NULL: none */
+    uint32_t at;                     /* its place in the lesson */
+    bool open;
+};
+
+struct picture;
+struct prices;
+struct stage {
+    const struct model *model;
+    const struct look *looks[STAGE_SIDES];
+    const struct look *before[STAGE_SIDES]; /* right before the last fault; NULL: none yet */
+    const char *cases[STAGE_SIDES];         /* what each is called; "" of one alone */
+    uint32_t variants[STAGE_SIDES];
+    unsigned sides;
+    struct asked asks[STAGE_SIDES]; /* of each case its own; of one world the one that is asked */
+    struct asked now;               /* that is asked, or was asked first */
+    bool open;                      /* one of this part of the lesson is */
+    unsigned beat;                  /* dots move with it; 0 while the clock stands */
+    const struct picture *picture;
+    const char *unit;            /* what is counted: "orders" */
+    bool unit_told;              /* by the screen: LOST says it also without a question */
+    bool failures;               /* the question counts requests that fail, and so does LOST */
+    const struct prices *prices; /* NULL: no cost is shown (cost.h) */
+    size_t used;
+    char words[STAGE_BYTES];
+};
+
+/* One world, no question, and the picture that follows from the parts. */
+void stage_take(struct stage *stage, const struct model *model);
+/* After it: two cases, called as their variants, where there are twins and none is shown alone. */
+void stage_take_twins(struct stage *stage);
+
+/* Words that last as long as the stage. */
+const char *stage_print(struct stage *stage, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+const char *stage_say(const struct stage *stage, const struct words *word);
+/* Words that only one picture says: they stand beside it, in both languages. */
+const char *stage_in(const struct stage *stage, const char *en, const char *ko);
+/* 39,370 */
+const char *stage_count(struct stage *stage, int64_t number);
+/* "39,370 orders", "39,370건": with the unit of the question, else of what the clients send. */
+const char *stage_amount(struct stage *stage, int64_t number);
+const char *stage_amount_of(struct stage *stage, int64_t number, const char *unit);
+/* "2.5 ms" */
+const char *stage_value(struct stage *stage, enum unit unit, int64_t number);
+
+/* --- parts by what they are: a picture fits each world of its kind ------------------------------
+ */
+
+const struct part *stage_user(const struct stage *stage, unsigned side);
+/* The store that keeps what users write, and its first copy. */
+const struct part *stage_store(const struct stage *stage, unsigned side);
+/* What became of the writes.  While the store reads its files nobody has judged them yet: what it
+ * held at the fault stays gone. */
+struct writes stage_writes(const struct stage *stage, unsigned side);
+/* Nobody is served there: no power, or no process. */
+bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part);
+/* "NO POWER", "DEAD", "STOPPED"; NULL: it runs. */
+const char *stage_state(const struct stage *stage, unsigned side, const struct part *part);
+/* It has happened by now, in this case. */
+bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news);
+/* The last fault took the power of its machine, not only the process. */
+bool stage_lost_power(const struct stage *stage, unsigned side, const struct part *part);
+/* The line between their machines is cut. */
+bool stage_is_cut(const struct stage *stage, unsigned side, const struct part *a,
+                  const struct part *b);
+/* A parameter of a part; times in ns. */
+int64_t stage_setting(const struct stage *stage, unsigned side, const struct part *part,
+                      const char *parameter);
+/* Stores are called by their machines, as people do. */
+const char *stage_machine(const struct stage *stage, unsigned side, const struct part *part);
+/* What the news call a part beside this picture. */
+const char *stage_who(const struct stage *stage, const char *name);
+const char *stage_seconds(struct stage *stage, int64_t time_ns);
+/* Clearly less than is due each second: requests come at random, so that a few less are none. */
+bool stage_is_less(int64_t now, int64_t due);
+/* What is due of a user each second, once it has sent for a second; before, what it gets. */
+int64_t stage_due(const struct look *look, const struct part *user);
+/* Something is due, or under way. */
+bool stage_asks(const struct stage *stage, unsigned side, const struct part *user);
+/* One of the parts that it calls runs.  The rate of the last second says so too late. */
+bool stage_is_reached(const struct stage *stage, unsigned side, const struct part *user);
+/* Requests that leave this part get their OK. */
+bool stage_is_answered(const struct stage *stage, unsigned side, const struct part *user);
+
+/* A user as a frame, with its rate and what it gets; and the wire that leads from it. */
+bool stage_is_back(const struct stage *stage,
+                   unsigned side); /* what the user asks, for under 1 s */
+struct tank stage_user_tank(struct stage *stage, unsigned side);
+struct wire stage_user_wire(struct stage *stage, unsigned side);
+
+#endif
