@@ -1,6 +1,6 @@
 /* Writes four moments of each question of a lesson as text with colours, at three sizes and in both
  * languages: FOLDER/LESSON.QUESTION-COLUMNSxROWS-LANGUAGE.film.  tests/shots/films draws them. */
-#include "tests/unit/lesson_film.h"
+#include "tests/unit/fixtures/lesson_film.h"
 
 enum { SIZES = 3, TAKES = SIZES * LANGUAGES, KEPT_MOST = 12 };
 

@@ -1,5 +1,5 @@
 /* A new kind is a folder and a row: the lab knows the rest from what the kind says of itself. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/output/report/spof.h"
 

@@ -2,7 +2,7 @@
  * What an engineer on call does to a store, and what becomes of its clients: CLIENT PAUSE and KILL,
  * FAILOVER, lists.  How the answers read stands in tests/answers.
  */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 /* `cache` with the replica `copy`, and a client that writes 200 times a second. */
 static struct world *copied_world(const char *more)

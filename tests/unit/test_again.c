@@ -4,9 +4,9 @@
  */
 #include <unistd.h>
 
-#include "tests/unit/dice.h"
-#include "tests/unit/outside_fixture.h"
-#include "tests/unit/shared_run.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/outside_fixture.h"
+#include "tests/unit/fixtures/shared_run.h"
 
 static void share(struct session *session, struct shared *shared)
 {

@@ -1,5 +1,5 @@
 /* When Alertmanager 0.25 speaks, and what it says, as measured (tests/truth). */
-#include "tests/unit/pages_fixture.h"
+#include "tests/unit/fixtures/pages_fixture.h"
 
 /* What happens to s0, at seconds, and what is told: +2.2 firing, -7.4 resolved. */
 struct story {

@@ -1,5 +1,5 @@
 /* From a fault to a page, as measured of Prometheus 2.42 and Alertmanager 0.25 (tests/truth). */
-#include "tests/unit/pages_fixture.h"
+#include "tests/unit/fixtures/pages_fixture.h"
 
 /* "alarm.page-time.1": the sum of its parts; a part that hangs takes 10 s more. */
 static void page_time(const char *fault, double least_s, double most_s)

@@ -1,6 +1,6 @@
 /* What Prometheus 2.42 answered to the same series (TRUTH alarm.*): rates, staleness, absence,
  * histograms. */
-#include "tests/unit/promql_fixture.h"
+#include "tests/unit/fixtures/promql_fixture.h"
 
 static int open_farm(void **state)
 {

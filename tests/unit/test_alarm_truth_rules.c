@@ -1,5 +1,5 @@
 /* When alerts fired and ended in Prometheus 2.42 over the same series (TRUTH alarm.*). */
-#include "tests/unit/promql_fixture.h"
+#include "tests/unit/fixtures/promql_fixture.h"
 
 #define PARTS 10u
 #define NEVER UINT64_MAX

@@ -1,6 +1,6 @@
 /* Answers of `tell`, word for word: tests/answers holds what redis-server 7.0.15 and its Sentinel
  * said to the same commands in the same order (tests/answers/ask asks them again). */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/redis/query/query.h"
 

@@ -1,5 +1,5 @@
 /* Home, keys, clock, parts and prompt: the lab without a terminal. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 /* --- home and languages ----------------------------------------------------------------------- */
 

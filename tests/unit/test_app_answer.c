@@ -1,6 +1,6 @@
 /* A typed line means the same at the prompt of the screen and in --plain.  tests/serve/same-lines
  * holds `serve --plain` against --plain. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/twins.h"
 #include "lab/app/plain/plain.h"

@@ -1,7 +1,7 @@
 /* A question is never open without its words, in any lesson: the brief does not ask, and what opens
  * a question shows it whole. */
 #include "lab/screens/lesson/words.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #define SCREEN_BYTES 16384
 

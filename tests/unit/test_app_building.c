@@ -1,5 +1,5 @@
 /* A world that is built by keys: added to, changed, taken back, started over, and kept. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include <dirent.h>
 #include <signal.h>

@@ -1,5 +1,5 @@
 /* Commands with ; && || between them, at the prompt of a world. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/answer.h"
 

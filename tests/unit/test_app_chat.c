@@ -1,8 +1,8 @@
 /* Chats as call programs copy them, pasted at each field of a meeting. */
-#include "tests/unit/meeting_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/chat_step.h"
-#include "tests/unit/chat_fixture.h"
+#include "tests/unit/fixtures/chat_fixture.h"
 
 /* `keys` choose the lessons. */
 static struct lab *at_the_guess_of(const char *keys)

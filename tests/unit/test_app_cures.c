@@ -1,5 +1,5 @@
 /* The key h: each cure by one key, what the picture and `m` say of it, and the faults of `b`. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/editor/cure.h"
 #include "lab/screens/limit/walk.h"

@@ -1,6 +1,6 @@
 /* Design briefs in the lab, by keys alone and from the home screen. */
-#include "tests/unit/lab_fixture.h"
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/app/task.h"
 #include "lab/session/language/text_file.h"

@@ -1,5 +1,5 @@
 /* The key -> (next event) and the list of events. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 static struct lab *open_world(enum language language, const char *file)
 {

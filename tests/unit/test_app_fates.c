@@ -2,10 +2,10 @@
  * What became of the keys of an app outside: what it wanted to go is not lost, and what it deleted
  * may come back.
  */
-#include "tests/unit/guest_fixture.h"
+#include "tests/unit/fixtures/guest_fixture.h"
 
 #include "sim/redis/store.h"
-#include "tests/unit/dice.h"
+#include "tests/unit/fixtures/dice.h"
 
 #define KEYS 128u
 

@@ -1,6 +1,6 @@
 /* A lesson's flow beyond its first way: acts, marks on the map, what is known already, the moment
  * at which a goal failed, the cheaper way. */
-#include "tests/unit/flow_steps.h"
+#include "tests/unit/fixtures/flow_steps.h"
 
 #include "lab/course/lesson/run.h"
 

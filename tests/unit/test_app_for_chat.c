@@ -1,5 +1,5 @@
 /* Links of meetings and nights, and the lines that come back through a chat. */
-#include "tests/unit/chat_fixture.h"
+#include "tests/unit/fixtures/chat_fixture.h"
 
 #include "lab/app/for_chat.h"
 #include "lab/base/paste/chat.h"

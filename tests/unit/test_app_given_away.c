@@ -1,5 +1,5 @@
 /* Nothing shows the answer to the second lesson's question before the guess. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include <fcntl.h>
 #include <unistd.h>

@@ -3,7 +3,7 @@
  *
  * test_app_hidden [LESSONS]: so many, from the first on.
  */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include <ctype.h>
 

@@ -4,7 +4,7 @@
  *
  * test_app_key_line [LESSONS]: so many, from the first on, on a large terminal as well.
  */
-#include "tests/unit/every_screen.h"
+#include "tests/unit/fixtures/every_screen.h"
 
 #include "lab/app/twins.h"
 

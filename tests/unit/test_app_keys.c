@@ -1,5 +1,5 @@
 /* Keys do what people expect, and say so where they have nothing to do. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/prompt.h"
 

@@ -1,5 +1,5 @@
 /* Large terminals: what is recorded of the parts, and that a screen uses the room that it has. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/panel.h"
 #include "lab/session/snapshot/tracks.h"

@@ -1,5 +1,5 @@
 /* Lesson 1 step by step: what is hidden, locked, counted and met. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 /* --- lesson 1 --------------------------------------------------------------------------------- */
 

@@ -1,6 +1,6 @@
 /* Letters as keys: j and k where there are arrows, L alone for the language, and one letter for a
  * choice, which no command has. */
-#include "tests/unit/flow_steps.h"
+#include "tests/unit/fixtures/flow_steps.h"
 
 static void j_and_k_are_down_and_up(void **state)
 {

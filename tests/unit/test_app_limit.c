@@ -1,5 +1,5 @@
 /* The key m: guesses, the steps one by one, the wall and the walk to the next one. */
-#include "tests/unit/chat_fixture.h"
+#include "tests/unit/fixtures/chat_fixture.h"
 
 #include "lab/app/answer.h"
 #include "lab/app/mouse.h"

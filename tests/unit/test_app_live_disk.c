@@ -1,5 +1,5 @@
 /* Lessons 1 to 3 on the live screen: where the orders are before the fault, at it, and after it. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 /* Home, the lesson, its guesses, and the run that they are about. */
 static struct lab *watch(const char *lesson, const char *guesses[])

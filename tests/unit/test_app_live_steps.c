@@ -1,5 +1,5 @@
 /* The steps behind Watch, played by keys: Explain, Vary, and the way back. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 enum { PLUG, SAVE_POINT, LOG, COPY, REFEREES, SLOTS }; /* places on the home screen */
 

@@ -1,6 +1,6 @@
 /* The live screen of lessons 4 to 6, played by keys: what stands in the picture before the fault,
  * at it and at the end. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 enum { COPY = 3, REFEREES, SLOTS }; /* places on the home screen */
 

@@ -1,5 +1,5 @@
 /* The map of a world that runs: what is chosen, what is named, and what stays where it was. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/drive.h"
 #include "lab/app/health.h"

@@ -1,6 +1,6 @@
 /* What a lesson's screens say while the clock stands: each number against the world itself, in
  * which the fault is carried out. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/health.h"
 #include "lab/session/snapshot/tracks.h"

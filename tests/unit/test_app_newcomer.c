@@ -1,6 +1,6 @@
 /* What a person does who sees the lab for the first time: a change after the run, an Enter too
  * many, a fault that comes while something else is tried, digits at home. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include <stdlib.h>
 

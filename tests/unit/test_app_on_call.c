@@ -1,9 +1,9 @@
 /* On call on the screen: from the phone to the retrospective by keys, and no screen tells the cause
  * before that. */
-#include "tests/unit/oncall_fixture.h"
+#include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/screens/on_call/on_call.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 static const char *const secrets[] = {
     "plug", "stop api-1", "Another list", "Start it again", "variant", "Restart the b", NULL};

@@ -1,6 +1,6 @@
 /* Pasted text is never a row of keys: at the prompt it is lines, in a field text, elsewhere
  * nothing. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/paste.h"
 

@@ -1,5 +1,5 @@
 /* The lessons as lines: from a pipe, from nothing, in both languages. */
-#include "tests/unit/lesson_folder.h"
+#include "tests/unit/fixtures/lesson_folder.h"
 
 #include "lab/app/plain/plain.h"
 

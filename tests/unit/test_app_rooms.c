@@ -1,5 +1,5 @@
 /* The screen of a room: who got a message, which way it took, and why some did not get it. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/rooms.h"
 

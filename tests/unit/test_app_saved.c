@@ -1,5 +1,5 @@
 /* Files of a lesson that are saved while it is open: shown where one is, or why not. */
-#include "tests/unit/flow_steps.h"
+#include "tests/unit/fixtures/flow_steps.h"
 
 #include "lab/screens/lesson/reload.h"
 #include "lab/screens/lesson/review_run.h"

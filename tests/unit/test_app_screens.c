@@ -1,7 +1,7 @@
 /* What every screen must hold: nothing cut that matters, the selected part seen, everything in
  * reach.
  */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/screens.h"
 

@@ -1,6 +1,6 @@
 /* The screen of an app outside: the guess before the plug, and the keys that are gone after it. */
 #include "sim/net/redis_string.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 static const char world_of_one[] =
     "seed 7\nmachine redis-1\nadd store cache on redis-1 save=\"60 1000\"\nmachine laptop\n"

@@ -1,6 +1,6 @@
 /* The lesson that `outage new lesson` writes is the first one that an author plays: from the first
  * key to the last page nothing is refused and nothing fails. */
-#include "tests/unit/flow_steps.h"
+#include "tests/unit/fixtures/flow_steps.h"
 
 /* No line of the lesson's own files is named as wrong, and nothing of the lesson is refused. */
 static void assert_no_trouble(struct lab *lab)

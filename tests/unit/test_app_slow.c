@@ -1,5 +1,5 @@
 /* Slow motion through a fault. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/slow.h"
 

@@ -1,5 +1,5 @@
 /* Whenever the clock stands, what the screen says is true: people read it aloud then. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 /* --- through a lesson by keys ----------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
 /* Twins in the lab: keys and lines give the same, nothing hidden is told, every way out of it. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/twins.h"
 

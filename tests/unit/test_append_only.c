@@ -1,5 +1,5 @@
 /* The append only log: what is written when, how large it is, what a start makes of it. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 #define INCR_1 "appendonly.aof.1.incr.aof"
 

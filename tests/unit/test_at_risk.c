@@ -6,7 +6,7 @@
  *
  * test_at_risk [HISTORIES]: more of them.
  */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/engine/random.h"
 #include "sim/ledger/ledger.h"

@@ -1,5 +1,5 @@
 /* report availability: counted requests beside the product of stages, and who shares a fate. */
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 #define CHAT                                                                                       \
     "seed 7\nmachine users-1\nmachine edge-1\nmachine app-1 zone=a\nmachine app-2 zone=a\n"        \

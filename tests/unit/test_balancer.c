@@ -1,7 +1,7 @@
 /*
  * A balancer: who is next, who is out and when, who failed meanwhile.  TRUTH net.lb.*.
  */
-#include "tests/unit/balancer_fixture.h"
+#include "tests/unit/fixtures/balancer_fixture.h"
 
 /* --- who is next ---------------------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /* A balancer with nginx's limits and its rule for the next server. */
 #include <stdlib.h>
 
-#include "tests/unit/balancer_fixture.h"
+#include "tests/unit/fixtures/balancer_fixture.h"
 
 static bool log_has(struct world *world, const char *words)
 {

@@ -2,7 +2,7 @@
  * Where a refused request goes next, and how long its client waits.  The figures are HAProxy
  * 2.6.12's.
  */
-#include "tests/unit/balancer_fixture.h"
+#include "tests/unit/fixtures/balancer_fixture.h"
 
 struct trial {
     const char *balancer; /* behind it stand a, b and c; an address leads to a */

@@ -5,7 +5,7 @@
  * test_bouncer_random [COUNT [FIRST]]: so many seeds, from the first on.
  */
 #define SEEDS 16
-#include "tests/unit/random_faults.h"
+#include "tests/unit/fixtures/random_faults.h"
 
 static void build(struct world *world, uint64_t seed)
 {

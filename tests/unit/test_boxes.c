@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "lab/tui/widgets/boxes.h"
-#include "tests/unit/dice.h"
+#include "tests/unit/fixtures/dice.h"
 
 #define SCREENS 4000
 

@@ -2,7 +2,7 @@
  * Going back without losing what is ahead: it is gone through again to the same bytes, and when
  * something else is done there it becomes a branch that is returned to as it was left.
  */
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 static struct session *branching(const char *script)
 {

@@ -1,6 +1,6 @@
 /* Building by keys: what is added works at once, and any sequence of keys leaves a world that runs
  * and whose file builds the same parts. */
-#include "tests/unit/build_fixture.h"
+#include "tests/unit/fixtures/build_fixture.h"
 
 static void each_addition_works_at_once(void **state)
 {

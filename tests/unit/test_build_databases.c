@@ -1,5 +1,5 @@
 /* Databases that are added, wired and removed by keys. */
-#include "tests/unit/build_fixture.h"
+#include "tests/unit/fixtures/build_fixture.h"
 
 static void assert_setting(struct session *session, const char *part, const char *key,
                            const char *value)

@@ -9,7 +9,7 @@
  * told.
  */
 #define SEEDS 1
-#include "tests/unit/random_faults.h"
+#include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/net/deliveries.h"
 

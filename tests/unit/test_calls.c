@@ -2,7 +2,7 @@
  * A server that asks another component while it works: its pool, its patience, and what it does
  * without an answer.
  */
-#include "tests/unit/client_fixture.h"
+#include "tests/unit/fixtures/client_fixture.h"
 
 /* A server on app-1 before `to` (a store or server of its own machine), and a client; 1 ms away
  * each.  `words` go to the server, empty adds none. */

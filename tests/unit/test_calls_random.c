@@ -2,8 +2,8 @@
  * A server with several calls and a cache, under random faults and changes: its books agree all the
  * time, and when all is well again no thread is left waiting.
  */
-#include "tests/unit/dice.h"
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 static const char *const begin[] = {
     "network latency=1ms",

@@ -2,7 +2,7 @@
  * The network card of a machine: all its ways share it, credit is spent and filled, and what waits
  * for the receiver's card stays in order.
  */
-#include "tests/unit/net_fixture.h"
+#include "tests/unit/fixtures/net_fixture.h"
 
 #define MBIT         1000000ull
 #define PACKET_BYTES 1500u /* 0.12 ms at 100 Mbit/s */

@@ -1,6 +1,6 @@
 /* What apps hear that they did not ask for just then: Pub/Sub, MONITOR, and a Sentinel's events. */
-#include "tests/unit/cluster_fixture.h"
-#include "tests/unit/guest_fixture.h"
+#include "tests/unit/fixtures/cluster_fixture.h"
+#include "tests/unit/fixtures/guest_fixture.h"
 
 #include "sim/net/served.h"
 

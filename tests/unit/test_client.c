@@ -1,5 +1,5 @@
 /* Clients: when requests are due, which connections they take, and how they end. */
-#include "tests/unit/client_fixture.h"
+#include "tests/unit/fixtures/client_fixture.h"
 
 /* --- when requests are due ------------------------------------------------------------------- */
 

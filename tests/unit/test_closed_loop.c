@@ -1,5 +1,5 @@
 /* The closed loop: connections x pipeline users, each of whom asks again when it was answered. */
-#include "tests/unit/client_fixture.h"
+#include "tests/unit/fixtures/client_fixture.h"
 
 static void the_closed_loop_asks_again_when_it_was_answered(void **unused)
 {

@@ -2,7 +2,7 @@
  * What people do with a cluster: clients and servers that know the slots, a failover by hand, cuts,
  * starts, spare replicas, and mistakes.
  */
-#include "tests/unit/cluster_fixture.h"
+#include "tests/unit/fixtures/cluster_fixture.h"
 
 static void clients_spread_and_follow(void **unused)
 {

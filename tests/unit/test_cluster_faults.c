@@ -10,8 +10,8 @@
  */
 #include "sim/net/slot.h"
 #include "sim/redis/store_state.h"
-#include "tests/unit/draws.h"
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/draws.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #define SEEDS      4
 #define HOUR_NS    (3600 * SECOND_NS)

@@ -3,8 +3,8 @@
  * has them, and what becomes of them in files and on replicas.  How the answers read stands in
  * tests/answers.
  */
-#include "tests/unit/dice.h"
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/redis/object/dict.h"
 

@@ -1,6 +1,6 @@
 /* Help pages, wrong words and what newcomers type: each has an answer. */
 #include "lab/cli/manual.h"
-#include "tests/unit/command_line.h"
+#include "tests/unit/fixtures/command_line.h"
 
 static void each_subcommand_has_its_help(void **unused)
 {

@@ -1,6 +1,6 @@
 /* CONFIG by tell: what redis-server 7.0.15 answers to the same words, and eviction as it does it.
  */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 static void config_answers_as_the_real_one(void **unused)
 {

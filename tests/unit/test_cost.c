@@ -1,6 +1,6 @@
 /* Prices: the table and its errors, what a world costs, and where the lab says it. */
-#include "tests/unit/lab_fixture.h"
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/output/price/price.h"
 

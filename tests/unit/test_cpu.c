@@ -1,7 +1,7 @@
 /*
  * The cores of a machine: work is conserved, turns are fair, and what is taken away stays away.
  */
-#include "tests/unit/machine_fixture.h"
+#include "tests/unit/fixtures/machine_fixture.h"
 
 static uint32_t run_work(uint32_t component, uint64_t cost_ns, uint32_t number)
 {

@@ -3,7 +3,7 @@
  * what came of it, and nothing that a prediction hides.
  */
 #include "lab/output/report/differ.h"
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 #define FOUND_MAX 400
 

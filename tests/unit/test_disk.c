@@ -1,7 +1,7 @@
 /*
  * The disk: what an fsync makes durable and when, and what a full, slow or broken disk does.
  */
-#include "tests/unit/machine_fixture.h"
+#include "tests/unit/fixtures/machine_fixture.h"
 
 static void an_answer(uint32_t i, uint64_t time_ns, uint64_t file, uint64_t durable,
                       enum file_error error, uint64_t cookie)

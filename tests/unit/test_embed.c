@@ -1,6 +1,6 @@
 /* The embedded picture: it plays by itself in a small frame, pauses, and begins again. */
 #include "lab/app/mouse.h"
-#include "tests/unit/host_fixture.h"
+#include "tests/unit/fixtures/host_fixture.h"
 
 static struct lab *embedded(const char *word)
 {

@@ -5,7 +5,7 @@
  *
  * At each instant at_risk_power says it; at some of them the world is copied and its power cut.
  */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/engine/random.h"
 

@@ -1,5 +1,5 @@
 /* A fanout exchange, as servers that share a chat use it: rabbit.fanout.1. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/rabbitmq/amqp_exchange.h"
 

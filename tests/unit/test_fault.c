@@ -1,5 +1,5 @@
 /* Faults: what each verb does to the world. */
-#include "tests/unit/fault_fixture.h"
+#include "tests/unit/fixtures/fault_fixture.h"
 
 /* --- processes --------------------------------------------------------------------------- */
 

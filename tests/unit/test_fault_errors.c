@@ -1,5 +1,5 @@
 /* What each wrong use of a fault says. */
-#include "tests/unit/fault_fixture.h"
+#include "tests/unit/fixtures/fault_fixture.h"
 
 static const struct {
     const char *line;

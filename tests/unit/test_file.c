@@ -1,7 +1,7 @@
 /*
  * Files and the page cache: what the kernel writes back by itself and when, names, damage.
  */
-#include "tests/unit/machine_fixture.h"
+#include "tests/unit/fixtures/machine_fixture.h"
 
 /* --- writeback ------------------------------------------------------------------------------ */
 

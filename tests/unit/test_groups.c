@@ -1,5 +1,5 @@
 /* The ledger with several stores: who answers for a client's writes, whatever leads to them. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 /* Stores `x` and `y` on their own machines, a balancer's, and a client's. */
 static struct world *pair_world(const char *of_y)

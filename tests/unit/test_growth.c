@@ -1,5 +1,5 @@
 /* What a world costs grows with what happens in it, not with that times its parts. */
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 /* Bytes that live in the arena after a while of so many stores, each with a client of its own. */
 static uint64_t bytes_of(unsigned stores)

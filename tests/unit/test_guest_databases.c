@@ -1,6 +1,6 @@
 /* Databases together with the rest: events, waits, tracking, scripts, streams, and faults. */
 #include "lab/lua/engine.h"
-#include "tests/unit/guest_fixture.h"
+#include "tests/unit/fixtures/guest_fixture.h"
 
 #define OK "+OK\r\n"
 

@@ -1,5 +1,5 @@
 /* An app's pipelines: their answers share segments, and are the same as one by one. */
-#include "tests/unit/guest_fixture.h"
+#include "tests/unit/fixtures/guest_fixture.h"
 
 #define OK "+OK\r\n"
 

@@ -2,7 +2,7 @@
  * The heap of a server: what a connection holds, collections that stand still, the end of memory;
  * and what `stack` sets.
  */
-#include "tests/unit/server_fixture.h"
+#include "tests/unit/fixtures/server_fixture.h"
 
 /* --- what lives ----------------------------------------------------------------------------- */
 

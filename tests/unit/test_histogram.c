@@ -1,7 +1,7 @@
 /*
  * Histograms: percentiles against a sorted array, exact mean and ends, clearing, a full arena.
  */
-#include "tests/unit/region_fixture.h"
+#include "tests/unit/fixtures/region_fixture.h"
 
 #include "sim/engine/histogram.h"
 

@@ -11,8 +11,8 @@
 #include <cmocka.h>
 
 #include "lab/session/session.h"
-#include "tests/unit/dice.h"
-#include "tests/unit/shared_run.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/shared_run.h"
 
 #define ACTIONS_MAX 64
 #define END_NS      (12 * SECOND_NS)

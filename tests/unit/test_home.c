@@ -1,5 +1,5 @@
 /* Home: orders that really run, and the plug that opens the first lesson. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/mouse.h"
 #include "lab/screens/home/cursor.h"

@@ -2,7 +2,7 @@
  * HTTP between a client and a server: which connections persist, who closes, versions, TLS,
  * streams.
  */
-#include "tests/unit/server_fixture.h"
+#include "tests/unit/fixtures/server_fixture.h"
 
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"

@@ -3,7 +3,7 @@
  */
 #include "lab/import/conf.h"
 #include "sim/engine/random.h"
-#include "tests/unit/import_fixture.h"
+#include "tests/unit/fixtures/import_fixture.h"
 
 static int import(const char *conf, const char *options)
 {

@@ -2,7 +2,7 @@
  * haproxy.cfg and compose files become worlds: the values that are taken, what is left out and why,
  * and a client that gets answers.
  */
-#include "tests/unit/import_fixture.h"
+#include "tests/unit/fixtures/import_fixture.h"
 
 /* --- haproxy.cfg --------------------------------------------------------------------------------
  */

@@ -2,7 +2,7 @@
  * All that people have of a Redis becomes a world: old names, values that are not simulated, files
  * in files, command lines, CONFIG GET, sentinel.conf.
  */
-#include "tests/unit/import_fixture.h"
+#include "tests/unit/fixtures/import_fixture.h"
 
 #define NOT_SIMULATED "is not simulated; "
 

@@ -2,7 +2,7 @@
  * The files of tests/import become the systems that their owners have: the values, a run, and what
  * `spof` says.
  */
-#include "tests/unit/import_fixture.h"
+#include "tests/unit/fixtures/import_fixture.h"
 
 /* Leaves the world in my.lab and in `output`. */
 static void bring(const char *file)

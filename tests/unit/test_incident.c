@@ -1,5 +1,5 @@
 /* Incidents: what is read, what the learner gets of it, and how the ways are counted. */
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 #include <sys/stat.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
 /* `outage check` of incidents: the skeleton is green, and each way to damage it is red at its
  * place.
  */
-#include "tests/unit/lesson_folder.h"
+#include "tests/unit/fixtures/lesson_folder.h"
 
 #include "lab/course/incident/authoring.h"
 

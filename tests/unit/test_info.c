@@ -1,6 +1,6 @@
 /* INFO against what redis-server 7.0.15 prints: names in its order, and the values of a fresh one.
  */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 /* Section by section, as `redis-cli INFO` lists them. */
 static const char *const real_names[] = {"# Server",

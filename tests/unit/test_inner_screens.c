@@ -1,6 +1,6 @@
 /* The screens that look inside a part: at each size they keep their main fact and the vitals, and
  * their pictures fit any box of a lesson. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #define WORLD(name) OUTAGE_SOURCE_DIR "/tests/term/" name ".lab"
 

@@ -2,7 +2,7 @@
  * The invariants of the design, each by itself, through the public face of the simulation.
  */
 #include "sim/ledger/ledger.h"
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 /* --- worlds ------------------------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /*
  * A world that is too small says so: at opening, by the error of a command, or by the end of a run.
  */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 /* Keys pile up in one store; the other answers nothing, so requests and connections do. */
 static const char *const lines[] = {

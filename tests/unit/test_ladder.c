@@ -2,7 +2,7 @@
  * The ladder: rows, answers, what was lost and sent again; on the screen, live and after going
  * back; a dropped packet is the one that was chosen.
  */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/output/ladder/ladder.h"
 

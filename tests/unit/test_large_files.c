@@ -1,5 +1,5 @@
 /* One limit of size for all that people bring: what is past it is refused before it is read. */
-#include "tests/unit/import_fixture.h"
+#include "tests/unit/fixtures/import_fixture.h"
 
 #define TOO_LARGE "the file has more than 32 MiB; name a smaller one"
 #define COMMENTS  "yes '# a line that says nothing at all' | head -c "

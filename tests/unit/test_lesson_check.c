@@ -1,6 +1,6 @@
 /* `outage check`: a right lesson is green, and each way to damage it is red at its place. */
 #include "lab/base/paths/places.h"
-#include "tests/unit/lesson_copy.h"
+#include "tests/unit/fixtures/lesson_copy.h"
 
 static void test_a_right_lesson_is_green(void **state)
 {

@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include "lab/course/lesson/lesson.h"
-#include "tests/unit/shell.h"
+#include "tests/unit/fixtures/shell.h"
 
 static char folder[64], said[20000];
 

@@ -1,6 +1,6 @@
 /* A text that does not fit on the smallest screen is found, with its line; the lessons have none
  * (`outage check` holds them to it). */
-#include "tests/unit/lesson_folder.h"
+#include "tests/unit/fixtures/lesson_folder.h"
 
 struct complaint {
     unsigned count;

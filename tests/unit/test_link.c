@@ -2,7 +2,7 @@
  * Links: arithmetic of latency, bandwidth, queue, jitter and loss; cuts; drop-next; one way by
  * itself.
  */
-#include "tests/unit/net_fixture.h"
+#include "tests/unit/fixtures/net_fixture.h"
 
 static struct world *world;
 static uint32_t a, b;

@@ -2,7 +2,7 @@
  */
 #include <unistd.h>
 
-#include "tests/unit/host_fixture.h"
+#include "tests/unit/fixtures/host_fixture.h"
 
 #define PAGE  "https://example.org/lab/"
 #define HEAD  "made-with 0.1.0 end 2s\n"

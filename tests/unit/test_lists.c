@@ -1,7 +1,7 @@
 /* Lists: what stands in them after any edits, and who gets what when several wait for elements. */
-#include "tests/unit/dice.h"
-#include "tests/unit/guest_fixture.h"
-#include "tests/unit/region_fixture.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/region_fixture.h"
 
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/elements.h"

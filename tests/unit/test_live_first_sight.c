@@ -1,6 +1,6 @@
 /* What misleads somebody who sees the live screen for the first time: a hidden number shown as 0,
  * vitals that contradict the picture, building that looks like a fault, a slow second digit. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/figures.h"
 #include "lab/course/lesson/run.h"

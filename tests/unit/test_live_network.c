@@ -1,7 +1,7 @@
 /* Lessons 7 and 8 played by keys: what the screen counts before the decisive moment, at it and at
  * the end. */
 #include "lab/screens/lesson/pictures/picture.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 static struct lab *open_lesson(const char *id)
 {

@@ -1,6 +1,6 @@
 /* The live screen of lessons 12 to 14, played by keys: each picture's numbers are those of the
  * world's metrics, and nothing is given away before a guess. */
-#include "tests/unit/live_fixture.h"
+#include "tests/unit/fixtures/live_fixture.h"
 
 #include "lab/screens/lesson/pictures/picture.h"
 

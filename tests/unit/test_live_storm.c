@@ -1,6 +1,6 @@
 /* The live screen of lesson 18, played by keys: the picture's numbers are those of the world, and
  * nothing is given away before a guess. */
-#include "tests/unit/live_fixture.h"
+#include "tests/unit/fixtures/live_fixture.h"
 
 enum { STORM = 18 };
 

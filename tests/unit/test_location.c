@@ -1,7 +1,7 @@
 /*
  * Live location: the same things that move, polled, polled long, and told.
  */
-#include "tests/unit/server_fixture.h"
+#include "tests/unit/fixtures/server_fixture.h"
 
 static struct world *location_world(const char *server, const char *client)
 {

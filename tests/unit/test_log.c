@@ -1,5 +1,5 @@
 /* A log on several brokers: who has what, who may change it, and what its readers remember. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/kafka/kafka.h"
 

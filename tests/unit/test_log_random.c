@@ -10,7 +10,7 @@
  * done is told, and the life of one record.
  */
 #define SEEDS 1
-#include "tests/unit/random_faults.h"
+#include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/ledger/ledger.h"
 #include "sim/kafka/log.h"

@@ -1,5 +1,5 @@
 /* The screen of a log: leaders, replicas in sync, and readers that are gone. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 static const char script[] =
     "seed 13\nnetwork latency=0.5ms\nmachine shop-1\nmachine work-1\nmachine work-2\n"

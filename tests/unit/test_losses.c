@@ -1,6 +1,6 @@
 /* What the trace says of losses: each once, when it is known, with its cause; and what is there
  * again. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 struct told {
     char words[4096];

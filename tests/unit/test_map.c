@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include "lab/tui/graph/map.h"
-#include "tests/unit/dice.h"
+#include "tests/unit/fixtures/dice.h"
 
 static unsigned systems = 500;
 

@@ -1,5 +1,5 @@
 /* A meeting: who and what, its clock, notes, sentences, presenting. */
-#include "tests/unit/meeting_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/screens/lesson/flow.h"
 

@@ -1,7 +1,7 @@
 /* A meeting that is killed at any moment, on a full disk, in two labs at once: nothing is lost. */
-#include "tests/unit/host_fixture.h"
-#include "tests/unit/meeting_fixture.h"
-#include "tests/unit/progress_disk.h"
+#include "tests/unit/fixtures/host_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
+#include "tests/unit/fixtures/progress_disk.h"
 
 #include "lab/screens/lesson/flow.h"
 

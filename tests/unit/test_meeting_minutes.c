@@ -1,5 +1,5 @@
 /* A meeting keeps its thirty minutes, also with the longest lessons, and ends with its result. */
-#include "tests/unit/meeting_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
 
 #include <errno.h>
 #include <signal.h>

@@ -1,5 +1,5 @@
 /* The two rounds of guesses: when there is a second, what is kept of both, who changed. */
-#include "tests/unit/meeting_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/screens/lesson/flow.h"
 

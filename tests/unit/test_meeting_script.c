@@ -1,6 +1,6 @@
 /* A whole meeting of thirty minutes from its script: every screen in both languages, what is kept,
  * its page, and the runs that stand beside the page. */
-#include "tests/unit/meeting_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
 
 #include <sys/stat.h>
 

@@ -1,7 +1,7 @@
 /*
  * Memory of a machine: sums, and the kernel that kills the largest.
  */
-#include "tests/unit/machine_fixture.h"
+#include "tests/unit/fixtures/machine_fixture.h"
 
 static void sums_are_kept(void **state)
 {

@@ -2,7 +2,7 @@
  * Messages: each has a name, goes the way that its protocol says, and has room for its words on the
  * wire; and a message of INFO carries the replicas.
  */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"

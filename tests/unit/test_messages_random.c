@@ -8,7 +8,7 @@
  * is done is told, and the life of one message.
  */
 #define SEEDS 1
-#include "tests/unit/random_faults.h"
+#include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/ledger/ledger.h"
 

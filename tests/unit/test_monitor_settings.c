@@ -2,7 +2,7 @@
  * What Prometheus and its Alertmanager refuse: the real error in the log, and who runs goes on with
  * what it had.
  */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 static struct world *watched(const char *settings)
 {

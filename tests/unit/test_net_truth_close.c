@@ -1,7 +1,7 @@
 /*
  * Handshakes, closing and deaths, packet by packet as Linux did them at RTT 100 (net-ladders).
  */
-#include "tests/unit/truth_fixture.h"
+#include "tests/unit/fixtures/truth_fixture.h"
 
 /* --- requests --------------------------------------------------------------------------- */
 

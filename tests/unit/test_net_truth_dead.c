@@ -3,7 +3,7 @@
  */
 #include "sim/machine/machine.h"
 
-#include "tests/unit/truth_fixture.h"
+#include "tests/unit/fixtures/truth_fixture.h"
 
 /* When each packet of the client left, in hundreds of microseconds after rung `from`. */
 static void expect_times(const uint32_t *measured, unsigned count, unsigned from)

@@ -3,7 +3,7 @@
  */
 #include "sim/machine/machine.h"
 
-#include "tests/unit/truth_fixture.h"
+#include "tests/unit/fixtures/truth_fixture.h"
 
 /* --- the accept queue ------------------------------------------------------------------- */
 

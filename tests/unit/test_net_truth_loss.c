@@ -2,7 +2,7 @@
  * One dropped segment, or some, of an answer: when each is sent again (TRUTH net.loss.data,
  * net.timer.spread), and the ladders of RTT 100.
  */
-#include "tests/unit/truth_fixture.h"
+#include "tests/unit/fixtures/truth_fixture.h"
 
 #define MSS 1448u
 

@@ -4,7 +4,7 @@
  */
 #include "sim/machine/machine.h"
 
-#include "tests/unit/truth_fixture.h"
+#include "tests/unit/fixtures/truth_fixture.h"
 
 #define MSS 1448u
 

@@ -5,7 +5,7 @@
 #include "lab/cli/manual.h"
 #include "lab/lab.h"
 #include "lab/screens/served/serving.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 static char page[16384];
 

@@ -1,6 +1,6 @@
 /* Real screens at random sizes and moments, in both languages: no number is cut, and no word is
  * written over.  The canvas notes both at the cell where they happen. */
-#include "tests/unit/lesson_film.h"
+#include "tests/unit/fixtures/lesson_film.h"
 
 #define LESSONS        18
 #define FRAMES_BETWEEN 60

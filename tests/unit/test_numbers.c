@@ -1,6 +1,6 @@
 /* The numbers on one screen: each whole, and what is lost the same wherever it stands; on every
  * screen of all lessons and worlds. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include <glob.h>
 

@@ -1,5 +1,5 @@
 /* What an engineer on call reads: how users suffer, and what the machines' own tools say. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 /* --- dark seconds ---------------------------------------------------------------------------- */
 

@@ -1,9 +1,9 @@
 /* On call as a group: chats as call programs copy them, pasted at each field of a night. */
-#include "tests/unit/meeting_fixture.h"
-#include "tests/unit/oncall_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
+#include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/screens/on_call/on_call.h"
-#include "tests/unit/chat_fixture.h"
+#include "tests/unit/fixtures/chat_fixture.h"
 
 enum form { KAKAO, ZOOM, DISCORD, NO_NAMES };
 

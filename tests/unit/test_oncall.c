@@ -1,8 +1,8 @@
 /* A call from the first ring to the retrospective: a right way, a wrong one, and what each line
  * costs. */
-#include "tests/unit/shell.h"
+#include "tests/unit/fixtures/shell.h"
 
-#include "tests/unit/oncall_fixture.h"
+#include "tests/unit/fixtures/oncall_fixture.h"
 
 static void assert_says(const char *answer, const char *words)
 {

@@ -1,5 +1,5 @@
 /* Until the retrospective nothing that can be typed, completed or looked at tells the cause. */
-#include "tests/unit/oncall_fixture.h"
+#include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/session/language/commands.h"
 

@@ -5,8 +5,8 @@
  */
 #include <ctype.h>
 
-#include "tests/unit/dice.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/figures.h"
 #include "lab/app/view/picture.h"

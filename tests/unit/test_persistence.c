@@ -1,5 +1,5 @@
 /* Snapshots: what is written when, how large it is, what a start makes of it. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 /* --- snapshots (TRUTH redis.save-*, dirty.*, shutdown.1, flushall.1, rdb-size.1) -------------- */
 

@@ -1,10 +1,10 @@
 /* Lessons, incidents and worlds of the user beside the program's own: nothing hides or mixes. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include <unistd.h>
 
 #include "lab/base/paths/places.h"
-#include "tests/unit/shell.h"
+#include "tests/unit/fixtures/shell.h"
 
 static char root[64], said[8192];
 

@@ -1,5 +1,5 @@
 /* Clients and workers that ask a database: the driver, the pool, and what they say. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/pool/view.h"
 

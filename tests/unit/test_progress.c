@@ -1,5 +1,5 @@
 /* What is kept of lessons, guesses and reviews. */
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/course/progress/review.h"
 

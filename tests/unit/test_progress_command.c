@@ -1,5 +1,5 @@
 /* outage progress and outage retro as they are typed: what they say, and their status. */
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 static char output[1 << 16];
 

@@ -1,5 +1,5 @@
 /* Designs for briefs and named results: kept, found again, exported and merged. */
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 static void keep(struct progress *progress, const char *script, bool passed, uint64_t won,
                  uint64_t now_ms)

@@ -1,5 +1,5 @@
 /* The file of progress when things go wrong: kills, a full disk, several labs at once. */
-#include "tests/unit/progress_disk.h"
+#include "tests/unit/fixtures/progress_disk.h"
 
 #include <sys/resource.h>
 

@@ -1,6 +1,6 @@
 /* The lab keeps what is done in a lesson, and goes on with it at its next start. */
-#include "tests/unit/lab_fixture.h"
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/app/home.h"
 #include "lab/screens/lesson/save.h"

@@ -1,5 +1,5 @@
 /* What is kept of meetings, and the page of a meeting. */
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 #include <time.h>
 

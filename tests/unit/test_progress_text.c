@@ -1,5 +1,5 @@
 /* Progress as text: what goes out comes in again, and two copies become one. */
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 #define WORLDS  25
 #define RECORDS 60

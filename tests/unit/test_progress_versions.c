@@ -1,5 +1,5 @@
 /* A file of progress that is older, newer, damaged, or stands where none can be. */
-#include "tests/unit/progress_disk.h"
+#include "tests/unit/fixtures/progress_disk.h"
 
 #include <grp.h>
 

@@ -1,5 +1,5 @@
 /* What Prometheus reads: a world's alerts as rules, a run as samples. */
-#include "tests/unit/shell.h"
+#include "tests/unit/fixtures/shell.h"
 
 #include <stdlib.h>
 #include <string.h>

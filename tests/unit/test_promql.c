@@ -1,6 +1,6 @@
 /* What a monitor keeps and answers: selectors, operators, refusals. */
-#include "tests/unit/draws.h"
-#include "tests/unit/promql_fixture.h"
+#include "tests/unit/fixtures/draws.h"
+#include "tests/unit/fixtures/promql_fixture.h"
 
 static int open_shop(void **state)
 {

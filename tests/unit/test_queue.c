@@ -1,7 +1,7 @@
 /*
  * The event queue against a naive one over random histories; cancel, limits, copies.
  */
-#include "tests/unit/region_fixture.h"
+#include "tests/unit/fixtures/region_fixture.h"
 
 #define EVENTS  3000
 #define SECOND  UINT64_C(1000000000)

@@ -1,6 +1,6 @@
 /* The screen of a queue: who has which message, what came back, and what a worker took along. */
 #include "sim/worker/queue_view.h"
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #define START                                                                                      \
     "seed 13\nnetwork latency=0.5ms\nmachine shop-1\nmachine mq-1\nmachine mq-2\nmachine mq-3\n"   \

@@ -2,7 +2,7 @@
  * Pub/Sub of a store, packet by packet: who is served when, and one order for all (TRUTH
  * queue.pubsub.*).
  */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/net/wire.h"
 

@@ -1,7 +1,7 @@
 /*
  * HTTP/3: round trips, streams that do not wait for each other, deaths, and nothing that is left.
  */
-#include "tests/unit/server_fixture.h"
+#include "tests/unit/fixtures/server_fixture.h"
 
 #include "sim/net/quic/quic_state.h"
 

@@ -1,5 +1,5 @@
 /* A quorum queue on three brokers: rabbit.quorum.1. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 static struct world *open_three(const char *client)
 {

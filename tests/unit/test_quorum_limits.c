@@ -1,5 +1,5 @@
 /* How many messages a quorum queue holds, and how long; what its log, disk and memory come to. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 static struct world *open_three(const char *queue, const char *client)
 {

@@ -1,5 +1,5 @@
 /* What RabbitMQ and its workers do: order, credit, confirms, acks, alarms, time. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 static struct world *open_queue(const char *broker, const char *client, const char *worker)
 {

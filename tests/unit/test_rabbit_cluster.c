@@ -1,5 +1,5 @@
 /* Three RabbitMQ nodes: who may start first, and what a lost connection leaves behind. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/rabbitmq/broker.h"
 

@@ -1,7 +1,7 @@
 /*
  * Random streams: pinned values, bounds, and the exponential draw against a logarithm by series.
  */
-#include "tests/unit/region_fixture.h"
+#include "tests/unit/fixtures/region_fixture.h"
 
 #define MEAN UINT64_C(1000000000000000)
 

@@ -13,7 +13,7 @@
 #include <cmocka.h>
 
 #include "lab/output/report/differ.h"
-#include "tests/unit/random_script.h"
+#include "tests/unit/fixtures/random_script.h"
 
 #define SEEDS        50
 #define SEEDS_SLOWER 6 /* of the properties that run each world several times */

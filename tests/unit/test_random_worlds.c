@@ -7,8 +7,8 @@
  *
  * test_random_worlds [COUNT [FIRST]]: so many seeds, from the first on.
  */
-#include "tests/unit/plain_world.h"
-#include "tests/unit/random_script.h"
+#include "tests/unit/fixtures/plain_world.h"
+#include "tests/unit/fixtures/random_script.h"
 
 #define SEEDS        3
 #define SEEDS_SUMMED 40 /* so many are about something of everything: their sums are asserted */

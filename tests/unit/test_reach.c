@@ -1,7 +1,7 @@
 /*
  * What someone at a desk reads: who does not answer, and where a file differs from its process.
  */
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 static struct session *at_work(const char *script)
 {

@@ -2,7 +2,7 @@
  * The files of a store in the formats of Redis: as long as the simulated ones, torn and damaged
  * where those are.  tests/serve/files has redis-server read them.
  */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/redis/real_files.h"
 

@@ -1,5 +1,5 @@
 /* Streams of Redis when the store fails: what is delivered twice, what is lost, what comes back. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 static const char next_job[] = "XREADGROUP GROUP g ann COUNT 1 STREAMS jobs >";
 

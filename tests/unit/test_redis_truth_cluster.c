@@ -2,7 +2,7 @@
  * What six real nodes did (TRUTH redis.cluster-*): texts exactly, times within what was measured.
  */
 #include "sim/net/slot.h"
-#include "tests/unit/cluster_fixture.h"
+#include "tests/unit/fixtures/cluster_fixture.h"
 
 #define SEEDS 12u
 

@@ -7,8 +7,8 @@
  *
  * test_referees COUNT [FIRST]: so many seeds, from the first on.
  */
-#include "tests/unit/draws.h"
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/draws.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #define SEEDS       3
 #define HOURS_NS    (7200 * SECOND_NS)

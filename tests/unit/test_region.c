@@ -1,7 +1,7 @@
 /*
  * The region: slabs, handles, the arena against a model, vectors, copies and packed copies.
  */
-#include "tests/unit/region_fixture.h"
+#include "tests/unit/fixtures/region_fixture.h"
 
 #define EVENTS   8
 #define MESSAGES 50

@@ -1,7 +1,7 @@
 /* Files that released versions wrote, byte for byte (tests/released): each opens whole.
  * What 0.1.0 kept of lessons goes on. */
-#include "tests/unit/lab_fixture.h"
-#include "tests/unit/progress_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/screens/lesson/flow.h"
 #include "lab/screens/lesson/save.h"

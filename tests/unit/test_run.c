@@ -1,7 +1,7 @@
 /*
  * The command line from outside: exit statuses, errors with their place, documents, shared runs.
  */
-#include "tests/unit/command_line.h"
+#include "tests/unit/fixtures/command_line.h"
 
 #include <glob.h>
 

@@ -1,6 +1,6 @@
 /* The sandbox's screen: which number it shows of each kind of world, what it explains, and that
  * each size has the whole form. */
-#include "tests/unit/lab_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/view/measure.h"
 

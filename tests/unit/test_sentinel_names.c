@@ -1,6 +1,6 @@
 /* What a Sentinel calls a master after a failover, what it writes into redis.conf, and the events
  * that it tells. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 /* A master, two replicas, three sentinels: all is found after 15 s. */
 static struct world *watched_world(const char *parameters)

@@ -1,7 +1,7 @@
 /*
  * A server: threads and loops, the queue, accepting, what a death leaves.
  */
-#include "tests/unit/server_fixture.h"
+#include "tests/unit/fixtures/server_fixture.h"
 
 /* --- threads and the queue ------------------------------------------------------------------ */
 

@@ -2,8 +2,8 @@
  * What an app asks of the server itself: its files, its settings, its replicas.  The forms are
  * those of redis-server 7.0.15.
  */
-#include "tests/unit/cluster_fixture.h"
-#include "tests/unit/guest_fixture.h"
+#include "tests/unit/fixtures/cluster_fixture.h"
+#include "tests/unit/fixtures/guest_fixture.h"
 
 static void settings_are_pairs(void **unused)
 {

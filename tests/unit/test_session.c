@@ -2,7 +2,7 @@
  * The language as it acts: time, schedules, variants, conditions, peaks, hiding, the life of a
  * write.
  */
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 /* --- time ------------------------------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /*
  * Where a run ends, and what acts in all worlds or in none.
  */
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 static void what_is_scheduled_for_the_last_instant_acts(void **unused)
 {

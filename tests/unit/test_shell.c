@@ -1,5 +1,5 @@
 /* Lines as engineers type them: what they become, and that a change stays a change on call. */
-#include "tests/unit/oncall_fixture.h"
+#include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/course/incident/play/group.h"
 #include "lab/session/shell.h"

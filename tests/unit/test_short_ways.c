@@ -3,7 +3,7 @@
  * the same random changes and faults, and in one all that chooses a short way is wiped again and
  * again.
  */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/balancer/balancer_state.h"
 #include "sim/server/server_state.h"

@@ -1,5 +1,5 @@
 /* SHUTDOWN and its words: who waits, who gives up, who ends all the same. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 /* Its replica stands still, so `cache` has something to wait for. */
 static struct world *waiting_world(void)

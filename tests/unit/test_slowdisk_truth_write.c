@@ -3,7 +3,7 @@
  * second, for 30 s.  While an fsync runs, write(2) waits once, for one of its four writes; never
  * when only the flush of the disk's cache is slow.
  */
-#include "tests/unit/machine_fixture.h"
+#include "tests/unit/fixtures/machine_fixture.h"
 
 enum { WROTE = 1, SYNCED };
 

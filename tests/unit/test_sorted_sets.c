@@ -7,8 +7,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "tests/unit/dice.h"
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/redis/object/zset.h"
 

@@ -1,7 +1,7 @@
 /* Each part is taken away in a run of its own: what is a part, what counts, what brings nothing
  * back. */
 #include "lab/output/report/spof.h"
-#include "tests/unit/session_fixture.h"
+#include "tests/unit/fixtures/session_fixture.h"
 
 #define TWO                                                                                        \
     "seed 7\nmachine redis-1\nmachine redis-2\nmachine both\nmachine app-1\n"                      \

@@ -1,5 +1,5 @@
 /* Standbys and backups of SQL databases, where the measured cases of tests/truth/db do not go. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/sql/backup.h"
 #include "sim/sql/sql.h"

@@ -10,7 +10,7 @@
  * done is told.
  */
 #define SEEDS 6
-#include "tests/unit/random_faults.h"
+#include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/sql/sql.h"
 

@@ -1,6 +1,6 @@
 /* The locks of a database alone, beside a plain list of who has what. */
-#include "dice.h"
-#include "plain_world.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/plain_world.h"
 #include "sim/sql/lock_view.h"
 #include "sim/sql/sql.h"
 

@@ -3,7 +3,7 @@
  *
  * The program is a paused store: it hears of no socket, so the test reads and writes in its name.
  */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/net/tcp/tcp.h"
 #include "sim/sql/sql.h"

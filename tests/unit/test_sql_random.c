@@ -7,7 +7,7 @@
  * test_sql_random [COUNT [FIRST]]: so many seeds, from the first on; of one what is done is told.
  */
 #define SEEDS 24
-#include "tests/unit/random_faults.h"
+#include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/sql/sql.h"
 

@@ -1,6 +1,6 @@
 /* What people ask a database and do to it: `tell`, and the verbs that hold locks. */
-#include "dice.h"
-#include "plain_world.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/plain_world.h"
 #include "sim/sql/sql.h"
 #include "sim/sql/tell.h"
 

@@ -1,7 +1,7 @@
 /*
  * A balancer that stands by for another: when it takes the address over, and who gets whom.
  */
-#include "tests/unit/balancer_fixture.h"
+#include "tests/unit/fixtures/balancer_fixture.h"
 
 /* The same, and a second balancer on a machine of its own that stands by. */
 static struct world *doubled(const char *client)

@@ -1,5 +1,5 @@
 /* The store as a process: memory, forks, eviction, start times, the admin's words. */
-#include "tests/unit/store_fixture.h"
+#include "tests/unit/fixtures/store_fixture.h"
 
 static int64_t used(struct world *world)
 {

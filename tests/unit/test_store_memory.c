@@ -1,7 +1,7 @@
 /*
  * What a store keeps in memory besides its keys' values, and how it gets rid of it.
  */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/redis/store_state.h"
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "lab/search/sweep/sweep.h"
-#include "tests/unit/shell.h"
+#include "tests/unit/fixtures/shell.h"
 
 static char output[65536];
 static char folder[] = "/tmp/outage-test-XXXXXX";

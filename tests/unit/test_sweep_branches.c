@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "lab/search/sweep/sweep_plan.h"
-#include "tests/unit/shell.h"
+#include "tests/unit/fixtures/shell.h"
 
 #define CASES        150
 #define COUNT(list)  (sizeof(list) / sizeof *(list))

@@ -2,8 +2,8 @@
  * What an app outside said is part of the run: any way of going through time plays it again.
  */
 #include "lab/session/history/tape.h"
-#include "tests/unit/dice.h"
-#include "tests/unit/outside_fixture.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/outside_fixture.h"
 
 /* --- pieces ----------------------------------------------------------------------------------- */
 

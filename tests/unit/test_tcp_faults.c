@@ -3,7 +3,7 @@
  *
  * The ladders and times are those that Linux showed on a 100 ms path (TRUTH net.*).
  */
-#include "tests/unit/tcp_fixture.h"
+#include "tests/unit/fixtures/tcp_fixture.h"
 
 /* --- handshakes that fail --------------------------------------------------------------- */
 

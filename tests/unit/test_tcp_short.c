@@ -3,7 +3,7 @@
  * and faults, and their bytes are compared after each step.  One has a listener on its wire, which
  * keeps it on the long path.  In the same way: timers that are only reserved change no segment.
  */
-#include "tests/unit/net_fixture.h"
+#include "tests/unit/fixtures/net_fixture.h"
 
 #include "sim/net/tcp/tcp_rules.h"
 #include "sim/net/wire.h"

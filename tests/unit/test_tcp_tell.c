@@ -1,7 +1,7 @@
 /*
  * What ss and nstat say of a machine: their own formats.
  */
-#include "tests/unit/client_fixture.h"
+#include "tests/unit/fixtures/client_fixture.h"
 
 static void tell(struct world *world, const char *line, const char *expected)
 {

@@ -3,7 +3,7 @@
  */
 #include "sim/machine/machine.h"
 
-#include "tests/unit/tcp_fixture.h"
+#include "tests/unit/fixtures/tcp_fixture.h"
 
 /* The sender stops after 128 KiB, probes the closed window, and goes on when it opens. */
 static void test_not_reading(void **state)

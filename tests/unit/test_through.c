@@ -1,5 +1,5 @@
 /* The plug before a real server: what each fault does to both ends, and its limits. */
-#include "tests/unit/through_fixture.h"
+#include "tests/unit/fixtures/through_fixture.h"
 
 #include <stdlib.h>
 #include <sys/resource.h>

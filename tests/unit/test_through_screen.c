@@ -1,6 +1,6 @@
 /* The plug's screen: its keys break the line, and its numbers are the connections' waits. */
-#include "tests/unit/lab_fixture.h"
-#include "tests/unit/through_fixture.h"
+#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/through_fixture.h"
 
 #include "lab/screens/through/screen.h"
 

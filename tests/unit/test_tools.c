@@ -1,5 +1,5 @@
 /* The tools of a machine: in the words of the real ones (tests/tools), and true of the world. */
-#include "tests/unit/plain_world.h"
+#include "tests/unit/fixtures/plain_world.h"
 
 #include <ctype.h>
 

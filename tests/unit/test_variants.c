@@ -2,9 +2,9 @@
  * Variants in the middle of a run: a fork disturbs nobody, is taken back, is chosen from; and what
  * stands then is what a run without the fork would be.
  */
-#include "tests/unit/dice.h"
-#include "tests/unit/session_fixture.h"
-#include "tests/unit/shared_run.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/session_fixture.h"
+#include "tests/unit/fixtures/shared_run.h"
 
 #define END_NS (9 * SECOND_NS)
 

@@ -1,7 +1,7 @@
 /*
  * WebSockets: rooms, rates, slow readers, pings, and that every delivery ends once.
  */
-#include "tests/unit/server_fixture.h"
+#include "tests/unit/fixtures/server_fixture.h"
 
 /* `client` says rates and rooms; server and client are 50 ms apart. */
 static struct world *chat_world(const char *server, const char *client)

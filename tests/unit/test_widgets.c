@@ -11,7 +11,7 @@
 
 #include "lab/tui/canvas/grapheme.h"
 #include "lab/tui/widgets/widgets.h"
-#include "tests/unit/dice.h"
+#include "tests/unit/fixtures/dice.h"
 
 #define ROUNDS       400
 #define ROWS_MOST    60

@@ -3,7 +3,7 @@
  */
 #include "sim/net/wire.h"
 
-#include "tests/unit/tcp_fixture.h"
+#include "tests/unit/fixtures/tcp_fixture.h"
 
 /* --- what is heard of one connection ---------------------------------------------------- */
 
