@@ -2,8 +2,8 @@
  * TCP: the short path, for an end at rest: established, nothing lost, all in order.  Like Linux's
  * header prediction (tcp_rcv_established): one guard, then straight code.
  *
- * It leaves the world as the long path does, byte for byte (tests/unit/test_tcp_short.c).  A world
- * whose wire has a listener always takes the long path.
+ * It leaves the world as the long path does, byte for byte (tests/unit/sim/net/test_tcp_short.c).
+ * A world whose wire has a listener always takes the long path.
  */
 #include "sim/net/tcp/tcp_rules.h"
 
