@@ -1,4 +1,5 @@
 /* outage brief [NAME] [DESIGN]: the list of briefs, one of them, or a design in its trials. */
+#include "lab/base/errors.h"
 #include "lab/lab.h"
 
 #include <stdlib.h>

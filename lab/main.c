@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "lab/lab.h"
 #include "lab/course/lesson/authoring.h"
 #include "lab/cli/batch.h"

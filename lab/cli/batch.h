@@ -46,7 +46,7 @@ void batch_error(const char *file, const struct command *command, const struct e
  * Returns STATUS_WRONG. */
 int batch_usage(const char *word, const char *command, enum language language);
 /* The same for another error.  `command` "": it is of no subcommand. */
-int batch_misuse(enum error_id id, const char *a, const char *b, const char *command,
+int batch_misuse(const struct error_code *id, const char *a, const char *b, const char *command,
                  enum language language);
 
 /* Flushes standard output: the status, or STATUS_WRONG with a word when it could not be written. */

@@ -3,6 +3,7 @@
  */
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/output/export/json.h"
 #include "lab/version.h"

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/cli/outputs.h"

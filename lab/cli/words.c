@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/base/files/output_file.h"
@@ -35,7 +36,7 @@ void batch_error(const char *file, const struct command *command, const struct e
 }
 
 /* "outage run: SENTENCE (see: outage run --help)": no place of a file stands in it. */
-static void plain_error(enum error_id id, const char *const arguments[3],
+static void plain_error(const struct error_code *id, const char *const arguments[3],
                         const struct manual_row *command, enum language language)
 {
     char line[LINE_BYTES];
@@ -54,7 +55,7 @@ static void plain_error(enum error_id id, const char *const arguments[3],
     putc('\n', stderr);
 }
 
-int batch_misuse(enum error_id id, const char *a, const char *b, const char *command,
+int batch_misuse(const struct error_code *id, const char *a, const char *b, const char *command,
                  enum language language)
 {
     const char *const arguments[] = {a, b, NULL};

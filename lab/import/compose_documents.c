@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/compose_file.h"
 
 #define DEPTH_MOST     16u

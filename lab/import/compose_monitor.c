@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/compose_world.h"
 #include "sim/monitor/promql.h"
 

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/line_reader.h"
 
 static bool is_blank(char c)

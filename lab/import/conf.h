@@ -4,6 +4,7 @@
 #ifndef LAB_IMPORT_CONF_H
 #define LAB_IMPORT_CONF_H
 
+#include "lab/base/errors.h"
 #include "sim/sim.h"
 
 /* Splits a line: the name of the directive in lower case, then its arguments.  count is 0 for an

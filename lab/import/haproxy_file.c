@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/haproxy_words.h"
 #include "sim/engine/need.h"
 

@@ -5,6 +5,7 @@
 #ifndef LAB_IMPORT_HAPROXY_WORDS_H
 #define LAB_IMPORT_HAPROXY_WORDS_H
 
+#include "lab/base/errors.h"
 #include "sim/sim.h"
 
 /* Splits a line; count is 0 for an empty one and a comment.  Environment variables stand for their

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistr.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/import/kinds.h"
 #include "lab/session/language/text_file.h"
@@ -43,7 +44,8 @@ void import_wrong(struct import *import, uint32_t line, uint32_t column, const s
     import->wrong++;
 }
 
-void import_refuse(struct import *import, uint32_t line, enum error_id id, const char *what)
+void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
+                   const char *what)
 {
     struct error error;
     error_set(&error, id, 0, what, NULL, NULL, NULL);
@@ -102,8 +104,8 @@ char *import_read(const char *path, size_t *bytes, struct error *error)
     return text_file_read(path, bytes, error);
 }
 
-static bool text_wrong(struct import *import, enum error_id id, uint32_t line, uint32_t column,
-                       const char *limit)
+static bool text_wrong(struct import *import, const struct error_code *id, uint32_t line,
+                       uint32_t column, const char *limit)
 {
     struct error error;
     error_set(&error, id, 0, limit, NULL, NULL, NULL);

@@ -58,7 +58,8 @@ void import_kinds_add(struct text *text); /* "redis|sentinel|..." */
 void import_wrong(struct import *import, uint32_t line, uint32_t column, const struct error *error);
 
 /* The same for a whole line, with an error that has one argument at most. */
-void import_refuse(struct import *import, uint32_t line, enum error_id id, const char *what);
+void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
+                   const char *what);
 
 /* The words in the import's language. */
 const char *import_in(const struct import *import, const char *en, const char *ko);

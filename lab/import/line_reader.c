@@ -32,7 +32,7 @@ void line_put(struct line_reader *reader, char c)
         command->bytes[command->used++] = c;
 }
 
-bool line_wrong(struct error *error, enum error_id id, uint32_t column, const char *a,
+bool line_wrong(struct error *error, const struct error_code *id, uint32_t column, const char *a,
                 const char *b)
 {
     error_set(error, id, 0, a, b, NULL, NULL);

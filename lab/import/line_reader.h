@@ -4,6 +4,7 @@
 #ifndef LAB_IMPORT_LINE_READER_H
 #define LAB_IMPORT_LINE_READER_H
 
+#include "lab/base/errors.h"
 #include "sim/sim.h"
 
 struct line_reader {
@@ -32,7 +33,7 @@ bool line_split(struct command *command, const char *line, size_t bytes, uint32_
                 const struct line_grammar *grammar, struct error *error);
 
 /* Fills in the error; returns false. */
-bool line_wrong(struct error *error, enum error_id id, uint32_t column, const char *a,
+bool line_wrong(struct error *error, const struct error_code *id, uint32_t column, const char *a,
                 const char *b);
 bool line_too_long(struct error *error);
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/nginx.h"
 
 #define DEEPEST         32u /* blocks and files in one another */
@@ -18,7 +19,7 @@ struct reader {
 
 static void text_take(struct nginx_file *file, const char *path, const char *text, uint32_t depth);
 
-static bool refuse(const struct reader *reader, enum error_id id, const char *what)
+static bool refuse(const struct reader *reader, const struct error_code *id, const char *what)
 {
     if (reader->file->import->wrong == 0)
         import_refuse(reader->file->import, reader->line, id, what);

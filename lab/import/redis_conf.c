@@ -3,6 +3,7 @@
  */
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/settings.h"
 
 bool redis_conf_is(const struct import *import)

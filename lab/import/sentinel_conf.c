@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/conf.h"
 #include "lab/import/settings.h"
 #include "sim/engine/need.h"

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/import/conf.h"
 #include "lab/import/line_reader.h"

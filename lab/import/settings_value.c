@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/settings_inside.h"
 #include "sim/net/redis_string.h"
 

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <yaml.h>
 
+#include "lab/base/errors.h"
 #include "lab/import/plan.h"
 
 #define DEEPEST     64u    /* lists and maps in one another */
@@ -55,8 +56,8 @@ struct builder {
     uint32_t depth;
 };
 
-static bool refuse(const struct builder *builder, const yaml_event_t *event, enum error_id id,
-                   const char *what)
+static bool refuse(const struct builder *builder, const yaml_event_t *event,
+                   const struct error_code *id, const char *what)
 {
     struct error error;
     error_set(&error, id, 0, what, NULL, NULL, NULL);
@@ -66,7 +67,7 @@ static bool refuse(const struct builder *builder, const yaml_event_t *event, enu
 }
 
 static bool refuse_number(const struct builder *builder, const yaml_event_t *event,
-                          enum error_id id, uint32_t most)
+                          const struct error_code *id, uint32_t most)
 {
     char number[12];
     struct text text = TEXT(number);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/serve/serve.h"

@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/serve/serve_state.h"
 #include "lab/base/words/words.h"
 #include "sim/engine/need.h"

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/manual.h"
 #include "lab/base/paths/places.h"
 #include "lab/serve/serve_state.h"

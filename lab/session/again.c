@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/session/snapshot.h"
 #include "sim/engine/need.h"
 

@@ -1,6 +1,7 @@
 /*
  * Moving the clock: all variants together, the file's lines and what is due as their times come.
  */
+#include "lab/base/errors.h"
 #include "lab/session/snapshot.h"
 
 #include <string.h>
@@ -41,7 +42,7 @@ static bool fail_with(struct session *session, const struct error *error)
     return false;
 }
 
-static bool fail(struct session *session, enum error_id id, const char *a, const char *b)
+static bool fail(struct session *session, const struct error_code *id, const char *a, const char *b)
 {
     struct error error;
     error_set(&error, id, 0, a, b, NULL, NULL);

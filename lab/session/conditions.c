@@ -1,6 +1,7 @@
 /*
  * Conditions in the variants of a session: read for one of them, looked at in it.
  */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <string.h>

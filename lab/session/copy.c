@@ -1,4 +1,5 @@
 /* A session of its own that goes on from where one variant of another stands. */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>

@@ -2,6 +2,7 @@
  * One command is carried out: a row of the lab's commands or a verb of the world, in the variants
  * that it is for.
  */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <stdio.h>

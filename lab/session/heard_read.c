@@ -10,6 +10,7 @@
  *
  * In a word %0A is the byte with that number, so a request holds any bytes and a line only text.
  */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>

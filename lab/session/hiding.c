@@ -1,6 +1,7 @@
 /*
  * What an open prediction hides: metrics, and all that would tell them.
  */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /*
  * What apps outside of the world do in a session: in all variants, and kept by their histories.
  */
+#include "lab/base/errors.h"
 #include "lab/session/history/tape.h"
 #include "lab/session/session_state.h"
 #include "sim/net/served.h"

@@ -1,6 +1,7 @@
 /*
  * The lines of a file: read once, carried out as the clock reaches them, set back by a rewind.
  */
+#include "lab/base/errors.h"
 #include "lab/session/snapshot.h"
 
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /*
  * Metrics as a command names them: of a part, of one variant, a peak, or of the run as a whole.
  */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <string.h>

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "sim/monitor/monitor.h"
 #include "sim/monitor/promql.h"
 

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/need.h"
 

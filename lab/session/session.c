@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #define END_DEFAULT_NS (60 * SECOND_NS) /* of a headless run of a file without `run` */

@@ -2,6 +2,7 @@
  * A --set with a time: NAME.SETTING@60s=VALUE, or @60s=COMMAND.  The session executes it as a typed
  * command when the clock reaches that time, so a shared run records it.
  */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <string.h>

@@ -1,6 +1,7 @@
 /*
  * The commands about time: run, at, after, every, ramp, stop-every, scheduled, mark, rewind.
  */
+#include "lab/base/errors.h"
 #include "lab/session/snapshot.h"
 
 #include <string.h>
@@ -272,9 +273,9 @@ static bool rewind_range(struct session *session, const struct command *command,
         return true;
     text_clear(&text);
     clock_add(&text, time_ns < start_ns ? start_ns : now_ns, 3);
-    enum error_id id = time_ns >= start_ns ? ERROR_REWIND_AHEAD
-                       : session->base     ? ERROR_REWIND_FORK
-                                           : ERROR_REWIND_BEFORE;
+    const struct error_code *id = time_ns >= start_ns ? ERROR_REWIND_AHEAD
+                                  : session->base     ? ERROR_REWIND_FORK
+                                                      : ERROR_REWIND_BEFORE;
     return error_set(error, id, 1, command_word(command, 1), limit, NULL, NULL);
 }
 

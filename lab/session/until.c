@@ -1,4 +1,5 @@
 /* `run until CONDITION`: what it waits for, in all variants, and that it never came. */
+#include "lab/base/errors.h"
 #include "lab/session/snapshot.h"
 
 bool until_read(struct session *session, struct running *running, struct condition *conditions)

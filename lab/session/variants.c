@@ -1,6 +1,7 @@
 /*
  * Variants: the world is forked, one of them is closed or kept, the fork is taken back.
  */
+#include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>

@@ -34,7 +34,7 @@ static bool is_set_now(const struct world *world, uint32_t id, const uint64_t *v
     return values[row] != file[row];
 }
 
-static bool refuse(struct error *error, enum error_id what, unsigned row)
+static bool refuse(struct error *error, const struct error_code *what, unsigned row)
 {
     return error_set(error, what, (uint16_t)row, client_parameters[row].name, NULL, NULL, NULL);
 }

@@ -106,8 +106,8 @@ static bool no_name(struct world *world, const char *name, enum kind_id kind, un
 {
     const char *best = nearest_part(world, name, kind);
     bool machine = kind == KIND_MACHINE;
-    enum error_id found = machine ? ERROR_UNKNOWN_MACHINE : ERROR_UNKNOWN_NAME;
-    enum error_id none = machine ? ERROR_NO_MACHINE : ERROR_NOTHING_NAMED;
+    const struct error_code *found = machine ? ERROR_UNKNOWN_MACHINE : ERROR_UNKNOWN_NAME;
+    const struct error_code *none = machine ? ERROR_NO_MACHINE : ERROR_NOTHING_NAMED;
     return error_set(error, best ? found : none, (uint16_t)word, name, best, NULL, NULL);
 }
 

@@ -19,7 +19,7 @@ static uint32_t database_of(struct world *world, const struct command *command, 
     return 0;
 }
 
-static bool refuse(const struct command *command, enum error_id why, struct error *error)
+static bool refuse(const struct command *command, const struct error_code *why, struct error *error)
 {
     return error_set(error, why, 1, command_word(command, 1), NULL, NULL, NULL);
 }

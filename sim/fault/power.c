@@ -52,7 +52,7 @@ static void destroy(struct world *world, uint32_t machine)
 struct power_change {
     void (*act)(struct world *world, uint32_t machine);
     int has;
-    enum error_id none;
+    const struct error_code *none;
 };
 
 static bool fits(const struct world *world, uint32_t machine, const struct power_change *change)

@@ -158,10 +158,10 @@ bool fault_rush(struct world *world, const struct command *command, struct text 
         !options_read(command, 3, options, error))
         return false;
     const struct client *client = client_of(world, id);
-    enum error_id why = !component_at(world, id)->up ? ERROR_NOT_UP
-                        : client->nowhere            ? ERROR_SHAPE_NOWHERE
-                        : client->is_crowd           ? ERROR_SHAPE_CROWD
-                                                     : ERROR_NONE;
+    const struct error_code *why = !component_at(world, id)->up ? ERROR_NOT_UP
+                                   : client->nowhere            ? ERROR_SHAPE_NOWHERE
+                                   : client->is_crowd           ? ERROR_SHAPE_CROWD
+                                                                : ERROR_NONE;
     if (why != ERROR_NONE)
         return error_set(error, why, 1, command_word(command, 1), NULL, NULL, NULL);
     shape_rush(world, id, (uint32_t)count, within_ns);

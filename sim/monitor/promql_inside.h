@@ -136,8 +136,8 @@ bool expression_resolve(const struct world *world, const struct samples *samples
                         struct expression *expression, struct error *error);
 
 /* An error with a piece of the words as its first argument, and its place. */
-bool expression_fail(const struct expression *expression, enum error_id id, struct piece piece,
-                     const char *second, struct error *error);
+bool expression_fail(const struct expression *expression, const struct error_code *id,
+                     struct piece piece, const char *second, struct error *error);
 /* The piece as a string, cut to `room`. */
 const char *piece_copy(const struct expression *expression, struct piece piece, char *to,
                        size_t room);

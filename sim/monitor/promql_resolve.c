@@ -15,8 +15,8 @@ const char *piece_copy(const struct expression *expression, struct piece piece, 
     return to;
 }
 
-bool expression_fail(const struct expression *expression, enum error_id id, struct piece piece,
-                     const char *second, struct error *error)
+bool expression_fail(const struct expression *expression, const struct error_code *id,
+                     struct piece piece, const char *second, struct error *error)
 {
     error_set(error, id, 0, PIECE_COPY(expression, piece), second, NULL, NULL);
     error->byte = piece.at;

@@ -55,14 +55,14 @@ bool reader_take_word(struct reader *reader, const char *word)
     return true;
 }
 
-uint16_t reader_fail(struct reader *reader, enum error_id id, struct piece piece,
+uint16_t reader_fail(struct reader *reader, const struct error_code *id, struct piece piece,
                      const char *second)
 {
     expression_fail(reader->to, id, piece, second, reader->error);
     return 0;
 }
 
-uint16_t reader_fail_here(struct reader *reader, enum error_id id, const char *second)
+uint16_t reader_fail_here(struct reader *reader, const struct error_code *id, const char *second)
 {
     return reader_fail(reader, id, reader_piece(reader), second);
 }

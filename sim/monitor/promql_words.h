@@ -38,8 +38,8 @@ bool reader_need_sign(struct reader *reader, char sign);
 /* Prometheus knows what stands here, and it is not built. */
 bool reader_knows(struct reader *reader);
 /* These give 0, which is no node. */
-uint16_t reader_fail(struct reader *reader, enum error_id id, struct piece piece,
+uint16_t reader_fail(struct reader *reader, const struct error_code *id, struct piece piece,
                      const char *second);
-uint16_t reader_fail_here(struct reader *reader, enum error_id id, const char *second);
+uint16_t reader_fail_here(struct reader *reader, const struct error_code *id, const char *second);
 
 #endif

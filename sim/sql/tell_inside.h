@@ -73,7 +73,7 @@ bool tell_last_name(struct tell *tell, char name[TELL_NAME_BYTES]); /* of a.b.c 
 bool tell_fail(struct tell *tell, const char *at, const char *postgres, const char *mysql,
                const char *a, const char *b);
 bool tell_fail_syntax(struct tell *tell);
-bool tell_fail_lab(struct tell *tell, enum error_id id, const char *word);
+bool tell_fail_lab(struct tell *tell, const struct error_code *id, const char *word);
 
 /* --- values ----------------------------------------------------------------------------------- */
 

@@ -183,7 +183,7 @@ bool tell_fail(struct tell *tell, const char *at, const char *postgres, const ch
     return false;
 }
 
-bool tell_fail_lab(struct tell *tell, enum error_id id, const char *word)
+bool tell_fail_lab(struct tell *tell, const struct error_code *id, const char *word)
 {
     if (tell->failed)
         return false;

@@ -10,6 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
+
 #define README      "README.txt"
 #define PART        ".part"
 #define DEPTH_MOST  5u

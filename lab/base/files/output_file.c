@@ -11,12 +11,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
+
 #define LINKS_MOST 40 /* as the kernel follows */
 #define PARTS_MOST 99 /* left by programs that were killed, or written by others now */
 
 static struct output_file *first; /* all that are open */
 
-static bool fail(struct error *error, enum error_id id, const char *path, int reason)
+static bool fail(struct error *error, const struct error_code *id, const char *path, int reason)
 {
     return error_set(error, id, 0, path, reason ? strerror(reason) : NULL, NULL, NULL);
 }

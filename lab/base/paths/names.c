@@ -1,4 +1,5 @@
 /* Places by name. */
+#include "lab/base/errors.h"
 #include "lab/base/paths/places.h"
 
 #include <errno.h>

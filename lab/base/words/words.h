@@ -6,10 +6,6 @@
 
 #include "sim/engine/error.h"
 
-struct words {
-    const char *in[LANGUAGES];
-};
-
 /* WORD_NAME points to its words. */
 #define WORD(id, en, ko) extern const struct words WORD_##id[1];
 #include "lab/base/words/words.def"

@@ -1,4 +1,5 @@
 /* A brief's folder: finding it, reading it, giving it back. */
+#include "lab/base/errors.h"
 #include "lab/course/brief/inside.h"
 
 #include <stdio.h>
@@ -86,7 +87,7 @@ char *brief_find(const char *word)
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static const char *sentence(enum error_id id, enum language language)
+static const char *sentence(const struct error_code *id, enum language language)
 {
     bool ko = language == LANGUAGE_KO;
     if (id == ERROR_LESSON_STEP)

@@ -1,4 +1,5 @@
 /* `outage check` of a brief: its texts, and that each known design does what its name says. */
+#include "lab/base/errors.h"
 #include "lab/course/brief/inside.h"
 
 #include <dirent.h>

@@ -1,4 +1,5 @@
 /* The `lab` fences of a brief: its trials with their needs, and the cheaper design. */
+#include "lab/base/errors.h"
 #include "lab/course/brief/inside.h"
 
 #include <stdio.h>
@@ -17,7 +18,7 @@ struct fence {
     uint32_t first_need;
 };
 
-static bool fail(struct fence *fence, enum error_id id, const char *a, const char *b)
+static bool fail(struct fence *fence, const struct error_code *id, const char *a, const char *b)
 {
     return reading_fail(fence->reading, fence->command.line, 1, id, a, b);
 }

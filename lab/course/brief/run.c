@@ -1,4 +1,5 @@
 /* One run of a trial.  Its needs are looked at each second, and count where they stand. */
+#include "lab/base/errors.h"
 #include "lab/course/brief/inside.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
 /* Checks that run an incident: the phone rings, the signs are there, and each way ends as said. */
+#include "lab/base/errors.h"
 #include "lab/course/incident/check.h"
 
 #include <stdlib.h>
@@ -18,8 +19,8 @@ struct night {
     uint64_t fault_ns;
 };
 
-static void fail(const struct night *night, uint32_t line, const char *word, enum error_id id,
-                 const char *a, const char *b)
+static void fail(const struct night *night, uint32_t line, const char *word,
+                 const struct error_code *id, const char *a, const char *b)
 {
     check_fail(&night->check->check, incident_spot(night->check, line, word), id, a, b, NULL);
 }

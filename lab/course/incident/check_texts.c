@@ -1,4 +1,5 @@
 /* Checks of an incident's two texts. */
+#include "lab/base/errors.h"
 #include "lab/course/incident/check.h"
 #include "lab/course/incident/reading.h"
 
@@ -8,7 +9,7 @@
 #include "lab/base/paths/places.h"
 
 static void fail(struct incident_check *check, enum language language, uint32_t line,
-                 const char *word, enum error_id id, const char *a, const char *b)
+                 const char *word, const struct error_code *id, const char *a, const char *b)
 {
     check_fail(&check->check, spot_text(&check->incident->text[language], line, word), id, a, b,
                NULL);

@@ -1,10 +1,11 @@
 /* Checks of an incident's world.lab that need no run. */
+#include "lab/base/errors.h"
 #include "lab/course/incident/check.h"
 
 #include <string.h>
 
-static void fail(struct incident_check *check, uint32_t line, const char *word, enum error_id id,
-                 const char *a, const char *b)
+static void fail(struct incident_check *check, uint32_t line, const char *word,
+                 const struct error_code *id, const char *a, const char *b)
 {
     check_fail(&check->check, incident_spot(check, line, word), id, a, b, NULL);
 }

@@ -1,4 +1,5 @@
 /* An incident's folder: reading it and giving it back. */
+#include "lab/base/errors.h"
 #include "lab/course/incident/seal.h"
 
 #include <stdio.h>
@@ -113,7 +114,7 @@ void incident_files_release(struct incident_files *files)
 }
 
 /* A file that is too large is told as that, whatever else follows from it. */
-static bool file_fail(const char *path, enum error_id id, struct error *error,
+static bool file_fail(const char *path, const struct error_code *id, struct error *error,
                       enum language language, struct text *why)
 {
     struct command nothing = {.line = 1};
@@ -147,7 +148,7 @@ bool incident_files_read(const char *path, struct incident_files *files, enum la
     char *sealed = reading_file(path, &bytes, &error); /* a folder is no file */
     if (error.id == ERROR_FILE_HUGE)
         return file_fail(path, ERROR_FILE_HUGE, &error, language, why);
-    enum error_id wrong = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;
+    const struct error_code *wrong = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;
     bool read = sealed ? wrong == ERROR_NONE || file_fail(path, wrong, &error, language, why)
                        : folder_read(path, files, language, why);
     free(sealed);

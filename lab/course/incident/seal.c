@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/base/words/words.h"
 
@@ -130,7 +131,7 @@ static const char *letters_find(const char *at, const char *end)
     return at;
 }
 
-enum error_id seal_read(const char *words, size_t bytes, struct incident_files *files)
+const struct error_code *seal_read(const char *words, size_t bytes, struct incident_files *files)
 {
     const char *end = words + bytes, *last = NULL;
     size_t packed_bytes;

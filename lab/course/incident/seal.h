@@ -29,6 +29,6 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
 
 /* The files in a sealed text; the caller frees them with incident_files_release.  ERROR_NONE, or
  * what is wrong with it. */
-enum error_id seal_read(const char *words, size_t bytes, struct incident_files *files);
+const struct error_code *seal_read(const char *words, size_t bytes, struct incident_files *files);
 
 #endif

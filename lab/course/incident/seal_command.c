@@ -1,4 +1,5 @@
 /* outage seal, outage open: from a folder or a world to one text for a friend, and back. */
+#include "lab/base/errors.h"
 #include "lab/course/incident/seal.h"
 
 #include <errno.h>
@@ -16,7 +17,8 @@
 #define PATH_BYTES 4096
 #define SEEDS      2 /* before it leaves the house; `outage check` tries more */
 
-static int fail(const char *path, enum error_id id, const char *a, enum language language)
+static int fail(const char *path, const struct error_code *id, const char *a,
+                enum language language)
 {
     struct error error;
     error_set(&error, id, 0, path, a, NULL, NULL);
@@ -180,7 +182,7 @@ int open_command(int argc, char **argv, enum language language)
         batch_error(argv[1], NULL, &error, language);
         return STATUS_WRONG;
     }
-    enum error_id wrong = seal_read(sealed, bytes, &files);
+    const struct error_code *wrong = seal_read(sealed, bytes, &files);
     free(sealed);
     if (wrong != ERROR_NONE)
         return fail(argv[1], wrong, NULL, language);

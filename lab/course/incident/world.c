@@ -1,4 +1,5 @@
 /* The lines of an incident's world: what is the learner's, and what is for authors. */
+#include "lab/base/errors.h"
 #include "lab/course/incident/reading.h"
 
 #include <stdlib.h>

@@ -112,7 +112,7 @@ const char *check_word(char words[COMMAND_BYTES], const char *line, const struct
     return words;
 }
 
-void check_fail(struct check *check, struct spot spot, enum error_id id, const char *a,
+void check_fail(struct check *check, struct spot spot, const struct error_code *id, const char *a,
                 const char *b, const char *c)
 {
     struct error error;

@@ -49,7 +49,7 @@ struct spot spot_text(const struct lesson_text *text, uint32_t line, const char 
 struct spot spot_world(const struct check *check, uint32_t line, const char *word);
 
 /* Reports a failure at a place of a file; counts it, once. */
-void check_fail(struct check *check, struct spot spot, enum error_id id, const char *a,
+void check_fail(struct check *check, struct spot spot, const struct error_code *id, const char *a,
                 const char *b, const char *c);
 void check_fail_error(struct check *check, struct spot spot, const struct error *error);
 

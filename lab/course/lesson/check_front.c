@@ -1,4 +1,5 @@
 /* Checks of a lesson's front matter: its id is its folder's, what it needs is there. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 
 #include <stdlib.h>

@@ -1,4 +1,5 @@
 /* Checks that what a lesson's commands name is there: metrics, faults, components, parameters. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 #include "lab/course/lesson/own.h"
 
@@ -42,18 +43,10 @@ static void metric_check(struct check *check, struct session *run, uint32_t line
 /* A part is as it happens to be: such a fault is no mistake of the lesson's. */
 static bool always_wrong(const struct error *error)
 {
-    switch (error->id) {
-    case ERROR_NOT_UP:
-    case ERROR_IS_UP:
-    case ERROR_NOT_PAUSED:
-    case ERROR_IS_PAUSED:
-    case ERROR_NO_POWER:
-    case ERROR_HAS_POWER:
-    case ERROR_MACHINE_OFF:
-        return false;
-    default:
-        return true;
-    }
+    const struct error_code *id = error->id;
+    return id != ERROR_NOT_UP && id != ERROR_IS_UP && id != ERROR_NOT_PAUSED &&
+           id != ERROR_IS_PAUSED && id != ERROR_NO_POWER && id != ERROR_HAS_POWER &&
+           id != ERROR_MACHINE_OFF;
 }
 
 /* A line of the lesson at the beginning of its world; what is wrong with it stands at `line`. */

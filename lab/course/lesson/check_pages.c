@@ -1,4 +1,5 @@
 /* `outage check`: on the smallest screen no text of the lesson is cut. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 #include "lab/course/lesson/pages.h"
 

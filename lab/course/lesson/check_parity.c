@@ -1,4 +1,5 @@
 /* Checks that both languages say the same, and that nothing that a lesson needs is missing. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* Checks that run the lesson's world: its expects, its answers under other seeds, its goals. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 
 #include <stdlib.h>

@@ -1,4 +1,5 @@
 /* Checks of a lesson's words: no number and no place from nowhere, no mark that is left over. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 
 #include <stdlib.h>
@@ -11,7 +12,7 @@ enum {
     WORDS_FILLED = 2   /* the lab fills its {places} in */
 };
 
-struct words {
+struct prose_check {
     struct check *check;
     struct session *run;
     const struct lesson_text *text;
@@ -19,13 +20,14 @@ struct words {
     unsigned asked;
 };
 
-static void words_fail(const struct words *words, const char *word, enum error_id id, const char *a)
+static void words_fail(const struct prose_check *words, const char *word,
+                       const struct error_code *id, const char *a)
 {
     check_fail(words->check, spot_text(words->text, words->line, word), id, a, NULL, NULL);
 }
 
 /* A {place} at `at`: the bytes it takes; 0 when it is only a brace of code. */
-static size_t place_check(const struct words *words, const char *at, bool code)
+static size_t place_check(const struct prose_check *words, const char *at, bool code)
 {
     char name[96], whole[100];
     struct text inside = TEXT(name), braces = TEXT(whole);
@@ -48,7 +50,7 @@ static size_t place_check(const struct words *words, const char *at, bool code)
 }
 
 /* The words without places, marks and code. */
-static char *plain_of(const struct words *words, const char *from)
+static char *plain_of(const struct prose_check *words, const char *from)
 {
     char *plain = malloc(strlen(from) + 1), *to = plain;
     bool code = false;
@@ -70,7 +72,7 @@ static char *plain_of(const struct words *words, const char *from)
     return plain;
 }
 
-static void stars_check(const struct words *words, const char *plain)
+static void stars_check(const struct prose_check *words, const char *plain)
 {
     char word[64];
     struct text text = TEXT(word);
@@ -82,7 +84,7 @@ static void stars_check(const struct words *words, const char *plain)
     words_fail(words, text.cut ? "**" : word, ERROR_LESSON_STARS, NULL);
 }
 
-static void words_check(const struct words *words, const char *written)
+static void words_check(const struct prose_check *words, const char *written)
 {
     char *plain = plain_of(words, written);
     const char *at = plain;
@@ -97,7 +99,7 @@ static void words_check(const struct words *words, const char *written)
 /* --- which words are asked what --------------------------------------------------------------- */
 
 /* A belief and an offered choice are somebody's guess: their numbers may be from nowhere. */
-static void question_check(struct words words, enum lesson_step step,
+static void question_check(struct prose_check words, enum lesson_step step,
                            const struct question *question)
 {
     words.run = scene_of(words.check, step, question->part)->told;
@@ -161,7 +163,7 @@ void check_words(struct check *check)
 {
     for (unsigned language = 0; language < 2; language++) {
         const struct lesson_text *text = &check->lesson->text[language];
-        struct words words = {.check = check, .run = check->scenes[0].told, .text = text};
+        struct prose_check words = {.check = check, .run = check->scenes[0].told, .text = text};
         check_file(check, text);
         for (unsigned key = FRONT_TITLE; key < FRONT_KEYS; key++) {
             words.line = text->front[key].line;

@@ -1,4 +1,5 @@
 /* The front matter of a lesson: its keys between two lines of ---. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/reading.h"
 
 #include <stdlib.h>
@@ -14,7 +15,7 @@ static bool is_border(const char *line)
 const char *const lesson_front_keys[FRONT_KEYS] = {"id",   "title", "minutes", "needs",
                                                    "asks", "view",  "meeting"};
 
-static enum error_id front_error(const struct reading *reading)
+static const struct error_code *front_error(const struct reading *reading)
 {
     return reading->form ? reading->form->front : ERROR_LESSON_FRONT;
 }

@@ -9,6 +9,7 @@
 #include <uninorm.h>
 #include <unistr.h>
 
+#include "lab/base/errors.h"
 #include "lab/session/language/text_file.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/base/paths/places.h"
@@ -38,8 +39,8 @@ enum lesson_step reading_step(const struct reading *reading, const char *name)
     return STEP_COUNT;
 }
 
-bool reading_fail(struct reading *reading, uint32_t line, uint32_t column, enum error_id id,
-                  const char *a, const char *b)
+bool reading_fail(struct reading *reading, uint32_t line, uint32_t column,
+                  const struct error_code *id, const char *a, const char *b)
 {
     struct error error;
     if (reading->failed)

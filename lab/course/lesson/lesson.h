@@ -162,7 +162,7 @@ struct lesson_form {
     const char *const *headings; /* ends with NULL; at most STEP_COUNT */
     /* What is said of a heading that is none of them, of text before the first one, and of a line
      * of the front matter that is missing or unknown. */
-    enum error_id unknown, before, front;
+    const struct error_code *unknown, *before, *front;
 };
 /* Reads such a text out of memory; `path` is for errors.  False with "FILE:LINE:COLUMN: ..." in
  * `why`; lesson_text_release in both cases. */

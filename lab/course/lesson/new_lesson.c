@@ -1,4 +1,5 @@
 /* outage new lesson|incident|brief NAME: a copy of its skeleton, under the next number. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/authoring.h"
 
 #include <errno.h>
@@ -33,8 +34,8 @@ static unsigned file_count(const struct making *making)
     return making->kind->shelf == SHELF_BRIEFS ? FILES : FILES - KNOWN_FILES;
 }
 
-static bool fail(const struct making *making, const char *path, enum error_id id, const char *a,
-                 const char *b)
+static bool fail(const struct making *making, const char *path, const struct error_code *id,
+                 const char *a, const char *b)
 {
     char words[512];
     struct text text = TEXT(words);

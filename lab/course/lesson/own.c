@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
+
 /* --- what is offered -------------------------------------------------------------------------- */
 
 static const struct question *number_asked(const struct lesson_text *text, uint32_t part)

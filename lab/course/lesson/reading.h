@@ -16,7 +16,7 @@ struct reading_more {
     bool (*fence)(struct reading *reading, unsigned heading, const char *info, char *lines,
                   uint32_t line);
     /* Its own sentence for an error, with {0}; NULL: the usual one. */
-    const char *(*sentence)(enum error_id id, enum language language);
+    const char *(*sentence)(const struct error_code *id, enum language language);
     void *user;
 };
 
@@ -35,8 +35,8 @@ struct reading {
 };
 
 /* Writes the place and the sentence of an error once; returns false. */
-bool reading_fail(struct reading *reading, uint32_t line, uint32_t column, enum error_id id,
-                  const char *a, const char *b);
+bool reading_fail(struct reading *reading, uint32_t line, uint32_t column,
+                  const struct error_code *id, const char *a, const char *b);
 
 /* All of a text out of memory, into reading->to, which keeps a copy of it and of the path. */
 bool reading_text(struct reading *reading, const char *source);

@@ -1,5 +1,6 @@
 /* The commands that stand in lessons only: predict answer miss ask goal hint reveal price source
  * own view. */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/course/lesson/pace.h"
 
@@ -16,8 +17,8 @@ struct lesson_command {
     const char *line;
 };
 
-static bool fail(const struct lesson_command *c, unsigned word, enum error_id id, const char *a,
-                 const char *b)
+static bool fail(const struct lesson_command *c, unsigned word, const struct error_code *id,
+                 const char *a, const char *b)
 {
     uint32_t column = word < c->command.count ? c->command.words[word].column : 1;
     return reading_fail(c->reading, c->command.line, column, id, a, b);

@@ -1,5 +1,6 @@
 /* The Markdown of a lesson becomes blocks: paragraphs, items, code, and the lines of `lab` fences.
  */
+#include "lab/base/errors.h"
 #include "lab/course/lesson/reading.h"
 
 #include <md4c.h>

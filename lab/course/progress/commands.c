@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/base/files/output_file.h"
 #include "lab/tui/term/wall.h"
 #include "lab/session/language/language.h"

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/base/files/folder.h"
 #include "lab/tui/term/wall.h"
 #include "lab/base/words/words.h"

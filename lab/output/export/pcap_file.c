@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "sim/net/tls.h"
 #include "sim/net/way.h"
 

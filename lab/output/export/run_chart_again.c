@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/output/export/run_chart_state.h"
 #include "lab/base/files/output_file.h"
 #include "lab/session/language/commands.h"

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
+
 void trace_file_open(struct trace_file *trace, struct output_file *output, bool goes_back)
 {
     bool held = goes_back && !output->own;

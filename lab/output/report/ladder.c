@@ -1,6 +1,7 @@
 /*
  * report ladder: the packets of a connection as lines, by replay.
  */
+#include "lab/base/errors.h"
 #include "lab/output/ladder/ladder.h"
 
 #include <stdlib.h>

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/output/report/life.h"
+#include "lab/base/errors.h"
 #include "lab/output/report/report.h"
 #include "sim/engine/need.h"
 #include "sim/ledger/ledger.h"

@@ -3,6 +3,7 @@
  */
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/output/report/report.h"
 #include "lab/session/query.h"
 #include "sim/engine/need.h"

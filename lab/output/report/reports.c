@@ -2,6 +2,7 @@
  * The tables for people: `report NAME`.  One row a report; help, completion and errors read the
  * same rows.  Reports about the parts of one kind stand in the kind's own row (struct kind_report).
  */
+#include "lab/base/errors.h"
 #include "lab/output/report/report.h"
 
 #include <string.h>

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "lab/base/files/thread.h"
 #include "lab/output/report/spof_run.h"
 

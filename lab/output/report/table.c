@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/output/report/differ.h"
 #include "lab/output/report/report.h"
 

@@ -1,4 +1,5 @@
 /* Search over the lessons' texts, the tables of kinds and the list of errors. */
+#include "lab/base/errors.h"
 #include "lab/screens/found/search.h"
 
 #include <ctype.h>
@@ -113,13 +114,14 @@ static void search_kinds(struct model *model, const struct wanted *wanted)
     }
 }
 
-static void search_errors(struct model *model, const struct wanted *wanted)
+static void search_errors(struct model *model, const struct wanted *wanted,
+                          const struct error_code *const *codes)
 {
-    for (unsigned i = ERROR_NONE + 1; i < ERROR_COUNT; i++) {
+    for (; *codes; codes++) {
         char words[400], whole[FOUND_BYTES];
         struct text sentence = TEXT(words), text = TEXT(whole);
         struct error error;
-        error_set(&error, (enum error_id)i, 0, "A", "B", "C", "D");
+        error_set(&error, *codes, 0, "A", "B", "C", "D");
         text_clear(&sentence);
         error_add(&sentence, &error, model->language);
         if (!speaks(words, wanted))
@@ -178,7 +180,8 @@ void search_run(struct model *model)
     text_add(&text, typed);
     search_lessons(model, &wanted);
     search_kinds(model, &wanted);
-    search_errors(model, &wanted);
+    search_errors(model, &wanted, sim_errors);
+    search_errors(model, &wanted, lab_errors);
     if (!found->count) {
         *found = before;
         model_tell(model, "%s", model_say(model, WORD_NOT_FOUND));

@@ -6,6 +6,7 @@
 
 #include "lab/app/home.h"
 #include "lab/app/keys.h"
+#include "lab/base/errors.h"
 #include "lab/base/paths/places.h"
 #include "lab/screens/home/cursor.h"
 #include "lab/screens/home/orders.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/base/files/program.h"

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "lab/search/sweep/sweep_plan.h"
 #include "lab/version.h"
 

@@ -3,6 +3,7 @@
  */
 #include <inttypes.h>
 
+#include "lab/base/errors.h"
 #include "lab/search/sweep/sweep.h"
 
 bool sweep_form_take(struct sweep_form *form, int option, const char *argument)

@@ -4,6 +4,7 @@
  * Each line stands alone: its last cell names the settings and metrics that it holds, with their
  * units, so that lines can be joined, sorted and split without their header.
  */
+#include "lab/base/errors.h"
 #include "lab/search/sweep/sweep.h"
 
 #include <inttypes.h>

@@ -6,6 +6,7 @@
 #include <signal.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/search/sweep/sweep.h"
 
 static bool options_read(struct sweep_form *form, int argc, char **argv)

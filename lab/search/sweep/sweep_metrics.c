@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/search/sweep/sweep_plan.h"
 #include "lab/output/export/telling.h"
 #include "sim/ledger/ledger.h"

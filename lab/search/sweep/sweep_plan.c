@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
+
 #define VALUE_BYTES 1024
 
 /* --- settings --------------------------------------------------------------------------------- */

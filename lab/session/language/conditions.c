@@ -2,6 +2,7 @@
  * Conditions as they are written: METRIC OP VALUE [within W].  Which metric is meant, and what it
  * is now, the session knows.
  */
+#include "lab/base/errors.h"
 #include "lab/session/language/language.h"
 
 #include <string.h>

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/session/language/commands.h"
 #include "sim/engine/need.h"
 

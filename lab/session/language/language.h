@@ -5,6 +5,7 @@
 #ifndef LAB_SESSION_LANGUAGE_LANGUAGE_H
 #define LAB_SESSION_LANGUAGE_LANGUAGE_H
 
+#include "lab/base/errors.h"
 #include "sim/sim.h"
 
 /* A comment at the top of a world's file that begins so is its title in Korean. */

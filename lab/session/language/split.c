@@ -2,6 +2,7 @@
  * Lines become commands and commands lines: words, quotes, comments, UTF-8, and the place of an
  * error.
  */
+#include "lab/base/errors.h"
 #include "lab/session/language/language.h"
 
 #include <string.h>
@@ -78,8 +79,8 @@ bool language_too_long(struct error *error)
     return error_set(error, ERROR_LINE_TOO_LONG, 0, words, bytes, NULL, NULL);
 }
 
-static bool split_error(struct reader *reader, enum error_id id, uint32_t column, uint32_t line,
-                        struct error *error)
+static bool split_error(struct reader *reader, const struct error_code *id, uint32_t column,
+                        uint32_t line, struct error *error)
 {
     memset(reader->command, 0, sizeof *reader->command);
     reader->command->line = line;

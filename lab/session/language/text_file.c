@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistr.h>
 
+#include "lab/base/errors.h"
 #include "lab/base/files/input_file.h"
 #include "lab/session/language/text_file.h"
 

@@ -64,12 +64,12 @@ static void wires_draw(const struct drawing *drawing)
 /* --- boxes ------------------------------------------------------------------------------------ */
 
 /* Room for the words of a box. */
-struct words {
+struct box_text {
     char title[WORDS_BYTES], lines[TANK_LINES][WORDS_BYTES];
 };
 
 /* One part: its state stands in the frame where it has room, else inside. */
-static void one_take(const struct node *node, const struct map_item *item, struct words *words,
+static void one_take(const struct node *node, const struct map_item *item, struct box_text *words,
                      struct tank *tank)
 {
     int inside = item->columns - 3, count = 0;
@@ -92,7 +92,7 @@ static void one_take(const struct node *node, const struct map_item *item, struc
 }
 
 /* Several: who of them is dead, else what one of them lacks, else that they are well. */
-static bool many_take(const struct some *some, const struct map_item *item, struct words *words,
+static bool many_take(const struct some *some, const struct map_item *item, struct box_text *words,
                       struct tank *tank)
 {
     int dead = some_dead(some), inside = item->columns - 3;
@@ -183,7 +183,7 @@ static void far_calls_draw(const struct drawing *drawing, const struct some *som
 static void box_draw(struct drawing *drawing, const struct map_item *item, bool red_above)
 {
     struct some some = some_of(drawing, item);
-    struct words words;
+    struct box_text words;
     struct tank tank;
     struct canvas box;
     bool marked = false;

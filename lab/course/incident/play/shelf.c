@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "lab/base/errors.h"
 #include "lab/base/paths/places.h"
 
 struct incident *oncall_find(const char *name, enum language language, struct text *why)

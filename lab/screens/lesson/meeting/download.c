@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "lab/app/home.h"
+#include "lab/base/errors.h"
 #include "lab/base/files/output_file.h"
 #include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/meeting/meeting.h"

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "lab/base/errors.h"
 #include "lab/course/incident/seal.h"
 
 /* A store without a file: a kill loses what it had. */

@@ -4,6 +4,7 @@
  */
 #include "tests/unit/fixtures/lab_fixture.h"
 
+#include "lab/base/errors.h"
 #include "lab/output/ladder/ladder.h"
 
 #define WORLD                                                                                      \

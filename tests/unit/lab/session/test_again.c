@@ -8,6 +8,8 @@
 #include "tests/unit/fixtures/outside_fixture.h"
 #include "tests/unit/fixtures/shared_run.h"
 
+#include "lab/base/errors.h"
+
 static void share(struct session *session, struct shared *shared)
 {
     shared->used = 0;
@@ -86,7 +88,7 @@ static void broken_lines_are_named(void **unused)
     (void)unused;
     static const struct {
         const char *line;
-        enum error_id id;
+        const struct error_code *id;
         uint32_t column;
     } lines[] = {
         {"heard", ERROR_MISSING_WORD, 1},
@@ -113,7 +115,8 @@ static void broken_lines_are_named(void **unused)
         snprintf(script, sizeof script, "%s\nseed 1\n", lines[i].line);
         assert_null(session_open(script, strlen(script), &options, &error));
         if (error.id != lines[i].id || error.column != lines[i].column || error.line != number)
-            fail_msg("%s: error %d in %u:%u", lines[i].line, error.id, error.line, error.column);
+            fail_msg("%s: error `%s` in %u:%u", lines[i].line,
+                     error_template(error.id, LANGUAGE_EN), error.line, error.column);
     }
 }
 

@@ -4,6 +4,8 @@
  */
 #include "tests/unit/fixtures/session_fixture.h"
 
+#include "lab/base/errors.h"
+
 static struct session *branching(const char *script)
 {
     struct session *session = opened_with(script, true);

@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "lab/base/errors.h"
 #include "lab/session/session.h"
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/shared_run.h"

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "lab/base/errors.h"
 #include "lab/session/language/language.h"
 
 static void assert_words(const char *line, unsigned count, const char *const *words)
@@ -57,7 +58,7 @@ static void what_is_no_line_has_its_place(void **unused)
     (void)unused;
     static const struct {
         const char *line;
-        enum error_id id;
+        const struct error_code *id;
         uint32_t column;
     } rows[] = {
         {"kill \"cache", ERROR_OPEN_QUOTE, 6},

@@ -4,6 +4,8 @@
  */
 #include "tests/unit/fixtures/session_fixture.h"
 
+#include "lab/base/errors.h"
+
 /* --- time ------------------------------------------------------------------------------------- */
 
 static void a_headless_run_ends_where_it_should(void **unused)

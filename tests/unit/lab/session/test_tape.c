@@ -1,6 +1,7 @@
 /*
  * What an app outside said is part of the run: any way of going through time plays it again.
  */
+#include "lab/base/errors.h"
 #include "lab/session/history/tape.h"
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/outside_fixture.h"

@@ -6,6 +6,8 @@
 #include "tests/unit/fixtures/session_fixture.h"
 #include "tests/unit/fixtures/shared_run.h"
 
+#include "lab/base/errors.h"
+
 #define END_NS (9 * SECOND_NS)
 
 static const char *const commands[] = {"power-cut redis-1",

@@ -399,7 +399,7 @@ static void wrong_clients_are_errors(void **unused)
     (void)unused;
     static const struct {
         const char *line;
-        enum error_id id;
+        const struct error_code *id;
         unsigned word;
     } wrong[] = {
         {"add client c on app-1 op=http via=cache", ERROR_CLIENT_NOWHERE, 6},
@@ -417,7 +417,8 @@ static void wrong_clients_are_errors(void **unused)
         uint64_t digest = trace_digest(world);
         struct error error = plain_try(world, wrong[i].line);
         if (error.id != wrong[i].id || error.word != wrong[i].word)
-            fail_msg("%s: error %u at word %u", wrong[i].line, error.id, error.word);
+            fail_msg("%s: error `%s` at word %u", wrong[i].line,
+                     error_template(error.id, LANGUAGE_EN), error.word);
         assert_true(trace_digest(world) == digest);
     }
     plain_close(world);

@@ -82,7 +82,7 @@ static void test_good(void **state)
 struct bad {
     const char *words;
     enum unit unit;
-    enum error_id id;
+    const struct error_code *id;
 };
 
 static void test_bad(void **state)
@@ -116,7 +116,7 @@ static void test_bad(void **state)
         if (value_parse(rows[i].words, rows[i].unit, NULL, &number, &error))
             fail_msg("`%s` was taken", rows[i].words);
         if (error.id != rows[i].id)
-            fail_msg("`%s`: error %u", rows[i].words, error.id);
+            fail_msg("`%s`: error `%s`", rows[i].words, error_template(error.id, LANGUAGE_EN));
     }
 }
 

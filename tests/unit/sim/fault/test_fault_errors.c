@@ -3,7 +3,7 @@
 
 static const struct {
     const char *line;
-    enum error_id id;
+    const struct error_code *id;
     unsigned word;
 } wrong[] = {
     {"kill", ERROR_MISSING_WORD, 0},

@@ -99,7 +99,7 @@ static void break_something(struct world *world)
     const char *line = !safe && draw(2) ? ONE_OF(power) : ONE_OF(lines);
     if (safe && strstr(line, "partitions"))
         return; /* keys would move */
-    enum error_id error = plain_try(world, line).id;
+    const struct error_code *error = plain_try(world, line).id;
     if (seed_count == 1 && error == ERROR_NONE)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
 }

@@ -121,7 +121,7 @@ static void what_is_outside_is_refused(void **state)
     (void)state;
     static const struct {
         const char *words;
-        enum error_id error;
+        const struct error_code *error;
         unsigned byte;
     } cases[] = {
         {"", ERROR_PROMQL_ENDS, 0},
@@ -167,9 +167,9 @@ static void what_is_outside_is_refused(void **state)
         struct error error = {.id = ERROR_NONE};
         bool taken = promql_check(lab, cases[i].words, &error);
         if (taken || error.id != cases[i].error || error.byte != cases[i].byte)
-            fail_msg("%s: %s, error %u at %u, not %u at %u", cases[i].words,
-                     taken ? "taken" : "refused", error.id, error.byte, cases[i].error,
-                     cases[i].byte);
+            fail_msg("%s: %s, error `%s` at %u, not `%s` at %u", cases[i].words,
+                     taken ? "taken" : "refused", error_template(error.id, LANGUAGE_EN), error.byte,
+                     error_template(cases[i].error, LANGUAGE_EN), cases[i].byte);
     }
 }
 

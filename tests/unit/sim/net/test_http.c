@@ -308,7 +308,7 @@ static void a_client_says_what_is_wrong(void **unused)
 {
     static const struct {
         const char *line;
-        enum error_id id;
+        const struct error_code *id;
         unsigned word;
     } cases[] = {
         {"add client d on app-1 to=web op=set", ERROR_CLIENT_NO_STORE, 5},
@@ -326,7 +326,8 @@ static void a_client_says_what_is_wrong(void **unused)
     for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct error error = plain_try(world, cases[i].line);
         if (error.id != cases[i].id || error.word != cases[i].word)
-            fail_msg("%s: error %u at word %u", cases[i].line, error.id, error.word);
+            fail_msg("%s: error `%s` at word %u", cases[i].line,
+                     error_template(error.id, LANGUAGE_EN), error.word);
     }
     plain_say(world, "set c to=cache op=set");
     plain_close(world);

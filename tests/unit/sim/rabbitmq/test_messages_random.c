@@ -137,7 +137,7 @@ static void break_something(struct world *world)
         line = ONE_OF(dead);
     if (quorum && strstr(line, "destroy"))
         return; /* new disks may take what most had */
-    enum error_id error = plain_try(world, line).id;
+    const struct error_code *error = plain_try(world, line).id;
     if (seed_count == 1 && error == ERROR_NONE)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
 }

@@ -235,7 +235,9 @@ static void mistakes_are_told(void **unused)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct error error = plain_try(world, rows[i].line);
         if (error.id != rows[i].error)
-            fail_msg("%s: error %u, not %u", rows[i].line, error.id, rows[i].error);
+            fail_msg("%s: error `%s`, not `%s`", rows[i].line,
+                     error_template(error.id, LANGUAGE_EN),
+                     error_template(rows[i].error, LANGUAGE_EN));
     }
     assert_string_equal(plain_answer(world, "tell plain CLUSTER INFO"),
                         "ERR This instance has cluster support disabled");

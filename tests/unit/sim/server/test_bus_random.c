@@ -117,7 +117,7 @@ static void break_something(struct world *world)
                                         "set hub client-output-buffer-limit=\"pubsub 64kb 16kb 1\"",
                                         "set hub vm_memory_high_watermark=0.0001"};
     const char *line = ONE_OF(lines);
-    enum error_id error = plain_try(world, line).id;
+    const struct error_code *error = plain_try(world, line).id;
     if (seed_count == 1 && error == ERROR_NONE)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
 }

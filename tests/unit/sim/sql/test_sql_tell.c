@@ -356,8 +356,10 @@ static void odd_statements_get_an_answer_or_an_error(void **state)
             for (unsigned i = 0; n % 50 == 0 && i < 600; i++)
                 text_add(&text, repeated[n / 50 % (sizeof repeated / sizeof repeated[0])]);
             struct error error = plain_try(world, line);
-            assert_true(error.id == ERROR_NONE ||
-                        (error.id >= ERROR_SQL_NOT_SIMULATED && error.id <= ERROR_SQL_WOULD_WAIT));
+            assert_true(error.id == ERROR_NONE || error.id == ERROR_SQL_NOT_SIMULATED ||
+                        error.id == ERROR_SQL_NO_TRANSACTION || error.id == ERROR_SQL_TOO_LONG ||
+                        error.id == ERROR_SQL_ONLY_COUNT || error.id == ERROR_SQL_SESSION_SETTING ||
+                        error.id == ERROR_SQL_TOO_MANY_TABLES || error.id == ERROR_SQL_WOULD_WAIT);
         }
         same(world, "db.waiting", 4);
         plain_check(world);

@@ -1,0 +1,16 @@
+/* The lab's errors.  They are kept out of sim/, so that a new message does not rebuild it. */
+#ifndef LAB_BASE_ERRORS_H
+#define LAB_BASE_ERRORS_H
+
+#include "sim/engine/error.h"
+
+#define ERROR(id, en, ko)                  extern const struct error_code ERROR_##id[1];
+#define ERROR_WITH_TERMS(id, mask, en, ko) ERROR(id, en, ko)
+#include "lab/base/errors.def"
+#undef ERROR_WITH_TERMS
+#undef ERROR
+
+/* Every error of the lab, for the search.  NULL ends the list. */
+extern const struct error_code *const lab_errors[];
+
+#endif
