@@ -5,6 +5,8 @@
 #ifndef SIM_ENGINE_TEXT_H
 #define SIM_ENGINE_TEXT_H
 
+#include <inttypes.h>
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -19,10 +21,28 @@ struct text {
 /* An empty text over an array: struct text t = TEXT(buffer); */
 #define TEXT(array) ((struct text){(array), sizeof(array), 0, false})
 
+/* Appends like printf.  It supports %s %c %d %u %x %X, the flags `-` `0` `+`, the sizes l, ll and
+ * z, and a precision for %s.  A width counts screen cells, so Korean text lines up; a precision
+ * counts bytes.  There is no floating point. */
+void text_printf(struct text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void text_vprintf(struct text *text, const char *format, va_list list)
+    __attribute__((format(printf, 2, 0)));
+
+/* A number with thousands separators, for %s.  The string lives until the end of the statement. */
+#define GROUPED(number) (grouped_digits(number).digits)
+struct grouped_digits {
+    char digits[27];
+};
+struct grouped_digits grouped_digits(uint64_t number);
+
+/* The number of cells that a terminal needs for so many bytes of UTF-8. */
+size_t text_cells(const char *string, size_t bytes);
+
 void text_clear(struct text *text);
 void text_add(struct text *text, const char *words);
 void text_add_bytes(struct text *text, const char *at, size_t bytes);
 void text_add_char(struct text *text, char c);
+void text_add_repeated(struct text *text, char c, size_t count);
 void text_add_lower(struct text *text, const char *words); /* A-Z as a-z */
 void text_add_ip(struct text *text, uint32_t address);     /* 10.0.0.4 */
 void text_add_u64(struct text *text, uint64_t number);
