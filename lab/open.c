@@ -124,8 +124,9 @@ static void say_version(struct model *model, const struct address *address)
     text_clear(&words);
     text_add_template(
         &words,
-        model_in(model, "The link is of version {0}, this lab is {1}: your line will not be taken.",
-                 "링크는 버전 {0}, 여기는 {1}입니다. 여기서 만든 줄은 받아 주지 않습니다."),
+        tr(model->language,
+           "The link is of version {0}, this lab is {1}: your line will not be taken.",
+           "링크는 버전 {0}, 여기는 {1}입니다. 여기서 만든 줄은 받아 주지 않습니다."),
         (const char *const[4]){address->version, OUTAGE_VERSION});
 }
 

@@ -170,13 +170,13 @@ static void sort_named(const struct model *model, struct chat_said *said)
     struct chat_step *step = &model->paste.chats->step;
     int person = person_of(model, said->name);
     if (person == IGNORED) {
-        leave_out(said, model_in(model, "ignored name", "무시하는 이름"));
+        leave_out(said, tr(model->language, "ignored name", "무시하는 이름"));
     } else if (person != UNKNOWN) {
         understand(model, said, person);
     } else {
         if (!step->unknown[0])
             ask_for(step, said->name);
-        leave_out(said, model_in(model, "unknown name", "모르는 이름"));
+        leave_out(said, tr(model->language, "unknown name", "모르는 이름"));
     }
 }
 
@@ -199,7 +199,7 @@ static void sort_bare(const struct model *model, struct chat_step *step)
         while (seat < step->people_count && has_answered(step, seat, 0))
             seat++;
         if (seat == step->people_count && !has_room(model, step)) {
-            leave_out(said, model_in(model, "more lines than people", "사람보다 줄이 많음"));
+            leave_out(said, tr(model->language, "more lines than people", "사람보다 줄이 많음"));
             continue;
         }
         step->people_count += seat == step->people_count;
@@ -232,7 +232,7 @@ static void sort(const struct model *model)
         chats->understood[i] = said->taken;
         if (said->taken && !step->reader->every && said->person >= 0 &&
             has_answered(step, (uint32_t)said->person, i + 1))
-            leave_out(said, model_in(model, "a later line replaces it", "나중 줄로 고침"));
+            leave_out(said, tr(model->language, "a later line replaces it", "나중 줄로 고침"));
     }
 }
 
@@ -270,13 +270,13 @@ static void sift(const struct model *model, struct chats *chats)
         struct text why = TEXT(chats->why[i]);
         text_clear(&why);
         if ((i < again && !line->timed) || was_taken(chats, line))
-            text_add(&why, model_in(model, "pasted before", "이미 붙여넣은 줄"));
+            text_add(&why, tr(model->language, "pasted before", "이미 붙여넣은 줄"));
         else if (line->cut)
-            text_add(&why, model_in(model, "400 bytes or longer", "400바이트 이상"));
+            text_add(&why, tr(model->language, "400 bytes or longer", "400바이트 이상"));
         else if (reader->unwrap && !reader->unwrap(model, line, &why))
             text_add(&why, chats->why[i][0] ? "" : "-");
         else if (!reader->talk && chat_is_small_talk(line->text))
-            text_add(&why, model_in(model, "small talk", "잡담"));
+            text_add(&why, tr(model->language, "small talk", "잡담"));
     }
 }
 
@@ -375,8 +375,8 @@ bool chat_step_begin(struct model *model, const char *bytes, size_t count)
     free(joined);
     if (step->chat.too_many) {
         model_tell(model,
-                   model_in(model, "That is more than %d lines. Copy only the last ones.",
-                            "%d줄이 넘습니다. 마지막 몇 줄만 복사하세요."),
+                   tr(model->language, "That is more than %d lines. Copy only the last ones.",
+                      "%d줄이 넘습니다. 마지막 몇 줄만 복사하세요."),
                    CHAT_LINES);
         return true;
     }

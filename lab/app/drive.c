@@ -189,7 +189,8 @@ void drive_news_add(struct text *to, const struct model *model, const struct new
     else if (settings && strchr(settings, '='))
         text_add(to, settings + 1);
     else
-        text_add(to, news->did[0] ? news->did : model_in(model, "a setting changes", "설정 바뀜"));
+        text_add(to,
+                 news->did[0] ? news->did : tr(model->language, "a setting changes", "설정 바뀜"));
 }
 
 void drive_acted(void *user, uint64_t time_ns, const struct command *command)

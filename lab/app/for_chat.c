@@ -19,9 +19,9 @@ static const char *const titles[2][2] = {[LINK] = {"The link for the chat", "채
 const char *for_chat_copied(const struct model *model)
 {
     return host_is_page()
-               ? model_in(model, "Paste it into the chat.", "채팅창에 붙여 넣으세요.")
-               : model_in(model, "It is copied if your terminal allows that. Else select it.",
-                          "터미널이 허용하면 복사됩니다. 안 되면 마우스로 선택하세요.");
+               ? tr(model->language, "Paste it into the chat.", "채팅창에 붙여 넣으세요.")
+               : tr(model->language, "It is copied if your terminal allows that. Else select it.",
+                    "터미널이 허용하면 복사됩니다. 안 되면 마우스로 선택하세요.");
 }
 
 static void row_add(void *user, const char *row)
@@ -102,8 +102,8 @@ bool for_chat_name_take(struct model *model, char name[LINE_NAME_BYTES])
         bytes--;
     if (!bytes || bytes >= LINE_NAME_BYTES) {
         model_tell(model, "%s",
-                   bytes ? model_in(model, "Type a shorter name.", "더 짧은 이름을 쓰세요.")
-                         : model_in(model, "Type your name first.", "이름을 먼저 쓰세요."));
+                   bytes ? tr(model->language, "Type a shorter name.", "더 짧은 이름을 쓰세요.")
+                         : tr(model->language, "Type your name first.", "이름을 먼저 쓰세요."));
         return false;
     }
     snprintf(name, LINE_NAME_BYTES, "%.*s", (int)bytes, words);

@@ -23,11 +23,6 @@ const char *model_say(const struct model *model, const struct words *word)
     return word_in(model->language, word);
 }
 
-const char *model_in(const struct model *model, const char *en, const char *ko)
-{
-    return model->language == LANGUAGE_KO ? ko : en;
-}
-
 void model_tell(struct model *model, const char *format, ...)
 {
     va_list arguments;

@@ -283,7 +283,6 @@ bool model_asks_line(const struct model *model); /* a field is open in the row b
 void model_look(struct model *model);
 struct world *model_world(const struct model *model);
 const char *model_say(const struct model *model, const struct words *word);
-const char *model_in(const struct model *model, const char *en, const char *ko);
 void model_tell(struct model *model, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* Carries a line out as if it were typed: guards the fault of an open question; the line becomes

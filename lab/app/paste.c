@@ -37,8 +37,8 @@ static void leave_out_rest(struct model *model)
 {
     if (model->paste.reader)
         model_tell(model,
-                   model_in(model, "That is more than %d KiB. Copy only the last lines.",
-                            "%d KiB가 넘습니다. 마지막 몇 줄만 복사하세요."),
+                   tr(model->language, "That is more than %d KiB. Copy only the last lines.",
+                      "%d KiB가 넘습니다. 마지막 몇 줄만 복사하세요."),
                    PASTE_BYTES / 1024);
     else
         model_tell(model, "%s", model_say(model, WORD_PASTE_TOO_LONG));

@@ -202,9 +202,9 @@ static int primary_of(const struct compose *compose, const struct compose_servic
     }
     if (found < 0 && (found = primary_by_name(compose, service)) >= 0)
         fprintf(compose->import->world,
-                import_in(compose->import,
-                          "# %s: a replica by its name; the file does not set it up\n",
-                          "# %s: 이름으로 보아 레플리카입니다. 파일에 복제 설정은 없습니다.\n"),
+                tr(compose->import->language,
+                   "# %s: a replica by its name; the file does not set it up\n",
+                   "# %s: 이름으로 보아 레플리카입니다. 파일에 복제 설정은 없습니다.\n"),
                 service->names[service->made]);
     return found;
 }

@@ -141,8 +141,8 @@ static void calls_find(struct compose *compose, const struct compose_service *se
         enum role_of role = role_of(compose, service, place, how);
         if (how == USE_GUESSED)
             fprintf(compose->import->world,
-                    import_in(compose->import, "# %s: its variables suggest that it calls %s\n",
-                              "# %s: 환경 변수로 보아 %s 호출을 넣었습니다.\n"),
+                    tr(compose->import->language, "# %s: its variables suggest that it calls %s\n",
+                       "# %s: 환경 변수로 보아 %s 호출을 넣었습니다.\n"),
                     service->names[service->made], compose->services[place].address);
         if (role == OF_QUEUE && service->works && (calls->queue < 0 || calls->queue == (int)place))
             calls->queue = (int)place;
@@ -388,21 +388,21 @@ static void comments_put(const struct compose *compose, const struct compose_ser
     const struct import *import = compose->import;
     if (service->part == PART_STAND_IN)
         fprintf(import->world,
-                import_in(import, "# %s: a server that answers stands in for %s\n",
-                          "# %s: %s 대신 요청에 답하는 서버를 둡니다.\n"),
+                tr(import->language, "# %s: a server that answers stands in for %s\n",
+                   "# %s: %s 대신 요청에 답하는 서버를 둡니다.\n"),
                 name, service->program[0] ? service->program : name);
     if (service->background && !service->works)
         fprintf(import->world,
-                import_in(import, "# %s: its background jobs are not simulated\n",
-                          "# %s: 백그라운드 작업은 시뮬레이션하지 않습니다.\n"),
+                tr(import->language, "# %s: its background jobs are not simulated\n",
+                   "# %s: 백그라운드 작업은 시뮬레이션하지 않습니다.\n"),
                 name);
     if (calls->cache >= 0 && !service->background)
         fprintf(import->world,
-                import_in(import,
-                          "# %s: requests only read, through the cache. Guesses: cold, and a "
-                          "cache_ttl of 30s\n",
-                          "# %s: 요청은 캐시를 거쳐 읽기만 합니다. cold와 cache_ttl=30s는 짐작한 "
-                          "값입니다.\n"),
+                tr(import->language,
+                   "# %s: requests only read, through the cache. Guesses: cold, and a "
+                   "cache_ttl of 30s\n",
+                   "# %s: 요청은 캐시를 거쳐 읽기만 합니다. cold와 cache_ttl=30s는 짐작한 "
+                   "값입니다.\n"),
                 name);
 }
 

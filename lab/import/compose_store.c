@@ -224,8 +224,8 @@ void compose_memcached_make(struct compose *compose, struct compose_service *ser
                                 : compose_variable(service, "MEMCACHED_CACHE_SIZE");
     unsigned long megabytes = size ? strtoul(size, NULL, 10) : 0;
     fprintf(compose->import->world,
-            import_in(compose->import, "# %s: a Redis without files stands in for memcached\n",
-                      "# %s: memcached 대신 파일을 쓰지 않는 Redis를 둡니다.\n"),
+            tr(compose->import->language, "# %s: a Redis without files stands in for memcached\n",
+               "# %s: memcached 대신 파일을 쓰지 않는 Redis를 둡니다.\n"),
             name);
     compose_part_begin(compose, service, "store", name);
     fprintf(compose->import->world, " save=\"\" maxmemory=%lumb maxmemory-policy=allkeys-lru\n",

@@ -57,11 +57,6 @@ void import_empty(struct import *import, const char *example)
     import_refuse(import, 1, ERROR_IMPORT_EMPTY, example);
 }
 
-const char *import_in(const struct import *import, const char *en, const char *ko)
-{
-    return import->language == LANGUAGE_KO ? ko : en;
-}
-
 /* Lines of another file stand below its name. */
 static void list_add(struct import *import, struct import_list *list, uint32_t line,
                      const char *name, const char *reason)

@@ -61,9 +61,6 @@ void import_wrong(struct import *import, uint32_t line, uint32_t column, const s
 void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
                    const char *what);
 
-/* The words in the import's language. */
-const char *import_in(const struct import *import, const char *en, const char *ko);
-
 /* The file has nothing that a world could have; `example` would be something. */
 void import_empty(struct import *import, const char *example);
 

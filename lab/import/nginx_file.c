@@ -117,7 +117,7 @@ static bool directive_read(struct reader *reader, uint32_t depth)
     char end[2] = {*reader->at, 0};
     if (one->count == 0 || !end[0] || end[0] == '}')
         return refuse(reader, ERROR_NGINX_UNEXPECTED,
-                      end[0] ? end : import_in(file->import, "end of the file", "파일 끝"));
+                      end[0] ? end : tr(file->import->language, "end of the file", "파일 끝"));
     reader->at++;
     one->is_block = end[0] == '{';
     if (!one->is_block && one->count == 2 && strcmp(one->words[0], "include") == 0)
@@ -138,7 +138,7 @@ static bool block_read(struct reader *reader, uint32_t depth, bool inner)
             return false;
     if (inner && !*reader->at)
         return refuse(reader, ERROR_NGINX_UNEXPECTED,
-                      import_in(reader->file->import, "end of the file", "파일 끝"));
+                      tr(reader->file->import->language, "end of the file", "파일 끝"));
     reader->at += inner;
     return true;
 }

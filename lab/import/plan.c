@@ -146,7 +146,7 @@ void plan_left(struct plan *plan, uint32_t line, const char *name, const char *r
 
 void plan_say(struct plan *plan, uint32_t line, const char *name, const char *en, const char *ko)
 {
-    plan_left(plan, line, name, import_in(plan->import, en, ko));
+    plan_left(plan, line, name, tr(plan->import->language, en, ko));
 }
 
 void plan_put(FILE *to, const char *name, uint64_t number, enum unit unit)

@@ -11,11 +11,6 @@
 
 #define NAMES_TRIED 1000
 
-static const char *in(const struct session *session, const char *en, const char *ko)
-{
-    return session->options.language == LANGUAGE_KO ? ko : en;
-}
-
 const char *link_page(void)
 {
     const char *page = getenv("OUTAGE_PAGE");
@@ -84,11 +79,12 @@ static void say_too_long(const struct session *session, struct link *link, size_
     text_add_grouped(&most, LINK_MOST);
     text_add_template(
         &words,
-        characters
-            ? in(session, "No link: it would have {0} characters, and chats cut links above {1}.",
-                 "링크가 {0}자라서 만들지 않았습니다. {1}자를 넘으면 메신저에서 잘립니다.")
-            : in(session, "No link: this run needs far more than the {1} characters of one.",
-                 "실행이 너무 커서 {1}자 링크에 담을 수 없습니다."),
+        characters ? tr(session->options.language,
+                        "No link: it would have {0} characters, and chats cut links above {1}.",
+                        "링크가 {0}자라서 만들지 않았습니다. {1}자를 넘으면 메신저에서 잘립니다.")
+                   : tr(session->options.language,
+                        "No link: this run needs far more than the {1} characters of one.",
+                        "실행이 너무 커서 {1}자 링크에 담을 수 없습니다."),
         (const char *const[4]){counts[0], counts[1]});
 }
 
@@ -103,9 +99,10 @@ static void link_make(const struct session *session, const struct text *lines, s
     if (state != LINK_WHOLE) {
         snprintf(link->words, sizeof link->words, "%s",
                  state == LINK_WRITES
-                     ? in(session, "No link: this run writes files, and a link never does.",
+                     ? tr(session->options.language,
+                          "No link: this run writes files, and a link never does.",
                           "파일을 쓰는 실행은 링크로 만들 수 없습니다.")
-                     : in(session, "No link: this run holds control characters.",
+                     : tr(session->options.language, "No link: this run holds control characters.",
                           "제어 문자가 든 실행은 링크로 만들 수 없습니다."));
         return;
     }
@@ -146,15 +143,16 @@ static void name_free(char *name, size_t bytes)
 static void link_add(struct text *to, const struct session *session, const struct link *link)
 {
     bool page = host_is_page();
-    text_add(to, page ? in(session,
+    text_add(to, page ? tr(session->options.language,
                            "The address of this page now holds this run: copy it from the "
                            "address bar.",
                            "이 페이지의 주소에 지금까지의 실행을 담았습니다. 주소창에서 "
                            "복사하세요.")
-                      : in(session, "Whoever opens this link sees this run and goes on from here.",
+                      : tr(session->options.language,
+                           "Whoever opens this link sees this run and goes on from here.",
                            "이 링크를 열면 같은 실행을 보고 여기서부터 이어서 할 수 있습니다."));
     if (link->words[0])
-        text_add_template(to, in(session, " It {0}.", " {0}."),
+        text_add_template(to, tr(session->options.language, " It {0}.", " {0}."),
                           (const char *const[4]){link->words});
     text_add(to, page ? "" : "\n");
     text_add(to, page ? "" : link->url);

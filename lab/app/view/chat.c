@@ -31,19 +31,20 @@ static void keys_take(const struct model *model, uint32_t taken, struct keys_sho
     bool other_name = false;
     for (uint32_t i = 0; step->unknown[0] && i < step->people_count; i++)
         key_add(keys, i == 0 && step->likely ? "Enter" : digits[i],
-                step->people[step->offered[i]][0] ? step->people[step->offered[i]]
-                                                  : model_in(model, "somebody else", "다른 사람"));
+                step->people[step->offered[i]][0]
+                    ? step->people[step->offered[i]]
+                    : tr(model->language, "somebody else", "다른 사람"));
     for (uint32_t i = 0; i < step->chat.count; i++) {
         const char *name = step->chat.lines[i].name;
         other_name |= name[0] && chat_step_remembers(model, name);
     }
     if (step->unknown[0])
-        key_add(keys, "0", model_in(model, "ignore", "무시"));
+        key_add(keys, "0", tr(model->language, "ignore", "무시"));
     else if (taken)
-        key_add(keys, "Enter", model_in(model, "take it", "가져오기"));
-    key_add(keys, "Esc", model_in(model, "drop it", "버리기"));
+        key_add(keys, "Enter", tr(model->language, "take it", "가져오기"));
+    key_add(keys, "Esc", tr(model->language, "drop it", "버리기"));
     if (other_name && !step->unknown[0])
-        key_add(keys, "n", model_in(model, "ask the names again", "이름 다시 고르기"));
+        key_add(keys, "n", tr(model->language, "ask the names again", "이름 다시 고르기"));
 }
 
 /* What is taken stands first. */
@@ -59,7 +60,7 @@ static uint32_t rows_take(const struct model *model, struct table *table)
         enum style style = said->taken ? STYLE_STRONG : STYLE_DIM;
         struct entry *at = table->rows[table->count++].at;
         at[0].words =
-            said->taken ? model_in(model, "take", "가져옴") : model_in(model, "skip", "뺌");
+            said->taken ? tr(model->language, "take", "가져옴") : tr(model->language, "skip", "뺌");
         at[0].style = said->taken ? STYLE_SAFE : STYLE_DIM;
         at[1] = (struct entry){.words = said->name[0] || said->person < 0 ? said->name
                                                                           : places[said->person],
@@ -92,13 +93,13 @@ void view_chat(const struct model *model, struct canvas *canvas)
     uint32_t taken = rows_take(model, &table);
     keys_take(model, taken, &keys);
     snprintf(title, sizeof title,
-             model_in(model, "From the chat: %u to take, %u left out",
-                      "채팅에서 가져올 줄 %u개, 뺀 줄 %u개"),
+             tr(model->language, "From the chat: %u to take, %u left out",
+                "채팅에서 가져올 줄 %u개, 뺀 줄 %u개"),
              taken, step->chat.count - taken);
     if (step->unknown[0])
         snprintf(asks, sizeof asks,
-                 model_in(model, "Who is %s? Choose below; the lab remembers it.",
-                          "%s 님은 누구인가요? 아래에서 한 번 고르면 기억합니다."),
+                 tr(model->language, "Who is %s? Choose below; the lab remembers it.",
+                    "%s 님은 누구인가요? 아래에서 한 번 고르면 기억합니다."),
                  step->unknown);
     const struct phrase head = {title, STYLE_TITLE}, question = {asks, STYLE_STRONG};
     enum { ALL, LEFT, PAGE, TITLE, RULE, LINES, ASKS, SPARE, FOOT, KEYS, BOXES };

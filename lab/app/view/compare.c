@@ -33,7 +33,7 @@ const char *compare_case(struct stage *stage, unsigned side)
     text_clear(&text);
     twins_name_add(&text, stage->model, stage->variants[side]);
     if (!differs[0] && !name[1])
-        differs = stage_in(stage, "as it was", "그대로");
+        differs = tr(stage->model->language, "as it was", "그대로");
     return stage_print(stage, "%s%s%s", name, differs[0] ? "  " : "", differs);
 }
 
@@ -89,7 +89,8 @@ static void price_draw(struct stage *stage, unsigned side, struct canvas *canvas
     struct answer answer = {
         digits, {item_words(stage, item, side), pays ? STYLE_RISK : STYLE_PLAIN}, {0}};
     if (pays && gains && compared.kind >= MEASURE_RISK)
-        answer.who = (struct phrase){stage_in(stage, "the price", "이것이 대가"), STYLE_RISK};
+        answer.who =
+            (struct phrase){tr(stage->model->language, "the price", "이것이 대가"), STYLE_RISK};
     answer_draw(canvas, &answer);
 }
 
@@ -192,19 +193,20 @@ static void others_take(struct compared *both)
         stage->variants[1] = i;
         measure_take(stage, 1, both->kind, &measure);
         name = session_variant(model->session, i)->name;
-        both->others[both->other_count++] =
-            (struct phrase){stage_print(stage, stage_in(stage, "%s: %s %s   ", "%s: %s%s   "), name,
-                                        measure.answer.number, measure.answer.unit.words),
-                            measure.answer.unit.style};
+        both->others[both->other_count++] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "%s: %s %s   ", "%s: %s%s   "), name,
+                        measure.answer.number, measure.answer.unit.words),
+            measure.answer.unit.style};
     }
     stage->looks[1] = look;
     stage->before[1] = before;
     stage->variants[1] = right;
     if (name)
         both->others[both->other_count++] = (struct phrase){
-            stage_print(stage,
-                        stage_in(stage, "to compare: twins %s %s", "비교하려면: twins %s %s"),
-                        session_variant(model->session, stage->variants[0])->name, name),
+            stage_print(
+                stage,
+                tr(stage->model->language, "to compare: twins %s %s", "비교하려면: twins %s %s"),
+                session_variant(model->session, stage->variants[0])->name, name),
             STYLE_DIM};
 }
 

@@ -32,7 +32,7 @@ const char *cost_machine_words(struct stage *stage, unsigned side, const struct 
     if (cost.of_users)
         return NULL;
     return cost.price ? money_words(stage, cost.price->month, false)
-                      : stage_in(stage, "no price", "요금 모름");
+                      : tr(stage->model->language, "no price", "요금 모름");
 }
 
 static struct phrase first_that_fits(const char *const words[], enum style style, int columns)
@@ -44,16 +44,18 @@ static struct phrase first_that_fits(const char *const words[], enum style style
 
 static struct phrase too_large_words(struct stage *stage, const struct cost *cost, int columns)
 {
-    const char *sum = cost->machines == cost->too_large
-                          ? stage_in(stage, "cost unknown", "비용 모름")
-                          : stage_print(stage, stage_in(stage, "over %s a month", "월 %s 초과"),
-                                        money_words(stage, cost->month, false));
+    const char *sum =
+        cost->machines == cost->too_large
+            ? tr(stage->model->language, "cost unknown", "비용 모름")
+            : stage_print(stage, tr(stage->model->language, "over %s a month", "월 %s 초과"),
+                          money_words(stage, cost->month, false));
     const char *const words[] = {
         stage_print(stage,
-                    stage_in(stage, "%s: %s is too large for the price list",
-                             "%s: 요금표에 %s만큼 큰 서버가 없음"),
+                    tr(stage->model->language, "%s: %s is too large for the price list",
+                       "%s: 요금표에 %s만큼 큰 서버가 없음"),
                     sum, cost->first_too_large),
-        stage_print(stage, stage_in(stage, "%s: %s has no price", "%s: %s 요금표에 없음"), sum,
+        stage_print(stage,
+                    tr(stage->model->language, "%s: %s has no price", "%s: %s 요금표에 없음"), sum,
                     cost->first_too_large),
         sum, NULL};
     return first_that_fits(words, STYLE_RISK, columns);
@@ -68,15 +70,16 @@ struct phrase cost_sum_words(struct stage *stage, int columns)
         return (struct phrase){0};
     if (!stage->prices->count)
         return (struct phrase){
-            stage_in(stage, "no prices: report cost", "요금표 오류: report cost"), STYLE_RISK};
+            tr(stage->model->language, "no prices: report cost", "요금표 오류: report cost"),
+            STYLE_RISK};
     if (cost.too_large)
         return too_large_words(stage, &cost, columns);
-    const char *month = stage_in(stage, "%s a month", "월 %s");
+    const char *month = tr(stage->model->language, "%s a month", "월 %s");
     const char *both = stage_print(stage, month, money_words(stage, cost.month, true));
     const char *const words[] = {
         stage_print(stage,
-                    stage_in(stage, cost.machines == 1 ? "%u machine, %s" : "%u machines, %s",
-                             "서버 %u대, %s"),
+                    tr(stage->model->language,
+                       cost.machines == 1 ? "%u machine, %s" : "%u machines, %s", "서버 %u대, %s"),
                     cost.machines, both),
         both, stage_print(stage, month, money_words(stage, cost.month, false)), NULL};
     return first_that_fits(words, STYLE_PLAIN, columns);

@@ -74,11 +74,6 @@ struct taking {
     const char *whose; /* "cache: " of the writes of one store among others */
 };
 
-static const char *in(const struct taking *taking, const char *en, const char *ko)
-{
-    return stage_in(taking->stage, en, ko);
-}
-
 /* Of what is bad none is green. */
 static void number_set(struct taking *taking, int64_t number, enum fill fill, const char *words)
 {
@@ -109,14 +104,17 @@ static void writes_spans(struct taking *taking)
 {
     const struct writes *writes = &taking->writes;
     span_add(taking, FILL_SAFE, writes->safe,
-             writes->copies || taking->messages ? in(taking, "%s safe", "안전 %s")
-                                                : in(taking, "%s on disk", "디스크에 %s"));
+             writes->copies || taking->messages
+                 ? tr(taking->stage->model->language, "%s safe", "안전 %s")
+                 : tr(taking->stage->model->language, "%s on disk", "디스크에 %s"));
     span_add(taking, FILL_WAITS, writes->risk,
-             writes_only_copied(writes) ? in(taking, "%s only in a replica", "레플리카에만 %s")
-                                        : in(taking, "%s at risk", "위험 %s"));
+             writes_only_copied(writes)
+                 ? tr(taking->stage->model->language, "%s only in a replica", "레플리카에만 %s")
+                 : tr(taking->stage->model->language, "%s at risk", "위험 %s"));
     span_add(taking, FILL_GONE, writes->gone,
-             writes->judged ? in(taking, "%s lost", "유실 %s")
-                            : in(taking, "%s not on disk", "디스크에 없음 %s"));
+             writes->judged
+                 ? tr(taking->stage->model->language, "%s lost", "유실 %s")
+                 : tr(taking->stage->model->language, "%s not on disk", "디스크에 없음 %s"));
 }
 
 static void risk_take(struct taking *taking)
@@ -124,19 +122,25 @@ static void risk_take(struct taking *taking)
     const struct writes *writes = &taking->writes;
     bool queue = taking->messages, down = !writes->judged;
     const char *fault =
-        writes->together ? in(taking, "all brokers lost power", "모든 브로커의 전원이 나가면")
-        : writes->coming == COMING_KILL ? in(taking, "the process were killed", "프로세스가 죽으면")
+        writes->together ? tr(taking->stage->model->language, "all brokers lost power",
+                              "모든 브로커의 전원이 나가면")
+        : writes->coming == COMING_KILL
+            ? tr(taking->stage->model->language, "the process were killed", "프로세스가 죽으면")
         : writes->coming == COMING_CUT
-            ? in(taking, "power and network went", "전원과 네트워크가 끊기면")
-            : in(taking, "the power went", "전원이 나가면");
-    taking->measure->question = stage_print(
-        taking->stage,
-        in(taking, "%sIf %s now, how many %s would be gone?", "%s지금 %s %s 몇 건이 사라질까요?"),
-        taking->whose, fault,
-        queue ? in(taking, "messages", "메시지") : in(taking, "writes", "쓰기"));
+            ? tr(taking->stage->model->language, "power and network went",
+                 "전원과 네트워크가 끊기면")
+            : tr(taking->stage->model->language, "the power went", "전원이 나가면");
+    taking->measure->question =
+        stage_print(taking->stage,
+                    tr(taking->stage->model->language, "%sIf %s now, how many %s would be gone?",
+                       "%s지금 %s %s 몇 건이 사라질까요?"),
+                    taking->whose, fault,
+                    queue ? tr(taking->stage->model->language, "messages", "메시지")
+                          : tr(taking->stage->model->language, "writes", "쓰기"));
     number_set(taking, down && !writes->risk ? NOT_COUNTED : writes->risk, FILL_WAITS,
-               queue ? in(taking, "messages would be gone", "건이 사라집니다")
-                     : in(taking, "writes would be gone", "건이 사라집니다"));
+               queue
+                   ? tr(taking->stage->model->language, "messages would be gone", "건이 사라집니다")
+                   : tr(taking->stage->model->language, "writes would be gone", "건이 사라집니다"));
     writes_spans(taking);
 }
 
@@ -144,26 +148,29 @@ static void lost_take(struct taking *taking)
 {
     const struct writes *writes = &taking->writes;
     bool queue = taking->messages;
-    taking->measure->question = queue ? in(taking, "How many messages got an OK and are gone?",
-                                           "OK를 받고도 사라진 메시지는 몇 건일까요?")
-                                      : in(taking, "How many writes got an OK and are gone?",
-                                           "OK를 받고도 사라진 쓰기는 몇 건일까요?");
+    taking->measure->question =
+        queue ? tr(taking->stage->model->language, "How many messages got an OK and are gone?",
+                   "OK를 받고도 사라진 메시지는 몇 건일까요?")
+              : tr(taking->stage->model->language, "How many writes got an OK and are gone?",
+                   "OK를 받고도 사라진 쓰기는 몇 건일까요?");
     bool known = writes->judged || writes->gone;
     if (!writes->gone && writes->copied) {
-        taking->measure->question =
-            in(taking, "How many writes with an OK does only a replica have?",
-               "OK를 받았지만 레플리카에만 있는 쓰기는 몇 건일까요?");
+        taking->measure->question = tr(taking->stage->model->language,
+                                       "How many writes with an OK does only a replica have?",
+                                       "OK를 받았지만 레플리카에만 있는 쓰기는 몇 건일까요?");
         number_set(taking, writes->copied, FILL_WAITS,
-                   in(taking, "writes are only in a replica", "건이 레플리카에만 있음"));
+                   tr(taking->stage->model->language, "writes are only in a replica",
+                      "건이 레플리카에만 있음"));
         writes_spans(taking);
         return;
     }
     number_set(taking, known ? writes->gone : NOT_COUNTED, FILL_GONE,
-               !known ? in(taking, "until it is back", "다시 켜질 때까지")
+               !known ? tr(taking->stage->model->language, "until it is back", "다시 켜질 때까지")
                : !writes->judged
-                   ? in(taking, "got an OK and are not on disk", "건이 OK를 받았지만 디스크에 없음")
-               : queue ? in(taking, "messages lost", "건 유실")
-                       : in(taking, "writes lost", "건 유실"));
+                   ? tr(taking->stage->model->language, "got an OK and are not on disk",
+                        "건이 OK를 받았지만 디스크에 없음")
+               : queue ? tr(taking->stage->model->language, "messages lost", "건 유실")
+                       : tr(taking->stage->model->language, "writes lost", "건 유실"));
     writes_spans(taking);
 }
 
@@ -173,24 +180,29 @@ static void requests_spans(struct taking *taking)
     const struct service *service = &taking->service;
     enum style style = taking->measure->answer.unit.style;
     span_add(taking, style == STYLE_GONE || style == STYLE_RISK ? FILL_OVER : FILL_SAFE,
-             service->acked, in(taking, "%s answered", "응답 %s"));
-    span_add(taking, FILL_WAITS, service->waiting, in(taking, "%s wait", "대기 %s"));
-    span_add(taking, FILL_GONE, service->failed, in(taking, "%s failed", "실패 %s"));
+             service->acked, tr(taking->stage->model->language, "%s answered", "응답 %s"));
+    span_add(taking, FILL_WAITS, service->waiting,
+             tr(taking->stage->model->language, "%s wait", "대기 %s"));
+    span_add(taking, FILL_GONE, service->failed,
+             tr(taking->stage->model->language, "%s failed", "실패 %s"));
 }
 
 static void failed_take(struct taking *taking)
 {
-    taking->measure->question =
-        in(taking, "How many requests failed?", "실패한 요청은 몇 건일까요?");
-    number_set(taking, taking->service.failed, FILL_GONE, in(taking, "requests failed", "건 실패"));
+    taking->measure->question = tr(taking->stage->model->language, "How many requests failed?",
+                                   "실패한 요청은 몇 건일까요?");
+    number_set(taking, taking->service.failed, FILL_GONE,
+               tr(taking->stage->model->language, "requests failed", "건 실패"));
     requests_spans(taking);
 }
 
 static void waiting_take(struct taking *taking)
 {
     taking->measure->question =
-        in(taking, "How many requests wait for an answer?", "응답을 기다리는 요청은 몇 건일까요?");
-    number_set(taking, taking->service.waiting, FILL_WAITS, in(taking, "requests wait", "건 대기"));
+        tr(taking->stage->model->language, "How many requests wait for an answer?",
+           "응답을 기다리는 요청은 몇 건일까요?");
+    number_set(taking, taking->service.waiting, FILL_WAITS,
+               tr(taking->stage->model->language, "requests wait", "건 대기"));
     requests_spans(taking);
 }
 
@@ -198,9 +210,11 @@ static void answers_take(struct taking *taking)
 {
     const struct service *service = &taking->service;
     bool less = stage_is_less(service->answered, service->due);
-    taking->measure->question = in(taking, "How many requests get an answer each second?",
-                                   "1초에 응답을 받는 요청은 몇 건일까요?");
-    number_set(taking, service->answered, FILL_MOVES, in(taking, "answers a second", "건/초 응답"));
+    taking->measure->question =
+        tr(taking->stage->model->language, "How many requests get an answer each second?",
+           "1초에 응답을 받는 요청은 몇 건일까요?");
+    number_set(taking, service->answered, FILL_MOVES,
+               tr(taking->stage->model->language, "answers a second", "건/초 응답"));
     if (less)
         taking->measure->answer.unit.style = STYLE_RISK;
     requests_spans(taking);
@@ -209,17 +223,18 @@ static void answers_take(struct taking *taking)
 static void crowd_spans(struct taking *taking, enum fill outside)
 {
     const struct service *service = &taking->service;
-    span_add(taking, FILL_SAFE, service->connected, in(taking, "%s connected", "접속 %s"));
+    span_add(taking, FILL_SAFE, service->connected,
+             tr(taking->stage->model->language, "%s connected", "접속 %s"));
     span_add(taking, outside, service->wanted - service->connected,
-             in(taking, "%s outside", "밖에서 대기 %s"));
+             tr(taking->stage->model->language, "%s outside", "밖에서 대기 %s"));
 }
 
 static void connected_take(struct taking *taking)
 {
-    taking->measure->question =
-        in(taking, "How many people are connected?", "접속한 사람은 몇 명일까요?");
+    taking->measure->question = tr(taking->stage->model->language, "How many people are connected?",
+                                   "접속한 사람은 몇 명일까요?");
     number_set(taking, taking->service.connected, FILL_MOVES,
-               in(taking, "people are connected", "명 접속"));
+               tr(taking->stage->model->language, "people are connected", "명 접속"));
     crowd_spans(taking, FILL_WAITS);
 }
 
@@ -227,9 +242,10 @@ static void outside_take(struct taking *taking)
 {
     int64_t outside = taking->service.wanted - taking->service.connected;
     taking->measure->question =
-        in(taking, "How many people cannot connect?", "접속하지 못하는 사람은 몇 명일까요?");
+        tr(taking->stage->model->language, "How many people cannot connect?",
+           "접속하지 못하는 사람은 몇 명일까요?");
     number_set(taking, outside > 0 ? outside : 0, FILL_GONE,
-               in(taking, "people have no connection", "명 접속 못 함"));
+               tr(taking->stage->model->language, "people have no connection", "명 접속 못 함"));
     crowd_spans(taking, FILL_GONE);
 }
 
@@ -237,37 +253,45 @@ static void missed_take(struct taking *taking)
 {
     const struct service *service = &taking->service;
     taking->measure->question =
-        in(taking, "How many messages never arrived?", "도착하지 못한 메시지는 몇 건일까요?");
+        tr(taking->stage->model->language, "How many messages never arrived?",
+           "도착하지 못한 메시지는 몇 건일까요?");
     number_set(taking, service->missed, FILL_GONE,
-               in(taking, "messages never arrived", "건 도착 못 함"));
-    span_add(taking, FILL_SAFE, service->delivered, in(taking, "%s arrived", "도착 %s"));
-    span_add(taking, FILL_GONE, service->missed, in(taking, "%s never arrived", "도착 못 함 %s"));
+               tr(taking->stage->model->language, "messages never arrived", "건 도착 못 함"));
+    span_add(taking, FILL_SAFE, service->delivered,
+             tr(taking->stage->model->language, "%s arrived", "도착 %s"));
+    span_add(taking, FILL_GONE, service->missed,
+             tr(taking->stage->model->language, "%s never arrived", "도착 못 함 %s"));
 }
 
 static void queue_spans(struct taking *taking)
 {
     const struct service *service = &taking->service;
-    span_add(taking, FILL_SAFE, service->done - service->twice, in(taking, "%s done", "처리 %s"));
-    span_add(taking, FILL_WAITS, service->queued, in(taking, "%s wait", "대기 %s"));
-    span_add(taking, FILL_GONE, service->twice, in(taking, "%s done twice", "두 번 처리 %s"));
+    span_add(taking, FILL_SAFE, service->done - service->twice,
+             tr(taking->stage->model->language, "%s done", "처리 %s"));
+    span_add(taking, FILL_WAITS, service->queued,
+             tr(taking->stage->model->language, "%s wait", "대기 %s"));
+    span_add(taking, FILL_GONE, service->twice,
+             tr(taking->stage->model->language, "%s done twice", "두 번 처리 %s"));
 }
 
 static void queued_take(struct taking *taking)
 {
     const struct service *service = &taking->service;
     taking->measure->question =
-        in(taking, "How many messages wait for a worker?", "워커를 기다리는 메시지는 몇 건일까요?");
+        tr(taking->stage->model->language, "How many messages wait for a worker?",
+           "워커를 기다리는 메시지는 몇 건일까요?");
     number_set(taking, service->queue_down ? NOT_COUNTED : service->queued, FILL_WAITS,
-               in(taking, "messages wait", "건 대기"));
+               tr(taking->stage->model->language, "messages wait", "건 대기"));
     queue_spans(taking);
 }
 
 static void twice_take(struct taking *taking)
 {
     taking->measure->question =
-        in(taking, "How many messages were done twice?", "두 번 처리된 메시지는 몇 건일까요?");
+        tr(taking->stage->model->language, "How many messages were done twice?",
+           "두 번 처리된 메시지는 몇 건일까요?");
     number_set(taking, taking->service.twice, FILL_GONE,
-               in(taking, "messages done twice", "건 두 번 처리"));
+               tr(taking->stage->model->language, "messages done twice", "건 두 번 처리"));
     queue_spans(taking);
 }
 
@@ -311,7 +335,8 @@ void measure_take(struct stage *stage, unsigned side, enum measure_kind kind,
     takes[kind](&taking);
     if (kind >= MEASURE_WAITING && taking.service.darkest)
         measure->answer.who = (struct phrase){
-            stage_print(stage, stage_in(stage, "%s: %s s of outage", "%s: %s초 동안 장애"),
+            stage_print(stage,
+                        tr(stage->model->language, "%s: %s s of outage", "%s: %s초 동안 장애"),
                         taking.service.darkest->name,
                         stage_count(stage, taking.service.dark_ns / (int64_t)SECOND_NS)),
             STYLE_PLAIN};

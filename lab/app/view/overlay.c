@@ -79,8 +79,8 @@ static void draw_answer(const struct model *model, struct canvas *canvas)
     int below = lines - (end - BODY_TOP) - (int)model->scroll;
     char words[160];
     snprintf(words, sizeof words,
-             model_in(model, "Up Down PgUp PgDn scroll (lines below: %d)   another key closes",
-                      "Up Down PgUp PgDn 스크롤 (아래에 %d줄)   다른 키를 누르면 닫힙니다"),
+             tr(model->language, "Up Down PgUp PgDn scroll (lines below: %d)   another key closes",
+                "Up Down PgUp PgDn 스크롤 (아래에 %d줄)   다른 키를 누르면 닫힙니다"),
              below > 0 ? below : 0);
     draw_blank(canvas, canvas->rows - 1, 1);
     canvas_write(canvas, canvas->rows - 1, MARGIN, 0, STYLE_DIM, words);

@@ -118,13 +118,15 @@ static struct phrase harm_of(struct stage *stage, const struct look *look, const
     int64_t waiting = look_number(look, user, "in_flight");
     int64_t failed = look_number(look, user, "refused") + look_number(look, user, "timed_out");
     if (waiting > failed)
-        return (struct phrase){stage_print(stage, stage_in(stage, "%s wait", "%s건 대기"),
+        return (struct phrase){stage_print(stage,
+                                           tr(stage->model->language, "%s wait", "%s건 대기"),
                                            stage_count(stage, waiting)),
                                STYLE_RISK};
-    return (struct phrase){failed ? stage_print(stage, stage_in(stage, "%s failed", "%s건 실패"),
-                                                stage_count(stage, failed))
-                                  : NULL,
-                           STYLE_GONE};
+    return (struct phrase){
+        failed ? stage_print(stage, tr(stage->model->language, "%s failed", "%s건 실패"),
+                             stage_count(stage, failed))
+               : NULL,
+        STYLE_GONE};
 }
 
 static void user_take(struct stage *stage, unsigned side, const struct part *part,
@@ -139,13 +141,13 @@ static void user_take(struct stage *stage, unsigned side, const struct part *par
     if (rate && !rate->known && now > 0) /* as fast as it goes: that is no number */
         node->says[0].words = stage_print(stage, "%s/s", stage_count(stage, now));
     if (!stage_is_answered(stage, side, part)) {
-        lacks_take(node, stage_in(stage, "gets no OK", "OK 없음"));
+        lacks_take(node, tr(stage->model->language, "gets no OK", "OK 없음"));
         node->says[1] = harm_of(stage, look, part);
     } else if (less) {
-        node->says[0] =
-            (struct phrase){stage_print(stage, stage_in(stage, "%s of %s/s", "%s / %s/s"),
-                                        stage_count(stage, now), stage_count(stage, due)),
-                            STYLE_RISK};
+        node->says[0] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "%s of %s/s", "%s / %s/s"),
+                        stage_count(stage, now), stage_count(stage, due)),
+            STYLE_RISK};
         node->says[1] = harm_of(stage, look, part);
         node->fill = FILL_WAITS;
     }
@@ -163,14 +165,14 @@ static void crowd_take(struct stage *stage, unsigned side, const struct part *pa
     node->fill = part->dark && node->amount < node->most ? FILL_WAITS : FILL_MOVES;
     if (node->amount < node->most)
         node->says[0] = (struct phrase){
-            stage_print(stage, stage_in(stage, "%s of %s in", "%s / %s 접속"),
+            stage_print(stage, tr(stage->model->language, "%s of %s in", "%s / %s 접속"),
                         stage_count(stage, node->amount), stage_count(stage, node->most)),
             node->fill == FILL_WAITS ? STYLE_RISK : STYLE_PLAIN};
     if (look_number(look, part, "missed") * 200 > look_number(look, part, "deliveries"))
-        node->says[1] =
-            (struct phrase){stage_print(stage, stage_in(stage, "%s missed", "%s건 못 받음"),
-                                        stage_count(stage, look_number(look, part, "missed"))),
-                            STYLE_GONE};
+        node->says[1] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "%s missed", "%s건 못 받음"),
+                        stage_count(stage, look_number(look, part, "missed"))),
+            STYLE_GONE};
 }
 
 /* What has no limit fills its box up to the next power of ten. */
@@ -198,7 +200,7 @@ static void silence_take(struct stage *stage, const struct look *look, const str
     node->says[0].style = STYLE_RISK;
     if (!down)
         node->says[0].words = stage_print(
-            stage, stage_in(stage, "%s is silent, waiting", "%s 응답 없음, 기다리는 중"),
+            stage, tr(stage->model->language, "%s is silent, waiting", "%s 응답 없음, 기다리는 중"),
             master->value.words);
 }
 
@@ -210,10 +212,10 @@ static void replica_take(struct stage *stage, const struct look *look, const str
     const struct figure *lag = look_figure_of(look, part, "replica_lag");
     if (!lag || !lag->known)
         return;
-    node->several = stage_in(stage, "%u replicas", "레플리카 %u개");
+    node->several = tr(stage->model->language, "%u replicas", "레플리카 %u개");
     if (link && !part->hides && strcmp(link->value.words, "up") != 0)
-        node->says[0] =
-            (struct phrase){stage_in(stage, "replica  no link", "레플리카  연결 없음"), STYLE_RISK};
+        node->says[0] = (struct phrase){
+            tr(stage->model->language, "replica  no link", "레플리카  연결 없음"), STYLE_RISK};
 }
 
 /* What a cure does stands in the place of the second row; the first says how the part is. */
@@ -229,16 +231,16 @@ static void cure_take(struct stage *stage, const struct look *look, const struct
     if (part->hides)
         return;
     if (strcmp(state, "open") == 0)
-        words = stage_in(stage, "breaker OPEN", "브레이커 OPEN");
+        words = tr(stage->model->language, "breaker OPEN", "브레이커 OPEN");
     else if (strcmp(state, "half_open") == 0)
-        words = stage_in(stage, "breaker HALF_OPEN", "브레이커 HALF_OPEN");
+        words = tr(stage->model->language, "breaker HALF_OPEN", "브레이커 HALF_OPEN");
     else if (look_setting(look, part, "readinessProbe") && !look_number(look, part, "readiness"))
-        words = stage_in(stage, "not ready", "준비 안 됨");
+        words = tr(stage->model->language, "not ready", "준비 안 됨");
     else if (shed)
-        words =
-            stage_print(stage, stage_in(stage, "%s shed", "%s건 버림"), stage_count(stage, shed));
+        words = stage_print(stage, tr(stage->model->language, "%s shed", "%s건 버림"),
+                            stage_count(stage, shed));
     else if (limited + full)
-        words = stage_print(stage, stage_in(stage, "%s limited", "%s건 제한"),
+        words = stage_print(stage, tr(stage->model->language, "%s limited", "%s건 제한"),
                             stage_count(stage, limited + full));
     if (words)
         node->says[1] = (struct phrase){words, STYLE_RISK};
@@ -258,7 +260,8 @@ static struct node node_of(struct stage *stage, unsigned side, const struct part
                                   (machine && strcmp(machine->name, selected) == 0)};
     if (part->awaited && (!machine || machine->up)) {
         node.state = NULL;
-        node.says[0] = (struct phrase){stage_in(stage, "pending", "준비 중"), STYLE_RISK};
+        node.says[0] =
+            (struct phrase){tr(stage->model->language, "pending", "준비 중"), STYLE_RISK};
         return node;
     }
     if (node.state)
@@ -272,10 +275,11 @@ static struct node node_of(struct stage *stage, unsigned side, const struct part
     if (part_is_user(part) && !part->stays)
         user_take(stage, side, part, &node);
     else if (missing)
-        lacks_take(&node, stage_print(stage, stage_in(stage, "no %s", "%s 없음"), missing->name));
+        lacks_take(&node, stage_print(stage, tr(stage->model->language, "no %s", "%s 없음"),
+                                      missing->name));
     else if (needs_lack(needs, part))
-        lacks_take(&node, part->stays ? stage_in(stage, "gets nothing", "못 받음")
-                                      : stage_in(stage, "gets no OK", "OK 없음"));
+        lacks_take(&node, part->stays ? tr(stage->model->language, "gets nothing", "못 받음")
+                                      : tr(stage->model->language, "gets no OK", "OK 없음"));
     cure_take(stage, look, part, &node);
     return node;
 }
@@ -357,7 +361,7 @@ int parts_rows(const struct stage *stage)
 static const char *chosen_words(struct stage *stage, unsigned side)
 {
     const struct part *part = look_part(stage->looks[side], stage->model->selected);
-    const char *word = stage_in(stage, "selected", "선택");
+    const char *word = tr(stage->model->language, "selected", "선택");
     return part && catalog[part->kind]->role == ROLE_GROUND
                ? stage_print(stage, "%s %s", part->name, word)
                : word;

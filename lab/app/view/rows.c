@@ -42,8 +42,9 @@ static const char *side_words(const struct stage *stage, uint32_t at)
         if (model->news[i].what == news->what && model->news[i].variant != news->variant &&
             strcmp(model->news[i].who, news->who) == 0)
             return "";
-    return (uint32_t)news->variant == stage->variants[0] ? stage_in(stage, "left, ", "왼쪽 ")
-                                                         : stage_in(stage, "right, ", "오른쪽 ");
+    return (uint32_t)news->variant == stage->variants[0]
+               ? tr(stage->model->language, "left, ", "왼쪽 ")
+               : tr(stage->model->language, "right, ", "오른쪽 ");
 }
 
 /* A fault, or what is as bad without being one that anybody caused. */

@@ -92,11 +92,6 @@ const char *stage_amount_of(struct stage *stage, int64_t number, const char *uni
     return stage_print(stage, "%s%s%s", stage_count(stage, number), blank, word);
 }
 
-const char *stage_in(const struct stage *stage, const char *en, const char *ko)
-{
-    return model_in(stage->model, en, ko);
-}
-
 /* --- parts ------------------------------------------------------------------------------------ */
 
 const struct part *stage_user(const struct stage *stage, unsigned side)
@@ -145,9 +140,9 @@ const char *stage_state(const struct stage *stage, unsigned side, const struct p
     const struct part *machine = part ? look_part_id(stage->looks[side], part->machine) : NULL;
     if (!part || (part->up && !part->paused && (!machine || machine->up)))
         return NULL;
-    return machine && !machine->up ? stage_in(stage, "NO POWER", "전원 없음")
-           : !part->up             ? stage_in(stage, "DEAD", "죽음")
-                                   : stage_in(stage, "STOPPED", "멈춤");
+    return machine && !machine->up ? tr(stage->model->language, "NO POWER", "전원 없음")
+           : !part->up             ? tr(stage->model->language, "DEAD", "죽음")
+                                   : tr(stage->model->language, "STOPPED", "멈춤");
 }
 
 bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news)
@@ -284,14 +279,16 @@ struct tank stage_user_tank(struct stage *stage, unsigned side)
         answered
             ? stage_print(stage, "%s/s",
                           stage_count(stage, look_number(stage->looks[side], user, "throughput")))
-            : stage_in(stage, "gets no OK", "OK 없음"),
+            : tr(stage->model->language, "gets no OK", "OK 없음"),
         answered ? STYLE_PLAIN : STYLE_GONE};
     if (!answered && stage_is_back(stage, side))
-        tank.lines[0] = (struct phrase){stage_in(stage, "reconnects", "다시 연결 중"), STYLE_RISK};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "reconnects", "다시 연결 중"), STYLE_RISK};
     if (!answered && waiting > 0)
-        tank.lines[1] = (struct phrase){stage_print(stage, stage_in(stage, "%s wait", "%s건 대기"),
-                                                    stage_count(stage, waiting)),
-                                        STYLE_RISK};
+        tank.lines[1] =
+            (struct phrase){stage_print(stage, tr(stage->model->language, "%s wait", "%s건 대기"),
+                                        stage_count(stage, waiting)),
+                            STYLE_RISK};
     return tank;
 }
 

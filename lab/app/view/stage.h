@@ -54,8 +54,6 @@ void stage_take_twins(struct stage *stage);
 const char *stage_print(struct stage *stage, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 const char *stage_say(const struct stage *stage, const struct words *word);
-/* Words that only one picture says: they stand beside it, in both languages. */
-const char *stage_in(const struct stage *stage, const char *en, const char *ko);
 /* 39,370 */
 const char *stage_count(struct stage *stage, int64_t number);
 /* "39,370 orders", "39,370건": with the unit of the question, else of what the clients send. */

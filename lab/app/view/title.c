@@ -34,7 +34,7 @@ static const char *ago_words(struct stage *stage, uint64_t ago_ns)
         figures_add_age(&text, stage->model, ago_ns);
         return stage_print(stage, "%s", words);
     }
-    return stage_print(stage, stage_in(stage, "%s s", "%s초"),
+    return stage_print(stage, tr(stage->model->language, "%s s", "%s초"),
                        stage_seconds(stage, (int64_t)ago_ns));
 }
 
@@ -51,10 +51,10 @@ static const char *last_fault(struct stage *stage)
             continue;
         const char *ago = ago_words(stage, model->look.now_ns - news->time_ns);
         if (is_one_of_two(stage, i))
-            return stage_print(stage, stage_in(stage, "both failed %s ago", "둘 다 장애, %s 전"),
-                               ago);
+            return stage_print(
+                stage, tr(stage->model->language, "both failed %s ago", "둘 다 장애, %s 전"), ago);
         trace_event_add(&event, news->what, stage_who(stage, news->whom), model->language);
-        return stage_print(stage, stage_in(stage, "%s: %s, %s ago", "%s %s, %s 전"),
+        return stage_print(stage, tr(stage->model->language, "%s: %s, %s ago", "%s %s, %s 전"),
                            stage_who(stage, news->who), words, ago);
     }
     return "";
@@ -108,8 +108,9 @@ static const char *clock_words(struct stage *stage, bool leads)
     if (leads || !slow_is_on(drive, now_ns) || now_ns >= drive->slow_at_ns)
         return stage_print(stage, "%s", words);
     uint64_t left_ms = (drive->slow_at_ns - now_ns) / MS_NS;
-    return stage_print(stage, stage_in(stage, "%s  fault in %u.%03u s", "%s  장애까지 %u.%03u초"),
-                       words, (unsigned)(left_ms / 1000), (unsigned)(left_ms % 1000));
+    return stage_print(
+        stage, tr(stage->model->language, "%s  fault in %u.%03u s", "%s  장애까지 %u.%03u초"),
+        words, (unsigned)(left_ms / 1000), (unsigned)(left_ms % 1000));
 }
 
 /* "branch b since 00:12.0   " */
@@ -153,8 +154,9 @@ void title_draw(struct stage *stage, const struct form *form, struct canvas *can
     if (column + canvas_width(step) + 1 < at)
         column = canvas_write(canvas, 0, column, 0, STYLE_DIM, step) + 3;
     const char *seed = stage_print(stage, "seed %llu", (unsigned long long)model->look.seed);
-    const char *told = stage_print(stage, "%s: %s", seed,
-                                   stage_in(stage, "same seed, same run", "같으면 결과도 같음"));
+    const char *told =
+        stage_print(stage, "%s: %s", seed,
+                    tr(stage->model->language, "same seed, same run", "같으면 결과도 같음"));
     if (canvas->large && column + canvas_width(told) + 2 < at)
         seed = told;
     if (!form->title && !form->step && column + canvas_width(seed) + 2 < at)

@@ -22,7 +22,8 @@ static struct phrase loss(struct stage *stage, int64_t number, const char *unit)
 static struct phrase lost_of_crowd(struct stage *stage, const struct service *service)
 {
     if (service->moves)
-        return (struct phrase){stage_print(stage, stage_in(stage, "%s moves", "이동 %s번"),
+        return (struct phrase){stage_print(stage,
+                                           tr(stage->model->language, "%s moves", "이동 %s번"),
                                            stage_count(stage, service->moves_missed)),
                                service->moves_missed ? STYLE_GONE : STYLE_PLAIN};
     bool messages = service->missed || (service->talks && !service->refused);
@@ -53,14 +54,15 @@ static struct phrase lost(struct stage *stage, unsigned side, const struct servi
     if (crowd && (!kept || all.judged || service->missed))
         return lost_of_crowd(stage, service);
     if (kept && !all.judged)
-        return (struct phrase){stage_in(stage, "counting", "세는 중"), STYLE_RISK};
+        return (struct phrase){tr(stage->model->language, "counting", "세는 중"), STYLE_RISK};
     if (kept && service->failed && stage->now.question && stage->sides == 1)
-        return (struct phrase){stage_in(stage, "0 with an OK", "OK 받은 것은 0건"), STYLE_PLAIN};
+        return (struct phrase){tr(stage->model->language, "0 with an OK", "OK 받은 것은 0건"),
+                               STYLE_PLAIN};
     if (kept && service->twice && stage->now.question && stage->sides == 1)
-        return (struct phrase){stage_print(stage,
-                                           stage_in(stage, "none; %s twice", "없음, 중복 %s"),
-                                           stage_count(stage, service->twice)),
-                               STYLE_RISK};
+        return (struct phrase){
+            stage_print(stage, tr(stage->model->language, "none; %s twice", "없음, 중복 %s"),
+                        stage_count(stage, service->twice)),
+            STYLE_RISK};
     return kept ? loss(stage, 0, unit) : loss(stage, service->failed, "requests");
 }
 
@@ -95,7 +97,8 @@ static struct phrase latency_of_crowd(struct stage *stage, const struct service 
     if (service->answered && service->delay_ns)
         return (struct phrase){
             service->moves_missed && stage->sides == 1
-                ? stage_print(stage, stage_in(stage, "%s if shown", "보인 것만 %s"), delay)
+                ? stage_print(stage, tr(stage->model->language, "%s if shown", "보인 것만 %s"),
+                              delay)
                 : delay,
             STYLE_PLAIN};
     if (service->answered)
@@ -103,13 +106,14 @@ static struct phrase latency_of_crowd(struct stage *stage, const struct service 
     if (service->hides_crowd)
         return (struct phrase){"?", STYLE_GUESS};
     if (service->connected < service->wanted && !service->enters)
-        return (struct phrase){stage_in(stage, "no answer", "답 없음"), STYLE_GONE};
+        return (struct phrase){tr(stage->model->language, "no answer", "답 없음"), STYLE_GONE};
     if (service->talks || service->moves || !service->enter_ns)
-        return (struct phrase){stage_in(stage, "nothing arrives", "수신 없음"),
+        return (struct phrase){tr(stage->model->language, "nothing arrives", "수신 없음"),
                                is_starved(service) ? STYLE_GONE : STYLE_DIM};
     if (stage->sides > 1)
         return (struct phrase){stage_value(stage, UNIT_DURATION, service->enter_ns), STYLE_PLAIN};
-    return (struct phrase){stage_print(stage, stage_in(stage, "%s to connect", "접속 %s"),
+    return (struct phrase){stage_print(stage,
+                                       tr(stage->model->language, "%s to connect", "접속 %s"),
                                        stage_value(stage, UNIT_DURATION, service->enter_ns)),
                            STYLE_PLAIN};
 }
@@ -119,7 +123,8 @@ static struct phrase with_waiting(struct stage *stage, struct phrase phrase, int
 {
     if (stage->sides > 1 || waiting < WAITING_FROM)
         return phrase;
-    return (struct phrase){stage_print(stage, stage_in(stage, "%s, %s wait", "%s, %s건 대기"),
+    return (struct phrase){stage_print(stage,
+                                       tr(stage->model->language, "%s, %s wait", "%s, %s건 대기"),
                                        phrase.words, stage_count(stage, waiting)),
                            phrase.style == STYLE_GONE ? STYLE_GONE : STYLE_RISK};
 }
@@ -136,16 +141,19 @@ static struct phrase latency_of_queue(struct stage *stage, const struct service 
 {
     int64_t seconds = service->oldest_ns / (int64_t)SECOND_NS;
     if (seconds > 0)
-        return (struct phrase){stage_print(stage, stage_in(stage, "oldest %s s", "최장 %s초 대기"),
-                                           stage_count(stage, seconds)),
-                               STYLE_RISK};
+        return (struct phrase){
+            stage_print(stage, tr(stage->model->language, "oldest %s s", "최장 %s초 대기"),
+                        stage_count(stage, seconds)),
+            STYLE_RISK};
     if (!service->queued && service->done < service->acked && !service->worked)
-        return (struct phrase){stage_in(stage, "counting", "세는 중"), STYLE_RISK};
+        return (struct phrase){tr(stage->model->language, "counting", "세는 중"), STYLE_RISK};
     return service->queued
-               ? (struct phrase){stage_print(stage, stage_in(stage, "%s wait", "%s건 대기"),
+               ? (struct phrase){stage_print(stage,
+                                             tr(stage->model->language, "%s wait", "%s건 대기"),
                                              stage_count(stage, service->queued)),
                                  STYLE_PLAIN}
-               : (struct phrase){stage_in(stage, "nothing waits", "대기 없음"), STYLE_DIM};
+               : (struct phrase){tr(stage->model->language, "nothing waits", "대기 없음"),
+                                 STYLE_DIM};
 }
 
 static struct phrase latency(struct stage *stage, const struct service *service)
@@ -157,27 +165,30 @@ static struct phrase latency(struct stage *stage, const struct service *service)
     if (is_worked_off(service))
         return latency_of_queue(stage, service);
     if (!crowd && is_quiet(service))
-        return (struct phrase){stage_in(stage, "nobody asks", "요청 없음"), STYLE_DIM};
+        return (struct phrase){tr(stage->model->language, "nobody asks", "요청 없음"), STYLE_DIM};
     if (service->hides_latency)
         return (struct phrase){"?", STYLE_GUESS};
     if (crowd)
         return latency_of_crowd(stage, service);
     if (service->first_ns)
-        return (struct phrase){stage_print(stage, stage_in(stage, "%d ms so far", "%d ms 지남"),
+        return (struct phrase){stage_print(stage,
+                                           tr(stage->model->language, "%d ms so far", "%d ms 지남"),
                                            (int)(service->first_ns / (int64_t)MS_NS)),
                                STYLE_RISK};
     if (service->answered == 0)
-        return with_waiting(stage,
-                            (struct phrase){stage_in(stage, "no answer", "답 없음"), STYLE_GONE},
-                            stage->now.question ? 0 : service->waiting);
+        return with_waiting(
+            stage, (struct phrase){tr(stage->model->language, "no answer", "답 없음"), STYLE_GONE},
+            stage->now.question ? 0 : service->waiting);
     if (service->unserved && stage->sides > 1)
-        return (struct phrase){stage_in(stage, "some get none", "일부 답 없음"), STYLE_GONE};
-    if (service->unserved)
-        return (struct phrase){stage_print(stage, stage_in(stage, "no answer for %s", "%s 답 없음"),
-                                           service->unserved->name),
+        return (struct phrase){tr(stage->model->language, "some get none", "일부 답 없음"),
                                STYLE_GONE};
+    if (service->unserved)
+        return (struct phrase){
+            stage_print(stage, tr(stage->model->language, "no answer for %s", "%s 답 없음"),
+                        service->unserved->name),
+            STYLE_GONE};
     if (service->outside && !service->latency_ns)
-        return (struct phrase){stage_in(stage, "not measured", "재지 않음"), STYLE_DIM};
+        return (struct phrase){tr(stage->model->language, "not measured", "재지 않음"), STYLE_DIM};
     /* A lesson draws one group of readers. */
     int64_t queued =
         stage->now.question && service->first_lag ? service->first_lag : service->queued;
@@ -193,12 +204,13 @@ static struct phrase capacity_of_crowd(struct stage *stage, const struct service
     const char *in = stage_count(stage, service->connected);
     if (service->hides_crowd)
         return (struct phrase){"?", STYLE_GUESS};
-    const char *words = less && stage->sides == 1
-                            ? stage_print(stage, stage_in(stage, "%s of %s in", "%s / %s 접속"), in,
-                                          stage_count(stage, service->wanted))
-                        : stage->sides > 1
-                            ? stage_print(stage, stage_in(stage, "%s in", "%s 접속"), in)
-                            : stage_print(stage, stage_in(stage, "%s connected", "%s 접속"), in);
+    const char *words =
+        less && stage->sides == 1
+            ? stage_print(stage, tr(stage->model->language, "%s of %s in", "%s / %s 접속"), in,
+                          stage_count(stage, service->wanted))
+        : stage->sides > 1
+            ? stage_print(stage, tr(stage->model->language, "%s in", "%s 접속"), in)
+            : stage_print(stage, tr(stage->model->language, "%s connected", "%s 접속"), in);
     return (struct phrase){words, !less || service->enters ? STYLE_PLAIN
                                   : service->connected     ? STYLE_RISK
                                                            : STYLE_GONE};
@@ -213,11 +225,12 @@ static struct phrase capacity(struct stage *stage, const struct service *service
     if (service->hides_rate || (is_worked_off(service) && service->hides_work))
         return (struct phrase){"?", STYLE_GUESS};
     if (is_worked_off(service))
-        return (struct phrase){stage_print(stage, stage_in(stage, "%s/s done", "%s/s 처리"),
+        return (struct phrase){stage_print(stage,
+                                           tr(stage->model->language, "%s/s done", "%s/s 처리"),
                                            stage_count(stage, service->worked)),
                                service->worked ? STYLE_PLAIN : STYLE_GONE};
     if (idle)
-        return (struct phrase){stage_in(stage, "nobody asks", "요청 없음"), STYLE_DIM};
+        return (struct phrase){tr(stage->model->language, "nobody asks", "요청 없음"), STYLE_DIM};
     int64_t off = service->answered - service->due;
     /* What is due for a crowd was counted, not drawn by chance: a twentieth less is less. */
     bool less = stage_is_less(service->answered, service->due) ||
@@ -225,12 +238,14 @@ static struct phrase capacity(struct stage *stage, const struct service *service
     const char *now = stage_count(stage, service->answered);
     if (off && !less && service->requests && !service->failed && service->due >= 100 &&
         off * off <= 9 * service->due)
-        now = stage_print(stage, stage_in(stage, "about %s", "약 %s"), /* no more than chance */
+        now = stage_print(stage,
+                          tr(stage->model->language, "about %s", "약 %s"), /* no more than chance */
                           stage_count(stage, service->due));
-    const char *words = less && stage->sides == 1
-                            ? stage_print(stage, stage_in(stage, "%s of %s/s", "%s/s, 요청 %s"),
-                                          now, stage_count(stage, service->due))
-                            : stage_print(stage, "%s/s", now);
+    const char *words =
+        less && stage->sides == 1
+            ? stage_print(stage, tr(stage->model->language, "%s of %s/s", "%s/s, 요청 %s"), now,
+                          stage_count(stage, service->due))
+            : stage_print(stage, "%s/s", now);
     return (struct phrase){words, !less               ? STYLE_PLAIN
                                   : service->answered ? STYLE_RISK
                                                       : STYLE_GONE};
@@ -260,16 +275,17 @@ static struct phrase both(struct stage *stage, const struct phrase *one, const s
 
 void vitals_take(struct stage *stage, struct fact facts[FACTS_MOST])
 {
-    const char *const labels[FACTS_MOST] = {stage_in(stage, "LOST", "유실"),
-                                            stage_in(stage, "LATENCY", "지연"),
-                                            stage_in(stage, "CAPACITY", "처리량")};
+    const char *const labels[FACTS_MOST] = {tr(stage->model->language, "LOST", "유실"),
+                                            tr(stage->model->language, "LATENCY", "지연"),
+                                            tr(stage->model->language, "CAPACITY", "처리량")};
     for (unsigned side = 0; side < stage->sides; side++) {
         struct service service;
         service_take(&service, stage->looks[side]);
         struct phrase values[FACTS_MOST] = {lost(stage, side, &service), latency(stage, &service),
                                             capacity(stage, &service)};
         if (!service.answered && values[1].style == STYLE_GONE && stage_is_back(stage, side)) {
-            values[1] = (struct phrase){stage_in(stage, "just back", "방금 복구됨"), STYLE_RISK};
+            values[1] =
+                (struct phrase){tr(stage->model->language, "just back", "방금 복구됨"), STYLE_RISK};
             values[2].style = values[2].style == STYLE_GONE ? STYLE_RISK : values[2].style;
         }
         for (int i = 0; i < FACTS_MOST; i++) {

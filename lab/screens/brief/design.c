@@ -81,14 +81,14 @@ bool designing_open(struct model *model, const char *folder)
     model_show_first(model, PLACE_DESIGN);
     if (resumed)
         model_tell(model, "%s",
-                   model_in(model, "This is your design of last time. 0 begins anew.",
-                            "지난번 설계입니다. 0을 누르면 처음부터 시작합니다."));
+                   tr(model->language, "This is your design of last time. 0 begins anew.",
+                      "지난번 설계입니다. 0을 누르면 처음부터 시작합니다."));
     else
         model_show(model, PLACE_READING);
     if (*words)
         model_tell(model,
-                   model_in(model, "Your kept design no longer fits: %s",
-                            "저장한 설계가 더는 맞지 않습니다: %s"),
+                   tr(model->language, "Your kept design no longer fits: %s",
+                      "저장한 설계가 더는 맞지 않습니다: %s"),
                    words);
     return true;
 }
@@ -165,8 +165,9 @@ void design_undo(struct model *model)
     } else {
         free(design->text);
         begin_with(model, design->before[--design->before_count]);
-        model_tell(model, "%s",
-                   model_in(model, "The last change is undone.", "마지막 변경을 취소했습니다."));
+        model_tell(
+            model, "%s",
+            tr(model->language, "The last change is undone.", "마지막 변경을 취소했습니다."));
     }
 }
 
@@ -185,8 +186,8 @@ void design_take_known(struct model *model)
         return;
     model_show_first(model, PLACE_DESIGN);
     model_tell(model, "%s",
-               model_in(model, "This is the known design. y checks it, 0 brings yours back.",
-                        "알려진 설계입니다. y는 검사, 0은 내 설계로 돌아갑니다."));
+               tr(model->language, "This is the known design. y checks it, 0 brings yours back.",
+                  "알려진 설계입니다. y는 검사, 0은 내 설계로 돌아갑니다."));
 }
 
 void design_save(struct model *model)
@@ -207,8 +208,8 @@ void design_save(struct model *model)
     memcpy(design->saved_path, path, sizeof path);
     host_file_written(path);
     model_tell(model,
-               model_in(model, "Saved. In a shell: outage brief %s %s",
-                        "저장했습니다. 셸에서: outage brief %s %s"),
+               tr(model->language, "Saved. In a shell: outage brief %s %s",
+                  "저장했습니다. 셸에서: outage brief %s %s"),
                id, path);
 }
 

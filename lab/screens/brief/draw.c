@@ -96,7 +96,8 @@ static struct table_row need_row(struct seen *seen, uint32_t at, bool wide)
     bool done = design->tried && finding->done, broke = done && !finding->held;
     bool first = at == 0 || need[-1].trial != need->trial;
     enum style style = broke ? STYLE_GONE : done ? STYLE_SAFE : STYLE_DIM;
-    struct entry line = {0}, result = {stage_in(stage, "not checked", "검사 전"), .style = style};
+    struct entry line = {0},
+                 result = {tr(stage->model->language, "not checked", "검사 전"), .style = style};
     seen->titles[at] =
         (struct phrase){first ? design->brief->trials[need->trial].title[language] : "", STYLE_DIM};
     seen->meters[at] = meter_of(design, at);
@@ -104,14 +105,15 @@ static struct table_row need_row(struct seen *seen, uint32_t at, bool wide)
         line = (struct entry){.draw = meter_draw, .what = &seen->meters[at]};
     if (done)
         result.words =
-            !broke ? stage_in(stage, "held", "지킴")
+            !broke ? tr(stage->model->language, "held", "지킴")
             : finding->known
-                ? stage_print(stage, stage_in(stage, "BROKE: %s", "실패: %s"),
+                ? stage_print(stage, tr(stage->model->language, "BROKE: %s", "실패: %s"),
                               stage_value(stage, finding->found.unit, finding->found.number))
-                : stage_in(stage, "BROKE", "실패");
+                : tr(stage->model->language, "BROKE", "실패");
     else if (task_is_on(stage->model) && design->tried)
         result =
-            wide ? (struct entry){stage_in(stage, "counting", "세는 중"), .style = style} : line;
+            wide ? (struct entry){tr(stage->model->language, "counting", "세는 중"), .style = style}
+                 : line;
     return (struct table_row){
         .at = {{broke  ? "x"
                 : done ? fill_sign(FILL_SAFE)
@@ -148,9 +150,9 @@ static void needs_take(struct seen *seen, const struct cost *cost, bool wide)
     brief_budget_add(&TEXT(budget), brief, stage->model->language);
     seen->rows[seen->table.count++] = (struct table_row){
         .at = {{over ? "x" : fill_sign(FILL_SAFE), .style = style},
-               {stage_in(stage, "Budget", "예산"), .style = STYLE_DIM},
+               {tr(stage->model->language, "Budget", "예산"), .style = STYLE_DIM},
                {stage_print(stage, "%s", budget), .style = over ? STYLE_GONE : STYLE_PLAIN},
-               {cost->too_large ? stage_in(stage, "no price", "가격 없음")
+               {cost->too_large ? tr(stage->model->language, "no price", "가격 없음")
                                 : amount_words(stage, amount),
                 .style = style}}};
 }
@@ -180,8 +182,8 @@ static void notes_take(struct seen *seen)
     seen->notes[0] = seen->notes[1] = (struct phrase){0};
     if (design->note == NOTE_HINT) {
         seen->notes[0] = (struct phrase){
-            stage_print(stage, stage_in(stage, "Hint %u: %s", "힌트 %u: %s"), design->hints,
-                        plain(stage, design_hint(model, design->hints - 1))),
+            stage_print(stage, tr(stage->model->language, "Hint %u: %s", "힌트 %u: %s"),
+                        design->hints, plain(stage, design_hint(model, design->hints - 1))),
             STYLE_STRONG};
     } else if (trials_broke(model)) {
         broken_take(seen);
@@ -189,19 +191,22 @@ static void notes_take(struct seen *seen)
         bool passed = design->result.passed;
         brief_sum_add(&TEXT(sum), design->brief, &design->result, model->language);
         seen->notes[0] = (struct phrase){
-            stage_print(stage, "%s%s", passed ? stage_in(stage, "PASSED. ", "통과. ") : "", sum),
+            stage_print(stage, "%s%s",
+                        passed ? tr(stage->model->language, "PASSED. ", "통과. ") : "", sum),
             passed ? STYLE_SAFE : STYLE_GONE};
         seen->notes[1] = (struct phrase){
-            passed
-                ? stage_in(stage, "Enter: could it cost less?", "Enter: 더 싸게 할 수 있을까요?")
-                : stage_in(stage, "It costs too much. e makes a machine smaller, or moves a part.",
-                           "예산을 넘습니다. e로 머신을 줄이거나 부품을 옮기세요."),
+            passed ? tr(stage->model->language, "Enter: could it cost less?",
+                        "Enter: 더 싸게 할 수 있을까요?")
+                   : tr(stage->model->language,
+                        "It costs too much. e makes a machine smaller, or moves a part.",
+                        "예산을 넘습니다. e로 머신을 줄이거나 부품을 옮기세요."),
             STYLE_STRONG};
     } else if (!task_is_on(model)) {
-        seen->notes[0] = (struct phrase){
-            stage_in(stage, "Build with a and e; Down chooses a part. y checks the design.",
-                     "a와 e로 만들고 Down으로 부품을 고릅니다. y를 누르면 검사합니다."),
-            STYLE_ACTION};
+        seen->notes[0] =
+            (struct phrase){tr(stage->model->language,
+                               "Build with a and e; Down chooses a part. y checks the design.",
+                               "a와 e로 만들고 Down으로 부품을 고릅니다. y를 누르면 검사합니다."),
+                            STYLE_ACTION};
     }
 }
 
@@ -256,9 +261,9 @@ static const char *question_of(struct stage *stage)
     if (!design->replays)
         return design->brief->text[language].asks;
     const struct brief_run *run = &design->result.runs[design->result.needs[design->broken].run];
-    return stage_print(stage, stage_in(stage, "The trial again. %s%s%s", "시험 다시 보기. %s%s%s"),
-                       design->brief->trials[run->trial].title[language], *run->part ? ": " : "",
-                       run->part);
+    return stage_print(
+        stage, tr(stage->model->language, "The trial again. %s%s%s", "시험 다시 보기. %s%s%s"),
+        design->brief->trials[run->trial].title[language], *run->part ? ": " : "", run->part);
 }
 
 void view_design(const struct model *model, struct canvas *canvas)
@@ -275,7 +280,7 @@ void view_design(const struct model *model, struct canvas *canvas)
     int rows = seen.table.count + (notes > 2 ? notes : 2) + canvas->large;
     form_draw(&stage,
               &(struct form){.title = design_of(model)->brief->text[model->language].title,
-                             .step = stage_in(&stage, "design", "설계"),
+                             .step = tr(stage.model->language, "design", "설계"),
                              .question = question_of(&stage),
                              .picture = {parts_box_draw, &seen, {5, parts_rows(&stage), 0}},
                              .answer = {answer_box_draw, &seen, {rows, 0, 1}},
@@ -323,10 +328,10 @@ void view_reading(const struct model *model, struct canvas *canvas)
     stage_take(&stage, model);
     measure_choose(&stage);
     seen.stage = &stage;
-    const char *step = design->section == SECTION_BRIEF ? stage_in(&stage, "the brief", "과제")
-                       : design->section == SECTION_PASSED
-                           ? stage_in(&stage, "passed", "통과")
-                           : stage_in(&stage, "talk", "이야기 나누기");
+    const char *step =
+        design->section == SECTION_BRIEF    ? tr(stage.model->language, "the brief", "과제")
+        : design->section == SECTION_PASSED ? tr(stage.model->language, "passed", "통과")
+                                            : tr(stage.model->language, "talk", "이야기 나누기");
     form_draw(
         &stage,
         &(struct form){

@@ -30,8 +30,9 @@ static void keep(struct model *model, bool passed)
     if (model->progress &&
         !progress_design(model->progress, &saved, design->text, model->wall_ms()))
         snprintf(model->trouble, sizeof model->trouble, "%s",
-                 model_in(model, "The design cannot be kept for next time. s saves it as a file.",
-                          "설계를 기록하지 못했습니다. s를 누르면 파일로 저장합니다."));
+                 tr(model->language,
+                    "The design cannot be kept for next time. s saves it as a file.",
+                    "설계를 기록하지 못했습니다. s를 누르면 파일로 저장합니다."));
 }
 
 void kept_change(struct model *model)

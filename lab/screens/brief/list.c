@@ -61,7 +61,7 @@ static void tell(const struct model *model, struct text *to)
         const struct listed_brief *listed = &briefs->at[i];
         if (!listed->passed)
             continue;
-        text_add(to, to->used ? "; " : model_in(model, "Designs passed: ", "통과한 설계: "));
+        text_add(to, to->used ? "; " : tr(model->language, "Designs passed: ", "통과한 설계: "));
         text_add(to, listed->title[model->language]);
         text_add(to, ", ");
         amount_add(to, listed->currency, listed->best, model->language);
@@ -83,11 +83,11 @@ static struct table_row row_of(struct stage *stage, uint32_t at)
     const struct briefs *briefs = briefs_of(stage->model);
     const struct listed_brief *listed = &briefs->at[at];
     bool chosen = at == briefs->cursor;
-    const char *state = listed->passed
-                            ? stage_print(stage, stage_in(stage, "passed, %s", "통과, %s"),
-                                          amount_words(stage, listed, listed->best))
-                        : listed->begun ? stage_in(stage, "begun", "하는 중")
-                                        : "";
+    const char *state =
+        listed->passed  ? stage_print(stage, tr(stage->model->language, "passed, %s", "통과, %s"),
+                                      amount_words(stage, listed, listed->best))
+        : listed->begun ? tr(stage->model->language, "begun", "하는 중")
+                        : "";
     return (struct table_row){
         {{stage_print(stage, "%s%2u", chosen ? ">" : " ", at + 1), .style = STYLE_ACTION},
          {listed->title[stage->model->language], .style = chosen ? STYLE_SELECTED : STYLE_PLAIN},
@@ -104,20 +104,20 @@ static void body_draw(struct canvas *canvas, const void *what)
     const struct briefs *briefs = briefs_of(what);
     stage.model = what;
     stage.used = 0;
-    const struct phrase about = {stage_in(&stage,
-                                          "Build a system that meets the requirements within a "
-                                          "budget. Any design that holds passes.",
-                                          "예산 안에서 요구 사항을 지키는 시스템을 만드세요. "
-                                          "지키기만 하면 어떤 설계든 통과합니다."),
+    const struct phrase about = {tr(stage.model->language,
+                                    "Build a system that meets the requirements within a "
+                                    "budget. Any design that holds passes.",
+                                    "예산 안에서 요구 사항을 지키는 시스템을 만드세요. "
+                                    "지키기만 하면 어떤 설계든 통과합니다."),
                                  STYLE_STRONG};
     const struct phrase asks = {
         briefs->count
             ? briefs->at[briefs->cursor].asks[stage.model->language]
-            : stage_in(&stage, "No brief was found here.", "설계 과제를 찾지 못했습니다."),
+            : tr(stage.model->language, "No brief was found here.", "설계 과제를 찾지 못했습니다."),
         STYLE_PLAIN};
     const struct table table = {
         .columns = {[1] = {.share = {24, 0, 0}},
-                    [2] = {stage_in(&stage, "a month", "월 예산"), .right = true},
+                    [2] = {tr(stage.model->language, "a month", "월 예산"), .right = true},
                     [4] = {.rank = 1}},
         .rows = rows,
         .count = (int)briefs->count,
@@ -137,7 +137,7 @@ static void body_draw(struct canvas *canvas, const void *what)
 static void draw(const struct model *model, struct canvas *canvas)
 {
     sheet_body(canvas, false, body_draw, model);
-    draw_frame(model, canvas, model_in(model, "design briefs", "설계 과제"),
+    draw_frame(model, canvas, tr(model->language, "design briefs", "설계 과제"),
                model_say(model, WORD_LANGUAGE_NOW));
 }
 

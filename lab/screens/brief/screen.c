@@ -71,14 +71,14 @@ static void remove_part(struct model *model)
     for (size_t at = 0; plan_next(&plan, &at, line);) {
         if (sscanf(line, "remove %71s", name) != 1 || !brief_gives(design_of(model)->brief, name))
             continue;
-        model_tell(
-            model,
-            strcmp(name, model->selected) == 0
-                ? model_in(model, "The brief gives %s: it stays.",
-                           "%s: 과제가 정한 것이라 지울 수 없습니다.")
-                : model_in(model, "%s would have nothing to ask. Add its successor first.",
-                           "%s의 요청을 받을 곳이 없어집니다. 대신할 부품을 먼저 추가하세요."),
-            name);
+        model_tell(model,
+                   strcmp(name, model->selected) == 0
+                       ? tr(model->language, "The brief gives %s: it stays.",
+                            "%s: 과제가 정한 것이라 지울 수 없습니다.")
+                       : tr(model->language,
+                            "%s would have nothing to ask. Add its successor first.",
+                            "%s의 요청을 받을 곳이 없어집니다. 대신할 부품을 먼저 추가하세요."),
+                   name);
         return;
     }
     design_do(model, &plan);
@@ -92,7 +92,7 @@ static bool replays(const struct model *model)
 static const char *replay_words(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return replays(model) ? model_in(model, "next broken", "다음 실패") : NULL;
+    return replays(model) ? tr(model->language, "next broken", "다음 실패") : NULL;
 }
 
 static const struct action keys[] = {
@@ -178,8 +178,9 @@ static enum plain_way lines(struct model *model)
     printf("%s\n", design_of(model)->brief->text[model->language].title);
     say_section(model, SECTION_BRIEF);
     printf("%s%s\n", design_of(model)->text,
-           model_in(model, "Build with add, set and remove. y checks the design, h gives a hint.",
-                    "add, set, remove로 만드세요. y는 검사, h는 힌트입니다."));
+           tr(model->language,
+              "Build with add, set and remove. y checks the design, h gives a hint.",
+              "add, set, remove로 만드세요. y는 검사, h는 힌트입니다."));
     do
         way = plain_commands(model, 0, own_line);
     while (way == PLAIN_LINE);

@@ -38,8 +38,8 @@ static void trying_end(struct model *model, void *trying, enum task_outcome how)
     design->tried = design->result.done || trials_broke(model);
     if (how == TASK_DONE && again)
         model_tell(model, "%s",
-                   model_in(model, "The same design gives the same result.",
-                            "설계가 같으면 결과도 같습니다."));
+                   tr(model->language, "The same design gives the same result.",
+                      "설계가 같으면 결과도 같습니다."));
     if (*refusal)
         model_tell(model, "%s", refusal);
     if (design->result.done && design->result.passed && !design_is_known(design))

@@ -37,8 +37,8 @@ static struct entry belief_of(const struct looking *at, const struct sentinel_vi
                    [BELIEF_FAILOVER] = {STYLE_MOVES, " failover", " 교체 중"}};
     return inside_words(beliefs[view->belief].style,
                         inside_print("%s%s", view->master ? name_of(at, view->master) : "-",
-                                     stage_in(at->seen->stage, beliefs[view->belief].en,
-                                              beliefs[view->belief].ko)));
+                                     tr(at->seen->stage->model->language, beliefs[view->belief].en,
+                                        beliefs[view->belief].ko)));
 }
 
 static void take_told(const struct looking *at, const struct sentinel_story *story,
@@ -64,8 +64,8 @@ static void take_now(const struct looking *at, const struct sentinel_story *stor
 {
     const struct look *look = &at->model->look;
     struct table_row now = {.at = {inside_words(STYLE_STRONG, say(at, WORD_BELIEF_NOW))}};
-    struct table_row votes = {
-        .at = {inside_words(STYLE_DIM, stage_in(at->seen->stage, "epoch, vote", "투표 회차, 표"))}};
+    struct table_row votes = {.at = {inside_words(STYLE_DIM, tr(at->seen->stage->model->language,
+                                                                "epoch, vote", "투표 회차, 표"))}};
     for (uint32_t i = 0; i < story->count; i++) {
         const struct sentinel_view *view = &story->row.at[i];
         const struct part *part = look_part_id(look, story->sentinel[i]);
@@ -105,8 +105,9 @@ static void take_verdict(const struct looking *at, const struct sentinel_story *
     if (master)
         inside_add(head, differ || down ? STYLE_GONE : STYLE_SAFE,
                    differ ? say(at, WORD_BELIEF_DIFFER)
-                   : down ? inside_print(stage_in(at->seen->stage, "%u of %u say that %s is down",
-                                                  "Sentinel %u/%u대가 %s 서버를 죽었다고 봅니다"),
+                   : down ? inside_print(tr(at->seen->stage->model->language,
+                                            "%u of %u say that %s is down",
+                                            "Sentinel %u/%u대가 %s 서버를 죽었다고 봅니다"),
                                          down, awake, name_of(at, master))
                           : inside_print(say(at, WORD_BELIEF_ALL_AGREE), name_of(at, master)));
 }

@@ -97,8 +97,9 @@ static void take_opinions(const struct model *model, struct copies_seen *seen)
         return;
     }
     columns[0].title = model_say(model, WORD_CLUSTER_WHO);
-    columns[1].title = inside_print(stage_in(seen->stage, "finds %s", "이 노드가 보는 %s"),
-                                    component_at(model_world(model), about)->name);
+    columns[1].title =
+        inside_print(tr(seen->stage->model->language, "finds %s", "이 노드가 보는 %s"),
+                     component_at(model_world(model), about)->name);
     columns[2].title = model_say(model, WORD_CLUSTER_STATE);
     for (int i = 0; i < 2 * (BELIEF_FAILED + 1); i++)
         take_opinion(model, about, (enum cluster_belief)(i / 2), i % 2 == 0, &seen->beliefs);
@@ -126,10 +127,10 @@ bool copies_look_cluster(const struct model *model, struct copies_seen *seen)
         if (part_is_user(&model->look.parts[i]))
             answered += look_number(&model->look, &model->look.parts[i], "throughput");
     seen->answered.number = stage_count(seen->stage, answered);
-    seen->answered.unit =
-        (struct phrase){stage_in(seen->stage, "requests answered a second", "건 응답, 1초마다"),
-                        all        ? STYLE_STRONG
-                        : answered ? STYLE_RISK
-                                   : STYLE_GONE};
+    seen->answered.unit = (struct phrase){
+        tr(seen->stage->model->language, "requests answered a second", "건 응답, 1초마다"),
+        all        ? STYLE_STRONG
+        : answered ? STYLE_RISK
+                   : STYLE_GONE};
     return true;
 }

@@ -58,14 +58,16 @@ static const char *status_words(struct stage *stage)
     const struct home *home = &model->home;
     const struct lesson *lesson = home_lesson(model);
     if (home->pulling_ns)
-        return stage_in(stage, "Pulling the plug... For lesson 10 and up, type the second digit.",
-                        "전원을 뽑습니다... 10강부터는 둘째 숫자를 이어서 누르세요.");
+        return tr(stage->model->language,
+                  "Pulling the plug... For lesson 10 and up, type the second digit.",
+                  "전원을 뽑습니다... 10강부터는 둘째 숫자를 이어서 누르세요.");
     if (home->cursor == HOME_MEETING)
         return stage_print(stage, "%s: %s", stage_say(stage, WORD_THREE_ON_ONE_SCREEN),
                            stage_say(stage, WORD_EIGHT_MINUTES));
     if (home->cursor == home->lesson_count + HOME_BRIEFS)
-        return stage_in(stage, "Design a system that meets its requirements within a budget.",
-                        "예산 안에서 요구 사항을 지키는 시스템을 설계합니다.");
+        return tr(stage->model->language,
+                  "Design a system that meets its requirements within a budget.",
+                  "예산 안에서 요구 사항을 지키는 시스템을 설계합니다.");
     if (!lesson)
         return stage_say(stage, WORD_LESSON_TAKES);
     const struct lesson_text *text = &lesson->text[model->language];
@@ -93,8 +95,8 @@ void view_home(const struct model *model, struct canvas *canvas)
     bool large = canvas->large;
     take_orders(&stage, model);
     struct form form = {.title = "outage",
-                        .step = stage_in(&stage, "break it here, before it breaks at work",
-                                         "회사에서 터지기 전에 여기서 부숴 보세요"),
+                        .step = tr(stage.model->language, "break it here, before it breaks at work",
+                                   "회사에서 터지기 전에 여기서 부숴 보세요"),
                         .clock = clock_words(&stage),
                         .picture = {nothing_draw, NULL, {0, 1, 0}},
                         .answer = {lessons_draw, &boxed, {7, 14, 1}},
@@ -103,9 +105,9 @@ void view_home(const struct model *model, struct canvas *canvas)
                         .spare_rows = !large && due_spares_a_row(&stage),
                         .leads = true};
     if (home_plug(model) < model->home.lesson_count) {
-        form.question =
-            stage_in(&stage, "Redis said OK to all these orders. Pull the plug: how many are left?",
-                     "Redis가 OK를 준 주문들입니다. 전원을 뽑으면 몇 건이 남을까요?");
+        form.question = tr(stage.model->language,
+                           "Redis said OK to all these orders. Pull the plug: how many are left?",
+                           "Redis가 OK를 준 주문들입니다. 전원을 뽑으면 몇 건이 남을까요?");
         form.picture =
             (struct form_box){offer_draw, &boxed, {large ? 9 : 5, large ? canvas->rows / 5 : 5, 0}};
     }

@@ -59,12 +59,12 @@ void offer_draw(struct canvas *canvas, const void *what)
     struct tank customers = stage_user_tank(stage, 0);
     const struct tank redis = redis_tank(stage->looks[0], user);
     const struct wire wire = stage_user_wire(stage, 0);
-    const struct phrase unit = {stage_in(stage, "orders have an OK", "건이 OK를 받았습니다"),
-                                STYLE_MOVES};
-    const struct plug plug = {stage_in(stage, "PULL THE PLUG", "전원 뽑기"),
+    const struct phrase unit = {
+        tr(stage->model->language, "orders have an OK", "건이 OK를 받았습니다"), STYLE_MOVES};
+    const struct plug plug = {tr(stage->model->language, "PULL THE PLUG", "전원 뽑기"),
                               model->home.done[at] ? stage_say(stage, WORD_DONE) : "",
                               model->home.cursor == at};
-    customers.title = stage_in(stage, "customers", "고객");
+    customers.title = tr(stage->model->language, "customers", "고객");
     enum { ALL, CUSTOMERS, WIRE, REDIS, APART, OFFER, NUMBER, UNIT, PLUG, BOXES };
     const struct box boxes[BOXES] = {
         [ALL] = {.across = true},

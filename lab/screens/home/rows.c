@@ -66,9 +66,11 @@ static struct phrase heading_of(const struct stage *stage, const struct listed *
         return (struct phrase){home->trouble[0] ? home->trouble : stage_say(stage, WORD_NO_LESSONS),
                                STYLE_RISK};
     if (listed->count == home->lesson_count)
-        return (struct phrase){stage_in(stage, "Choose a question", "질문 고르기"), STYLE_STRONG};
+        return (struct phrase){tr(stage->model->language, "Choose a question", "질문 고르기"),
+                               STYLE_STRONG};
     return (struct phrase){
-        listed->count ? stage_in(stage, "Or another question", "다른 질문 고르기") : NULL,
+        listed->count ? tr(stage->model->language, "Or another question", "다른 질문 고르기")
+                      : NULL,
         STYLE_STRONG};
 }
 
@@ -120,8 +122,8 @@ static struct table_row guess_row(struct stage *stage)
     const struct home *home = &stage->model->home;
     const char *words = stage_print(
         stage,
-        stage_in(stage, "Your last guess, in lesson %u: %s. Counted: %s.",
-                 "지난 예측(%u강): %s, 실제: %s"),
+        tr(stage->model->language, "Your last guess, in lesson %u: %s. Counted: %s.",
+           "지난 예측(%u강): %s, 실제: %s"),
         home->lessons[home->guessed - 1]->number, stage_amount_of(stage, home->guess, home->unit),
         stage_amount_of(stage, home->counted, home->unit));
     return (struct table_row){
@@ -135,7 +137,7 @@ static const char *learnt_words(struct stage *stage)
     bool tight = canvas_width(named(stage, home->review - 1)) > TITLE_SHORT ||
                  (home->go_on && canvas_width(named(stage, home->go_on - 1)) > TITLE_SHORT);
     const char *words = tight && !home_is_large(stage->model)
-                            ? stage_in(stage, "learnt %u d ago", "배운 지 %u일")
+                            ? tr(stage->model->language, "learnt %u d ago", "배운 지 %u일")
                             : stage_say(stage, WORD_LEARNT_AGO);
     return stage_print(stage, words, home->review_days);
 }

@@ -46,9 +46,9 @@ static const char *marks_words(struct stage *stage, uint32_t at, uint32_t person
     unsigned count = flow_marks(stage->model, at, names);
     int64_t counted = flow->counted[at].number, marked = flow->guesses[at][person].number;
     const int64_t bits[] = {counted & marked, counted & ~marked, marked & ~counted};
-    const char *const formats[] = {stage_in(stage, "found %s", "맞힘: %s"),
-                                   stage_in(stage, "missed %s", "놓침: %s"),
-                                   stage_in(stage, "also marked %s", "더 표시함: %s")};
+    const char *const formats[] = {tr(stage->model->language, "found %s", "맞힘: %s"),
+                                   tr(stage->model->language, "missed %s", "놓침: %s"),
+                                   tr(stage->model->language, "also marked %s", "더 표시함: %s")};
     for (int i = 0; i < 3; i++) {
         char words[LINE_BYTES];
         struct text text = TEXT(words);
@@ -118,12 +118,12 @@ static void put_question(struct stage *stage, struct prose *prose, uint32_t at)
         if (flow_of(model)->guesses[at][i].locked)
             put_guess(stage, prose, at, i);
     if (tried)
-        prose_put_note(prose, stage_say(stage, WORD_TRIED),
-                       stage_print(stage,
-                                   stage_in(stage, "%s, with your %s", "%s, 직접 바꾼 것: %s"),
-                                   guess_words(stage, question, tried->number),
-                                   flow_of(model)->tried_run.with),
-                       STYLE_MOVES);
+        prose_put_note(
+            prose, stage_say(stage, WORD_TRIED),
+            stage_print(
+                stage, tr(stage->model->language, "%s, with your %s", "%s, 직접 바꾼 것: %s"),
+                guess_words(stage, question, tried->number), flow_of(model)->tried_run.with),
+            STYLE_MOVES);
     if (flow_of(model)->second[at])
         prose_put_note(prose, NULL, second_words(stage, at), STYLE_PLAIN);
 }
@@ -136,12 +136,12 @@ void beliefs_put(struct stage *stage, struct prose *prose)
             put_question(stage, prose, i);
     int first = prose->count;
     if (!meeting_of(model)->on && flow_of(model)->saw[0])
-        prose_put_note(prose, stage_in(stage, "you wrote", "내가 쓴 것"), flow_of(model)->saw,
-                       STYLE_PLAIN);
+        prose_put_note(prose, tr(stage->model->language, "you wrote", "내가 쓴 것"),
+                       flow_of(model)->saw, STYLE_PLAIN);
     for (uint32_t i = 0; meeting_of(model)->on && i < meeting_of(model)->people; i++)
         if (meeting_of(model)->sentences[i][0])
             prose_put_note(prose,
-                           stage_print(stage, stage_in(stage, "%s wrote", "%s 님의 말"),
+                           stage_print(stage, tr(stage->model->language, "%s wrote", "%s 님의 말"),
                                        person_name(model, i)),
                            meeting_of(model)->sentences[i], STYLE_PLAIN);
     if (first < prose->count)

@@ -103,10 +103,10 @@ static bool understands_guess(const struct model *model, struct chat_said *said)
         snprintf(said->value, sizeof said->value, "%c", 'a' + choice);
     else if (question->form == QUESTION_CHOICE ||
              !chat_answer(said->text, reads, (void *)model, said->value))
-        return refuse(said, model_in(model, "no guess", "예측이 아님"));
+        return refuse(said, tr(model->language, "no guess", "예측이 아님"));
     if (model->asking == FIELD_GUESS && said->person >= 0 &&
         flow->guesses[flow->question][said->person].locked)
-        return refuse(said, model_in(model, "locked already", "이미 잠근 예측"));
+        return refuse(said, tr(model->language, "locked already", "이미 잠근 예측"));
     return flow_guess_words(model, flow->question, said->value, &TEXT(said->shown));
 }
 
@@ -141,7 +141,7 @@ static bool understands_sentence(const struct model *model, struct chat_said *sa
     bool is_guess = (lesson_guess_number(said->text, &number) && !strchr(said->text, ' ')) ||
                     link_line_next(&rest, &(struct link_line){0});
     if (is_guess || strlen(said->text) < 2)
-        return refuse(said, model_in(model, "no sentence", "문장이 아님"));
+        return refuse(said, tr(model->language, "no sentence", "문장이 아님"));
     return true;
 }
 

@@ -161,7 +161,7 @@ static const char *lock_words(const struct model *model, uint32_t scroll_most)
     (void)scroll_most;
     for (uint32_t i = 0; i < flow->people; i++)
         if (i != flow->person && !flow->guesses[flow->question][i].locked)
-            return model_in(model, "lock, next person", "잠그고 다음 사람");
+            return tr(model->language, "lock, next person", "잠그고 다음 사람");
     return flow->by_hand ? model_say(model, WORD_LOCK_AND_PULL) : NULL;
 }
 

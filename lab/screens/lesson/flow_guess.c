@@ -76,11 +76,10 @@ static bool to_unlocked(struct model *model)
 static void chat_rule_tell(struct model *model)
 {
     if (meeting_of(model)->on && flow_of(model)->people > 1)
-        model_tell(
-            model, "%s",
-            model_in(model,
-                     "Write your guesses in the chat, send them together, and paste them here.",
-                     "채팅창에 답을 쓰고 함께 보낸 뒤 여기에 붙여넣으세요."));
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "Write your guesses in the chat, send them together, and paste them here.",
+                      "채팅창에 답을 쓰고 함께 보낸 뒤 여기에 붙여넣으세요."));
 }
 
 void flow_ask(struct model *model)
@@ -366,8 +365,8 @@ void flow_person(struct model *model)
     if (leaves(model)) {
         to_unlocked(model);
         model_tell(model, "%s",
-                   model_in(model, "The empty field is gone. Tab after a guess adds a person.",
-                            "빈 칸을 뺐습니다. 예측을 쓰고 Tab을 누르면 사람이 늘어납니다."));
+                   tr(model->language, "The empty field is gone. Tab after a guess adds a person.",
+                      "빈 칸을 뺐습니다. 예측을 쓰고 Tab을 누르면 사람이 늘어납니다."));
         return;
     }
     if (flow->people == 1 && !guesses[0].field.used) {

@@ -40,18 +40,20 @@ static struct phrase state_of(struct stage *stage, const struct goal_state *goal
     char since[32];
     struct text clock = TEXT(since);
     if (goal->counting && goal->met)
-        return (struct phrase){stage_in(stage, "not known yet", "아직 모름"), STYLE_RISK};
+        return (struct phrase){tr(stage->model->language, "not known yet", "아직 모름"),
+                               STYLE_RISK};
     if (goal->known && goal->met)
         return (struct phrase){
             stage_say(stage, flow->tried && !flow->looking ? WORD_MET : WORD_HOLDS_SO_FAR),
             STYLE_SAFE};
     if (!goal->failed_ns || goal->failed_ns > stage->looks[0]->now_ns)
         return flow->tried && !flow->looking
-                   ? (struct phrase){stage_in(stage, "not met", "미달"), STYLE_GONE}
+                   ? (struct phrase){tr(stage->model->language, "not met", "미달"), STYLE_GONE}
                    : (struct phrase){stage_say(stage, WORD_NOT_MET), STYLE_RISK};
     clock_add(&clock, goal->failed_ns, 1);
     return (struct phrase){
-        stage_print(stage, stage_in(stage, "failed at %s", "%s부터 미달"), since), STYLE_GONE};
+        stage_print(stage, tr(stage->model->language, "failed at %s", "%s부터 미달"), since),
+        STYLE_GONE};
 }
 
 /* "<= 30000" becomes "at most 30,000"; what is compared in another way stays as it is written. */
@@ -82,7 +84,7 @@ static const char *wanted_words(struct stage *stage, const struct goal_state *go
             shown = words;
             *limit = value.number;
         }
-        return stage_print(stage, stage_in(stage, ways[i].en, ways[i].ko), shown);
+        return stage_print(stage, tr(stage->model->language, ways[i].en, ways[i].ko), shown);
     }
     return rest;
 }
@@ -121,14 +123,14 @@ static void row_take(struct stage *stage, uint32_t at, struct row *row)
     bool many = flow_goal_of_many(goal->condition); /* it says in how many it holds */
     bool silent = !state->known && flow_of(model)->tried && strstr(goal->condition, "latency");
     const char *now = state->known ? tenths(stage, state->now)
-                      : silent     ? stage_in(stage, "no answer", "답 없음")
+                      : silent     ? tr(stage->model->language, "no answer", "답 없음")
                                    : "-";
     int64_t limit = -1;
     *row = (struct row){.sentence.model = model, .state = state_of(stage, state)};
     prose_put(&row->sentence, (struct paragraph){.text = {goal->words, STYLE_STRONG}});
     row->now = (struct phrase){stage_print(stage, "%s %.*s",
                                            strstr(goal->condition, ".peak ")
-                                               ? stage_in(stage, "at worst", "최대")
+                                               ? tr(stage->model->language, "at worst", "최대")
                                                : stage_say(stage, WORD_NOW),
                                            (int)(many ? strcspn(now, ",") : strlen(now)), now),
                                state->known || silent ? row->state.style : STYLE_DIM};

@@ -241,29 +241,32 @@ static const char *who_words(struct stage *stage, const struct asked *asked,
     int nearest = nearest_of(stage, asked, tally);
     bool known = tally_is_final(stage, asked->at);
     if (flow_of(stage->model)->step == STEP_WATCH && flow_of(stage->model)->watched_with[0])
-        return stage_in(stage, "with your change", "직접 바꾼 뒤"); /* it judges no guess */
+        return tr(stage->model->language, "with your change",
+                  "직접 바꾼 뒤"); /* it judges no guess */
     if (nearest < 0)
         return NULL;
     int64_t number = flow_of(stage->model)->guesses[asked->at][nearest].number;
     const char *names = "";
     bool many = nearest_names(stage, asked, tally, nearest, &names) > 1;
     if (flow_of(stage->model)->people == 1)
-        return known && number == tally->number ? stage_in(stage, "you were right", "맞혔습니다")
+        return known && number == tally->number
+                   ? tr(stage->model->language, "you were right", "맞혔습니다")
                : stage->sides > 1
                    ? NULL /* it stands at the bar, and a half is narrow */
-                   : stage_print(stage, stage_in(stage, "you guessed %s", "예측은 %s"),
+                   : stage_print(stage, tr(stage->model->language, "you guessed %s", "예측은 %s"),
                                  guess_words(stage, asked->question, number));
     const char *format =
-        !known ? stage_in(stage, "%s %s nearest so far", "지금은 %s 님이 가장 가까움")
-        : number == tally->number ? stage_in(stage, "%s %s right", "%s 님이 맞힘")
-                                  : stage_in(stage, "%s %s nearest", "%s 님이 가장 가까움");
+        !known ? tr(stage->model->language, "%s %s nearest so far", "지금은 %s 님이 가장 가까움")
+        : number == tally->number
+            ? tr(stage->model->language, "%s %s right", "%s 님이 맞힘")
+            : tr(stage->model->language, "%s %s nearest", "%s 님이 가장 가까움");
     return stage_print(stage, format, names, many ? "are" : "is");
 }
 
 const char *guess_unit(const struct stage *stage, const char *unit, int64_t number)
 {
-    return strcmp(unit, "ms") == 0  ? stage_in(stage, "milliseconds", "밀리초")
-           : strcmp(unit, "s") == 0 ? stage_in(stage, "seconds", "초")
+    return strcmp(unit, "ms") == 0  ? tr(stage->model->language, "milliseconds", "밀리초")
+           : strcmp(unit, "s") == 0 ? tr(stage->model->language, "seconds", "초")
                                     : word_counted(stage->model->language, unit, number);
 }
 
@@ -273,9 +276,10 @@ static void answer_take(struct stage *stage, const struct asked *asked, const st
     const struct question *question = stage->now.question;
     *answer = (struct answer){.unit = {tally->words, fill_style(tally->fill)}};
     if (!tally->known) {
-        answer->unit = (struct phrase){
-            tally->fill == FILL_OVER ? tally->words : stage_in(stage, "counting", "세는 중"),
-            STYLE_RISK};
+        answer->unit = (struct phrase){tally->fill == FILL_OVER
+                                           ? tally->words
+                                           : tr(stage->model->language, "counting", "세는 중"),
+                                       STYLE_RISK};
         return;
     }
     answer->number = stage_count(stage, tally->number);
@@ -299,19 +303,20 @@ static void choices_take(struct stage *stage, const struct asked *asked, struct 
             number >= 0 && number < LESSON_CHOICES ? asked->question->choices[number] : NULL;
         bool right = known && number == flow->counted[asked->at].number;
         if (right && flow->people == 1)
-            name = stage_in(stage, "you were right", "맞혔습니다");
-        counted->rows[i].words = stage_print(
-            stage,
-            right && flow->people > 1 ? stage_in(stage, "%s is right: %s", "%s 님이 맞힘: %s")
-                                      : "%s: %s",
-            name, choice ? choice : "?");
+            name = tr(stage->model->language, "you were right", "맞혔습니다");
+        counted->rows[i].words =
+            stage_print(stage,
+                        right && flow->people > 1
+                            ? tr(stage->model->language, "%s is right: %s", "%s 님이 맞힘: %s")
+                            : "%s: %s",
+                        name, choice ? choice : "?");
         counted->rows[i].style = right ? STYLE_GUESS : known ? STYLE_DIM : STYLE_GUESS_DIM;
         found = found || right;
     }
     int64_t answer = known ? flow->counted[asked->at].number : -1;
     if (!found && answer >= 0 && answer < LESSON_CHOICES && asked->question->choices[answer])
         counted->rows[counted->choices.count++] =
-            (struct phrase){stage_print(stage, stage_in(stage, "it was: %s", "답: %s"),
+            (struct phrase){stage_print(stage, tr(stage->model->language, "it was: %s", "답: %s"),
                                         asked->question->choices[answer]),
                             STYLE_STRONG};
 }
@@ -332,12 +337,14 @@ static struct phrase verdict_of(struct stage *stage, const struct asked *asked)
             names = count++ ? stage_print(stage, "%s, %s", names, name) : name;
     }
     if (!count)
-        return (struct phrase){stage_print(stage, stage_in(stage, "it was: %s", "답: %s"), choice),
-                               STYLE_STRONG};
+        return (struct phrase){
+            stage_print(stage, tr(stage->model->language, "it was: %s", "답: %s"), choice),
+            STYLE_STRONG};
     return (struct phrase){
         flow->people == 1
-            ? stage_print(stage, stage_in(stage, "you were right: %s", "맞혔습니다: %s"), choice)
-            : stage_print(stage, stage_in(stage, "%s %s right", "%s 님이 맞힘"), names,
+            ? stage_print(stage, tr(stage->model->language, "you were right: %s", "맞혔습니다: %s"),
+                          choice)
+            : stage_print(stage, tr(stage->model->language, "%s %s right", "%s 님이 맞힘"), names,
                           count > 1 ? "are" : "is"),
         STYLE_GUESS};
 }

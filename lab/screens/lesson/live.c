@@ -94,7 +94,7 @@ static const char *step_words(struct stage *stage)
     if (model->screen == PLACE_BRIEF)
         return stage_say(stage, WORDS_OF_STEP + STEP_BRIEF);
     if (model->screen == PLACE_TRY && model->asking == FIELD_NONE)
-        return stage_in(stage, "try it", "해 보기");
+        return tr(stage->model->language, "try it", "해 보기");
     return live_question_words(stage);
 }
 

@@ -57,8 +57,8 @@ const char *live_question_words(struct stage *stage)
     const struct model *model = stage->model;
     if (meeting_of(model)->on) /* its clock counts the questions */
         return stage_say(stage, WORDS_OF_STEP + flow_of(model)->step);
-    return stage_print(stage, stage_in(stage, "question %u of %u", "질문 %u/%u"), stage->now.at + 1,
-                       flow_text(stage->model)->question_count);
+    return stage_print(stage, tr(stage->model->language, "question %u of %u", "질문 %u/%u"),
+                       stage->now.at + 1, flow_text(stage->model)->question_count);
 }
 
 /* What a file forks is compared from Watch on; in Vary only where it has two cases. */

@@ -92,7 +92,7 @@ static int marks_take(struct stage *stage, unsigned side, struct curve_mark mark
         if (news->what != TRACE_SET && *fault_at < 0)
             *fault_at = at;
         marks[count++] = (struct curve_mark){
-            at, stage_print(stage, stage_in(stage, "%s s  %s: %s", "%s초  %s: %s"),
+            at, stage_print(stage, tr(stage->model->language, "%s s  %s: %s", "%s초  %s: %s"),
                             stage_seconds(stage, (int64_t)news->time_ns),
                             stage_who(stage, news->who), words)};
     }
@@ -117,11 +117,11 @@ static const char *name_of(struct stage *stage, unsigned side, const struct char
     const char *metric = metric_of(chart->name);
     const char *words = metric_words_in(stage->model, stage->looks[side], chart->name);
     if (strncmp(metric, "at_risk", 7) == 0)
-        return stage_in(stage, "writes at risk", "위험한 쓰기");
+        return tr(stage->model->language, "writes at risk", "위험한 쓰기");
     if (strcmp(metric, "last_latency_p50") == 0)
-        return stage_in(stage, "latency (median)", "지연 (중앙값)");
+        return tr(stage->model->language, "latency (median)", "지연 (중앙값)");
     if (strcmp(metric, "throughput") == 0)
-        return stage_in(stage, "answered each second", "초당 응답");
+        return tr(stage->model->language, "answered each second", "초당 응답");
     return stage_print(stage, "%.*s", metric_words_short(words), words);
 }
 
@@ -154,7 +154,8 @@ static void side_draw(struct stage *stage, unsigned side, struct canvas *canvas)
                       &(struct value){.unit = chart->unit, .number = curve.top});
     const struct phrase name = {name_of(stage, side, chart), STYLE_PLAIN};
     const struct phrase scale = {
-        stage_print(stage, stage_in(stage, "scale to %s", "눈금 끝 %s"), most), STYLE_DIM};
+        stage_print(stage, tr(stage->model->language, "scale to %s", "눈금 끝 %s"), most),
+        STYLE_DIM};
     enum { ALL, HEAD, NAME, SCALE, CURVE, BOXES };
     const struct box boxes[BOXES] = {
         [HEAD] = {.across = true, .gap = 2, .rows = {1, 0, 0}},

@@ -66,7 +66,8 @@ static void result_draw(struct stage *stage, const struct prose *asked, struct c
     const struct answer answer = {
         stage_count(stage, number),
         {guess_unit(stage, question->unit, number), fill_style(fill)},
-        {review->right ? stage_in(stage, "you were right", "맞혔습니다") : NULL, STYLE_GUESS}};
+        {review->right ? tr(stage->model->language, "you were right", "맞혔습니다") : NULL,
+         STYLE_GUESS}};
     const struct guess_mark mark = {review->number,
                                     stage_print(stage, "%s %s", stage_say(stage, WORD_MY_GUESS),
                                                 stage_count(stage, review->number)),

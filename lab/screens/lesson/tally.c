@@ -24,7 +24,8 @@ static void count_writes(struct stage *stage, unsigned side, struct tally *tally
     bool gone = all.gone > 0;
     tally->number = gone ? all.gone : all.risk;
     tally->fill = gone ? FILL_GONE : FILL_WAITS;
-    tally->words = gone ? stage_in(stage, "gone", "사라짐") : stage_in(stage, "at risk", "위험");
+    tally->words = gone ? tr(stage->model->language, "gone", "사라짐")
+                        : tr(stage->model->language, "at risk", "위험");
     tally->known = !all.hidden;
 }
 
@@ -64,11 +65,11 @@ static void count_metric(struct stage *stage, unsigned side, const struct questi
                   : keys     ? fill_of_keys(stage, side, value.number)
                   : answered ? FILL_SAFE
                              : FILL_MOVES;
-    tally->words = failed     ? stage_in(stage, "failed", "실패")
-                   : answered ? stage_in(stage, "get an OK each second", "매초 OK 받음")
+    tally->words = failed     ? tr(stage->model->language, "failed", "실패")
+                   : answered ? tr(stage->model->language, "get an OK each second", "매초 OK 받음")
                    : !keys    ? ""
-                   : stage->before[side] ? stage_in(stage, "left", "남음")
-                                         : stage_in(stage, "there now", "있음");
+                   : stage->before[side] ? tr(stage->model->language, "left", "남음")
+                                         : tr(stage->model->language, "there now", "있음");
 }
 
 bool tally_is_final(const struct stage *stage, uint32_t question)

@@ -35,10 +35,10 @@ static struct phrase outcome_of(struct stage *stage)
                                                : ""),
                                STYLE_GONE};
     if (stage->model->look.now_ns > 0)
-        return (struct phrase){
-            stage_in(stage, "The goals count at the end of the run. Enter goes there.",
-                     "목표는 실행이 끝났을 때 판정합니다. Enter로 끝까지 갑니다."),
-            STYLE_DIM};
+        return (struct phrase){tr(stage->model->language,
+                                  "The goals count at the end of the run. Enter goes there.",
+                                  "목표는 실행이 끝났을 때 판정합니다. Enter로 끝까지 갑니다."),
+                               STYLE_DIM};
     return (struct phrase){stage_say(stage, flow->revealed ? WORD_REVEALED : WORD_RUN_IT),
                            STYLE_STRONG};
 }

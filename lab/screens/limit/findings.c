@@ -34,7 +34,7 @@ const char *findings_judged(struct stage *stage, const struct walk *walk,
 {
     char words[WORDS_BYTES] = "";
     if (!judged->count && judged->p99_ns <= 0)
-        return stage_in(stage, "all goals hold", "목표를 모두 지킴");
+        return tr(stage->model->language, "all goals hold", "목표를 모두 지킴");
     if (!judged->count)
         return stage_print(stage, "p99 %s", stage_value(stage, UNIT_DURATION, judged->p99_ns));
     goals_broken_add(&TEXT(words), &limit_result(walk->search)->goals, judged->broken,
@@ -55,16 +55,18 @@ static const char *alone_words(struct stage *stage, int64_t guess, uint64_t limi
     double times = above ? (double)guess / (double)limit : (double)limit / (double)guess;
     const char *number = stage_count(stage, guess);
     if (times <= RIGHT_TIMES)
-        return stage_print(stage, stage_in(stage, "You guessed %s: right!", "예측 %s: 맞혔습니다!"),
-                           number);
-    return stage_print(
-        stage,
-        above ? stage_in(stage, "You guessed %s: %s times too high.", "예측 %s: 실제의 %s배입니다.")
-              : stage_in(stage, "You guessed %s: it takes %s times as much.",
-                         "예측 %s: 실제는 그 %s배입니다."),
-        number,
-        times < 10 ? stage_print(stage, "%.1f", times)
-                   : stage_count(stage, (int64_t)(times + 0.5)));
+        return stage_print(
+            stage, tr(stage->model->language, "You guessed %s: right!", "예측 %s: 맞혔습니다!"),
+            number);
+    return stage_print(stage,
+                       above ? tr(stage->model->language, "You guessed %s: %s times too high.",
+                                  "예측 %s: 실제의 %s배입니다.")
+                             : tr(stage->model->language,
+                                  "You guessed %s: it takes %s times as much.",
+                                  "예측 %s: 실제는 그 %s배입니다."),
+                       number,
+                       times < 10 ? stage_print(stage, "%.1f", times)
+                                  : stage_count(stage, (int64_t)(times + 0.5)));
 }
 
 const char *findings_nearest(struct stage *stage, const struct walk *walk)
@@ -80,7 +82,8 @@ const char *findings_nearest(struct stage *stage, const struct walk *walk)
         if (bets_is_nearest(bets, i, limit))
             names = names ? stage_print(stage, "%s, %s", names, bets_name(bets, i))
                           : bets_name(bets, i);
-    return stage_print(stage, stage_in(stage, "Nearest: %s", "가장 가까운 사람: %s"), names);
+    return stage_print(stage, tr(stage->model->language, "Nearest: %s", "가장 가까운 사람: %s"),
+                       names);
 }
 
 /* --- rows ------------------------------------------------------------------------------------- */
@@ -93,15 +96,16 @@ static void row_add(struct findings *findings, struct phrase label, struct phras
 
 static struct phrase dim(const struct stage *stage, const char *en, const char *ko)
 {
-    return (struct phrase){stage_in(stage, en, ko), STYLE_DIM};
+    return (struct phrase){tr(stage->model->language, en, ko), STYLE_DIM};
 }
 
 static void step_add(struct stage *stage, const struct walk *walk, struct findings *findings,
                      const struct limit_tried *step)
 {
     row_add(findings,
-            step->held ? (struct phrase){stage_in(stage, "o held", "o 버팀"), STYLE_SAFE}
-                       : (struct phrase){stage_in(stage, "x broke", "x 무너짐"), STYLE_RISK},
+            step->held
+                ? (struct phrase){tr(stage->model->language, "o held", "o 버팀"), STYLE_SAFE}
+                : (struct phrase){tr(stage->model->language, "x broke", "x 무너짐"), STYLE_RISK},
             (struct phrase){stage_print(stage, "%s: %s", stage_count(stage, (int64_t)step->load),
                                         findings_judged(stage, walk, &step->judged)),
                             STYLE_PLAIN});
@@ -111,19 +115,21 @@ static void guessing_add(struct stage *stage, const struct walk *walk, struct fi
 {
     const struct limit_raised *raised = &limit_result(walk->search)->raised;
     row_add(findings, dim(stage, "alone", "혼자"),
-            (struct phrase){stage_in(stage, "type a number (4000, 40k), then Enter",
-                                     "숫자(4000, 4만)를 쓰고 Enter"),
+            (struct phrase){tr(stage->model->language, "type a number (4000, 40k), then Enter",
+                               "숫자(4000, 4만)를 쓰고 Enter"),
                             STYLE_PLAIN});
     row_add(findings, dim(stage, "together", "여럿이"),
-            (struct phrase){stage_in(stage, "Tab after each guess; a name may stand first: Ann 40k",
-                                     "한 사람마다 Tab. 이름을 앞에 써도 됩니다: 민수 4만"),
+            (struct phrase){tr(stage->model->language,
+                               "Tab after each guess; a name may stand first: Ann 40k",
+                               "한 사람마다 Tab. 이름을 앞에 써도 됩니다: 민수 4만"),
                             STYLE_PLAIN});
-    row_add(findings, dim(stage, "what rises", "올리는 값"),
-            (struct phrase){stage_print(stage,
-                                        stage_in(stage, "%s.%s, in a copy without faults",
-                                                 "%s.%s (장애가 없는 복사본에서)"),
-                                        raised->part, raised->key),
-                            STYLE_PLAIN});
+    row_add(
+        findings, dim(stage, "what rises", "올리는 값"),
+        (struct phrase){stage_print(stage,
+                                    tr(stage->model->language, "%s.%s, in a copy without faults",
+                                       "%s.%s (장애가 없는 복사본에서)"),
+                                    raised->part, raised->key),
+                        STYLE_PLAIN});
 }
 
 /* People who guess get no number: they are asked for it next. */
@@ -135,25 +141,27 @@ static void behind_add(struct stage *stage, const struct walk *walk, struct find
     bool asks = walk->bets.count && stage->model->slices;
     struct phrase words = dim(stage, "counting", "세는 중");
     if (asks)
-        words = (struct phrase){stage_in(stage, "how much? Press 1 and guess",
-                                         "얼마나 버틸까요? 1을 누르고 예측해 보세요"),
+        words = (struct phrase){tr(stage->model->language, "how much? Press 1 and guess",
+                                   "얼마나 버틸까요? 1을 누르고 예측해 보세요"),
                                 STYLE_GUESS};
     else if (result->stage == LIMIT_DONE && wall->limit == LIMIT_UNKNOWN)
         words = dim(stage, "not measured", "재지 않음");
     else if (result->stage == LIMIT_DONE)
-        words =
-            (struct phrase){stage_print(stage,
-                                        wall->breaks_at ? stage_in(stage, "about %s", "약 %s")
-                                                        : stage_in(stage, "at least %s", "%s 이상"),
-                                        stage_count(stage, (int64_t)limit_about(wall->limit))),
-                            STYLE_PLAIN};
+        words = (struct phrase){
+            stage_print(stage,
+                        wall->breaks_at ? tr(stage->model->language, "about %s", "약 %s")
+                                        : tr(stage->model->language, "at least %s", "%s 이상"),
+                        stage_count(stage, (int64_t)limit_about(wall->limit))),
+            STYLE_PLAIN};
     if (*next && result->stage == LIMIT_DONE && asks)
-        words.words = stage_print(
-            stage, stage_in(stage, "%s. When? Press 1 and guess", "%s. 언제일까요? 1을 누르세요"),
-            next);
+        words.words = stage_print(stage,
+                                  tr(stage->model->language, "%s. When? Press 1 and guess",
+                                     "%s. 언제일까요? 1을 누르세요"),
+                                  next);
     else if (*next && result->stage == LIMIT_DONE)
-        words.words = stage_print(stage, stage_in(stage, "%s; then %s", "%s. 그 다음에는 %s"),
-                                  words.words, next);
+        words.words =
+            stage_print(stage, tr(stage->model->language, "%s; then %s", "%s. 그 다음에는 %s"),
+                        words.words, next);
     row_add(findings, dim(stage, "behind it", "풀고 나면"), words);
 }
 
@@ -165,11 +173,12 @@ static void wall_add(struct stage *stage, const struct walk *walk, struct findin
                 dim(stage, "no setting moves it", "설정으로는 풀 수 없습니다"));
         return;
     }
-    row_add(findings,
-            stage->model->slices
-                ? (struct phrase){stage_in(stage, "1 move it", "1 병목 풀기"), STYLE_ACTION}
-                : dim(stage, "move it", "병목 풀기"),
-            (struct phrase){findings_changes(stage, &wall->moved), STYLE_STRONG});
+    row_add(
+        findings,
+        stage->model->slices
+            ? (struct phrase){tr(stage->model->language, "1 move it", "1 병목 풀기"), STYLE_ACTION}
+            : dim(stage, "move it", "병목 풀기"),
+        (struct phrase){findings_changes(stage, &wall->moved), STYLE_STRONG});
     behind_add(stage, walk, findings);
 }
 
@@ -181,16 +190,18 @@ static struct phrase way_back(struct stage *stage, const struct limit_result *re
     if (!result->went_back)
         return dim(stage, "not measured", "재지 않음");
     if (!result->recovers_at)
-        return (struct phrase){stage_in(stage, "after an overload even a tenth of the load fails",
-                                        "과부하 뒤에는 부하를 10 %로 줄여도 회복하지 못합니다"),
+        return (struct phrase){tr(stage->model->language,
+                                  "after an overload even a tenth of the load fails",
+                                  "과부하 뒤에는 부하를 10 %로 줄여도 회복하지 못합니다"),
                                STYLE_GONE};
     return (struct phrase){
         stage_print(stage,
                     result->cured
-                        ? stage_in(stage, "after an overload it is well again at %s",
-                                   "과부하 뒤에 %s까지 줄이면 회복합니다")
-                        : stage_in(stage, "an overload lasts until the load is down to %s",
-                                   "과부하 뒤에는 %s까지 줄여야 회복합니다"),
+                        ? tr(stage->model->language, "after an overload it is well again at %s",
+                             "과부하 뒤에 %s까지 줄이면 회복합니다")
+                        : tr(stage->model->language,
+                             "an overload lasts until the load is down to %s",
+                             "과부하 뒤에는 %s까지 줄여야 회복합니다"),
                     load),
         result->cured ? STYLE_PLAIN : STYLE_RISK};
 }
@@ -232,9 +243,9 @@ static void answer_add(struct stage *stage, const struct walk *walk, struct find
     if (result->stage <= LIMIT_SEEDING)
         return;
     struct phrase *held = &findings->rows[findings->count - 1].second;
-    held->words =
-        stage_print(stage, stage_in(stage, "%s; %u of %u seeds", "%s, 시드 %u / %u개 통과"),
-                    held->words, result->seeds_held, result->seeds);
+    held->words = stage_print(
+        stage, tr(stage->model->language, "%s; %u of %u seeds", "%s, 시드 %u / %u개 통과"),
+        held->words, result->seeds_held, result->seeds);
 }
 
 void findings_take(struct stage *stage, const struct walk *walk, struct findings *findings)
@@ -262,6 +273,6 @@ void findings_tell(struct stage *stage, const struct walk *walk, struct text *to
         text_add(to, stage_print(stage, "\n  %s%*s%s", row->first.words,
                                  12 - canvas_width(row->first.words), "", row->second.words));
     }
-    text_add(to, stage_print(stage, stage_in(stage, "\n  goals: %s", "\n  목표: %s"),
+    text_add(to, stage_print(stage, tr(stage->model->language, "\n  goals: %s", "\n  목표: %s"),
                              findings_goals(stage, walk)));
 }

@@ -48,8 +48,8 @@ static void heights_take(struct limit_seen *seen)
             try->height = endless ? SCALE_ENDLESS : step->judged.p99_ns;
             try->height_words = stage_value(seen->stage, UNIT_DURATION, step->judged.p99_ns);
             seen->scale.heights =
-                stage_in(seen->stage, "p99 of each step;  ^ more comes than it can do",
-                         "시도별 p99 지연.  ^ 처리보다 많이 들어옴");
+                tr(seen->stage->model->language, "p99 of each step;  ^ more comes than it can do",
+                   "시도별 p99 지연.  ^ 처리보다 많이 들어옴");
         }
     }
 }
@@ -93,8 +93,9 @@ static void guesses_take(struct limit_seen *seen)
     if (stage->model->asking == FIELD_LOAD)
         bets_add(&bets, stage->model->field.text);
     for (uint32_t i = 0; i < bets.count; i++) {
-        const char *name = bets.count == 1 && !bets.at[i].name[0] ? stage_in(stage, "you", "예측")
-                                                                  : bets_name(&bets, i);
+        const char *name = bets.count == 1 && !bets.at[i].name[0]
+                               ? tr(stage->model->language, "you", "예측")
+                               : bets_name(&bets, i);
         int at = seen->scale.guess_count++;
         for (; at > 0 && seen->guesses[at - 1].at > bets.at[i].number; at--)
             seen->guesses[at] = seen->guesses[at - 1];
@@ -141,16 +142,17 @@ static struct answer answer_found(const struct limit_seen *seen)
     if (walk->breaks)
         return (struct answer){
             stage_count(stage, (int64_t)seen->result->breaks_at),
-            {stage_print(stage, stage_in(stage, "%s are too many: %s", "%s에서 무너집니다: %s"),
+            {stage_print(stage,
+                         tr(stage->model->language, "%s are too many: %s", "%s에서 무너집니다: %s"),
                          unit_words(seen), findings_judged(stage, walk, &seen->result->broke)),
              STYLE_RISK},
             {NULL, STYLE_PLAIN}};
-    const char *words =
-        stage_print(stage, stage_in(stage, "%s is about the limit.", "%s 정도까지 버팁니다."),
-                    unit_words(seen));
+    const char *words = stage_print(
+        stage, tr(stage->model->language, "%s is about the limit.", "%s 정도까지 버팁니다."),
+        unit_words(seen));
     if (*wall)
-        words =
-            stage_print(stage, stage_in(stage, "%s Then %s.", "%s 그 다음에는 %s."), words, wall);
+        words = stage_print(stage, tr(stage->model->language, "%s Then %s.", "%s 그 다음에는 %s."),
+                            words, wall);
     return (struct answer){stage_count(stage, (int64_t)limit_about(walk_limit(walk))),
                            {words, STYLE_SAFE},
                            {findings_nearest(stage, walk), STYLE_GUESS}};
@@ -167,24 +169,26 @@ static struct answer answer_of(const struct limit_seen *seen)
         return (struct answer){
             stage_count(stage, (int64_t)load),
             {stage_print(stage,
-                         stage_in(stage, "%s held. What ends it there?",
-                                  "%s까지 버텼습니다. 병목은 어디일까요?"),
+                         tr(stage->model->language, "%s held. What ends it there?",
+                            "%s까지 버텼습니다. 병목은 어디일까요?"),
                          unit_words(seen)),
              STYLE_MOVES},
-            {stage_in(stage, "The lab raises each setting, to see which one helps.",
-                      "설정을 하나씩 올려 보며 찾는 중입니다."),
+            {tr(stage->model->language, "The lab raises each setting, to see which one helps.",
+                "설정을 하나씩 올려 보며 찾는 중입니다."),
              STYLE_DIM}};
-    const char *words = walk->begun   ? stage_in(stage, "%s: does it hold?", "%s, 버틸까요?")
-                        : walk->round ? stage_in(stage, "%s held before the change",
-                                                 "%s까지 버텼습니다 (바꾸기 전)")
-                                      : stage_in(stage, "%s now", "%s (지금)");
+    const char *words = walk->begun
+                            ? tr(stage->model->language, "%s: does it hold?", "%s, 버틸까요?")
+                        : walk->round ? tr(stage->model->language, "%s held before the change",
+                                           "%s까지 버텼습니다 (바꾸기 전)")
+                                      : tr(stage->model->language, "%s now", "%s (지금)");
     const char *who =
         walk->begun ? NULL
         : walk->bets.count && walk->bets.count < BETS_MOST
-            ? stage_print(stage, stage_in(stage, "%s, what do you guess?", "%s의 예측은?"),
+            ? stage_print(stage,
+                          tr(stage->model->language, "%s, what do you guess?", "%s의 예측은?"),
                           bets_name(&walk->bets, walk->bets.count))
-            : stage_in(stage, "Where does it end? Guess first.",
-                       "어디까지 될까요? 먼저 예측해 보세요.");
+            : tr(stage->model->language, "Where does it end? Guess first.",
+                 "어디까지 될까요? 먼저 예측해 보세요.");
     return (struct answer){load ? stage_count(stage, (int64_t)load) : NULL,
                            {load ? stage_print(stage, words, unit_words(seen)) : NULL, STYLE_MOVES},
                            {who, STYLE_GUESS}};
@@ -213,10 +217,11 @@ static const char *question_of(const struct limit_seen *seen)
 {
     struct stage *stage = seen->stage;
     const struct walk *walk = seen->walk;
-    const char *question = stage_in(stage, "How much can it take?", "어디까지 버틸까요?");
+    const char *question =
+        tr(stage->model->language, "How much can it take?", "어디까지 버틸까요?");
     if (!walk->round)
         return question;
-    return stage_print(stage, stage_in(stage, "And with %s?", "이렇게 바꾸면? %s"),
+    return stage_print(stage, tr(stage->model->language, "And with %s?", "이렇게 바꾸면? %s"),
                        beside(stage, findings_changes(stage, &walk->moved), "set "));
 }
 
@@ -282,7 +287,7 @@ static const char *clock_words(const struct limit_seen *seen)
     const struct specimen *specimen = &seen->walk->specimen;
     char when[32] = "";
     if (!specimen->looked_load)
-        return stage_in(stage, "your world, paused", "내 세계, 일시 정지");
+        return tr(stage->model->language, "your world, paused", "내 세계, 일시 정지");
     clock_add(&TEXT(when), specimen->look.now_ns, 1);
     return stage_print(stage, "%s  %s", findings_load(stage, seen->walk, specimen->looked_load),
                        when);
@@ -305,9 +310,10 @@ static void seen_take(struct limit_seen *seen, struct stage *stage, const struct
         stage->beat = specimen_runs(&walk->specimen) ? 1 + walk->specimen.beat : 0;
     }
     seen->asked[0] = (struct phrase){question_of(seen), STYLE_STRONG};
-    seen->asked[1] = (struct phrase){
-        stage_print(stage, stage_in(stage, "Goals: %s", "목표: %s"), findings_goals(stage, walk)),
-        STYLE_DIM};
+    seen->asked[1] =
+        (struct phrase){stage_print(stage, tr(stage->model->language, "Goals: %s", "목표: %s"),
+                                    findings_goals(stage, walk)),
+                        STYLE_DIM};
     seen->answer = answer_of(seen);
     tries_take(seen);
     heights_take(seen);
@@ -323,7 +329,7 @@ void view_limit(const struct model *model, struct canvas *canvas)
     seen_take(&seen, &stage, walk_of(model));
     int least =
         canvas_digits_rows(canvas) + SCALE_ROWS_LEAST + (canvas->large ? 1 + canvas->rows / 20 : 0);
-    const struct form form = {.title = stage_in(&stage, "Find the limit", "한계 찾기"),
+    const struct form form = {.title = tr(stage.model->language, "Find the limit", "한계 찾기"),
                               .step = trail_words(&seen),
                               .clock = clock_words(&seen),
                               .asked = {asked_draw, &seen, {2, 0, 0}},

@@ -28,18 +28,19 @@ static bool has_load(const struct model *model)
 static const char *refusal(const struct model *model)
 {
     if (!gives_nothing_away(model))
-        return model_in(model, "That would give an answer away. The limit can be found in Vary.",
-                        "답이 미리 드러납니다. 한계는 바꾸기 단계에서 찾을 수 있습니다.");
+        return tr(model->language,
+                  "That would give an answer away. The limit can be found in Vary.",
+                  "답이 미리 드러납니다. 한계는 바꾸기 단계에서 찾을 수 있습니다.");
     if (model->ports_open)
-        return model_in(model,
-                        "Your app would have to wait. Use `outage limit FILE` in another shell.",
-                        "연결된 앱이 기다려야 합니다. 다른 셸에서 `outage limit FILE`을 쓰세요.");
+        return tr(model->language,
+                  "Your app would have to wait. Use `outage limit FILE` in another shell.",
+                  "연결된 앱이 기다려야 합니다. 다른 셸에서 `outage limit FILE`을 쓰세요.");
     if (!look_user(&model->look))
-        return model_in(model,
-                        "This world has no client, so no load can rise. Add users with a, or: add "
-                        "client users on MACHINE to=PART",
-                        "클라이언트가 없어 부하를 올릴 수 없습니다. a로 사용자를 추가하세요. 명령: "
-                        "add client users on MACHINE to=PART");
+        return tr(model->language,
+                  "This world has no client, so no load can rise. Add users with a, or: add "
+                  "client users on MACHINE to=PART",
+                  "클라이언트가 없어 부하를 올릴 수 없습니다. a로 사용자를 추가하세요. 명령: "
+                  "add client users on MACHINE to=PART");
     return NULL;
 }
 
@@ -88,20 +89,22 @@ static bool guesses_add(struct model *model, struct bets *bets, const char *word
 {
     enum bets_read read = bets_add(bets, words);
     if (read == BETS_TOO_MANY)
-        model_tell(model, model_in(model, "Up to %d people can guess.", "예측은 %d명까지 합니다."),
+        model_tell(model,
+                   tr(model->language, "Up to %d people can guess.", "예측은 %d명까지 합니다."),
                    BETS_MOST);
     else if (read == BETS_NO_NUMBER)
-        model_tell(
-            model, "%s",
-            model_in(model, "Write a number above 0: 4000, 40k, or with names: Ann 4k, Bo 9k",
-                     "0보다 큰 숫자를 쓰세요: 4000, 4만, 또는 이름과 함께: 민수 4천, 현우 6만"));
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "Write a number above 0: 4000, 40k, or with names: Ann 4k, Bo 9k",
+                      "0보다 큰 숫자를 쓰세요: 4000, 4만, 또는 이름과 함께: 민수 4천, 현우 6만"));
     return read == BETS_READ;
 }
 
 static void next_person(struct model *model)
 {
     if (!model->field.used)
-        model_tell(model, "%s", model_in(model, "Type a guess first.", "예측을 먼저 입력하세요."));
+        model_tell(model, "%s",
+                   tr(model->language, "Type a guess first.", "예측을 먼저 입력하세요."));
     else if (guesses_add(model, &walk_of(model)->bets, model->field.text))
         ask(model);
 }
@@ -119,7 +122,7 @@ static const char *begin_words(const struct model *model, uint32_t scroll_most)
     (void)scroll_most;
     return model->field.used || walk_of(model)->bets.count
                ? NULL
-               : model_in(model, "search without a guess", "예측 없이 찾기");
+               : tr(model->language, "search without a guess", "예측 없이 찾기");
 }
 
 static const struct action guess_keys[] = {
@@ -150,7 +153,7 @@ static bool understands(const struct model *model, struct chat_said *said)
     if (read)
         word_amount(&TEXT(said->shown), model->language, number, "");
     else
-        text_add(&TEXT(said->shown), model_in(model, "no guess", "예측이 아님"));
+        text_add(&TEXT(said->shown), tr(model->language, "no guess", "예측이 아님"));
     return read;
 }
 
@@ -161,7 +164,7 @@ static void take_chat(struct model *model, const struct chat_said *said, uint32_
         if (bets_number(said[i].value, &number) &&
             !bets_put(&walk_of(model)->bets, said[i].name, number))
             model_tell(model,
-                       model_in(model, "Up to %d people can guess.", "예측은 %d명까지 합니다."),
+                       tr(model->language, "Up to %d people can guess.", "예측은 %d명까지 합니다."),
                        BETS_MOST);
 }
 
@@ -206,7 +209,7 @@ static void show_other(struct model *model)
 static const char *other_words(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return walk_of(model)->breaks ? model_in(model, "the answer", "결과 보기") : NULL;
+    return walk_of(model)->breaks ? tr(model->language, "the answer", "결과 보기") : NULL;
 }
 
 static bool has_wall(const struct model *model)
@@ -237,8 +240,8 @@ static void keep(struct model *model)
         return;
     leave(model);
     model_tell(model, "%s",
-               model_in(model, "Your world has the new settings now.",
-                        "바꾼 설정을 내 세계에 적용했습니다."));
+               tr(model->language, "Your world has the new settings now.",
+                  "바꾼 설정을 내 세계에 적용했습니다."));
 }
 
 static void tell(const struct model *model, struct text *to)

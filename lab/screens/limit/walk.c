@@ -74,7 +74,7 @@ static bool search_open(struct model *model, const struct limit_changes *moved, 
     struct limit_trouble trouble;
     size_t bytes;
     char *script = script_write(model, moved, &bytes);
-    const struct limit_options options = {.file = model_in(model, "This world", "이 세계"),
+    const struct limit_options options = {.file = tr(model->language, "This world", "이 세계"),
                                           .sets = (const char *const[]){from, NULL},
                                           .walls = LIMIT_WALLS,
                                           .seeds = LIMIT_SEEDS,
@@ -133,8 +133,9 @@ bool walk_on(struct model *model)
         fits = fits && change_merge(&moved, &wall->moved.list[i]);
     if (!fits) {
         model_tell(model, "%s",
-                   model_in(model, "Too many walls were moved. Press 2 to keep them, then m again.",
-                            "옮긴 병목이 너무 많습니다. 2를 눌러 적용한 뒤 m을 다시 누르세요."));
+                   tr(model->language,
+                      "Too many walls were moved. Press 2 to keep them, then m again.",
+                      "옮긴 병목이 너무 많습니다. 2를 눌러 적용한 뒤 m을 다시 누르세요."));
         return false;
     }
     snprintf(from, sizeof from, "%s.%s=%llu%s", raised->part, raised->key,

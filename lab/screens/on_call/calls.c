@@ -124,9 +124,9 @@ static void write_roles(const struct model *model, struct sheet *sheet)
                                 oncall_role_words(call->oncall, (enum oncall_role)role)));
     }
     sheet_write(sheet, 2, STYLE_DIM,
-                model_in(model,
-                         "Write commands, bets and notes into the call's chat, and paste it here.",
-                         "명령과 예측, 메모를 통화의 채팅에 쓰고 여기에 붙여 넣으세요."));
+                tr(model->language,
+                   "Write commands, bets and notes into the call's chat, and paste it here.",
+                   "명령과 예측, 메모를 통화의 채팅에 쓰고 여기에 붙여 넣으세요."));
 }
 
 static void write_about(struct sheet *sheet, const struct model *model)

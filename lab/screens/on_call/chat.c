@@ -88,8 +88,8 @@ static void call_take(struct model *model, const struct chat_said *said, uint32_
     on_call_follow(model);
     if (heard < count)
         model_tell(model,
-                   model_in(model, "Too many lines wait: the last %u are left out",
-                            "기다리는 줄이 너무 많아서 마지막 %u줄은 뺐습니다"),
+                   tr(model->language, "Too many lines wait: the last %u are left out",
+                      "기다리는 줄이 너무 많아서 마지막 %u줄은 뺐습니다"),
                    count - heard);
 }
 
@@ -117,14 +117,15 @@ static bool retro_understands(const struct model *model, struct chat_said *said)
     if (call->betting)
         return chat_answer(said->text, reads_as_number, NULL, said->value)
                    ? shown_as(said, said->value, true)
-                   : shown_as(said, model_in(model, "no number", "숫자가 없습니다"), false);
+                   : shown_as(said, tr(model->language, "no number", "숫자가 없습니다"), false);
     enum oncall_line kind = oncall_line_is(call->oncall, "somebody", said->text);
     if (kind == ONCALL_LINE_BET || kind == ONCALL_LINE_COMMAND)
-        return shown_as(said, model_in(model, "the call is over", "온콜이 끝났습니다"), false);
+        return shown_as(said, tr(model->language, "the call is over", "온콜이 끝났습니다"), false);
     const char *words = said->text, *rest = said->text;
     if (link_line_next(&rest, &(struct link_line){0}))
         return shown_as(
-            said, model_in(model, "paste it after the questions", "질문이 끝난 뒤에 붙여 넣으세요"),
+            said,
+            tr(model->language, "paste it after the questions", "질문이 끝난 뒤에 붙여 넣으세요"),
             false);
     uint32_t question = oncall_retro_place(call->oncall, said->name, &words);
     bool own =
@@ -132,7 +133,7 @@ static bool retro_understands(const struct model *model, struct chat_said *said)
         (said->name[0] && strcmp(oncall_retro_writer(call->oncall, question), said->name) == 0);
     return shown_as(said,
                     own ? oncall_retro_question(call->oncall, question)
-                        : model_in(model, "the next open line", "비어 있는 다음 줄"),
+                        : tr(model->language, "the next open line", "비어 있는 다음 줄"),
                     true);
 }
 

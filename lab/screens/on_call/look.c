@@ -177,11 +177,12 @@ static struct phrase vital_of(const struct stage *stage, const struct oncall_gra
             found = graph;
         }
         if (found)
-            return (struct phrase){inside_print(stage_in(stage, tellers[i].en, tellers[i].ko),
-                                                figure_of(found, number)),
-                                   vital == LOST && number > 0 ? STYLE_GONE : STYLE_PLAIN};
+            return (struct phrase){
+                inside_print(tr(stage->model->language, tellers[i].en, tellers[i].ko),
+                             figure_of(found, number)),
+                vital == LOST && number > 0 ? STYLE_GONE : STYLE_PLAIN};
     }
-    return (struct phrase){stage_in(stage, "no graph", "그래프 없음"), STYLE_DIM};
+    return (struct phrase){tr(stage->model->language, "no graph", "그래프 없음"), STYLE_DIM};
 }
 
 void call_look(const struct model *model, struct call_seen *seen)
@@ -200,13 +201,13 @@ void call_look(const struct model *model, struct call_seen *seen)
     take_marks(oncall, scrapes, seen->marks);
     unsigned seconds = (unsigned)((oncall_now(oncall) - scrapes.from_ns) / SECOND_NS);
     seen->axis = seen->minutes =
-        seconds < 60 ? inside_print(model_in(model, "the last %u s", "지난 %u초"), seconds)
+        seconds < 60 ? inside_print(tr(model->language, "the last %u s", "지난 %u초"), seconds)
                      : inside_print(model_say(model, WORD_CALL_LAST_MINUTES), seconds / 60);
     if (oncall_knows(oncall))
         seen->axis = inside_print("%s   %s", model_say(model, WORD_CALL_BEFORE_DIM), seen->axis);
     for (int i = 0; i < FACTS_MOST; i++)
         seen->vitals[i] =
-            (struct fact){stage_in(seen->stage, labels[i][0], labels[i][1]),
+            (struct fact){tr(seen->stage->model->language, labels[i][0], labels[i][1]),
                           vital_of(seen->stage, graphs, seen->graph_count, (enum vital)i)};
     call_look_parts(model, seen);
 }

@@ -108,7 +108,7 @@ void call_look_parts(const struct model *model, struct call_seen *seen)
     for (uint32_t i = 0; i < known->graph.part_count; i++) {
         if (!known->nodes[i].kind[0])
             says_add(known, (int)i, STYLE_DIM,
-                     stage_in(seen->stage, "not looked at", "아직 안 봄"));
+                     tr(seen->stage->model->language, "not looked at", "아직 안 봄"));
         uint32_t alike = 0; /* the first of its kind; those that nobody looked at are of one */
         while (strcmp(known->nodes[alike].kind, known->nodes[i].kind) != 0)
             alike++;

@@ -23,11 +23,11 @@ static void press_link(struct model *model)
     snprintf(address, sizeof address, "%s&seed=%llu", oncall_incident(oncall)->id,
              (unsigned long long)oncall_seed(oncall));
     for_chat_link(model,
-                  model_in(model,
-                           "Whoever opens this gets the same night. At its end each presses c and "
-                           "sends that line. Paste the lines into the retrospective.",
-                           "이 링크를 열면 같은 밤이 시작됩니다. 끝나면 각자 c를 눌러 나온 줄을 "
-                           "보냅니다. 그 줄을 회고 화면에 붙여 넣으세요."),
+                  tr(model->language,
+                     "Whoever opens this gets the same night. At its end each presses c and "
+                     "sends that line. Paste the lines into the retrospective.",
+                     "이 링크를 열면 같은 밤이 시작됩니다. 끝나면 각자 c를 눌러 나온 줄을 "
+                     "보냅니다. 그 줄을 회고 화면에 붙여 넣으세요."),
                   address);
 }
 
@@ -46,11 +46,11 @@ static void line_show(struct model *model)
     text_clear(&text);
     night_line_add(on_call_of(model)->oncall, &text);
     for_chat_line(model,
-                  model_in(model,
-                           "Send this line. Paste the others' lines into the retrospective to "
-                           "compare your nights.",
-                           "이 줄을 보내세요. 다른 사람의 줄을 회고 화면에 붙여 넣으면 비교 표가 "
-                           "나옵니다."),
+                  tr(model->language,
+                     "Send this line. Paste the others' lines into the retrospective to "
+                     "compare your nights.",
+                     "이 줄을 보내세요. 다른 사람의 줄을 회고 화면에 붙여 넣으면 비교 표가 "
+                     "나옵니다."),
                   line);
 }
 
@@ -120,8 +120,8 @@ static void take(struct model *model, const struct chat_said *said, uint32_t cou
         char why[LINE_BYTES] = "";
         if (night_read(oncall, said[i].text, &night, &TEXT(why)) && !nights_take(oncall, &night))
             model_tell(model, "%s",
-                       model_in(model, "The table has room for eight other people.",
-                                "표에는 다른 사람을 여덟 명까지 넣을 수 있습니다."));
+                       tr(model->language, "The table has room for eight other people.",
+                          "표에는 다른 사람을 여덟 명까지 넣을 수 있습니다."));
     }
     model->scroll = 0;
 }

@@ -159,8 +159,9 @@ static void write_meanwhile(const struct model *model, struct sheet *sheet)
 {
     const struct incident *incident = oncall_incident(on_call_of(model)->oncall);
     sheet_write(sheet, 0, STYLE_STRONG,
-                model_in(model, "Meanwhile: which of these costs most? Which did you nearly type?",
-                         "기다리는 동안: 어느 방법이 가장 손해일까요? 칠 뻔했던 것은 무엇인가요?"));
+                tr(model->language,
+                   "Meanwhile: which of these costs most? Which did you nearly type?",
+                   "기다리는 동안: 어느 방법이 가장 손해일까요? 칠 뻔했던 것은 무엇인가요?"));
     for (uint32_t i = 0; i < incident->way_count; i++) {
         const char *words = incident->ways[i].words[model->language];
         sheet_pair(sheet, 2, STYLE_ACTION, inside_print("%u", i + 1), 5,
@@ -306,7 +307,7 @@ static void opened_draw(struct canvas *canvas, const void *what)
     stage->looks[0] = on_call_of(model)->truth;
     stage->before[0] = NULL;
     const struct phrase heading = {
-        stage_in(stage, "How it really was, before any repair", "고치기 전의 실제 모습"),
+        tr(stage->model->language, "How it really was, before any repair", "고치기 전의 실제 모습"),
         STYLE_STRONG};
     int rows = parts_rows(stage) < canvas->rows / 3 ? parts_rows(stage) : canvas->rows / 3;
     enum { ALL, TRUTH, HEADING, PARTS, TEXTS, BOXES };

@@ -274,23 +274,23 @@ static bool is_group(const struct model *model)
 static const char *enter_words(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return asks(model) > ONCALL_ASKS_BET ? model_in(model, "next", "다음")
-           : is_asked(model)             ? model_in(model, "run it", "실행")
+    return asks(model) > ONCALL_ASKS_BET ? tr(model->language, "next", "다음")
+           : is_asked(model)             ? tr(model->language, "run it", "실행")
                                          : NULL;
 }
 
 static const char *escape_words(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return asks(model) > ONCALL_ASKS_BET ? model_in(model, "stop", "그만") : NULL;
+    return asks(model) > ONCALL_ASKS_BET ? tr(model->language, "stop", "그만") : NULL;
 }
 
 static const char *more_words(const struct model *model, uint32_t scroll_most)
 {
     if (model->scroll < scroll_most)
         return NULL;
-    return on_call_of(model)->opened ? model_in(model, "next call", "다음 장애")
-                                     : model_in(model, "the cause", "원인 보기");
+    return on_call_of(model)->opened ? tr(model->language, "next call", "다음 장애")
+                                     : tr(model->language, "the cause", "원인 보기");
 }
 
 static uint64_t cursor(const struct model *model)

@@ -115,17 +115,18 @@ static const char *waiting_words(const struct model *model)
     const struct oncall *oncall = on_call_of(model)->oncall;
     const struct oncall_bet *bets;
     uint32_t count = oncall_bets_open(oncall, &bets), lines = oncall_heard_waiting(oncall);
-    const char *words = count ? model_in(model, "bets: ", "예측: ") : "";
+    const char *words = count ? tr(model->language, "bets: ", "예측: ") : "";
     for (uint32_t i = 0; i < count; i++)
-        words = inside_print("%s%s %u    ", words,
-                             bets[i].who[0] ? bets[i].who : model_in(model, "keyboard", "키보드"),
-                             bets[i].graph);
+        words =
+            inside_print("%s%s %u    ", words,
+                         bets[i].who[0] ? bets[i].who : tr(model->language, "keyboard", "키보드"),
+                         bets[i].graph);
     if (!count && oncall_bet_graphs(oncall) && *oncall_role_person(oncall, ONCALL_READS))
-        words = model_in(model, "Write your number into the chat, and paste it here.    ",
-                         "번호를 채팅에 쓰고 여기에 붙여 넣으세요.    ");
+        words = tr(model->language, "Write your number into the chat, and paste it here.    ",
+                   "번호를 채팅에 쓰고 여기에 붙여 넣으세요.    ");
     if (!lines)
         return words;
-    return inside_print(model_in(model, "%spasted lines that wait: %u", "%s기다리는 줄 %u개"),
+    return inside_print(tr(model->language, "%spasted lines that wait: %u", "%s기다리는 줄 %u개"),
                         words, lines);
 }
 
@@ -149,7 +150,7 @@ static void monitor_draw(struct canvas *canvas, const void *what)
     const struct call_seen *seen = what;
     bool large = canvas->large;
     const struct nodes nodes = {&seen->known.graph, seen->known.nodes,
-                                stage_in(seen->stage, "%u parts", "부품 %u개"), "",
+                                tr(seen->stage->model->language, "%u parts", "부품 %u개"), "",
                                 .unknown = true};
     const struct section sections[] = {
         {.draw = table_draw, .what = &seen->alerts, .rows = {3, 3 + large, 0}},

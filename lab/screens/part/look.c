@@ -30,7 +30,7 @@ static void take_settings(const struct model *model, const struct part *part,
                                     row[1].style, .runs_on = true};
         if (i == model->row)
             seen->help.words = inside_print(
-                "%s   (%s %s)", stage_in(seen->stage, parameter->en, parameter->ko),
+                "%s   (%s %s)", tr(seen->stage->model->language, parameter->en, parameter->ko),
                 model_say(model, WORD_DEFAULT),
                 parameter->initial && *parameter->initial ? parameter->initial : "\"\"");
     }
@@ -66,7 +66,7 @@ void part_look(const struct model *model, struct part_seen *seen)
         return;
     const struct kind *kind = catalog[part->kind];
     inside_add(&seen->head, STYLE_TITLE, inside_print("%s  %s: ", part->name, kind->name));
-    inside_add(&seen->head, STYLE_DIM, stage_in(seen->stage, kind->en, kind->ko));
+    inside_add(&seen->head, STYLE_DIM, tr(seen->stage->model->language, kind->en, kind->ko));
     take_settings(model, part, seen);
     take_metrics(model, part, &seen->metrics);
     inside_add(&seen->log_head, STYLE_DIM, model_say(model, WORD_LOG));

@@ -76,9 +76,9 @@ static void take_way(const struct looking *at, struct strip *way)
         }
     }
     if (named < at->count)
-        inside_add(
-            way, STYLE_PLAIN,
-            inside_print(stage_in(at->seen->stage, "%u workers", "워커 %u개"), at->count - named));
+        inside_add(way, STYLE_PLAIN,
+                   inside_print(tr(at->seen->stage->model->language, "%u workers", "워커 %u개"),
+                                at->count - named));
 }
 
 /* Several brokers: which of them hands the messages out. */
@@ -159,7 +159,7 @@ static void take_curve(const struct looking *at, struct queue_seen *seen)
     for (int i = 0; i < curve->count; i++)
         curve->top = curve->samples[i] > curve->top ? curve->samples[i] : curve->top;
     inside_add(&seen->curve_head, STYLE_STRONG,
-               stage_in(seen->stage, "The line over time   ", "지금까지의 줄 길이   "));
+               tr(seen->stage->model->language, "The line over time   ", "지금까지의 줄 길이   "));
     inside_add(&seen->curve_head, STYLE_DIM,
                inside_print(say(at, WORD_CHART_TOP), count_of(at, curve->top)));
 }

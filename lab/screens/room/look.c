@@ -253,7 +253,7 @@ static void take_sum(const struct looking *at, struct room_seen *seen)
         room_tell(room, model_world(at->model), chosen, at->model->language, told, ROOM_TOLD);
     seen->got.number = inside_exact(at->message->got);
     seen->got.unit = (struct phrase){
-        inside_print(stage_in(seen->stage, "of %u got it", "명 받음 (%u명 중)"), all),
+        inside_print(tr(seen->stage->model->language, "of %u got it", "명 받음 (%u명 중)"), all),
         at->message->got < all ? STYLE_RISK : STYLE_SAFE};
     for (uint32_t i = 0; i < count; i++)
         seen->told.words = inside_below(seen->told.words, inside_print("%s", told[i].words));

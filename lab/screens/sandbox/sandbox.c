@@ -33,7 +33,7 @@ static const char *kind_words(struct stage *stage, const struct sandbox_part *pa
         [KIND_MARIADB] = {"MariaDB", "MariaDB"},
         [KIND_PGBOUNCER] = {"PgBouncer", "PgBouncer"}};
     if ((part->kind == KIND_STORE || sql_is_database(part->kind)) && part->asks[0])
-        return stage_in(stage, "replica", "레플리카");
+        return tr(stage->model->language, "replica", "레플리카");
     return words[part->kind][0] ? words[part->kind][stage->model->language] : "";
 }
 
@@ -55,16 +55,16 @@ static void parts_take(struct seen *seen, struct stage *stage, const struct sand
 {
     const struct sandbox_world *world = &sandbox->worlds[sandbox->cursor];
     uint32_t count = world->parts < SANDBOX_PARTS ? world->parts : SANDBOX_PARTS;
-    seen->name = (struct phrase){world->path[0] ? world->name
-                                                : stage_in(stage, "build your own", "직접 만들기"),
-                                 STYLE_STRONG};
+    seen->name = (struct phrase){
+        world->path[0] ? world->name : tr(stage->model->language, "build your own", "직접 만들기"),
+        STYLE_STRONG};
     seen->note.words =
         world->path[0]
             ? NULL
-            : stage_in(stage,
-                       "One key adds a web server, a cache, a database or a queue. Then break it, "
-                       "and keep it.",
-                       "키 하나로 웹 서버, 캐시, DB, 큐를 추가합니다. 부숴 보고 저장하세요.");
+            : tr(stage->model->language,
+                 "One key adds a web server, a cache, a database or a queue. Then break it, "
+                 "and keep it.",
+                 "키 하나로 웹 서버, 캐시, DB, 큐를 추가합니다. 부숴 보고 저장하세요.");
     seen->parts =
         (struct table){.columns = {[2] = {.rank = 1}}, .rows = seen->rows, .moves = TABLE_SCROLLS};
     for (uint32_t i = 0; i < 2 * count; i++) { /* the users, then the others */

@@ -173,11 +173,11 @@ static void take_running(const struct model *model, const struct served_keys *ke
          risk ? STYLE_RISK : STYLE_STRONG},
         {model_say(model, broken ? WORD_SERVED_WHEN_BACK : WORD_SERVED_IF_NOW), STYLE_PLAIN}};
     if (!guessed)
-        seen->count =
-            (struct answer){stage_count(seen->stage, serving_at_stake(model)),
-                            .unit = {stage_in(seen->stage, "keys that your app was told OK for",
-                                              "개의 키에 앱이 OK를 받았습니다"),
-                                     STYLE_STRONG}};
+        seen->count = (struct answer){
+            stage_count(seen->stage, serving_at_stake(model)),
+            .unit = {tr(seen->stage->model->language, "keys that your app was told OK for",
+                        "개의 키에 앱이 OK를 받았습니다"),
+                     STYLE_STRONG}};
     if (model->asking == FIELD_PULL)
         seen->question =
             inside_print(model_say(model, WORD_SERVED_QUESTION), serving_at_stake(model));
@@ -211,10 +211,11 @@ static void take_back(const struct model *model, const struct served_keys *keys,
         return;
     }
     seen->keys = (struct table){
-        .columns = {[1] = {model_say(model, WORD_SERVED_WAS_OK), .share = {16, 0, 0}},
-                    {stage_in(stage, "OK at", "OK 시각"), .right = true},
-                    {stage_in(stage, "value then", "그때 값"), .share = {14, 0, 0}},
-                    {stage_in(stage, "after the fault", "장애 뒤"), .share = {16, 0, 0}}}};
+        .columns = {
+            [1] = {model_say(model, WORD_SERVED_WAS_OK), .share = {16, 0, 0}},
+            {tr(stage->model->language, "OK at", "OK 시각"), .right = true},
+            {tr(stage->model->language, "value then", "그때 값"), .share = {14, 0, 0}},
+            {tr(stage->model->language, "after the fault", "장애 뒤"), .share = {16, 0, 0}}}};
     for (const struct guest_key *key = keys->rows;
          key < keys->rows + wrong && key < keys->rows + keys->count; key++) {
         bool gone = key->state == GUEST_KEY_GONE, back = key->state == GUEST_KEY_BACK;

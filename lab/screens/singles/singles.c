@@ -63,12 +63,12 @@ static void lanes_take(struct stage *stage, const struct singles *singles,
         .before = window.first,
         .after = (int)spof->count - window.first - window.count,
         .chosen = 1 + (int)singles->cursor - window.first,
-        .heading =
-            stage_print(stage,
-                        stage_in(stage, "answers in %d s without it; the share is of the last %d s",
-                                 "빠진 %d초 동안의 응답, 비율은 마지막 %d초"),
-                        (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS),
-                        (int)(SPOF_GOES_ON_NS / SECOND_NS))};
+        .heading = stage_print(stage,
+                               tr(stage->model->language,
+                                  "answers in %d s without it; the share is of the last %d s",
+                                  "빠진 %d초 동안의 응답, 비율은 마지막 %d초"),
+                               (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS),
+                               (int)(SPOF_GOES_ON_NS / SECOND_NS))};
 }
 
 /* "without lb: users 0 %, payers 100 %": where there are several clients. */
@@ -78,7 +78,8 @@ static const char *clients_words(struct stage *stage, const struct singles *sing
     if (spof->client_count < 2 || singles->cursor >= spof->count)
         return NULL;
     const struct spof_part *part = &spof->parts[singles->cursor];
-    const char *words = stage_print(stage, stage_in(stage, "without %s:", "%s 없이:"), part->name);
+    const char *words =
+        stage_print(stage, tr(stage->model->language, "without %s:", "%s 없이:"), part->name);
     for (uint32_t i = 0; i < spof->client_count; i++)
         words = stage_print(stage, "%s  %s %s", words, spof->clients[i],
                             share_words(stage, part->answered[i]));
@@ -134,8 +135,9 @@ void view_singles(const struct model *model, struct canvas *canvas)
     stage_take(&stage, model);
     stage.sides = 1;
     stage.looks[0] = &model->look;
-    form.question = stage_in(&stage, "Each part was taken away once. Which take everything down?",
-                             "부품을 하나씩 빼 보았습니다. 무엇이 빠지면 전체가 멈출까요?");
+    form.question =
+        tr(stage.model->language, "Each part was taken away once. Which take everything down?",
+           "부품을 하나씩 빼 보았습니다. 무엇이 빠지면 전체가 멈출까요?");
     if (model->singles.spof) {
         found_take(&stage, &model->singles, &found);
         int around = canvas_digits_rows(canvas) + 1 + 2 * canvas->large +

@@ -27,7 +27,8 @@ static const char *bytes_words(struct stage *stage, uint64_t bytes)
 
 static const char *counted(struct stage *stage, const char *en, const char *ko, uint64_t number)
 {
-    return stage_print(stage, stage_in(stage, en, ko), stage_count(stage, (int64_t)number));
+    return stage_print(stage, tr(stage->model->language, en, ko),
+                       stage_count(stage, (int64_t)number));
 }
 
 static enum style state_style(enum line_state state)
@@ -66,26 +67,27 @@ static void tanks_take(const struct seen *seen, struct tank tanks[3])
     const struct line_look *look = seen->look;
     bool well = look->state == LINE_WELL;
     tanks[0] = (struct tank){
-        .title = stage_in(stage, "your app", "내 앱"),
+        .title = tr(stage->model->language, "your app", "내 앱"),
         .lines = {{counted(stage, "%s waiting", "대기 %s개", look->in_state[LINK_WAITS]),
                    look->longest_ns >= LONG_WAIT_NS ? STYLE_RISK : STYLE_PLAIN},
                   {counted(stage, "%s idle", "유휴 %s개", look->in_state[LINK_IDLE]), STYLE_PLAIN},
                   {counted(stage, "%s given up", "포기 %s개", look->counts.gave_up),
                    look->counts.gave_up ? STYLE_GONE : STYLE_DIM}}};
-    tanks[1] =
-        (struct tank){.title = stage_in(stage, "plug", "플러그"),
-                      .frame = well ? STYLE_PLAIN : state_style(look->state),
-                      .lines = {{state_words(stage, look), state_style(look->state)},
-                                {stage_print(stage, "127.0.0.1:%u", look->port), STYLE_PLAIN},
-                                {stage_print(stage, stage_in(stage, "holds %s", "보관 %s"),
-                                             bytes_words(stage, look->held)),
-                                 look->held && !well ? STYLE_RISK : STYLE_DIM}}};
-    tanks[2] = (struct tank){.title = look->target->name,
-                             .frame = look->down ? STYLE_GONE : STYLE_PLAIN,
-                             .lines = {{look->down ? stage_in(stage, "REFUSES", "연결 거부")
-                                                   : stage_in(stage, "real server", "실제 서버"),
-                                        look->down ? STYLE_GONE : STYLE_PLAIN},
-                                       {look->target->words, STYLE_PLAIN}}};
+    tanks[1] = (struct tank){
+        .title = tr(stage->model->language, "plug", "플러그"),
+        .frame = well ? STYLE_PLAIN : state_style(look->state),
+        .lines = {{state_words(stage, look), state_style(look->state)},
+                  {stage_print(stage, "127.0.0.1:%u", look->port), STYLE_PLAIN},
+                  {stage_print(stage, tr(stage->model->language, "holds %s", "보관 %s"),
+                               bytes_words(stage, look->held)),
+                   look->held && !well ? STYLE_RISK : STYLE_DIM}}};
+    tanks[2] = (struct tank){
+        .title = look->target->name,
+        .frame = look->down ? STYLE_GONE : STYLE_PLAIN,
+        .lines = {{look->down ? tr(stage->model->language, "REFUSES", "연결 거부")
+                              : tr(stage->model->language, "real server", "실제 서버"),
+                   look->down ? STYLE_GONE : STYLE_PLAIN},
+                  {look->target->words, STYLE_PLAIN}}};
 }
 
 static void ends_draw(struct canvas *canvas, const void *what)
@@ -118,16 +120,18 @@ static void ends_draw(struct canvas *canvas, const void *what)
 
 static const char *link_words(struct stage *stage, const struct link_look *row)
 {
-    const char *format = row->state == LINK_IDLE ? stage_in(stage, "idle %s", "유휴 %s")
-                         : row->state == LINK_CLOSED
-                             ? stage_in(stage, "the app closed it %s ago", "%s 전에 앱이 닫음")
-                         : row->lost ? stage_in(stage, "%s, answer lost", "%s, 응답 유실")
-                                     : stage_in(stage, "waits %s", "%s 대기");
+    const char *format =
+        row->state == LINK_IDLE ? tr(stage->model->language, "idle %s", "유휴 %s")
+        : row->state == LINK_CLOSED
+            ? tr(stage->model->language, "the app closed it %s ago", "%s 전에 앱이 닫음")
+        : row->lost ? tr(stage->model->language, "%s, answer lost", "%s, 응답 유실")
+                    : tr(stage->model->language, "waits %s", "%s 대기");
     const char *words = stage_print(stage, format, time_words(stage, row->for_ns));
     if (!row->again_ns)
         return words;
-    return stage_print(stage, stage_in(stage, "%s, retransmit in %s", "%s, %s 뒤 재전송"), words,
-                       time_words(stage, row->again_ns));
+    return stage_print(stage,
+                       tr(stage->model->language, "%s, retransmit in %s", "%s, %s 뒤 재전송"),
+                       words, time_words(stage, row->again_ns));
 }
 
 /* All bars have one scale, which doubles when the longest reaches its end. */
@@ -156,7 +160,7 @@ static void link_draw(struct canvas *canvas, const void *what)
                               .amount = waits ? (int64_t)(link->for_ns / THROUGH_MS) : 0,
                               .most = (int64_t)(most_ns / THROUGH_MS)};
     const struct phrase bytes = {
-        stage_print(stage, stage_in(stage, "sent %s, got %s", "보냄 %s, 받음 %s"),
+        stage_print(stage, tr(stage->model->language, "sent %s, got %s", "보냄 %s, 받음 %s"),
                     bytes_words(stage, link->sent), bytes_words(stage, link->received)),
         STYLE_DIM};
     const struct box boxes[] = {
@@ -188,7 +192,7 @@ static void links_draw(struct canvas *canvas, const void *what)
     }
     const struct phrase rest = {
         look->links ? counted(seen->stage, "and %s more", "외 %s개", look->links - count)
-                    : stage_in(seen->stage, "no connections", "연결 없음"),
+                    : tr(seen->stage->model->language, "no connections", "연결 없음"),
         STYLE_DIM};
     if (count < look->links || !look->links)
         boxes[++count] = (struct box){.rows = {1, 0, 0}, .draw = text_draw, .what = &rest};
@@ -233,14 +237,15 @@ static struct answer answer_take(struct stage *stage, const struct line_look *lo
 {
     unsigned long long tenths = look->longest_ns / (100 * THROUGH_MS);
     struct answer answer = {stage_print(stage, "%llu.%llu", tenths / 10, tenths % 10),
-                            {stage_in(stage, "seconds, the longest wait for an answer",
-                                      "초, 가장 오래 응답을 기다린 시간"),
+                            {tr(stage->model->language, "seconds, the longest wait for an answer",
+                                "초, 가장 오래 응답을 기다린 시간"),
                              look->longest_ns >= LONG_WAIT_NS ? STYLE_RISK : STYLE_PLAIN},
                             {NULL, STYLE_PLAIN}};
     if (look->counts.gave_up)
-        answer.who.words = stage_print(
-            stage, stage_in(stage, "the app last gave up after %s", "앱은 지난번에 %s 만에 포기"),
-            time_words(stage, look->counts.gave_up_ns));
+        answer.who.words = stage_print(stage,
+                                       tr(stage->model->language, "the app last gave up after %s",
+                                          "앱은 지난번에 %s 만에 포기"),
+                                       time_words(stage, look->counts.gave_up_ns));
     return answer;
 }
 
@@ -250,16 +255,17 @@ static void facts_take(struct stage *stage, const struct line_look *look, struct
     bool late = look->longest_ns >= LONG_WAIT_NS && look->longest_ns > counts->answer_ns;
     uint64_t latency_ns = late ? look->longest_ns : counts->answer_ns;
     facts[0] = (struct fact){
-        stage_in(stage, "LOST", "유실"),
+        tr(stage->model->language, "LOST", "유실"),
         {counted(stage, counts->lost == 1 ? "%s answer" : "%s answers", "응답 %s건", counts->lost),
          counts->lost ? STYLE_GONE : STYLE_DIM}};
-    facts[1] = (struct fact){stage_in(stage, "LATENCY", "지연"),
-                             {late ? stage_print(stage, stage_in(stage, "over %s", "%s 이상"),
-                                                 time_words(stage, latency_ns))
-                              : counts->answers ? time_words(stage, latency_ns)
-                                                : stage_in(stage, "counting", "세는 중"),
-                              latency_ns >= LONG_WAIT_NS ? STYLE_RISK : STYLE_DIM}};
-    facts[2] = (struct fact){stage_in(stage, "CAPACITY", "처리량"),
+    facts[1] =
+        (struct fact){tr(stage->model->language, "LATENCY", "지연"),
+                      {late ? stage_print(stage, tr(stage->model->language, "over %s", "%s 이상"),
+                                          time_words(stage, latency_ns))
+                       : counts->answers ? time_words(stage, latency_ns)
+                                         : tr(stage->model->language, "counting", "세는 중"),
+                       latency_ns >= LONG_WAIT_NS ? STYLE_RISK : STYLE_DIM}};
+    facts[2] = (struct fact){tr(stage->model->language, "CAPACITY", "처리량"),
                              {counted(stage, "%s answers/s", "초당 응답 %s건", look->rate),
                               !look->rate && look->state != LINE_WELL ? STYLE_GONE : STYLE_DIM}};
 }
@@ -301,8 +307,8 @@ static const char *sentence_of(struct stage *stage, const struct line_look *look
     if (look->state != LINE_WELL || look->links || look->counts.sent || look->down)
         return line_app_sees(look, stage->model->language);
     return stage_print(stage,
-                       stage_in(stage, "Point your app at 127.0.0.1:%u instead of %s.",
-                                "앱을 127.0.0.1:%u에 연결하세요 (%s 대신)."),
+                       tr(stage->model->language, "Point your app at 127.0.0.1:%u instead of %s.",
+                          "앱을 127.0.0.1:%u에 연결하세요 (%s 대신)."),
                        look->port, look->target->words);
 }
 
@@ -322,11 +328,13 @@ void view_through(const struct model *model, struct canvas *canvas)
     const struct pairs log = {log_rows, (int)plug->logged, false};
     const struct pairs actions = {action_rows, LINE_STATES, true};
     const struct form form = {
-        .title = stage_print(&stage, stage_in(&stage, "%s behind the plug", "플러그 뒤의 %s"),
-                             look->target->name),
-        .clock = stage_print(&stage, stage_in(&stage, "%s   %s for %llu s", "%s   %s %llu초째"),
-                             clock_words(&stage, plug->looked_ns), state_words(&stage, look),
-                             (unsigned long long)(look->for_ns / THROUGH_SECOND)),
+        .title =
+            stage_print(&stage, tr(stage.model->language, "%s behind the plug", "플러그 뒤의 %s"),
+                        look->target->name),
+        .clock =
+            stage_print(&stage, tr(stage.model->language, "%s   %s for %llu s", "%s   %s %llu초째"),
+                        clock_words(&stage, plug->looked_ns), state_words(&stage, look),
+                        (unsigned long long)(look->for_ns / THROUGH_SECOND)),
         .question = sentence_of(&stage, look),
         .picture = {picture_draw, &seen, {8, 0, 1}},
         .answer = {answer_draw,

@@ -46,7 +46,7 @@ unsigned building_panel(const struct model *model, struct panel_row rows[PANEL_M
     for (unsigned i = faults < FAULT_ROWS ? faults : FAULT_ROWS; i < PANEL_MAX; i++) {
         rows[i].words[0] = rows[i].line[0] = 0;
         if (i >= FAULT_ROWS && !(model->building.refused & 1u << usual(model, i)))
-            snprintf(rows[i].words, sizeof rows[i].words, model_in(model, "add %s", "%s 추가"),
+            snprintf(rows[i].words, sizeof rows[i].words, tr(model->language, "add %s", "%s 추가"),
                      additions[usual(model, i)].name[model->language]);
     }
     if (broken->cut)
@@ -101,10 +101,10 @@ static void remove_part(struct model *model)
         text_add(&text, name);
     }
     if (building_do(model, &plan))
-        model_tell(
-            model,
-            model_in(model, "Removed: %s. 0 undoes it.", "지웠습니다: %s. 0을 누르면 취소합니다."),
-            gone);
+        model_tell(model,
+                   tr(model->language, "Removed: %s. 0 undoes it.",
+                      "지웠습니다: %s. 0을 누르면 취소합니다."),
+                   gone);
 }
 
 static void ask_to_save(struct model *model)
@@ -181,14 +181,14 @@ static void offer_say(struct model *model)
     const char *machine = plan.lines + strlen("machine ");
     snprintf(name, sizeof name, "%.*s", (int)strcspn(machine, "\n"), machine);
     const char *const words[4] = {name, nearest_part(model_world(model), name, KIND_MACHINE)};
-    text_add_template(
-        &to,
-        model_in(model, "There is no machine `{0}`. Enter makes it first: machine {0}",
-                 "`{0}`라는 머신은 없습니다. Enter를 누르면 먼저 만듭니다: machine {0}"),
-        words);
+    text_add_template(&to,
+                      tr(model->language,
+                         "There is no machine `{0}`. Enter makes it first: machine {0}",
+                         "`{0}`라는 머신은 없습니다. Enter를 누르면 먼저 만듭니다: machine {0}"),
+                      words);
     if (words[1])
         text_add_template(
-            &to, model_in(model, " (or did you mean `{1}`?)", " (아니면 `{1}`인가요?)"), words);
+            &to, tr(model->language, " (or did you mean `{1}`?)", " (아니면 `{1}`인가요?)"), words);
 }
 
 /* What can fail is done here, so that the prompt stays open with the reason. */

@@ -38,20 +38,20 @@ void limits_take(struct stage *stage, const struct part *part, struct limits *li
     int64_t own =
         part->kind == KIND_STORE ? look_number(look, part, "cpu") / (int64_t)PERCENT_ONE : 0;
     if (own >= BUSY)
-        limit_add(stage, limits, stage_in(stage, "its one core", "코어 하나"), UNIT_PERCENT,
-                  own * (int64_t)PERCENT_ONE, 100 * (int64_t)PERCENT_ONE);
+        limit_add(stage, limits, tr(stage->model->language, "its one core", "코어 하나"),
+                  UNIT_PERCENT, own * (int64_t)PERCENT_ONE, 100 * (int64_t)PERCENT_ONE);
     if (part->kind != KIND_SERVER)
         return;
     const char *wall = part->rows->second[LANGUAGE_EN];
     const char *threads = strstr(wall, "{loops}")        ? "loops"
                           : strstr(wall, "{maxThreads}") ? "maxThreads"
                                                          : "";
-    limit_add(stage, limits, stage_in(stage, "connections", "연결"), UNIT_COUNT,
+    limit_add(stage, limits, tr(stage->model->language, "connections", "연결"), UNIT_COUNT,
               look_number(look, part, "connections"),
               stage_setting(stage, 0, part, "maxConnections"));
     limit_add(stage, limits, part->rows->label[stage->model->language], UNIT_COUNT,
               look_number(look, part, "threads_busy"), stage_setting(stage, 0, part, threads));
-    limit_add(stage, limits, stage_in(stage, "heap", "힙"), UNIT_SIZE,
+    limit_add(stage, limits, tr(stage->model->language, "heap", "힙"), UNIT_SIZE,
               look_number(look, part, "heap_live"), stage_setting(stage, 0, part, "heap"));
     limit_add(stage, limits, "CPU", UNIT_PERCENT,
               look_number(look, look_part_id(look, part->machine), "cpu") / (int64_t)PERCENT_ONE *

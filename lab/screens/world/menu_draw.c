@@ -38,7 +38,8 @@ static void commands_draw(struct canvas *canvas, const void *what)
     memcpy(lines, seen->lines, sizeof lines);
     if (count > rows && rows > 1)
         lines[rows - 1].second = (struct phrase){
-            stage_print(seen->stage, stage_in(seen->stage, "and %d more", "명령 %d개 더"),
+            stage_print(seen->stage,
+                        tr(seen->stage->model->language, "and %d more", "명령 %d개 더"),
                         count - rows + 1),
             STYLE_DIM};
     pairs_draw(canvas, &(struct pairs){lines, count < rows ? count : rows, false});
@@ -59,7 +60,8 @@ static void seen_take(struct seen *seen, struct stage *stage, const struct menu 
     }
     for (uint32_t i = 0; i < menu->count; i++) {
         const struct menu_row *row = &menu->rows[i];
-        const char *about = row->marked ? stage_in(stage, "now", "지금 값") : row->about[language];
+        const char *about =
+            row->marked ? tr(stage->model->language, "now", "지금 값") : row->about[language];
         bool fits = width + 7 + (row->cannot ? canvas_width(about) : longest) <= columns;
         seen->rows[i] = (struct pair){{stage_print(stage, "%c  %s", row->key, row->words[language]),
                                        row->cannot ? STYLE_DIM : STYLE_STRONG},

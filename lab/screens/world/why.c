@@ -69,18 +69,18 @@ static const char *asks_the_old_master(struct stage *stage, const struct part *p
         if (is_master(stage, &look->parts[i], store))
             return stage_print(
                 stage,
-                stage_in(
-                    stage, "%s still asks %s; the master is %s.  To follow it: set %s %s=%s",
-                    "%s의 요청은 아직 %s에 갑니다. 마스터는 %s입니다.  따라가려면: set %s %s=%s"),
+                tr(stage->model->language,
+                   "%s still asks %s; the master is %s.  To follow it: set %s %s=%s",
+                   "%s의 요청은 아직 %s에 갑니다. 마스터는 %s입니다.  따라가려면: set %s %s=%s"),
                 part->name, store->name, look->parts[i].name, part->name,
                 part_is_user(part) ? "to" : "calls", look->parts[i].name);
     if (!master || master == store)
         return NULL;
     return stage_print(
         stage,
-        stage_in(
-            stage, "%s still asks %s; the master is %s.  To follow the Sentinels: set %s via=%s",
-            "%s의 요청은 아직 %s에 갑니다. 마스터는 %s입니다.  Sentinel을 따르려면: set %s via=%s"),
+        tr(stage->model->language,
+           "%s still asks %s; the master is %s.  To follow the Sentinels: set %s via=%s",
+           "%s의 요청은 아직 %s에 갑니다. 마스터는 %s입니다.  Sentinel을 따르려면: set %s via=%s"),
         part->name, store->name, master->name, part->name, sentinels);
 }
 
@@ -96,11 +96,10 @@ static const char *does_not_take_over(struct stage *stage, const struct part *pa
             return NULL; /* one was promoted by hand */
     return stage_print(
         stage,
-        stage_in(
-            stage,
-            "A replica does not take over without Sentinels.  By hand: tell %s REPLICAOF NO ONE",
-            "Sentinel이 없으면 레플리카는 승격되지 않습니다.  직접 하려면: tell %s REPLICAOF NO "
-            "ONE"),
+        tr(stage->model->language,
+           "A replica does not take over without Sentinels.  By hand: tell %s REPLICAOF NO ONE",
+           "Sentinel이 없으면 레플리카는 승격되지 않습니다.  직접 하려면: tell %s REPLICAOF NO "
+           "ONE"),
         part->name);
 }
 
@@ -131,13 +130,12 @@ static const char *threw_keys_away(struct stage *stage, const struct part *part)
     if (strcmp(text_of(look, part, "master_link_status"), "up") != 0)
         return look_number(look, part, "keys") != had
                    ? NULL
-                   : stage_print(
-                         stage,
-                         stage_in(stage,
-                                  "%s still has %s keys that %s lost, until it copies %s again",
-                                  "%s에는 키 %s개가 더 있습니다. %s에서는 사라진 키이고, %s에서 "
-                                  "다시 복제하면 지워집니다"),
-                         part->name, keys, master->name, master->name);
+                   : stage_print(stage,
+                                 tr(stage->model->language,
+                                    "%s still has %s keys that %s lost, until it copies %s again",
+                                    "%s에는 키 %s개가 더 있습니다. %s에서는 사라진 키이고, %s에서 "
+                                    "다시 복제하면 지워집니다"),
+                                 part->name, keys, master->name, master->name);
     if (!look_number(look, master, "sync_full"))
         return NULL;
     if (stage->model->language == LANGUAGE_KO)
@@ -159,16 +157,15 @@ static const char *has_no_thread(struct stage *stage, const struct part *part)
         return NULL;
     if (look_number(look, part, "pool_pending") > threads / 2) /* more threads would wait, too */
         return stage_print(stage,
-                           stage_in(stage,
-                                    "the threads of %s wait for a connection to its database",
-                                    "%s의 스레드가 DB 커넥션을 기다립니다"),
+                           tr(stage->model->language,
+                              "the threads of %s wait for a connection to its database",
+                              "%s의 스레드가 DB 커넥션을 기다립니다"),
                            part->name);
     return stage_print(
         stage,
-        stage_in(
-            stage,
-            "%s has no free thread, and requests wait for one.  More: set %s maxThreads=%lld",
-            "%s의 스레드가 모두 사용 중이라 요청이 기다립니다.  늘리려면: set %s maxThreads=%lld"),
+        tr(stage->model->language,
+           "%s has no free thread, and requests wait for one.  More: set %s maxThreads=%lld",
+           "%s의 스레드가 모두 사용 중이라 요청이 기다립니다.  늘리려면: set %s maxThreads=%lld"),
         part->name, part->name, (long long)threads * 4);
 }
 
@@ -184,8 +181,9 @@ static const char *only_reads(struct stage *stage, const struct part *part)
         return NULL;
     return stage_print(
         stage,
-        stage_in(stage, "%s only reads, so %s has no keys.  To write: set %s calls_op=set",
-                 "%s의 요청은 읽기뿐이라 %s에 키가 없습니다.  쓰려면: set %s calls_op=set"),
+        tr(stage->model->language,
+           "%s only reads, so %s has no keys.  To write: set %s calls_op=set",
+           "%s의 요청은 읽기뿐이라 %s에 키가 없습니다.  쓰려면: set %s calls_op=set"),
         part->name, store->name, part->name);
 }
 
@@ -228,18 +226,17 @@ static const char *database_is_gone(struct stage *stage, const struct part *part
     if (!left)
         return NULL;
     if (!is_primary(stage, left))
-        return stage_print(
-            stage,
-            stage_in(stage, "A replica of a database does not take over.  By hand: promote %s",
-                     "DB 레플리카는 스스로 승격되지 않습니다.  직접 하려면: promote %s"),
-            left->name);
+        return stage_print(stage,
+                           tr(stage->model->language,
+                              "A replica of a database does not take over.  By hand: promote %s",
+                              "DB 레플리카는 스스로 승격되지 않습니다.  직접 하려면: promote %s"),
+                           left->name);
     return stage_print(
         stage,
-        stage_in(
-            stage,
-            "%s still asks %s; the primary is %s.  To follow it, change the name: set %s %s=...",
-            "%s의 요청은 아직 %s에 갑니다. 프라이머리는 %s입니다.  이름을 바꿔 주세요: set %s "
-            "%s=..."),
+        tr(stage->model->language,
+           "%s still asks %s; the primary is %s.  To follow it, change the name: set %s %s=...",
+           "%s의 요청은 아직 %s에 갑니다. 프라이머리는 %s입니다.  이름을 바꿔 주세요: set %s "
+           "%s=..."),
         part->name, asked->name, left->name, part->name,
         part_is_user(part) || part->kind == KIND_PGBOUNCER ? "to" : "calls");
 }
@@ -252,8 +249,8 @@ static const char *waits_for_a_lock(struct stage *stage, const struct part *part
         return NULL;
     return stage_print(
         stage,
-        stage_in(stage, "%s sessions of %s wait for a lock.  Who has it: tell %s %s",
-                 "세션 %s개가 %s에서 락을 기다립니다.  누가 잡았는지: tell %s %s"),
+        tr(stage->model->language, "%s sessions of %s wait for a lock.  Who has it: tell %s %s",
+           "세션 %s개가 %s에서 락을 기다립니다.  누가 잡았는지: tell %s %s"),
         stage_count(stage, look_number(look, part, "waiting")), part->name, part->name,
         part->kind == KIND_POSTGRES ? "SELECT * FROM pg_stat_activity" : "SHOW PROCESSLIST");
 }
@@ -265,11 +262,11 @@ static const char *has_no_connection(struct stage *stage, const struct part *par
     int64_t active = look_number(look, part, "pool_active");
     if (!runs(stage, part) || part->hides || active == 0 || pending <= active)
         return NULL;
-    return stage_print(
-        stage,
-        stage_in(stage, "%s: all %s connections of the pool are in use, and %s requests wait",
-                 "%s: 풀의 커넥션 %s개가 모두 사용 중이라 요청 %s건이 기다립니다"),
-        part->name, stage_count(stage, active), stage_count(stage, pending));
+    return stage_print(stage,
+                       tr(stage->model->language,
+                          "%s: all %s connections of the pool are in use, and %s requests wait",
+                          "%s: 풀의 커넥션 %s개가 모두 사용 중이라 요청 %s건이 기다립니다"),
+                       part->name, stage_count(stage, active), stage_count(stage, pending));
 }
 
 /* --- cures ------------------------------------------------------------------------------------ */
@@ -281,9 +278,9 @@ static const char *breaker_is_open(struct stage *stage, const struct part *part)
         strcmp(text_of(look, part, "breaker_state"), "open") != 0)
         return NULL;
     return stage_print(stage,
-                       stage_in(stage,
-                                "The circuit breaker of %s is open: calls fail at once, %s so far",
-                                "%s의 서킷 브레이커가 열려 호출이 바로 실패합니다. 지금까지 %s건"),
+                       tr(stage->model->language,
+                          "The circuit breaker of %s is open: calls fail at once, %s so far",
+                          "%s의 서킷 브레이커가 열려 호출이 바로 실패합니다. 지금까지 %s건"),
                        part->name, stage_count(stage, look_number(look, part, "not_permitted")));
 }
 
@@ -296,11 +293,11 @@ static const char *is_in_a_storm(struct stage *stage, const struct part *part)
         !user || user->hides || !user->dark || !look_number(look, user, "retries") ||
         !look_number(look, part, "useless") || !look_number(look, part, "queued"))
         return NULL;
-    return stage_print(
-        stage,
-        stage_in(stage, "%s has answered %s requests after their callers gave up.  Cures: h",
-                 "%s의 응답 %s건은 호출한 쪽이 포기한 뒤에 나갔습니다.  대책: h"),
-        part->name, stage_count(stage, look_number(look, part, "useless")));
+    return stage_print(stage,
+                       tr(stage->model->language,
+                          "%s has answered %s requests after their callers gave up.  Cures: h",
+                          "%s의 응답 %s건은 호출한 쪽이 포기한 뒤에 나갔습니다.  대책: h"),
+                       part->name, stage_count(stage, look_number(look, part, "useless")));
 }
 
 /* The advice behind two blanks gets a row of its own where one is too short: a command stays whole.

@@ -52,7 +52,7 @@ static void empty_draw(struct canvas *canvas, const void *what)
     const struct world_seen *seen = what;
     struct stage *stage = seen->stage;
     struct phrase names[EMPTY_MOST + 1] = {
-        {stage_in(stage, "nothing runs on  ", "빈 서버  "), STYLE_DIM}};
+        {tr(stage->model->language, "nothing runs on  ", "빈 서버  "), STYLE_DIM}};
     struct tank tanks[EMPTY_MOST];
     struct box boxes[1 + EMPTY_MOST] = {{.across = true, .gap = 2}};
     for (int i = 0; i < seen->empty_count; i++) {
@@ -60,11 +60,12 @@ static void empty_draw(struct canvas *canvas, const void *what)
         bool chosen = strcmp(machine->name, stage->model->selected) == 0;
         enum style style = !machine->up ? STYLE_GONE : chosen ? STYLE_ACTION : STYLE_DIM;
         const char *name = stage_print(stage, "%s%s", chosen ? ">" : "", machine->name);
-        const char *state = machine->up ? stage_in(stage, "empty machine", "빈 서버")
-                                        : stage_in(stage, "NO POWER", "전원 없음");
+        const char *state = machine->up ? tr(stage->model->language, "empty machine", "빈 서버")
+                                        : tr(stage->model->language, "NO POWER", "전원 없음");
         const char *price = cost_machine_words(stage, 0, machine);
         if (price && machine->up)
-            state = stage_print(stage, stage_in(stage, "empty, %s", "빈 서버 %s"), price);
+            state =
+                stage_print(stage, tr(stage->model->language, "empty, %s", "빈 서버 %s"), price);
         int width = canvas_width(name) + 6;
         width = width > canvas_width(state) + 4 ? width : canvas_width(state) + 4;
         names[i + 1] = (struct phrase){stage_print(stage, "%s  ", name), style};
@@ -84,10 +85,10 @@ static void parts_box_draw(struct canvas *canvas, const void *what)
 {
     const struct world_seen *seen = what;
     const struct phrase invitation = {
-        stage_in(seen->stage,
-                 "Press a to add a part. Or type : and a command; `help add` lists the parts.",
-                 "a를 눌러 부품을 추가하세요. : 뒤에 명령을 입력해도 됩니다. 부품 목록은 `help "
-                 "add`에 있습니다."),
+        tr(seen->stage->model->language,
+           "Press a to add a part. Or type : and a command; `help add` lists the parts.",
+           "a를 눌러 부품을 추가하세요. : 뒤에 명령을 입력해도 됩니다. 부품 목록은 `help "
+           "add`에 있습니다."),
         STYLE_ACTION};
     if (look_has_process(seen->stage->looks[0]))
         parts_draw(seen->stage, 0, canvas, true);
@@ -172,8 +173,8 @@ static void log_draw(struct canvas *canvas, const void *what)
 {
     struct stage *stage = ((const struct world_seen *)what)->stage;
     const struct pair keys[] = {
-        {{"x", STYLE_ACTION}, {stage_in(stage, "remove", "지우기"), STYLE_PLAIN}},
-        {{"0", STYLE_ACTION}, {stage_in(stage, "undo", "취소"), STYLE_PLAIN}},
+        {{"x", STYLE_ACTION}, {tr(stage->model->language, "remove", "지우기"), STYLE_PLAIN}},
+        {{"0", STYLE_ACTION}, {tr(stage->model->language, "undo", "취소"), STYLE_PLAIN}},
         {{"9", STYLE_ACTION}, {stage_say(stage, WORD_BEGIN), STYLE_PLAIN}}};
     struct pair rows[ROWS_MOST];
     struct pairs news, each[sizeof keys / sizeof *keys];
@@ -219,14 +220,16 @@ void view_world(const struct model *model, struct canvas *canvas)
     seen_take(&seen, &stage);
     rows_actions_all(&stage, rows, &actions);
     if (look_part(&model->look, model->selected))
-        rows[actions.count++] = (struct pair){
-            {"b", STYLE_ACTION}, {stage_in(&stage, "more faults", "다른 장애"), STYLE_PLAIN}};
-    if (look_user(&model->look) && !model->guide && !model->ports_open)
-        rows[actions.count++] = (struct pair){
-            {"m", STYLE_ACTION}, {stage_in(&stage, "how much?", "한계 찾기"), STYLE_PLAIN}};
-    if (look_user(&model->look) && !model->guide && look_part(&model->look, model->selected))
         rows[actions.count++] =
-            (struct pair){{"h", STYLE_ACTION}, {stage_in(&stage, "cures", "대책"), STYLE_PLAIN}};
+            (struct pair){{"b", STYLE_ACTION},
+                          {tr(stage.model->language, "more faults", "다른 장애"), STYLE_PLAIN}};
+    if (look_user(&model->look) && !model->guide && !model->ports_open)
+        rows[actions.count++] =
+            (struct pair){{"m", STYLE_ACTION},
+                          {tr(stage.model->language, "how much?", "한계 찾기"), STYLE_PLAIN}};
+    if (look_user(&model->look) && !model->guide && look_part(&model->look, model->selected))
+        rows[actions.count++] = (struct pair){
+            {"h", STYLE_ACTION}, {tr(stage.model->language, "cures", "대책"), STYLE_PLAIN}};
     int digits = canvas_digits_rows(canvas), large = canvas->large;
     int rows_wanted = parts_rows(&stage) + (seen.empty_count ? 3 : 0) + 2;
     struct form form = {.title = compare_alone(&stage),
@@ -244,8 +247,8 @@ void view_world(const struct model *model, struct canvas *canvas)
         form.log = (struct form_box){.draw = log_draw, .what = &seen};
     if (!look_has_process(&model->look)) { /* there is nothing to measure */
         actions.count--;                   /* nor to compare */
-        form.question = stage_in(&stage, "Nothing is in this world yet.",
-                                 "이 세계에는 아직 아무것도 없습니다.");
+        form.question = tr(stage.model->language, "Nothing is in this world yet.",
+                           "이 세계에는 아직 아무것도 없습니다.");
         form.answer.draw = NULL;
     }
     form_draw(&stage, &form, canvas);

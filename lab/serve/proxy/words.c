@@ -34,20 +34,15 @@ const struct line_words *line_words(enum line_state state)
     return &states[state];
 }
 
-static const char *in(enum language language, const char *en, const char *ko)
-{
-    return language == LANGUAGE_KO ? ko : en;
-}
-
 const char *line_app_sees(const struct line_look *look, enum language language)
 {
     if (look->state != LINE_WELL && look->state != LINE_SLOW)
         return states[look->state].app_sees[language];
     if (look->down)
-        return in(language, "The app's last connection was reset: the real server refused it.",
+        return tr(language, "The app's last connection was reset: the real server refused it.",
                   "실제 서버가 연결을 거부해서 앱의 마지막 연결이 리셋됐습니다.");
     if (look->resending)
-        return in(language, "The line is back, but old connections wait for TCP to retransmit.",
+        return tr(language, "The line is back, but old connections wait for TCP to retransmit.",
                   "회선은 복구됐지만 기존 연결은 TCP 재전송을 기다립니다.");
     return states[look->state].app_sees[language];
 }
@@ -65,7 +60,7 @@ const char *line_news_words(enum line_news news, enum language language)
 
 const char *line_port_taken_words(enum language language)
 {
-    return in(language, "Another program took the port. End that program, then try again.",
+    return tr(language, "Another program took the port. End that program, then try again.",
               "다른 프로그램이 포트를 차지했습니다. 그 프로그램을 끝내고 다시 해 보세요.");
 }
 
@@ -75,7 +70,7 @@ struct wait_words wait_words(uint64_t time_ns, enum language language)
     unsigned long long ms = time_ns / THROUGH_MS;
     if (ms >= 1000)
         snprintf(words.at, sizeof words.at, "%llu.%llu%s", ms / 1000, ms / 100 % 10,
-                 in(language, " s", "초"));
+                 tr(language, " s", "초"));
     else if (ms >= 10)
         snprintf(words.at, sizeof words.at, "%llu ms", ms);
     else

@@ -14,11 +14,6 @@ struct completion {
     void *user;
 };
 
-static const char *in(const struct completion *c, const char *en, const char *ko)
-{
-    return c->names->language == LANGUAGE_KO ? ko : en;
-}
-
 static void offer(const struct completion *c, const char *word, const char *help)
 {
     if (strncmp(word, c->last, strlen(c->last)) == 0)
@@ -28,10 +23,10 @@ static void offer(const struct completion *c, const char *word, const char *help
 static void commands_offer(const struct completion *c)
 {
     for (const struct verb *verb = verbs; verb->name; verb++)
-        offer(c, verb->name, in(c, verb->en, verb->ko));
+        offer(c, verb->name, tr(c->names->language, verb->en, verb->ko));
     for (const struct lab_command *row = lab_commands; row->name; row++)
         if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
-            offer(c, row->name, in(c, row->en, row->ko));
+            offer(c, row->name, tr(c->names->language, row->en, row->ko));
     char label[COMMAND_BYTES];
     const char *name, *change;
     struct text text = TEXT(label);
@@ -66,7 +61,7 @@ static void metrics_offer(const struct completion *c)
             text_add_char(&text, '.');
             text_add(&text, kind->metrics[i].name);
             if (!c->names->hidden(c->names->user, name))
-                offer(c, name, in(c, kind->metrics[i].en, kind->metrics[i].ko));
+                offer(c, name, tr(c->names->language, kind->metrics[i].en, kind->metrics[i].ko));
         }
     }
 }
@@ -79,7 +74,7 @@ static void parameters_offer(const struct completion *c, const struct kind *kind
         text_clear(&text);
         text_add(&text, kind->parameters[i].name);
         text_add_char(&text, '=');
-        offer(c, word, in(c, kind->parameters[i].en, kind->parameters[i].ko));
+        offer(c, word, tr(c->names->language, kind->parameters[i].en, kind->parameters[i].ko));
     }
 }
 
@@ -95,7 +90,7 @@ static void kinds_offer(const struct completion *c)
 {
     for (unsigned i = 1; i < KIND_COUNT; i++)
         if (catalog[i]->buildable)
-            offer(c, catalog[i]->name, in(c, catalog[i]->en, catalog[i]->ko));
+            offer(c, catalog[i]->name, tr(c->names->language, catalog[i]->en, catalog[i]->ko));
 }
 
 static void marks_offer(const struct completion *c)

@@ -16,11 +16,6 @@ static bool is_letter(char c)
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-static const char *in(enum language language, const char *en, const char *ko)
-{
-    return language == LANGUAGE_KO ? ko : en;
-}
-
 static void row_add(struct text *text, const char *usage, const char *sentence, size_t cells)
 {
     size_t at = text->used;
@@ -55,7 +50,7 @@ static void parameter_add_about(struct text *text, const struct parameter *row,
     if (row->unit == UNIT_BOOLEAN) {
         text_add(text, "yes|no");
     } else if (row->unit == UNIT_TEXT || row->unit == UNIT_CHOICE) {
-        text_add(text, row->named ? row->named : in(language, "words", "글자"));
+        text_add(text, row->named ? row->named : tr(language, "words", "글자"));
     } else {
         value_add_exact(text, row->minimum, unit, NULL);
         text_add(text, "..");
@@ -67,7 +62,7 @@ static void parameter_add_about(struct text *text, const struct parameter *row,
         }
     }
     if (!row->running)
-        text_add(text, in(language, "; only when adding", "; 만들 때만"));
+        text_add(text, tr(language, "; only when adding", "; 만들 때만"));
 }
 
 static void metric_add_about(struct text *text, const struct kind *kind, const struct metric *row,
@@ -80,7 +75,7 @@ static void metric_add_about(struct text *text, const struct kind *kind, const s
     text_add(text, "  ");
     text_add(text, named ? named : unit_name(row->unit));
     text_add(text,
-             counter ? in(language, ", counter", ", 카운터") : in(language, ", gauge", ", 게이지"));
+             counter ? tr(language, ", counter", ", 카운터") : tr(language, ", gauge", ", 게이지"));
 }
 
 /* As an answer to `help NAME`: of which kind it is comes first. */
@@ -90,7 +85,7 @@ static void parameter_row_add(struct text *text, const struct kind *kind,
     text_add(text, kind->name);
     text_add_char(text, ' ');
     parameter_add_about(text, row, language);
-    usage_add(text, "", in(language, row->en, row->ko));
+    usage_add(text, "", tr(language, row->en, row->ko));
 }
 
 static void metric_row_add(struct text *text, const struct kind *kind, const struct metric *row,
@@ -99,7 +94,7 @@ static void metric_row_add(struct text *text, const struct kind *kind, const str
     text_add(text, kind->name);
     text_add_char(text, '.');
     metric_add_about(text, kind, row, language);
-    usage_add(text, "", in(language, row->en, row->ko));
+    usage_add(text, "", tr(language, row->en, row->ko));
 }
 
 /* A row under its kind: what it is, and under that its sentence. */
@@ -153,7 +148,7 @@ static void tells_of_all_add(struct text *text, enum language language)
         help_tells_add(text, catalog[k]);
         if (!catalog[k]->tool)
             continue;
-        text_add(text, in(language, "  all: help ", "  모두: help "));
+        text_add(text, tr(language, "  all: help ", "  모두: help "));
         text_add_bytes(text, catalog[k]->program, strcspn(catalog[k]->program, "-"));
         text_add_char(text, '\n');
     }
@@ -161,47 +156,47 @@ static void tells_of_all_add(struct text *text, enum language language)
 
 static void buildable_add(struct text *text, enum language language)
 {
-    text_add(text, in(language, "kinds; `help KIND` lists the settings of one\n",
+    text_add(text, tr(language, "kinds; `help KIND` lists the settings of one\n",
                       "종류; 설정은 `help 종류`에 있습니다\n"));
     for (unsigned k = 1; k < KIND_COUNT; k++)
         if (catalog[k]->buildable)
-            row_add(text, catalog[k]->name, in(language, catalog[k]->en, catalog[k]->ko), 12);
+            row_add(text, catalog[k]->name, tr(language, catalog[k]->en, catalog[k]->ko), 12);
 }
 
 void help_kind_add(struct text *text, const struct kind *kind, enum language language)
 {
     text_add(text, kind->name);
     text_add(text, ": ");
-    text_add(text, in(language, kind->en, kind->ko));
-    text_add(text, kind->parameter_count ? in(language, "\n parameters\n", "\n 설정\n") : "\n");
+    text_add(text, tr(language, kind->en, kind->ko));
+    text_add(text, kind->parameter_count ? tr(language, "\n parameters\n", "\n 설정\n") : "\n");
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         const struct parameter *row = &kind->parameters[i];
         text_add(text, "  ");
         parameter_add_about(text, row, language);
-        sentence_add(text, in(language, row->en, row->ko));
+        sentence_add(text, tr(language, row->en, row->ko));
     }
     if (kind->metric_count)
-        text_add(text, in(language, " metrics\n", " 지표\n"));
+        text_add(text, tr(language, " metrics\n", " 지표\n"));
     for (unsigned i = 0; i < kind->metric_count; i++) {
         const struct metric *row = &kind->metrics[i];
         text_add(text, "  ");
         metric_add_about(text, kind, row, language);
-        sentence_add(text, in(language, row->en, row->ko));
+        sentence_add(text, tr(language, row->en, row->ko));
     }
 }
 
 static void list_add(struct text *text, enum language language)
 {
-    text_add(text, in(language, "the world\n", "세계\n"));
+    text_add(text, tr(language, "the world\n", "세계\n"));
     for (const struct verb *verb = verbs; verb->name; verb++)
-        row_add(text, verb->usage, in(language, verb->en, verb->ko), 50);
-    text_add(text, in(language, "the lab\n", "연습실\n"));
+        row_add(text, verb->usage, tr(language, verb->en, verb->ko), 50);
+    text_add(text, tr(language, "the lab\n", "연습실\n"));
     for (const struct lab_command *row = lab_commands; row->name; row++)
         if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
-            row_add(text, row->usage, in(language, row->en, row->ko), 50);
-    text_add(text, in(language, "kinds\n", "종류\n"));
+            row_add(text, row->usage, tr(language, row->en, row->ko), 50);
+    text_add(text, tr(language, "kinds\n", "종류\n"));
     for (unsigned i = 1; i < KIND_COUNT; i++)
-        row_add(text, catalog[i]->name, in(language, catalog[i]->en, catalog[i]->ko), 50);
+        row_add(text, catalog[i]->name, tr(language, catalog[i]->en, catalog[i]->ko), 50);
 }
 
 /* All names, without what they mean. */
@@ -224,17 +219,17 @@ void help_names_add(struct text *text, enum language language)
 {
     const char *names[100] = {NULL};
     unsigned count = 0;
-    text_add(text, in(language, "the world\n", "세계\n"));
+    text_add(text, tr(language, "the world\n", "세계\n"));
     for (const struct verb *verb = verbs; verb->name && count < 100; verb++)
         names[count++] = verb->name;
     names_add(text, names, count);
-    text_add(text, in(language, "the lab\n", "연습실\n"));
+    text_add(text, tr(language, "the lab\n", "연습실\n"));
     count = 0;
     for (const struct lab_command *row = lab_commands; row->name && count < 100; row++)
         if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
             names[count++] = row->name;
     names_add(text, names, count);
-    text_add(text, in(language, "kinds\n", "종류\n"));
+    text_add(text, tr(language, "kinds\n", "종류\n"));
     count = 0;
     for (unsigned i = 1; i < KIND_COUNT; i++)
         names[count++] = catalog[i]->name;
@@ -339,10 +334,10 @@ static void kind_mentions(struct mentions *mentions, const struct kind *kind,
     struct tool_command command;
     for (unsigned i = 0; i < kind->parameter_count; i++)
         mention_try(mentions, kind->name, kind->parameters[i].name,
-                    in(language, kind->parameters[i].en, kind->parameters[i].ko));
+                    tr(language, kind->parameters[i].en, kind->parameters[i].ko));
     for (unsigned i = 0; i < kind->metric_count; i++)
         mention_try(mentions, kind->name, kind->metrics[i].name,
-                    in(language, kind->metrics[i].en, kind->metrics[i].ko));
+                    tr(language, kind->metrics[i].en, kind->metrics[i].ko));
     for (uint32_t i = 0; kind->tool && kind->tool(i, &command); i++) {
         char usage[300];
         struct text words = TEXT(usage);
@@ -359,10 +354,10 @@ static bool mentions_add(struct text *text, const char *topic, enum language lan
 {
     struct mentions mentions = {text, topic, 0};
     for (const struct verb *verb = verbs; verb->name; verb++)
-        mention_try(&mentions, "", verb->usage, in(language, verb->en, verb->ko));
+        mention_try(&mentions, "", verb->usage, tr(language, verb->en, verb->ko));
     for (const struct lab_command *row = lab_commands; row->name; row++)
         if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
-            mention_try(&mentions, "", row->usage, in(language, row->en, row->ko));
+            mention_try(&mentions, "", row->usage, tr(language, row->en, row->ko));
     for (unsigned k = 1; k < KIND_COUNT; k++)
         kind_mentions(&mentions, catalog[k], language);
     if (mentions.count > MENTIONS_MOST)
@@ -416,14 +411,14 @@ bool help_add(struct text *text, const char *topic, enum language language, stru
     }
     for (const struct verb *verb = verbs; verb->name; verb++)
         if (text_same_key(topic, verb->name))
-            usage_add(text, verb->usage, in(language, verb->en, verb->ko));
+            usage_add(text, verb->usage, tr(language, verb->en, verb->ko));
     if (text_same_key(topic, "add"))
         buildable_add(text, language);
     if (text_same_key(topic, "tell"))
         tells_of_all_add(text, language);
     for (const struct lab_command *row = lab_commands; row->name; row++)
         if (text_same_key(topic, row->name))
-            usage_add(text, row->usage, in(language, row->en, row->ko));
+            usage_add(text, row->usage, tr(language, row->en, row->ko));
     for (const struct command_words *row = command_words; row->command; row++)
         row->visit(language, word_row_add, &(struct word_rows){text, row->command, topic});
     for (unsigned k = 1; k < KIND_COUNT; k++)

@@ -26,17 +26,19 @@ static void question_make(struct oncall *oncall)
     struct text text = TEXT(oncall->question);
     text_clear(&text);
     if (oncall->bet_graphs) {
-        text_add(&text, call_in(oncall, "Which graph will be back to normal after this? ",
-                                "이 명령으로 어느 그래프가 정상으로 돌아올까요? "));
+        text_add(&text,
+                 tr(oncall->options.language, "Which graph will be back to normal after this? ",
+                    "이 명령으로 어느 그래프가 정상으로 돌아올까요? "));
         choices_add(&text, oncall->bet_graphs);
-        text_add(&text, call_in(oncall, "0 no idea", "0 모름"));
+        text_add(&text, tr(oncall->options.language, "0 no idea", "0 모름"));
     } else {
-        text_add(&text, call_in(oncall, "This changes something", "무언가를 바꾸는 명령입니다"));
+        text_add(&text, tr(oncall->options.language, "This changes something",
+                           "무언가를 바꾸는 명령입니다"));
     }
-    text_add(&text, oncall->holds
-                        ? call_in(oncall, ". Nobody objects? Enter runs it.",
-                                  ". 반대가 없으면 Enter로 실행합니다.")
-                        : call_in(oncall, ", Enter skips the question", ", Enter 건너뛰기"));
+    text_add(&text, oncall->holds ? tr(oncall->options.language, ". Nobody objects? Enter runs it.",
+                                       ". 반대가 없으면 Enter로 실행합니다.")
+                                  : tr(oncall->options.language, ", Enter skips the question",
+                                       ", Enter 건너뛰기"));
 }
 
 void bet_hold(struct oncall *oncall, unsigned graphs)
@@ -94,9 +96,9 @@ void bet_place(struct oncall *oncall, const char *who, uint32_t graph)
     char words[300];
     if (!can_bet(oncall, graph)) {
         snprintf(words, sizeof words,
-                 call_in(oncall,
-                         "%s%sNo bet on graph %u: the question names those that are not normal",
-                         "%s%s%u번 그래프는 고를 수 없습니다. 질문에 나온 번호에서 고르세요"),
+                 tr(oncall->options.language,
+                    "%s%sNo bet on graph %u: the question names those that are not normal",
+                    "%s%s%u번 그래프는 고를 수 없습니다. 질문에 나온 번호에서 고르세요"),
                  who, who[0] ? ": " : "", graph);
         call_say(oncall, ONCALL_REFUSED, words);
         return;
@@ -189,9 +191,9 @@ void bet_take(struct oncall *oncall, const char *line)
         call_say(oncall, ONCALL_NOTE, line + strspn(line, "# "));
     } else {
         call_say(oncall, ONCALL_REFUSED,
-                 call_in(oncall,
-                         "A change waits: Enter on an empty line runs it, Esc leaves it out",
-                         "변경이 기다리고 있습니다. 빈 줄에서 Enter로 실행하거나 Esc로 빼세요"));
+                 tr(oncall->options.language,
+                    "A change waits: Enter on an empty line runs it, Esc leaves it out",
+                    "변경이 기다리고 있습니다. 빈 줄에서 Enter로 실행하거나 Esc로 빼세요"));
     }
 }
 
@@ -205,9 +207,9 @@ bool oncall_leave_out(struct oncall *oncall)
     oncall->said[oncall->held_said].left_out = true;
     oncall->bet_count = oncall->bets_made;
     oncall->held_word[0] = 0;
-    call_say(
-        oncall, ONCALL_TOLD,
-        call_in(oncall, "Left out: nothing was changed", "뺐습니다. 아무것도 바꾸지 않았습니다"));
+    call_say(oncall, ONCALL_TOLD,
+             tr(oncall->options.language, "Left out: nothing was changed",
+                "뺐습니다. 아무것도 바꾸지 않았습니다"));
     return true;
 }
 
@@ -235,9 +237,10 @@ static void bets_judge(struct oncall *oncall, const struct wager *wager, struct 
         bet->outcome = right ? ONCALL_RIGHT : ONCALL_WRONG;
         if (!bet->who[0])
             continue;
-        text_add(to, named   ? ", "
-                     : right ? call_in(oncall, ". Right: ", ". 맞힌 사람: ")
-                             : call_in(oncall, ". Not normal yet: ", ". 빗나간 사람: "));
+        text_add(to, named ? ", "
+                     : right
+                         ? tr(oncall->options.language, ". Right: ", ". 맞힌 사람: ")
+                         : tr(oncall->options.language, ". Not normal yet: ", ". 빗나간 사람: "));
         text_add(to, bet->who);
         named = true;
     }

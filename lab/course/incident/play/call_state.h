@@ -52,7 +52,6 @@ void call_say_with(struct oncall *oncall, enum oncall_kind kind, const struct wo
                    const char *with);
 void call_say_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error);
 void call_say_closed(struct oncall *oncall, const char *verb); /* it is no command for the night */
-const char *call_in(const struct oncall *oncall, const char *en, const char *ko);
 const char *call_words(const struct oncall *oncall, const struct words *word);
 
 /* --- the call --------------------------------------------------------------------------------- */

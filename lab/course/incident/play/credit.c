@@ -66,12 +66,14 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
     if (place == count)
         return;
     if (ways[place].met)
-        text_add(to, call_in(oncall, "Your way met every goal", "목표를 모두 달성했고"));
+        text_add(to,
+                 tr(oncall->options.language, "Your way met every goal", "목표를 모두 달성했고"));
     else
-        text_add(to, call_in(oncall, "Your way missed a goal", "달성하지 못한 목표가 있고"));
+        text_add(to, tr(oncall->options.language, "Your way missed a goal",
+                        "달성하지 못한 목표가 있고"));
     print_add(to,
-              call_in(oncall, ", and is number %u of %u by its cost.",
-                      ", 손실이 적은 순서로 %u위입니다(방법 %u가지)."),
+              tr(oncall->options.language, ", and is number %u of %u by its cost.",
+                 ", 손실이 적은 순서로 %u위입니다(방법 %u가지)."),
               place + 1, count);
 }
 
@@ -87,18 +89,17 @@ void credit_tickets_find(struct oncall *oncall)
 void oncall_remarks_add(struct oncall *oncall, struct text *to)
 {
     if (oncall->own.of[INCIDENT_LOST] > 0)
-        text_add(to, call_in(oncall,
-                             "A write counts as lost when it is thrown away. It may have got its "
-                             "OK before your first change.\n",
-                             "쓰기는 버려지는 순간에 유실로 셉니다. OK는 첫 조치 전에 받았을 수 "
-                             "있습니다.\n"));
+        text_add(to, tr(oncall->options.language,
+                        "A write counts as lost when it is thrown away. It may have got its "
+                        "OK before your first change.\n",
+                        "쓰기는 버려지는 순간에 유실로 셉니다. OK는 첫 조치 전에 받았을 수 "
+                        "있습니다.\n"));
     for (uint32_t i = 0; i < oncall->ticket_count; i++)
-        print_add(
-            to,
-            call_in(oncall,
-                    "The ticket %s had nothing to do with it: it was open before the fault.\n",
-                    "티켓(%s)은 이 장애와 상관이 없습니다. 장애 전부터 열려 있었습니다.\n"),
-            oncall->tickets[i]);
+        print_add(to,
+                  tr(oncall->options.language,
+                     "The ticket %s had nothing to do with it: it was open before the fault.\n",
+                     "티켓(%s)은 이 장애와 상관이 없습니다. 장애 전부터 열려 있었습니다.\n"),
+                  oncall->tickets[i]);
 }
 
 /* --- who did what ----------------------------------------------------------------------------- */
@@ -166,11 +167,14 @@ static void person_add(const struct oncall *oncall, struct text *to, const char 
         }
     if (!who[0] && !(looks + changes + notes + judged))
         return;
-    print_add(
-        to, call_in(oncall, "%s: looks %u, changes %u, notes %u", "%s: 조회 %u, 변경 %u, 메모 %u"),
-        who[0] ? who : call_in(oncall, "At the keyboard", "키보드에서"), looks, changes, notes);
+    print_add(to,
+              tr(oncall->options.language, "%s: looks %u, changes %u, notes %u",
+                 "%s: 조회 %u, 변경 %u, 메모 %u"),
+              who[0] ? who : tr(oncall->options.language, "At the keyboard", "키보드에서"), looks,
+              changes, notes);
     if (judged)
-        print_add(to, call_in(oncall, ", right bets %u of %u", ", 맞힌 예측 %u/%u"), right, judged);
+        print_add(to, tr(oncall->options.language, ", right bets %u of %u", ", 맞힌 예측 %u/%u"),
+                  right, judged);
     text_add_char(to, '\n');
 }
 
@@ -184,9 +188,12 @@ void oncall_credits_add(struct oncall *oncall, struct text *to)
         if (seen && (!first || seen < first))
             first = seen;
     }
+    deed_add(
+        oncall, to,
+        tr(oncall->options.language, "First saw a sign of the cause", "원인의 단서를 처음 본 때"),
+        first);
     deed_add(oncall, to,
-             call_in(oncall, "First saw a sign of the cause", "원인의 단서를 처음 본 때"), first);
-    deed_add(oncall, to, call_in(oncall, "First named the cause", "원인을 처음 말한 때"),
+             tr(oncall->options.language, "First named the cause", "원인을 처음 말한 때"),
              cause_named(oncall));
     if (!oncall->group.there)
         return;

@@ -7,11 +7,6 @@
 
 #define DIGITS_MOST 15
 
-static const char *in(const struct oncall *oncall, const char *en, const char *ko)
-{
-    return oncall->options.language == LANGUAGE_KO ? ko : en;
-}
-
 struct nights *oncall_nights(struct oncall *oncall)
 {
     return &oncall->nights;
@@ -31,7 +26,9 @@ static const char *subject_of(const struct oncall *oncall)
 static void did_add(const struct oncall *oncall, struct text *to)
 {
     uint32_t all = 0, more = 0;
-    text_add(to, oncall_knows(oncall) ? in(oncall, "(knew the cause) ", "(원인을 알고) ") : "");
+    text_add(to, oncall_knows(oncall)
+                     ? tr(oncall->options.language, "(knew the cause) ", "(원인을 알고) ")
+                     : "");
     for (uint32_t i = 0; i < oncall->said_count; i++) {
         const struct said *said = &oncall->said[i];
         if (said->kind != ONCALL_TYPED || !said->changes)
@@ -46,11 +43,11 @@ static void did_add(const struct oncall *oncall, struct text *to)
         text_add(to, said->words);
     }
     if (more) {
-        text_add(to, in(oncall, " and ", " 외 "));
+        text_add(to, tr(oncall->options.language, " and ", " 외 "));
         text_add_u64(to, more);
-        text_add(to, in(oncall, " more", "개"));
+        text_add(to, tr(oncall->options.language, " more", "개"));
     } else if (!all) {
-        text_add(to, in(oncall, "changed nothing", "바꾼 것 없음"));
+        text_add(to, tr(oncall->options.language, "changed nothing", "바꾼 것 없음"));
     }
 }
 
@@ -76,7 +73,7 @@ static const char *loss_name(const struct oncall *oncall, unsigned loss)
 {
     static const char *const names[INCIDENT_LOSSES][2] = {
         {"lost", "유실"}, {"failed", "실패"}, {"dark", "중단"}};
-    return in(oncall, names[loss][0], names[loss][1]);
+    return tr(oncall->options.language, names[loss][0], names[loss][1]);
 }
 
 static void loss_add(struct text *to, const struct night *night, unsigned loss)
@@ -122,7 +119,8 @@ bool night_read(struct oncall *oncall, const char *words, struct night *night, s
     struct link_line line;
     char subject[LINE_NAME_BYTES];
     if (!link_line_next(&words, &line)) {
-        text_add(why, in(oncall, "not the line of a night", "온콜 결과 줄이 아닙니다"));
+        text_add(why, tr(oncall->options.language, "not the line of a night",
+                         "온콜 결과 줄이 아닙니다"));
         return false;
     }
     for (unsigned loss = 0; line.kind == LINE_NIGHT && loss < INCIDENT_LOSSES; loss++)
@@ -192,12 +190,13 @@ uint32_t nights_rows(struct oncall *oncall, struct night rows[NIGHT_ROWS_MOST])
 
 const char *nights_heading(const struct oncall *oncall)
 {
-    return in(oncall, "The same night, from the page on", "같은 밤, 호출부터 잃은 것");
+    return tr(oncall->options.language, "The same night, from the page on",
+              "같은 밤, 호출부터 잃은 것");
 }
 
 const char *nights_remark(const struct oncall *oncall)
 {
-    return in(oncall,
+    return tr(oncall->options.language,
               "Each night is counted equally long after its last change. The known ways begin at "
               "the first change on this machine; without one, at the page.",
               "각자의 밤은 마지막 변경 뒤로 같은 시간만큼 셉니다. 알려진 방법은 이 컴퓨터의 첫 "
@@ -222,7 +221,8 @@ void nights_markdown(struct oncall *oncall, struct text *to)
         return;
     text_add_template(
         to, "\n## {0}\n\n| {1} |",
-        (const char *const[4]){nights_heading(oncall), in(oncall, "who | did", "누가 | 한 일")});
+        (const char *const[4]){nights_heading(oncall),
+                               tr(oncall->options.language, "who | did", "누가 | 한 일")});
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
         cell_add(to, loss_name(oncall, loss));
     text_add(to, "\n| --- | --- | ---: | ---: | ---: |\n");

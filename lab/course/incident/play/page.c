@@ -113,8 +113,8 @@ static void takes_add(struct oncall *oncall, struct text *to, const char *verb)
         incident_takes(oncall->incident, call_world(oncall), &command), verb};
     if (!price.time_ns)
         return;
-    text_add(to, call_in(oncall, "On call it is an order. It acts after: ",
-                         "온콜에서는 요청한 뒤 기다려야 합니다. 걸리는 시간: "));
+    text_add(to, tr(oncall->options.language, "On call it is an order. It acts after: ",
+                    "온콜에서는 요청한 뒤 기다려야 합니다. 걸리는 시간: "));
     oncall_price_add(oncall, to, &price);
     text_add_char(to, '\n');
 }
@@ -176,8 +176,8 @@ const char *oncall_role_words(const struct oncall *oncall, enum oncall_role role
         row = 2; /* four minutes without a change are what the row is about */
     bool runs = role == ONCALL_HANDS && row >= 2 && oncall->answered_ns != TIME_NEVER;
     if (runs)
-        return call_in(oncall, "pastes the chat, and runs what it says",
-                       "채팅을 붙여 넣고 실행합니다");
+        return tr(oncall->options.language, "pastes the chat, and runs what it says",
+                  "채팅을 붙여 넣고 실행합니다");
     return call_words(oncall, rows[row].words[role]);
 }
 

@@ -193,7 +193,7 @@ static uint32_t moments_make(struct oncall *oncall)
             (struct moment){.at_ns = said->at_ns, .words = said->words, .who = said->who};
         if (said->left_out)
             snprintf(moments[count].found, sizeof moments[count].found, "%s",
-                     call_in(oncall, "(left out)", "(실행하지 않음)"));
+                     tr(oncall->options.language, "(left out)", "(실행하지 않음)"));
         else if (said->kind == ONCALL_TYPED || said->kind == ONCALL_PAGED ||
                  said->kind == ONCALL_ARRIVED)
             found_add_turn(oncall, said, &moments[count]);

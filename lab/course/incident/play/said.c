@@ -12,11 +12,6 @@ const char *call_words(const struct oncall *oncall, const struct words *word)
     return word_in(oncall->options.language, word);
 }
 
-const char *call_in(const struct oncall *oncall, const char *en, const char *ko)
-{
-    return oncall->options.language == LANGUAGE_KO ? ko : en;
-}
-
 void call_say(struct oncall *oncall, enum oncall_kind kind, const char *words)
 {
     if (oncall->said_count == oncall->said_limit) {
@@ -59,11 +54,10 @@ void call_say_closed(struct oncall *oncall, const char *verb)
     }
     snprintf(
         words, sizeof words,
-        call_in(
-            oncall,
-            "Nobody on call has `%s`. You have: tell print show, set start stop restart isolate",
-            "온콜에서는 `%s` 명령을 쓸 수 없습니다. tell print show, set start stop restart "
-            "isolate를 쓰세요"),
+        tr(oncall->options.language,
+           "Nobody on call has `%s`. You have: tell print show, set start stop restart isolate",
+           "온콜에서는 `%s` 명령을 쓸 수 없습니다. tell print show, set start stop restart "
+           "isolate를 쓰세요"),
         verb);
     call_say(oncall, ONCALL_REFUSED, words);
 }

@@ -105,8 +105,8 @@ static struct list lessons_take(struct stage *stage, struct pair rows[HOME_LESSO
         if (place)
             as = stage_print(stage, narrow ? "Q%u" : stage_say(stage, WORD_NUMBER_IN_ROW), place);
         const char *minutes = stage_print(stage,
-                                          narrow ? stage_in(stage, "%2um", "%2u분")
-                                                 : stage_in(stage, "%2u min ", "%2u분 "),
+                                          narrow ? tr(stage->model->language, "%2um", "%2u분")
+                                                 : tr(stage->model->language, "%2u min ", "%2u분 "),
                                           lesson->minutes);
         rows[list.count++] = (struct pair){
             {stage_print(stage, "%2u %s%s", lesson->number, narrow ? "" : " ", text->title),

@@ -68,7 +68,8 @@ static void take_number(struct stage *stage, const struct meeting_result *result
         (struct phrase){guess_unit(stage, question->unit, result->number), fill_style(race->fill)};
     if (nearest[0])
         outcome->who = (struct phrase){
-            stage_print(stage, stage_in(stage, " %s nearest", " %s 님이 가까움"), nearest),
+            stage_print(stage, tr(stage->model->language, " %s nearest", " %s 님이 가까움"),
+                        nearest),
             STYLE_GUESS};
 }
 
@@ -89,11 +90,12 @@ static void take_choice(struct stage *stage, const struct meeting_result *result
                    words_of(stage, result, question, PEOPLE_MAX), STYLE_STRONG);
     for (uint32_t i = 0; i < PEOPLE_MAX; i++)
         if (result->guessed[i])
-            prose_put_note(
-                &outcome->said, name_of(stage->model, i),
-                stage_print(stage, "%s%s", words_of(stage, result, question, i),
-                            apart(result, i) ? "" : stage_in(stage, "  (right)", "  (맞힘)")),
-                apart(result, i) ? STYLE_GUESS_DIM : STYLE_GUESS);
+            prose_put_note(&outcome->said, name_of(stage->model, i),
+                           stage_print(stage, "%s%s", words_of(stage, result, question, i),
+                                       apart(result, i)
+                                           ? ""
+                                           : tr(stage->model->language, "  (right)", "  (맞힘)")),
+                           apart(result, i) ? STYLE_GUESS_DIM : STYLE_GUESS);
 }
 
 /* "B 42,300 -> 0, C a -> d" */
@@ -114,7 +116,8 @@ static void take_changed(struct stage *stage, const struct meeting_result *resul
             stage_print(stage, "%s%s%s%s", all, all[0] ? ", " : "", name_of(stage->model, i), how);
     }
     if (all[0])
-        prose_put_note(&outcome->said, stage_in(stage, "changed", "바꿈"), all, STYLE_GUESS);
+        prose_put_note(&outcome->said, tr(stage->model->language, "changed", "바꿈"), all,
+                       STYLE_GUESS);
 }
 
 /* The question, unless it is too long or has numbers of a world that is closed; else the title. */
@@ -194,13 +197,14 @@ static void put_page(struct stage *stage, struct prose *prose)
         prose_put_note(prose, NULL, stage_say(stage, WORD_NOT_KEPT), STYLE_RISK);
         return;
     }
-    prose_put_note(
-        prose, NULL,
-        host_is_page()
-            ? stage_in(stage, "3 downloads this page.", "3을 누르면 회고를 내려받습니다.")
-            : stage_in(stage, "3 saves this page and the runs to replay, and names the folder.",
-                       "3을 누르면 회고와 다시 볼 파일을 저장하고 폴더를 알려 줍니다."),
-        STYLE_ACTION);
+    prose_put_note(prose, NULL,
+                   host_is_page()
+                       ? tr(stage->model->language, "3 downloads this page.",
+                            "3을 누르면 회고를 내려받습니다.")
+                       : tr(stage->model->language,
+                            "3 saves this page and the runs to replay, and names the folder.",
+                            "3을 누르면 회고와 다시 볼 파일을 저장하고 폴더를 알려 줍니다."),
+                   STYLE_ACTION);
 }
 
 /* Rows in which nothing of it is cut. */
@@ -222,7 +226,7 @@ static void body_draw(struct stage *stage, struct canvas *canvas)
     struct outcome outcomes[MEETING_LESSONS];
     struct prose save = {.model = model};
     const struct phrase question = {
-        stage_in(stage, "What did we guess, and what was true?", "우리의 예측과 실제"),
+        tr(stage->model->language, "What did we guess, and what was true?", "우리의 예측과 실제"),
         STYLE_PLAIN};
     struct box boxes[MEETING_LESSONS + 3] = {
         {.gap = 1}, {.rank = 1, .rows = {1, 0, 0}, .draw = text_draw, .what = &question}};

@@ -126,7 +126,7 @@ static void press_next(struct model *model)
         question_open(model, guest->at + 1);
     else
         model_tell(model, "%s",
-                   model_in(model, "That was the last question.", "마지막 질문이었습니다."));
+                   tr(model->language, "That was the last question.", "마지막 질문이었습니다."));
 }
 
 static void press_previous(struct model *model)
@@ -168,8 +168,9 @@ bool invited_open(struct model *model, const char *lessons)
             struct text why = TEXT(model->message);
             text_clear(&why);
             text_add_template(&why,
-                              model_in(model, "This lab has no lesson {0}. Is the link cut off?",
-                                       "여기에는 {0} 강의가 없습니다. 링크가 잘렸나요?"),
+                              tr(model->language,
+                                 "This lab has no lesson {0}. Is the link cut off?",
+                                 "여기에는 {0} 강의가 없습니다. 링크가 잘렸나요?"),
                               (const char *const[4]){id});
             language_clean(&why, 0);
             return false;
@@ -178,13 +179,13 @@ bool invited_open(struct model *model, const char *lessons)
     }
     if (!guest.count || !model->slices) {
         model_tell(model, "%s",
-                   guest.count
-                       ? model_in(model,
-                                  "A meeting's link needs the screen. Type your "
-                                  "guess into the chat instead.",
-                                  "모임 링크는 화면에서만 열립니다. 예측을 채팅창에 직접 "
-                                  "쓰세요.")
-                       : model_in(model, "This link names no lesson.", "링크에 강의가 없습니다."));
+                   guest.count ? tr(model->language,
+                                    "A meeting's link needs the screen. Type your "
+                                    "guess into the chat instead.",
+                                    "모임 링크는 화면에서만 열립니다. 예측을 채팅창에 직접 "
+                                    "쓰세요.")
+                               : tr(model->language, "This link names no lesson.",
+                                    "링크에 강의가 없습니다."));
         return false;
     }
     *guest_of(model) = guest;
@@ -205,28 +206,28 @@ static void words_write(struct sheet *sheet, const struct model *model)
     sheet_blank(sheet);
     sheet_write(
         sheet, 0, STYLE_STRONG,
-        !guest->name[0]
-            ? model_in(model, "You guess here, and send one line to the chat. What is your name?",
-                       "여기서 예측하고 채팅창에 한 줄을 보냅니다. 이름이 무엇인가요?")
-        : guest->line[0]
-            ? model_in(model, "Copy this line with c. Count to three, and all send it together.",
-                       "c를 눌러 이 줄을 복사하세요. 셋을 세고 채팅창에 함께 보냅니다.")
-            : model_in(model, "No guess yet. Press 1 to guess.",
-                       "아직 예측하지 않았습니다. 1을 누르면 예측합니다."));
+        !guest->name[0]  ? tr(model->language,
+                              "You guess here, and send one line to the chat. What is your name?",
+                              "여기서 예측하고 채팅창에 한 줄을 보냅니다. 이름이 무엇인가요?")
+        : guest->line[0] ? tr(model->language,
+                              "Copy this line with c. Count to three, and all send it together.",
+                              "c를 눌러 이 줄을 복사하세요. 셋을 세고 채팅창에 함께 보냅니다.")
+                         : tr(model->language, "No guess yet. Press 1 to guess.",
+                              "아직 예측하지 않았습니다. 1을 누르면 예측합니다."));
     if (!guest->line[0])
         return;
     sheet_blank(sheet);
     sheet_write(sheet, 0, STYLE_ACTION, guest->line);
     sheet_blank(sheet);
     sheet_write(sheet, 0, STYLE_PLAIN,
-                model_in(model, "You see the answer on the shared screen.",
-                         "답은 공유 화면에서 함께 봅니다."));
+                tr(model->language, "You see the answer on the shared screen.",
+                   "답은 공유 화면에서 함께 봅니다."));
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
     const struct scrolled words = {.write = words_write, .model = model};
-    draw_frame(model, canvas, model_in(model, "Meeting", "모임"), guest_of(model)->name);
+    draw_frame(model, canvas, tr(model->language, "Meeting", "모임"), guest_of(model)->name);
     sheet_body(canvas, false, scrolled_draw, &words);
 }
 

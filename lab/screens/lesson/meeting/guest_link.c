@@ -23,11 +23,11 @@ static void press_link(struct model *model)
                                     : model->home.lessons[meeting->choosing.lessons[i]]->id);
     }
     for_chat_link(model,
-                  model_in(model,
-                           "Whoever opens this sees the same questions, guesses, and gets one line "
-                           "for the chat. Paste those lines here when the lab asks for guesses.",
-                           "이 링크를 열면 같은 질문을 보고 예측한 뒤 채팅창에 보낼 한 줄을 "
-                           "받습니다. 예측을 물을 때 그 줄을 여기에 붙여 넣으세요."),
+                  tr(model->language,
+                     "Whoever opens this sees the same questions, guesses, and gets one line "
+                     "for the chat. Paste those lines here when the lab asks for guesses.",
+                     "이 링크를 열면 같은 질문을 보고 예측한 뒤 채팅창에 보낼 한 줄을 "
+                     "받습니다. 예측을 물을 때 그 줄을 여기에 붙여 넣으세요."),
                   address);
 }
 
@@ -75,13 +75,13 @@ bool invited_unwrap(const struct model *model, struct chat_line *line, struct te
     bool second = flow->second[flow->question] || model->asking == FIELD_DIFFER;
     const char *wrong = NULL;
     if (strcmp(read.cells[0], flow_question(model)->name) != 0)
-        wrong = model_in(model, "{0}: the line answers the question {1}, not {2}.",
-                         "{0}: {2} 질문이 아니라 {1} 질문의 답입니다.");
+        wrong = tr(model->language, "{0}: the line answers the question {1}, not {2}.",
+                   "{0}: {2} 질문이 아니라 {1} 질문의 답입니다.");
     else if (!strchr(read.cells[1], second ? '2' : '1'))
-        wrong = second ? model_in(model, "{0}: that is the first guess, not the second.",
-                                  "{0}: 두 번째가 아니라 첫 번째 예측입니다.")
-                       : model_in(model, "{0}: that is the second guess, not the first.",
-                                  "{0}: 첫 번째가 아니라 두 번째 예측입니다.");
+        wrong = second ? tr(model->language, "{0}: that is the first guess, not the second.",
+                            "{0}: 두 번째가 아니라 첫 번째 예측입니다.")
+                       : tr(model->language, "{0}: that is the second guess, not the first.",
+                            "{0}: 첫 번째가 아니라 두 번째 예측입니다.");
     if (wrong) {
         text_add_template(
             why, wrong,

@@ -63,24 +63,24 @@ static void checks_take(struct stage *stage, unsigned side, const struct checked
     inside->pieces[1] = (struct piece){waits_ns, FILL_WAITS, NULL};
     inside->band = (struct band){inside->pieces, 2, fall * inter_ns, inter_ns};
     lines[0] = (struct phrase){
-        stage_print(stage, stage_in(stage, "%d of %d checks fail", "체크 실패 %d / %d"),
+        stage_print(stage, tr(stage->model->language, "%d of %d checks fail", "체크 실패 %d / %d"),
                     (int)failed, (int)fall),
         failed ? STYLE_GONE : STYLE_PLAIN};
     if (waits_ns > 10 * (int64_t)MS_NS)
-        lines[1] =
-            (struct phrase){stage_print(stage, stage_in(stage, "no answer, %s s", "응답 없이 %s초"),
-                                        stage_seconds(stage, waits_ns)),
-                            STYLE_RISK};
+        lines[1] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "no answer, %s s", "응답 없이 %s초"),
+                        stage_seconds(stage, waits_ns)),
+            STYLE_RISK};
     else if (failed)
-        lines[1] =
-            (struct phrase){dead->silent ? stage_in(stage, "each timed out", "모두 타임아웃")
-                                         : stage_in(stage, "refused at once", "곧바로 거절됨"),
-                            STYLE_PLAIN};
+        lines[1] = (struct phrase){
+            dead->silent ? tr(stage->model->language, "each timed out", "모두 타임아웃")
+                         : tr(stage->model->language, "refused at once", "곧바로 거절됨"),
+            STYLE_PLAIN};
     else
-        lines[1] =
-            (struct phrase){stage_print(stage, stage_in(stage, "one every %s s", "%s초마다 체크"),
-                                        stage_seconds(stage, inter_ns)),
-                            STYLE_DIM};
+        lines[1] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "one every %s s", "%s초마다 체크"),
+                        stage_seconds(stage, inter_ns)),
+            STYLE_DIM};
 }
 
 /* The request that has waited longest for a connection, until it goes to another server. */
@@ -131,9 +131,11 @@ static struct tank server_tank(struct stage *stage, unsigned side, const struct 
     *wire = (struct wire){.flows = in, .fails = in && lineup_is_dead(&tank), .beat = stage->beat};
     if (!in) {
         tank.fill = FILL_OVER;
-        tank.lines[0] = (struct phrase){stage_in(stage, "taken out", "제외됨"), STYLE_SAFE};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "taken out", "제외됨"), STYLE_SAFE};
     } else if (!lineup_is_dead(&tank)) {
-        tank.lines[0] = (struct phrase){stage_in(stage, "answers", "응답함"), STYLE_SAFE};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "answers", "응답함"), STYLE_SAFE};
     }
     tank.most = in ? tank.most : 0;
     return tank;
@@ -181,11 +183,12 @@ static void count_slowest(struct stage *stage, unsigned side, const struct check
     bool late = slowest_ns >= stage_setting(stage, side, checked->balancer, "timeout_connect");
     lesson_unit(stage->now.question, &scale);
     if (waits_ns > slowest_ns)
-        *tally = (struct tally){true, waits_ns / scale, FILL_WAITS,
-                                stage_in(stage, "and still waiting", "동안 아직 대기 중")};
+        *tally =
+            (struct tally){true, waits_ns / scale, FILL_WAITS,
+                           tr(stage->model->language, "and still waiting", "동안 아직 대기 중")};
     else
         *tally = (struct tally){true, slowest_ns / scale, late ? FILL_WAITS : FILL_SAFE,
-                                stage_in(stage, "for the slowest", "걸린 응답이 최장")};
+                                tr(stage->model->language, "for the slowest", "걸린 응답이 최장")};
 }
 
 /* The second of the run at which the server is out; or the slowest answer so far. */
@@ -205,9 +208,10 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     uint64_t at_ns = out ? checked.dead->changed_ns + SECOND_NS / 2 : look->now_ns;
     *tally = (struct tally){
         true, (int64_t)(at_ns / SECOND_NS), checked.dead && !out ? FILL_WAITS : FILL_MOVES,
-        out            ? stage_in(stage, "on the clock: taken out", "시점에 제외됨")
-        : checked.dead ? stage_in(stage, "on the clock: dead, but still in", "현재, 아직 안 빠짐")
-                       : stage_in(stage, "on the clock: all is well", "현재, 모두 정상")};
+        out ? tr(stage->model->language, "on the clock: taken out", "시점에 제외됨")
+        : checked.dead
+            ? tr(stage->model->language, "on the clock: dead, but still in", "현재, 아직 안 빠짐")
+            : tr(stage->model->language, "on the clock: all is well", "현재, 모두 정상")};
     return true;
 }
 

@@ -18,7 +18,7 @@ static struct tank memory_tank(struct stage *stage, unsigned side, const struct 
 {
     const char *state = stage_state(stage, side, database);
     int64_t amount = writes->gone ? writes->gone : writes->risk;
-    struct tank tank = {.title = stage_in(stage, "only in memory", "메모리에만"),
+    struct tank tank = {.title = tr(stage->model->language, "only in memory", "메모리에만"),
                         .frame = state ? STYLE_GONE : STYLE_PLAIN,
                         .fill = writes->gone ? FILL_GONE : FILL_WAITS,
                         .amount = amount,
@@ -26,10 +26,10 @@ static struct tank memory_tank(struct stage *stage, unsigned side, const struct 
     if (state)
         tank.title = state;
     else if (look_number(stage->looks[side], database, "recovering"))
-        tank.title = stage_in(stage, "reads its log", "로그 읽는 중");
+        tank.title = tr(stage->model->language, "reads its log", "로그 읽는 중");
     if (stage->open) {
         tank.lines[0] =
-            (struct phrase){stage_in(stage, "? with an OK", "OK 받은 ?건"), STYLE_GUESS};
+            (struct phrase){tr(stage->model->language, "? with an OK", "OK 받은 ?건"), STYLE_GUESS};
         tank.fill = FILL_HIDDEN;
         tank.amount = tank.most;
     } else if (writes->gone) {
@@ -45,7 +45,7 @@ static struct tank disk_tank(struct stage *stage, unsigned side, const struct wr
 {
     int64_t most = scale_of(stage, side, DISK_MS, writes->acked);
     return (struct tank){
-        .title = stage_in(stage, "disk", "디스크"),
+        .title = tr(stage->model->language, "disk", "디스크"),
         .lines = {stage->open ? (struct phrase){"?", STYLE_GUESS}
                               : lineup_says(stage, STYLE_SAFE, "%s", "%s건", writes->safe)},
         .fill = stage->open ? FILL_HIDDEN : FILL_SAFE,
@@ -90,8 +90,8 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
                             !number ? FILL_SAFE
                             : broke ? FILL_GONE
                                     : FILL_WAITS,
-                            broke ? stage_in(stage, "gone", "사라짐")
-                                  : stage_in(stage, "at risk", "위험")};
+                            broke ? tr(stage->model->language, "gone", "사라짐")
+                                  : tr(stage->model->language, "at risk", "위험")};
     return true;
 }
 

@@ -26,7 +26,7 @@ struct tank crowd_tank(struct stage *stage, unsigned side, const struct part *pa
 
 const char *crowd_words(struct stage *stage, const char *en, const char *ko, int64_t number)
 {
-    return stage_print(stage, stage_in(stage, en, ko), stage_count(stage, number));
+    return stage_print(stage, tr(stage->model->language, en, ko), stage_count(stage, number));
 }
 
 const struct part *crowd_count(struct stage *stage, unsigned side, const char *metric,
@@ -58,8 +58,9 @@ bool hall_take(struct stage *stage, unsigned side, struct hall *hall)
         if (hall->count == HALL_SERVERS)
             return false;
         struct tank *tank = &hall->frames[hall->count].tank;
-        *tank = crowd_tank(stage, side, part,
-                           stage_print(stage, stage_in(stage, "server %s", "서버 %s"), part->name));
+        *tank = crowd_tank(
+            stage, side, part,
+            stage_print(stage, tr(stage->model->language, "server %s", "서버 %s"), part->name));
         tank->fill = FILL_GONE;
         tank->amount = tank->most = !part->up;
         hall->servers[hall->count++] = part;

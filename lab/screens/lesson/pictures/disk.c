@@ -79,7 +79,7 @@ static struct tank open_memory(struct stage *stage, const struct writes *writes,
     const char *state = stage_state(stage, 0, stage_store(stage, 0));
     bool broke = state || writes->gone > 0;
     return (struct tank){
-        .title = stage_in(stage, "Redis memory", "Redis 메모리"),
+        .title = tr(stage->model->language, "Redis memory", "Redis 메모리"),
         .state = state,
         .frame = state ? STYLE_GONE : STYLE_PLAIN,
         .fill = broke ? FILL_HIDDEN : FILL_MOVES,
@@ -98,16 +98,17 @@ static struct tank memory_tank(struct stage *stage, const struct writes *writes,
     if (stage->open)
         return open_memory(stage, writes, most);
     if (lost)
-        words = stage_print(stage, stage_in(stage, "%s gone", "%s 사라짐"), words);
-    return (struct tank){.title = narrow && state
-                                      ? stage_in(stage, "memory", "메모리") /* room for both */
-                                      : stage_in(stage, "only in memory", "메모리에만 있음"),
-                         .state = state,
-                         .frame = state ? STYLE_GONE : STYLE_PLAIN,
-                         .fill = lost ? FILL_GONE : FILL_WAITS,
-                         .amount = amount,
-                         .most = most,
-                         .lines = {{words, lost ? STYLE_GONE : STYLE_RISK}}};
+        words = stage_print(stage, tr(stage->model->language, "%s gone", "%s 사라짐"), words);
+    return (struct tank){
+        .title = narrow && state
+                     ? tr(stage->model->language, "memory", "메모리") /* room for both */
+                     : tr(stage->model->language, "only in memory", "메모리에만 있음"),
+        .state = state,
+        .frame = state ? STYLE_GONE : STYLE_PLAIN,
+        .fill = lost ? FILL_GONE : FILL_WAITS,
+        .amount = amount,
+        .most = most,
+        .lines = {{words, lost ? STYLE_GONE : STYLE_RISK}}};
 }
 
 static struct tank disk_tank(struct stage *stage, const struct writes *writes, int64_t most)
@@ -116,21 +117,22 @@ static struct tank disk_tank(struct stage *stage, const struct writes *writes, i
     unsigned stores = 0;
     for (uint32_t i = 0; i < look->part_count; i++)
         stores += part_keeps(&look->parts[i]);
-    struct tank tank = {.title = stores > 1
-                                     ? stage_in(stage, "disk or replica", "디스크나 레플리카")
-                                     : stage_in(stage, "on the disk", "디스크"),
-                        .fill = stage->open ? FILL_HIDDEN : FILL_SAFE,
-                        .amount = stage->open ? most : writes->safe,
-                        .most = most};
+    struct tank tank = {
+        .title = stores > 1 ? tr(stage->model->language, "disk or replica", "디스크나 레플리카")
+                            : tr(stage->model->language, "on the disk", "디스크"),
+        .fill = stage->open ? FILL_HIDDEN : FILL_SAFE,
+        .amount = stage->open ? most : writes->safe,
+        .most = most};
     if (stage->open)
         tank.lines[0] = (struct phrase){stage_say(stage, WORD_SHOWN_AFTER_GUESS), STYLE_GUESS};
     else if (writes->safe > 0)
         tank.lines[0] = (struct phrase){stage_amount(stage, writes->safe), STYLE_SAFE};
     else if (!writes->acked && look_number(look, stage_store(stage, 0), "keys") > 0)
-        tank.lines[0] =
-            (struct phrase){stage_in(stage, "none that got an OK", "OK 받은 것 없음"), STYLE_DIM};
+        tank.lines[0] = (struct phrase){
+            tr(stage->model->language, "none that got an OK", "OK 받은 것 없음"), STYLE_DIM};
     else
-        tank.lines[0] = (struct phrase){stage_in(stage, "empty", "비어 있음"), STYLE_DIM};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "empty", "비어 있음"), STYLE_DIM};
     return tank;
 }
 
@@ -148,7 +150,7 @@ static void draw_alone(struct stage *stage, struct canvas *canvas)
     struct wire saves = {.flows = places.saves && !stage->open, .beat = stage->beat};
     bool way = stage->open || saves.flows || writes.safe > 0; /* else nothing leads to the disk */
     if (app)
-        user.title = stage_print(stage, stage_in(stage, "%s app", "%s 앱"), app->name);
+        user.title = stage_print(stage, tr(stage->model->language, "%s app", "%s 앱"), app->name);
     enum { ALL, USER, REQUESTS, MEMORY, SAVES, DISK, BOXES };
     const struct box boxes[BOXES] = {
         [ALL] = {.across = true},
@@ -189,9 +191,9 @@ static void amount_draw(struct canvas *canvas, const void *what)
 static struct amount amount_of(struct stage *stage, const struct canvas *canvas, const char *label,
                                int64_t number, int64_t most, enum fill fill)
 {
-    const char *format = fill == FILL_GONE   ? stage_in(stage, "%s gone", "%s건 사라짐")
-                         : fill == FILL_SAFE ? stage_in(stage, "%s saved", "%s건 저장됨")
-                                             : stage_in(stage, "%s", "%s건");
+    const char *format = fill == FILL_GONE ? tr(stage->model->language, "%s gone", "%s건 사라짐")
+                         : fill == FILL_SAFE ? tr(stage->model->language, "%s saved", "%s건 저장됨")
+                                             : tr(stage->model->language, "%s", "%s건");
     const char *words = number > 0 ? stage_print(stage, format, stage_count(stage, number)) : "";
     struct amount amount = {.bar = {.label = label,
                                     .label_columns = LABEL_COLUMNS,
@@ -217,10 +219,11 @@ static void draw_saved(struct stage *stage, const struct places *here, const str
     int64_t disk = here->disk > other->disk ? here->disk : other->disk;
     int64_t most = scale_of(stage, reach_ns(stage), held > disk ? held : disk);
     const struct amount memory =
-        amount_of(stage, canvas, stage_in(stage, "memory only", "메모리에만"), risk, most,
-                  here->stopped ? FILL_GONE : FILL_WAITS);
-    const struct amount saved = amount_of(stage, canvas, stage_in(stage, "on the disk", "디스크"),
-                                          here->disk, most, FILL_SAFE);
+        amount_of(stage, canvas, tr(stage->model->language, "memory only", "메모리에만"), risk,
+                  most, here->stopped ? FILL_GONE : FILL_WAITS);
+    const struct amount saved =
+        amount_of(stage, canvas, tr(stage->model->language, "on the disk", "디스크"), here->disk,
+                  most, FILL_SAFE);
     int rows = (canvas->rows - 1) / 2;
     const struct box boxes[] = {{.gap = 1},
                                 {.rows = {rows, 0, 0}, .draw = amount_draw, .what = &memory},
@@ -239,14 +242,15 @@ static void disk_draw(struct canvas *canvas, const void *what)
     const struct disk *disk = what;
     const struct places *here = disk->here;
     struct stage *stage = disk->stage;
-    const struct phrase label = {stage_in(stage, "disk", "디스크"), STYLE_PLAIN};
+    const struct phrase label = {tr(stage->model->language, "disk", "디스크"), STYLE_PLAIN};
     const struct wire wire = {.flows = here->saves, .beat = stage->beat};
     const struct phrase fsync = {
-        here->fsync_ns ? stage_print(stage, stage_in(stage, "fsync %s s", "fsync %s초"),
+        here->fsync_ns ? stage_print(stage, tr(stage->model->language, "fsync %s s", "fsync %s초"),
                                      stage_seconds(stage, here->fsync_ns))
                        : "",
         STYLE_RISK};
-    const struct phrase saved = {stage_print(stage, stage_in(stage, "%s saved", "%s건 저장됨"),
+    const struct phrase saved = {stage_print(stage,
+                                             tr(stage->model->language, "%s saved", "%s건 저장됨"),
                                              stage_count(stage, here->disk)),
                                  STYLE_SAFE};
     const struct box boxes[] = {
@@ -269,13 +273,13 @@ static void draw_logged(struct stage *stage, const struct places *here, const st
         most = all[i] > most ? all[i] : most;
     most = scale_of(stage, REACH_LOG_NS, most);
     const struct amount memory =
-        amount_of(stage, canvas, stage_in(stage, "Redis memory", "Redis 메모리"), here->memory,
-                  most, here->stopped ? FILL_GONE : FILL_WAITS);
-    const struct amount cache =
-        amount_of(stage, canvas, stage_in(stage, "kernel cache", "커널 캐시"), here->cache, most,
-                  here->powerless ? FILL_GONE
-                  : here->stopped ? FILL_SAFE
-                                  : FILL_WAITS);
+        amount_of(stage, canvas, tr(stage->model->language, "Redis memory", "Redis 메모리"),
+                  here->memory, most, here->stopped ? FILL_GONE : FILL_WAITS);
+    const struct amount cache = amount_of(
+        stage, canvas, tr(stage->model->language, "kernel cache", "커널 캐시"), here->cache, most,
+        here->powerless ? FILL_GONE
+        : here->stopped ? FILL_SAFE
+                        : FILL_WAITS);
     int gap = canvas->rows > 6, rows = (canvas->rows - 1 - 2 * gap) / 2;
     const struct disk disk = {stage, here};
     const struct box boxes[] = {{.gap = gap},

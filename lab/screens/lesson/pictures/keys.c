@@ -66,14 +66,15 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     struct tank slots[SLOTS_MOST] = {0};
     const struct tank node = {.title = sent.node};
     const struct tank you = {
-        .title = stage_in(stage, "you", "나"),
-        .lines = {
-            {stage_print(stage, stage_in(stage, "MSET, %u keys", "MSET, 키 %u개"), sent.keys), 0},
-            {!sent.answered ? NULL
-             : sent.refused ? stage_in(stage, "refused", "거절됨")
-                            : "OK",
-             sent.refused ? STYLE_GONE : STYLE_SAFE},
-            {sent.refused ? "CROSSSLOT" : NULL, STYLE_GONE}}};
+        .title = tr(stage->model->language, "you", "나"),
+        .lines = {{stage_print(stage, tr(stage->model->language, "MSET, %u keys", "MSET, 키 %u개"),
+                               sent.keys),
+                   0},
+                  {!sent.answered ? NULL
+                   : sent.refused ? tr(stage->model->language, "refused", "거절됨")
+                                  : "OK",
+                   sent.refused ? STYLE_GONE : STYLE_SAFE},
+                  {sent.refused ? "CROSSSLOT" : NULL, STYLE_GONE}}};
     const struct wire wire = {.flows = sent.answered, .fails = sent.refused, .beat = stage->beat};
     enum { ALL, YOU, WIRE, NODE, TOP, ROW, BOTTOM, LEFT, SLOT };
     struct box boxes[SLOT + SLOTS_MOST + 1] = {
@@ -87,13 +88,14 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         [LEFT] = {ROW, .columns = {1, 0, 0}},
     };
     for (unsigned i = 0; i < sent.slots; i++) {
-        slots[i].title = stage_print(stage, stage_in(stage, "slot %u", "슬롯 %u"), sent.at[i].slot);
+        slots[i].title =
+            stage_print(stage, tr(stage->model->language, "slot %u", "슬롯 %u"), sent.at[i].slot);
         slots[i].fill = FILL_SAFE;
         slots[i].most = sent.answered;
         slots[i].amount = !sent.refused;
         if (sent.refused && sent.at[i].count < TANK_LINES)
             slots[i].lines[sent.at[i].count] =
-                (struct phrase){stage_in(stage, "not written", "쓰지 않음"), STYLE_GONE};
+                (struct phrase){tr(stage->model->language, "not written", "쓰지 않음"), STYLE_GONE};
         for (unsigned k = 0; k < sent.at[i].count; k++)
             slots[i].lines[k] = (struct phrase){sent.at[i].keys[k], STYLE_STRONG};
         boxes[SLOT + i] =
@@ -109,15 +111,17 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     (void)side;
     sent_take(stage, &sent);
     if (!sent.answered) {
-        *tally = tally_none(stage_in(stage, "MSET is not sent yet", "아직 MSET을 보내기 전"));
+        *tally =
+            tally_none(tr(stage->model->language, "MSET is not sent yet", "아직 MSET을 보내기 전"));
     } else if (sent.refused) {
-        const char *words = stage_in(stage, "keys written: MSET is refused across %u slots",
-                                     "개 저장됨: 슬롯 %u개에 걸친 MSET은 거절");
+        const char *words =
+            tr(stage->model->language, "keys written: MSET is refused across %u slots",
+               "개 저장됨: 슬롯 %u개에 걸친 MSET은 거절");
         *tally = (struct tally){true, 0, FILL_GONE, stage_print(stage, words, sent.slots)};
     } else {
-        *tally = (struct tally){
-            true, sent.keys, FILL_SAFE,
-            stage_in(stage, "keys written: all are in one slot", "개 저장됨: 모두 한 슬롯에 있음")};
+        *tally = (struct tally){true, sent.keys, FILL_SAFE,
+                                tr(stage->model->language, "keys written: all are in one slot",
+                                   "개 저장됨: 모두 한 슬롯에 있음")};
     }
     return true;
 }

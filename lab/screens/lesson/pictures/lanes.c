@@ -66,11 +66,13 @@ static const struct part *loads_take(const struct stage *stage, unsigned side,
     if (!machine)
         return NULL;
     loads[LANE_THREADS] =
-        load_of(look, server, "threads_busy", stage_in(stage, "threads", "스레드"),
+        load_of(look, server, "threads_busy", tr(stage->model->language, "threads", "스레드"),
                 stage_setting(stage, side, server, "maxThreads"));
-    loads[LANE_QUEUE] = load_of(look, server, "queued", stage_in(stage, "queue", "대기열"),
-                                stage_setting(stage, side, server, "queue"));
-    loads[LANE_ERRORS] = load_of(look, server, "refused", stage_in(stage, "errors", "오류"), 1);
+    loads[LANE_QUEUE] =
+        load_of(look, server, "queued", tr(stage->model->language, "queue", "대기열"),
+                stage_setting(stage, side, server, "queue"));
+    loads[LANE_ERRORS] =
+        load_of(look, server, "refused", tr(stage->model->language, "errors", "오류"), 1);
     errors_take(look, server, &loads[LANE_ERRORS]);
     if (loads[LANE_ERRORS].full_ns < loads[LANE_QUEUE].full_ns) /* only a full queue refuses */
         loads[LANE_QUEUE].full_ns = loads[LANE_ERRORS].full_ns;
@@ -84,8 +86,8 @@ static const char *amount_words(struct stage *stage, const struct load *load, in
         return stage_print(stage, "%d %%", (int)(load->now / (int64_t)PERCENT_ONE));
     if (lane == LANE_ERRORS)
         return stage_print(stage, "%d %%", fill_cells(load->now, load->most, 100));
-    return stage_print(stage, stage_in(stage, "%s of %s", "%s / %s"), stage_count(stage, load->now),
-                       stage_count(stage, load->most));
+    return stage_print(stage, tr(stage->model->language, "%s of %s", "%s / %s"),
+                       stage_count(stage, load->now), stage_count(stage, load->most));
 }
 
 static struct lane lane_of(struct stage *stage, const struct load *load, int at,
@@ -114,7 +116,7 @@ static struct lane lane_of(struct stage *stage, const struct load *load, int at,
 static struct tank external_tank(struct stage *stage, unsigned side, const struct part *server)
 {
     int64_t takes_ms = stage_setting(stage, side, server, "external") / (int64_t)MS_NS;
-    return (struct tank){.title = stage_in(stage, "other API", "외부 API"),
+    return (struct tank){.title = tr(stage->model->language, "other API", "외부 API"),
                          .lines = {lineup_says(stage, STYLE_STRONG, "%s ms", "%s ms", takes_ms)}};
 }
 
@@ -159,12 +161,12 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     bool full = first->full_ns != TIME_NEVER;
     *tally = (struct tally){
         true, fill_cells(first->now, first->most, 100), full ? FILL_WAITS : FILL_MOVES,
-        stage_print(
-            stage,
-            full ? stage_in(stage, "%% of the %s: full before all others",
-                            "%% %s: 가장 먼저 가득 참")
-                 : stage_in(stage, "%% of the %s: the fullest so far", "%% %s: 지금 가장 많이 참"),
-            first->label)};
+        stage_print(stage,
+                    full ? tr(stage->model->language, "%% of the %s: full before all others",
+                              "%% %s: 가장 먼저 가득 참")
+                         : tr(stage->model->language, "%% of the %s: the fullest so far",
+                              "%% %s: 지금 가장 많이 참"),
+                    first->label)};
     return true;
 }
 

@@ -62,24 +62,24 @@ static bool is_lost(const struct way *way)
 static struct tank master_of(struct stage *stage, const struct way *way)
 {
     const char *state = stage_state(stage, 0, way->master);
-    struct tank tank = {.title = stage_in(stage, "master", "마스터"),
+    struct tank tank = {.title = tr(stage->model->language, "master", "마스터"),
                         .state = state             ? state
                                  : way->flushed_ns ? "FLUSHALL"
                                                    : NULL,
                         .frame = state || way->flushed_ns ? STYLE_GONE : STYLE_PLAIN};
     int64_t acked = (int64_t)way->master->kept.acked;
     if (way->flushed_ns) {
-        tank.lines[0] =
-            (struct phrase){stage_print(stage, stage_in(stage, "%s deleted", "%s건 삭제됨"),
-                                        stage_count(stage, way->gone)),
-                            STYLE_GONE};
+        tank.lines[0] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "%s deleted", "%s건 삭제됨"),
+                        stage_count(stage, way->gone)),
+            STYLE_GONE};
         tank.fill = FILL_GONE;
         tank.amount = tank.most = 1;
     } else if (way->follows) {
-        tank.lines[0] =
-            (struct phrase){stage_print(stage, stage_in(stage, "said OK to %s", "%s건에 OK"),
-                                        stage_count(stage, acked)),
-                            STYLE_PLAIN};
+        tank.lines[0] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "said OK to %s", "%s건에 OK"),
+                        stage_count(stage, acked)),
+            STYLE_PLAIN};
         tank.fill = way->dead ? FILL_OVER : FILL_MOVES;
         tank.amount = acked > 0;
         tank.most = 1;
@@ -91,30 +91,32 @@ static struct tank copy_of(struct stage *stage, const struct way *way)
 {
     int64_t keys = look_number(stage->looks[0], way->copy, "keys");
     const char *number = stage_count(stage, keys);
-    struct tank tank = {.title = stage_in(stage, "replica", "레플리카"), .amount = 1, .most = 1};
+    struct tank tank = {
+        .title = tr(stage->model->language, "replica", "레플리카"), .amount = 1, .most = 1};
     if (stage->open) {
         tank.lines[0] = (struct phrase){stage_say(stage, WORD_SHOWN_AFTER_GUESS), STYLE_GUESS};
         tank.fill = FILL_HIDDEN;
         return tank;
     }
     if (way->arrived_ns) {
-        tank.lines[0] =
-            (struct phrase){stage_in(stage, "all deleted, too", "여기도 모두 삭제됨"), STYLE_GONE};
+        tank.lines[0] = (struct phrase){
+            tr(stage->model->language, "all deleted, too", "여기도 모두 삭제됨"), STYLE_GONE};
         tank.lines[1] = (struct phrase){
-            stage_print(stage, stage_in(stage, "%s new since", "그 뒤 새로 %s건"), number),
+            stage_print(stage, tr(stage->model->language, "%s new since", "그 뒤 새로 %s건"),
+                        number),
             STYLE_PLAIN};
         tank.fill = FILL_GONE;
         return tank;
     }
     tank.lines[0] = (struct phrase){
-        stage_print(stage, stage_in(stage, "has %s", "%s건 있음"), number), STYLE_SAFE};
+        stage_print(stage, tr(stage->model->language, "has %s", "%s건 있음"), number), STYLE_SAFE};
     if (!way->follows)
-        tank.lines[1] =
-            (struct phrase){stage_in(stage, "is the master now", "이제 마스터"), STYLE_PLAIN};
+        tank.lines[1] = (struct phrase){
+            tr(stage->model->language, "is the master now", "이제 마스터"), STYLE_PLAIN};
     const struct part *user = stage_user(stage, 0);
     if (!way->follows && user && !stage_is_answered(stage, 0, user))
-        tank.lines[2] =
-            (struct phrase){stage_in(stage, "app gets no OK", "앱에 OK 없음"), STYLE_GONE};
+        tank.lines[2] = (struct phrase){
+            tr(stage->model->language, "app gets no OK", "앱에 OK 없음"), STYLE_GONE};
     tank.fill = FILL_SAFE;
     tank.amount = keys > 0;
     return tank;
@@ -129,16 +131,19 @@ static struct line line_of(struct stage *stage, const struct way *way)
     const char *number = stage_count(stage, cells);
     if (stage->open)
         return (struct line){.fill = FILL_HIDDEN,
-                             .above = stage_in(stage, "? on the line", "전송 중 ?건")};
+                             .above = tr(stage->model->language, "? on the line", "전송 중 ?건")};
     return (struct line){
         .cells = cells,
         .fill = lost ? FILL_GONE : FILL_WAITS,
         .above =
-            way->syncs ? stage_in(stage, "the first sync", "첫 동기화 중")
+            way->syncs ? tr(stage->model->language, "the first sync", "첫 동기화 중")
             : !cells   ? NULL
-            : lost ? stage_print(stage, stage_in(stage, "%s never arrive", "%s건은 도착하지 못함"),
-                                 number)
-                   : stage_print(stage, stage_in(stage, "%s on the line", "전송 중 %s건"), number),
+            : lost
+                ? stage_print(stage,
+                              tr(stage->model->language, "%s never arrive", "%s건은 도착하지 못함"),
+                              number)
+                : stage_print(stage, tr(stage->model->language, "%s on the line", "전송 중 %s건"),
+                              number),
         .beat = lost ? 0 : stage->beat};
 }
 
@@ -149,11 +154,11 @@ static struct crossing flush_of(struct stage *stage, const struct way *way)
     int64_t after = way->behind, all = after + (before > 0 ? before : 0);
     unsigned ms = (unsigned)((way->arrived_ns - way->flushed_ns) / MS_NS);
     return (struct crossing){
-        .words =
-            way->arrived_ns
-                ? stage_print(stage, stage_in(stage, "FLUSHALL took %u ms", "FLUSHALL, %u ms 걸림"),
-                              ms)
-                : "FLUSHALL",
+        .words = way->arrived_ns ? stage_print(stage,
+                                               tr(stage->model->language, "FLUSHALL took %u ms",
+                                                  "FLUSHALL, %u ms 걸림"),
+                                               ms)
+                                 : "FLUSHALL",
         .thousandth = way->arrived_ns ? 1000
                       : all           ? (int)(after * 1000 / all)
                                       : 0,
@@ -196,17 +201,18 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     bool lost = is_lost(&way);
     if (stage->now.question->form == QUESTION_NUMBER)
         *tally = (struct tally){true, lost ? way.gone : way.behind, lost ? FILL_GONE : FILL_WAITS,
-                                lost ? stage_in(stage, "gone", "사라짐")
-                                     : stage_in(stage, "on the line", "전송 중")};
+                                lost ? tr(stage->model->language, "gone", "사라짐")
+                                     : tr(stage->model->language, "on the line", "전송 중")};
     else if (way.arrived_ns)
-        *tally = (struct tally){true, 0, FILL_GONE,
-                                stage_print(stage,
-                                            stage_in(stage, "of the %s are left in the replica",
-                                                     "남음 (지우기 전의 %s건 중)"),
-                                            stage_count(stage, way.gone))};
+        *tally = (struct tally){
+            true, 0, FILL_GONE,
+            stage_print(stage,
+                        tr(stage->model->language, "of the %s are left in the replica",
+                           "남음 (지우기 전의 %s건 중)"),
+                        stage_count(stage, way.gone))};
     else
         *tally = (struct tally){true, look_number(stage->looks[0], way.copy, "keys"), FILL_SAFE,
-                                stage_in(stage, "in the replica", "레플리카에 있음")};
+                                tr(stage->model->language, "in the replica", "레플리카에 있음")};
     return true;
 }
 

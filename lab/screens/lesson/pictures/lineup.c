@@ -93,8 +93,8 @@ bool lineup_works(const struct stage *stage, unsigned side, const struct part *w
 struct phrase lineup_says(struct stage *stage, enum style style, const char *en, const char *ko,
                           int64_t number)
 {
-    return (struct phrase){stage_print(stage, stage_in(stage, en, ko), stage_count(stage, number)),
-                           style};
+    return (struct phrase){
+        stage_print(stage, tr(stage->model->language, en, ko), stage_count(stage, number)), style};
 }
 
 struct phrase lineup_oldest(struct stage *stage, int64_t age_ns)

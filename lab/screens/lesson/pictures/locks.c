@@ -35,8 +35,9 @@ static const char *name_of(struct stage *stage, const struct lock_party *party)
 {
     return party->doing == LOCK_DOING_ALTER  ? "ALTER TABLE"
            : party->doing == LOCK_DOING_LOCK ? "LOCK TABLE"
-           : party->doing == LOCK_DOING_DROP ? "DROP TABLE"
-                                             : stage_in(stage, "the report", "통계 쿼리");
+           : party->doing == LOCK_DOING_DROP
+               ? "DROP TABLE"
+               : tr(stage->model->language, "the report", "통계 쿼리");
 }
 
 static int64_t seconds_of(const struct shop *shop, const struct lock_party *party)
@@ -55,10 +56,10 @@ static struct tank blocker_tank(struct stage *stage, const struct shop *shop,
     tank.lines[0] =
         lineup_says(stage, STYLE_RISK, "waits %s s", "%s초째 대기", seconds_of(shop, party));
     if (party->work_ns)
-        tank.lines[1] =
-            (struct phrase){stage_print(stage, stage_in(stage, "to work %s", "할 일은 %s"),
-                                        stage_value(stage, UNIT_DURATION, (int64_t)party->work_ns)),
-                            STYLE_PLAIN};
+        tank.lines[1] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "to work %s", "할 일은 %s"),
+                        stage_value(stage, UNIT_DURATION, (int64_t)party->work_ns)),
+            STYLE_PLAIN};
     return tank;
 }
 
@@ -67,11 +68,12 @@ static struct tank table_tank(struct stage *stage, unsigned side, const struct s
 {
     struct tank tank = lineup_tank(stage, side, shop->database);
     bool cause = jam->blocker || jam->stuck;
-    tank.title = stage_in(stage, "table", "테이블");
+    tank.title = tr(stage->model->language, "table", "테이블");
     if (lineup_is_dead(&tank))
         return tank;
     if (!jam->holder) {
-        tank.lines[0] = (struct phrase){stage_in(stage, "open to all", "누구나 사용"), STYLE_DIM};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "open to all", "누구나 사용"), STYLE_DIM};
         return tank;
     }
     enum style style = cause ? STYLE_GONE : STYLE_MOVES;
@@ -91,13 +93,14 @@ static struct phrase work_words(struct stage *stage, const struct shop *shop, co
         return (struct phrase){stage_print(stage, "%s: ?", name), STYLE_GUESS};
     if (!queries && jam->stuck)
         return (struct phrase){
-            stage_print(stage, stage_in(stage, "%s does nothing: %s", "%s은 놀고 있음: %s"), name,
-                        cpu),
+            stage_print(stage,
+                        tr(stage->model->language, "%s does nothing: %s", "%s은 놀고 있음: %s"),
+                        name, cpu),
             STYLE_SAFE};
-    return (struct phrase){stage_print(stage,
-                                       stage_in(stage, "%s: %s queries/s, %s", "%s: 쿼리 %s/s, %s"),
-                                       name, stage_count(stage, queries), cpu),
-                           STYLE_DIM};
+    return (struct phrase){
+        stage_print(stage, tr(stage->model->language, "%s: %s queries/s, %s", "%s: 쿼리 %s/s, %s"),
+                    name, stage_count(stage, queries), cpu),
+        STYLE_DIM};
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -155,7 +158,7 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     if (jam.stuck && shop.used >= shop.size && seconds_of(&shop, jam.stuck) > seconds)
         seconds = seconds_of(&shop, jam.stuck);
     *tally = (struct tally){true, seconds, seconds ? FILL_GONE : FILL_MOVES,
-                            stage_in(stage, "without a page", "동안 멈춤")};
+                            tr(stage->model->language, "without a page", "동안 멈춤")};
     return true;
 }
 

@@ -40,8 +40,8 @@ static struct tank queue_tank(struct stage *stage, unsigned side, const struct m
     tank.amount = waiting;
     tank.most = mails->all > 0 ? mails->all : 1;
     if (lineup_starts(stage, side, mails->queue)) {
-        tank.lines[0] =
-            (struct phrase){stage_in(stage, "starts again", "다시 켜지는 중"), STYLE_RISK};
+        tank.lines[0] = (struct phrase){
+            tr(stage->model->language, "starts again", "다시 켜지는 중"), STYLE_RISK};
         return tank;
     }
     tank.lines[0] = lineup_says(stage, STYLE_RISK, "%s in the queue", "주문 %s건 대기", waiting);
@@ -62,10 +62,11 @@ static struct tank worker_tank(struct stage *stage, unsigned side, const struct 
     tank.lines[0] = lineup_says(stage, STYLE_PLAIN, "%s mails/s", "초당 %s통", mails->rate);
     if (lineup_hides(stage->looks[side], mails->worker, "done_twice"))
         tank.lines[0].words = lineup_works(stage, side, mails->worker)
-                                  ? stage_in(stage, "sends mails", "보내는 중")
+                                  ? tr(stage->model->language, "sends mails", "보내는 중")
                                   : NULL;
     else if (mails->rate_again > 0 && mails->rate_again >= mails->rate)
-        tank.lines[1] = (struct phrase){stage_in(stage, "all again", "모두 두 번째"), STYLE_GONE};
+        tank.lines[1] =
+            (struct phrase){tr(stage->model->language, "all again", "모두 두 번째"), STYLE_GONE};
     else if (mails->rate_again > 0)
         tank.lines[1] =
             lineup_says(stage, STYLE_GONE, "%s repeats", "%s통 중복", mails->rate_again);
@@ -76,14 +77,18 @@ static void people_take(struct stage *stage, unsigned side, const struct mails *
                         struct piece pieces[3])
 {
     int64_t none = mails->all - mails->once - mails->twice;
-    pieces[0] = (struct piece){mails->twice, FILL_GONE,
-                               mails->twice ? stage_in(stage, "two mails", "두 통") : NULL};
-    pieces[1] = (struct piece){mails->once, FILL_SAFE,
-                               mails->once ? stage_in(stage, "one mail", "한 통") : NULL};
-    pieces[2] = (struct piece){none > 0 ? none : 0, FILL_NOTHING,
-                               none > 0 ? stage_in(stage, "none yet", "아직 없음") : NULL};
+    pieces[0] =
+        (struct piece){mails->twice, FILL_GONE,
+                       mails->twice ? tr(stage->model->language, "two mails", "두 통") : NULL};
+    pieces[1] =
+        (struct piece){mails->once, FILL_SAFE,
+                       mails->once ? tr(stage->model->language, "one mail", "한 통") : NULL};
+    pieces[2] =
+        (struct piece){none > 0 ? none : 0, FILL_NOTHING,
+                       none > 0 ? tr(stage->model->language, "none yet", "아직 없음") : NULL};
     if (lineup_hides(stage->looks[side], mails->user, "done_twice"))
-        pieces[0] = (struct piece){0, FILL_HIDDEN, stage_in(stage, "two: ?", "두 통: ?")};
+        pieces[0] =
+            (struct piece){0, FILL_HIDDEN, tr(stage->model->language, "two: ?", "두 통: ?")};
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -112,10 +117,11 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     struct mails mails;
     if (!mails_take(stage, side, &mails))
         return false;
-    *tally = (struct tally){true, mails.twice, mails.twice ? FILL_GONE : FILL_MOVES,
-                            flow_of(stage->model)->script.done
-                                ? stage_in(stage, "got two mails", "메일을 두 번 받음")
-                                : stage_in(stage, "have two mails so far", "지금까지 두 번 받음")};
+    *tally = (struct tally){
+        true, mails.twice, mails.twice ? FILL_GONE : FILL_MOVES,
+        flow_of(stage->model)->script.done
+            ? tr(stage->model->language, "got two mails", "메일을 두 번 받음")
+            : tr(stage->model->language, "have two mails so far", "지금까지 두 번 받음")};
     return true;
 }
 

@@ -113,10 +113,11 @@ static struct lane lane_of(struct stage *stage, const char *name, unsigned mark,
                 [ANSWERS] = {"answers", "응답", STYLE_PLAIN, STYLE_SAFE},
                 [NOTHING] = {"nothing", "답 없음", STYLE_GONE, STYLE_GONE}};
     enum verdict verdict = tried->verdict;
-    return (struct lane){{name, says[verdict].label},
-                         {stage_in(stage, says[verdict].en, says[verdict].ko), says[verdict].style},
-                         {marked_by(stage, mark), STYLE_GUESS},
-                         {tried->seconds, tried->count, AWAY_SECONDS, 0}};
+    return (struct lane){
+        {name, says[verdict].label},
+        {tr(stage->model->language, says[verdict].en, says[verdict].ko), says[verdict].style},
+        {marked_by(stage, mark), STYLE_GUESS},
+        {tried->seconds, tried->count, AWAY_SECONDS, 0}};
 }
 
 /* Who marked just those. */
@@ -129,8 +130,8 @@ static const char *right_words(struct stage *stage, int64_t bits)
             who = joined(stage, who, person_name(stage->model, i));
     return !who ? NULL
            : flow->people == 1
-               ? stage_in(stage, "you were right", "맞혔습니다")
-               : stage_print(stage, stage_in(stage, "right: %s", "%s 님이 맞힘"), who);
+               ? tr(stage->model->language, "you were right", "맞혔습니다")
+               : stage_print(stage, tr(stage->model->language, "right: %s", "%s 님이 맞힘"), who);
 }
 
 /* "2 take everything down: lb, cache" */
@@ -149,13 +150,14 @@ static struct answer answer_of(struct stage *stage, const char *const *names,
         parts++;
     }
     if (known == 0)
-        return (struct answer){.unit = {stage_in(stage, "counting", "세는 중"), STYLE_RISK}};
-    const char *words =
-        stage_print(stage, "%s%s%s%s",
-                    stage_in(stage, parts == 1 ? "takes everything down" : "take everything down",
-                             "개는 혼자서 전체를 멈춤"),
-                    known < count ? stage_in(stage, " so far", " (지금까지)") : "",
-                    list ? ": " : "", list ? list : "");
+        return (struct answer){
+            .unit = {tr(stage->model->language, "counting", "세는 중"), STYLE_RISK}};
+    const char *words = stage_print(
+        stage, "%s%s%s%s",
+        tr(stage->model->language, parts == 1 ? "takes everything down" : "take everything down",
+           "개는 혼자서 전체를 멈춤"),
+        known < count ? tr(stage->model->language, " so far", " (지금까지)") : "", list ? ": " : "",
+        list ? list : "");
     return (struct answer){stage_print(stage, "%u", parts),
                            {words, parts           ? STYLE_GONE
                                    : known < count ? STYLE_MOVES
@@ -193,9 +195,10 @@ void marks_draw(struct stage *stage, struct canvas *canvas)
         .rows = rows,
         .count = (int)count,
         .words_columns = 7,
-        .heading = stage_print(
-            stage, stage_in(stage, "what users get in %d s without it", "빠진 %d초 동안 사용자는"),
-            AWAY_SECONDS)};
+        .heading = stage_print(stage,
+                               tr(stage->model->language, "what users get in %d s without it",
+                                  "빠진 %d초 동안 사용자는"),
+                               AWAY_SECONDS)};
     bool beside = canvas->rows < canvas_digits_rows(canvas) + 2 * (int)count + 1;
     const struct box boxes[] = {
         {.across = beside, .gap = 1 + beside},

@@ -28,7 +28,7 @@ static struct ends ends_of(const struct stage *stage, unsigned side)
 static struct tank server_tank(struct stage *stage, unsigned side, const struct ends *ends)
 {
     const char *state = stage_state(stage, side, ends->server);
-    return (struct tank){.title = stage_in(stage, "server", "서버"),
+    return (struct tank){.title = tr(stage->model->language, "server", "서버"),
                          .state = state,
                          .frame = state ? STYLE_GONE : STYLE_PLAIN,
                          .fill = FILL_GONE,
@@ -42,15 +42,17 @@ static struct phrase app_does(struct stage *stage, unsigned side, const struct e
                               bool blocked)
 {
     if (blocked)
-        return (struct phrase){stage_in(stage, "cannot connect", "연결 못 함"), STYLE_GONE};
+        return (struct phrase){tr(stage->model->language, "cannot connect", "연결 못 함"),
+                               STYLE_GONE};
     if (ends->user && !stage_is_answered(stage, side, ends->user))
-        return (struct phrase){stage_in(stage, "gets no OK", "OK 없음"), STYLE_GONE};
+        return (struct phrase){tr(stage->model->language, "gets no OK", "OK 없음"), STYLE_GONE};
     if (ends->user && stage_setting(stage, side, ends->user, "keepalive"))
         return (struct phrase){
-            stage_print(stage, stage_in(stage, "keeps %s open", "연결 %s개 유지"),
+            stage_print(stage, tr(stage->model->language, "keeps %s open", "연결 %s개 유지"),
                         stage_count(stage, look_number(ends->look, ends->user, "connections"))),
             STYLE_PLAIN};
-    return (struct phrase){stage_in(stage, "connects anew", "매번 새로 연결"), STYLE_PLAIN};
+    return (struct phrase){tr(stage->model->language, "connects anew", "매번 새로 연결"),
+                           STYLE_PLAIN};
 }
 
 static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -60,17 +62,20 @@ static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas
     int64_t locked = look_number(ends.look, ends.here, "tcp_time_wait");
     int64_t failed = look_number(ends.look, ends.user, "connect_failures");
     bool full = !stage->open && free == 0, idle = look_number(ends.look, ends.server, "busy") == 0;
-    const struct tank app = {.title = stage_in(stage, "app", "앱"),
+    const struct tank app = {.title = tr(stage->model->language, "app", "앱"),
                              .lines = {app_does(stage, side, &ends, full && failed)}};
     const struct tank ports = {
-        .title = stage_in(stage, "app's ports", "앱의 포트"),
-        .state = full ? stage_in(stage, "ALL TAKEN", "모두 사용 중") : NULL,
+        .title = tr(stage->model->language, "app's ports", "앱의 포트"),
+        .state = full ? tr(stage->model->language, "ALL TAKEN", "모두 사용 중") : NULL,
         .lines = {{stage->open
                        ? stage_say(stage, WORD_SHOWN_AFTER_GUESS)
-                       : stage_print(stage, stage_in(stage, "%s closed ones", "닫은 포트 %s개"),
+                       : stage_print(stage,
+                                     tr(stage->model->language, "%s closed ones", "닫은 포트 %s개"),
                                      stage_count(stage, locked)),
                    stage->open ? STYLE_GUESS : STYLE_RISK},
-                  {stage->open ? NULL : stage_in(stage, "stay locked for 60 s", "60초 동안 잠김"),
+                  {stage->open
+                       ? NULL
+                       : tr(stage->model->language, "stay locked for 60 s", "60초 동안 잠김"),
                    STYLE_RISK}},
         .fill = stage->open ? FILL_HIDDEN : FILL_WAITS,
         .amount = stage->open ? 1 : locked,
@@ -78,7 +83,8 @@ static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas
     struct tank web = server_tank(stage, side, &ends);
     int64_t there = look_number(ends.look, ends.there, "tcp_time_wait");
     if (!web.state && full && idle)
-        web.lines[0] = (struct phrase){stage_in(stage, "has no work", "놀고 있음"), STYLE_DIM};
+        web.lines[0] =
+            (struct phrase){tr(stage->model->language, "has no work", "놀고 있음"), STYLE_DIM};
     if (!web.state && there && !stage->open) {
         web.lines[1] = (struct phrase){"TIME_WAIT", STYLE_RISK};
         web.lines[2] = (struct phrase){stage_count(stage, there), STYLE_RISK};
@@ -106,7 +112,7 @@ static bool count_ports(struct stage *stage, unsigned side, struct tally *tally)
     if (!strstr(stage->now.question->answer, ".connects"))
         return false;
     *tally = (struct tally){true, look_number(ends.look, ends.user, "connects"), FILL_MOVES,
-                            stage_in(stage, "succeeded", "연결 성공")};
+                            tr(stage->model->language, "succeeded", "연결 성공")};
     return true;
 }
 
@@ -119,16 +125,16 @@ static const char *end_words(struct stage *stage, unsigned side, unsigned end)
 {
     const struct ladder_side *heard = packets_heard(stage, side);
     if (stage->open)
-        return stage_in(stage, "remembers?", "기억할까요?");
+        return tr(stage->model->language, "remembers?", "기억할까요?");
     if (!heard)
         return "";
     const char *state = wire_state_name(heard->scene.states[end]);
     if (!state[0])
-        return heard->scene.closed_ns ? stage_in(stage, "forgot it", "잊음") : "";
-    return strcmp(state, "ESTAB") == 0       ? stage_in(stage, "connected", "연결됨")
-           : strcmp(state, "TIME-WAIT") == 0 ? stage_in(stage, "remembers", "기억함")
-           : strncmp(state, "SYN", 3) == 0   ? stage_in(stage, "connects", "연결 중")
-                                             : stage_in(stage, "closes", "닫는 중");
+        return heard->scene.closed_ns ? tr(stage->model->language, "forgot it", "잊음") : "";
+    return strcmp(state, "ESTAB") == 0       ? tr(stage->model->language, "connected", "연결됨")
+           : strcmp(state, "TIME-WAIT") == 0 ? tr(stage->model->language, "remembers", "기억함")
+           : strncmp(state, "SYN", 3) == 0   ? tr(stage->model->language, "connects", "연결 중")
+                                             : tr(stage->model->language, "closes", "닫는 중");
 }
 
 /* How long the end that closed first still keeps it; 0: it does not. */
@@ -147,7 +153,7 @@ static struct tank memory_tank(struct stage *stage, unsigned side, unsigned end,
     const struct ladder_side *heard = packets_heard(stage, side);
     bool waits = heard && (end ? heard->scene.right_waits : heard->scene.left_waits);
     int64_t left_ns = waits ? kept_ns(stage, side) : 0;
-    const char *left = stage_print(stage, stage_in(stage, "%d s left", "%d초 남음"),
+    const char *left = stage_print(stage, tr(stage->model->language, "%d s left", "%d초 남음"),
                                    (int)((left_ns + (int64_t)SECOND_NS / 2) / (int64_t)SECOND_NS));
     return (struct tank){.title = title,
                          .lines = {{end_words(stage, side, end), stage->open ? STYLE_GUESS
@@ -163,8 +169,9 @@ static struct tank memory_tank(struct stage *stage, unsigned side, unsigned end,
 
 static void draw_time_wait(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    const struct tank app = memory_tank(stage, side, 0, stage_in(stage, "app", "앱"));
-    const struct tank web = memory_tank(stage, side, 1, stage_in(stage, "server", "서버"));
+    const struct tank app = memory_tank(stage, side, 0, tr(stage->model->language, "app", "앱"));
+    const struct tank web =
+        memory_tank(stage, side, 1, tr(stage->model->language, "server", "서버"));
     const struct box boxes[] = {{.across = true, .gap = 1},
                                 {.columns = {12, 0, 1}, .draw = tank_draw, .what = &app},
                                 {.columns = {12, 0, 1}, .draw = tank_draw, .what = &web}};
@@ -178,12 +185,14 @@ static bool count_time_wait(struct stage *stage, unsigned side, struct tally *ta
     int64_t left_ns = kept_ns(stage, side);
     int ends = left_ns ? heard->scene.left_waits + heard->scene.right_waits : 0;
     *tally = ends ? (struct tally){true, ends, FILL_WAITS, ""}
-                  : tally_none(stage_in(stage, "no side is in TIME_WAIT", "TIME_WAIT인 쪽 없음"));
+                  : tally_none(tr(stage->model->language, "no side is in TIME_WAIT",
+                                  "TIME_WAIT인 쪽 없음"));
     if (ends)
-        tally->words = ends > 1 ? stage_in(stage, "sides remember it", "곳이 기억함")
-                       : heard->scene.left_waits
-                           ? stage_in(stage, "side remembers: THE APP", "곳만 기억함: 앱")
-                           : stage_in(stage, "side remembers: THE SERVER", "곳만 기억함: 서버");
+        tally->words =
+            ends > 1 ? tr(stage->model->language, "sides remember it", "곳이 기억함")
+            : heard->scene.left_waits
+                ? tr(stage->model->language, "side remembers: THE APP", "곳만 기억함: 앱")
+                : tr(stage->model->language, "side remembers: THE SERVER", "곳만 기억함: 서버");
     return true;
 }
 
@@ -200,15 +209,15 @@ static const char *app_thinks(struct stage *stage, const struct ends *ends, bool
     if (stage->open)
         return gone ? "?" : "";
     if (gone)
-        return knows ? stage_in(stage, "closed", "닫힘 확인")
-                     : stage_in(stage, "seem alive", "정상으로 봄");
-    return open > 1 ? stage_print(stage, stage_in(stage, "%s open", "연결 %s개"),
-                                  stage_count(stage, open))
-           : answers
-               ? stage_print(
-                     stage, stage_in(stage, answers == 1 ? "%s answer" : "%s answers", "응답 %s건"),
-                     stage_count(stage, answers))
-               : "";
+        return knows ? tr(stage->model->language, "closed", "닫힘 확인")
+                     : tr(stage->model->language, "seem alive", "정상으로 봄");
+    return open > 1  ? stage_print(stage, tr(stage->model->language, "%s open", "연결 %s개"),
+                                   stage_count(stage, open))
+           : answers ? stage_print(stage,
+                                   tr(stage->model->language,
+                                      answers == 1 ? "%s answer" : "%s answers", "응답 %s건"),
+                                   stage_count(stage, answers))
+                     : "";
 }
 
 /* The last packet of a connection, from the server's kernel. */
@@ -235,7 +244,7 @@ static void draw_connections(struct stage *stage, unsigned side, struct canvas *
     bool asks = look_number(ends.look, ends.user, "throughput") > 0;
     int64_t connects = look_number(ends.look, ends.user, "connects");
     bool begins = !asks && look_number(ends.look, ends.user, "in_flight") > 0;
-    const struct tank app = {.title = stage_in(stage, "app", "앱"),
+    const struct tank app = {.title = tr(stage->model->language, "app", "앱"),
                              .lines = {{app_thinks(stage, &ends, gone, knows),
                                         gone && !knows ? STYLE_RISK : STYLE_PLAIN}},
                              .fill = stage->open ? FILL_HIDDEN
@@ -245,7 +254,7 @@ static void draw_connections(struct stage *stage, unsigned side, struct canvas *
                              .most = stage->open   ? 1
                                      : most > open ? most
                                                    : open};
-    const struct tank web = {.title = stage_in(stage, "server", "서버"),
+    const struct tank web = {.title = tr(stage->model->language, "server", "서버"),
                              .frame = gone ? STYLE_GONE : STYLE_PLAIN,
                              .lines = {{state, STYLE_GONE}},
                              .fill = FILL_GONE,
@@ -253,15 +262,17 @@ static void draw_connections(struct stage *stage, unsigned side, struct canvas *
                              .most = gone};
     const struct wire wire = {.flows = !gone && asks,
                               .beat = stage->beat,
-                              .above = gone          ? stage_in(stage, "no packet", "패킷 없음")
-                                       : stage->open ? NULL
-                                       : begins      ? stage_in(stage, "connects", "연결 중")
-                                       : !asks       ? stage_in(stage, "quiet", "유휴")
-                                       : connects == 1 ? stage_in(stage, "reused", "재사용")
-                                       : open <= 1 ? stage_in(stage, "new ones", "매번 새로")
-                                                   : NULL,
+                              .above =
+                                  gone ? tr(stage->model->language, "no packet", "패킷 없음")
+                                  : stage->open ? NULL
+                                  : begins ? tr(stage->model->language, "connects", "연결 중")
+                                  : !asks  ? tr(stage->model->language, "quiet", "유휴")
+                                  : connects == 1 ? tr(stage->model->language, "reused", "재사용")
+                                  : open <= 1 ? tr(stage->model->language, "new ones", "매번 새로")
+                                              : NULL,
                               .words = gone ? STYLE_RISK : STYLE_DIM};
-    const struct phrase goodbye = {stage_in(stage, "FIN: closed", "FIN: 닫힘"), STYLE_MOVES};
+    const struct phrase goodbye = {tr(stage->model->language, "FIN: closed", "FIN: 닫힘"),
+                                   STYLE_MOVES};
     enum { ALL, APP, WIRE, SERVER, BOXES };
     const struct box boxes[BOXES] = {
         [ALL] = {.across = true},
@@ -286,12 +297,13 @@ static bool count_connections(struct stage *stage, unsigned side, struct tally *
                                 !gone  ? FILL_MOVES
                                 : open ? FILL_WAITS
                                        : FILL_SAFE,
-                                stage_in(stage, "seem alive", "정상으로 봄")};
+                                tr(stage->model->language, "seem alive", "정상으로 봄")};
         return true;
     }
     *tally = (struct tally){true, connects, FILL_MOVES,
-                            connects == 1 ? stage_in(stage, "connection opened", "번 연결함")
-                                          : stage_in(stage, "connections opened", "번 연결함")};
+                            connects == 1
+                                ? tr(stage->model->language, "connection opened", "번 연결함")
+                                : tr(stage->model->language, "connections opened", "번 연결함")};
     return true;
 }
 

@@ -38,7 +38,8 @@ static int64_t scale_of(const struct stage *stage)
 static struct phrase where_words(struct stage *stage, const struct held *held)
 {
     if (held->hidden)
-        return (struct phrase){stage_in(stage, "on the disk: ?", "디스크에는 ?건"), STYLE_GUESS};
+        return (struct phrase){tr(stage->model->language, "on the disk: ?", "디스크에는 ?건"),
+                               STYLE_GUESS};
     if (held->gone)
         return lineup_says(stage, STYLE_GONE, "%s are gone", "%s건 사라짐", held->gone);
     if (held->memory > held->waiting - held->memory)
@@ -64,7 +65,8 @@ static void queue_take(struct stage *stage, unsigned side, struct piece pieces[3
     *band = (struct band){pieces, 3, scale_of(stage), 0};
     frame->tank.lines[0] =
         lineup_starts(stage, side, queue)
-            ? (struct phrase){stage_in(stage, "starts again", "다시 켜지는 중"), STYLE_RISK}
+            ? (struct phrase){tr(stage->model->language, "starts again", "다시 켜지는 중"),
+                              STYLE_RISK}
             : lineup_says(stage, STYLE_STRONG, "%s in the queue", "주문 %s건 대기", held.waiting);
     if (!held.away || held.gone)
         frame->tank.lines[1] = where_words(stage, &held);
@@ -101,7 +103,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
                                   {.columns = {16, 0, 1}, .rank = 1}};
     queue_take(stage, side, pieces, &band, &links[1].frame);
     if (links[0].frame.tank.lines[0].style == STYLE_GONE) /* short enough for a half */
-        links[0].frame.tank.lines[0].words = stage_in(stage, "no OK", "OK 없음");
+        links[0].frame.tank.lines[0].words = tr(stage->model->language, "no OK", "OK 없음");
     if (worker) {
         links[1].frame.tank.lines[2] = lineup_oldest(stage, look_number(look, worker, "oldest"));
         links[2].frame.tank = worker_tank(stage, side, worker);
@@ -125,8 +127,8 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
                             !number ? FILL_SAFE
                             : died  ? FILL_GONE
                                     : FILL_WAITS,
-                            died ? stage_in(stage, "gone", "사라짐")
-                                 : stage_in(stage, "at risk", "위험")};
+                            died ? tr(stage->model->language, "gone", "사라짐")
+                                 : tr(stage->model->language, "at risk", "위험")};
     return true;
 }
 

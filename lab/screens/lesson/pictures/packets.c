@@ -15,14 +15,15 @@
 static const char *words_of(struct stage *stage, const char *says, bool asked)
 {
     const char *word =
-        strncmp(says, "SYN+ACK", 7) == 0 ? stage_in(stage, "yes", "네")
-        : strncmp(says, "SYN", 3) == 0   ? stage_in(stage, "may I connect?", "연결할까요?")
-        : strncmp(says, "GET", 3) == 0   ? stage_in(stage, "the request", "요청")
-        : strncmp(says, "200", 3) == 0   ? stage_in(stage, "the answer", "응답")
-        : strncmp(says, "FIN", 3) == 0   ? stage_in(stage, "I close", "닫습니다")
-        : strncmp(says, "RST", 3) == 0 && !asked ? stage_in(stage, "refused", "거절")
-        : strncmp(says, "RST", 3) == 0 ? stage_in(stage, "no such connection", "그런 연결 없음")
-                                       : NULL;
+        strncmp(says, "SYN+ACK", 7) == 0 ? tr(stage->model->language, "yes", "네")
+        : strncmp(says, "SYN", 3) == 0 ? tr(stage->model->language, "may I connect?", "연결할까요?")
+        : strncmp(says, "GET", 3) == 0 ? tr(stage->model->language, "the request", "요청")
+        : strncmp(says, "200", 3) == 0 ? tr(stage->model->language, "the answer", "응답")
+        : strncmp(says, "FIN", 3) == 0 ? tr(stage->model->language, "I close", "닫습니다")
+        : strncmp(says, "RST", 3) == 0 && !asked ? tr(stage->model->language, "refused", "거절")
+        : strncmp(says, "RST", 3) == 0
+            ? tr(stage->model->language, "no such connection", "그런 연결 없음")
+            : NULL;
     return word ? stage_print(stage, "%s  %s", says, word) : stage_print(stage, "%s", says);
 }
 
@@ -83,8 +84,9 @@ static void quiet(struct stage *stage, struct end *end, const char *words, uint6
     int is = (int)(for_ns / (int64_t)(10 * MS_NS)), most = (int)(most_ns / (int64_t)(10 * MS_NS));
     end->tank.lines[0] = (struct phrase){words, STYLE_PLAIN};
     end->tank.lines[1] = (struct phrase){
-        stage_print(stage, stage_in(stage, "%d.%02d of %d.%02d s", "%d.%02d / %d.%02d초"), is / 100,
-                    is % 100, most / 100, most % 100),
+        stage_print(stage,
+                    tr(stage->model->language, "%d.%02d of %d.%02d s", "%d.%02d / %d.%02d초"),
+                    is / 100, is % 100, most / 100, most % 100),
         STYLE_RISK};
     end->tank.fill = FILL_WAITS;
     end->tank.amount = for_ns;
@@ -100,9 +102,9 @@ static void rest(struct stage *stage, unsigned side, const struct talk *talk, st
     const struct part *user = stage_user(stage, side);
     const struct part *server = look_part_id(stage->looks[side], user->to);
     uint64_t now_ns = stage->looks[side]->now_ns;
-    quiet(stage, app, stage_in(stage, "next GET after", "다음 GET까지"),
+    quiet(stage, app, tr(stage->model->language, "next GET after", "다음 GET까지"),
           answer ? answer->settled_ns : now_ns, now_ns, stage_setting(stage, side, user, "think"));
-    quiet(stage, web, stage_in(stage, "closes after", "닫을 때까지"),
+    quiet(stage, web, tr(stage->model->language, "closes after", "닫을 때까지"),
           answer ? answer->wire.time_ns : now_ns, now_ns,
           stage_setting(stage, side, server, "keepalive_timeout"));
 }
@@ -112,15 +114,16 @@ static void pass(struct stage *stage, unsigned side, const struct talk *talk, st
                  struct end *web)
 {
     uint64_t now_ns = stage->looks[side]->now_ns;
-    app->tank.lines[0] =
-        (struct phrase){stage_in(stage, "asks again: GET", "다시 요청: GET"), STYLE_MOVES};
-    web->tank.lines[0] = (struct phrase){stage_in(stage, "closes: FIN", "닫음: FIN"), STYLE_STRONG};
+    app->tank.lines[0] = (struct phrase){
+        tr(stage->model->language, "asks again: GET", "다시 요청: GET"), STYLE_MOVES};
+    web->tank.lines[0] =
+        (struct phrase){tr(stage->model->language, "closes: FIN", "닫음: FIN"), STYLE_STRONG};
     if (packets_way(talk->closing, now_ns) == 1000)
-        app->last =
-            (struct phrase){stage_in(stage, "learns: closed", "연결 닫힘 확인"), STYLE_GONE};
+        app->last = (struct phrase){tr(stage->model->language, "learns: closed", "연결 닫힘 확인"),
+                                    STYLE_GONE};
     if (packets_way(talk->request, now_ns) == 1000)
-        web->last =
-            (struct phrase){stage_in(stage, "GET came too late", "GET이 너무 늦음"), STYLE_GONE};
+        web->last = (struct phrase){
+            tr(stage->model->language, "GET came too late", "GET이 너무 늦음"), STYLE_GONE};
 }
 
 /* Before the guess: how long one round trip takes. */
@@ -132,10 +135,11 @@ static void app_waits(struct stage *stage, unsigned side, const struct ladder_si
     bool tells = stage->open && heard && !heard->scene.opens; /* to connect is asked about */
     uint64_t answer_ns = tells ? heard->scene.answer_ns : 0;
     if (waits > 0)
-        app->tank.lines[0] = (struct phrase){stage_in(stage, "waits", "기다림"), STYLE_RISK};
+        app->tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "waits", "기다림"), STYLE_RISK};
     else if (answer_ns)
         app->tank.lines[0] =
-            (struct phrase){stage_in(stage, "answer after", "응답까지"), STYLE_PLAIN};
+            (struct phrase){tr(stage->model->language, "answer after", "응답까지"), STYLE_PLAIN};
     if (tells && (waits > 0 || answer_ns))
         app->tank.lines[1] = (struct phrase){
             stage_print(stage, "%d ms", (int)((waits > 0 ? (uint64_t)waits : answer_ns) / MS_NS)),
@@ -155,11 +159,11 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     const struct talk talk =
         heard && !stage->open ? packets_talk(heard) : (struct talk){NULL, NULL, NULL};
     const struct passing passing = {&talk, stage->looks[side]->now_ns,
-                                    stage_in(stage, "they cross", "서로 엇갈림"),
-                                    stage_in(stage, "time runs down", "시간은 아래로")};
+                                    tr(stage->model->language, "they cross", "서로 엇갈림"),
+                                    tr(stage->model->language, "time runs down", "시간은 아래로")};
     bool rests = user && server && stage_setting(stage, side, user, "think") > 0;
-    struct end app = {.tank = {.title = stage_in(stage, "app", "앱")}};
-    struct end web = {.tank = {.title = stage_in(stage, "server", "서버"),
+    struct end app = {.tank = {.title = tr(stage->model->language, "app", "앱")}};
+    struct end web = {.tank = {.title = tr(stage->model->language, "server", "서버"),
                                .frame = state ? STYLE_GONE : STYLE_PLAIN,
                                .lines = {{state, STYLE_GONE}}}};
     app_waits(stage, side, heard, &app);
@@ -167,9 +171,10 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         pass(stage, side, &talk, &app, &web);
     else if (rests && !state)
         rest(stage, side, &talk, &app, &web);
-    const struct phrase hidden = {
-        stage_in(stage, "the packets are shown after your guess", "패킷은 예측한 뒤에 보입니다"),
-        STYLE_GUESS};
+    const struct phrase hidden = {tr(stage->model->language,
+                                     "the packets are shown after your guess",
+                                     "패킷은 예측한 뒤에 보입니다"),
+                                  STYLE_GUESS};
     bool hides = stage->open && !heard;
     const struct share ends = {rests ? 18 : 12, rests ? 22 : 16, 0};
     enum { ALL, APP, WIRE, ROWS, SERVER, BOXES };
@@ -205,8 +210,8 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
         *tally = (struct tally){
             true, late ? 0 : look_number(stage->looks[side], user, "acked"),
             late ? FILL_GONE : FILL_MOVES,
-            late ? stage_in(stage, "answers to the late request", "늦은 요청에 온 응답")
-                 : stage_in(stage, "answered", "응답 받음")};
+            late ? tr(stage->model->language, "answers to the late request", "늦은 요청에 온 응답")
+                 : tr(stage->model->language, "answered", "응답 받음")};
         return true;
     }
     if (stage->asks[side].question && flow_of(stage->model)->counted_known[stage->asks[side].at]) {
@@ -217,7 +222,7 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
         look_number(stage->looks[side], user, "acked") > 0)
         return false;
     *tally = (struct tally){true, look_number(stage->looks[side], user, "waits") / scale,
-                            FILL_WAITS, stage_in(stage, "so far", "지남")};
+                            FILL_WAITS, tr(stage->model->language, "so far", "지남")};
     return true;
 }
 

@@ -29,7 +29,8 @@ static void server_take(struct stage *stage, unsigned side, const struct part *s
     frame->draw = throng_draw;
     frame->what = throng;
     if (crowd_hides(look, server, "connections")) {
-        frame->tank.lines[0] = (struct phrase){stage_in(stage, "? people", "?명"), STYLE_GUESS};
+        frame->tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "? people", "?명"), STYLE_GUESS};
         *throng = dots(1, 1, FILL_HIDDEN);
         return;
     }
@@ -39,7 +40,7 @@ static void server_take(struct stage *stage, unsigned side, const struct part *s
                         empty ? STYLE_RISK : STYLE_MOVES};
     if (empty)
         frame->tank.lines[1] = (struct phrase){
-            stage_in(stage, "nobody comes back", "아무도 돌아오지 않음"), STYLE_RISK};
+            tr(stage->model->language, "nobody comes back", "아무도 돌아오지 않음"), STYLE_RISK};
     *throng = dots(here, all, FILL_MOVES);
 }
 
@@ -53,8 +54,8 @@ static void outside_take(struct stage *stage, unsigned side, struct hall *hall,
     int64_t waiting = look_number(look, crowd, "connecting");
     int64_t gone = look_number(look, crowd, "gave_up"), later = all - look->crowd.came;
     bool hidden = crowd_hides(look, crowd, "connecting");
-    hall->middle =
-        (struct framed){{.title = stage_in(stage, "outside", "접속 전")}, throng_draw, throng};
+    hall->middle = (struct framed){
+        {.title = tr(stage->model->language, "outside", "접속 전")}, throng_draw, throng};
     hall->middle.tank.lines[0] =
         hidden ? (struct phrase){"?", STYLE_GUESS}
                : (struct phrase){crowd_words(stage, "%s", "%s명", waiting + gone + later),
@@ -97,7 +98,8 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     if (!server || server->kind != KIND_SERVER)
         return false;
     tally->fill = tally->number ? FILL_MOVES : FILL_WAITS;
-    tally->words = stage_print(stage, stage_in(stage, "at server %s", "(서버 %s)"), server->name);
+    tally->words =
+        stage_print(stage, tr(stage->model->language, "at server %s", "(서버 %s)"), server->name);
     return true;
 }
 

@@ -96,7 +96,7 @@ static void way_take(struct stage *stage, const struct seated *seated, bool from
                                            .back = from_right,
                                            .fails = true,
                                            .beat = stage->beat,
-                                           .below = stage_in(stage, "no way", "길 없음"),
+                                           .below = tr(stage->model->language, "no way", "길 없음"),
                                            .words = STYLE_GONE};
 }
 
@@ -154,13 +154,14 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
     if (crowd_count(stage, side, "availability", tally)) {
         tally->fill = FILL_SAFE;
-        tally->words = stage_in(stage, "get a message, in all rooms", "도착 (모든 방)");
+        tally->words = tr(stage->model->language, "get a message, in all rooms", "도착 (모든 방)");
         return true;
     }
     if (!crowd_count(stage, side, "missed", tally))
         return false;
     tally->fill = tally->number ? FILL_GONE : FILL_MOVES;
-    tally->words = stage_in(stage, "never arrived, in all rooms", "도착 못 함 (모든 방)");
+    tally->words =
+        tr(stage->model->language, "never arrived, in all rooms", "도착 못 함 (모든 방)");
     return true;
 }
 

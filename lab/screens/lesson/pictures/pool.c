@@ -12,8 +12,8 @@ static struct phrase key_words(struct stage *stage, const struct shop *shop)
         look_number(shop->look, cache, "keys") > 1)
         return (struct phrase){0};
     return look_number(shop->look, cache, "keys")
-               ? (struct phrase){stage_in(stage, "key in Redis", "키 있음"), STYLE_SAFE}
-               : (struct phrase){stage_in(stage, "key is gone", "키 없음"), STYLE_GONE};
+               ? (struct phrase){tr(stage->model->language, "key in Redis", "키 있음"), STYLE_SAFE}
+               : (struct phrase){tr(stage->model->language, "key is gone", "키 없음"), STYLE_GONE};
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -56,11 +56,11 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     if ((!most && !shop_asks_for(stage, ".since")) || !shop_take(stage, side, &shop))
         return false;
     *tally = (struct tally){true, most ? shop.used : 0, FILL_MOVES,
-                            stage_in(stage, "run by the database", "실행")};
+                            tr(stage->model->language, "run by the database", "실행")};
     bool marked = shop_counted(stage, side, &tally->number);
     if (most)
-        tally->words = marked ? stage_in(stage, "in use at most", "동시 사용 (최대)")
-                              : stage_in(stage, "in use", "사용 중");
+        tally->words = marked ? tr(stage->model->language, "in use at most", "동시 사용 (최대)")
+                              : tr(stage->model->language, "in use", "사용 중");
     else if (tally->number > shop.size)
         tally->fill = FILL_WAITS;
     return true;

@@ -89,7 +89,7 @@ static struct tank worker_tank(struct stage *stage, unsigned side, const struct 
     if (lineup_is_dead(&tank) && share->partitions && !stage->open) {
         silent_ns = silent_ns < session_ns ? silent_ns : session_ns;
         tank.lines[0] = (struct phrase){
-            stage_print(stage, stage_in(stage, "silent %d of %d s", "무응답 %d / %d초"),
+            stage_print(stage, tr(stage->model->language, "silent %d of %d s", "무응답 %d / %d초"),
                         (int)(silent_ns / (int64_t)SECOND_NS),
                         (int)(session_ns / (int64_t)SECOND_NS)),
             STYLE_GONE};
@@ -99,11 +99,11 @@ static struct tank worker_tank(struct stage *stage, unsigned side, const struct 
         tank.lines[0] = lineup_says(stage, STYLE_PLAIN, "does %s/s", "%s/s 처리",
                                     lineup_rate(look, worker, "done+done_twice"));
         if (behind)
-            tank.lines[1] =
-                (struct phrase){stage_in(stage, "catches up", "따라잡는 중"), STYLE_SAFE};
+            tank.lines[1] = (struct phrase){tr(stage->model->language, "catches up", "따라잡는 중"),
+                                            STYLE_SAFE};
         else if (group->dead)
-            tank.lines[1] =
-                (struct phrase){stage_in(stage, "has time to spare", "한가함"), STYLE_RISK};
+            tank.lines[1] = (struct phrase){
+                tr(stage->model->language, "has time to spare", "한가함"), STYLE_RISK};
     }
     return tank;
 }
@@ -165,19 +165,23 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     struct group group;
     if (!group_take(stage, side, &group))
         return false;
-    *tally = (struct tally){true, 0, FILL_MOVES,
-                            stage_in(stage, "so far: all workers run", "아직 모든 워커가 정상")};
+    *tally = (struct tally){
+        true, 0, FILL_MOVES,
+        tr(stage->model->language, "so far: all workers run", "아직 모든 워커가 정상")};
     if (group.dead)
         *tally = (struct tally){
             true, (int64_t)((look->now_ns - group.dead->stopped_ns) / SECOND_NS), FILL_WAITS,
-            stage_in(stage, "so far, and nobody takes over", "지났지만 아직 이어받지 않음")};
+            tr(stage->model->language, "so far, and nobody takes over",
+               "지났지만 아직 이어받지 않음")};
     for (int i = 0; group.dead && i < group.count; i++) {
         int64_t took_ns = look_number(look, group.workers[i], "takeover");
         if (took_ns)
-            *tally = (struct tally){
-                true, (took_ns + (int64_t)SECOND_NS / 2) / (int64_t)SECOND_NS, FILL_WAITS,
-                stage_print(stage, stage_in(stage, "until %s took over", "뒤에 %s 워커가 이어받음"),
-                            group.workers[i]->name)};
+            *tally = (struct tally){true, (took_ns + (int64_t)SECOND_NS / 2) / (int64_t)SECOND_NS,
+                                    FILL_WAITS,
+                                    stage_print(stage,
+                                                tr(stage->model->language, "until %s took over",
+                                                   "뒤에 %s 워커가 이어받음"),
+                                                group.workers[i]->name)};
     }
     return true;
 }

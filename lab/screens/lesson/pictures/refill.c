@@ -15,7 +15,8 @@ static struct tank cache_tank(struct stage *stage, unsigned side, const struct s
         return tank;
     tank.most = all > keys ? all : keys;
     if (stage->open && stage->before[side]) { /* how fast it fills is the answer */
-        tank.lines[0] = (struct phrase){stage_in(stage, "? keys", "키 ?개"), STYLE_GUESS};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "? keys", "키 ?개"), STYLE_GUESS};
         tank.fill = FILL_HIDDEN;
         tank.amount = tank.most;
         return tank;
@@ -55,7 +56,8 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
     if (!shop_asks_for(stage, "world.time.since"))
         return false;
-    *tally = (struct tally){true, 0, FILL_WAITS, stage_in(stage, "of slow pages", "동안 느림")};
+    *tally = (struct tally){true, 0, FILL_WAITS,
+                            tr(stage->model->language, "of slow pages", "동안 느림")};
     shop_counted(stage, side, &tally->number);
     return true;
 }

@@ -70,22 +70,22 @@ static struct phrase promise_words(struct stage *stage, unsigned side,
     if (lineup_hides(two->look, two->source, "semi_sync"))
         return (struct phrase){"semi-sync ?", STYLE_GUESS};
     if (!look_number(two->look, two->source, "semi_sync"))
-        return (struct phrase){stage_in(stage, "semi-sync OFF: alone", "semi-sync OFF: 혼자"),
-                               STYLE_RISK};
+        return (struct phrase){
+            tr(stage->model->language, "semi-sync OFF: alone", "semi-sync OFF: 혼자"), STYLE_RISK};
     if (waits_ns < (int64_t)WAITS_FROM_NS || stage_is_dead(stage, side, two->source))
         return (struct phrase){"semi-sync ON", STYLE_SAFE};
-    return (struct phrase){stage_print(stage,
-                                       stage_in(stage, "COMMIT waits %s s", "COMMIT %s초째 대기"),
-                                       stage_seconds(stage, waits_ns)),
-                           STYLE_RISK};
+    return (struct phrase){
+        stage_print(stage, tr(stage->model->language, "COMMIT waits %s s", "COMMIT %s초째 대기"),
+                    stage_seconds(stage, waits_ns)),
+        STYLE_RISK};
 }
 
 static struct framed source_frame(struct stage *stage, unsigned side,
                                   const struct pair_of_copies *two, struct piece pieces[2],
                                   struct band *band)
 {
-    const char *state =
-        two->burned ? stage_in(stage, "BURNED", "불탐") : stage_state(stage, side, two->source);
+    const char *state = two->burned ? tr(stage->model->language, "BURNED", "불탐")
+                                    : stage_state(stage, side, two->source);
     struct tank tank = {.title = stage_machine(stage, side, two->source),
                         .state = state,
                         .frame = state ? STYLE_GONE : STYLE_PLAIN};
@@ -114,18 +114,19 @@ static struct tank replica_tank(struct stage *stage, unsigned side,
                                 const struct pair_of_copies *two)
 {
     struct tank tank = lineup_tank(stage, side, two->replica);
-    tank.title = stage_print(stage, stage_in(stage, "%s, replica", "%s 레플리카"),
+    tank.title = stage_print(stage, tr(stage->model->language, "%s, replica", "%s 레플리카"),
                              stage_machine(stage, side, two->replica));
     if (lineup_is_dead(&tank))
         return tank;
     tank.most = two->most;
     tank.fill = stage->open ? FILL_HIDDEN : FILL_SAFE;
     tank.amount = stage->open ? two->most : two->acked - two->alone;
-    tank.lines[0] = stage->open
-                        ? (struct phrase){stage_in(stage, "has ?", "?건 있음"), STYLE_GUESS}
-                        : lineup_says(stage, STYLE_SAFE, "has %s", "%s건 있음", tank.amount);
+    tank.lines[0] =
+        stage->open ? (struct phrase){tr(stage->model->language, "has ?", "?건 있음"), STYLE_GUESS}
+                    : lineup_says(stage, STYLE_SAFE, "has %s", "%s건 있음", tank.amount);
     if (two->promoted)
-        tank.lines[1] = (struct phrase){stage_in(stage, "took over", "승격됨"), STYLE_PLAIN};
+        tank.lines[1] =
+            (struct phrase){tr(stage->model->language, "took over", "승격됨"), STYLE_PLAIN};
     return tank;
 }
 
@@ -136,8 +137,9 @@ static struct tank app_tank(struct stage *stage, unsigned side, const struct pai
     if (!stage_is_answered(stage, side, two->user))
         return tank;
     tank.lines[0] = lineup_says(stage, STYLE_PLAIN, "%s OKs", "OK %s건", two->acked);
-    tank.lines[1] = failed ? lineup_says(stage, STYLE_GONE, "%s errors", "오류 %s건", failed)
-                           : (struct phrase){stage_in(stage, "no error", "오류 없음"), STYLE_SAFE};
+    tank.lines[1] =
+        failed ? lineup_says(stage, STYLE_GONE, "%s errors", "오류 %s건", failed)
+               : (struct phrase){tr(stage->model->language, "no error", "오류 없음"), STYLE_SAFE};
     return tank;
 }
 
@@ -161,7 +163,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         {{.flows = runs && !two.cut,
           .fails = two.cut,
           .beat = stage->beat,
-          .below = two.cut ? stage_in(stage, "cut", "끊김") : NULL,
+          .below = two.cut ? tr(stage->model->language, "cut", "끊김") : NULL,
           .words = STYLE_GONE},
          {.tank = replica_tank(stage, side, &two)},
          .columns = {25, 0, 1}}};
@@ -173,13 +175,13 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     struct pair_of_copies two;
     if (!shop_asks_for(stage, ".acked_lost") || !two_take(stage, side, &two))
         return false;
-    *tally =
-        (struct tally){true, two.alone,
-                       !two.alone   ? FILL_SAFE
-                       : two.burned ? FILL_GONE
-                                    : FILL_WAITS,
-                       two.burned ? stage_in(stage, "gone", "사라짐")
-                                  : stage_in(stage, "that the replica lacks", "레플리카에 없음")};
+    *tally = (struct tally){
+        true, two.alone,
+        !two.alone   ? FILL_SAFE
+        : two.burned ? FILL_GONE
+                     : FILL_WAITS,
+        two.burned ? tr(stage->model->language, "gone", "사라짐")
+                   : tr(stage->model->language, "that the replica lacks", "레플리카에 없음")};
     return true;
 }
 

@@ -58,38 +58,40 @@ static struct tank sentinels_tank(struct stage *stage, unsigned side)
 {
     struct watch watch = watch_of(stage, side);
     const struct part *next = new_master(stage, side);
-    struct tank tank = {.title =
-                            stage_print(stage, stage_in(stage, "%u Sentinels", "Sentinel %u대"),
-                                        watch.count + watch.dead)};
+    struct tank tank = {
+        .title = stage_print(stage, tr(stage->model->language, "%u Sentinels", "Sentinel %u대"),
+                             watch.count + watch.dead)};
     if (watch.dead)
         tank.lines[2] = (struct phrase){
-            stage_print(stage, stage_in(stage, "%u of them dead", "그중 %u대 죽음"), watch.dead),
+            stage_print(stage, tr(stage->model->language, "%u of them dead", "그중 %u대 죽음"),
+                        watch.dead),
             STYLE_GONE};
     if (next) {
         tank.lines[0] = (struct phrase){
-            stage_print(stage, stage_in(stage, "made %s the master", "%s 서버를 승격함"),
+            stage_print(stage, tr(stage->model->language, "made %s the master", "%s 서버를 승격함"),
                         stage_machine(stage, side, next)),
             STYLE_SAFE};
         return tank;
     }
     if (watch.silence_ns < (int64_t)SECOND_NS) {
-        tank.lines[0] =
-            (struct phrase){stage_in(stage, "the master answers", "마스터가 응답함"), STYLE_SAFE};
+        tank.lines[0] = (struct phrase){
+            tr(stage->model->language, "the master answers", "마스터가 응답함"), STYLE_SAFE};
         return tank;
     }
     bool over = watch.silence_ns >= watch.limit_ns;
     tank.lines[0] = (struct phrase){
-        watch.down ? stage_print(stage,
-                                 stage_in(stage, "%u call it dead, %u votes",
-                                          "%u대가 죽음으로 판단, 찬성 %u"),
-                                 watch.down, (unsigned)watch.votes)
-                   : stage_in(stage, "dead or slow? they wait", "죽었나, 느린가? 기다리는 중"),
+        watch.down
+            ? stage_print(stage,
+                          tr(stage->model->language, "%u call it dead, %u votes",
+                             "%u대가 죽음으로 판단, 찬성 %u"),
+                          watch.down, (unsigned)watch.votes)
+            : tr(stage->model->language, "dead or slow? they wait", "죽었나, 느린가? 기다리는 중"),
         STYLE_RISK};
     tank.lines[1] = (struct phrase){
-        over ? stage_in(stage, "choosing a new master", "이제 새 마스터를 고르는 중")
-             : stage_print(stage, stage_in(stage, "waited %s of %s seconds", "%s초 / %s초 지남"),
-                           stage_seconds(stage, watch.silence_ns),
-                           stage_seconds(stage, watch.limit_ns)),
+        over ? tr(stage->model->language, "choosing a new master", "이제 새 마스터를 고르는 중")
+             : stage_print(
+                   stage, tr(stage->model->language, "waited %s of %s seconds", "%s초 / %s초 지남"),
+                   stage_seconds(stage, watch.silence_ns), stage_seconds(stage, watch.limit_ns)),
         STYLE_RISK};
     tank.fill = FILL_WAITS;
     tank.amount = watch.silence_ns;
@@ -116,8 +118,9 @@ static struct tank store_tank(struct stage *stage, unsigned side, const struct p
 static struct tank old_tank(struct stage *stage, unsigned side)
 {
     return store_tank(stage, side, old_master(stage, side),
-                      new_master(stage, side) ? stage_in(stage, "old master", "옛 마스터")
-                                              : stage_in(stage, "master", "마스터"));
+                      new_master(stage, side)
+                          ? tr(stage->model->language, "old master", "옛 마스터")
+                          : tr(stage->model->language, "master", "마스터"));
 }
 
 /* Who takes over; until then all who could. */
@@ -127,12 +130,13 @@ static struct tank next_tank(struct stage *stage, unsigned side)
     const struct part *next = new_master(stage, side), *old = old_master(stage, side);
     unsigned count = 0;
     if (next)
-        return store_tank(stage, side, next, stage_in(stage, "new master", "새 마스터"));
+        return store_tank(stage, side, next, tr(stage->model->language, "new master", "새 마스터"));
     for (uint32_t i = 0; i < look->part_count; i++)
         count += &look->parts[i] != old && part_keeps(&look->parts[i]);
     return (struct tank){
-        .title = stage_print(stage, stage_in(stage, "%u replicas", "레플리카 %u대"), count),
-        .lines = {{stage_in(stage, "not used yet", "아직 안 씀"), STYLE_DIM}}};
+        .title =
+            stage_print(stage, tr(stage->model->language, "%u replicas", "레플리카 %u대"), count),
+        .lines = {{tr(stage->model->language, "not used yet", "아직 안 씀"), STYLE_DIM}}};
 }
 
 static void draw_wait(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -193,7 +197,8 @@ static struct phrase fixed_writer(struct stage *stage, unsigned side)
         if (part_is_user(&look->parts[i]) && look->parts[i].to == old->id)
             writer = &look->parts[i];
     return (struct phrase){
-        writer ? stage_print(stage, stage_in(stage, "%s writes", "%s 쓰는 중"), writer->name)
+        writer ? stage_print(stage, tr(stage->model->language, "%s writes", "%s 쓰는 중"),
+                             writer->name)
                : NULL,
         STYLE_MOVES};
 }
@@ -212,25 +217,25 @@ static void draw_two(struct stage *stage, unsigned side, struct canvas *canvas)
         second.lines[1] = second.lines[0];
     }
     if (next && alone.number) {
-        first.lines[0] =
-            (struct phrase){stage_print(stage, stage_in(stage, "%s times OK", "%s건에 OK"),
-                                        stage_count(stage, alone.number)),
-                            style};
+        first.lines[0] = (struct phrase){
+            stage_print(stage, tr(stage->model->language, "%s times OK", "%s건에 OK"),
+                        stage_count(stage, alone.number)),
+            style};
         first.fill = alone.over ? FILL_GONE : FILL_WAITS;
         first.amount = alone.number;
         first.most = alone.number > other.number ? alone.number : other.number;
-        second.lines[0] =
-            (struct phrase){alone.over ? stage_in(stage, "never got them", "받은 적 없음")
-                                       : stage_in(stage, "lacks them", "여기에는 없음"),
-                            style};
+        second.lines[0] = (struct phrase){
+            alone.over ? tr(stage->model->language, "never got them", "받은 적 없음")
+                       : tr(stage->model->language, "lacks them", "여기에는 없음"),
+            style};
     } else if (next && !first.state) {
         first.lines[0] = (struct phrase){
-            alone.over      ? stage_in(stage, "a replica now", "이제 레플리카")
-            : alone.refuses ? stage_in(stage, "refuses writes", "쓰기를 거절함")
-                            : stage_in(stage, "acts as master", "아직 마스터로 동작"),
+            alone.over      ? tr(stage->model->language, "a replica now", "이제 레플리카")
+            : alone.refuses ? tr(stage->model->language, "refuses writes", "쓰기를 거절함")
+                            : tr(stage->model->language, "acts as master", "아직 마스터로 동작"),
             STYLE_PLAIN};
-        second.lines[0] =
-            (struct phrase){stage_in(stage, "misses nothing", "빠진 쓰기 없음"), STYLE_SAFE};
+        second.lines[0] = (struct phrase){
+            tr(stage->model->language, "misses nothing", "빠진 쓰기 없음"), STYLE_SAFE};
     }
     const struct box boxes[] = {{.across = true, .gap = 1},
                                 {.columns = {18, 0, 3}, .draw = tank_draw, .what = &first},
@@ -241,13 +246,13 @@ static void draw_two(struct stage *stage, unsigned side, struct canvas *canvas)
 static bool count_two(struct stage *stage, unsigned side, struct tally *tally)
 {
     struct alone alone = alone_of(stage, side);
-    *tally = (struct tally){true, alone.number,
-                            !alone.number ? FILL_SAFE
-                            : alone.over  ? FILL_GONE
-                                          : FILL_WAITS,
-                            alone.over
-                                ? stage_in(stage, "gone", "사라짐")
-                                : stage_in(stage, "only at the old master", "옛 마스터에만 있음")};
+    *tally = (struct tally){
+        true, alone.number,
+        !alone.number ? FILL_SAFE
+        : alone.over  ? FILL_GONE
+                      : FILL_WAITS,
+        alone.over ? tr(stage->model->language, "gone", "사라짐")
+                   : tr(stage->model->language, "only at the old master", "옛 마스터에만 있음")};
     return true;
 }
 

@@ -56,7 +56,8 @@ struct tank shop_tank(struct stage *stage, unsigned side, const struct shop *sho
     tank.amount = shop->waiting;
     tank.fill = FILL_WAITS;
     if (shop->hides_waiting)
-        tank.lines[1] = (struct phrase){stage_in(stage, "? wait", "?건 대기"), STYLE_GUESS};
+        tank.lines[1] =
+            (struct phrase){tr(stage->model->language, "? wait", "?건 대기"), STYLE_GUESS};
     tank.lines[0] = shop->waiting && !shop->hides_waiting
                         ? lineup_says(stage, STYLE_RISK, "%s wait", "%s건 대기", shop->waiting)
                         : lineup_says(stage, STYLE_PLAIN, "%s pages/s", "요청 %s/s",
@@ -67,15 +68,15 @@ struct tank shop_tank(struct stage *stage, unsigned side, const struct shop *sho
 struct framed shop_pool(struct stage *stage, const struct shop *shop, struct places_taken *places)
 {
     bool full = shop->used >= shop->size;
-    struct tank tank = {.title = stage_in(stage, "connection pool", "커넥션 풀")};
+    struct tank tank = {.title = tr(stage->model->language, "connection pool", "커넥션 풀")};
     *places = shop->hides_used
                   ? (struct places_taken){shop->size, shop->size, FILL_HIDDEN}
                   : (struct places_taken){shop->used, shop->size, full ? FILL_WAITS : FILL_MOVES};
-    tank.lines[0] =
-        (struct phrase){stage_print(stage, stage_in(stage, "%s of %s in use", "%s / %s 사용 중"),
-                                    shop->hides_used ? "?" : stage_count(stage, shop->used),
-                                    stage_count(stage, shop->size)),
-                        fill_style(places->fill)};
+    tank.lines[0] = (struct phrase){
+        stage_print(stage, tr(stage->model->language, "%s of %s in use", "%s / %s 사용 중"),
+                    shop->hides_used ? "?" : stage_count(stage, shop->used),
+                    stage_count(stage, shop->size)),
+        fill_style(places->fill)};
     return (struct framed){tank, places_taken_draw, places};
 }
 
@@ -100,7 +101,8 @@ struct tank shop_database(struct stage *stage, unsigned side, const struct shop 
         return tank;
     tank.most = CPU_ALL;
     if (lineup_hides(shop->look, shop->database, "throughput")) {
-        tank.lines[0] = (struct phrase){stage_in(stage, "? queries/s", "쿼리 ?/s"), STYLE_GUESS};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "? queries/s", "쿼리 ?/s"), STYLE_GUESS};
         tank.fill = FILL_HIDDEN;
         tank.amount = CPU_ALL;
         return tank;

@@ -60,16 +60,17 @@ static const char *node_words(struct stage *stage, unsigned side, const struct n
             : node->alone && !node->before && !node->hidden ? FILL_WAITS
                                                             : FILL_SAFE;
     if (node->dead)
-        return stage_print(stage, stage_in(stage, "dead for %s s", "%s초째 죽음"),
+        return stage_print(stage, tr(stage->model->language, "dead for %s s", "%s초째 죽음"),
                            stage_seconds(stage, (int64_t)(look->now_ns - node->part->stopped_ns)));
     if (node->refuses)
-        return stage_in(stage, "alive, refuses too", "살아 있지만 거절");
+        return tr(stage->model->language, "alive, refuses too", "살아 있지만 거절");
     if (node->before)
-        return stage_print(stage, stage_in(stage, "answers, %s is dead", "응답, %s는 죽음"),
+        return stage_print(stage,
+                           tr(stage->model->language, "answers, %s is dead", "응답, %s는 죽음"),
                            node->before->name);
     return node->alone && !node->hidden
-               ? stage_in(stage, "answers, no replica", "응답, 레플리카 없음")
-               : stage_in(stage, "answers", "응답");
+               ? tr(stage->model->language, "answers, no replica", "응답, 레플리카 없음")
+               : tr(stage->model->language, "answers", "응답");
 }
 
 struct node_row {

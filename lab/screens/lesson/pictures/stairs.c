@@ -105,15 +105,15 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     const struct ladder_side *heard = packets_heard(stage, side);
     const struct part *user = stage_user(stage, side);
     struct stairs stairs = {.now_ns = stage->looks[side]->now_ns,
-                            .connects = stage_in(stage, "connecting", "연결하기"),
-                            .asks = stage_in(stage, "the request", "요청과 응답")};
+                            .connects = tr(stage->model->language, "connecting", "연결하기"),
+                            .asks = tr(stage->model->language, "the request", "요청과 응답")};
     int64_t answers = user ? look_number(stage->looks[side], user, "acked") : 0;
-    stairs.answers =
-        answers
-            ? stage_print(stage,
-                          stage_in(stage, answers == 1 ? "%s answer" : "%s answers", "응답 %s건"),
-                          stage_count(stage, answers))
-            : "";
+    stairs.answers = answers
+                         ? stage_print(stage,
+                                       tr(stage->model->language,
+                                          answers == 1 ? "%s answer" : "%s answers", "응답 %s건"),
+                                       stage_count(stage, answers))
+                         : "";
     if (stage->open) {
         picture_connections.draw(stage, side, canvas);
         return;
@@ -131,7 +131,7 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     if (lesson_unit(stage->now.question, &scale) != UNIT_DURATION)
         return false;
     *tally = (struct tally){mean_ns > 0, mean_ns / scale, FILL_MOVES,
-                            stage_in(stage, "on average", "(평균)")};
+                            tr(stage->model->language, "on average", "(평균)")};
     return true;
 }
 

@@ -40,15 +40,18 @@ static void gate_take(struct stage *stage, struct storm *storm)
                 lineup_says(stage, storm->due > limit / (int64_t)RATE_ONE ? STYLE_RISK : STYLE_DIM,
                             "at most %s/s", "최대 %s/s 통과", limit / (int64_t)RATE_ONE);
     } else if (storm->hidden || state->hidden) {
-        storm->gate = (struct phrase){stage_in(stage, "breaker ?", "브레이커 ?"), STYLE_GUESS};
-    } else if (strcmp(state->value.words, "open") == 0) {
         storm->gate =
-            (struct phrase){stage_in(stage, "─/ breaker open", "─/ 서킷 열림"), STYLE_GONE};
+            (struct phrase){tr(stage->model->language, "breaker ?", "브레이커 ?"), STYLE_GUESS};
+    } else if (strcmp(state->value.words, "open") == 0) {
+        storm->gate = (struct phrase){tr(stage->model->language, "─/ breaker open", "─/ 서킷 열림"),
+                                      STYLE_GONE};
         storm->shut = true;
     } else if (strcmp(state->value.words, "closed") == 0) {
-        storm->gate = (struct phrase){stage_in(stage, "breaker closed", "서킷 닫힘"), STYLE_SAFE};
+        storm->gate =
+            (struct phrase){tr(stage->model->language, "breaker closed", "서킷 닫힘"), STYLE_SAFE};
     } else {
-        storm->gate = (struct phrase){stage_in(stage, "─/ half open", "─/ 반만 열림"), STYLE_RISK};
+        storm->gate =
+            (struct phrase){tr(stage->model->language, "─/ half open", "─/ 반만 열림"), STYLE_RISK};
     }
 }
 
@@ -77,10 +80,11 @@ static bool storm_take(struct stage *stage, unsigned side, struct storm *storm)
 static struct framed app_frame(struct stage *stage, const struct storm *storm, struct throng *field)
 {
     int64_t retries = storm->retries > 0 ? storm->retries : 0, most = 3 * storm->due;
-    struct tank tank = {.title = stage_in(stage, "the app", "앱")};
+    struct tank tank = {.title = tr(stage->model->language, "the app", "앱")};
     tank.lines[0] = lineup_says(stage, STYLE_MOVES, "%s orders/s", "주문 %s/s", storm->due);
     if (storm->hidden)
-        tank.lines[1] = (struct phrase){stage_in(stage, "? retries/s", "재시도 ?/s"), STYLE_GUESS};
+        tank.lines[1] =
+            (struct phrase){tr(stage->model->language, "? retries/s", "재시도 ?/s"), STYLE_GUESS};
     else if (storm->retries >= 0)
         tank.lines[1] = lineup_says(stage, retries ? STYLE_RISK : STYLE_DIM, "+ %s retries/s",
                                     "+ 재시도 %s/s", retries);
@@ -96,16 +100,18 @@ static struct framed app_frame(struct stage *stage, const struct storm *storm, s
 static struct framed queue_frame(struct stage *stage, const struct storm *storm,
                                  struct throng *field)
 {
-    struct tank tank = {.title = stage_in(stage, "queue", "큐")};
+    struct tank tank = {.title = tr(stage->model->language, "queue", "큐")};
     int64_t left = storm->left.queued_left,
             most = storm->queued > QUEUE_FULL ? storm->queued : QUEUE_FULL;
     uint64_t limit = look_setting(storm->look, storm->server, "queue");
     if (storm->dead) {
-        tank.lines[0] = (struct phrase){stage_in(stage, "thrown away", "큐가 사라짐"), STYLE_PLAIN};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "thrown away", "큐가 사라짐"), STYLE_PLAIN};
         return (struct framed){.tank = tank};
     }
     if (storm->hidden) {
-        tank.lines[0] = (struct phrase){stage_in(stage, "? wait", "?건 대기"), STYLE_GUESS};
+        tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "? wait", "?건 대기"), STYLE_GUESS};
         *field = (struct throng){{.spans = {meter_span(FILL_HIDDEN, 1)}, .most = 1}, true};
         return (struct framed){tank, throng_draw, field};
     }
@@ -116,8 +122,8 @@ static struct framed queue_frame(struct stage *stage, const struct storm *storm,
     else if (limit < (uint64_t)most)
         tank.lines[0] = lineup_says(stage, STYLE_DIM, "room for %s", "최대 %s건", (int64_t)limit);
     else
-        tank.lines[0] =
-            (struct phrase){stage_in(stage, "none given up", "포기한 요청 없음"), STYLE_DIM};
+        tank.lines[0] = (struct phrase){
+            tr(stage->model->language, "none given up", "포기한 요청 없음"), STYLE_DIM};
     *field = (struct throng){.meter = {.spans = {meter_span(FILL_GONE, left),
                                                  {storm->queued - left, {"●", STYLE_MOVES}}},
                                        .most = most}};
@@ -135,8 +141,8 @@ static struct framed threads_frame(struct stage *stage, unsigned side, const str
     if (lineup_is_dead(&tank))
         return (struct framed){.tank = tank};
     if (storm->hidden) {
-        tank.lines[0] = (struct phrase){stage_in(stage, "? useful answers/s", "쓸모 있는 응답 ?/s"),
-                                        STYLE_GUESS};
+        tank.lines[0] = (struct phrase){
+            tr(stage->model->language, "? useful answers/s", "쓸모 있는 응답 ?/s"), STYLE_GUESS};
         *field = (struct throng){{.spans = {meter_span(FILL_HIDDEN, 1)}, .most = 1}, true};
         return (struct framed){tank, throng_draw, field};
     }
@@ -146,7 +152,7 @@ static struct framed threads_frame(struct stage *stage, unsigned side, const str
                                        : STYLE_DIM,
                                 "%s useful answers/s", "쓸모 있는 응답 %s/s", useful);
     tank.lines[1] = (struct phrase){
-        stage_print(stage, stage_in(stage, "%s busy, CPU %d %%", "%s개 바쁨, CPU %d %%"),
+        stage_print(stage, tr(stage->model->language, "%s busy, CPU %d %%", "%s개 바쁨, CPU %d %%"),
                     stage_count(stage, storm->busy),
                     look->now_ns ? (int)((cpu * 100 + CPU_ALL / 2) / CPU_ALL) : 0),
         storm->busy >= storm->threads ? STYLE_RISK : STYLE_DIM};
@@ -188,18 +194,19 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     int64_t seconds = 0;
     if (user && stage->now.question->form == QUESTION_CHOICE) {
         int64_t useful = look_number(stage->looks[side], user, "throughput");
-        *tally = (struct tally){!lineup_hides(stage->looks[side], user, "throughput"), useful,
-                                useful ? FILL_SAFE : FILL_GONE,
-                                stage_in(stage, "useful answers a second", "매초 쓸모 있는 응답")};
+        *tally = (struct tally){
+            !lineup_hides(stage->looks[side], user, "throughput"), useful,
+            useful ? FILL_SAFE : FILL_GONE,
+            tr(stage->model->language, "useful answers a second", "매초 쓸모 있는 응답")};
         return true;
     }
     if (!shop_asks_for(stage, ".dark.since"))
         return false;
     if (!shop_counted(stage, side, &seconds))
-        *tally = tally_none(stage_in(stage, "not counted yet", "아직 세기 전"));
+        *tally = tally_none(tr(stage->model->language, "not counted yet", "아직 세기 전"));
     else
         *tally = (struct tally){true, seconds, seconds ? FILL_GONE : FILL_SAFE,
-                                stage_in(stage, "down", "죽어 있음")};
+                                tr(stage->model->language, "down", "죽어 있음")};
     return true;
 }
 

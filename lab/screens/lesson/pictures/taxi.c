@@ -51,20 +51,21 @@ static void street_draw(struct canvas *canvas, const void *what)
 static void streets_take(struct stage *stage, const struct ride *ride, struct street streets[2])
 {
     const struct phone_sight *phone = ride->phone;
-    const char *word = stage_in(stage, "TAXI", "택시");
+    const char *word = tr(stage->model->language, "TAXI", "택시");
     bool half = stage->sides > 1;
     enum fill fill = ride->hidden                  ? FILL_HIDDEN
                      : !phone->answered            ? FILL_OVER
                      : phone->shows < phone->moves ? FILL_WAITS
                                                    : FILL_MOVES;
-    streets[0] = (struct street){
-        {half ? stage_in(stage, "real", "실제") : stage_in(stage, "the taxi", "실제 택시"),
-         STYLE_STRONG},
-        {phone->moves, 0, phone->moves, UINT64_MAX, FILL_MOVES, word}};
-    streets[1] = (struct street){
-        {half ? stage_in(stage, "phone", "휴대폰") : stage_in(stage, "on the phone", "휴대폰 화면"),
-         STYLE_STRONG},
-        {phone->moves, phone->first, phone->shows, phone->shown, fill, word}};
+    streets[0] = (struct street){{half ? tr(stage->model->language, "real", "실제")
+                                       : tr(stage->model->language, "the taxi", "실제 택시"),
+                                  STYLE_STRONG},
+                                 {phone->moves, 0, phone->moves, UINT64_MAX, FILL_MOVES, word}};
+    streets[1] =
+        (struct street){{half ? tr(stage->model->language, "phone", "휴대폰")
+                              : tr(stage->model->language, "on the phone", "휴대폰 화면"),
+                         STYLE_STRONG},
+                        {phone->moves, phone->first, phone->shows, phone->shown, fill, word}};
 }
 
 /* How far behind the phone is. */
@@ -74,9 +75,11 @@ static struct phrase behind_words(struct stage *stage, const struct ride *ride)
     int64_t moves = (int64_t)(phone->moves - phone->shows),
             ms = (int64_t)(phone->behind_ns / MS_NS);
     if (ride->hidden)
-        return (struct phrase){stage_in(stage, "? behind", "얼마나 늦을까요?"), STYLE_GUESS};
+        return (struct phrase){tr(stage->model->language, "? behind", "얼마나 늦을까요?"),
+                               STYLE_GUESS};
     if (!phone->answered)
-        return (struct phrase){stage_in(stage, "no position yet", "아직 위치 없음"), STYLE_DIM};
+        return (struct phrase){tr(stage->model->language, "no position yet", "아직 위치 없음"),
+                               STYLE_DIM};
     if (moves > 1 || ms >= 1000)
         return (struct phrase){crowd_words(stage, moves > 1 ? "%s moves behind" : "%s move behind",
                                            "%s번 뒤처짐", moves),
@@ -85,7 +88,7 @@ static struct phrase behind_words(struct stage *stage, const struct ride *ride)
         return (struct phrase){crowd_words(stage, "%s ms behind", "%s ms째 뒤처짐", ms),
                                STYLE_RISK};
     if (!phone->late_ns)
-        return (struct phrase){stage_in(stage, "up to date", "최신 위치"), STYLE_PLAIN};
+        return (struct phrase){tr(stage->model->language, "up to date", "최신 위치"), STYLE_PLAIN};
     return (struct phrase){crowd_words(stage, "shown %s ms late", "%s ms 늦게 보임",
                                        (int64_t)(phone->late_ns / MS_NS)),
                            STYLE_PLAIN};
@@ -95,18 +98,22 @@ static struct phrase asks_words(struct stage *stage, unsigned side, const struct
 {
     const struct phone_sight *phone = ride->phone;
     if (ride->dead)
-        return (struct phrase){stage_print(stage, stage_in(stage, "server %s", "서버 %s"),
+        return (struct phrase){stage_print(stage,
+                                           tr(stage->model->language, "server %s", "서버 %s"),
                                            stage_state(stage, side, ride->server)),
                                STYLE_GONE};
     if (ride->phone->polls && phone->asks_in_ns && !phone->waits)
-        return (struct phrase){stage_print(stage, stage_in(stage, "asks in %s s", "%s초 뒤 폴링"),
-                                           stage_seconds(stage, (int64_t)phone->asks_in_ns)),
-                               STYLE_MOVES};
+        return (struct phrase){
+            stage_print(stage, tr(stage->model->language, "asks in %s s", "%s초 뒤 폴링"),
+                        stage_seconds(stage, (int64_t)phone->asks_in_ns)),
+            STYLE_MOVES};
     if (!phone->connected)
-        return (struct phrase){stage_in(stage, "not connected", "연결 없음"), STYLE_RISK};
-    return (struct phrase){ride->phone->told    ? stage_in(stage, "is told", "푸시 대기")
-                           : ride->phone->polls ? stage_in(stage, "asks now", "폴링 중")
-                                                : stage_in(stage, "has asked, waits", "응답 대기"),
+        return (struct phrase){tr(stage->model->language, "not connected", "연결 없음"),
+                               STYLE_RISK};
+    return (struct phrase){ride->phone->told ? tr(stage->model->language, "is told", "푸시 대기")
+                           : ride->phone->polls
+                               ? tr(stage->model->language, "asks now", "폴링 중")
+                               : tr(stage->model->language, "has asked, waits", "응답 대기"),
                            STYLE_MOVES};
 }
 
@@ -117,12 +124,13 @@ static struct phrase phone_words(struct stage *stage, const struct ride *ride)
     uint64_t count = phone->shows - phone->first + 1;
     uint64_t all = count < SIGHT_MOVES ? ((uint64_t)1 << count) - 1 : UINT64_MAX;
     if (!ride->hidden && phone->answered && (phone->shown & all) != all)
-        return (struct phrase){stage_in(stage, "x: a move never shown", "x: 끝내 안 보인 이동"),
-                               STYLE_GONE};
+        return (struct phrase){
+            tr(stage->model->language, "x: a move never shown", "x: 끝내 안 보인 이동"),
+            STYLE_GONE};
     return (struct phrase){
         ride->look->crowd.came > 1
             ? crowd_words(stage, "one of %s phones", "휴대폰 %s대 중 하나", ride->look->crowd.came)
-            : stage_in(stage, "one phone", "휴대폰 한 대"),
+            : tr(stage->model->language, "one phone", "휴대폰 한 대"),
         STYLE_DIM};
 }
 
@@ -146,20 +154,20 @@ static struct exchange exchange_of(struct stage *stage, unsigned side, const str
     bool hidden = crowd_hides(ride->look, ride->crowd, "requests");
     bool open = !ride->dead && look_number(ride->look, ride->crowd, "connections") > 0;
     return (struct exchange){
-        {.title = stage_in(stage, "phones", "휴대폰")},
-        crowd_tank(stage, side, ride->server, stage_in(stage, "server", "서버")),
+        {.title = tr(stage->model->language, "phones", "휴대폰")},
+        crowd_tank(stage, side, ride->server, tr(stage->model->language, "server", "서버")),
         {.flows = !told,
          .fails = ride->dead && !told,
          .beat = stage->beat,
-         .above = hidden ? stage_in(stage, "where is it?", "지금 어디?")
+         .above = hidden ? tr(stage->model->language, "where is it?", "지금 어디?")
                          : crowd_words(stage, "%s requests", "요청 %s건",
                                        look_number(ride->look, ride->crowd, "requests"))},
         {.flows = open,
          .back = true,
          .beat = stage->beat,
          .below = !open   ? NULL
-                  : polls ? stage_in(stage, "an answer each", "매번 응답")
-                          : stage_in(stage, "only for a move", "움직일 때만")}};
+                  : polls ? tr(stage->model->language, "an answer each", "매번 응답")
+                          : tr(stage->model->language, "only for a move", "움직일 때만")}};
 }
 
 static void exchange_draw(struct canvas *canvas, const void *what)
@@ -191,7 +199,7 @@ static struct gauge bytes_gauge(struct stage *stage, unsigned side, const struct
     double most = (double)(bytes > other ? bytes : other) * (now_ns + (double)AHEAD_NS) / now_ns;
     int64_t tenths = (bytes + 50000) / 100000;
     struct gauge gauge = {
-        stage_in(stage, "bytes", "전송량"), "?", 1, 1, FILL_HIDDEN, .endless = true};
+        tr(stage->model->language, "bytes", "전송량"), "?", 1, 1, FILL_HIDDEN, .endless = true};
     if (crowd_hides(ride->look, ride->crowd, "bytes"))
         return gauge;
     gauge.words = bytes < 1000000 ? stage_print(stage, "0.%02d MB", (int)(bytes / 10000))
@@ -213,7 +221,7 @@ static struct share_bar share_of(struct stage *stage, const struct ride *ride)
 {
     int64_t seen = look_number(ride->look, ride->crowd, "updates_seen");
     int64_t missed = look_number(ride->look, ride->crowd, "updates_missed");
-    struct share_bar bar = {{stage_in(stage, "all phones", "모든 휴대폰"), STYLE_PLAIN},
+    struct share_bar bar = {{tr(stage->model->language, "all phones", "모든 휴대폰"), STYLE_PLAIN},
                             {.spans = {meter_span(FILL_HIDDEN, 1)}, .most = 1}};
     if (!ride->hidden)
         bar.meter =
@@ -278,9 +286,10 @@ static struct tally bytes_tally(struct stage *stage, unsigned side)
     if (!bytes || !other)
         return (struct tally){.words = ""};
     if (bytes <= other)
-        return (struct tally){true, 1, FILL_SAFE, stage_in(stage, "for comparison", "기준")};
+        return (struct tally){true, 1, FILL_SAFE,
+                              tr(stage->model->language, "for comparison", "기준")};
     return (struct tally){true, (bytes + other / 2) / other, FILL_WAITS,
-                          stage_in(stage, "times the bytes", "배의 전송량")};
+                          tr(stage->model->language, "times the bytes", "배의 전송량")};
 }
 
 static bool count(struct stage *stage, unsigned side, struct tally *tally)
@@ -290,8 +299,8 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
         return false;
     if (crowd_count(stage, side, "delay_mean", tally)) {
         tally->fill = FILL_WAITS;
-        tally->words =
-            stage_in(stage, "late, on average of all phones", "늦음 (모든 휴대폰의 평균)");
+        tally->words = tr(stage->model->language, "late, on average of all phones",
+                          "늦음 (모든 휴대폰의 평균)");
         return true;
     }
     if (stage->now.question->form != QUESTION_CHOICE)
@@ -300,8 +309,9 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     int64_t all = seen + look_number(ride.look, ride.crowd, "updates_missed");
     *tally = stage->sides > 1
                  ? bytes_tally(stage, side)
-                 : (struct tally){all > 0, all ? (100 * seen + all / 2) / all : 0, FILL_MOVES,
-                                  stage_in(stage, "% of all moves are shown", "%의 이동만 보임")};
+                 : (struct tally){
+                       all > 0, all ? (100 * seen + all / 2) / all : 0, FILL_MOVES,
+                       tr(stage->model->language, "% of all moves are shown", "%의 이동만 보임")};
     return true;
 }
 

@@ -60,7 +60,8 @@ static struct lineup_link part_link(struct stage *stage, unsigned side,
                                .columns = {13, 0, 1},
                                .rank = 1};
     if (!watched->dead)
-        link.frame.tank.lines[0] = (struct phrase){stage_in(stage, "runs", "정상"), STYLE_SAFE};
+        link.frame.tank.lines[0] =
+            (struct phrase){tr(stage->model->language, "runs", "정상"), STYLE_SAFE};
     return link;
 }
 
@@ -68,8 +69,8 @@ static const char *message_words(struct stage *stage, const struct news *news)
 {
     return stage_print(stage,
                        news->what == TRACE_PAGED
-                           ? stage_in(stage, "%d s: called", "%d초: 호출")
-                           : stage_in(stage, "%d s: resolved", "%d초: 해결됨"),
+                           ? tr(stage->model->language, "%d s: called", "%d초: 호출")
+                           : tr(stage->model->language, "%d s: resolved", "%d초: 해결됨"),
                        (int)(news->time_ns / SECOND_NS));
 }
 
@@ -77,15 +78,16 @@ static struct lineup_link phone_link(struct stage *stage, unsigned side,
                                      const struct watched *watched, struct bell *bell)
 {
     const struct news *last = watched->last;
-    struct lineup_link link = {.frame = {{.title = stage_in(stage, "phone", "전화")}, NULL, bell},
-                               .columns = {12, 0, 2}};
+    struct lineup_link link = {
+        .frame = {{.title = tr(stage->model->language, "phone", "전화")}, NULL, bell},
+        .columns = {12, 0, 2}};
     struct tank *tank = &link.frame.tank;
     if (is_secret(stage, side, watched)) {
         *tank = (struct tank){.title = tank->title, .fill = FILL_HIDDEN, .amount = 1, .most = 1};
         return link;
     }
     if (!last) {
-        tank->lines[0] = (struct phrase){stage_in(stage, "silent", "조용함"),
+        tank->lines[0] = (struct phrase){tr(stage->model->language, "silent", "조용함"),
                                          watched->dead ? STYLE_RISK : STYLE_DIM};
         return link;
     }
@@ -93,14 +95,15 @@ static struct lineup_link phone_link(struct stage *stage, unsigned side,
     if (rings && stage->looks[side]->now_ns - last->time_ns > RINGS_NS) {
         tank->lines[0] = (struct phrase){message_words(stage, last), STYLE_PLAIN};
         if (watched->alert->hidden)
-            tank->lines[1] = (struct phrase){stage_in(stage, "next: ?", "다음: ?"), STYLE_GUESS};
+            tank->lines[1] =
+                (struct phrase){tr(stage->model->language, "next: ?", "다음: ?"), STYLE_GUESS};
         return link;
     }
-    *bell = (struct bell){
-        {rings ? stage_in(stage, "RINGS", "울립니다") : stage_in(stage, "RESOLVED", "해결됨"),
-         rings ? STYLE_GONE : STYLE_SAFE},
-        rings,
-        stage->beat};
+    *bell = (struct bell){{rings ? tr(stage->model->language, "RINGS", "울립니다")
+                                 : tr(stage->model->language, "RESOLVED", "해결됨"),
+                           rings ? STYLE_GONE : STYLE_SAFE},
+                          rings,
+                          stage->beat};
     tank->frame = bell->word.style;
     if (watched->earlier)
         tank->lines[0] = (struct phrase){message_words(stage, watched->earlier), STYLE_DIM};
@@ -150,7 +153,8 @@ static void four_take(struct stage *stage, unsigned side, const struct watched *
         int64_t took_ns = !begun ? 0 : (int64_t)((over ? at_ns[i + 1] : now_ns) - at_ns[i]);
         enum style style = over ? STYLE_PLAIN : begun ? STYLE_RISK : STYLE_DIM;
         four->pieces[i] = (struct piece){took_ns, over ? FILL_OVER : FILL_WAITS, NULL};
-        four->rows[i] = (struct lane){.label = {stage_in(stage, names[i][0], names[i][1]), style}};
+        four->rows[i] =
+            (struct lane){.label = {tr(stage->model->language, names[i][0], names[i][1]), style}};
         if (begun)
             four->rows[i].words =
                 lineup_says(stage, style, "%2s s", "%2s초",
@@ -171,7 +175,7 @@ static struct lineup_link monitor_link(struct stage *stage, unsigned side,
                  .beat = stage->beat},
         .frame = {.tank = lineup_tank(stage, side, watched->monitor)},
         .columns = {31, 40, 4}};
-    link.frame.tank.title = stage_in(stage, "the monitor", "모니터");
+    link.frame.tank.title = tr(stage->model->language, "the monitor", "모니터");
     return link;
 }
 
@@ -187,11 +191,12 @@ static void secret_take(struct stage *stage, unsigned side, const struct watched
     tank->lines[0] = lineup_says(stage, STYLE_PLAIN, "scrapes every %s s", "%s초마다 지표 수집",
                                  stage_setting(stage, side, watched->monitor, "scrape_interval") /
                                      (int64_t)SECOND_NS);
-    tank->lines[1] = (struct phrase){
-        stage_print(stage, stage_in(stage, "calls if %s", "조건: %s"), watched->alert->expression),
-        STYLE_PLAIN};
-    tank->lines[2] =
-        (struct phrase){stage_in(stage, "how long does it wait?", "얼마나 기다릴까?"), STYLE_GUESS};
+    tank->lines[1] =
+        (struct phrase){stage_print(stage, tr(stage->model->language, "calls if %s", "조건: %s"),
+                                    watched->alert->expression),
+                        STYLE_PLAIN};
+    tank->lines[2] = (struct phrase){
+        tr(stage->model->language, "how long does it wait?", "얼마나 기다릴까?"), STYLE_GUESS};
     tank->fill = FILL_HIDDEN;
     tank->most = is_secret(stage, side, watched);
 }
@@ -216,7 +221,7 @@ static void draw_waits(struct stage *stage, unsigned side, struct canvas *canvas
     } else if (!lineup_is_dead(&monitor->tank)) {
         four_take(stage, side, &watched, &four);
         *monitor = (struct framed){
-            {.title = stage_in(stage, "the monitor waits for", "모니터의 네 가지 대기")},
+            {.title = tr(stage->model->language, "the monitor waits for", "모니터의 네 가지 대기")},
             lanes_draw,
             &four.lanes};
     }
@@ -232,10 +237,11 @@ static bool count_waits(struct stage *stage, unsigned side, struct tally *tally)
     int64_t dark = look_number(stage->looks[side], user, "dark") / (int64_t)SECOND_NS;
     *tally = (struct tally){
         true, dark, dark ? FILL_GONE : FILL_MOVES,
-        watched.last
-            ? stage_in(stage, "without service, then THE PHONE RINGS", "만에 전화가 울립니다")
-        : dark ? stage_in(stage, "without service, and no call yet", "동안 장애, 전화는 아직")
-               : stage_in(stage, "without service so far", "아직 장애 없음")};
+        watched.last ? tr(stage->model->language, "without service, then THE PHONE RINGS",
+                          "만에 전화가 울립니다")
+        : dark       ? tr(stage->model->language, "without service, and no call yet",
+                          "동안 장애, 전화는 아직")
+               : tr(stage->model->language, "without service so far", "아직 장애 없음")};
     return user != NULL;
 }
 
@@ -251,19 +257,22 @@ static void sees_take(struct stage *stage, unsigned side, const struct watched *
         tank->most = 1;
         return;
     }
-    tank->lines[0] = view->known ? lineup_says(stage, STYLE_STRONG, "last value: %s",
-                                               "마지막 값: %s", view->thousandths / 1000)
-                                 : (struct phrase){stage_in(stage, "has no value", "값이 없음"),
-                                                   watched->dead ? STYLE_GONE : STYLE_DIM};
+    tank->lines[0] = view->known
+                         ? lineup_says(stage, STYLE_STRONG, "last value: %s", "마지막 값: %s",
+                                       view->thousandths / 1000)
+                         : (struct phrase){tr(stage->model->language, "has no value", "값이 없음"),
+                                           watched->dead ? STYLE_GONE : STYLE_DIM};
     tank->lines[1] =
         view->state == ALERT_FIRING
-            ? (struct phrase){stage_in(stage, "the alert fires", "조건에 맞음: 경보 중"),
+            ? (struct phrase){tr(stage->model->language, "the alert fires", "조건에 맞음: 경보 중"),
                               STYLE_RISK}
         : view->state == ALERT_PENDING
-            ? (struct phrase){stage_in(stage, "the alert is pending", "조건에 맞음: 대기 중"),
+            ? (struct phrase){tr(stage->model->language, "the alert is pending",
+                                 "조건에 맞음: 대기 중"),
                               STYLE_RISK}
-            : (struct phrase){stage_in(stage, "so the rule does not hold", "그래서 조건에 안 맞음"),
-                              STYLE_SAFE};
+            : (struct phrase){
+                  tr(stage->model->language, "so the rule does not hold", "그래서 조건에 안 맞음"),
+                  STYLE_SAFE};
 }
 
 static void draw_resolved(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -290,11 +299,12 @@ static bool count_resolved(struct stage *stage, unsigned side, struct tally *tal
     if (!watched_take(stage, side, &watched) || stage->now.question->form == QUESTION_NUMBER)
         return false;
     int64_t firing = look_number(stage->looks[side], watched.monitor, "firing");
-    const char *words = firing == 1 ? stage_in(stage, "alert fires", "개 경보 발생 중")
-                                    : stage_in(stage, "alerts fire", "개 경보 발생 중");
+    const char *words = firing == 1 ? tr(stage->model->language, "alert fires", "개 경보 발생 중")
+                                    : tr(stage->model->language, "alerts fire", "개 경보 발생 중");
     if (watched.dead)
-        words = stage_print(stage, stage_in(stage, "%s, and %s is dead", "%s, %s 서버는 죽어 있음"),
-                            words, watched.part->name);
+        words = stage_print(
+            stage, tr(stage->model->language, "%s, and %s is dead", "%s, %s 서버는 죽어 있음"),
+            words, watched.part->name);
     *tally = (struct tally){true, firing,
                             firing         ? FILL_WAITS
                             : watched.dead ? FILL_GONE

@@ -71,9 +71,9 @@ static const char *amount_words(struct stage *stage, const struct wall_use *use,
 static const char *use_words(struct stage *stage, const struct wall_use *use, int columns)
 {
     const char *used = amount_words(stage, use, use->used, true), *both = used;
-    const char *full = stage_in(stage, "FULL", "가득 참");
+    const char *full = tr(stage->model->language, "FULL", "가득 참");
     if (use->unit != UNIT_PERCENT && use->limit != UINT64_MAX)
-        both = stage_print(stage, stage_in(stage, "%s of %s", "%s / %s"),
+        both = stage_print(stage, tr(stage->model->language, "%s of %s", "%s / %s"),
                            amount_words(stage, use, use->used, false),
                            amount_words(stage, use, use->limit, true));
     const char *all = use->full ? stage_print(stage, "%s %s", both, full) : both;
@@ -87,14 +87,11 @@ static struct gauge gauge_of(struct stage *stage, const struct door *door, int r
 {
     enum server_wall wall = rows[row].wall;
     const struct wall_use *use = &door->look->walls.of[wall];
-    struct gauge gauge = {stage_in(stage, rows[row].en, rows[row].ko),
-                          "?",
-                          1,
-                          1,
-                          FILL_HIDDEN,
-                          .rank = wall == WALL_CONNECTIONS && door->talks ? WALLS : 1 + row};
+    struct gauge gauge = {
+        tr(stage->model->language, rows[row].en, rows[row].ko),           "?", 1, 1, FILL_HIDDEN,
+        .rank = wall == WALL_CONNECTIONS && door->talks ? WALLS : 1 + row};
     if (wall == WALL_THREADS && door->look->walls.loops)
-        gauge.label = stage_in(stage, "event loops", "이벤트 루프");
+        gauge.label = tr(stage->model->language, "event loops", "이벤트 루프");
     if (is_hidden(door, row))
         return gauge;
     gauge.endless = use->limit == UINT64_MAX;
@@ -137,7 +134,8 @@ static bool is_out_of_memory(const struct door *door)
 
 static struct tank server_tank(struct stage *stage, unsigned side, const struct door *door)
 {
-    struct tank tank = crowd_tank(stage, side, door->server, stage_in(stage, "server", "서버"));
+    struct tank tank =
+        crowd_tank(stage, side, door->server, tr(stage->model->language, "server", "서버"));
     tank.fill = FILL_GONE;
     tank.amount = tank.most = !door->server->up;
     if (!tank.state && is_out_of_memory(door)) {
@@ -155,7 +153,7 @@ static struct tank comers_tank(struct stage *stage, const struct door *door, str
     const struct look *look = door->look;
     int64_t came = look->crowd.came, waiting = look_number(look, door->user, "connecting");
     int64_t gone = look_number(look, door->user, "gave_up");
-    struct tank tank = {.title = stage_in(stage, "people", "사람들"),
+    struct tank tank = {.title = tr(stage->model->language, "people", "사람들"),
                         .lines = {{crowd_words(stage, "%s came", "%s명 도착", came), STYLE_PLAIN}}};
     *throng = (struct throng){
         {.spans = {meter_span(FILL_MOVES, look_number(look, door->user, "connections")),
@@ -163,7 +161,8 @@ static struct tank comers_tank(struct stage *stage, const struct door *door, str
          .most = (int64_t)look_setting(look, door->user, "connections")},
         false};
     if (crowd_hides(look, door->user, "connections")) {
-        tank.lines[1] = (struct phrase){stage_in(stage, "? are in", "접속 ?명"), STYLE_GUESS};
+        tank.lines[1] =
+            (struct phrase){tr(stage->model->language, "? are in", "접속 ?명"), STYLE_GUESS};
         throng->meter.spans[0] = meter_span(FILL_HIDDEN, came);
         throng->meter.spans[1].amount = throng->meter.spans[2].amount = 0;
         return tank;
@@ -189,12 +188,13 @@ static int64_t sent_each_second(const struct door *door)
 static struct tank talkers_tank(struct stage *stage, const struct door *door)
 {
     int64_t sent = sent_each_second(door);
-    struct tank tank = {.title = stage_in(stage, "people", "사람들")};
+    struct tank tank = {.title = tr(stage->model->language, "people", "사람들")};
     if (door->user->stays)
         tank.lines[0] = (struct phrase){
             crowd_words(stage, "%s came", "%s명", door->look->crowd.came), STYLE_PLAIN};
-    tank.lines[1] = sent ? (struct phrase){stage_in(stage, "they send", "보내는 양"), STYLE_PLAIN}
-                         : (struct phrase){stage_in(stage, "silent", "메시지 없음"), STYLE_DIM};
+    tank.lines[1] =
+        sent ? (struct phrase){tr(stage->model->language, "they send", "보내는 양"), STYLE_PLAIN}
+             : (struct phrase){tr(stage->model->language, "silent", "메시지 없음"), STYLE_DIM};
     if (sent)
         tank.lines[2] = (struct phrase){crowd_words(stage, "%s/s", "%s/s", sent), STYLE_MOVES};
     return tank;
@@ -212,7 +212,7 @@ static struct tank line_tank(struct stage *stage, const struct door *door, struc
                                  : sent},
         false};
     return (struct tank){
-        .title = stage_in(stage, "in line", "대기 줄"),
+        .title = tr(stage->model->language, "in line", "대기 줄"),
         .lines = {hidden ? (struct phrase){"?", STYLE_GUESS}
                          : (struct phrase){crowd_words(stage, "%s wait", "%s건", queued),
                                            queued ? STYLE_RISK : STYLE_DIM}}};
@@ -247,7 +247,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     const struct tank database = {
         .title = "DB",
         .lines = {{stage_value(stage, UNIT_DURATION, external_ns), STYLE_PLAIN},
-                  {stage_in(stage, "each", "한 건에"), STYLE_DIM}}};
+                  {tr(stage->model->language, "each", "한 건에"), STYLE_DIM}}};
     bool sends = sent_each_second(&door) > 0;
     bool comes = door.look->crowd.came < look_setting(door.look, door.user, "connections") ||
                  look_number(door.look, door.user, "connecting") > 0;
@@ -283,22 +283,23 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     const struct wall_use *of = door.look->walls.of;
     if (crowd_count(stage, side, "last_latency_p50", tally)) {
         tally->fill = of[WALL_THREADS].full ? FILL_WAITS : FILL_MOVES;
-        tally->words = stage_in(stage, "for a message (median)", "걸림 (중앙값)");
+        tally->words = tr(stage->model->language, "for a message (median)", "걸림 (중앙값)");
         return true;
     }
     if (crowd_count(stage, side, "connections", tally)) {
         tally->fill = is_shut(stage, side, &door) ? FILL_WAITS : FILL_MOVES;
-        tally->words = stage_in(stage, "", "연결됨");
+        tally->words = tr(stage->model->language, "", "연결됨");
         return true;
     }
     if (stage->now.question->form != QUESTION_CHOICE)
         return false;
     const struct wall_use *use = &of[door.talks ? WALL_THREADS : WALL_CONNECTIONS];
-    *tally = (struct tally){true, (int64_t)use->used, use->full ? FILL_WAITS : FILL_MOVES,
-                            !door.talks ? stage_in(stage, "people are in", "명 접속")
-                            : use->full ? stage_in(stage, "threads are busy, and none is free",
-                                                   "개 스레드가 모두 사용 중")
-                                        : stage_in(stage, "threads are busy", "개 스레드 사용 중")};
+    *tally = (struct tally){
+        true, (int64_t)use->used, use->full ? FILL_WAITS : FILL_MOVES,
+        !door.talks ? tr(stage->model->language, "people are in", "명 접속")
+        : use->full ? tr(stage->model->language, "threads are busy, and none is free",
+                         "개 스레드가 모두 사용 중")
+                    : tr(stage->model->language, "threads are busy", "개 스레드 사용 중")};
     return true;
 }
 

@@ -24,19 +24,21 @@ static struct phrase doing(struct stage *stage, unsigned side, const struct part
     if (state)
         return (struct phrase){state, STYLE_GONE};
     if (part_is_user(part) && !stage_is_answered(stage, side, part))
-        return (struct phrase){stage_in(stage, "gets no OK", "OK 없음"), STYLE_GONE};
+        return (struct phrase){tr(stage->model->language, "gets no OK", "OK 없음"), STYLE_GONE};
     if (part_is_user(part))
         return (struct phrase){
             stage_print(stage, "%s/s", stage_count(stage, look_number(look, part, "throughput"))),
             STYLE_MOVES};
     if (role && role->known)
         return strcmp(role->value.words, "master") == 0
-                   ? (struct phrase){stage_in(stage, "master", "마스터"), STYLE_SAFE}
-                   : (struct phrase){stage_in(stage, "replica", "레플리카"), STYLE_PLAIN};
+                   ? (struct phrase){tr(stage->model->language, "master", "마스터"), STYLE_SAFE}
+                   : (struct phrase){tr(stage->model->language, "replica", "레플리카"),
+                                     STYLE_PLAIN};
     if (part->kind != KIND_SENTINEL)
         return (struct phrase){catalog[part->kind]->name, STYLE_PLAIN};
     return look_number(look, part, "sdown")
-               ? (struct phrase){stage_in(stage, "misses the master", "응답 못 받음"), STYLE_RISK}
+               ? (struct phrase){tr(stage->model->language, "misses the master", "응답 못 받음"),
+                                 STYLE_RISK}
                : (struct phrase){"Sentinel", STYLE_PLAIN};
 }
 
@@ -73,8 +75,9 @@ static int zones_take(struct stage *stage, unsigned side, struct zone zones[ZONE
     for (int i = 0; i < count; i++)
         zones[i].frame = (struct tank){
             .title = zones[i].name[0]
-                         ? stage_print(stage, stage_in(stage, "zone %s", "구역 %s"), zones[i].name)
-                         : stage_in(stage, "no zone", "구역 없음"),
+                         ? stage_print(stage, tr(stage->model->language, "zone %s", "구역 %s"),
+                                       zones[i].name)
+                         : tr(stage->model->language, "no zone", "구역 없음"),
             .frame = zones[i].powered ? STYLE_PLAIN : STYLE_GONE,
             .fill = FILL_GONE,
             .amount = 1,
@@ -114,10 +117,10 @@ static struct phrase majority_of(struct stage *stage, unsigned side)
         run += look->parts[i].kind == KIND_SENTINEL && !stage_is_dead(stage, side, &look->parts[i]);
     }
     bool most = 2 * run > all;
-    const char *format =
-        most ? stage_in(stage, "%u of %u Sentinels run: a majority", "Sentinel %u/%u대 동작: 과반")
-             : stage_in(stage, "%u of %u Sentinels run: no majority",
-                        "Sentinel %u/%u대 동작: 과반 안 됨");
+    const char *format = most ? tr(stage->model->language, "%u of %u Sentinels run: a majority",
+                                   "Sentinel %u/%u대 동작: 과반")
+                              : tr(stage->model->language, "%u of %u Sentinels run: no majority",
+                                   "Sentinel %u/%u대 동작: 과반 안 됨");
     return (struct phrase){run == all ? NULL : stage_print(stage, format, run, all),
                            most ? STYLE_SAFE : STYLE_GONE};
 }

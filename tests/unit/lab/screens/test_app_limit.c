@@ -56,7 +56,7 @@ static void assert_whole(struct lab *lab)
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         assert_true(canvas_resize(&lab->canvas, sizes[i][0], sizes[i][1]));
         update_size(&lab->model, sizes[i][0], sizes[i][1]);
-        assert_shows(lab, model_in(&lab->model, "CAPACITY", "처리량"));
+        assert_shows(lab, tr(lab->model.language, "CAPACITY", "처리량"));
         assert_shows(lab, "└");
         assert_hides(lab, " ...");
         for (int at = 0; at < sizes[i][0] * sizes[i][1]; at++)
@@ -107,7 +107,7 @@ static void steps_come_one_by_one_and_the_nearest_is_named(void **state)
         }
         search_out(lab);
         assert_in_range(walk_limit(walk), 18, 20);
-        assert_shows(lab, model_in(&lab->model, "Nearest: B", "가장 가까운 사람: B"));
+        assert_shows(lab, tr(lab->model.language, "Nearest: B", "가장 가까운 사람: B"));
         assert_shows(lab, "Ann 40,000");
         assert_shows(lab, "set web maxThreads=4");
         assert_whole(lab);
