@@ -1,6 +1,6 @@
 // What stays between visits, and files that come and go.
 import assert from 'node:assert/strict';
-import {writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {launchWith, scratch} from './browser.mjs';
 import {output} from './native.mjs';
@@ -34,6 +34,31 @@ export default {
         await browser.close();
       }
     }
+  },
+
+  async 'what the page of 0.6.0 stored opens whole'({open, profile, url}) {
+    const released = JSON.parse(readFileSync(new URL('../released/page-storage-0.6.0.json', import.meta.url), 'utf8'));
+    const context = await profile(), seeding = await context.newPage();
+    // The storage is filled without the page's own modules, so that a change to them cannot hide a break.
+    await seeding.route('**/seed', route => route.fulfill({contentType: 'text/html', body: ''}));
+    await seeding.goto(`${url}seed`);
+    await seeding.evaluate(stored => new Promise((resolve, reject) => {
+      for (const [key, value] of Object.entries(stored.localStorage)) localStorage.setItem(key, value);
+      const opening = indexedDB.open('outage', 1);
+      opening.onupgradeneeded = () => {
+        for (const [name, records] of Object.entries(stored.indexedDB)) {
+          const table = opening.result.createObjectStore(name);
+          for (const [key, base64] of Object.entries(records)) table.put(Uint8Array.from(atob(base64), c => c.charCodeAt(0)), key);
+        }
+      };
+      opening.onsuccess = () => resolve(opening.result.close());
+      opening.onerror = () => reject(opening.error);
+    }), released);
+    await seeding.close();
+    const tab = await open('#compose', context);
+    await tab.shows(/compose\.lab[^]*sessions/);
+    await tab.shows('도움말');
+    assert.equal(await tab.exported(), released.exported);
   },
 
   async 'exported progress is imported by another profile and by the native program'({open, native}) {
