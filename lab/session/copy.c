@@ -1,9 +1,44 @@
-/* A session of its own that goes on from where one variant of another stands. */
+/* Copies a session: either one variant's world, or the whole session except for its history. */
 #include "lab/base/errors.h"
+#include "lab/session/arrays.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+/* Commands that are not named here may go back, replay, or write what has happened so far. */
+static bool needs_no_history(const struct command *command)
+{
+    static const char *const names[] = {"mark", "variant", "twins", "scheduled"};
+    unsigned word = command_innermost(command);
+    const char *name = command_word(command, word);
+    const struct lab_command *row = lab_command_find(name);
+    if (strcmp(name, "report") == 0)
+        return strcmp(command_word(command, word + 1), "ladder") != 0;
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (strcmp(name, names[i]) == 0)
+            return true;
+    return !row || row->act == act_schedule || session_only_looks(name);
+}
+
+static bool can_copy_whole(const struct session *session)
+{
+    struct command command;
+    bool shared = session->made_with[0] || session->action_count || session->heard_count ||
+                  session->heard_parts || session->wanted_count;
+    if (shared || !session->floor || session->fork_open || session->failed || session->over ||
+        session->options.branches || session->hidden || session->app.port_count)
+        return false;
+    for (uint32_t i = 0; i < session->peak_count; i++)
+        if (!session->peaks[i].known) /* it would be counted by a replay */
+            return false;
+    for (uint32_t i = 0; i < session->line_count; i++) { /* earlier lines may have scheduled one */
+        command_unpack(&command, session->lines[i]);
+        if (!needs_no_history(&command))
+            return false;
+    }
+    return true;
+}
 
 /* What is scheduled for this variant by its name still acts; what is for others is dropped. */
 static void names_take(struct session *to, const struct session *from, uint32_t variant)
@@ -17,53 +52,114 @@ static void names_take(struct session *to, const struct session *from, uint32_t 
 }
 
 /* Closes a session, and keeps its first world if a copy of `from` fits it; NULL otherwise. */
-static struct world *world_inherit(struct session *spent, const struct session *from)
+static struct world *world_inherit(struct session *spare, const struct session *from)
 {
     struct world *world = NULL;
-    if (spent && spent->variant_count && spent->world_size.bytes == from->world_size.bytes &&
-        memcmp(&spent->world_size.limits, &from->world_size.limits,
+    if (spare && spare->variant_count && spare->world_size.bytes == from->world_size.bytes &&
+        memcmp(&spare->world_size.limits, &from->world_size.limits,
                sizeof from->world_size.limits) == 0) {
-        world = spent->variants[0].world;
-        spent->variants[0].world = NULL;
+        world = spare->variants[0].world;
+        spare->variants[0].world = NULL;
     }
-    session_close(spent);
+    session_close(spare);
     return world;
+}
+
+void *session_duplicate(const void *from, size_t bytes)
+{
+    if (!from || bytes == 0)
+        return NULL;
+    void *to = malloc(bytes);
+    if (!to)
+        abort();
+    return memcpy(to, from, bytes);
+}
+
+#define DUPLICATE_ARRAY(array, count, capacity)                                                    \
+    session->array = session_duplicate(from->array, from->capacity * sizeof(from->array[0]));
+
+/* Copies everything but the worlds and their histories. */
+static void copy_state(struct session *session, const struct session *from)
+{
+    *session = *from;
+    SESSION_ARRAYS(DUPLICATE_ARRAY)
+    for (uint32_t i = 0; i < from->line_count; i++) {
+        const struct command_packed *line = from->lines[i];
+        session->lines[i] =
+            session_duplicate(line, (size_t)command_packed_bytes(line->count, line->used));
+    }
+    memset(session->outsides, 0, sizeof session->outsides);
+    for (uint32_t i = 0; i < VARIANTS_MAX; i++) {
+        session->variants[i].world = NULL;
+        session->variants[i].history = NULL;
+    }
+    session->base = NULL;
+    session->base_history = NULL;
+    session->pool = NULL;
+    session->spof = NULL;
+}
+
+/* Copies into `*to`, which is opened first unless it is a spare world. */
+static bool copy_world(struct session *session, struct world **to, const struct world *from,
+                       struct outside *outside, struct error *error)
+{
+    if (*to)
+        (*to)->outside = outside;
+    else if (!(*to = session_world_open(session, outside, error)))
+        return false;
+    world_copy(*to, from);
+    return true;
+}
+
+/* A whole copy is past its build phase, so it needs open histories, though they start empty. */
+static bool open_histories(struct session *session, const struct session *from, struct error *error)
+{
+    if (!(session->pool = history_pool_open(session->options.history_bytes)))
+        return false;
+    if (from->base &&
+        (!copy_world(session, &session->base, from->base, NULL, error) ||
+         !(session->base_history = history_open(session->pool, session->base, HISTORY_NO_PAST))))
+        return false;
+    for (uint32_t i = 0; i < session->variant_count; i++)
+        if (!session_world_remember(session, i, error))
+            return false;
+    return true;
 }
 
 struct session *session_copy(const struct session *from, uint32_t variant,
                              const struct session_options *options, struct error *error)
 {
-    return session_copy_over(NULL, from, variant, options, error);
-}
-
-struct session *session_copy_over(struct session *spent, const struct session *from,
-                                  uint32_t variant, const struct session_options *options,
-                                  struct error *error)
-{
-    struct session *session = calloc(1, sizeof *session);
+    bool whole = variant == SESSION_WHOLE, copied = !whole || can_copy_whole(from);
+    struct session *session = copied ? calloc(1, sizeof *session) : NULL;
     memset(error, 0, sizeof *error);
-    if (!session || !(session->script = calloc(1, 1))) {
-        free(session);
-        session_close(spent);
-        error_set(error, ERROR_WORLD_MEMORY, 0, NULL, NULL, NULL, NULL);
+    if (!session) {
+        session_close(options->spare);
+        if (copied)
+            error_set(error, ERROR_WORLD_MEMORY, 0, NULL, NULL, NULL, NULL);
         return NULL;
     }
-    session->options = *options;
-    session->world_size = from->world_size;
-    session->variants[0].world = world_inherit(spent, from);
-    if (session->variants[0].world)
-        session->variants[0].world->outside = &session->outsides[0];
+    if (whole)
+        copy_state(session, from);
     else
-        session->variants[0].world = session_world_open(session, &session->outsides[0], error);
-    if (!session->variants[0].world) {
+        names_take(session, from, variant);
+    const char *script = whole ? from->script : "";
+    session->script = session_duplicate(script, strlen(script) + 1);
+    session->options = *options;
+    session->options.spare = NULL;
+    session->world_size = from->world_size;
+    session->variant_count = whole ? from->variant_count : 1;
+    session->variants[0].world = world_inherit(options->spare, from);
+    for (uint32_t i = 0; copied && i < session->variant_count; i++)
+        copied =
+            copy_world(session, &session->variants[i].world,
+                       from->variants[whole ? i : variant].world, &session->outsides[i], error);
+    if (!copied || (whole && !open_histories(session, from, error))) {
         session_close(session);
         return NULL;
     }
-    session->variant_count = 1;
-    world_copy(session->variants[0].world, from->variants[variant].world);
-    session_world_listen(session, 0);
-    names_take(session, from, variant);
-    if (options->sample_ns)
+    for (uint32_t i = 0; i < session->variant_count; i++)
+        session_world_listen(session, i);
+    if (!whole && options->sample_ns)
         session->next_sample_ns =
             (session_now(session) / options->sample_ns + 1) * options->sample_ns;
     return session;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
+#include "lab/session/arrays.h"
 #include "lab/session/session_state.h"
 
 #define END_DEFAULT_NS (60 * SECOND_NS) /* of a headless run of a file without `run` */
@@ -40,6 +41,8 @@ struct session *session_open(const char *script, size_t bytes,
     return session;
 }
 
+#define FREE_ARRAY(array, count, capacity) free(session->array);
+
 void session_close(struct session *session)
 {
     if (!session)
@@ -57,19 +60,8 @@ void session_close(struct session *session)
     free(session->script);
     for (uint32_t i = 0; i < session->line_count; i++)
         free(session->lines[i]);
-    free(session->lines);
-    free(session->batches);
-    free(session->marks);
-    free(session->fork.marks);
-    free(session->expectations);
-    free(session->expectation_times);
-    free(session->heard_parts);
     heard_request_close(session);
-    free(session->actions);
-    free(session->typed);
-    free(session->wanted);
-    free(session->counted);
-    free(session->peaks);
+    SESSION_ARRAYS(FREE_ARRAY)
     free(session->spof);
     free(session);
 }

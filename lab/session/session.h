@@ -72,7 +72,7 @@ struct session_output {
     void (*closed)(void *user, int variant); /* it is gone; those behind it have moved up by one */
     void (*sample)(void *user, struct session *session); /* each sample_ns of simulated time */
     /* `spof` has done so many of its runs; `of` is 0 while it does not know how many there are.
-     * From several threads, one at a time, while the caller waits. */
+     * It is called on the caller's thread, while the caller waits. */
     void (*trying)(void *user, uint32_t done, uint32_t of);
 };
 
@@ -102,6 +102,8 @@ struct session_options {
     void *leaves_out_user;
     struct session_output output;
     const char *file; /* as errors name it; NULL: the prompt */
+    /* session_copy always closes this session and reuses its pages, which avoids page faults. */
+    struct session *spare;
 };
 
 /* Reads a script (UTF-8 text).  Nothing is carried out yet.  NULL and the error (with line, column)
@@ -110,20 +112,16 @@ struct session *session_open(const char *script, size_t bytes,
                              const struct session_options *options, struct error *error);
 void session_close(struct session *session);
 
-/* A session of its own whose world is a copy of a variant's, as it stands now.  What is scheduled
- * there acts here, too; the past, the file's lines to come and what is hidden stay behind. */
+/* Returns a new session whose world is a copy of one variant's.  Scheduled commands are copied, but
+ * the history, the file's remaining lines and what is hidden are not.  NULL: memory is short.
+ *
+ * With SESSION_WHOLE as the variant, the copy also has all variants, remaining lines and expects,
+ * so it continues exactly as `from` would.  `options` may then differ only in the output and in
+ * sets whose time is still to come, and what they point to must outlive the copy.  It is also NULL,
+ * without an error, if the script needs its history (rewind, share ...) or the run has failed. */
+#define SESSION_WHOLE UINT32_MAX
 struct session *session_copy(const struct session *from, uint32_t variant,
                              const struct session_options *options, struct error *error);
-/* The same in the memory of a session that is done with, whose pages are there already.  `spent`
- * (NULL: none) is closed in any case. */
-struct session *session_copy_over(struct session *spent, const struct session *from,
-                                  uint32_t variant, const struct session_options *options,
-                                  struct error *error);
-/* A second session that goes on exactly as this one would, but has no history.  `options` may
- * differ in the output and in sets whose time is still to come; what they point to must outlive the
- * clone. NULL: the script needs its history (rewind, share ...), the run has failed, or memory is
- * short. */
-struct session *session_clone(const struct session *from, const struct session_options *options);
 /* The command with this name leaves the world's course alone: `run`, `expect`, `print` ... */
 bool session_only_looks(const char *name);
 /* No other line of the file, and no action of a shared run, is to come: a copy goes on as this one

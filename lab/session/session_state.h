@@ -163,7 +163,7 @@ struct timed_sets {
     uint64_t usual_end_ns; /* session_usual_end, as it was at the start */
 };
 
-/* A new pointer in it needs a line in session_close and one in session_clone. */
+/* List a new array in arrays.h.  Any other pointer needs a line in session_close and copy.c. */
 struct session {
     struct session_options options;
     struct timed_sets timed;
@@ -250,6 +250,9 @@ struct session {
     struct spof_kept *spof; /* what was found last; NULL nothing */
     char answer[ANSWER_BYTES];
 };
+
+/* Returns a malloc'd copy, or NULL if there is nothing to copy (copy.c). */
+void *session_duplicate(const void *from, size_t bytes);
 
 /* --- worlds.c: memory, the floor -------------------------------------------------------------- */
 struct world *session_world_open(struct session *session, struct outside *outside,

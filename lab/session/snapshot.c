@@ -7,33 +7,33 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/arrays.h"
+
+struct saved_array {
+    void *items;
+    uint32_t length;
+};
+
+#define DECLARE_ARRAY(array, count, capacity) struct saved_array array;
+#define SAVE_ARRAY(array, count, capacity)                                                         \
+    snapshot->array = (struct saved_array){                                                        \
+        session_duplicate(session->array, session->count * sizeof *session->array),                \
+        session->count};
+#define RESTORE_ARRAY(array, count, capacity)                                                      \
+    session->count = snapshot->array.length;                                                       \
+    session->array = restore_array(session->array, &session->capacity, &snapshot->array,           \
+                                   sizeof *session->array);
+#define FREE_ARRAY(array, count, capacity) free(snapshot->array.items);
+
 struct snapshot {
+    SNAPSHOT_ARRAYS(DECLARE_ARRAY)
     uint32_t cursor;
     struct running file_run;
     uint64_t next_sample_ns;
-    struct batch *batches;
-    uint32_t batch_count;
-    struct expectation *expectations;
-    uint64_t *expectation_times;
-    uint32_t expectation_count;
-    struct shared_action *typed;
-    uint32_t typed_count;
-    struct digest *counted;
-    uint32_t counted_count;
     bool *done; /* of the session's actions */
     uint32_t done_count;
     bool own_way;
 };
-
-static void *copied(const void *array, uint32_t count, size_t item_bytes)
-{
-    void *copy = malloc(count * item_bytes + 1);
-    if (!copy)
-        abort();
-    if (count)
-        memcpy(copy, array, count * item_bytes);
-    return copy;
-}
 
 struct snapshot *snapshot_make(const struct session *session)
 {
@@ -45,33 +45,24 @@ struct snapshot *snapshot_make(const struct session *session)
     snapshot->file_run = session->file_run;
     snapshot->next_sample_ns = session->next_sample_ns;
     snapshot->own_way = session->own_way;
-    snapshot->batch_count = session->batch_count;
-    snapshot->batches = copied(session->batches, session->batch_count, sizeof *snapshot->batches);
-    snapshot->expectation_count = session->expectation_count;
-    snapshot->expectations =
-        copied(session->expectations, session->expectation_count, sizeof *snapshot->expectations);
-    snapshot->expectation_times = copied(session->expectation_times, session->expectation_count,
-                                         sizeof *snapshot->expectation_times);
-    snapshot->typed_count = session->typed_count;
-    snapshot->typed = copied(session->typed, session->typed_count, sizeof *snapshot->typed);
-    snapshot->counted_count = session->counted_count;
-    snapshot->counted = copied(session->counted, session->counted_count, sizeof *snapshot->counted);
+    SNAPSHOT_ARRAYS(SAVE_ARRAY)
     for (uint32_t i = 0; i < session->action_count; i++)
         snapshot->done[i] = session->actions[i].done;
     return snapshot;
 }
 
-/* Room for as many items, and the items. */
-static void *put(void *array, uint32_t *limit, const void *from, uint32_t count, size_t item_bytes)
+/* Returns the array, which is reallocated if the saved items do not fit. */
+static void *restore_array(void *array, uint32_t *capacity, const struct saved_array *saved,
+                           size_t item_bytes)
 {
-    if (count > *limit) {
-        array = realloc(array, count * item_bytes);
+    if (saved->length > *capacity) {
+        array = realloc(array, saved->length * item_bytes);
         if (!array)
             abort();
-        *limit = count;
+        *capacity = saved->length;
     }
-    if (count)
-        memcpy(array, from, count * item_bytes);
+    if (saved->length)
+        memcpy(array, saved->items, saved->length * item_bytes);
     return array;
 }
 
@@ -82,22 +73,7 @@ void snapshot_restore(struct session *session, const struct snapshot *snapshot)
     session->file_run = snapshot->file_run;
     session->next_sample_ns = snapshot->next_sample_ns;
     session->own_way = snapshot->own_way;
-    session->batch_count = snapshot->batch_count;
-    session->batches = put(session->batches, &session->batch_limit, snapshot->batches,
-                           snapshot->batch_count, sizeof *snapshot->batches);
-    session->expectation_count = snapshot->expectation_count;
-    session->expectations =
-        put(session->expectations, &session->expectation_limit, snapshot->expectations,
-            snapshot->expectation_count, sizeof *snapshot->expectations);
-    session->expectation_times =
-        put(session->expectation_times, &session->expectation_time_limit,
-            snapshot->expectation_times, snapshot->expectation_count, sizeof(uint64_t));
-    session->typed_count = snapshot->typed_count;
-    session->typed = put(session->typed, &session->typed_limit, snapshot->typed,
-                         snapshot->typed_count, sizeof *snapshot->typed);
-    session->counted_count = snapshot->counted_count;
-    session->counted = put(session->counted, &session->counted_limit, snapshot->counted,
-                           snapshot->counted_count, sizeof *snapshot->counted);
+    SNAPSHOT_ARRAYS(RESTORE_ARRAY)
     for (uint32_t i = 0; i < session->action_count && i < snapshot->done_count; i++)
         session->actions[i].done = snapshot->done[i];
 }
@@ -106,11 +82,7 @@ void snapshot_free(struct snapshot *snapshot)
 {
     if (!snapshot)
         return;
-    free(snapshot->batches);
-    free(snapshot->expectations);
-    free(snapshot->expectation_times);
-    free(snapshot->typed);
-    free(snapshot->counted);
+    SNAPSHOT_ARRAYS(FREE_ARRAY)
     free(snapshot->done);
     free(snapshot);
 }
@@ -148,13 +120,14 @@ void snapshot_after_move(struct session *session)
 static void lines_here(struct session *session)
 {
     const struct snapshot *ahead = session->ahead;
+    const struct batch *batches = ahead->batches.items;
     uint64_t now_ns = session_now(session);
     uint32_t batch = 0;
-    while (batch < ahead->batch_count && ahead->batches[batch].time_ns <= now_ns)
+    while (batch < ahead->batches.length && batches[batch].time_ns <= now_ns)
         batch++;
-    bool last = batch == ahead->batch_count;
-    session->cursor = last ? ahead->cursor : ahead->batches[batch].cursor;
-    session->file_run = last ? ahead->file_run : ahead->batches[batch].running;
+    bool last = batch == ahead->batches.length;
+    session->cursor = last ? ahead->cursor : batches[batch].cursor;
+    session->file_run = last ? ahead->file_run : batches[batch].running;
 }
 
 bool snapshot_follow(struct session *session, uint32_t variant, uint64_t until_ns, uint64_t budget)

@@ -1,20 +1,21 @@
 /* All runs of a design, in threads or in slices: the result is the same. */
 #include "lab/course/brief/inside.h"
 
-#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "lab/base/files/program.h"
-#include "lab/base/files/thread.h"
+#include "lab/session/runner.h"
 
-#define JOBS_MOST    16
-#define SLICE_EVENTS 200000
-#define WHY_BYTES    512
+#define WHY_BYTES 512
 
 struct outcome {
     struct brief_finding findings[BRIEF_NEEDS];
     char why[WHY_BYTES]; /* it was refused */
+};
+
+struct brief_worker {
+    uint32_t index;
+    struct running_trial *trial; /* NULL between runs */
 };
 
 struct brief_trying {
@@ -24,8 +25,8 @@ struct brief_trying {
     uint64_t seed;
     char *script;
     struct outcome *outcomes; /* of each run */
-    struct running_trial *running;
-    atomic_uint next, refused; /* the first run that is */
+    struct runner *runner;
+    const char *refusal; /* of the first run that was refused, or NULL */
 };
 
 static bool is_meant(const struct brief_trial *trial, const struct kind *kind)
@@ -120,87 +121,97 @@ struct brief_trying *brief_trying_open(const struct brief *brief, const char *de
     trying->language = options->language;
     trying->seed = options->seed ? options->seed : built.seed;
     trying->script = brief_copy(built.script);
-    atomic_init(&trying->next, 0);
-    atomic_init(&trying->refused, result->run_count);
     design_close(&built);
     result_sum(trying);
     return trying;
 }
 
-static struct running_trial *run_begin(struct brief_trying *trying, uint32_t i,
-                                       const struct saying *saying)
+static bool trial_start(void *user, void *state, uint64_t index)
 {
-    return run_open(trying->brief, trying->script, trying->seed, &trying->result->runs[i],
-                    trying->outcomes[i].findings, saying);
+    const struct brief_trying *trying = user;
+    struct brief_worker *worker = state;
+    worker->index = (uint32_t)index;
+    return index < trying->result->run_count;
+}
+
+static void trial_release(void *state)
+{
+    struct brief_worker *worker = state;
+    run_close(worker->trial);
+    worker->trial = NULL;
+}
+
+static bool trial_step(void *user, void *state, uint64_t max_events)
+{
+    const struct brief_trying *trying = user;
+    struct brief_worker *worker = state;
+    struct outcome *outcome = &trying->outcomes[worker->index];
+    const struct saying saying = {&TEXT(outcome->why), trying->language, NULL};
+    if (!worker->trial)
+        worker->trial = run_open(trying->brief, trying->script, trying->seed,
+                                 &trying->result->runs[worker->index], outcome->findings, &saying);
+    if (worker->trial && run_step(worker->trial, max_events, &saying) == BRIEF_MORE)
+        return false;
+    trial_release(worker);
+    return true;
+}
+
+static bool trial_finish(void *user, void *state)
+{
+    struct brief_trying *trying = user;
+    const struct brief_worker *worker = state;
+    bool done = trying->result->runs[worker->index].done;
+    if (!done)
+        trying->refusal = trying->outcomes[worker->index].why;
+    return done;
+}
+
+static const struct runner_ops trial_ops = {.worker_bytes = sizeof(struct brief_worker),
+                                            .start = trial_start,
+                                            .step = trial_step,
+                                            .finish = trial_finish,
+                                            .release = trial_release};
+
+/* Updates the result.  No step may be in progress, because steps write to the runs. */
+static enum brief_step conclude(const struct brief_trying *trying, struct text *why)
+{
+    if (trying->refusal) {
+        text_add(why, trying->refusal);
+        return BRIEF_REFUSED;
+    }
+    result_sum(trying);
+    return trying->result->done ? BRIEF_DONE : BRIEF_MORE;
 }
 
 enum brief_step brief_trying_step(struct brief_trying *trying, uint64_t budget, struct text *why)
 {
-    const struct saying saying = {why, trying->language, NULL};
-    if (trying->next >= trying->result->run_count)
-        return BRIEF_DONE;
-    if (!trying->running && !(trying->running = run_begin(trying, trying->next, &saying)))
-        return BRIEF_REFUSED;
-    enum brief_step step = run_step(trying->running, budget ? budget : SLICE_EVENTS, &saying);
-    if (step != BRIEF_DONE)
-        return step;
-    run_close(trying->running);
-    trying->running = NULL;
-    trying->next++;
-    result_sum(trying);
-    return trying->result->done ? BRIEF_DONE : BRIEF_MORE;
+    if (!trying->runner)
+        trying->runner = runner_open(&trial_ops, trying, 1);
+    runner_slice(trying->runner, budget ? budget : RUNNER_SLICE_EVENTS);
+    return conclude(trying, why);
 }
 
 void brief_trying_close(struct brief_trying *trying)
 {
     if (!trying)
         return;
-    run_close(trying->running);
+    runner_close(trying->runner);
     free(trying->outcomes);
     free(trying->script);
     free(trying);
 }
 
-/* Runs before a refused one go on: the first refusal is told, whichever thread is quicker. */
-static void *work(void *user)
-{
-    struct brief_trying *trying = user;
-    for (unsigned i; (i = trying->next++) < trying->refused;) {
-        struct text why = TEXT(trying->outcomes[i].why);
-        const struct saying saying = {&why, trying->language, NULL};
-        struct running_trial *running = run_begin(trying, i, &saying);
-        enum brief_step step = running ? BRIEF_MORE : BRIEF_REFUSED;
-        while (step == BRIEF_MORE && i < trying->refused)
-            step = run_step(running, SLICE_EVENTS, &saying);
-        run_close(running);
-        for (unsigned first = trying->refused; step == BRIEF_REFUSED && i < first;)
-            if (atomic_compare_exchange_weak(&trying->refused, &first, i))
-                break;
-    }
-    return NULL;
-}
-
 bool brief_try(const struct brief *brief, const char *design, const struct brief_options *options,
                struct brief_result *result, struct text *why)
 {
-    pthread_t threads[JOBS_MOST];
-    unsigned started = 0, jobs = options->jobs ? options->jobs : program_cores();
     struct brief_trying *trying = brief_trying_open(brief, design, options, result, why);
     if (!trying)
         return false;
-    while (started + 1 < jobs && started + 1 < result->run_count && started < JOBS_MOST &&
-           thread_start(&threads[started], work, trying))
-        started++;
-    work(trying);
-    for (unsigned i = 0; i < started; i++)
-        pthread_join(threads[i], NULL);
-    bool whole = trying->refused == result->run_count;
-    if (whole)
-        result_sum(trying);
-    else
-        text_add(why, trying->outcomes[trying->refused].why);
+    trying->runner = runner_open(&trial_ops, trying, options->jobs);
+    runner_run(trying->runner, NULL);
+    bool done = conclude(trying, why) == BRIEF_DONE;
     brief_trying_close(trying);
-    return whole;
+    return done;
 }
 
 char *brief_replay(const struct brief *brief, const char *design, const struct brief_run *run)

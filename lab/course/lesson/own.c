@@ -431,15 +431,3 @@ bool own_counted(struct session *session, const struct own *own, struct value *c
     error->column = 0;
     return false;
 }
-
-bool own_count(const struct lesson_run *run, const struct own *own, const char *line,
-               struct value *counted, struct error *error)
-{
-    struct session *session = own_built(run, own, line, error);
-    if (!session)
-        return false;
-    session_finish(session, TIME_NEVER);
-    bool known = own_counted(session, own, counted, error);
-    session_close(session);
-    return known;
-}

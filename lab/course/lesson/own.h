@@ -27,11 +27,8 @@ bool own_line(const struct lesson_run *run, const struct own *own, struct text *
  * last, or else before anything happens.  NULL without memory.  The caller frees. */
 char *own_script(const char *script, const char *line);
 
-/* Runs it and counts.  False with the error; of a line that is wrong it has the column. */
-bool own_count(const struct lesson_run *run, const struct own *own, const char *line,
-               struct value *counted, struct error *error);
-
-/* The same in two steps: its session, which the caller runs to its end and closes; the count. */
+/* own_built returns the line's session, which the caller runs to its end and closes, and
+ * own_counted reads its result.  On failure, the error has a column if the line is wrong. */
 struct session *own_built(const struct lesson_run *run, const struct own *own, const char *line,
                           struct error *error);
 bool own_counted(struct session *session, const struct own *own, struct value *counted,

@@ -1,19 +1,16 @@
 /* Each part is taken away once: the runs, on all cores, and what they say together. */
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "lab/base/errors.h"
-#include "lab/base/files/thread.h"
 #include "lab/output/report/spof_run.h"
+#include "lab/session/runner.h"
 
-#define JOBS_MOST 64
-#define LOG_MOST  (256u << 20) /* bytes */
+#define LOG_MOST (256u << 20) /* bytes */
 
 /* --- all of them ------------------------------------------------------------------------------ */
 
-struct crew {
+struct spof_search {
     struct spof *spof;
     struct spof_try try;
     struct islands islands;
@@ -21,10 +18,10 @@ struct crew {
     uint32_t client_islands[SPOF_CLIENTS_MAX];
     uint32_t runs; /* the first is the one that nobody touches */
     uint32_t looks;
-    struct heard *log; /* of that one */
-    pthread_mutex_t lock;
-    uint32_t next, done;
-    bool ended;
+    struct heard *log;     /* of that one */
+    struct runner *runner; /* NULL until the runs are planned */
+    uint32_t done;
+    bool failed;
     struct spof_part nobody; /* what is taken away in that one */
     struct error error;
 };
@@ -37,20 +34,6 @@ static void *memory(size_t count, size_t bytes)
     return memory;
 }
 
-static bool take_next(struct crew *crew, uint32_t *which)
-{
-    pthread_mutex_lock(&crew->lock);
-    const struct spof_options *options = crew->try.options;
-    if (!crew->ended && options->goes_on &&
-        !options->goes_on(options->user, crew->done, crew->runs))
-        crew->ended = true;
-    bool more = !crew->ended && crew->next < crew->runs;
-    *which = crew->next;
-    crew->next += more;
-    pthread_mutex_unlock(&crew->lock);
-    return more;
-}
-
 static uint64_t answered(const struct heard_client *settled, const struct heard_client *end)
 {
     int64_t well = end->well - settled->well, ended = end->ended - settled->ended;
@@ -60,118 +43,111 @@ static uint64_t answered(const struct heard_client *settled, const struct heard_
 }
 
 /* A client of another island hears what it heard in the untouched run. */
-static void clients_count(const struct crew *crew, const struct spof_run *run)
+static void clients_count(const struct spof_search *search, const struct spof_run *run)
 {
     for (uint32_t i = 0; i < run->watch_count; i++) {
         struct spof_part *part = run->watches[i].part;
         for (uint32_t c = 0; c < SPOF_CLIENTS_MAX; c++)
-            if (run->untouched || !crew->log || crew->client_islands[c] == run->watches[i].island)
+            if (run->untouched || !search->log ||
+                search->client_islands[c] == run->watches[i].island)
                 part->answered[c] = answered(&run->settled[c], &run->end[c]);
             else
-                part->answered[c] = crew->nobody.answered[c];
+                part->answered[c] = search->nobody.answered[c];
     }
 }
 
-/* A run that is under way.  Its session points at `try`: it is not moved. */
-struct turn {
+struct spof_worker {
     struct spof_try try;
-    struct spof_run run;
-    struct session *spent; /* of the turn before: the next copy takes over its memory */
+    struct spof_run run; /* `watches` is NULL until the first step. */
+    uint32_t index;
+    enum spof_step step;
+    struct error error;
 };
 
-/* False with the error; turn_end follows in any case. */
-static bool turn_begin(struct crew *crew, uint32_t which, struct turn *turn, struct error *error)
+static bool run_start(void *user, void *state, uint64_t index)
 {
-    struct spof *spof = crew->spof;
-    struct spof_run *run = &turn->run;
-    turn->try = crew->try;
-    turn->try.spent = turn->spent;
-    turn->spent = NULL;
-    *run = (struct spof_run){.islands = &crew->islands,
-                             .here = memory(1 + crew->islands.count, sizeof *run->here),
-                             .log = crew->log,
-                             .untouched = which == 0,
-                             .looks = crew->looks,
-                             .watches = memory(crew->islands.count, sizeof *run->watches)};
+    const struct spof_search *search = user;
+    struct spof_worker *worker = state;
+    worker->index = (uint32_t)index;
+    /* Runs that share islands read the log of the untouched run, so they wait for it. */
+    return index < search->runs && (index == 0 || !search->log || search->done > 0);
+}
+
+static bool run_open(struct spof_search *search, struct spof_worker *worker)
+{
+    struct spof *spof = search->spof;
+    struct spof_run *run = &worker->run;
+    struct session *spare = worker->try.session;
+    worker->try = search->try;
+    worker->try.session = spare;
+    *run = (struct spof_run){.islands = &search->islands,
+                             .here = memory(1 + search->islands.count, sizeof *run->here),
+                             .log = search->log,
+                             .untouched = worker->index == 0,
+                             .looks = search->looks,
+                             .watches = memory(search->islands.count, sizeof *run->watches)};
     if (run->untouched)
-        run->watches[run->watch_count++] = (struct spof_watch){.part = &crew->nobody};
+        run->watches[run->watch_count++] = (struct spof_watch){.part = &search->nobody};
     for (uint32_t i = 0; i < spof->count; i++)
-        if (crew->run_of[i] == which)
+        if (search->run_of[i] == worker->index)
             run->watches[run->watch_count++] =
-                (struct spof_watch){.part = &spof->parts[i], .island = crew->island_of[i]};
+                (struct spof_watch){.part = &spof->parts[i], .island = search->island_of[i]};
     /* Where several go, nothing is due. */
-    turn->try.part = run->untouched ? NULL : run->watches[0].part;
-    turn->try.notes = run->untouched ? spof : NULL;
-    return spof_open(&turn->try, error) != NULL;
+    worker->try.part = run->untouched ? NULL : run->watches[0].part;
+    worker->try.notes = run->untouched ? spof : NULL;
+    return spof_open(&worker->try, &worker->error) != NULL;
 }
 
-static void turn_end(const struct crew *crew, struct turn *turn, bool tried)
+static bool run_step(void *user, void *state, uint64_t max_events)
 {
-    if (tried)
-        clients_count(crew, &turn->run);
-    session_close(turn->spent);
-    if (!crew->try.from)
-        session_close(turn->try.session);
-    free(turn->run.watches);
-    free(turn->run.here);
-    *turn = (struct turn){.spent = crew->try.from ? turn->try.session : NULL};
-}
-
-static bool run_number(struct crew *crew, uint32_t which, struct turn *turn, struct error *error)
-{
-    enum spof_step step = turn_begin(crew, which, turn, error) ? SPOF_MORE : SPOF_FAILED;
-    while (step == SPOF_MORE)
-        step = spof_run_step(crew->spof, &turn->try, &turn->run, 0, error);
-    turn_end(crew, turn, step == SPOF_DONE);
-    return step == SPOF_DONE;
-}
-
-static void *work(void *user)
-{
-    struct crew *crew = user;
-    struct turn turn = {0};
-    uint32_t which;
-    while (take_next(crew, &which)) {
-        struct error error;
-        bool tried = run_number(crew, which, &turn, &error);
-        pthread_mutex_lock(&crew->lock);
-        crew->done++;
-        if (!tried) {
-            crew->ended = true;
-            crew->error = error;
-        }
-        pthread_mutex_unlock(&crew->lock);
-        if (which == 0 && crew->log)
-            break; /* the others look into its log */
+    struct spof_search *search = user;
+    struct spof_worker *worker = state;
+    if (worker->run.watches)
+        worker->step =
+            spof_run_step(search->spof, &worker->try, &worker->run, max_events, &worker->error);
+    else
+        worker->step = run_open(search, worker) ? SPOF_MORE : SPOF_FAILED;
+    if (worker->step != SPOF_MORE && !search->try.from) { /* Only a copy can reuse its memory. */
+        session_close(worker->try.session);
+        worker->try.session = NULL;
     }
-    session_close(turn.spent);
-    return NULL;
+    return worker->step != SPOF_MORE;
 }
 
-static unsigned jobs_of(const struct spof_options *options, uint32_t tries)
+static void run_free(struct spof_run *run)
 {
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
-    unsigned jobs = options->jobs ? options->jobs : cores > 0 ? (unsigned)cores : 1;
-    if (jobs > JOBS_MOST)
-        jobs = JOBS_MOST;
-    return jobs > tries ? tries : jobs;
+    free(run->watches);
+    free(run->here);
+    *run = (struct spof_run){0};
 }
 
-static bool all_tries(struct crew *crew)
+static bool run_finish(void *user, void *state)
 {
-    pthread_t threads[JOBS_MOST];
-    unsigned jobs = jobs_of(crew->try.options, crew->runs), started = 0;
-    pthread_mutex_init(&crew->lock, NULL);
-    if (crew->log)
-        work(crew);
-    while (started + 1 < jobs && thread_start(&threads[started], work, crew))
-        started++;
-    work(crew);
-    for (unsigned i = 0; i < started; i++)
-        pthread_join(threads[i], NULL);
-    pthread_mutex_destroy(&crew->lock);
-    return !crew->ended;
+    struct spof_search *search = user;
+    struct spof_worker *worker = state;
+    search->done++;
+    if (worker->step == SPOF_FAILED) {
+        search->failed = true;
+        search->error = worker->error;
+        return false;
+    }
+    clients_count(search, &worker->run);
+    run_free(&worker->run);
+    return true;
 }
+
+static void worker_release(void *state)
+{
+    struct spof_worker *worker = state;
+    run_free(&worker->run);
+    session_close(worker->try.session);
+}
+
+static const struct runner_ops spof_ops = {.worker_bytes = sizeof(struct spof_worker),
+                                           .start = run_start,
+                                           .step = run_step,
+                                           .finish = run_finish,
+                                           .release = worker_release};
 
 /* As it stands when parts are taken away. */
 static const struct world *world_then(const struct spof_try *try)
@@ -180,44 +156,44 @@ static const struct world *world_then(const struct spof_try *try)
 }
 
 /* The nth part of each island goes in the nth run. */
-static void runs_share(struct crew *crew)
+static void runs_share(struct spof_search *search)
 {
-    const struct world *world = world_then(&crew->try);
-    uint32_t *parts = memory(crew->islands.count, sizeof *parts), clients = 0;
-    crew->runs = 1;
-    for (uint32_t i = 0; i < crew->spof->count; i++) {
-        uint32_t island = crew->islands.of[component_find(world, crew->spof->parts[i].name)];
-        crew->island_of[i] = island;
-        crew->run_of[i] = ++parts[island];
-        if (crew->run_of[i] >= crew->runs)
-            crew->runs = crew->run_of[i] + 1;
+    const struct world *world = world_then(&search->try);
+    uint32_t *parts = memory(search->islands.count, sizeof *parts), clients = 0;
+    search->runs = 1;
+    for (uint32_t i = 0; i < search->spof->count; i++) {
+        uint32_t island = search->islands.of[component_find(world, search->spof->parts[i].name)];
+        search->island_of[i] = island;
+        search->run_of[i] = ++parts[island];
+        if (search->run_of[i] >= search->runs)
+            search->runs = search->run_of[i] + 1;
     }
     for (uint32_t id = 0;
          clients < SPOF_CLIENTS_MAX && (id = component_next_in(world, id, ROLE_USER)) != 0;)
-        crew->client_islands[clients++] = crew->islands.of[id];
-    crew->log = memory(crew->looks * (1 + (size_t)crew->islands.count), sizeof *crew->log);
+        search->client_islands[clients++] = search->islands.of[id];
+    search->log = memory(search->looks * (1 + (size_t)search->islands.count), sizeof *search->log);
     free(parts);
 }
 
 /* Each part has a run of its own, or shares it with parts of other islands.  Those are looked for
  * only where nothing is scheduled that could act on several. */
-static void runs_plan(struct crew *crew)
+static void runs_plan(struct spof_search *search)
 {
-    const struct spof *spof = crew->spof;
+    const struct spof *spof = search->spof;
     uint64_t looks =
         (spof->settle_ns + SPOF_LOOK_NS - 1) / SPOF_LOOK_NS + SPOF_GOES_ON_NS / SPOF_LOOK_NS + 1;
-    const struct spof_try *try = &crew->try;
-    crew->looks = (uint32_t)looks;
-    crew->islands.count = 1;
+    const struct spof_try *try = &search->try;
+    search->looks = (uint32_t)looks;
+    search->islands.count = 1;
     if (try->from && !session_has_plans(try->session))
-        islands_find(world_then(try), &crew->islands);
-    if (looks * (1 + crew->islands.count) * sizeof *crew->log > LOG_MOST)
-        islands_free(&crew->islands);
+        islands_find(world_then(try), &search->islands);
+    if (looks * (1 + search->islands.count) * sizeof *search->log > LOG_MOST)
+        islands_free(&search->islands);
     for (uint32_t i = 0; i < spof->count; i++)
-        crew->run_of[i] = 1 + i;
-    crew->runs = 1 + spof->count;
-    if (crew->islands.count > 1)
-        runs_share(crew);
+        search->run_of[i] = 1 + i;
+    search->runs = 1 + spof->count;
+    if (search->islands.count > 1)
+        runs_share(search);
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */
@@ -293,6 +269,7 @@ static bool open_it(struct spof_try *try, struct error *error)
         taken_ns = session_now(try->session) / 2;
         *error = *session_error(try->session);
         session_close(try->session);
+        try->session = NULL;
         if (state == SESSION_FAILED)
             return false;
     }
@@ -323,44 +300,8 @@ static bool look_at_it(struct spof *spof, struct spof_try *try, struct error *er
     spof->taken_ns = taken_ns;
     if (there && !try->acts_then && session_is_told(try->session))
         try->from = try->session;
-    else
-        session_close(try->session);
     return there;
 }
-
-bool spof_find(struct spof *spof, const char *script, size_t bytes,
-               const struct spof_options *options, struct error *error)
-{
-    struct spof_try try = {
-        .options = options, .script = script, .bytes = bytes, .taken_ns = TIME_NEVER};
-    memset(spof, 0, sizeof *spof);
-    spof->settle_ns = options->settle_ns;
-    if (options->goes_on && !options->goes_on(options->user, 0, 0))
-        return false;
-    if (!open_it(&try, error) || !look_at_it(spof, &try, error))
-        return false;
-    struct crew crew = {.spof = spof, .try = try};
-    runs_plan(&crew);
-    bool tried = all_tries(&crew);
-    islands_free(&crew.islands);
-    free(crew.log);
-    if (try.from)
-        session_close(try.session);
-    if (!tried) {
-        *error = crew.error;
-        return false;
-    }
-    sum_up(spof, &crew.nobody);
-    return true;
-}
-
-/* --- in slices -------------------------------------------------------------------------------- */
-
-struct spof_search {
-    struct crew crew;
-    struct turn turn;
-    bool open; /* crew.try.session is */
-};
 
 struct spof_search *spof_search_open(struct spof *spof, const char *script, size_t bytes,
                                      const struct spof_options *options, struct error *error)
@@ -368,59 +309,82 @@ struct spof_search *spof_search_open(struct spof *spof, const char *script, size
     struct spof_search *search = memory(1, sizeof *search);
     memset(spof, 0, sizeof *spof);
     spof->settle_ns = options->settle_ns;
-    search->crew.spof = spof;
-    search->crew.try = (struct spof_try){
+    search->spof = spof;
+    search->try = (struct spof_try){
         .options = options, .script = script, .bytes = bytes, .taken_ns = TIME_NEVER};
-    search->open = open_it(&search->crew.try, error);
-    if (search->open)
+    if (open_it(&search->try, error))
         return search;
     free(search);
     return NULL;
 }
 
-static enum spof_step first_step(struct spof_search *search, uint64_t budget, struct error *error)
+/* Lists the parts, plans their runs and opens the runner. */
+static bool prepare_runs(struct spof_search *search, unsigned jobs, struct error *error)
 {
-    struct crew *crew = &search->crew;
-    if (!session_approach(crew->try.session, crew->try.taken_ns, budget))
-        return SPOF_MORE;
-    bool there = look_at_it(crew->spof, &crew->try, error);
-    search->open = crew->try.from != NULL;
-    if (there)
-        runs_plan(crew);
-    return there ? SPOF_MORE : SPOF_FAILED;
+    if (!look_at_it(search->spof, &search->try, error))
+        return false;
+    if (!search->try.from) {
+        session_close(search->try.session);
+        search->try.session = NULL;
+    }
+    runs_plan(search);
+    search->runner = runner_open(&spof_ops, search, jobs);
+    return true;
 }
 
 enum spof_step spof_search_step(struct spof_search *search, uint64_t budget, struct error *error)
 {
-    struct crew *crew = &search->crew;
-    struct turn *turn = &search->turn;
-    if (!crew->runs)
-        return first_step(search, budget, error);
-    if (!turn->run.watches)
-        return turn_begin(crew, crew->done, turn, error) ? SPOF_MORE : SPOF_FAILED;
-    enum spof_step step = spof_run_step(crew->spof, &turn->try, &turn->run, budget, error);
-    if (step != SPOF_DONE)
-        return step;
-    turn_end(crew, turn, true);
-    if (++crew->done < crew->runs)
+    if (!search->runner) {
+        bool there = session_approach(search->try.session, search->try.taken_ns, budget);
+        return !there || prepare_runs(search, 1, error) ? SPOF_MORE : SPOF_FAILED;
+    }
+    runner_slice(search->runner, budget);
+    if (search->failed) {
+        *error = search->error;
+        return SPOF_FAILED;
+    }
+    if (search->done < search->runs)
         return SPOF_MORE;
-    sum_up(crew->spof, &crew->nobody);
+    sum_up(search->spof, &search->nobody);
     return SPOF_DONE;
 }
 
 uint32_t spof_search_runs(const struct spof_search *search, uint32_t *done)
 {
-    *done = search->crew.done;
-    return search->crew.runs;
+    *done = search->done;
+    return search->runs;
 }
 
 void spof_search_close(struct spof_search *search)
 {
-    turn_end(&search->crew, &search->turn, false);
-    session_close(search->turn.spent);
-    islands_free(&search->crew.islands);
-    free(search->crew.log);
-    if (search->open)
-        session_close(search->crew.try.session);
+    runner_close(search->runner);
+    islands_free(&search->islands);
+    free(search->log);
+    session_close(search->try.session);
     free(search);
+}
+
+static bool report_progress(void *user)
+{
+    const struct spof_search *search = user;
+    const struct spof_options *options = search->try.options;
+    return !options->goes_on || options->goes_on(options->user, search->done, search->runs);
+}
+
+bool spof_find(struct spof *spof, const char *script, size_t bytes,
+               const struct spof_options *options, struct error *error)
+{
+    if (options->goes_on && !options->goes_on(options->user, 0, 0))
+        return false;
+    struct spof_search *search = spof_search_open(spof, script, bytes, options, error);
+    if (!search)
+        return false;
+    bool found =
+        prepare_runs(search, options->jobs, error) && runner_run(search->runner, report_progress);
+    if (found)
+        sum_up(spof, &search->nobody);
+    else if (search->runner)
+        *error = search->error;
+    spof_search_close(search);
+    return found;
 }

@@ -98,8 +98,8 @@ struct spof_options {
     unsigned jobs;                     /* threads; 0: one a core */
     const struct world_limits *limits; /* of each world; NULL and 0: the defaults */
     uint64_t arena_bytes;
-    /* Asked before the first run, when `of` is still 0, and between two: false ends it.  From
-     * several threads, one at a time.  May be NULL. */
+    /* Optional.  Called on the caller's thread: first with `of` 0, then as runs finish and ten
+     * times a second.  Returning false cancels the search. */
     bool (*goes_on)(void *user, uint32_t done, uint32_t of);
     void *user;
 };

@@ -66,9 +66,8 @@ struct session *spof_open(struct spof_try *try, struct error *error)
         options.sets = NULL;
         if (!session_has_plans(try->from)) /* then no command can ask for the past */
             options.history_every = HISTORY_NO_PAST;
-        try->session =
-            session_copy_over(try->spent, try->from, try->options->variant, &options, error);
-        try->spent = NULL;
+        options.spare = try->session;
+        try->session = session_copy(try->from, try->options->variant, &options, error);
     } else {
         try->session = session_open(try->script, try->bytes, &options, error);
     }
@@ -159,7 +158,7 @@ static enum spof_step listen_on(struct spof_run *run, struct session *session, u
     if (!run->next_ns)
         run->next_ns = session_now(session) + SPOF_LOOK_NS;
     uint64_t next_ns = run->next_ns < until_ns ? run->next_ns : until_ns;
-    if (budget && !session_approach(session, next_ns, budget))
+    if (!session_approach(session, next_ns, budget))
         return SPOF_MORE;
     if (!spof_go_to(session, next_ns, error))
         return SPOF_FAILED;
@@ -231,7 +230,7 @@ static void parts_take(struct spof_run *run, struct session *session, struct wor
 static enum spof_step fault_step(const struct spof *spof, const struct spof_try *try,
                                  struct spof_run *run, uint64_t budget, struct error *error)
 {
-    if (budget && !session_approach(try->session, spof->taken_ns, budget))
+    if (!session_approach(try->session, spof->taken_ns, budget))
         return SPOF_MORE;
     if (!spof_go_to(try->session, spof->taken_ns, error))
         return SPOF_FAILED;

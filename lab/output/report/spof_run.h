@@ -54,9 +54,8 @@ struct spof_try {
     const struct spof_part *part; /* NULL: nobody touches it */
     struct spof *notes;           /* gets the script's own faults; NULL: another try records them */
     const struct session *from;   /* stands where parts are taken away; NULL: from the start */
-    struct session *spent;        /* of an earlier try from there, for its memory; may be NULL */
-    struct session *session;
-    bool acts_then; /* a command acts at the very instant at which parts are taken away */
+    struct session *session; /* With `from`, spof_open reuses the memory of the previous one. */
+    bool acts_then;          /* a command acts at the very instant at which parts are taken away */
 };
 
 struct world *spof_world(const struct spof_try *try); /* in which parts are taken away */
@@ -97,8 +96,7 @@ struct spof_run {
 };
 
 /* Takes the parts away that are watched, and fills what is counted of them, but the clients: a
- * step of it, in the try's open session.  `budget`: about so many events; 0: up to the next look.
- */
+ * step of it, in the try's open session.  `budget`: about so many events. */
 enum spof_step spof_run_step(const struct spof *spof, const struct spof_try *try,
                              struct spof_run *run, uint64_t budget, struct error *error);
 

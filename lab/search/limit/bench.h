@@ -76,14 +76,6 @@ struct limit_entry *limit_bench_take(struct limit_bench *bench);
 bool limit_bench_wants(const struct limit_bench *bench, const struct limit_entry *entry);
 void limit_bench_close(struct limit_bench *bench);
 
-/* step.c: one step after the other, in one thread.  It keeps the settled world for the next. */
-struct limit_runner;
-struct limit_runner *limit_runner_open(const struct limit_setup *setup);
-void limit_runner_begin(struct limit_runner *runner, const struct limit_entry *entry);
-/* About `budget` events.  NULL: more is to do. */
-const struct limit_verdict *limit_runner_work(struct limit_runner *runner, uint64_t budget);
-void limit_runner_close(struct limit_runner *runner);
-
 struct limit_search {
     struct limit_bench bench;
     uint32_t walls, seeds;
@@ -91,8 +83,9 @@ struct limit_search {
     struct limit_result result;
     struct limit_result bare;     /* of the world without its cures */
     struct limit_changes changes; /* the plan's own */
-    struct limit_runner *runner;  /* of limit_work */
-    struct limit_entry *running;
+    struct runner *runner;        /* of limit_work */
+    bool (*goes_on)(void *user, const struct limit_result *result); /* of limit_work_all */
+    void *user;
 };
 
 /* plan.c: the result as far as the steps so far tell it; asks for those that are missing. */

@@ -7,7 +7,7 @@
 #include "lab/base/errors.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
-#include "lab/base/files/program.h"
+#include "lab/session/runner.h"
 #include "lab/search/limit/report.h"
 #include "lab/tui/term/wall.h"
 
@@ -81,7 +81,7 @@ static bool option_take(void *user, const struct manual_row *option, const char 
     case 's':
         return number_take(asking, "--seeds", value, 1, LIMIT_SEEDS_MAX, &asking->options.seeds);
     case 'n':
-        return number_take(asking, "--jobs", value, 0, LIMIT_JOBS_MAX, &asking->jobs);
+        return number_take(asking, "--jobs", value, 0, RUNNER_JOBS_MAX, &asking->jobs);
     default:
         return asking->json = true;
     }
@@ -174,8 +174,7 @@ static int search_all(struct asking *asking, struct limit_search *search)
     if (signal(SIGINT, on_signal) == SIG_IGN)
         signal(SIGINT, SIG_IGN);
     signal(SIGTERM, on_signal);
-    bool whole =
-        limit_work_all(search, asking->jobs ? asking->jobs : program_cores(), goes_on, asking);
+    bool whole = limit_work_all(search, asking->jobs, goes_on, asking);
     fputs(asking->tells ? WIPE : "", stderr);
     if (ended_by)
         leave_early(asking, result);

@@ -17,7 +17,6 @@
 #define LIMIT_SEEDS     5
 #define LIMIT_SEEDS_MAX 100
 #define LIMIT_TRIED_MAX 256
-#define LIMIT_JOBS_MAX  256
 #define LIMIT_UNKNOWN   UINT64_MAX
 
 /* Lists end with NULL, or are NULL.  All is copied. */
@@ -121,8 +120,8 @@ struct limit_search *limit_open(const char *script, size_t bytes,
                                 const struct limit_options *options, struct limit_trouble *trouble);
 /* About `budget` events, without threads.  True: more is to do. */
 bool limit_work(struct limit_search *search, uint64_t budget);
-/* All of it, on so many cores.  `goes_on` is asked in the caller's thread after each step and ten
- * times a second; false from it ends the search, and is returned. */
+/* Completes the search with `jobs` threads, or one per core if it is 0.  `goes_on` is called on the
+ * caller's thread as steps finish and ten times a second; if it returns false, so does this. */
 bool limit_work_all(struct limit_search *search, unsigned jobs,
                     bool (*goes_on)(void *user, const struct limit_result *result), void *user);
 /* As far as it is known; it stays where it is until the search is closed. */

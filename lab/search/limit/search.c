@@ -1,13 +1,9 @@
 /* A search from its beginning to its end: in slices, or with a thread for each core. */
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
-#include "lab/base/files/thread.h"
-#include "lab/search/limit/bench.h"
-
-#define SLICE_EVENTS 20000 /* between two looks whether the step is still wanted */
-#define TELL_NS      (100 * MS_NS)
+#include "lab/search/limit/worker.h"
+#include "lab/session/runner.h"
 
 static uint32_t within(uint32_t number, uint32_t least, uint32_t most)
 {
@@ -35,7 +31,7 @@ void limit_close(struct limit_search *search)
 {
     if (!search)
         return;
-    limit_runner_close(search->runner);
+    runner_close(search->runner);
     limit_bench_close(&search->bench);
     free(search);
 }
@@ -45,113 +41,73 @@ const struct limit_result *limit_result(const struct limit_search *search)
     return &search->result;
 }
 
-static void verdict_take(struct limit_search *search, struct limit_entry *entry,
-                         const struct limit_verdict *verdict)
+static bool step_start(void *user, void *worker, uint64_t index)
 {
-    entry->verdict = *verdict;
-    entry->state = STEP_DONE;
-    limit_plan(search);
+    struct limit_search *search = user;
+    struct limit_entry *entry =
+        search->result.stage == LIMIT_DONE ? NULL : limit_bench_take(&search->bench);
+    (void)index;
+    if (entry)
+        limit_worker_begin(worker, &search->bench.setup, entry);
+    return entry != NULL;
 }
+
+static bool step_advance(void *user, void *worker, uint64_t max_events)
+{
+    (void)user;
+    return limit_worker_work(worker, max_events);
+}
+
+/* Abandons a speculative step once the plan no longer needs it. */
+static bool step_sync(void *user, void *state)
+{
+    const struct limit_search *search = user;
+    struct limit_entry *entry = ((struct limit_worker *)state)->entry;
+    if (search->result.stage == LIMIT_DONE || !limit_bench_wants(&search->bench, entry))
+        entry->state = STEP_WAITS;
+    return entry->state == STEP_RUNS;
+}
+
+static bool step_finish(void *user, void *state)
+{
+    const struct limit_worker *worker = state;
+    worker->entry->verdict = worker->verdict;
+    worker->entry->state = STEP_DONE;
+    limit_plan(user);
+    return true;
+}
+
+static const struct runner_ops limit_ops = {.worker_bytes = sizeof(struct limit_worker),
+                                            .start = step_start,
+                                            .step = step_advance,
+                                            .sync = step_sync,
+                                            .finish = step_finish,
+                                            .release = limit_worker_release};
 
 bool limit_work(struct limit_search *search, uint64_t budget)
 {
-    if (search->result.stage == LIMIT_DONE)
-        return false;
     if (!search->runner)
-        search->runner = limit_runner_open(&search->bench.setup);
-    if (!search->running) {
-        if (!(search->running = limit_bench_take(&search->bench)))
-            return false;
-        limit_runner_begin(search->runner, search->running);
-    }
-    const struct limit_verdict *verdict = limit_runner_work(search->runner, budget ? budget : 1);
-    if (verdict) {
-        verdict_take(search, search->running, verdict);
-        search->running = NULL;
-    }
-    return search->result.stage != LIMIT_DONE;
+        search->runner = runner_open(&limit_ops, search, 1);
+    return runner_slice(search->runner, budget ? budget : 1) && search->result.stage != LIMIT_DONE;
 }
 
-/* --- on all cores ----------------------------------------------------------------------------- */
-
-/* The lock guards the whole search; a step runs without it. */
-struct crew {
-    struct limit_search *search;
-    pthread_mutex_t lock;
-    pthread_cond_t changed;
-    bool ends;
-};
-
-static void step_run(struct crew *crew, struct limit_runner *runner, struct limit_entry *entry)
+static bool report_progress(void *user)
 {
-    const struct limit_verdict *verdict = NULL;
-    limit_runner_begin(runner, entry);
-    while (!verdict && !crew->ends && limit_bench_wants(&crew->search->bench, entry)) {
-        pthread_mutex_unlock(&crew->lock);
-        verdict = limit_runner_work(runner, SLICE_EVENTS);
-        pthread_mutex_lock(&crew->lock);
-    }
-    if (verdict)
-        verdict_take(crew->search, entry, verdict);
-    else
-        entry->state = STEP_WAITS;
-    pthread_cond_broadcast(&crew->changed);
-}
-
-static void *member_work(void *user)
-{
-    struct crew *crew = user;
-    struct limit_runner *runner = limit_runner_open(&crew->search->bench.setup);
-    pthread_mutex_lock(&crew->lock);
-    while (!crew->ends && crew->search->result.stage != LIMIT_DONE) {
-        struct limit_entry *entry = limit_bench_take(&crew->search->bench);
-        if (entry)
-            step_run(crew, runner, entry);
-        else
-            pthread_cond_wait(&crew->changed, &crew->lock);
-    }
-    pthread_mutex_unlock(&crew->lock);
-    limit_runner_close(runner);
-    return NULL;
-}
-
-static void change_await(struct crew *crew)
-{
-    struct timespec until;
-    clock_gettime(CLOCK_REALTIME, &until);
-    uint64_t ns = (uint64_t)until.tv_nsec + TELL_NS;
-    until.tv_sec += (time_t)(ns / SECOND_NS);
-    until.tv_nsec = (long)(ns % SECOND_NS);
-    pthread_cond_timedwait(&crew->changed, &crew->lock, &until);
+    const struct limit_search *search = user;
+    return !search->goes_on || search->goes_on(search->user, &search->result);
 }
 
 bool limit_work_all(struct limit_search *search, unsigned jobs,
                     bool (*goes_on)(void *user, const struct limit_result *result), void *user)
 {
-    struct crew crew = {search, PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER, false};
-    pthread_t threads[LIMIT_JOBS_MAX];
-    unsigned started = 0;
-    bool wanted = true;
-    if (search->running)
-        search->running->state = STEP_WAITS;
-    search->running = NULL;
-    pthread_mutex_lock(&crew.lock);
-    while (started < within(jobs, 1, LIMIT_JOBS_MAX) &&
-           thread_start(&threads[started], member_work, &crew))
-        started++;
-    while (wanted && search->result.stage != LIMIT_DONE) {
-        if (started)
-            change_await(&crew);
-        else
-            limit_work(search, SLICE_EVENTS);
-        wanted = !goes_on || goes_on(user, &search->result);
-    }
-    crew.ends = true;
-    pthread_cond_broadcast(&crew.changed);
-    pthread_mutex_unlock(&crew.lock);
-    while (started)
-        pthread_join(threads[--started], NULL);
-    return wanted;
+    runner_close(search->runner);
+    search->runner = NULL;
+    search->goes_on = goes_on;
+    search->user = user;
+    struct runner *runner = runner_open(&limit_ops, search, jobs);
+    bool complete = runner_run(runner, report_progress);
+    runner_close(runner);
+    return complete;
 }
 
 /* --- a step as a file ------------------------------------------------------------------------- */

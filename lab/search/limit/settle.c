@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/search/limit/runner.h"
+#include "lab/search/limit/worker.h"
 #include "sim/client/client.h"
 
 #define SETTLE_FAULT_NS (45 * SECOND_NS) /* Sentinels take 30 s to believe it */
@@ -52,97 +52,97 @@ static uint64_t voices_note(struct settled *settled)
     return longest_ns < SETTLE_MOST_NS ? longest_ns : SETTLE_MOST_NS;
 }
 
-void voices_silence(struct limit_runner *runner, struct session *session)
+void voices_silence(struct limit_worker *worker, struct session *session)
 {
-    for (uint32_t i = 0; i < runner->settled.voice_count; i++) {
-        const struct voice *voice = &runner->settled.voices[i];
-        runner_set(runner, session, component_at(world_of(session), voice->client)->name,
-                   catalog[KIND_CLIENT]->parameters[voice->row].name, "0/s");
+    for (uint32_t i = 0; i < worker->settled.voice_count; i++) {
+        const struct voice *voice = &worker->settled.voices[i];
+        step_set(worker, session, component_at(world_of(session), voice->client)->name,
+                 catalog[KIND_CLIENT]->parameters[voice->row].name, "0/s");
     }
 }
 
-void voices_return(struct limit_runner *runner, struct session *session)
+void voices_return(struct limit_worker *worker, struct session *session)
 {
-    const struct limit_setup *setup = runner->setup;
+    const struct limit_setup *setup = worker->setup;
     struct world *world = world_of(session);
     char value[48];
     struct text text = TEXT(value);
-    for (uint32_t i = 0; i < runner->settled.voice_count; i++) {
-        const struct voice *voice = &runner->settled.voices[i];
+    for (uint32_t i = 0; i < worker->settled.voice_count; i++) {
+        const struct voice *voice = &worker->settled.voices[i];
         const struct parameter *row = &catalog[KIND_CLIENT]->parameters[voice->row];
         const char *name = component_at(world, voice->client)->name;
         bool rises = setup->raised_is_load && strcmp(name, setup->raised.part) == 0 &&
                      strcmp(row->name, setup->raised.key) == 0;
         /* A client with `count` keeps its requests for the step. */
-        bool waits = runner->phase == PHASE_WARMS &&
+        bool waits = worker->phase == PHASE_WARMS &&
                      parameter_get(world, voice->client, CLIENT_REQUESTS) != UINT64_MAX;
         if (rises || waits || parameter_get(world, voice->client, voice->row) == voice->value)
             continue;
         text_clear(&text);
         parameter_add(&text, world, row, voice->value);
-        runner_set(runner, session, name, row->name, value);
+        step_set(worker, session, name, row->name, value);
     }
 }
 
 /* --- which load ------------------------------------------------------------------------------- */
 
-/* It depends only on the step, and not on the steps that this runner had before. */
-static unsigned halvings_for(const struct limit_runner *runner)
+/* It depends only on the step, and not on the steps that this worker had before. */
+static unsigned halvings_for(const struct limit_worker *worker)
 {
-    uint64_t own = runner->setup->raised.start;
+    uint64_t own = worker->setup->raised.start;
     unsigned first = 0;
-    if (!runner->setup->raised_is_load) /* no load to halve */
-        return runner->settled.too_much ? SETTLED_SILENT : 0;
-    while (own >> first > runner->step.load)
+    if (!worker->setup->raised_is_load) /* no load to halve */
+        return worker->settled.too_much ? SETTLED_SILENT : 0;
+    while (own >> first > worker->step.load)
         first++;
     for (unsigned i = first; i < first + LOADS_TRIED && own >> i; i++)
-        if (!(runner->settled.too_much >> i & 1))
+        if (!(worker->settled.too_much >> i & 1))
             return i;
     return SETTLED_SILENT;
 }
 
-bool settled_fits(const struct limit_runner *runner)
+bool settled_fits(const struct limit_worker *worker)
 {
-    return runner->settled.is_ready && runner->settled.halvings == halvings_for(runner);
+    return worker->settled.is_ready && worker->settled.halvings == halvings_for(worker);
 }
 
-void settle_begin(struct limit_runner *runner)
+void settle_begin(struct limit_worker *worker)
 {
-    const struct limit_setup *setup = runner->setup;
-    struct settled *settled = &runner->settled;
+    const struct limit_setup *setup = worker->setup;
+    struct settled *settled = &worker->settled;
     settled->is_ready = false;
     session_close(settled->session);
-    settled->session = limit_setup_build(setup, settled->seed, &runner->verdict.error);
+    settled->session = limit_setup_build(setup, settled->seed, &worker->verdict.error);
     if (!settled->session) {
-        runner_refuse(runner);
+        step_refuse(worker);
         return;
     }
-    runner->phase = PHASE_SETTLES;
+    worker->phase = PHASE_SETTLES;
     if (world_of(settled->session)->shapes.count) /* a spike belongs to the step */
         settled->too_much = UINT64_MAX;
-    settled->halvings = halvings_for(runner);
+    settled->halvings = halvings_for(worker);
     for (uint32_t i = 0; settled->changes && i < settled->changes->count; i++) {
         const struct limit_change *change = &settled->changes->list[i];
-        runner_set(runner, settled->session, change->part, change->key, change->value);
+        step_set(worker, settled->session, change->part, change->key, change->value);
     }
     if (!setup->raised_is_load)
-        runner_load_set(runner, settled->session, runner->step.load);
+        step_load_set(worker, settled->session, worker->step.load);
     else
-        runner_set(runner, settled->session, setup->raised.part, "count", "unlimited");
+        step_set(worker, settled->session, setup->raised.part, "count", "unlimited");
     uint64_t load = setup->raised.start >> settled->halvings;
     if (setup->raised.unit == LIMIT_PEOPLE || setup->raised.unit == LIMIT_CONNECTIONS)
-        runner_load_set(runner, settled->session, load ? load : 1);
+        step_load_set(worker, settled->session, load ? load : 1);
     settled->lead_ns = voices_note(settled) + (setup->has_faults ? SETTLE_FAULT_NS : 0);
-    voices_silence(runner, settled->session);
-    runner->until_ns = settled->lead_ns + (setup->has_faults ? 0 : SETTLE_NS);
+    voices_silence(worker, settled->session);
+    worker->until_ns = settled->lead_ns + (setup->has_faults ? 0 : SETTLE_NS);
 }
 
-bool settle_with_less(struct limit_runner *runner)
+bool settle_with_less(struct limit_worker *worker)
 {
-    if (runner->settled.halvings == SETTLED_SILENT)
+    if (worker->settled.halvings == SETTLED_SILENT)
         return false;
-    runner->settled.too_much |= (uint64_t)1 << runner->settled.halvings;
-    settle_begin(runner);
+    worker->settled.too_much |= (uint64_t)1 << worker->settled.halvings;
+    settle_begin(worker);
     return true;
 }
 
@@ -170,21 +170,21 @@ static int64_t backlog_of(struct world *world, int64_t *queued)
     return backlog;
 }
 
-static void load_begin(struct limit_runner *runner)
+static void load_begin(struct limit_worker *worker)
 {
-    const struct limit_raised *raised = &runner->setup->raised;
-    struct settled *settled = &runner->settled;
+    const struct limit_raised *raised = &worker->setup->raised;
+    struct settled *settled = &worker->settled;
     struct world *world = world_of(settled->session);
-    runner->phase = PHASE_WARMS;
+    worker->phase = PHASE_WARMS;
     settled->asked = clients_sum(world, goals_asked);
     settled->harm = clients_sum(world, harm_of);
     settled->backlog_sum = 0;
     settled->warm_ns = 0;
     for (struct voice *at = settled->voices; at < settled->voices + settled->voice_count; at++)
         at->arrivals = client_of(world, at->client)->arrivals;
-    if (runner->setup->raised_is_load && raised->kept_as == UNIT_RATE)
-        runner_load_set(runner, settled->session, raised->start >> settled->halvings);
-    voices_return(runner, settled->session);
+    if (worker->setup->raised_is_load && raised->kept_as == UNIT_RATE)
+        step_load_set(worker, settled->session, raised->start >> settled->halvings);
+    voices_return(worker, settled->session);
 }
 
 /* A step draws the gaps between its requests from the beginning of the stream.  So its luck does
@@ -199,9 +199,9 @@ static void arrivals_rewind(const struct settled *settled)
 }
 
 /* False: the load is too much. */
-static bool load_look(struct limit_runner *runner)
+static bool load_look(struct limit_worker *worker)
 {
-    struct settled *settled = &runner->settled;
+    struct settled *settled = &worker->settled;
     struct world *world = world_of(settled->session);
     uint64_t ran_ns = world->now_ns - settled->loaded_ns;
     int64_t queued, backlog = backlog_of(world, &queued);
@@ -221,17 +221,17 @@ static bool load_look(struct limit_runner *runner)
     return settled->is_ready || ran_ns < settled->warm_ns + CALM_WAIT_NS;
 }
 
-void settle_tick(struct limit_runner *runner)
+void settle_tick(struct limit_worker *worker)
 {
-    runner->until_ns += TICK_NS;
-    if (runner->phase == PHASE_WARMS) {
-        if (!load_look(runner))
-            settle_with_less(runner);
+    worker->until_ns += TICK_NS;
+    if (worker->phase == PHASE_WARMS) {
+        if (!load_look(worker))
+            settle_with_less(worker);
         return;
     }
-    runner->settled.loaded_ns = session_now(runner->settled.session);
-    if (runner->settled.halvings == SETTLED_SILENT)
-        runner->settled.is_ready = true;
+    worker->settled.loaded_ns = session_now(worker->settled.session);
+    if (worker->settled.halvings == SETTLED_SILENT)
+        worker->settled.is_ready = true;
     else
-        load_begin(runner);
+        load_begin(worker);
 }

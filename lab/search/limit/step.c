@@ -3,7 +3,7 @@
  */
 #include <stdlib.h>
 
-#include "lab/search/limit/runner.h"
+#include "lab/search/limit/worker.h"
 #include "sim/client/client.h"
 
 #define COUNT_MOST_NS  (20 * SECOND_NS)
@@ -16,37 +16,37 @@
 #define WAVE_WAITING   50
 #define LINE_BYTES     320
 
-void runner_refuse(struct limit_runner *runner)
+void step_refuse(struct limit_worker *worker)
 {
-    runner->verdict.refused = true;
-    runner->verdict.held = false;
-    runner->phase = PHASE_OVER;
+    worker->verdict.refused = true;
+    worker->verdict.held = false;
+    worker->phase = PHASE_OVER;
 }
 
-static bool line_act(struct limit_runner *runner, struct session *session, const char *line)
+static bool line_act(struct limit_worker *worker, struct session *session, const char *line)
 {
-    if (runner->phase != PHASE_OVER && !session_line(session, line, &runner->verdict.error))
-        runner_refuse(runner);
-    return runner->phase != PHASE_OVER;
+    if (worker->phase != PHASE_OVER && !session_line(session, line, &worker->verdict.error))
+        step_refuse(worker);
+    return worker->phase != PHASE_OVER;
 }
 
-void runner_set(struct limit_runner *runner, struct session *session, const char *part,
-                const char *key, const char *value)
+void step_set(struct limit_worker *worker, struct session *session, const char *part,
+              const char *key, const char *value)
 {
     char line[LINE_BYTES];
     struct text text = TEXT(line);
     text_clear(&text);
     limit_set_add(&text, part, key, value);
-    line_act(runner, session, line);
+    line_act(worker, session, line);
 }
 
-void runner_load_set(struct limit_runner *runner, struct session *session, uint64_t load)
+void step_load_set(struct limit_worker *worker, struct session *session, uint64_t load)
 {
     char line[LINE_BYTES];
     struct text text = TEXT(line);
     text_clear(&text);
-    limit_setup_load_add(&text, runner->setup, load);
-    line_act(runner, session, line);
+    limit_setup_load_add(&text, worker->setup, load);
+    line_act(worker, session, line);
 }
 
 int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id))
@@ -80,17 +80,17 @@ int64_t piled_up(struct world *world)
     return messages && queued > messages / 2 + PILE_LEAST ? queued : 0;
 }
 
-static void look(struct limit_runner *runner)
+static void look(struct limit_worker *worker)
 {
-    struct world *world = world_of(runner->session);
-    uint32_t client = component_find(world, runner->setup->raised.part);
+    struct world *world = world_of(worker->session);
+    uint32_t client = component_find(world, worker->setup->raised.part);
     if (client && component_at(world, client)->kind == KIND_CLIENT) {
         uint64_t ports = (uint64_t)goals_figure(world, client, "free_ports");
-        if (ports < runner->verdict.free_ports)
-            runner->verdict.free_ports = ports;
+        if (ports < worker->verdict.free_ports)
+            worker->verdict.free_ports = ports;
     }
-    if (runner->step.look)
-        runner->step.look(runner->session, runner->verdict.counted_ns, runner->verdict.notes);
+    if (worker->step.look)
+        worker->step.look(worker->session, worker->verdict.counted_ns, worker->verdict.notes);
 }
 
 static bool has_left_out(const struct goals_judged *judged)
@@ -102,21 +102,21 @@ static bool has_left_out(const struct goals_judged *judged)
 }
 
 /* Own goals may allow a long wait: with them a step ends early only when one is broken, too. */
-static bool ends_early(struct limit_runner *runner)
+static bool ends_early(struct limit_worker *worker)
 {
-    struct goals_judged *judged = &runner->verdict.judged;
-    int64_t piled = piled_up(world_of(runner->session));
-    if (!piled && runner->verdict.counted_ns != SECOND_NS)
+    struct goals_judged *judged = &worker->verdict.judged;
+    int64_t piled = piled_up(world_of(worker->session));
+    if (!piled && worker->verdict.counted_ns != SECOND_NS)
         return false;
-    goals_judge(&runner->count, runner->session, judged);
-    if (runner->setup->goals.count)
+    goals_judge(&worker->count, worker->session, judged);
+    if (worker->setup->goals.count)
         return piled && judged->count;
     if (has_left_out(judged))
         return true;
     if (piled) {
-        struct world *world = world_of(runner->session);
-        const char *client = runner->setup->raised_is_load
-                                 ? runner->setup->raised.part
+        struct world *world = world_of(worker->session);
+        const char *client = worker->setup->raised_is_load
+                                 ? worker->setup->raised.part
                                  : component_at(world, component_next(world, 0, KIND_CLIENT))->name;
         judged->broken[0] =
             (struct goal_broken){.kind = GOAL_PILES_UP, .metric = "latency_p99", .found = piled};
@@ -127,81 +127,81 @@ static bool ends_early(struct limit_runner *runner)
 }
 
 /* Half of the shortest count tells how long the answers will take to come. */
-static void time_plan(struct limit_runner *runner)
+static void time_plan(struct limit_worker *worker)
 {
-    int64_t asked = clients_sum(world_of(runner->session), goals_asked) - runner->asked;
+    int64_t asked = clients_sum(world_of(worker->session), goals_asked) - worker->asked;
     uint64_t takes_ns = COUNT_ANSWERS * (COUNT_LEAST_NS / 2) / (uint64_t)(asked > 0 ? asked : 1);
     takes_ns = (takes_ns + SECOND_NS / 2) / SECOND_NS * SECOND_NS;
-    if (takes_ns < COUNT_MOST_NS && runner->setup->later.count == 0)
-        runner->planned_ns = takes_ns > COUNT_LEAST_NS ? takes_ns : COUNT_LEAST_NS;
+    if (takes_ns < COUNT_MOST_NS && worker->setup->later.count == 0)
+        worker->planned_ns = takes_ns > COUNT_LEAST_NS ? takes_ns : COUNT_LEAST_NS;
 }
 
 /* Is the verdict known before the planned time?  Only where the rest of it brings nothing new: no
  * scheduled fault, no spike. */
-static bool is_decided(struct limit_runner *runner)
+static bool is_decided(struct limit_worker *worker)
 {
-    struct limit_verdict *verdict = &runner->verdict;
-    struct world *world = world_of(runner->session);
-    if (runner->setup->later.count || world->shapes.count ||
+    struct limit_verdict *verdict = &worker->verdict;
+    struct world *world = world_of(worker->session);
+    if (worker->setup->later.count || world->shapes.count ||
         verdict->counted_ns < COUNT_LEAST_NS / 2)
         return false;
-    bool lost = goals_are_lost(&runner->count, world, runner->planned_ns);
-    if (!lost && verdict->counted_ns != runner->step.enough_ns)
+    bool lost = goals_are_lost(&worker->count, world, worker->planned_ns);
+    if (!lost && verdict->counted_ns != worker->step.enough_ns)
         return false;
-    goals_judge(&runner->count, runner->session, &verdict->judged);
-    verdict->held = goals_hold_easily(&runner->count, world, &verdict->judged);
+    goals_judge(&worker->count, worker->session, &verdict->judged);
+    verdict->held = goals_hold_easily(&worker->count, world, &verdict->judged);
     return verdict->held || (lost && verdict->judged.count);
 }
 
 /* The planned time, not the counted one: a plain run has other random moments, and may need longer
  * to break than a step that ended early.  Memory and ports began to fill under the load before the
  * step; a queue did not, and more time would only blur the step's latency. */
-static uint64_t plain_run_ns(const struct limit_runner *runner)
+static uint64_t plain_run_ns(const struct limit_worker *worker)
 {
-    const struct settled *settled = &runner->settled;
-    const struct goal_broken *broken = runner->verdict.judged.broken;
+    const struct settled *settled = &worker->settled;
+    const struct goal_broken *broken = worker->verdict.judged.broken;
     bool waited = broken->kind == GOAL_OWN
                       ? broken->value.unit == UNIT_DURATION
                       : broken->kind == GOAL_PILES_UP || broken->kind == GOAL_SLOW ||
                             broken->kind == GOAL_GROWS;
     uint64_t from_ns = waited ? session_now(settled->session) : settled->loaded_ns;
-    return settled->lead_ns + runner->began_ns - from_ns + runner->planned_ns;
+    return settled->lead_ns + worker->began_ns - from_ns + worker->planned_ns;
 }
 
-static void count_tick(struct limit_runner *runner)
+static void count_tick(struct limit_worker *worker)
 {
-    struct limit_verdict *verdict = &runner->verdict;
+    struct limit_verdict *verdict = &worker->verdict;
     if (verdict->counted_ns == COUNT_LEAST_NS / 2)
-        time_plan(runner);
-    if (verdict->counted_ns == runner->planned_ns / 2)
-        goals_half(&runner->count, runner->session);
-    bool over = ends_early(runner);
-    if (!over && verdict->counted_ns >= runner->planned_ns) {
-        goals_judge(&runner->count, runner->session, &verdict->judged);
+        time_plan(worker);
+    if (verdict->counted_ns == worker->planned_ns / 2)
+        goals_half(&worker->count, worker->session);
+    bool over = ends_early(worker);
+    if (!over && verdict->counted_ns >= worker->planned_ns) {
+        goals_judge(&worker->count, worker->session, &verdict->judged);
         verdict->held = verdict->judged.count == 0;
         over = true;
     }
-    over = over || is_decided(runner);
+    over = over || is_decided(worker);
     if (over || verdict->counted_ns % SECOND_NS == 0)
-        look(runner);
+        look(worker);
     if (!over)
         return;
-    verdict->plain_run_ns = plain_run_ns(runner);
-    runner->phase = PHASE_OVER;
+    verdict->plain_run_ns = plain_run_ns(worker);
+    worker->phase = PHASE_OVER;
 }
 
 /* --- a wave ----------------------------------------------------------------------------------- */
 
 /* Was the last second well?  Before the peak it only learns what is usual. */
-static bool second_is_well(struct limit_runner *runner, bool learns)
+static bool second_is_well(struct limit_worker *worker, bool learns)
 {
-    struct world *world = world_of(runner->session);
-    struct wave *wave = &runner->wave;
+    struct world *world = world_of(worker->session);
+    struct wave *wave = &worker->wave;
     int64_t asked = clients_sum(world, goals_asked), failed = clients_sum(world, goals_failed);
-    int64_t waiting = 0, people = (int64_t)runner->step.wave.down;
+    int64_t waiting = 0, people = (int64_t)worker->step.wave.down;
     bool well = (failed - wave->failed) * GOALS_FAIL_ONE_IN <= asked - wave->asked &&
                 clients_sum(world, goals_left_out) * GOALS_FAIL_ONE_IN < people &&
-                (runner->setup->goals.count || !piled_up(world));
+                (worker->setup->goals.count || !piled_up(world));
     wave->asked = asked;
     wave->failed = failed;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
@@ -219,156 +219,149 @@ static bool second_is_well(struct limit_runner *runner, bool learns)
     return well && waiting <= wave->usual_waiting + WAVE_WAITING;
 }
 
-static void wave_tick(struct limit_runner *runner)
+static void wave_tick(struct limit_worker *worker)
 {
-    struct limit_verdict *verdict = &runner->verdict;
+    struct limit_verdict *verdict = &worker->verdict;
     uint64_t now_ns = verdict->counted_ns, down_ns = 2 * WAVE_PART_NS;
     if (now_ns % SECOND_NS)
         return;
-    if (!second_is_well(runner, now_ns <= WAVE_PART_NS) || now_ns <= down_ns)
-        runner->wave.ill_ns = now_ns;
-    look(runner);
+    if (!second_is_well(worker, now_ns <= WAVE_PART_NS) || now_ns <= down_ns)
+        worker->wave.ill_ns = now_ns;
+    look(worker);
     if (now_ns == WAVE_PART_NS)
-        runner_load_set(runner, runner->session, runner->step.wave.peak);
+        step_load_set(worker, worker->session, worker->step.wave.peak);
     if (now_ns == down_ns)
-        runner_load_set(runner, runner->session, runner->step.wave.down);
-    verdict->held = now_ns - runner->wave.ill_ns >= WAVE_WELL_NS;
+        step_load_set(worker, worker->session, worker->step.wave.down);
+    verdict->held = now_ns - worker->wave.ill_ns >= WAVE_WELL_NS;
     if (verdict->held)
-        verdict->well_after_ns = runner->wave.ill_ns - down_ns;
-    if (verdict->held || runner->wave.ill_ns > down_ns + WAVE_BACK_NS)
-        runner->phase = PHASE_OVER;
+        verdict->well_after_ns = worker->wave.ill_ns - down_ns;
+    if (verdict->held || worker->wave.ill_ns > down_ns + WAVE_BACK_NS)
+        worker->phase = PHASE_OVER;
 }
 
 /* --- from phase to phase ---------------------------------------------------------------------- */
 
-static void count_begin(struct limit_runner *runner)
+static void count_begin(struct limit_worker *worker)
 {
-    const struct limit_setup *setup = runner->setup;
-    runner->phase = PHASE_COUNTS;
-    runner->began_ns = session_now(runner->session);
-    runner->until_ns = runner->began_ns + TICK_NS;
-    runner->planned_ns = COUNT_MOST_NS;
-    runner->asked = clients_sum(world_of(runner->session), goals_asked);
-    if (!goals_begin(&runner->count, &setup->goals, runner->session))
+    const struct limit_setup *setup = worker->setup;
+    worker->phase = PHASE_COUNTS;
+    worker->began_ns = session_now(worker->session);
+    worker->until_ns = worker->began_ns + TICK_NS;
+    worker->planned_ns = COUNT_MOST_NS;
+    worker->asked = clients_sum(world_of(worker->session), goals_asked);
+    if (!goals_begin(&worker->count, &setup->goals, worker->session))
         abort();
-    runner->count.base = &runner->base;
-    look(runner);
+    worker->count.base = &worker->base;
+    look(worker);
     if (setup->raised_is_load && setup->raised.unit != LIMIT_PEOPLE)
-        runner_load_set(runner, runner->session, runner->step.load);
-    voices_return(runner, runner->session);
+        step_load_set(worker, worker->session, worker->step.load);
+    voices_return(worker, worker->session);
     for (uint32_t i = 0; i < setup->later.count; i++)
-        line_act(runner, runner->session, setup->later.at[i]);
+        line_act(worker, worker->session, setup->later.at[i]);
 }
 
-static void branch(struct limit_runner *runner)
+static void branch(struct limit_worker *worker)
 {
-    const struct session_options options = {.alone = true};
-    runner->session = session_copy_over(runner->spent, runner->settled.session, 0, &options,
-                                        &runner->verdict.error);
-    runner->spent = NULL;
-    if (!runner->session) {
-        runner_refuse(runner);
+    const struct session_options options = {.alone = true, .spare = worker->spent};
+    worker->session = session_copy(worker->settled.session, 0, &options, &worker->verdict.error);
+    worker->spent = NULL;
+    if (!worker->session) {
+        step_refuse(worker);
         return;
     }
-    goals_base_take(&runner->base, &runner->setup->goals, runner->session);
-    const struct limit_raised *raised = &runner->setup->raised;
-    struct world *world = world_of(runner->session);
+    goals_base_take(&worker->base, &worker->setup->goals, worker->session);
+    const struct limit_raised *raised = &worker->setup->raised;
+    struct world *world = world_of(worker->session);
     uint32_t id = component_find(world, raised->part);
     uint64_t think_ns =
         raised->unit == LIMIT_CONNECTIONS ? parameter_get(world, id, CLIENT_THINK) : 0;
     if (raised->unit != LIMIT_PEOPLE && !think_ns) {
-        count_begin(runner);
+        count_begin(worker);
         return;
     }
     /* The additional people connect in silence.  Additional users of a closed loop all ask at once,
      * and that burst is not counted. */
-    runner->phase = PHASE_CONNECTS;
-    (think_ns ? voices_return : voices_silence)(runner, runner->session);
-    runner_load_set(runner, runner->session, runner->step.load);
-    runner->until_ns = world->now_ns + SETTLE_NS + connecting_ns(world, id);
+    worker->phase = PHASE_CONNECTS;
+    (think_ns ? voices_return : voices_silence)(worker, worker->session);
+    step_load_set(worker, worker->session, worker->step.load);
+    worker->until_ns = world->now_ns + SETTLE_NS + connecting_ns(world, id);
 }
 
-static void time_is_up(struct limit_runner *runner)
+static void time_is_up(struct limit_worker *worker)
 {
-    if (!runner->session) {
-        settle_tick(runner);
-        if (runner->settled.is_ready)
-            branch(runner);
-    } else if (runner->phase == PHASE_CONNECTS) {
-        count_begin(runner);
+    if (!worker->session) {
+        settle_tick(worker);
+        if (worker->settled.is_ready)
+            branch(worker);
+    } else if (worker->phase == PHASE_CONNECTS) {
+        count_begin(worker);
     } else {
-        runner->verdict.counted_ns = runner->until_ns - runner->began_ns;
-        runner->until_ns += TICK_NS;
-        (runner->step.wave.peak ? wave_tick : count_tick)(runner);
+        worker->verdict.counted_ns = worker->until_ns - worker->began_ns;
+        worker->until_ns += TICK_NS;
+        (worker->step.wave.peak ? wave_tick : count_tick)(worker);
     }
 }
 
-static void step_end(struct limit_runner *runner)
+static void step_end(struct limit_worker *worker)
 {
-    goals_end(&runner->count);
-    if (runner->session)
-        runner->spent = runner->session;
-    runner->session = NULL;
+    goals_end(&worker->count);
+    if (worker->session)
+        worker->spent = worker->session;
+    worker->session = NULL;
 }
 
-const struct limit_verdict *limit_runner_work(struct limit_runner *runner, uint64_t budget)
+bool limit_worker_work(struct limit_worker *worker, uint64_t budget)
 {
-    if (runner->phase == PHASE_NEW)
-        (settled_fits(runner) ? branch : settle_begin)(runner);
-    for (uint64_t used = 0; runner->phase != PHASE_OVER && used < budget; used++) {
-        struct session *session = runner->session ? runner->session : runner->settled.session;
+    if (worker->phase == PHASE_NEW)
+        (settled_fits(worker) ? branch : settle_begin)(worker);
+    for (uint64_t used = 0; worker->phase != PHASE_OVER && used < budget; used++) {
+        struct session *session = worker->session ? worker->session : worker->settled.session;
         uint64_t before = session_events(session);
-        bool there = session_advance(session, runner->until_ns, budget - used);
+        bool there = session_advance(session, worker->until_ns, budget - used);
         used += session_events(session) - before;
         if (session_state(session) == SESSION_FAILED) {
-            if (runner->session || !settle_with_less(runner)) {
-                runner->verdict.error = *session_error(session);
-                runner_refuse(runner);
+            if (worker->session || !settle_with_less(worker)) {
+                worker->verdict.error = *session_error(session);
+                step_refuse(worker);
             }
         } else if (there) {
-            time_is_up(runner);
+            time_is_up(worker);
         }
     }
-    if (runner->phase != PHASE_OVER)
-        return NULL;
-    step_end(runner);
-    return &runner->verdict;
+    if (worker->phase != PHASE_OVER)
+        return false;
+    step_end(worker);
+    return true;
 }
 
-void limit_runner_begin(struct limit_runner *runner, const struct limit_entry *entry)
+void limit_worker_begin(struct limit_worker *worker, const struct limit_setup *setup,
+                        struct limit_entry *entry)
 {
-    struct settled *settled = &runner->settled;
-    step_end(runner);
-    if (!runner->setup->raised_is_load || settled->seed != entry->step.seed ||
+    struct settled *settled = &worker->settled;
+    step_end(worker);
+    worker->setup = setup;
+    worker->entry = entry;
+    if (!setup->raised_is_load || settled->seed != entry->step.seed ||
         settled->changes != entry->changes) {
         settled->is_ready = false;
         settled->too_much = 0;
     }
     settled->seed = entry->step.seed;
     settled->changes = entry->changes;
-    runner->step = entry->step;
-    runner->phase = PHASE_NEW;
-    runner->wave = (struct wave){0};
-    runner->verdict = (struct limit_verdict){
+    worker->step = entry->step;
+    worker->phase = PHASE_NEW;
+    worker->wave = (struct wave){0};
+    worker->verdict = (struct limit_verdict){
         .judged.p99_ns = -1, .well_after_ns = TIME_NEVER, .free_ports = UINT64_MAX};
 }
 
-struct limit_runner *limit_runner_open(const struct limit_setup *setup)
+void limit_worker_release(void *state)
 {
-    struct limit_runner *runner = calloc(1, sizeof *runner);
-    if (!runner)
-        abort();
-    runner->setup = setup;
-    return runner;
-}
-
-void limit_runner_close(struct limit_runner *runner)
-{
-    if (!runner)
-        return;
-    step_end(runner);
-    session_close(runner->spent);
-    session_close(runner->settled.session);
-    free(runner->settled.voices);
-    free(runner);
+    struct limit_worker *worker = state;
+    if (worker->entry && worker->entry->state == STEP_RUNS) /* Another runner may take it up. */
+        worker->entry->state = STEP_WAITS;
+    step_end(worker);
+    session_close(worker->spent);
+    session_close(worker->settled.session);
+    free(worker->settled.voices);
 }

@@ -17,12 +17,12 @@
 #include "lab/tui/term/wall.h"
 #include "lab/base/words/words.h"
 #include "lab/search/spof/worst.h"
+#include "lab/session/runner.h"
 
 #define REPORT_BYTES   1048576
 #define PROGRESS_CELLS 78
 #define SETTLE_MOST    (3600 * SECOND_NS)
 #define TELL_EACH_NS   (100 * MS_NS)
-#define SLICE_EVENTS   20000
 #define WIPE           "\r\033[K"
 
 struct search {
@@ -247,7 +247,7 @@ static void *parts_find(void *user)
         spof_search_open(search->spof, worst->script, strlen(worst->script), &options, &error);
     enum spof_step step = parts ? SPOF_MORE : SPOF_FAILED;
     while (step == SPOF_MORE && has_time(search) && !search->failed)
-        step = spof_search_step(parts, SLICE_EVENTS, &error);
+        step = spof_search_step(parts, RUNNER_SLICE_EVENTS, &error);
     if (parts)
         spof_search_close(parts);
     if (step != SPOF_DONE)

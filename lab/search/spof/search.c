@@ -5,9 +5,8 @@
 #include <string.h>
 
 #include "lab/base/files/grow.h"
-#include "lab/base/files/thread.h"
-
-#define JOBS_MOST 64
+#include "lab/search/spof/try.h"
+#include "lab/session/runner.h"
 
 /* --- what is tried ---------------------------------------------------------------------------- */
 
@@ -45,24 +44,6 @@ static void set_make(const struct worst_search *search, uint32_t which, struct w
     bool turned = which % orders_of(search->gap);
     part_add(search, set, turned ? pair->second : pair->first, 0);
     part_add(search, set, turned ? pair->first : pair->second, search->gaps_ns[search->gap]);
-}
-
-/* With time between its faults a run is longer, and one of them may then be enough. */
-static bool shrink(struct worst_search *search, struct worst_set *set, struct session **spent)
-{
-    uint64_t gap_ns = search->gaps_ns[search->gap];
-    for (unsigned i = 0; i < 2; i++) {
-        struct worst_set alone = {.settle_ns = set->settle_ns + (i ? 0 : gap_ns),
-                                  .place = set->place};
-        part_add(search, &alone, set->parts[i], i ? gap_ns : 0);
-        if (!worst_try(search, &alone, spent))
-            return false;
-        if (alone.judged.count) {
-            *set = alone;
-            break;
-        }
-    }
-    return true;
 }
 
 /* --- what is kept ----------------------------------------------------------------------------- */
@@ -112,29 +93,72 @@ static void round_sum(struct worst_search *search)
 
 /* --- rounds ----------------------------------------------------------------------------------- */
 
-static void *work(void *user)
+struct set_worker {
+    struct worst_try try;
+    struct worst_set set, single;
+    unsigned singles_tried;
+};
+
+static bool set_start(void *user, void *state, uint64_t index)
+{
+    const struct worst_search *search = user;
+    struct set_worker *worker = state;
+    if (index >= search->tries)
+        return false;
+    set_make(search, (uint32_t)index, &worker->set);
+    worker->singles_tried = 0;
+    worst_try_begin(&worker->try, &worker->set);
+    return true;
+}
+
+/* A gap between the faults makes the run longer, so one of them alone may be enough to break a
+ * goal.  When such a pair breaks one, each fault is therefore tried alone over the same time. */
+static bool set_step(void *user, void *state, uint64_t max_events)
+{
+    const struct worst_search *search = user;
+    struct set_worker *worker = state;
+    struct worst_set *set = &worker->set, *single = &worker->single;
+    if (!worst_try_step(search, &worker->try, max_events))
+        return false;
+    if (worker->singles_tried && single->judged.count) {
+        *set = *single;
+        return true;
+    }
+    if (worker->try.failed || !set->judged.count || !search->gap || worker->singles_tried == 2)
+        return true;
+    unsigned i = worker->singles_tried++;
+    uint64_t gap_ns = search->gaps_ns[search->gap];
+    *single =
+        (struct worst_set){.settle_ns = set->settle_ns + (i ? 0 : gap_ns), .place = set->place};
+    part_add(search, single, set->parts[i], i ? gap_ns : 0);
+    worst_try_begin(&worker->try, single);
+    return false;
+}
+
+static bool set_finish(void *user, void *state)
 {
     struct worst_search *search = user;
-    struct session *spent = NULL;
-    struct worst_set set;
-    for (;;) {
-        pthread_mutex_lock(&search->lock);
-        bool more = search->next < search->tries;
-        if (more)
-            set_make(search, search->next++, &set);
-        pthread_mutex_unlock(&search->lock);
-        if (!more || !worst_try(search, &set, &spent) ||
-            (set.judged.count && search->gap && !shrink(search, &set, &spent)))
-            break;
-        pthread_mutex_lock(&search->lock);
-        search->worst->tried++;
-        search->worst->not_tried--;
-        if (set.judged.count)
-            set_keep(search->worst, &set);
-        pthread_mutex_unlock(&search->lock);
-    }
-    session_close(spent);
-    return NULL;
+    const struct set_worker *worker = state;
+    if (worker->try.failed)
+        return worst_fail(search, worker->try.failed_place, &worker->try.error);
+    search->worst->tried++;
+    search->worst->not_tried--;
+    if (worker->set.judged.count)
+        set_keep(search->worst, &worker->set);
+    return true;
+}
+
+static void set_release(void *state)
+{
+    worst_try_release(&((struct set_worker *)state)->try);
+}
+
+/* After a failure the runner still finishes the earlier tries, so only `goes_on` cancels it. */
+static bool round_poll(void *user)
+{
+    const struct worst_search *search = user;
+    const struct worst_options *options = search->options;
+    return !options->goes_on || options->goes_on(options->user, search->worst);
 }
 
 /* The tries of the rounds of pairs from this one on, if no more pair breaks a goal. */
@@ -148,19 +172,19 @@ static uint64_t tries_from(const struct worst_search *search, uint32_t gap)
 
 static void round_run(struct worst_search *search, uint32_t tries, uint32_t next_gap)
 {
+    static const struct runner_ops ops = {.worker_bytes = sizeof(struct set_worker),
+                                          .start = set_start,
+                                          .step = set_step,
+                                          .finish = set_finish,
+                                          .release = set_release};
     struct worst *worst = search->worst;
-    pthread_t threads[JOBS_MOST];
-    unsigned jobs = search->options->spof->jobs, started = 0;
-    search->next = 0;
+    struct runner *runner = runner_open(&ops, search, search->options->spof->jobs);
     search->tries = tries;
     search->round_place = worst->tried;
     worst->not_tried = tries + tries_from(search, next_gap);
-    while (started + 1 < jobs && started + 1 < tries && started < JOBS_MOST &&
-           thread_start(&threads[started], work, search))
-        started++;
-    work(search);
-    for (unsigned i = 0; i < started; i++)
-        pthread_join(threads[i], NULL);
+    runner_run(runner, round_poll);
+    runner_close(runner);
+    search->ended = worst->tried < search->round_place + tries;
     round_sum(search);
     worst->not_tried = search->round_place + tries - worst->tried + tries_from(search, next_gap);
 }
@@ -181,7 +205,7 @@ static bool untouched_holds(struct worst_search *search)
 {
     struct worst *worst = search->worst;
     struct worst_set none = {.settle_ns = search->options->spof->settle_ns};
-    if (!worst_try(search, &none, NULL))
+    if (!worst_try(search, &none))
         return false;
     worst->untouched = none.availability;
     if (search->given.count)
@@ -204,7 +228,7 @@ static void given_try(struct worst_search *search)
     struct worst *worst = search->worst;
     search->given.settle_ns = search->options->spof->settle_ns;
     worst->not_tried = 1;
-    if (!worst_try(search, &search->given, NULL) || !untouched_holds(search))
+    if (!worst_try(search, &search->given) || !untouched_holds(search))
         return;
     set_keep(worst, &search->given);
     worst->tried = 1;

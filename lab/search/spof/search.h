@@ -2,8 +2,6 @@
 #ifndef LAB_SEARCH_SPOF_SEARCH_H
 #define LAB_SEARCH_SPOF_SEARCH_H
 
-#include <pthread.h>
-
 #include "lab/search/spof/worst.h"
 
 #define WORST_GAPS_MAX 4
@@ -24,8 +22,7 @@ struct worst_search {
     uint64_t gaps_ns[WORST_GAPS_MAX]; /* of the rounds of pairs; the first is 0 */
     uint32_t gap_count, gap;
 
-    pthread_mutex_t lock; /* of what follows, and of `worst` */
-    uint32_t next, tries; /* of the present round */
+    uint32_t tries;       /* of the present round */
     uint64_t round_place; /* of its first try */
     bool ended;
 };
@@ -39,11 +36,8 @@ bool worst_refuse(struct worst_search *search, const char *place, const char *en
 
 /* --- try.c ------------------------------------------------------------------------------------ */
 
-/* Both are false when the search has ended. */
-bool worst_go_to(struct worst_search *search, struct session *session, uint64_t until_ns);
-/* Runs one set of faults and writes the result into `set`.  To reuse memory between tries, pass the
- * same `spent` (pointing to NULL at first) and close that session at the end; or pass NULL. */
-bool worst_try(struct worst_search *search, struct worst_set *set, struct session **spent);
+/* Advances `settled`.  Returns false if the search has ended. */
+bool worst_settle_until(struct worst_search *search, uint64_t until_ns);
 
 /* --- pairs.c ---------------------------------------------------------------------------------- */
 

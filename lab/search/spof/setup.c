@@ -13,25 +13,20 @@
 bool worst_goes_on(struct worst_search *search)
 {
     const struct worst_options *options = search->options;
-    pthread_mutex_lock(&search->lock);
     if (!search->ended && options->goes_on && !options->goes_on(options->user, search->worst))
         search->ended = true;
-    bool goes_on = !search->ended;
-    pthread_mutex_unlock(&search->lock);
-    return goes_on;
+    return !search->ended;
 }
 
 bool worst_refuse(struct worst_search *search, const char *place, const char *en, const char *ko)
 {
     struct text text = TEXT(search->worst->trouble);
-    pthread_mutex_lock(&search->lock);
     text_clear(&text);
     text_add(&text, place ? place : "");
     text_add(&text, place ? ": " : "");
     text_add(&text, search->options->spof->language == LANGUAGE_KO ? ko : en);
     language_clean(&text, 0);
     search->ended = true;
-    pthread_mutex_unlock(&search->lock);
     return false;
 }
 
@@ -169,7 +164,7 @@ static bool settle(struct worst_search *search)
     struct error error = {0};
     bool goes_on;
     do
-        goes_on = worst_go_to(search, search->settled, world->now_ns + SETTLED_NS);
+        goes_on = worst_settle_until(search, world->now_ns + SETTLED_NS);
     while (goes_on && world->now_ns < SETTLED_MOST_NS && !all_have_come(world));
     search->worst->taken_ns = world->now_ns;
     search->part_count = spof_parts(world, search->parts, SPOF_PARTS_MAX);
@@ -190,7 +185,6 @@ struct worst_search *worst_open(struct worst *worst, const char *script,
         abort();
     search->worst = worst;
     search->options = options;
-    pthread_mutex_init(&search->lock, NULL);
     bool ready = withs_take(search) && script_take(search, lines, goal_lines) &&
                  world_build(search, goal_lines) && settle(search);
     free(lines);
@@ -206,7 +200,6 @@ void worst_close(struct worst_search *search)
         return;
     if (search->settled)
         session_close(search->settled);
-    pthread_mutex_destroy(&search->lock);
     free(search->parts);
     free(search->pairs);
     free(search);

@@ -1,21 +1,8 @@
 /* One try: a copy of the settled world gets its faults, has time to recover, and is judged. */
 #include <stdlib.h>
 
-#include "lab/output/report/spof_run.h"
-#include "lab/search/spof/search.h"
-
-#define SLICE_EVENTS 20000 /* between two questions whether the search goes on */
-
-bool worst_go_to(struct worst_search *search, struct session *session, uint64_t until_ns)
-{
-    struct error error;
-    do {
-        if (!worst_goes_on(search))
-            return false;
-    } while (!session_approach(session, until_ns, SLICE_EVENTS));
-    return spof_go_to(session, until_ns, &error) ||
-           worst_fail(search, search->options->spof->file, &error);
-}
+#include "lab/search/spof/try.h"
+#include "lab/session/runner.h"
 
 static struct heard heard_now(struct world *world)
 {
@@ -46,68 +33,106 @@ static void losses_judge(struct goals_judged *judged, int64_t lost)
     judged->broken[judged->count - 1] = (struct goal_broken){.kind = GOAL_LOST, .found = lost};
 }
 
-/* A part may be gone already with its machine: only a line that a person gave has to act. */
-static bool faults_make(struct worst_search *search, struct session *session,
-                        const struct worst_set *set)
+static bool try_fail(struct worst_try *try, const char *place)
 {
-    struct error error = {0};
-    for (uint32_t i = 0; i < set->count; i++) {
-        if (!worst_go_to(search, session, search->worst->taken_ns + set->faults[i].after_ns))
-            return false;
-        if (!session_line(session, set->faults[i].line, &error) && set == &search->given)
-            return worst_fail(search, "--with", &error);
+    try->failed = true;
+    try->failed_place = place;
+    return true;
+}
+
+/* Aims for the next fault, or for the end of the recovery time after the last one. */
+static void schedule_fault(const struct worst_search *search, struct worst_try *try)
+{
+    const struct worst_set *set = try->set;
+    try->phase = try->fault < set->count ? TRY_FAULTS : TRY_SETTLING;
+    try->until_ns = try->phase == TRY_FAULTS
+                        ? search->worst->taken_ns + set->faults[try->fault].after_ns
+                        : session_now(try->session) + set->settle_ns;
+}
+
+static void judge(const struct worst_search *search, struct worst_try *try, struct world *world)
+{
+    struct worst_set *set = try->set;
+    goals_judge(&try->count, try->session, &set->judged);
+    goals_end(&try->count);
+    const struct heard end = heard_now(world);
+    set->availability = heard_availability(&try->settled, &end);
+    set->acked_lost = end.lost > try->first.lost ? (uint64_t)(end.lost - try->first.lost) : 0;
+    if (!search->worst->goals.count)
+        losses_judge(&set->judged, clients_lost(world) - try->lost_before);
+}
+
+void worst_try_begin(struct worst_try *try, struct worst_set *set)
+{
+    *try = (struct worst_try){.set = set, .session = try->session};
+}
+
+bool worst_try_step(const struct worst_search *search, struct worst_try *try, uint64_t max_events)
+{
+    const char *file = search->options->spof->file;
+    if (try->phase == TRY_NEW) {
+        const struct session_options options = {.alone = true, .spare = try->session};
+        if (!(try->session = session_copy(search->settled, 0, &options, &try->error)))
+            return try_fail(try, file);
+    } else if (!session_approach(try->session, try->until_ns, max_events)) {
+        return false;
+    } else if (!spof_go_to(try->session, try->until_ns, &try->error)) {
+        return try_fail(try, file);
+    }
+    struct world *world = session_variant(try->session, 0)->world;
+    switch (try->phase) {
+    case TRY_NEW:
+        try->first = heard_now(world);
+        try->lost_before = clients_lost(world);
+        schedule_fault(search, try);
+        return false;
+    case TRY_FAULTS: /* A part may have died with its machine, so only --with has to succeed. */
+        if (!session_line(try->session, try->set->faults[try->fault++].line, &try->error) &&
+            try->set == &search->given)
+            return try_fail(try, "--with");
+        schedule_fault(search, try);
+        return false;
+    case TRY_SETTLING:
+        try->settled = heard_now(world);
+        if (!goals_begin(&try->count, &search->worst->goals, try->session))
+            abort();
+        try->phase = TRY_FIRST_HALF;
+        try->until_ns = session_now(try->session) + SPOF_GOES_ON_NS / 2;
+        return false;
+    case TRY_FIRST_HALF:
+        goals_half(&try->count, try->session);
+        try->phase = TRY_SECOND_HALF;
+        try->until_ns += SPOF_GOES_ON_NS / 2;
+        return false;
+    case TRY_SECOND_HALF:
+        judge(search, try, world);
     }
     return true;
 }
 
-static bool count_and_judge(struct worst_search *search, struct session *session,
-                            struct worst_set *set)
+void worst_try_release(struct worst_try *try)
 {
-    struct goals_count count;
-    uint64_t began_ns = session_now(session);
-    if (!goals_begin(&count, &search->worst->goals, session))
-        abort();
-    bool went = worst_go_to(search, session, began_ns + SPOF_GOES_ON_NS / 2);
-    goals_half(&count, session);
-    went = went && worst_go_to(search, session, began_ns + SPOF_GOES_ON_NS);
-    goals_judge(&count, session, &set->judged);
-    goals_end(&count);
-    return went;
+    goals_end(&try->count);
+    session_close(try->session);
 }
 
-static bool try_in(struct worst_search *search, struct session *session, struct worst_set *set)
+bool worst_try(struct worst_search *search, struct worst_set *set)
 {
-    struct world *world = session_variant(session, 0)->world;
-    const struct heard first = heard_now(world);
-    int64_t lost_before = clients_lost(world);
-    if (!faults_make(search, session, set) ||
-        !worst_go_to(search, session, session_now(session) + set->settle_ns))
-        return false;
-    const struct heard settled = heard_now(world);
-    if (!count_and_judge(search, session, set))
-        return false;
-    const struct heard end = heard_now(world);
-    set->availability = heard_availability(&settled, &end);
-    set->acked_lost = end.lost > first.lost ? (uint64_t)(end.lost - first.lost) : 0;
-    if (!search->worst->goals.count)
-        losses_judge(&set->judged, clients_lost(world) - lost_before);
-    return true;
+    struct worst_try try = {.set = set};
+    while (worst_goes_on(search) && !worst_try_step(search, &try, RUNNER_SLICE_EVENTS))
+        continue;
+    if (try.failed)
+        worst_fail(search, try.failed_place, &try.error);
+    worst_try_release(&try);
+    return !search->ended;
 }
 
-bool worst_try(struct worst_search *search, struct worst_set *set, struct session **spent)
+bool worst_settle_until(struct worst_search *search, uint64_t until_ns)
 {
-    const struct session_options options = {.alone = true};
     struct error error;
-    if (!worst_goes_on(search))
-        return false;
-    struct session *session =
-        session_copy_over(spent ? *spent : NULL, search->settled, 0, &options, &error);
-    if (spent)
-        *spent = session;
-    if (!session)
-        return worst_fail(search, search->options->spof->file, &error);
-    bool tried = try_in(search, session, set);
-    if (!spent)
-        session_close(session);
-    return tried;
+    while (worst_goes_on(search))
+        if (session_approach(search->settled, until_ns, RUNNER_SLICE_EVENTS))
+            return spof_go_to(search->settled, until_ns, &error) ||
+                   worst_fail(search, search->options->spof->file, &error);
+    return false;
 }

@@ -50,7 +50,7 @@ struct worst_options {
     /* Of these count: language, seed, sets, file, settle_ns and jobs. */
     const struct spof_options *spof;
     const char *const *withs; /* only this set is tried: "[after D] COMMAND"; NULL ends the list */
-    /* Asked often, from several threads, one at a time: false ends the search.  May be NULL. */
+    /* Optional.  Called often, on the caller's thread; returning false cancels the search. */
     bool (*goes_on)(void *user, const struct worst *worst);
     void *user;
 };

@@ -10,6 +10,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/search/sweep/sweep_plan.h"
+#include "lab/session/runner.h"
 #include "lab/version.h"
 
 #define OUTPUT_BYTES 65536 /* more than a line: each is written whole */
@@ -58,9 +59,9 @@ static bool jobs_take(struct sweep *sweep, struct error *error)
     uint64_t jobs;
     if (!value_parse(optarg, UNIT_COUNT, NULL, &jobs, error))
         return false;
-    if (jobs > SWEEP_JOBS_MAX)
+    if (jobs > RUNNER_JOBS_MAX)
         return error_set(error, ERROR_OUT_OF_RANGE, 0, optarg, "0", "256", NULL);
-    sweep->plan.jobs = jobs ? (uint32_t)jobs : sweep_cores();
+    sweep->plan.jobs = (uint32_t)jobs;
     return true;
 }
 
@@ -263,7 +264,6 @@ int batch_sweep(int argc, char **argv, enum language language)
     sweep.plan.language = sweep.form.language = language;
     sweep.form.command = "sweep";
     sweep.plan.until_ns = TIME_NEVER;
-    sweep.plan.jobs = sweep_cores();
     batch_guard();
     signal(SIGPIPE, SIG_DFL); /* when the reader leaves, so does this */
     setvbuf(stdout, NULL, _IOFBF, OUTPUT_BYTES);

@@ -1,29 +1,26 @@
 /*
- * The threads of a sweep: each makes one run at a time.
+ * Schedules the runs of a sweep on the runner.
  *
  * A run that comes to a time from which other runs differ leaves a stem: a copy that they go on
- * from.  A thread uses up its own stems before it begins anything else, so it keeps at most one for
- * each such time.  It helps with the stems of other threads only when no run is left to begin at 0
+ * from.  A worker uses up its own stems before it begins anything else, so it keeps at most one for
+ * each such time.  It helps with the stems of other workers only when no run is left to begin at 0
  * s.
  *
  * Outcomes wait in a ring until those before them are taken, so that memory stays bounded and the
  * order is that of the numbers.
  */
 #include <inttypes.h>
-#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "lab/search/sweep/sweep_plan.h"
-#include "lab/base/files/program.h"
-#include "lab/base/files/thread.h"
+#include "lab/session/runner.h"
 #include "lab/tui/term/wall.h"
 
 #define RING    (4u * SWEEP_COMBINATIONS_MAX) /* outcomes that may wait for an earlier one */
-#define LOOK_MS 100u /* how often a signal is looked for, and how far it is */
+#define LOOK_MS 100u                          /* between two progress lines */
 
 /* The runs at the places from `next` up to `end` go on from one session. */
 struct stem {
@@ -31,30 +28,33 @@ struct stem {
     struct session *session; /* NULL: they start at 0 s */
     uint32_t level;          /* so many times of the tree lie behind them */
     uint64_t next, end;
-    uint32_t readers; /* threads that are copying the session */
-    pthread_t owner;
+    uint32_t readers; /* workers that are copying the session */
+    const struct sweep_worker *owner;
+};
+
+/* A run's first step copies its stem.  Each later step advances it to the next time at which other
+ * runs branch off, and the last one takes it to its end. */
+struct sweep_worker {
+    uint64_t place, run;
+    uint32_t level;
+    struct sweep_running *running; /* NULL before the first step */
+    struct stem *source;           /* The run is copied from this stem. */
+    struct stem *grown;            /* The last step made this stem, and run_sync publishes it. */
+    struct stem *used_up;          /* The next step frees this stem, outside the lock. */
+    struct sweep_outcome *outcome;
 };
 
 struct crew {
     const struct sweep_plan *plan;
     struct sweep_tree tree;
     struct stem root, *stems; /* the newest first */
-    pthread_mutex_t lock;
-    pthread_cond_t done, more; /* an outcome is there; a thread may find work */
-    uint64_t first;            /* the first run whose outcome was not taken */
-    uint64_t unbegun;
+    bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome);
+    void *user;
+    uint64_t first; /* the first run whose outcome was not taken */
     uint64_t finished;
     uint64_t began_ns, said_ns;
     struct sweep_outcome *ring[RING];
 };
-
-/* --- cores ------------------------------------------------------------------------------------ */
-
-uint32_t sweep_cores(void)
-{
-    uint32_t cores = program_cores();
-    return cores < SWEEP_JOBS_MAX ? cores : SWEEP_JOBS_MAX;
-}
 
 /* --- signals ---------------------------------------------------------------------------------- */
 
@@ -105,15 +105,15 @@ static void say_how_far(struct crew *crew, uint64_t now_ns)
 
 /* --- work ------------------------------------------------------------------------------------- */
 
-/* With the lock.  NULL: no run can begin now. */
-static struct stem *stem_choose(struct crew *crew)
+/* NULL: no run can begin now. */
+static struct stem *stem_choose(struct crew *crew, const struct sweep_worker *worker)
 {
     struct stem *root = &crew->root, *other = NULL;
     uint64_t combinations = crew->plan->combinations;
     for (struct stem *stem = crew->stems; stem; stem = stem->older) {
         if (stem->next == stem->end)
             continue;
-        if (pthread_equal(stem->owner, pthread_self()))
+        if (stem->owner == worker)
             return stem;
         other = stem;
     }
@@ -122,150 +122,128 @@ static struct stem *stem_choose(struct crew *crew)
     return root->next < root->end && fits ? root : other;
 }
 
-/* This thread has made its copy; the last one closes the stem. */
-static void stem_leave(struct crew *crew, struct stem *stem)
+static bool run_start(void *user, void *state, uint64_t index)
 {
-    pthread_mutex_lock(&crew->lock);
-    bool last = --stem->readers == 0 && stem->next == stem->end && stem != &crew->root;
-    struct stem **link = &crew->stems;
-    while (last && *link != stem)
-        link = &(*link)->older;
-    if (last)
-        *link = stem->older;
-    pthread_mutex_unlock(&crew->lock);
-    if (last) {
-        session_close(stem->session);
-        free(stem);
-    }
+    struct crew *crew = user;
+    struct sweep_worker *worker = state;
+    const struct sweep_tree *tree = &crew->tree;
+    struct stem *stem = stem_choose(crew, worker);
+    (void)index;
+    if (!stem)
+        return false;
+    *worker = (struct sweep_worker){.place = stem->next,
+                                    .run = sweep_tree_run(tree, stem->next),
+                                    .level = stem->level,
+                                    .source = stem};
+    stem->next = sweep_tree_wanted(tree, sweep_tree_end(tree, stem->next, stem->level), stem->end);
+    stem->readers++;
+    return true;
 }
 
-/* Leaves a stem for the runs that are the same as this one up to the level's time, if there are
- * any. */
-static void stem_grow(struct crew *crew, struct sweep_running *running, uint64_t place,
-                      uint32_t level)
+/* Makes a stem for the runs that equal this one up to its level's time, or NULL if none do. */
+static struct stem *stem_grow(const struct sweep_tree *tree, const struct sweep_worker *worker)
 {
-    const struct sweep_tree *tree = &crew->tree;
-    uint64_t end = sweep_tree_end(tree, place, level);
-    uint64_t next = sweep_tree_wanted(tree, sweep_tree_end(tree, place, level + 1), end);
+    uint32_t level = worker->level;
+    uint64_t end = sweep_tree_end(tree, worker->place, level);
+    uint64_t next = sweep_tree_wanted(tree, sweep_tree_end(tree, worker->place, level + 1), end);
     if (next == end)
-        return;
+        return NULL;
     struct stem *stem = sweep_memory(sizeof *stem);
-    *stem = (struct stem){.session = sweep_run_branch(running, tree->times_ns[level]),
+    *stem = (struct stem){.session = sweep_run_branch(worker->running, tree->times_ns[level]),
                           .level = level + 1,
                           .next = next,
                           .end = end,
-                          .owner = pthread_self()};
-    pthread_mutex_lock(&crew->lock);
-    stem->older = crew->stems;
-    crew->stems = stem;
-    pthread_cond_broadcast(&crew->more);
-    pthread_mutex_unlock(&crew->lock);
+                          .owner = worker};
+    return stem;
 }
 
-/* Makes the next run of a stem.  It is called with the lock, and gives it up meanwhile. */
-static void run_make(struct crew *crew, struct stem *stem)
+/* Ignores `max_events`, because session_finish cannot be interrupted and no screen waits for it. */
+static bool run_step(void *user, void *state, uint64_t max_events)
 {
-    const struct sweep_tree *tree = &crew->tree;
-    uint64_t place = stem->next, run = sweep_tree_run(tree, place);
-    uint32_t level = stem->level;
-    stem->next = sweep_tree_wanted(tree, sweep_tree_end(tree, place, level), stem->end);
-    stem->readers++;
-    if (--crew->unbegun == 0)
-        pthread_cond_broadcast(&crew->more);
-    pthread_mutex_unlock(&crew->lock);
-    struct sweep_running *running = sweep_run_begin(crew->plan, run, stem->session);
-    stem_leave(crew, stem);
-    for (; level < tree->depth; level++)
-        stem_grow(crew, running, place, level);
-    struct sweep_outcome *outcome = sweep_run_end(running);
-    pthread_mutex_lock(&crew->lock);
-    crew->ring[run % RING] = outcome;
-    crew->finished++;
-    pthread_cond_signal(&crew->done);
+    const struct crew *crew = user;
+    struct sweep_worker *worker = state;
+    (void)max_events;
+    if (worker->used_up)
+        session_close(worker->used_up->session);
+    free(worker->used_up);
+    worker->used_up = NULL;
+    if (!worker->running) {
+        worker->running = sweep_run_begin(crew->plan, worker->run, worker->source->session);
+    } else if (worker->level < crew->tree.depth) {
+        worker->grown = stem_grow(&crew->tree, worker);
+        worker->level++;
+    } else {
+        worker->outcome = sweep_run_end(worker->running);
+    }
+    return worker->outcome != NULL;
 }
 
-static void *work(void *user)
+/* Unlinks a stem after its last copy, and publishes a new one. */
+static bool run_sync(void *user, void *state)
 {
     struct crew *crew = user;
-    pthread_mutex_lock(&crew->lock);
-    while (crew->unbegun) {
-        struct stem *stem = stem_choose(crew);
-        if (stem)
-            run_make(crew, stem);
-        else
-            pthread_cond_wait(&crew->more, &crew->lock);
+    struct sweep_worker *worker = state;
+    struct stem *source = worker->source, **link = &crew->stems;
+    if (source && --source->readers == 0 && source->next == source->end && source != &crew->root) {
+        while (*link != source)
+            link = &(*link)->older;
+        *link = source->older;
+        worker->used_up = source;
     }
-    pthread_mutex_unlock(&crew->lock);
-    return NULL;
+    if (worker->grown) {
+        worker->grown->older = crew->stems;
+        crew->stems = worker->grown;
+    }
+    worker->source = worker->grown = NULL;
+    return true;
 }
 
-/* The next outcome in order; NULL: a signal came.  Says meanwhile how far it is. */
-static struct sweep_outcome *next_outcome(struct crew *crew)
+static bool run_finish(void *user, void *state)
 {
-    struct sweep_outcome **place = &crew->ring[crew->first % RING], *outcome;
-    pthread_mutex_lock(&crew->lock);
-    while (!*place && !ended_by) {
-        uint64_t now_ns = wall_ns(), until_ms = wall_ms() + LOOK_MS;
-        const struct timespec until = {.tv_sec = (time_t)(until_ms / 1000),
-                                       .tv_nsec = (long)(until_ms % 1000) * 1000000};
-        if (crew->plan->tells && now_ns - crew->said_ns >= LOOK_MS * MS_NS)
-            say_how_far(crew, now_ns);
-        pthread_cond_timedwait(&crew->done, &crew->lock, &until);
-    }
-    outcome = ended_by ? NULL : *place;
-    if (outcome) {
-        *place = NULL;
-        crew->first++;
-        if (crew->first % crew->plan->combinations == 0) /* the ring has room for another seed */
-            pthread_cond_broadcast(&crew->more);
-    }
-    pthread_mutex_unlock(&crew->lock);
-    return outcome;
+    struct crew *crew = user;
+    const struct sweep_worker *worker = state;
+    crew->ring[worker->run % RING] = worker->outcome;
+    crew->finished++;
+    return true;
 }
 
-static bool take_all(struct crew *crew,
-                     bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome),
-                     void *user)
+/* Hands over the outcomes that are next in order, which makes room in the ring. */
+static bool deliver_outcomes(void *user)
 {
-    bool goes_on = true;
-    while (goes_on && crew->first < crew->plan->end) {
-        uint64_t run = crew->first;
-        struct sweep_outcome *outcome = next_outcome(crew);
-        goes_on = outcome && take(user, run, outcome);
+    struct crew *crew = user;
+    for (struct sweep_outcome *outcome; !ended_by && (outcome = crew->ring[crew->first % RING]);) {
+        crew->ring[crew->first % RING] = NULL;
+        if (!crew->take(crew->user, crew->first++, outcome))
+            return false;
     }
-    if (crew->plan->tells)
-        fputs("\r\033[K", stderr);
-    return goes_on;
+    if (crew->plan->tells && wall_ns() - crew->said_ns >= LOOK_MS * MS_NS)
+        say_how_far(crew, wall_ns());
+    return !ended_by;
 }
 
 bool sweep_crew(const struct sweep_plan *plan,
                 bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome), void *user)
 {
-    pthread_t threads[SWEEP_JOBS_MAX];
-    uint64_t runs = plan->end - plan->first;
-    uint32_t jobs = runs < plan->jobs ? (uint32_t)runs : plan->jobs, started = 0;
+    static const struct runner_ops ops = {.worker_bytes = sizeof(struct sweep_worker),
+                                          .start = run_start,
+                                          .step = run_step,
+                                          .sync = run_sync,
+                                          .finish = run_finish};
     struct crew *crew = sweep_memory(sizeof *crew);
-    *crew =
-        (struct crew){.plan = plan, .unbegun = runs, .first = plan->first, .began_ns = wall_ns()};
+    *crew = (struct crew){
+        .plan = plan, .take = take, .user = user, .first = plan->first, .began_ns = wall_ns()};
     sweep_tree_make(&crew->tree, plan);
     crew->root.end = (plan->end + plan->combinations - 1) / plan->combinations * plan->combinations;
     crew->root.next = sweep_tree_wanted(&crew->tree, plan->first - plan->first % plan->combinations,
                                         crew->root.end);
-    pthread_mutex_init(&crew->lock, NULL);
-    pthread_cond_init(&crew->done, NULL);
-    pthread_cond_init(&crew->more, NULL);
     signals_catch();
-    while (started < jobs && thread_start(&threads[started], work, crew))
-        started++;
-    if (runs && !started)
-        abort();
-    if (!take_all(crew, take, user))
-        return false; /* the threads go on until the program ends */
-    for (uint32_t i = 0; i < started; i++)
-        pthread_join(threads[i], NULL);
-    pthread_cond_destroy(&crew->more);
-    pthread_cond_destroy(&crew->done);
-    pthread_mutex_destroy(&crew->lock);
+    struct runner *runner = runner_open(&ops, crew, plan->jobs);
+    bool complete = runner_run(runner, deliver_outcomes);
+    if (plan->tells)
+        fputs("\r\033[K", stderr);
+    if (!complete)
+        return false; /* The program exits next, so it does not wait for the runs in progress. */
+    runner_close(runner);
     free(crew);
     return true;
 }

@@ -9,7 +9,6 @@
 
 #define SWEEP_COMBINATIONS_MAX 1000
 #define SWEEP_VARIED_MAX       9 /* settings with several values: ten make too many combinations */
-#define SWEEP_JOBS_MAX         256
 
 /* --set NAME.PARAM=VALUE has one value, --vary any number of them. */
 struct sweep_setting {
@@ -35,7 +34,7 @@ struct sweep_plan {
     struct sweep_seeds *seeds; /* in order, none twice */
     uint32_t seeds_count, seeds_limit;
     uint64_t first, end; /* the numbers of this shard's runs, the end not among them */
-    uint32_t jobs;       /* threads */
+    uint32_t jobs;       /* threads; 0: one per core */
     bool tells;          /* how far it is, on standard error */
     const struct sweep_columns *columns;
 };
@@ -114,7 +113,6 @@ struct session_options sweep_options(const struct sweep_plan *plan, const char *
  * caller's thread.  False: `take` said no, or a person or the system ended it (sweep_signal). */
 bool sweep_crew(const struct sweep_plan *plan,
                 bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome), void *user);
-int sweep_signal(void);     /* that ended it; 0 none */
-uint32_t sweep_cores(void); /* that this process may use */
+int sweep_signal(void); /* that ended it; 0 none */
 
 #endif

@@ -119,7 +119,7 @@ struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t ru
     struct session_options options = sweep_options(plan, running->sets, running->seed);
     options.output.user = running;
     options.output.error = on_error;
-    if (from && (running->session = session_clone(from, &options))) {
+    if (from && (running->session = session_copy(from, SESSION_WHOLE, &options, &error))) {
         running->outcome->shared_ns = session_now(from);
     } else if ((running->session = session_open(plan->script, plan->bytes, &options, &error))) {
         session_build(running->session);
@@ -133,9 +133,10 @@ struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t ru
 struct session *sweep_run_branch(struct sweep_running *running, uint64_t time_ns)
 {
     const struct session_options options = sweep_options(running->plan, NULL, running->seed);
+    struct error error;
     if (!running->session || !session_reach(running->session, time_ns, running->plan->until_ns))
         return NULL;
-    return session_clone(running->session, &options);
+    return session_copy(running->session, SESSION_WHOLE, &options, &error);
 }
 
 static void finish(struct sweep_running *running)

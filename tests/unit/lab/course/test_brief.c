@@ -173,9 +173,14 @@ static void threads_slices_and_the_replay_agree(void **state)
     while (brief_trying_step(trying, 100, &why) == BRIEF_MORE)
         assert_false(sliced.passed);
     brief_trying_close(trying);
-    for (uint32_t i = 0; i < brief->need_count; i++) {
-        assert_int_equal(sliced.needs[i].found.number, result.needs[i].found.number);
-        assert_int_equal(sliced.needs[i].since_ns, result.needs[i].since_ns);
+    for (unsigned jobs = 1; jobs <= 8; jobs *= 2) {
+        assert_true(tried(design, jobs));
+        assert_int_equal(sliced.held, result.held);
+        for (uint32_t i = 0; i < brief->need_count; i++) {
+            assert_int_equal(sliced.needs[i].found.number, result.needs[i].found.number);
+            assert_int_equal(sliced.needs[i].since_ns, result.needs[i].since_ns);
+            assert_int_equal(sliced.needs[i].run, result.needs[i].run);
+        }
     }
     char *script = brief_replay(brief, design, &result.runs[0]);
     struct session *session =

@@ -212,6 +212,18 @@ static void shared_runs_and_runs_from_the_start_find_the_same(void **state)
     free(many);
 }
 
+static void the_result_does_not_depend_on_the_number_of_jobs(void **state)
+{
+    (void)state;
+    struct spof *one = found(TWO "run 20s\n", 1);
+    for (unsigned jobs = 2; jobs <= 8; jobs *= 4) {
+        struct spof *many = found(TWO "run 20s\n", jobs);
+        assert_memory_equal(one, many, sizeof *one);
+        free(many);
+    }
+    free(one);
+}
+
 /* Copies go on, one after the other in the same memory, whether or not the file had to be run to
  * tell its length, and whatever lines only look at the world. */
 static void copies_find_what_runs_from_the_start_find(void **state)
@@ -354,6 +366,7 @@ int main(void)
         cmocka_unit_test(a_store_behind_servers_is_missed),
         cmocka_unit_test(a_bus_is_a_single_point),
         cmocka_unit_test(faults_of_the_run_itself_are_told),
+        cmocka_unit_test(the_result_does_not_depend_on_the_number_of_jobs),
         cmocka_unit_test(shared_runs_and_runs_from_the_start_find_the_same),
         cmocka_unit_test(copies_find_what_runs_from_the_start_find),
         cmocka_unit_test(only_the_same_search_is_recalled),

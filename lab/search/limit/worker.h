@@ -1,6 +1,6 @@
-/* Each thread has one runner.  settle.c prepares the settled world; step.c runs a copy of it. */
-#ifndef LAB_SEARCH_LIMIT_RUNNER_H
-#define LAB_SEARCH_LIMIT_RUNNER_H
+/* The state of one worker.  settle.c prepares the settled world; step.c runs a copy of it. */
+#ifndef LAB_SEARCH_LIMIT_WORKER_H
+#define LAB_SEARCH_LIMIT_WORKER_H
 
 #include "lab/search/limit/bench.h"
 
@@ -16,7 +16,7 @@ struct wave {
     uint64_t ill_ns;
 };
 
-/* A client's `rate` or `send` setting, saved while the runner holds it at 0. */
+/* A client's `rate` or `send` setting, saved while the worker holds it at 0. */
 struct voice {
     uint32_t client;
     unsigned row;
@@ -42,8 +42,9 @@ struct settled {
 };
 #define SETTLED_SILENT 63u
 
-struct limit_runner {
+struct limit_worker {
     const struct limit_setup *setup;
+    struct limit_entry *entry; /* of the current or last step */
     struct settled settled;
     struct limit_step step;
     struct session *session;
@@ -62,23 +63,30 @@ static inline struct world *world_of(struct session *session)
     return session_variant(session, 0)->world;
 }
 
+/* A worker runs one step after another and keeps the settled world for the next one. */
+void limit_worker_begin(struct limit_worker *worker, const struct limit_setup *setup,
+                        struct limit_entry *entry);
+/* Simulates about `budget` events and returns true once `verdict` is final. */
+bool limit_worker_work(struct limit_worker *worker, uint64_t budget);
+void limit_worker_release(void *state);
+
 /* --- step.c: a line that is not taken refuses the step ---------------------------------------- */
-void runner_refuse(struct limit_runner *runner);
-void runner_set(struct limit_runner *runner, struct session *session, const char *part,
-                const char *key, const char *value);
-void runner_load_set(struct limit_runner *runner, struct session *session, uint64_t load);
+void step_refuse(struct limit_worker *worker);
+void step_set(struct limit_worker *worker, struct session *session, const char *part,
+              const char *key, const char *value);
+void step_load_set(struct limit_worker *worker, struct session *session, uint64_t load);
 int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id));
 int64_t piled_up(struct world *world); /* how many wait, if more than half a second's worth; or 0 */
 
 /* --- settle.c --------------------------------------------------------------------------------- */
-bool settled_fits(const struct limit_runner *runner); /* this step may go on from it */
-void settle_begin(struct limit_runner *runner);
-void settle_tick(struct limit_runner *runner); /* at until_ns; it may make the world ready */
+bool settled_fits(const struct limit_worker *worker); /* this step may go on from it */
+void settle_begin(struct limit_worker *worker);
+void settle_tick(struct limit_worker *worker); /* at until_ns; it may make the world ready */
 /* The load was too much: it begins again with less.  False: the world carried none. */
-bool settle_with_less(struct limit_runner *runner);
+bool settle_with_less(struct limit_worker *worker);
 /* Until the last of a client's people has had a turn to connect. */
 uint64_t connecting_ns(const struct world *world, uint32_t client);
-void voices_silence(struct limit_runner *runner, struct session *session);
-void voices_return(struct limit_runner *runner, struct session *session); /* not the raised one */
+void voices_silence(struct limit_worker *worker, struct session *session);
+void voices_return(struct limit_worker *worker, struct session *session); /* not the raised one */
 
 #endif
