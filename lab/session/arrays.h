@@ -1,6 +1,6 @@
 /*
  * The heap arrays of a session, as X(array, count, capacity).  An array listed here is freed by
- * session_close and duplicated by session_copy.
+ * session_close and duplicated by session_copy.  `lines` is not listed, since it owns its items.
  */
 #ifndef LAB_SESSION_ARRAYS_H
 #define LAB_SESSION_ARRAYS_H
@@ -15,7 +15,6 @@
 
 #define SESSION_ARRAYS(X)                                                                          \
     SNAPSHOT_ARRAYS(X)                                                                             \
-    X(lines, line_count, line_count)                                                               \
     X(marks, mark_count, mark_limit)                                                               \
     X(fork.marks, fork.mark_count, fork.mark_count)                                                \
     X(actions, action_count, action_limit)                                                         \

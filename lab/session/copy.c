@@ -83,6 +83,7 @@ static void copy_state(struct session *session, const struct session *from)
 {
     *session = *from;
     SESSION_ARRAYS(DUPLICATE_ARRAY)
+    session->lines = session_duplicate(from->lines, from->line_count * sizeof(void *));
     for (uint32_t i = 0; i < from->line_count; i++) {
         const struct command_packed *line = from->lines[i];
         session->lines[i] =

@@ -60,6 +60,7 @@ void session_close(struct session *session)
     free(session->script);
     for (uint32_t i = 0; i < session->line_count; i++)
         free(session->lines[i]);
+    free(session->lines);
     heard_request_close(session);
     SESSION_ARRAYS(FREE_ARRAY)
     free(session->spof);
