@@ -1,4 +1,4 @@
-/* The glue of model, loop and screen. */
+/* Opens what the command line names, and runs it on a screen or as lines. */
 #include "lab/lab.h"
 
 #include <stdio.h>
@@ -11,10 +11,8 @@
 #include "lab/screens/served/lines.h"
 #include "lab/screens/served/serving.h"
 #include "lab/screens/through/run.h"
-#include "lab/tui/term/host.h"
 #include "lab/tui/term/wall.h"
 #include "lab/app/building.h"
-#include "lab/app/drive.h"
 #include "lab/screens/lesson/save.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/course/brief/brief.h"
@@ -24,71 +22,66 @@
 #include "lab/session/link.h"
 #include "lab/screens/lesson/reload.h"
 #include "lab/app/linked.h"
-#include "lab/app/mouse.h"
-#include "lab/app/paste.h"
-#include "lab/app/update.h"
-#include "lab/app/task.h"
-#include "lab/tui/term/loop.h"
-#include "lab/tui/term/screen.h"
-#include "lab/app/view/view.h"
-#include "lab/app/for_chat.h"
-
-#define FRAME_WORK_NS (20 * MS_NS) /* of a frame's 33 ms: keys never wait longer */
+#include "lab/app/view/screen_loop.h"
 
 struct app {
     struct serve *serve; /* ports for apps outside; NULL none */
     uint16_t port;       /* that the first of them is to have */
-    struct model model;
-    struct canvas canvas;
-    struct loop *loop;
+    struct screen_loop screen;
     char link[LINK_MOST + 1]; /* the last one of `share`: in the shell it is copied in one piece */
 };
+
+static struct app *app_of(void *screen)
+{
+    return ((struct screen_loop *)screen)->user;
+}
 
 /* --- apps outside -------------------------------------------------------------------------------
  */
 
 static void on_hears(void *user, const struct guest_output *output)
 {
-    struct app *app = user;
+    struct app *app = app_of(user);
     if (app->serve)
         serve_hears(app->serve, output);
 }
 
 static void on_stop_serving(void *user)
 {
-    struct app *app = user;
-    loop_watch_descriptor(app->loop, -1, NULL);
+    struct app *app = app_of(user);
+    loop_watch_descriptor(app->screen.loop, -1, NULL);
     serve_close(app->serve);
     app->serve = NULL;
-    app->model.ports_open = false;
+    app->screen.model.ports_open = false;
 }
 
 static void on_served(void *user)
 {
-    struct app *app = user;
+    struct app *app = app_of(user);
     if (app->serve && !serve_turn(app->serve))
-        on_stop_serving(app);
-    serving_of(&app->model)->deaf = app->serve ? serve_deaf(app->serve) : (struct serve_deaf){0};
+        on_stop_serving(user);
+    serving_of(&app->screen.model)->deaf =
+        app->serve ? serve_deaf(app->serve) : (struct serve_deaf){0};
 }
 
 static void on_news(void *user, const char *words)
 {
-    struct app *app = user;
-    model_tell(&app->model, "%s", words);
-    app->model.redraw = true;
+    struct app *app = app_of(user);
+    model_tell(&app->screen.model, "%s", words);
+    app->screen.model.redraw = true;
 }
 
 /* Somebody asked for ports; a world or a lesson cannot. */
 static void serve_begin(struct app *app)
 {
     struct error error;
-    struct model *model = &app->model;
+    struct model *model = &app->screen.model;
     const struct serve_options options = {.port = app->port,
                                           .shows_notes = true,
                                           .date_ms = wall_ms(),
                                           .wall_ns = wall_ns,
                                           .news = on_news,
-                                          .user = app,
+                                          .user = &app->screen,
                                           .language = model->language};
     serving_of(model)->wanted = false;
     app->serve = serve_open(model->session, &options, &error);
@@ -99,128 +92,29 @@ static void serve_begin(struct app *app)
         return;
     }
     serving_begin(model);
-    loop_watch_descriptor(app->loop, serve_descriptor(app->serve), on_served);
+    loop_watch_descriptor(app->screen.loop, serve_descriptor(app->serve), on_served);
 }
 
 static void serve_follow(struct app *app)
 {
-    if (serving_of(&app->model)->wanted && app->model.session && !app->serve)
+    if (serving_of(&app->screen.model)->wanted && app->screen.model.session && !app->serve)
         serve_begin(app);
     if (!app->serve)
         return;
-    serve_stand(app->serve, !app->model.drive.playing);
-    on_served(app);
+    serve_stand(app->serve, !app->screen.model.drive.playing);
+    on_served(&app->screen);
 }
 
 /* --- the loop -----------------------------------------------------------------------------------
  */
 
-static void link_keep(struct app *app)
+static void on_updated(struct screen_loop *screen)
 {
-    const char *link = linked_in_answer(&app->model);
+    struct app *app = screen->user;
+    const char *link = linked_in_answer(&screen->model);
     if (link)
         snprintf(app->link, sizeof app->link, "%.*s", (int)strcspn(link, "\n"), link);
-}
-
-static void after(struct app *app)
-{
-    paste_go_on(&app->model);
-    link_keep(app);
     serve_follow(app);
-    if (app->model.quit)
-        loop_stop(app->loop, 0);
-    loop_want_frames(app->loop, update_wants_frames(&app->model));
-    loop_want_ticks(app->loop, update_wants_ticks(&app->model));
-}
-
-static void render(struct app *app)
-{
-    app->model.scroll_most = view_render(&app->model, &app->canvas);
-}
-
-static void on_key(void *user, const struct key *key)
-{
-    struct app *app = user;
-    if (app->model.redraw) /* a key acts on what the one before it led to, shown or not */
-        render(app);
-    mouse_or_key(&app->model, &app->canvas, key);
-    if (host_is_page() && !app->model.asking && !task_is_on(&app->model))
-        host_unsaved(building_is_unsaved(&app->model));
-    after(app);
-}
-
-static void on_frame(void *user, uint64_t elapsed_ns)
-{
-    struct app *app = user;
-    uint64_t end_ns = wall_ns() + (task_is_on(&app->model) ? TASK_SLICE_NS : FRAME_WORK_NS);
-    update_time(&app->model, elapsed_ns);
-    while (update_work(&app->model) && wall_ns() < end_ns)
-        ;
-    after(app);
-}
-
-static void on_tick(void *user)
-{
-    struct app *app = user;
-    TELL_LISTENERS(&app->model, tick, &app->model);
-}
-
-/* Ctrl-C: on call it ends the command that is under way, as in a shell; else the lab. */
-static void on_interrupted(void *user)
-{
-    struct app *app = user;
-    if (!(model_place(&app->model)->shows & SHOWS_SHELL)) {
-        loop_stop(app->loop, 130);
-        return;
-    }
-    update_key(&app->model,
-               &(struct key){.code = KEY_CODE_CONTROL, .letter = 'c', .control = true});
-    after(app);
-}
-
-static void on_file(void *user, const char *path)
-{
-    struct app *app = user;
-    reload_file(&app->model, path);
-    after(app);
-}
-
-/* A lesson that is saved in an editor beside the lab shows itself anew. */
-static void watch_lessons(struct app *app)
-{
-    char path[4096];
-    for (uint32_t i = 0; reload_watched(&app->model, i, path, sizeof path); i++)
-        loop_watch_file(app->loop, path);
-}
-
-static void on_resized(void *user, int rows, int columns)
-{
-    struct app *app = user;
-    if (canvas_resize(&app->canvas, rows, columns))
-        update_size(&app->model, rows, columns);
-}
-
-static void on_draw(void *user)
-{
-    struct app *app = user;
-    if (!app->model.redraw)
-        return;
-    app->model.redraw = false;
-    render(app);
-    if (app->model.clear)
-        screen_redraw();
-    app->model.clear = false;
-    host_mouse(for_chat_is_shown(&app->model));
-    screen_show(&app->canvas);
-}
-
-/* The lab is busy for a while: what is typed meanwhile was meant for the screen that was seen, not
- * for what comes after it. */
-static void on_busy(void *user)
-{
-    struct app *app = user;
-    on_draw(user);
-    loop_drop_keys(app->loop);
 }
 
 /* An incident or a brief as lines has a program of its own.  False: the word names none. */
@@ -237,71 +131,39 @@ static bool call_as_lines(const struct lab_options *options, int *status)
     return incident || brief;
 }
 
-static bool is_set(const char *variable)
-{
-    const char *value = getenv(variable);
-    return value && value[0];
-}
-
 static void on_ended(void *user)
 {
-    struct app *app = user;
+    struct app *app = app_of(user);
     if (app->serve)
-        on_stop_serving(app);
-    app->model.stop_serving = NULL;
-    bool unsaved = building_rescue(&app->model); /* before a closed terminal can end the program */
-    screen_close();
-    loop_close(app->loop);
+        on_stop_serving(user);
+    app->screen.model.stop_serving = NULL;
+    bool unsaved =
+        building_rescue(&app->screen.model); /* before a closed terminal can end the program */
+    screen_loop_close(&app->screen);
     if (app->link[0])
         printf("%s\n", app->link);
     if (unsaved)
-        fprintf(stderr, "outage: %s\n", app->model.message);
+        fprintf(stderr, "outage: %s\n", app->screen.model.message);
 }
 
-static int run_screen(struct app *app, const struct lab_options *told)
+static int run_screen(struct app *app, const struct lab_options *options)
 {
-    struct loop_callbacks callbacks = {.user = app,
-                                       .key = on_key,
-                                       .frame = on_frame,
-                                       .tick = on_tick,
-                                       .resized = on_resized,
-                                       .file_changed = on_file,
-                                       .interrupted = on_interrupted,
-                                       .draw = on_draw,
-                                       .ended = on_ended};
-    struct screen_options options = {.ascii = told->ascii,
-                                     .no_mouse = told->no_mouse || is_set("OUTAGE_NO_MOUSE")};
-    char why[300];
-    app->loop = loop_open(&callbacks);
-    if (!app->loop)
+    struct screen_loop *screen = &app->screen;
+    char path[4096];
+    screen->user = app;
+    screen->updated = on_updated;
+    screen->file_changed = reload_file;
+    screen->ended = on_ended;
+    serving_of(&screen->model)->wanted = options->serves;
+    app->port = options->port;
+    screen->model.hear = on_hears;
+    screen->model.stop_serving = on_stop_serving;
+    if (!screen_loop_open(screen, (struct screen_options){.ascii = options->ascii,
+                                                          .no_mouse = options->no_mouse}))
         return 2;
-    enum screen_error error = screen_open(&options);
-    if (error != SCREEN_OPENED) {
-        screen_error_text(error, told->language, why, sizeof why);
-        fprintf(stderr, "outage: %s\n", why);
-        loop_close(app->loop);
-        return 2;
-    }
-    int rows, columns;
-    screen_size(&rows, &columns);
-    int status = 2;
-    if (canvas_init(&app->canvas, rows, columns)) {
-        app->canvas.ascii = screen_is_ascii();
-        app->model.mouse = screen_has_mouse();
-        update_size(&app->model, rows, columns);
-        app->model.draw = on_busy;
-        app->model.host = app;
-        app->model.hear = on_hears;
-        app->model.stop_serving = on_stop_serving;
-        serving_of(&app->model)->wanted = told->serves;
-        app->port = told->port;
-        after(app);
-        watch_lessons(app);
-        status = loop_run(app->loop);
-        canvas_release(&app->canvas);
-    }
-    on_ended(app);
-    return status;
+    for (uint32_t i = 0; reload_watched(&screen->model, i, path, sizeof path); i++)
+        loop_watch_file(screen->loop, path); /* A lesson is reloaded when an editor saves it. */
+    return screen_loop_run(screen);
 }
 
 /* On a screen a wrong address leads home, where the message is read. */
@@ -330,22 +192,22 @@ static int lab_run(const struct lab_options *options, const struct address *addr
     struct app *app = calloc(1, sizeof *app);
     if (!app)
         return 2;
-    model_init(&app->model, screens, options->language);
-    app->model.wall_ns = wall_ns;
+    model_init(&app->screen.model, screens, options->language);
+    app->screen.model.wall_ns = wall_ns;
     struct progress *progress = address && address->embed ? NULL : progress_open(NULL, wall_ms());
     enum language chosen;
     bool told = options->language_told;
     if (!told && progress && progress_language(progress, &chosen)) {
-        app->model.language = chosen;
+        app->screen.model.language = chosen;
         told = true;
     }
     if (progress)
-        save_open(&app->model, progress, wall_ms);
-    if (!open_first(&app->model, options, address, told))
-        fprintf(stderr, "outage: %s\n", app->model.message);
+        save_open(&app->screen.model, progress, wall_ms);
+    if (!open_first(&app->screen.model, options, address, told))
+        fprintf(stderr, "outage: %s\n", app->screen.model.message);
     else
-        status = options->plain ? plain_run(&app->model) : run_screen(app, options);
-    model_release(&app->model);
+        status = options->plain ? plain_run(&app->screen.model) : run_screen(app, options);
+    model_release(&app->screen.model);
     progress_close(progress);
     free(app);
     return status;

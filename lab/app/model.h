@@ -42,7 +42,6 @@ enum overlay {
 #define HOME_LESSONS     64
 #define LINE_BYTES       FIELD_BYTES
 #define KEYS_AHEAD       64
-#define PASTE_BYTES      16384
 #define DRAWS_PER_SECOND 4 /* numbers change so often */
 #define BEATS_PER_SECOND 8
 
@@ -174,11 +173,10 @@ struct prompt {
 
 /* Text that was pasted (paste.h). */
 struct paste {
-    const struct screen *into; /* the field that was open when it began */
-    char lines[PASTE_BYTES];   /* for the prompt: what was not carried out yet */
+    char lines[PASTE_BYTES]; /* These commands have not run yet. */
     uint32_t used;
-    const struct chat_reader *reader; /* it is gathered whole, for this one; else NULL */
-    struct chats *chats;              /* what is kept of pasted chats; NULL: none came yet */
+    bool at_prompt;      /* The last paste went to the prompt, and no key was pressed since. */
+    struct chats *chats; /* what is kept of pasted chats; NULL: none came yet */
 };
 
 /* Long work that is under way (task.h). */

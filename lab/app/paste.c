@@ -1,4 +1,4 @@
-/* Pasted lines wait in a buffer, since one of them may run the clock. */
+/* Pasted commands wait in a queue, because any of them may run the clock. See paste.h. */
 #include "lab/app/paste.h"
 
 #include <string.h>
@@ -6,101 +6,121 @@
 #include "lab/app/chat_step.h"
 #include "lab/app/prompt.h"
 #include "lab/app/task.h"
-
-void paste_begin(struct model *model)
-{
-    struct paste *paste = &model->paste;
-    if (paste->reader)
-        paste_drop(model);
-    if (paste->used == 0 && chat_step_reader(model) && model->overlay != OVERLAY_HELP) {
-        model->overlay = OVERLAY_NONE;
-        paste->reader = chat_step_reader(model);
-        paste->into = model->asking;
-        return;
-    }
-    if (task_is_on(model))
-        return;
-    if (paste->used == 0) /* else it goes on where the one before waits */
-        paste->into = model->overlay == OVERLAY_NONE ? model->asking : FIELD_NONE;
-    if (paste->into == FIELD_NONE && model->session)
-        model_tell(model, "%s", model_say(model, WORD_PASTE_WHERE));
-}
+#include "lab/app/update.h"
 
 void paste_drop(struct model *model)
 {
     model->paste.used = 0;
-    model->paste.into = FIELD_NONE;
-    model->paste.reader = NULL;
+    model->paste.at_prompt = false;
 }
 
-static void leave_out_rest(struct model *model)
+static void drop_too_long(struct model *model)
 {
-    if (model->paste.reader)
-        model_tell(model,
-                   tr(model->language, "That is more than %d KiB. Copy only the last lines.",
-                      "%d KiB가 넘습니다. 마지막 몇 줄만 복사하세요."),
-                   PASTE_BYTES / 1024);
-    else
-        model_tell(model, "%s", model_say(model, WORD_PASTE_TOO_LONG));
+    model_tell(model, "%s", model_say(model, WORD_PASTE_TOO_LONG));
     paste_drop(model);
 }
 
-bool paste_line(struct model *model, const struct key *key)
+/* The queue is dropped if a line is refused or asks for a guess, because later lines depend on it.
+ * A last line without a newline stays in the prompt for editing. */
+bool paste_run_line(struct model *model)
 {
     struct paste *paste = &model->paste;
-    const char *text = key->code == KEY_CODE_ENTER  ? "\n"
-                       : key->code == KEY_CODE_TAB  ? " "
-                       : key->code == KEY_CODE_TEXT ? key->utf8
-                                                    : "";
-    size_t bytes = strlen(text);
-    if (paste->into != FIELD_COMMAND && !paste->reader)
+    if (!model->session || model->quit) /* An earlier line closed the world. */
+        paste_drop(model);
+    if (!paste->used || model->drive.rushing || task_is_on(model))
         return false;
-    if (paste->used + bytes > sizeof paste->lines) {
-        leave_out_rest(model);
-        return true;
+    const char *newline = memchr(paste->lines, '\n', paste->used);
+    uint32_t length = newline ? (uint32_t)(newline - paste->lines) : paste->used;
+    char line[FIELD_BYTES];
+    if (model->asking == FIELD_NONE && length) {
+        model->overlay = OVERLAY_NONE;
+        prompt_open(model, "");
     }
-    memcpy(paste->lines + paste->used, text, bytes);
-    paste->used += (uint32_t)bytes;
-    paste_go_on(model);
+    if (model->field.used + length >= FIELD_BYTES) {
+        drop_too_long(model);
+        return false;
+    }
+    memcpy(line, paste->lines, length);
+    line[length] = '\0';
+    length += newline != NULL;
+    paste->used -= length;
+    memmove(paste->lines, paste->lines + length, paste->used);
+    field_insert(&model->field, line);
+    if (newline && model->field.used && model->asking == FIELD_COMMAND) {
+        prompt_commit(model);
+        if (model->asking != FIELD_NONE)
+            paste_drop(model);
+    }
     return true;
 }
 
-/* Moves text up to the line's end into the prompt; true when the line is whole. */
-static bool take_line(struct model *model)
+static void queue_lines(struct model *model, const struct key *key)
 {
     struct paste *paste = &model->paste;
-    char line[FIELD_BYTES];
-    uint32_t length = 0;
-    while (length < paste->used && paste->lines[length] != '\n')
-        length++;
-    if (model->field.used + length >= FIELD_BYTES) {
-        leave_out_rest(model);
-        return false;
+    if (paste->used + key->length > sizeof paste->lines) {
+        drop_too_long(model);
+        return;
     }
-    bool whole = length < paste->used;
-    memcpy(line, paste->lines, length);
-    line[length] = 0;
-    paste->used -= length + whole;
-    memmove(paste->lines, paste->lines + length + whole, paste->used);
-    field_insert(&model->field, line);
-    return whole;
+    memcpy(paste->lines + paste->used, key->text, key->length);
+    paste->used += (uint32_t)key->length;
+    paste->at_prompt = true;
+    paste_run_line(model);
 }
 
-/* A line that is refused stays in the prompt with its error, and those behind it are left out: they
- * count on it.  So they are when a line asks for a guess. */
-void paste_go_on(struct model *model)
+struct insertion {
+    struct model *model;
+    bool full;
+};
+
+/* A field gets one character at a time, because it may filter them. A newline becomes a space. */
+static void insert_character(void *user, const struct key *key)
 {
-    while (model->paste.used && !model->paste.reader && !model->drive.rushing &&
-           !task_is_on(model)) {
-        if (model->asking == FIELD_NONE && model->paste.lines[0] != '\n') {
-            model->overlay = OVERLAY_NONE;
-            prompt_open(model, "");
-        }
-        bool whole = take_line(model);
-        if (whole && model->field.used && model->asking == FIELD_COMMAND) {
-            prompt_commit(model);
-            if (model->asking != FIELD_NONE)
-                paste_drop(model);
-        }
+    static const struct key space = {.code = KEY_CODE_TEXT, .letter = ' ', .utf8 = " "};
+    struct insertion *insertion = user;
+    struct key character = key->code == KEY_CODE_TEXT ? *key : space;
+    struct field *field = update_open_field(insertion->model);
+    character.pasted = true;
+    insertion->full |= field && field->used + strlen(character.utf8) >= FIELD_BYTES;
+    if (field && !insertion->full)
+        update_type(insertion->model, field, &character);
+}
+
+static void insert_text(struct model *model, const struct key *key)
+{
+    struct insertion insertion = {.model = model};
+    keys_feed(&(struct keys){0}, key->text, key->length, insert_character, &insertion);
+    if (insertion.full)
+        drop_too_long(model);
+}
+
+void paste_receive(struct model *model, const struct key *key)
+{
+    const struct paste *paste = &model->paste;
+    if (update_is_too_small(model))
+        return;
+    if (key->too_long) {
+        model_tell(model,
+                   tr(model->language,
+                      "The paste is more than %d KiB, so none of it was used. Copy fewer lines.",
+                      "붙여넣은 내용이 %d KiB를 넘어 모두 무시했습니다. 더 적게 복사하세요."),
+                   PASTE_BYTES / 1024);
+        return;
     }
+    if (!paste->used && chat_step_reader(model) && model->overlay != OVERLAY_HELP) {
+        model->overlay = OVERLAY_NONE;
+        if (chat_step_begin(model, key->text, key->length) || model->asking == FIELD_NONE)
+            return;
+    } else if (paste->used || task_is_on(model)) {
+        if (paste->at_prompt)
+            queue_lines(model, key);
+        return;
+    }
+    paste_drop(model);
+    const struct screen *target = model->overlay == OVERLAY_NONE ? model->asking : FIELD_NONE;
+    if (target == FIELD_COMMAND)
+        queue_lines(model, key);
+    else if (target != FIELD_NONE)
+        insert_text(model, key);
+    else if (model->session)
+        model_tell(model, "%s", model_say(model, WORD_PASTE_WHERE));
 }

@@ -17,8 +17,7 @@ bool update_is_too_small(const struct model *model)
            (model->rows < ROWS_NEEDED || model->columns < COLUMNS_NEEDED);
 }
 
-/* NULL: none is open, or it is answered by its own keys alone. */
-static struct field *open_field(struct model *model)
+struct field *update_open_field(struct model *model)
 {
     if (!model->asking || model_place(model)->stands == FIELD_WITHOUT_TEXT)
         return NULL;
@@ -53,58 +52,13 @@ static bool overlay_key(struct model *model, const struct key *key)
     return true;
 }
 
-static void type(struct model *model, struct field *field, const struct key *key)
+void update_type(struct model *model, struct field *field, const struct key *key)
 {
     model->message[0] = 0;
     if (model->asking->type)
         model->asking->type(model, field, key);
     else
         field_key(field, key);
-}
-
-/* The end of a line is a blank in a field of one line. */
-static void paste(struct model *model, const struct key *key)
-{
-    static const struct key blank = {
-        .code = KEY_CODE_TEXT, .letter = ' ', .utf8 = " ", .pasted = true};
-    struct field *field = open_field(model);
-    if (update_is_too_small(model) || paste_line(model, key) || !field ||
-        model->paste.into != model->asking)
-        return;
-    if (key->code == KEY_CODE_ENTER || key->code == KEY_CODE_TAB)
-        key = &blank;
-    if (key->code == KEY_CODE_TEXT)
-        type(model, field, key);
-}
-
-static void paste_again(void *user, const struct key *key)
-{
-    paste(user, key);
-}
-
-/* What was gathered is a chat, or else text for the field after all. */
-static void paste_end(struct model *model)
-{
-    char text[PASTE_BYTES];
-    size_t bytes = model->paste.used;
-    bool reads = model->paste.reader == chat_step_reader(model) && !update_is_too_small(model);
-    memcpy(text, model->paste.lines, bytes);
-    model->paste.used = 0;
-    model->paste.reader = NULL;
-    if (reads && !chat_step_begin(model, text, bytes))
-        keys_feed(&(struct keys){.pasting = true}, text, bytes, paste_again, model);
-}
-
-static void pasted(struct model *model, const struct key *key)
-{
-    if (key->code == KEY_CODE_PASTE)
-        paste_begin(model);
-    else if (model->paste.reader && key->code == KEY_CODE_PASTE_END)
-        paste_end(model);
-    else if (model->paste.reader || task_is_on(model))
-        paste_line(model, key);
-    else
-        paste(model, key);
 }
 
 static void act(struct model *model, const struct key *key)
@@ -121,13 +75,13 @@ static void act(struct model *model, const struct key *key)
         return;
     if (twins_digit(model, key))
         return;
-    struct field *field = open_field(model);
+    struct field *field = update_open_field(model);
     if (model->asking == FIELD_NONE) /* what was said was read */
         model->message[0] = 0;
     if (actions_press(model, key))
         return;
     if (field)
-        type(model, field, key);
+        update_type(model, field, key);
     else
         idle_key(model, key);
 }
@@ -157,8 +111,8 @@ void update_key(struct model *model, const struct key *key)
     model->redraw = true;
     model->trouble[0] = 0;
     TELL_LISTENERS(model, tick, model);
-    if (key->pasted) {
-        pasted(model, key);
+    if (key->code == KEY_CODE_PASTE) {
+        paste_receive(model, key);
         return;
     }
     if (task_is_on(model)) {
@@ -170,6 +124,15 @@ void update_key(struct model *model, const struct key *key)
     /* What a key did may have changed the screen after something could not be kept. */
     if (model->trouble[0] && !model->message[0])
         model_tell(model, "%s", model->trouble);
+}
+
+/* The mouse reads the canvas. Scrolling and paging read scroll_most. */
+bool update_needs_layout(struct model *model, const struct key *key)
+{
+    if (key->code != KEY_CODE_TEXT)
+        return key->code != KEY_CODE_PASTE && key->code != KEY_CODE_BACKSPACE;
+    bool typing = model->overlay == OVERLAY_NONE && update_open_field(model);
+    return !typing && (key->letter == 'j' || key->letter == 'k' || key->letter == ' ');
 }
 
 void update_size(struct model *model, int rows, int columns)

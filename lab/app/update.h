@@ -9,6 +9,12 @@
 
 bool update_is_too_small(const struct model *model); /* for the open screen */
 void update_key(struct model *model, const struct key *key);
+/* Returns true if the key's effect can depend on what was rendered last. Rendering is expensive, so
+ * the other keys of a burst are handled without it. */
+bool update_needs_layout(struct model *model, const struct key *key);
+/* Returns NULL if no field is open, or if the open one holds no text. */
+struct field *update_open_field(struct model *model);
+void update_type(struct model *model, struct field *field, const struct key *key);
 void update_size(struct model *model, int rows, int columns);
 
 /* Something moves; a second that goes by is seen. */

@@ -84,13 +84,33 @@ static void keys_however_they_arrive(void **state)
     quit(vt);
 }
 
+/* Every 50th key is an arrow, because a long run of plain text would be a paste. */
+static char *write_keys(char *to, int count)
+{
+    for (int i = 0; i < count; i++)
+        to = stpcpy(to, i % 50 ? "x" : "\033[A");
+    return to;
+}
+
+static void a_paste_without_brackets_is_one_event(void **state)
+{
+    (void)state;
+    struct vt *vt = start(NULL);
+    char text[1001] = "";
+    memset(text, 'q', sizeof text - 1);
+    vt_send(vt, text);
+    vt_wait_for(vt, "pasted=1");
+    vt_send(vt, "y");
+    vt_wait_for(vt, "keys=1 last=U+0079");
+    quit(vt);
+}
+
 static void ten_thousand_keys_are_all_taken(void **state)
 {
     (void)state;
     struct vt *vt = start(NULL);
-    char keys[10001];
-    memset(keys, 'x', sizeof keys - 1);
-    keys[sizeof keys - 1] = '\0';
+    char keys[11000];
+    write_keys(keys, 10000);
     vt_send(vt, keys);
     vt_wait_for(vt, "keys=10000 ");
     vt_send(vt, "y");
@@ -269,7 +289,7 @@ static void pastes_are_marked_while_it_runs(void **state)
                     "fg >/dev/null; echo now over; read line; echo then $line");
     vt_wait_for(vt, "draws=");
     vt_paste(vt, "q!\r");
-    vt_wait_for(vt, "pasted=5"); /* that it begins and ends is told, too */
+    vt_wait_for(vt, "pasted=1"); /* The whole paste is one event. */
     vt_send(vt, "\032");
     vt_wait_for(vt, "now stopped");
     vt_click(vt, 3, 3); /* nor is the mouse reported to the shell */
@@ -278,7 +298,7 @@ static void pastes_are_marked_while_it_runs(void **state)
     vt_send(vt, "\n");
     vt_wait_for_screen(vt, true);
     vt_paste(vt, "q");
-    vt_wait_for(vt, "pasted=8");
+    vt_wait_for(vt, "pasted=2");
     vt_send(vt, "q");
     vt_wait_for(vt, "now over");
     vt_click(vt, 3, 3); /* nor is the mouse reported to the shell */
@@ -306,10 +326,8 @@ static void after_a_crash_a_paste_is_plain(void **state)
 static void unread_keys_do_not_reach_the_shell(void **state)
 {
     (void)state;
-    char keys[2000];
-    memset(keys, 'x', sizeof keys);
-    keys[0] = 'q';
-    strcpy(keys + sizeof keys - 6, "\nbad\n");
+    char keys[2200] = "q";
+    strcpy(write_keys(keys + 1, 2000), "\nbad\n");
     struct vt *vt = start_shell("$PROGRAM; echo now over; read line; echo read $line");
     vt_wait_for(vt, "draws=");
     vt_send(vt, keys);
@@ -441,6 +459,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(cells_styles_and_the_cursor),
         cmocka_unit_test(keys_however_they_arrive),
+        cmocka_unit_test(a_paste_without_brackets_is_one_event),
         cmocka_unit_test(ten_thousand_keys_are_all_taken),
         cmocka_unit_test(keys_typed_while_it_starts_are_not_lost),
         cmocka_unit_test(thirty_resizes),

@@ -7,6 +7,7 @@
 
 #include "lab/session/language/commands.h"
 #include "lab/base/words/words.h"
+#include "lab/tui/term/stdin_reader.h"
 
 #define LINE_BYTES  1024
 #define ALERTS_MOST 32
@@ -27,18 +28,7 @@ static const char *say(const struct telling *telling, const struct words *word)
 
 bool plain_call_read(const char *prompt, char *line, size_t bytes)
 {
-    printf("%s> ", prompt);
-    fflush(stdout);
-    if (!fgets(line, (int)bytes, stdin)) {
-        printf("\n");
-        return false;
-    }
-    line[strcspn(line, "\r\n")] = 0;
-    size_t from = strspn(line, " \t"), length = strlen(line);
-    while (length > from && line[length - 1] == ' ')
-        line[--length] = 0;
-    memmove(line, line + from, length - from + 1);
-    return !lab_word_leaves(line);
+    return stdin_prompt(prompt, line, bytes) && !lab_word_leaves(line);
 }
 
 void plain_call_part(const struct oncall *oncall, enum incident_part part)
@@ -66,11 +56,7 @@ static void figures_add(struct telling *telling, struct text *to)
     struct oncall_graph graphs[ONCALL_GRAPHS];
     uint32_t count = oncall_graphs(telling->oncall, graphs);
     for (uint32_t i = 0; i < count; i++) {
-        text_add(to, i ? ", " : "");
-        text_add_u64(to, i + 1);
-        text_add_char(to, ' ');
-        text_add(to, graphs[i].words);
-        text_add_char(to, ' ');
+        text_printf(to, "%s%u %s ", i ? ", " : "", i + 1, graphs[i].words);
         if (graphs[i].known)
             oncall_figure_add(to, &graphs[i], graphs[i].number);
         else

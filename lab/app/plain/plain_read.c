@@ -5,6 +5,7 @@
 #include "lab/app/guide.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/session/shell.h"
+#include "lab/tui/term/stdin_reader.h"
 
 void plain_say(const struct model *model, const struct words *word)
 {
@@ -60,18 +61,9 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
 {
     bool commands = (offers & PLAIN_AT_COMMANDS) != 0;
     for (;;) {
-        printf("%s> ", commands ? session_host(model->session) : "");
-        fflush(stdout);
         model->message[0] = 0;
-        if (!fgets(line, (int)bytes, stdin)) {
-            printf("\n");
+        if (!stdin_prompt(commands ? session_host(model->session) : "", line, bytes))
             return PLAIN_OVER;
-        }
-        line[strcspn(line, "\r\n")] = 0;
-        size_t from = strspn(line, " \t"), length = strlen(line);
-        while (length > from && line[length - 1] == ' ')
-            line[--length] = 0;
-        memmove(line, line + from, length - from + 1);
         enum meaning meaning = app_answer_word(model, line);
         if (meaning == MEANS_LEAVE || meaning == MEANS_HOME)
             return meaning == MEANS_LEAVE ? PLAIN_OVER : PLAIN_HOME;

@@ -1,8 +1,6 @@
 /* Waits for apps, signals and lines at once, and shows the answer to each line. */
 #include "lab/screens/served/lines.h"
 
-#include <errno.h>
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +12,7 @@
 #include "lab/app/plain/plain_say.h"
 #include "lab/screens/served/screen.h"
 #include "lab/screens/served/words.h"
-#include "lab/tui/term/unattended.h"
+#include "lab/tui/term/stdin_reader.h"
 #include "lab/tui/term/wall.h"
 
 #define TYPED_BYTES 8192
@@ -25,8 +23,6 @@ struct service {
     bool said; /* the command that is under way has an answer */
     bool over;
     int status;
-    char line[TYPED_BYTES]; /* of standard input, up to its end */
-    size_t used;
 };
 
 /* --- what is said ----------------------------------------------------------------------------- */
@@ -75,14 +71,11 @@ static void say_error(const struct service *service, const struct error *error)
 
 /* --- commands --------------------------------------------------------------------------------- */
 
-static void line_read(struct service *service, char *line)
+static void run_line(struct service *service, char *line)
 {
     struct model *model = &service->model;
     struct app_answer answer;
-    size_t length = strlen(line);
-    while (length > 0 && (line[length - 1] == ' ' || line[length - 1] == '\r'))
-        line[--length] = '\0';
-    line += strspn(line, " \t");
+    trim_input_line(line);
     if (line[0] == '\0')
         return;
     service->said = false;
@@ -99,50 +92,27 @@ static void line_read(struct service *service, char *line)
     fflush(stdout);
 }
 
-/* One byte, so that nothing behind `home` is taken from its next reader.  False at the end. */
-static bool input_read(struct service *service)
-{
-    char byte = '\n';
-    bool more = read(STDIN_FILENO, &byte, 1) > 0;
-    if (byte != '\n')
-        service->line[service->used++] = byte;
-    if (byte == '\n' || service->used == TYPED_BYTES - 1) {
-        service->line[service->used] = '\0';
-        service->used = 0;
-        line_read(service, service->line);
-    }
-    return more;
-}
-
-/* --- the loop --------------------------------------------------------------------------------- */
-
 static void run(struct service *service)
 {
-    enum { SERVES, SIGNALS, INPUT, COUNT };
-    unsigned char signal;
-    struct pollfd wait[COUNT] = {[SERVES] = {serve_descriptor(service->serve), POLLIN, 0},
-                                 [SIGNALS] = {signals_open(false), POLLIN, 0},
-                                 [INPUT] = {STDIN_FILENO, POLLIN, 0}};
+    char line[TYPED_BYTES];
+    struct stdin_reader reader = {.line = line, .size = sizeof line};
+    stdin_reader_watch(&reader, serve_descriptor(service->serve), false);
     while (!service->over) {
-        if (poll(wait, COUNT, -1) < 0)
-            continue;
-        if (wait[SIGNALS].revents && read(wait[SIGNALS].fd, &signal, sizeof signal) > 0) {
-            service->status = 128 + signal;
+        enum stdin_status status = stdin_read_line(&reader);
+        if (status == STDIN_SIGNAL) {
+            service->status = 128 + reader.signal;
             break;
         }
-        if (wait[INPUT].revents && !input_read(service)) {
-            service->over |= ends_with_input();
-            wait[INPUT].fd = -1;
-        }
-        if (service->used > 0 && wait[INPUT].revents && !wait[SERVES].revents)
-            continue; /* in the middle of a line */
+        service->over = status == STDIN_END;
+        if (status == STDIN_LINE)
+            run_line(service, line);
         if (!serve_turn(service->serve)) {
             say_error(service, session_error(service->model.session));
             service->status = STATUS_WRONG;
             break;
         }
     }
-    signals_close(wait[SIGNALS].fd, service->status == SERVED_HOME);
+    stdin_reader_unwatch(&reader, service->status == SERVED_HOME);
 }
 
 /* --- opening ---------------------------------------------------------------------------------- */

@@ -7,7 +7,4 @@
 /* Runs until it is left; returns the exit status.  `port` 0: the plug chooses. */
 int through_run(const struct targets *targets, uint16_t port, bool plain, enum language language);
 
-/* Reads commands from standard input until `quit`, a signal, or the end of a pipe or terminal. */
-int through_run_lines(struct through *through, enum language language);
-
 #endif

@@ -15,14 +15,32 @@ enum { PASTE_BEGINS = 200, PASTE_ENDS = 201 };
 struct output {
     keys_sink *sink;
     void *user;
-    const struct keys *keys;
+    struct keys *keys;
 };
+
+/* A paste that is too long is refused at once, because its end may be far away. */
+static void append_to_paste(const struct output *output, const struct key *key)
+{
+    struct keys *keys = output->keys;
+    const char *text = key->code == KEY_CODE_ENTER ? "\n"
+                       : key->code == KEY_CODE_TAB ? " "
+                                                   : key->utf8;
+    for (; *text && !keys->paste_refused; text++) {
+        keys->paste_refused = keys->paste_length == sizeof keys->paste;
+        if (keys->paste_refused)
+            output->sink(output->user,
+                         &(struct key){.code = KEY_CODE_PASTE, .pasted = true, .too_long = true});
+        else
+            keys->paste[keys->paste_length++] = *text;
+    }
+}
 
 static void give(const struct output *output, const struct key *key)
 {
-    struct key given = *key;
-    given.pasted = output->keys->pasting;
-    output->sink(output->user, &given);
+    if (output->keys->pasting)
+        append_to_paste(output, key);
+    else
+        output->sink(output->user, key);
 }
 
 static void give_code(const struct output *output, enum key_code code)
@@ -164,19 +182,15 @@ static void read_parameters(const struct keys *keys, unsigned numbers[3])
     }
 }
 
-static void begin_paste(struct keys *keys, const struct output *output)
-{
-    if (keys->pasting)
-        return;
-    keys->pasting = true;
-    give_code(output, KEY_CODE_PASTE);
-}
-
 static void end_paste(struct keys *keys, const struct output *output)
 {
-    if (keys->pasting)
-        give_code(output, KEY_CODE_PASTE_END);
-    keys->pasting = keys->ending = keys->unmarked = false;
+    const struct key paste = {
+        .code = KEY_CODE_PASTE, .pasted = true, .text = keys->paste, .length = keys->paste_length};
+    bool deliver = keys->pasting && !keys->paste_refused;
+    keys->pasting = keys->ending = keys->unmarked = keys->paste_refused = false;
+    keys->paste_length = 0;
+    if (deliver)
+        give(output, &paste);
 }
 
 static void take_end_mark(struct keys *keys, const struct output *output)
@@ -255,7 +269,7 @@ static enum progress take_csi(struct keys *keys, const struct output *output)
         return PROGRESS_DONE;
     }
     if (final == '~' && numbers[0] == PASTE_BEGINS)
-        begin_paste(keys, output);
+        keys->pasting = true;
     else if (final == '~' && numbers[0] == PASTE_ENDS)
         take_end_mark(keys, output);
     bool known = final == '~' ? code_of_number(numbers[0], &key.code) : code_of_final(final, &key);
@@ -335,11 +349,10 @@ static void take_tail(struct keys *keys, char byte, const struct output *output)
 void keys_feed(struct keys *keys, const char *bytes, size_t count, keys_sink *sink, void *user)
 {
     struct output output = {sink, user, keys};
-    if (keys->wary && !keys->pasting && !keys->count && !memchr(bytes, ESCAPE, count) &&
-        chat_is_pasted(bytes, count)) {
-        begin_paste(keys, &output);
-        keys->ending = keys->unmarked = true;
-    }
+    size_t head = count < MAX_TYPED_BYTES ? count : MAX_TYPED_BYTES;
+    if (keys->wary && !keys->pasting && !keys->count && !memchr(bytes, ESCAPE, head) &&
+        (head == MAX_TYPED_BYTES || chat_is_pasted(bytes, head)))
+        keys->pasting = keys->ending = keys->unmarked = true;
     for (size_t i = 0; i < count; i++)
         if (keys->ending && !keys->unmarked)
             take_tail(keys, bytes[i], &output);

@@ -9,6 +9,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#define PASTE_BYTES 16384
+/* Nobody types this much between two reads, so it is a paste even without brackets. */
+#define MAX_TYPED_BYTES 256
+
 enum key_code {
     KEY_CODE_TEXT,    /* a letter, digit, sign or syllable: `letter` and `utf8` */
     KEY_CODE_CONTROL, /* Ctrl with the lower-case `letter` */
@@ -25,8 +29,7 @@ enum key_code {
     KEY_CODE_END,
     KEY_CODE_PAGE_UP,
     KEY_CODE_PAGE_DOWN,
-    KEY_CODE_PASTE, /* a paste begins: what comes of it is `pasted` */
-    KEY_CODE_PASTE_END,
+    KEY_CODE_PASTE, /* A whole paste is one event: see `text`. */
     /* The mouse, at `row` and `column`; never in a paste. */
     KEY_CODE_CLICK, /* the left button went down there, and up again */
     KEY_CODE_DRAG,  /* it went up somewhere else */
@@ -45,9 +48,15 @@ struct key {
         syllable; /* composed Hangul (한, ㄳ): text for a field; for an action nothing but a hint */
     bool control;    /* held with an arrow, Home...; always set with KEY_CODE_CONTROL */
     bool shift;      /* held with an arrow, Tab, Home... */
-    bool pasted;     /* text that was pasted, and no key that was pressed (bracketed paste) */
+    bool pasted;     /* This is a paste, or a character of one. */
     bool clicked;    /* where the screen names it, and not pressed */
     int row, column; /* of the mouse, from 0 */
+    /* A paste holds valid UTF-8 with no control character but \n, and no NUL at its end. It is
+     * valid until the sink returns. A paste of more than PASTE_BYTES is `too_long` and has no text.
+     */
+    const char *text;
+    size_t length;
+    bool too_long;
 };
 
 /* The bytes of a key that is not complete yet.  Zeroed at the start. */
@@ -60,10 +69,13 @@ struct keys {
     bool wary;
     bool ending;   /* the paste is over when nothing more comes */
     bool unmarked; /* and all until then is part of it; else only what another end mark follows: */
-    char tail[256];
+    char tail[MAX_TYPED_BYTES];
     size_t tail_count;
     bool down; /* the left button, since it was there: */
     int down_row, down_column;
+    char paste[PASTE_BYTES];
+    size_t paste_length;
+    bool paste_refused; /* The paste was reported as too long, and its rest is discarded. */
 };
 
 typedef void keys_sink(void *user, const struct key *key);

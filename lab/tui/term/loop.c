@@ -12,10 +12,11 @@
 enum {
     FRAME_MS = 33,
     TICK_MS = 500,
-    SETTLE_MS = 50,     /* a saved file is written in several steps */
-    BYTES_A_TURN = 256, /* so that a long paste is seen while it goes in */
+    SETTLE_MS = 50, /* a saved file is written in several steps */
+    PASTE_READ_BYTES = 4096,
     ESCAPE_MS = 25,
-    LOOK_MS = 20, /* for keys, in a terminal that cannot be watched */
+    PASTE_GAP_MS = 100, /* A paste without brackets ends after this much silence. */
+    LOOK_MS = 20,       /* for keys, in a terminal that cannot be watched */
     HANG_UP_STATUS = 128 + SIGHUP,
 };
 #define FRAME_MOST_NS UINT64_C(100000000) /* a process that was stopped does not jump */
@@ -71,18 +72,19 @@ static void on_escape_waited(uv_timer_t *timer);
 
 /* Reads once; what is left wakes the loop again, after other things had their turn.  Returns how
  * many bytes. */
-static int read_keys(struct loop *loop)
+static int read_keys(struct loop *loop, keys_sink *sink)
 {
-    char bytes[BYTES_A_TURN];
-    int count = screen_read(bytes, sizeof bytes);
+    char bytes[PASTE_READ_BYTES];
+    int count = screen_read(bytes, loop->keys.pasting ? sizeof bytes : MAX_TYPED_BYTES);
     if (count < 0)
         loop_stop(loop, HANG_UP_STATUS);
     if (count <= 0)
         return count;
-    keys_feed(&loop->keys, bytes, (size_t)count, on_key, loop);
+    keys_feed(&loop->keys, bytes, (size_t)count, sink, loop);
     uv_update_time(&loop->uv);
     if (keys_waiting(&loop->keys))
-        uv_timer_start(&loop->escape, on_escape_waited, ESCAPE_MS, 0);
+        uv_timer_start(&loop->escape, on_escape_waited,
+                       loop->keys.unmarked ? PASTE_GAP_MS : ESCAPE_MS, 0);
     else
         uv_timer_stop(&loop->escape);
     return count;
@@ -98,19 +100,15 @@ static void forget_key(void *user, const struct key *key)
  * way is no key. */
 void loop_drop_keys(struct loop *loop)
 {
-    char bytes[BYTES_A_TURN];
-    int count = 0;
-    while (!loop->keys.pasting && (count = screen_read(bytes, sizeof bytes)) > 0)
-        keys_feed(&loop->keys, bytes, (size_t)count, forget_key, NULL);
-    if (count < 0)
-        loop_stop(loop, HANG_UP_STATUS);
+    while (!loop->keys.pasting && read_keys(loop, forget_key) > 0)
+        continue;
 }
 
 /* Timers run before reading: the rest of an arrow may be there already, behind a slow picture. */
 static void on_escape_waited(uv_timer_t *timer)
 {
     struct loop *loop = timer->data;
-    if (read_keys(loop) == 0)
+    if (read_keys(loop, on_key) == 0)
         keys_flush(&loop->keys, on_key, loop);
 }
 
@@ -120,7 +118,7 @@ static void on_readable(uv_poll_t *input, int status, int events)
     if (status < 0 || (events & UV_DISCONNECT))
         loop_stop(loop, HANG_UP_STATUS);
     else
-        read_keys(loop);
+        read_keys(loop, on_key);
 }
 
 static void on_frame(uv_timer_t *timer)
@@ -223,7 +221,7 @@ struct loop *loop_open(const struct loop_callbacks *callbacks)
 
 static void on_look(uv_timer_t *timer)
 {
-    read_keys(timer->data);
+    read_keys(timer->data, on_key);
 }
 
 /* On macOS kqueue refuses /dev/tty, which is all that opens after `su`: then a timer reads. */
@@ -243,7 +241,7 @@ static uv_handle_t *keys_watch(struct loop *loop)
 int loop_run(struct loop *loop)
 {
     uv_handle_t *keys = keys_watch(loop);
-    while (!loop->stopped && read_keys(loop) > 0)
+    while (!loop->stopped && read_keys(loop, on_key) > 0)
         continue; /* what was typed while the terminal was asked is in no descriptor any more */
     if (!loop->stopped)
         uv_run(&loop->uv, UV_RUN_DEFAULT);

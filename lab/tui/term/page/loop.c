@@ -76,7 +76,7 @@ static void on_key(void *user, const struct key *key)
     if (loop->stopped)
         return;
     /* Of a terminal it would come as a signal. */
-    if (key->code != KEY_CODE_CONTROL || key->letter != 'c' || key->pasted)
+    if (key->code != KEY_CODE_CONTROL || key->letter != 'c')
         loop->callbacks.key(loop->callbacks.user, key);
     else if (loop->callbacks.interrupted)
         loop->callbacks.interrupted(loop->callbacks.user);

@@ -16,13 +16,16 @@ static void paste(struct lab *lab, const char *text)
     keys_feed(&keys, "\033[200~", 6, give, &lab->model);
     keys_feed(&keys, text, strlen(text), give, &lab->model);
     keys_feed(&keys, "\033[201~", 6, give, &lab->model);
+    while (paste_run_line(&lab->model))
+        continue;
 }
 
 /* Runs of pasted lines go on as the program's loop lets them. */
 static void pass_lines(struct lab *lab)
 {
     for (pass_all(lab); lab->model.paste.used; pass_all(lab))
-        paste_go_on(&lab->model);
+        while (paste_run_line(&lab->model))
+            continue;
 }
 
 static void elsewhere_it_is_nothing(void **state)
@@ -112,6 +115,70 @@ static void in_a_field_it_is_text(void **state)
     close_lab(lab);
 }
 
+static void a_full_field_reports_the_rest(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    char text[2 * FIELD_BYTES] = "";
+    memset(text, 'x', sizeof text - 1);
+    type(lab, "/");
+    paste(lab, text);
+    assert_int_equal(lab->model.field.used, FIELD_BYTES - 1);
+    assert_non_null(strstr(lab->model.message, "The pasted text is too long."));
+    close_lab(lab);
+}
+
+static void a_paste_past_the_limit_runs_nothing(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    static char text[PASTE_BYTES + 2];
+    memset(text, '\r', sizeof text - 1);
+    memcpy(text, "kill cache", 10);
+    open_sandbox(lab);
+    type(lab, ":");
+    paste(lab, text);
+    assert_shows(lab, "more than 16 KiB, so none of it was used");
+    assert_true(look_part(&lab->model.look, "cache")->up);
+    close_lab(lab);
+}
+
+static void no_line_runs_after_quit(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    open_sandbox(lab);
+    type(lab, ":");
+    paste(lab, "quit\rkill cache\r");
+    assert_int_equal(lab->model.screen, PLACE_HOME);
+    assert_int_equal(lab->model.asking, FIELD_NONE);
+    assert_int_equal(lab->model.paste.used, 0);
+    close_lab(lab);
+}
+
+static unsigned layouts;
+
+static void count_layout(void *user, const struct key *key)
+{
+    layouts += update_needs_layout(user, key);
+    update_key(user, key);
+}
+
+static void typed_text_needs_no_rendering(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    static const char burst[] = ":kill cachj\177e\033[200~ and more\033[201~", scroll[] = "\033?jk";
+    struct keys keys = {.count = 0};
+    open_sandbox(lab);
+    keys_feed(&keys, burst, sizeof burst - 1, count_layout, &lab->model);
+    assert_string_equal(lab->model.field.text, "kill cache and more");
+    assert_int_equal(layouts, 0);
+    keys_feed(&keys, scroll, sizeof scroll - 1, count_layout, &lab->model);
+    assert_int_equal(layouts, 3); /* Esc, j and k need it, but ? does not. */
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -120,6 +187,10 @@ int main(void)
         cmocka_unit_test(a_refused_line_stops_those_behind_it),
         cmocka_unit_test(what_is_too_long_is_said_and_not_carried_out),
         cmocka_unit_test(in_a_field_it_is_text),
+        cmocka_unit_test(a_full_field_reports_the_rest),
+        cmocka_unit_test(a_paste_past_the_limit_runs_nothing),
+        cmocka_unit_test(no_line_runs_after_quit),
+        cmocka_unit_test(typed_text_needs_no_rendering),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

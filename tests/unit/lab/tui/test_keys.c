@@ -91,7 +91,7 @@ static void the_mouse_clicks_drags_and_scrolls(void **state)
     assert_int_equal(feed("\033[<0;12;5m").count, 0);
     assert_int_equal(feed("\033[<2;12;5M\033[<2;12;5m\033[<66;1;1M\033[<35;1;1M").count, 0);
     assert_int_equal(feed("\033[<0;0;0M\033[<0;0;0m\033[<M\033[<64;1;1A").count, 0);
-    assert_int_equal(feed("\033[200~\033[<0;1;1M\033[<0;1;1m\033[<64;1;1M\033[201~").count, 2);
+    assert_int_equal(feed("\033[200~\033[<0;1;1M\033[<0;1;1m\033[<64;1;1M\033[201~").count, 1);
 }
 
 static void half_a_report_of_the_mouse_never_becomes_keys(void **state)
@@ -273,13 +273,40 @@ static void what_is_pasted_is_no_key(void **state)
         assert_false(keys_waiting(&keys));
         keys_flush(&keys, keep, &got);
     }
-    static const enum key_code codes[] = {KEY_CODE_TEXT,  KEY_CODE_PASTE, KEY_CODE_TEXT,
-                                          KEY_CODE_ENTER, KEY_CODE_UP,    KEY_CODE_PASTE_END,
-                                          KEY_CODE_TEXT};
-    assert_int_equal(got.count, 7);
+    static const enum key_code codes[] = {KEY_CODE_TEXT, KEY_CODE_PASTE, KEY_CODE_TEXT};
+    assert_int_equal(got.count, 3);
     for (size_t i = 0; i < got.count; i++) {
         assert_int_equal(got.keys[i].code, codes[i]);
-        assert_int_equal(got.keys[i].pasted, i > 0 && i < 6);
+        assert_int_equal(got.keys[i].pasted, i == 1);
+    }
+    assert_int_equal(got.keys[1].length, 2);
+    assert_memory_equal(got.keys[1].text, "q\n", 2);
+}
+
+static void a_paste_of_any_size_is_one_event(void **state)
+{
+    (void)state;
+    static const size_t sizes[] = {MAX_TYPED_BYTES, 4000, PASTE_BYTES, PASTE_BYTES + 1, 100000};
+    char chunk[1000];
+    memset(chunk, 'q', sizeof chunk);
+    for (size_t i = 0; i < 2 * sizeof sizes / sizeof *sizes; i++) {
+        size_t size = sizes[i / 2], mark = i % 2 ? 6 : 0;
+        bool too_long = size > PASTE_BYTES;
+        struct got got = {.count = 0};
+        struct keys keys = {.wary = true};
+        keys_feed(&keys, "\033[200~", mark, keep, &got);
+        for (size_t at = 0; at < size; at += sizeof chunk)
+            keys_feed(&keys, chunk, size - at < sizeof chunk ? size - at : sizeof chunk, keep,
+                      &got);
+        assert_int_equal(got.count, too_long); /* The refusal does not wait for the end. */
+        keys_feed(&keys, "\033[201~", mark, keep, &got);
+        keys_flush(&keys, keep, &got);
+        assert_int_equal(got.count, 1);
+        assert_int_equal(got.keys[0].code, KEY_CODE_PASTE);
+        assert_int_equal(got.keys[0].too_long, too_long);
+        assert_int_equal(got.keys[0].length, too_long ? 0 : size);
+        keys_feed(&keys, chunk, MAX_TYPED_BYTES - 1, keep, &got); /* A shorter burst is typing. */
+        assert_int_equal(got.count, MAX_TYPED_BYTES);
     }
 }
 
@@ -295,6 +322,7 @@ int main(void)
         cmocka_unit_test(syllables_are_text_and_flagged),
         cmocka_unit_test(an_escape_waits_for_the_rest_until_it_is_flushed),
         cmocka_unit_test(what_is_pasted_is_no_key),
+        cmocka_unit_test(a_paste_of_any_size_is_one_event),
         cmocka_unit_test(half_a_syllable_waits_without_a_limit),
         cmocka_unit_test(every_split_gives_the_same_keys),
         cmocka_unit_test(any_bytes_are_safe_and_the_next_key_is_heard),

@@ -1,0 +1,158 @@
+/* The one loop behind every screen. See screen_loop.h. */
+#include "lab/app/view/screen_loop.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "lab/app/building.h"
+#include "lab/app/for_chat.h"
+#include "lab/app/mouse.h"
+#include "lab/app/paste.h"
+#include "lab/app/task.h"
+#include "lab/app/update.h"
+#include "lab/app/view/view.h"
+#include "lab/tui/term/host.h"
+#include "lab/tui/term/wall.h"
+
+/* A frame works for at most this much of its 33 ms, so keys never wait longer. */
+#define FRAME_WORK_NS (20 * MS_NS)
+
+static void after_update(struct screen_loop *screen)
+{
+    do {
+        if (screen->updated)
+            screen->updated(screen);
+    } while (paste_run_line(&screen->model));
+    if (screen->model.quit)
+        loop_stop(screen->loop, 0);
+    loop_want_frames(screen->loop, update_wants_frames(&screen->model));
+    loop_want_ticks(screen->loop, update_wants_ticks(&screen->model));
+}
+
+static void on_key(void *user, const struct key *key)
+{
+    struct screen_loop *screen = user;
+    struct model *model = &screen->model;
+    if (model->redraw && update_needs_layout(model, key))
+        model->scroll_most = view_render(model, &screen->canvas);
+    mouse_or_key(model, &screen->canvas, key);
+    if (host_is_page() && !model->asking && !task_is_on(model))
+        host_unsaved(building_is_unsaved(model));
+    after_update(screen);
+}
+
+static void on_frame(void *user, uint64_t elapsed_ns)
+{
+    struct screen_loop *screen = user;
+    uint64_t end_ns = wall_ns() + (task_is_on(&screen->model) ? TASK_SLICE_NS : FRAME_WORK_NS);
+    update_time(&screen->model, elapsed_ns);
+    while (update_work(&screen->model) && wall_ns() < end_ns)
+        ;
+    after_update(screen);
+}
+
+static void on_tick(void *user)
+{
+    struct screen_loop *screen = user;
+    TELL_LISTENERS(&screen->model, tick, &screen->model);
+}
+
+/* On call, Ctrl-C interrupts the running command, as in a shell. Elsewhere it exits. */
+static void on_interrupted(void *user)
+{
+    struct screen_loop *screen = user;
+    if (model_place(&screen->model)->shows & SHOWS_SHELL)
+        on_key(screen, &(struct key){.code = KEY_CODE_CONTROL, .letter = 'c', .control = true});
+    else
+        loop_stop(screen->loop, 130);
+}
+
+static void on_file_changed(void *user, const char *path)
+{
+    struct screen_loop *screen = user;
+    screen->file_changed(&screen->model, path);
+    after_update(screen);
+}
+
+static void on_resized(void *user, int rows, int columns)
+{
+    struct screen_loop *screen = user;
+    if (canvas_resize(&screen->canvas, rows, columns))
+        update_size(&screen->model, rows, columns);
+}
+
+static void on_draw(void *user)
+{
+    struct screen_loop *screen = user;
+    struct model *model = &screen->model;
+    if (!model->redraw)
+        return;
+    model->scroll_most = view_render(model, &screen->canvas);
+    if (model->clear)
+        screen_redraw();
+    model->redraw = model->clear = false;
+    host_mouse(for_chat_is_shown(model));
+    screen_show(&screen->canvas);
+}
+
+/* Keys typed during blocking work are dropped, because they were meant for the previous screen. */
+static void on_busy(void *user)
+{
+    struct screen_loop *screen = user;
+    on_draw(screen);
+    loop_drop_keys(screen->loop);
+}
+
+void screen_loop_close(void *user)
+{
+    struct screen_loop *screen = user;
+    screen_close();
+    loop_close(screen->loop);
+}
+
+bool screen_loop_open(struct screen_loop *screen, struct screen_options options)
+{
+    screen->ended = screen->ended ? screen->ended : screen_loop_close;
+    const struct loop_callbacks callbacks = {.user = screen,
+                                             .key = on_key,
+                                             .frame = on_frame,
+                                             .tick = on_tick,
+                                             .resized = on_resized,
+                                             .file_changed =
+                                                 screen->file_changed ? on_file_changed : NULL,
+                                             .interrupted = on_interrupted,
+                                             .draw = on_draw,
+                                             .ended = screen->ended};
+    const char *no_mouse = getenv("OUTAGE_NO_MOUSE");
+    options.no_mouse |= no_mouse && no_mouse[0];
+    screen->loop = loop_open(&callbacks);
+    if (!screen->loop)
+        return false;
+    enum screen_error error = screen_open(&options);
+    if (error != SCREEN_OPENED) {
+        char why[300];
+        screen_error_text(error, screen->model.language, why, sizeof why);
+        fprintf(stderr, "outage: %s\n", why);
+        loop_close(screen->loop);
+        return false;
+    }
+    return true;
+}
+
+int screen_loop_run(struct screen_loop *screen)
+{
+    int rows, columns, status = 2;
+    screen_size(&rows, &columns);
+    if (canvas_init(&screen->canvas, rows, columns)) {
+        screen->canvas.ascii = screen_is_ascii();
+        screen->model.mouse = screen_has_mouse();
+        screen->model.draw = on_busy;
+        screen->model.host = screen;
+        update_size(&screen->model, rows, columns);
+        after_update(screen);
+        status = loop_run(screen->loop);
+        canvas_release(&screen->canvas);
+    }
+    screen->ended(screen);
+    return status;
+}

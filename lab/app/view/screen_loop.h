@@ -1,0 +1,28 @@
+/* Runs a model in the terminal: keys, the mouse and time update it, and the view draws it. */
+#ifndef LAB_APP_VIEW_SCREEN_LOOP_H
+#define LAB_APP_VIEW_SCREEN_LOOP_H
+
+#include "lab/app/model.h"
+#include "lab/tui/term/loop.h"
+#include "lab/tui/term/screen.h"
+
+/* The caller initializes `model`; `user` and the hooks are optional. The callbacks of `loop` and of
+ * `model` receive this struct as their first argument. */
+struct screen_loop {
+    struct model model;
+    struct canvas canvas;
+    struct loop *loop;
+    void *user;
+    void (*updated)(struct screen_loop *screen); /* It follows each key, frame and pasted line. */
+    void (*file_changed)(struct model *model, const char *path);
+    /* It runs while the terminal is still open, and must call screen_loop_close. */
+    void (*ended)(void *screen);
+};
+
+/* Returns false if the terminal cannot be used. */
+bool screen_loop_open(struct screen_loop *screen, struct screen_options options);
+/* Runs, closes and returns the exit status. In the web page it calls `ended` but never returns. */
+int screen_loop_run(struct screen_loop *screen);
+void screen_loop_close(void *user);
+
+#endif
