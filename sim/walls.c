@@ -3,6 +3,7 @@
 #include "sim/walls.h"
 
 #include "sim/balancer/balancer.h"
+#include "sim/engine/text_table.h"
 #include "sim/machine/cpu_use.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp_inside.h"
@@ -258,73 +259,53 @@ unsigned walls_of_part(const struct world *world, uint32_t id,
 
 /* --- the table -------------------------------------------------------------------------------- */
 
-#define CELLS 12
-
-static void cell_add(struct text *text, uint64_t number, uint32_t unit, const char *none)
+static void append_limit(struct text_table *table, const struct wall_sight *sight)
 {
-    char words[40];
-    struct text said = TEXT(words);
-    text_clear(&said);
-    if (none)
-        text_add(&said, none);
-    else
-        value_add_screen(&said, &(struct value){.unit = unit, .number = (int64_t)number});
-    for (size_t used = said.used; used < CELLS; used++)
-        text_add_char(text, ' ');
-    text_add(text, words);
+    enum language language = table->language;
+    server_walls_append_value(table, sight->used, sight->unit);
+    server_walls_append_value(table, sight->limit, sight->unit);
+    text_add(text_table_cell(table), sight->full ? tr(language, "full", "가득") : "");
+    struct text *cell = text_table_cell(table);
+    text_printf(cell, "%s%s%s", sight->of, sight->of[0] ? ": " : "", sight->words[language]);
+    if (sight->waiting != 0)
+        text_printf(cell, tr(language, "; waiting: %s", "; 대기 %s"), GROUPED(sight->waiting));
+    if (sight->refused != 0)
+        text_printf(cell, tr(language, "; failed so far: %s", "; 지금까지 실패 %s"),
+                    GROUPED(sight->refused));
+    text_table_end_row(table);
 }
 
-static void sight_add(struct text *text, const struct wall_sight *sight, enum language language)
-{
-    bool ko = language == LANGUAGE_KO;
-    cell_add(text, sight->used, sight->unit, NULL);
-    cell_add(text, sight->limit, sight->unit, sight->limit == NONE ? "unlimited" : NULL);
-    text_add(text, !sight->full ? "        " : ko ? "  가득  " : "  full  ");
-    text_add(text, sight->of);
-    text_add(text, sight->of[0] ? ": " : "");
-    text_add(text, sight->words[language]);
-    if (sight->waiting != 0) {
-        text_add(text, ko ? "; 대기 " : "; waiting: ");
-        text_add_grouped(text, sight->waiting);
-    }
-    if (sight->refused != 0) {
-        text_add(text, ko ? "; 지금까지 실패 " : "; failed so far: ");
-        text_add_grouped(text, sight->refused);
-    }
-    text_add_char(text, '\n');
-}
-
-static void part_add(const struct world *world, uint32_t id, struct text *text,
-                     enum language language)
+static void append_component(struct text_table *table, const struct world *world, uint32_t id)
 {
     struct wall_sight sights[WALL_SIGHTS_MOST];
     unsigned count = walls_of_part(world, id, sights);
-    if (component_at(world, id)->kind == KIND_SERVER) {
-        server_walls_add(world, id, text, language);
-    } else if (count != 0) {
-        text_add(text, component_at(world, id)->name);
-        text_add_char(text, '\n');
-    }
+    if (component_at(world, id)->kind == KIND_SERVER)
+        server_walls_add(world, id, table);
+    else if (count != 0)
+        text_printf(table->text, "%s\n", component_at(world, id)->name);
+    TEXT_TABLE_COLUMNS(table, {.width = 12, .right = true}, {.width = 11, .right = true},
+                       {.gap = 2, .width = 4});
     if (count != 0)
-        text_add(text, language == LANGUAGE_KO ? "        사용        한도\n"
-                                               : "        used       limit\n");
+        text_table_heading(table, tr(table->language, "used\tlimit", "사용\t한도"));
     for (unsigned i = 0; i < count; i++)
         if (sights[i].words)
-            sight_add(text, &sights[i], language);
+            append_limit(table, &sights[i]);
 }
 
 static void walls_add(const struct world *world, struct text *text, enum language language)
 {
     static const enum role order[] = {ROLE_SERVICE, ROLE_USER, ROLE_GROUND};
+    struct text_table table = text_table_begin(text, language);
     size_t before = text->used;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
-        part_add(world, id, text, language);
+        append_component(&table, world, id);
     for (unsigned i = 0; i < sizeof order / sizeof *order; i++)
         for (uint32_t id = 0; (id = component_next_in(world, id, order[i])) != 0;)
             if (component_at(world, id)->kind != KIND_SERVER)
-                part_add(world, id, text, language);
+                append_component(&table, world, id);
     if (text->used == before)
-        text_add(text, language == LANGUAGE_KO ? "server가 없습니다\n" : "there is no server\n");
+        text_add(text, tr(language, "there is no server\n", "server가 없습니다\n"));
+    text_table_end(&table);
 }
 
 static const char *const given_away[] = {"connections",

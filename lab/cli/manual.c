@@ -113,12 +113,6 @@ const char *manual_nearest_option(const char *word, const struct manual_row *com
 
 /* --- the pages -------------------------------------------------------------------------------- */
 
-static void blanks_add(struct text *text, int count)
-{
-    while (count-- > 0)
-        text_add_char(text, ' ');
-}
-
 /* Text that goes on under its own beginning. */
 struct paragraph {
     struct text *text;
@@ -130,7 +124,7 @@ static void line_add(void *user, const char *line)
 {
     struct paragraph *paragraph = user;
     if (paragraph->begun)
-        blanks_add(paragraph->text, paragraph->cells);
+        text_printf(paragraph->text, "%*s", paragraph->cells, "");
     paragraph->begun = true;
     text_add(paragraph->text, line);
     text_add_char(paragraph->text, '\n');
@@ -145,7 +139,7 @@ static void entry_add(struct text *text, const char *head, const char *words, in
     if (width + 2 > cells) {
         text_add_char(text, '\n');
     } else {
-        blanks_add(text, cells - width);
+        text_printf(text, "%*s", cells - width, "");
         paragraph.begun = false;
     }
     canvas_wrap(words, PAGE_CELLS - cells, line_add, &paragraph);
@@ -243,15 +237,12 @@ static void commands_add(struct text *text, enum language language)
     int column = 0;
     for (const struct manual_row *row = command_from(manual); row; row = command_from(row + 1)) {
         const char *words = words_of(row, language);
-        text_add(text, "  ");
-        text_add(text, row->name);
-        blanks_add(text, NAME_CELLS - 2 - canvas_width(row->name));
-        text_add(text, words);
         column = !column;
+        text_printf(text, "  %-*s", NAME_CELLS - 2, row->name);
         if (column && command_from(row + 1))
-            blanks_add(text, COLUMN_CELLS - NAME_CELLS - canvas_width(words));
+            text_printf(text, "%-*s", COLUMN_CELLS - NAME_CELLS, words);
         else
-            text_add_char(text, '\n');
+            text_printf(text, "%s\n", words);
     }
 }
 

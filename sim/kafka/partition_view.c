@@ -1,6 +1,7 @@
 /* What a log's partitions and their readers look like, and the table of `report partitions`. */
 #include "sim/kafka/partition_view.h"
 
+#include "sim/engine/text_table.h"
 #include "sim/kafka/log.h"
 
 uint32_t partitions_count(const struct world *world, uint32_t log)
@@ -114,12 +115,6 @@ struct partition_reader partition_reader(const struct world *world, uint32_t log
 
 /* --- the table -------------------------------------------------------------------------------- */
 
-static void pad(struct text *text, size_t at, size_t cells)
-{
-    while (text->used < at + cells)
-        text_add_char(text, ' ');
-}
-
 static void set_add(struct text *text, const struct world *world, uint32_t log, uint32_t set)
 {
     const char *between = "";
@@ -131,44 +126,48 @@ static void set_add(struct text *text, const struct world *world, uint32_t log, 
         }
 }
 
-static void row_add(struct text *text, const struct world *world, uint32_t log, uint32_t partition)
+static void append_partition(struct text_table *table, const struct world *world, uint32_t log,
+                             uint32_t partition)
 {
     const struct partition_seat seat = partition_seat(world, log, partition);
-    size_t at = text->used;
-    text_add_u64(text, partition);
-    pad(text, at, 11);
-    text_add(text, seat.leader != 0 ? component_at(world, seat.leader)->name : "-");
-    pad(text, at, 21);
-    set_add(text, world, log, seat.isr);
-    pad(text, at, 41);
-    text_add_grouped(text, seat.end);
-    pad(text, at, 51);
+    text_add_u64(text_table_cell(table), partition);
+    text_add(text_table_cell(table),
+             seat.leader != 0 ? component_at(world, seat.leader)->name : "-");
+    set_add(text_table_cell(table), world, log, seat.isr);
+    text_add_grouped(text_table_cell(table), seat.end);
+    struct text *groups = text_table_cell(table);
     for (uint32_t group = 0; (group = partition_group_next(world, log, group)) != 0;) {
         const struct partition_reader reader = partition_reader(world, log, group, partition);
-        text_add(text, partition_group_name(world, group));
-        text_add_char(text, ' ');
-        if (reader.known)
-            text_add_grouped(text, reader.lag);
-        else
-            text_add_char(text, '-');
-        text_add(text, "  ");
+        text_printf(groups, "%s %s  ", partition_group_name(world, group),
+                    reader.known ? GROUPED(reader.lag) : "-");
     }
-    text_add_char(text, '\n');
+    text_table_end_row(table);
+}
+
+static void append_clusters(struct text_table *table, const void *user)
+{
+    const struct world *world = user;
+    for (uint32_t log = 0; (log = component_next(world, log, KIND_KAFKA)) != 0;) {
+        if (log_next(world, log, 0) != log)
+            continue; /* Only the first broker of a cluster lists its partitions. */
+        text_table_heading(table,
+                           tr(table->language, "partition\tleader\tin sync\tend\tgroups, lag",
+                              "파티션\t리더\tISR\t끝\t그룹과 LAG"));
+        for (uint32_t i = 0, count = partitions_count(world, log); i < count; i++)
+            append_partition(table, world, log, i);
+    }
 }
 
 static void partitions_report(const struct world *world, struct text *text, enum language language)
 {
-    bool korean = language == LANGUAGE_KO;
-    for (uint32_t log = 0; (log = component_next(world, log, KIND_KAFKA)) != 0;) {
-        if (log_next(world, log, 0) != log)
-            continue; /* one table a cluster */
-        text_add(text, korean ? "파티션     리더      ISR                 끝        그룹과 LAG\n"
-                              : "partition  leader    in sync             end       groups, lag\n");
-        for (uint32_t i = 0; i < partitions_count(world, log); i++)
-            row_add(text, world, log, i);
-    }
+    struct text_table table = text_table_begin(text, language);
+    TEXT_TABLE_COLUMNS(&table, {.width = 10}, {.width = 9, .fit = true}, {.width = 19, .fit = true},
+                       {.width = 9, .fit = true});
+    text_table_fit(&table, append_clusters, world);
+    append_clusters(&table, world);
     if (component_next(world, 0, KIND_KAFKA) == 0)
-        text_add(text, korean ? "로그가 없습니다.\n" : "There is no log.\n");
+        text_add(text, tr(language, "There is no log.\n", "로그가 없습니다.\n"));
+    text_table_end(&table);
 }
 
 static const char *const metrics[] = {"leads", "under_replicated", "offline", "end_offset", NULL};

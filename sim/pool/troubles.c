@@ -191,9 +191,7 @@ unsigned trouble_throw(struct world *world, uint32_t id, uint32_t call, uint32_t
 static void row_add(struct text *text, const struct world *world, const struct exception *e)
 {
     struct text words = TEXT((char[2 *WORDS_BYTES]){0});
-    text_add(&words, exception_code(e->trouble));
-    while (words.used < sizeof "08S01 ")
-        text_add_char(&words, ' ');
+    text_printf(&words, "%-6s ", exception_code(e->trouble));
     bool native = exception_add_native(&words, world, e);
     if (!native || (e->rules != POOL_OWN && e->trouble.kind != TROUBLE_ANSWER)) {
         struct text java = TEXT((char[WORDS_BYTES]){0});

@@ -3,10 +3,8 @@
  */
 #include <string.h>
 
+#include "sim/engine/text_table.h"
 #include "sim/sentinel/sentinel_state.h"
-
-#define WIDTH      16u
-#define TIME_WIDTH 14u
 
 static const char *const words_of[] = {[BELIEF_NONE] = "",
                                        [BELIEF_UP] = "",
@@ -94,20 +92,6 @@ void sentinel_belief_add(struct text *text, const struct world *world,
 
 /* --- the table -------------------------------------------------------------------------------- */
 
-/* Fills the column that began at `before`. */
-static void fill(struct text *text, size_t before, size_t width)
-{
-    while (text->used - before < width)
-        text_add_char(text, ' ');
-}
-
-static void line_end(struct text *text)
-{
-    while (text->used > 0 && text->at[text->used - 1] == ' ')
-        text->at[--text->used] = '\0';
-    text_add_char(text, '\n');
-}
-
 /* A vote is told where it is given: "-> s1, 2" in epoch 2. */
 static void cell_add(struct text *text, const struct world *world, const struct sentinel_row *row,
                      uint32_t i)
@@ -115,50 +99,37 @@ static void cell_add(struct text *text, const struct world *world, const struct 
     if (!row->votes) {
         sentinel_belief_add(text, world, &row->at[i]);
     } else if (row->changed[i]) {
-        text_add(text, "-> ");
-        text_add(text, component_at(world, row->at[i].vote)->name);
-        text_add(text, ", ");
-        text_add_u64(text, row->at[i].epoch);
+        text_printf(text, "-> %s, %" PRIu64, component_at(world, row->at[i].vote)->name,
+                    (uint64_t)row->at[i].epoch);
     }
-}
-
-static void row_add(const struct world *world, struct text *text,
-                    const struct sentinel_story *story)
-{
-    size_t before = text->used;
-    text_add(text, "  ");
-    text_add_fixed(text, (int64_t)story->row.time_ms, 3);
-    text_add(text, " s");
-    fill(text, before, TIME_WIDTH);
-    for (uint32_t i = 0; i < story->count; i++) {
-        before = text->used;
-        cell_add(text, world, &story->row, i);
-        fill(text, before, WIDTH);
-    }
-    line_end(text);
 }
 
 void sentinel_report(const struct world *world, struct text *text, enum language language)
 {
+    struct text_table table = text_table_begin(text, language);
     struct sentinel_story story;
-    bool votes = false, korean = language == LANGUAGE_KO;
+    bool votes = false;
     sentinel_story_begin(&story, world);
     if (story.count == 0) {
-        text_add(text, korean ? "심판(Sentinel)이 없습니다.\n" : "There are no sentinels.\n");
+        text_add(text, tr(language, "There are no sentinels.\n", "심판(Sentinel)이 없습니다.\n"));
         return;
     }
-    fill(text, text->used, TIME_WIDTH);
-    for (uint32_t i = 0; i < story.count; i++) {
-        size_t before = text->used;
-        text_add(text, component_at(world, story.sentinel[i])->name);
-        fill(text, before, WIDTH);
-    }
-    line_end(text);
+    TEXT_TABLE_COLUMNS(&table, {.gap = 2, .width = 11}, {.width = 15});
+    text_table_cell(&table);
+    for (uint32_t i = 0; i < story.count; i++)
+        text_add(text_table_cell(&table), component_at(world, story.sentinel[i])->name);
+    text_table_heading(&table, "");
     while (sentinel_story_next(&story, world)) {
-        row_add(world, text, &story);
+        text_add_fixed(text_table_cell(&table), (int64_t)story.row.time_ms, 3);
+        text_add(text, " s");
+        for (uint32_t i = 0; i < story.count; i++)
+            cell_add(text_table_cell(&table), world, &story.row, i);
+        text_table_end_row(&table);
         votes = votes || story.row.votes;
     }
     if (votes)
-        text_add(text, korean ? "예: `-> s1, 2`는 epoch 2의 선거에서 s1에게 투표했다는 뜻입니다.\n"
-                              : "e.g. `-> s1, 2`: it voted for s1 in the election of epoch 2.\n");
+        text_add(text,
+                 tr(language, "e.g. `-> s1, 2`: it voted for s1 in the election of epoch 2.\n",
+                    "예: `-> s1, 2`는 epoch 2의 선거에서 s1에게 투표했다는 뜻입니다.\n"));
+    text_table_end(&table);
 }

@@ -151,9 +151,13 @@ struct server_walls {
 void server_walls_take(const struct world *world, struct server_walls *walls);
 void server_walls_of(const struct world *world, uint32_t id, struct server_walls *walls);
 
+struct text_table;
+
 /* A table for people: what it uses of its walls, and which was hit first and when. */
-void server_walls_add(const struct world *world, uint32_t id, struct text *text,
-                      enum language language);
+void server_walls_add(const struct world *world, uint32_t id, struct text_table *table);
+
+/* Appends a cell of `report walls`.  UINT64_MAX is shown as "unlimited". */
+void server_walls_append_value(struct text_table *table, uint64_t number, uint32_t unit);
 
 /* Its running totals agree with the full sums; what does not is added to `why`. */
 bool server_check(const struct world *world, uint32_t server, struct text *why);

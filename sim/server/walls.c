@@ -6,6 +6,7 @@
  * looked at a few times a second: a machine whose cores were all busy for a second, a process that
  * stood still for half of the last ten.
  */
+#include "sim/engine/text_table.h"
 #include "sim/server/server_state.h"
 
 #define LOOK_NS   (250 * MS_NS)
@@ -142,43 +143,8 @@ bool walls_full(const struct world *world, uint32_t id)
     return false;
 }
 
-static void right(struct text *text, const char *words, unsigned cells)
-{
-    unsigned used = 0;
-    while (words[used] != '\0')
-        used++;
-    for (; used < cells; cells--)
-        text_add_char(text, ' ');
-    text_add(text, words);
-}
-
-static void value_right(struct text *text, uint64_t number, uint32_t unit, unsigned cells)
-{
-    char words[40];
-    struct text said = TEXT(words);
-    struct value value = {.unit = unit, .number = (int64_t)number};
-    text_clear(&said);
-    if (number == UINT64_MAX)
-        text_add(&said, "unlimited");
-    else
-        value_add_screen(&said, &value);
-    right(text, words, cells);
-}
-
-static void time_right(struct text *text, uint64_t time_ns, unsigned cells)
-{
-    char words[40];
-    struct text said = TEXT(words);
-    text_clear(&said);
-    if (time_ns == 0)
-        text_add(&said, "-");
-    else
-        clock_add(&said, time_ns, 1);
-    right(text, words, cells);
-}
-
 static const char *wall_name(const struct world *world, uint32_t id, enum server_wall wall,
-                             unsigned ko)
+                             enum language language)
 {
     static const char *const names[WALLS][2] = {
         {"connections of maxConnections", "연결 수(maxConnections)"},
@@ -189,40 +155,50 @@ static const char *wall_name(const struct world *world, uint32_t id, enum server
         {"live heap of -Xmx", "살아 있는 힙(-Xmx)"},
         {"RAM of its machine", "서버의 RAM"}};
     static const char *const loops[2] = {"event loops busy", "일하는 이벤트 루프"};
-    return wall == WALL_THREADS && server_of(world, id)->loop_count != 0 ? loops[ko]
-                                                                         : names[wall][ko];
+    return wall == WALL_THREADS && server_of(world, id)->loop_count != 0 ? loops[language]
+                                                                         : names[wall][language];
 }
 
-void server_walls_add(const struct world *world, uint32_t id, struct text *text,
-                      enum language language)
+void server_walls_append_value(struct text_table *table, uint64_t number, uint32_t unit)
 {
-    const unsigned ko = language == LANGUAGE_KO;
-    static const char *const none[2] = {"  no wall was hit so far\n",
-                                        "  아직 부딪힌 벽이 없습니다\n"};
-    static const char *const first_was[2] = {"  hit first: ", "  처음 부딪힌 벽: "};
+    struct text *cell = text_table_cell(table);
+    if (number == UINT64_MAX)
+        text_add(cell, "unlimited");
+    else
+        value_add_screen(cell, &(struct value){.unit = unit, .number = (int64_t)number});
+}
+
+void server_walls_add(const struct world *world, uint32_t id, struct text_table *table)
+{
     const struct server *v = server_of(world, id);
+    enum language language = table->language;
+    struct text *text = table->text;
     enum server_wall first = WALLS;
-    text_add(text, component_at(world, id)->name);
-    text_add(text, ko ? "\n        사용        한도  부딪힌 시각\n"
-                      : "\n        used       limit   hit first at\n");
+    text_printf(text, "%s\n", component_at(world, id)->name);
+    TEXT_TABLE_COLUMNS(table, {.width = 12, .right = true}, {.width = 11, .right = true},
+                       {.width = 12, .right = true}, {.gap = 2});
+    /* The blanks keep the English titles from reading as one phrase. */
+    text_table_heading(table,
+                       tr(language, "used\tlimit\t  hit first at", "사용\t한도\t부딪힌 시각"));
     for (enum server_wall wall = 0; wall < WALLS; wall++) {
         struct use use = use_of(world, id, wall);
-        value_right(text, use.used, use.unit, 12);
-        value_right(text, use.limit, use.unit, 12);
-        time_right(text, v->wall_ns[wall], 13);
-        text_add(text, "  ");
-        text_add(text, wall_name(world, id, wall, ko));
-        text_add_char(text, '\n');
+        server_walls_append_value(table, use.used, use.unit);
+        server_walls_append_value(table, use.limit, use.unit);
+        if (v->wall_ns[wall] == 0)
+            text_add(text_table_cell(table), "-");
+        else
+            clock_add(text_table_cell(table), v->wall_ns[wall], 1);
+        text_add(text_table_cell(table), wall_name(world, id, wall, language));
+        text_table_end_row(table);
         if (v->wall_ns[wall] != 0 && (first == WALLS || v->wall_ns[wall] < v->wall_ns[first]))
             first = wall;
     }
     if (first == WALLS) {
-        text_add(text, none[ko]);
+        text_add(text, tr(language, "  no wall was hit so far\n", "  아직 부딪힌 벽이 없습니다\n"));
         return;
     }
-    text_add(text, first_was[ko]);
-    text_add(text, wall_name(world, id, first, ko));
-    text_add(text, ", ");
+    text_printf(text, tr(language, "  hit first: %s, ", "  처음 부딪힌 벽: %s, "),
+                wall_name(world, id, first, language));
     clock_add(text, v->wall_ns[first], 3);
     text_add_char(text, '\n');
 }

@@ -3,12 +3,10 @@
  */
 #include "lab/output/ladder/ladder.h"
 
-#include <string.h>
+#include "sim/engine/text_table.h"
 
-#define TIME_CELLS  9
-#define WORDS_CELLS 22
-#define ROWS_MOST   120 /* a longer one loses its middle */
-#define ROWS_EACH   24u
+#define ROWS_MOST 120 /* a longer one loses its middle */
+#define ROWS_EACH 24u
 
 static const char *name_of(const struct world *world, uint32_t id)
 {
@@ -21,12 +19,6 @@ static const char *end_name(const struct world *world, const struct ladder_scene
     if (scene->left == scene->right)
         return name_of(world, right ? scene->acceptor : scene->opener);
     return name_of(world, right ? scene->right : scene->left);
-}
-
-static void pad_to(struct text *text, size_t from, size_t cells)
-{
-    while (text->used - from < cells)
-        text_add_char(text, ' ');
 }
 
 void ladder_ms(struct text *text, const struct ladder_scene *scene, uint64_t ns)
@@ -60,137 +52,104 @@ const char *ladder_fate_words(unsigned fate, enum language language)
 
 static void head_print(struct text *text, const struct world *world,
                        const struct ladder_record *record, const struct ladder_scene *scene,
-                       bool ko)
+                       enum language language)
 {
     const struct wire_segment *wire = &ladder_at(record, scene->rows[0].segment)->wire;
     uint16_t left = wire->opener ? wire->from_port : wire->to_port;
     uint16_t right = wire->opener ? wire->to_port : wire->from_port;
     text_add(text, end_name(world, scene, false));
-    if (left) {
-        text_add_char(text, ':');
-        text_add_u64(text, left);
-    }
-    text_add(text, " -> ");
-    text_add(text, end_name(world, scene, true));
-    if (right) {
-        text_add_char(text, ':');
-        text_add_u64(text, right);
-    }
-    text_add(text, ko ? "  연결 " : "  connection ");
-    text_add_u64(text, scene->connection_at);
-    text_add_char(text, '/');
-    text_add_u64(text, scene->connections);
-    text_add(text, "  ");
+    if (left)
+        text_printf(text, ":%u", left);
+    text_printf(text, " -> %s", end_name(world, scene, true));
+    if (right)
+        text_printf(text, ":%u", right);
+    text_printf(text, tr(language, "  connection %u/%u  ", "  연결 %u/%u  "), scene->connection_at,
+                scene->connections);
     clock_add(text, scene->start_ns, 6);
     text_add_char(text, '\n');
 }
 
-static void mark_print(struct text *text, const struct ladder_row *row, bool ko)
-{
-    text_add(text, ko ? "   *  응답 도착: 왕복 " : "   *  the answer has come: ");
-    text_add_u64(text, row->trips / 2);
-    text_add(text, ko ? "번\n" : row->trips / 2 == 1 ? " round trip\n" : " round trips\n");
-}
-
-static void states_print(struct text *text, const struct ladder_segment *segment, unsigned to)
-{
-    const char *sender = wire_state_name(segment->wire.from_state);
-    const char *receiver = wire_state_name(to);
-    const char *left = segment->wire.opener ? sender : receiver;
-    const char *right = segment->wire.opener ? receiver : sender;
-    size_t at = text->used;
-    text_add(text, *left ? left : "-");
-    pad_to(text, at, 11);
-    text_add_char(text, ' ');
-    text_add(text, *right ? right : "-");
-}
-
-static void packet_print(struct text *text, const struct world *world,
-                         const struct ladder_record *record, const struct ladder_scene *scene,
-                         const struct ladder_row *row, enum language language)
+static void append_packet(struct text_table *table, const struct world *world,
+                          const struct ladder_record *record, const struct ladder_scene *scene,
+                          const struct ladder_row *row)
 {
     const struct ladder_segment *segment = ladder_at(record, row->segment);
-    char number[24];
-    struct text digits = TEXT(number);
-    text_clear(&digits);
-    text_add_u64(&digits, row->number);
-    for (size_t i = digits.used; i < 4; i++)
-        text_add_char(text, ' ');
-    text_add(text, number);
-    text_add(text, "  ");
-    text_add(text, end_name(world, scene, false));
-    text_add(text, segment->wire.opener ? " -> " : " <- ");
-    text_add(text, end_name(world, scene, true));
-    text_add(text, "  ");
-    size_t at = text->used;
-    text_add(text, row->words);
-    pad_to(text, at, WORDS_CELLS);
-    text_add_char(text, ' ');
+    bool from_left = segment->wire.opener;
+    text_add_u64(text_table_cell(table), row->number);
+    text_printf(text_table_cell(table), "%s %s %s", end_name(world, scene, false),
+                from_left ? "->" : "<-", end_name(world, scene, true));
+    text_add(text_table_cell(table), row->words);
     if (segment->fate == WIRE_ARRIVED) {
-        states_print(text, segment,
-                     ladder_arrival_state(scene, record, (uint32_t)(row - scene->rows)));
-    } else {
-        text_add(text, ladder_fate_words(segment->fate, language));
-        if (row->again_ns) {
-            text_add(text, language == LANGUAGE_KO ? ", 다시 " : ", again at ");
-            ladder_ms(text, scene, row->again_ns - scene->start_ns);
-        }
+        const char *sender = wire_state_name(segment->wire.from_state);
+        const char *receiver =
+            wire_state_name(ladder_arrival_state(scene, record, (uint32_t)(row - scene->rows)));
+        const char *left = from_left ? sender : receiver, *right = from_left ? receiver : sender;
+        text_add(text_table_cell(table), *left ? left : "-");
+        text_add(text_table_cell(table), *right ? right : "-");
+        return;
     }
-    text_add_char(text, '\n');
+    text_add(text_table_cell(table), ladder_fate_words(segment->fate, table->language));
+    if (row->again_ns) {
+        text_add(table->text, tr(table->language, ", again at ", ", 다시 "));
+        ladder_ms(table->text, scene, row->again_ns - scene->start_ns);
+    }
+}
+
+static void append_response_mark(struct text_table *table, unsigned round_trips)
+{
+    text_add(text_table_cell(table), "*");
+    text_printf(text_table_cell(table),
+                tr(table->language,
+                   round_trips == 1 ? "the answer has come: %u round trip"
+                                    : "the answer has come: %u round trips",
+                   "응답 도착: 왕복 %u번"),
+                round_trips);
 }
 
 static void waits_print(struct text *text, const struct world *world,
-                        const struct ladder_scene *scene, bool ko)
+                        const struct ladder_scene *scene, enum language language)
 {
     for (int right = 0; right < 2; right++) {
         if (!(right ? scene->right_waits : scene->left_waits) ||
             world->now_ns - scene->closed_ns >= LADDER_TIME_WAIT_NS)
             continue;
-        text_add(text, "TIME_WAIT 60 s: ");
-        text_add(text, ko ? "먼저 닫은 " : "");
-        text_add(text, end_name(world, scene, right != 0));
-        text_add(text, ko ? "\n" : ", which closed first\n");
+        text_printf(text,
+                    tr(language, "TIME_WAIT 60 s: %s, which closed first\n",
+                       "TIME_WAIT 60 s: 먼저 닫은 %s\n"),
+                    end_name(world, scene, right != 0));
     }
-}
-
-static void rows_left_out(struct text *text, uint32_t count, bool ko)
-{
-    text_add(text, "             ... ");
-    text_add_grouped(text, count);
-    text_add(text, ko ? "줄\n" : " rows\n");
 }
 
 void ladder_print(struct text *text, const struct world *world, const struct ladder_record *record,
                   const struct ladder_scene *scene, enum language language)
 {
-    bool ko = language == LANGUAGE_KO;
-    head_print(text, world, record, scene, ko);
+    struct text_table table = text_table_begin(text, language);
+    uint32_t number_cells = 3;
+    for (uint64_t rest = scene->packets; rest >= 1000; rest /= 10)
+        number_cells++;
+    TEXT_TABLE_COLUMNS(&table, {.width = 12, .right = true}, {.width = number_cells, .right = true},
+                       {.gap = 2}, {.gap = 2, .width = 22}, {.width = 11});
+    head_print(text, world, record, scene, language);
     for (uint32_t i = 0; i < scene->count; i++) {
         const struct ladder_row *row = &scene->rows[i];
         if (scene->count > ROWS_MOST && i == ROWS_EACH) {
             i = scene->count - ROWS_EACH - 1;
-            rows_left_out(text, scene->count - 2 * ROWS_EACH, ko);
+            text_printf(text, tr(language, "             ... %s rows\n", "             ... %s줄\n"),
+                        GROUPED(scene->count - 2 * ROWS_EACH));
             continue;
         }
-        char ms[32];
-        struct text time = TEXT(ms);
-        text_clear(&time);
-        ladder_ms(&time, scene, row->time_ns - scene->start_ns);
-        for (size_t k = time.used; k < TIME_CELLS; k++)
-            text_add_char(text, ' ');
-        text_add(text, ms);
+        ladder_ms(text_table_cell(&table), scene, row->time_ns - scene->start_ns);
         text_add(text, " ms");
         if (row->number)
-            packet_print(text, world, record, scene, row, language);
+            append_packet(&table, world, record, scene, row);
         else
-            mark_print(text, row, ko);
+            append_response_mark(&table, row->trips / 2);
+        text_table_end_row(&table);
     }
-    waits_print(text, world, scene, ko);
-    text_add(text, ko ? "패킷 " : "packets ");
-    text_add_grouped(text, scene->packets);
-    if (scene->lost) {
-        text_add(text, ko ? ", 사라진 것 " : ", lost ");
-        text_add_grouped(text, scene->lost);
-    }
+    waits_print(text, world, scene, language);
+    text_printf(text, tr(language, "packets %s", "패킷 %s"), GROUPED(scene->packets));
+    if (scene->lost)
+        text_printf(text, tr(language, ", lost %s", ", 사라진 것 %s"), GROUPED(scene->lost));
     text_add_char(text, '\n');
+    text_table_end(&table);
 }

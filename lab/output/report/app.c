@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/output/report/report.h"
+#include "sim/engine/text_table.h"
 #include "sim/ledger/ledger.h"
 #include "sim/sim.h"
 #include "sim/redis/store.h"
@@ -14,7 +15,6 @@
 #define KEYS_MOST  20000u
 #define ROWS_MOST  200u /* of the table */
 #define NAMED_MOST 8u   /* in a sentence */
-#define KEY_CELLS  32u
 
 static bool korean(const struct session *session)
 {
@@ -47,22 +47,16 @@ static const char *fate(const struct session *session, uint32_t state)
     return words[state][korean(session)];
 }
 
-static void row_add(const struct session *session, struct text *text, const struct world *world,
-                    const struct guest_key *key)
+static void append_key(const struct session *session, struct text_table *table,
+                       const struct world *world, const struct guest_key *key)
 {
-    size_t from = text->used;
-    clock_add(text, key->acked_ns, 3);
-    text_add(text, "  ");
-    from = text->used;
-    key_add(text, world, key->key);
-    while (text->used - from < KEY_CELLS)
-        text_add_char(text, ' ');
-    text_add(text, "  ");
-    text_add(text, fate(session, key->state));
+    clock_add(text_table_cell(table), key->acked_ns, 3);
+    key_add(text_table_cell(table), world, key->key);
+    text_add(text_table_cell(table), fate(session, key->state));
     if (key->rewritten)
-        text_add(text,
-                 korean(session) ? " (그 뒤 앱이 다시 씀)" : " (the app wrote it again since)");
-    text_add_char(text, '\n');
+        text_add(table->text,
+                 tr(table->language, " (the app wrote it again since)", " (그 뒤 앱이 다시 씀)"));
+    text_table_end_row(table);
 }
 
 void app_say(struct session *session, uint32_t variant)
@@ -75,31 +69,28 @@ void app_say(struct session *session, uint32_t variant)
     if (guest)
         found = guest_keys(world, guest, keys, ROWS_MOST);
     uint32_t deleted = found.back + found.undelete, all = found.all + deleted;
-    char counts[2][24];
-    struct text first = TEXT(counts[0]), second = TEXT(counts[1]);
-    text_clear(&text);
-    text_add_grouped(&first, all - found.rewritten);
-    text_add_grouped(&second, found.lost + found.at_risk + deleted - found.rewritten);
-    const char *const arguments[4] = {counts[0], counts[1]};
+    enum language language = session->options.language;
+    struct text_table table = text_table_begin(&text, language);
     if (all == 0)
-        text_add(&text, korean(session) ? "앱이 OK를 받은 키가 아직 없습니다.\n"
-                                        : "No app was told OK for a key yet.\n");
+        text_add(&text, tr(language, "No app was told OK for a key yet.\n",
+                           "앱이 OK를 받은 키가 아직 없습니다.\n"));
     else
-        text_add_template(&text,
-                          korean(session)
-                              ? "앱이 OK를 받은 키 {0}개, 그중 사라졌거나 사라질 수 있는 키 {1}개\n"
-                              : "keys that an app was told OK for: {0}; gone or at risk: {1}\n",
-                          arguments);
-    if (found.rewritten > 0) {
-        text_add(&text, korean(session) ? "장애로 잃은 뒤 앱이 다시 쓴 키: "
-                                        : "lost in a fault, and written again since: ");
-        text_add_grouped(&text, found.rewritten);
-        text_add_char(&text, '\n');
-    }
+        text_printf(&text,
+                    tr(language, "keys that an app was told OK for: %s; gone or at risk: %s\n",
+                       "앱이 OK를 받은 키 %s개, 그중 사라졌거나 사라질 수 있는 키 %s개\n"),
+                    GROUPED(all - found.rewritten),
+                    GROUPED(found.lost + found.at_risk + deleted - found.rewritten));
+    if (found.rewritten > 0)
+        text_printf(&text,
+                    tr(language, "lost in a fault, and written again since: %s\n",
+                       "장애로 잃은 뒤 앱이 다시 쓴 키: %s\n"),
+                    GROUPED(found.rewritten));
+    TEXT_TABLE_COLUMNS(&table, {.gap = 0}, {.gap = 2, .width = 32});
     for (uint32_t i = 0; i < all && i < ROWS_MOST; i++)
-        row_add(session, &text, world, &keys[i]);
+        append_key(session, &table, world, &keys[i]);
     if (all > ROWS_MOST)
         text_add(&text, "...\n");
+    text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
 }
 

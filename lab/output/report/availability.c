@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "lab/output/report/chain.h"
+#include "sim/engine/text_table.h"
 
 #define BILLION UINT64_C(1000000000) /* shares are counted in billionths */
 
@@ -32,36 +33,25 @@ static uint64_t stage_share(const struct world *world, const struct stage *stage
 
 /* --- the table ------------------------------------------------------------------------------ */
 
-static void pad(struct text *text, size_t at, size_t cells)
-{
-    do
-        text_add_char(text, ' ');
-    while (text->used - at < cells);
-}
-
 static void share_add(struct text *text, uint64_t share)
 {
     text_add_fixed(text, (int64_t)((share + BILLION / 20000) / (BILLION / 10000)), 2);
     text_add(text, " %");
 }
 
-static void stage_line(const struct world *world, struct text *text, const struct stage *stage)
+static void append_stage(struct text_table *table, const struct world *world,
+                         const struct stage *stage)
 {
-    size_t line = text->used;
-    text_add(text, "  ");
-    for (uint32_t i = 0; i < stage->count; i++) {
-        text_add(text, i ? " | " : "");
-        text_add(text, component_at(world, stage->parts[i])->name);
-    }
-    pad(text, line, 28);
+    struct text *cell = text_table_cell(table);
+    for (uint32_t i = 0; i < stage->count; i++)
+        text_printf(cell, "%s%s", i ? " | " : "", component_at(world, stage->parts[i])->name);
+    cell = text_table_cell(table);
     for (uint32_t i = 0; i < stage->count && stage->count > 1; i++) {
-        text_add(text, i ? " | " : "");
-        share_add(text, share_of(world, stage->parts[i]));
+        share_add(cell, share_of(world, stage->parts[i]));
+        text_add(cell, i + 1 < stage->count ? " | " : "  ->  ");
     }
-    if (stage->count > 1)
-        text_add(text, "  ->  ");
-    share_add(text, stage_share(world, stage));
-    text_add_char(text, '\n');
+    share_add(cell, stage_share(world, stage));
+    text_table_end_row(table);
 }
 
 static int64_t counted(struct world *world, uint32_t client, const char *metric)
@@ -88,7 +78,7 @@ static bool shares_fate(const struct world *world, uint32_t a, uint32_t b, const
 }
 
 static void fates_add(const struct world *world, struct text *text, const struct stage *stage,
-                      bool ko)
+                      enum language language)
 {
     for (uint32_t i = 0; i < stage->count; i++)
         for (uint32_t j = i + 1; j < stage->count; j++) {
@@ -96,73 +86,79 @@ static void fates_add(const struct world *world, struct text *text, const struct
             uint32_t a = stage->parts[i], b = stage->parts[j];
             if (!shares_fate(world, a, b, &where))
                 continue;
-            bool zone = component_at(world, a)->machine != component_at(world, b)->machine;
-            const char *const words[4] = {component_at(world, a)->name,
-                                          component_at(world, b)->name, where, NULL};
-            text_add_template(
-                text,
-                zone ? ko ? "  {0}, {1}: 같은 구역(zone) {2}. power-cut zone={2} 한 번에 함께 "
-                            "꺼집니다\n"
-                          : "  {0} and {1} share zone {2}: power-cut zone={2} takes both\n"
-                : ko ? "  {0}, {1}: 같은 머신 {2}. 함께 꺼집니다\n"
-                     : "  {0} and {1} share machine {2}: it takes both\n",
-                words);
+            const struct component *x = component_at(world, a), *y = component_at(world, b);
+            if (x->machine != y->machine)
+                text_printf(
+                    text,
+                    tr(language, "  %s and %s share zone %s: power-cut zone=%s takes both\n",
+                       "  %s, %s: 같은 구역(zone) %s. power-cut zone=%s 한 번에 함께 꺼집니다\n"),
+                    x->name, y->name, where, where);
+            else
+                text_printf(text,
+                            tr(language, "  %s and %s share machine %s: it takes both\n",
+                               "  %s, %s: 같은 머신 %s. 함께 꺼집니다\n"),
+                            x->name, y->name, where);
         }
 }
 
-static void client_table(struct world *world, struct text *text, uint32_t client, bool ko)
+static void append_client(struct text_table *table, struct world *world, uint32_t client)
 {
+    enum language language = table->language;
+    struct text *text = table->text;
     struct chain chain;
     uint64_t product = BILLION;
     int64_t acked = counted(world, client, "acked") + counted(world, client, "deliveries");
     int64_t all = acked + counted(world, client, "refused") + counted(world, client, "timed_out") +
                   counted(world, client, "missed");
-    text_add(text, component_at(world, client)->name);
-    text_add(text, ko ? ": 끝난 요청 " : ": requests that ended ");
-    text_add_grouped(text, (uint64_t)all);
-    text_add(text, ko ? "건, 답을 받은 것 " : ", answered ");
-    text_add_grouped(text, (uint64_t)acked);
-    text_add(text, ko ? "건\n  세어 본 가용성            " : "\n  counted                   ");
+    text_printf(text,
+                tr(language, "%s: requests that ended %s, answered %s\n",
+                   "%s: 끝난 요청 %s건, 답을 받은 것 %s건\n"),
+                component_at(world, client)->name, GROUPED((uint64_t)all),
+                GROUPED((uint64_t)acked));
+    text_add(text_table_cell(table), tr(language, "counted", "세어 본 가용성"));
     if (all > 0)
-        share_add(text, (uint64_t)acked * BILLION / (uint64_t)all);
+        share_add(text_table_cell(table), (uint64_t)acked * BILLION / (uint64_t)all);
     else
-        text_add_char(text, '-');
-    text_add(text, ko ? "\n단계마다 돌고 있던 시간 (한 단계에서는 하나만 있어도 됩니다)\n"
-                      : "\nhow much of the time each stage ran (one of a stage is enough)\n");
+        text_add_char(text_table_cell(table), '-');
+    text_table_end_row(table);
+    text_add(text, tr(language, "how much of the time each stage ran (one of a stage is enough)\n",
+                      "단계마다 돌고 있던 시간 (한 단계에서는 하나만 있어도 됩니다)\n"));
     chain_find(world, client, &chain);
     for (uint32_t i = 0; i < chain.count; i++) {
-        stage_line(world, text, &chain.stages[i]);
+        append_stage(table, world, &chain.stages[i]);
         product = product * stage_share(world, &chain.stages[i]) / BILLION;
     }
-    text_add(text, ko ? "  모두 곱하면               " : "  the product               ");
-    share_add(text, product);
-    text_add_char(text, '\n');
+    text_add(text_table_cell(table), tr(language, "the product", "모두 곱하면"));
+    share_add(text_table_cell(table), product);
+    text_table_end_row(table);
     for (uint32_t i = 0; i < chain.count; i++)
-        fates_add(world, text, &chain.stages[i], ko);
+        fates_add(world, text, &chain.stages[i], language);
 }
 
-static void why_add(struct text *text, bool ko)
+static void why_add(struct text *text, enum language language)
 {
-    text_add(text, ko ? "곱셈은 부품이 저마다 따로 멈출 때만 맞습니다. 머신, 구역, 전원, 설정을\n"
-                        "함께 쓰면 함께 멈춥니다. 그리고 돌고 있어도 답이 없을 수 있습니다.\n"
-                        "끊긴 링크, 알아차리기까지의 시간(헬스 체크, 페일오버), 가득 찬 줄은\n"
-                        "돌고 있던 시간에 나타나지 않습니다.\n"
-                      : "The product holds only while parts fail alone: what shares a machine,\n"
-                        "a zone, power or a configuration fails together. And a part that runs\n"
-                        "may not answer: a link that is cut, the time until somebody notices\n"
-                        "(health check, failover), a full queue are in no uptime.\n");
+    text_add(text, tr(language,
+                      "The product holds only while parts fail alone: what shares a machine,\n"
+                      "a zone, power or a configuration fails together. And a part that runs\n"
+                      "may not answer: a link that is cut, the time until somebody notices\n"
+                      "(health check, failover), a full queue are in no uptime.\n",
+                      "곱셈은 부품이 저마다 따로 멈출 때만 맞습니다. 머신, 구역, 전원, 설정을\n"
+                      "함께 쓰면 함께 멈춥니다. 그리고 돌고 있어도 답이 없을 수 있습니다.\n"
+                      "끊긴 링크, 알아차리기까지의 시간(헬스 체크, 페일오버), 가득 찬 줄은\n"
+                      "돌고 있던 시간에 나타나지 않습니다.\n"));
 }
 
 void availability_say(struct session *session, uint32_t variant)
 {
     struct world *world = session->variants[variant].world;
-    bool ko = session->options.language == LANGUAGE_KO;
-    struct text text = {session->answer, sizeof session->answer, 0, false};
-    text_clear(&text);
+    struct text text = TEXT(session->answer);
+    struct text_table table = text_table_begin(&text, session->options.language);
+    TEXT_TABLE_COLUMNS(&table, {.gap = 2, .width = 25}, {.gap = 1});
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        client_table(world, &text, id, ko);
+        append_client(&table, world, id);
         text_add_char(&text, '\n');
     }
-    why_add(&text, ko);
+    why_add(&text, table.language);
+    text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
 }

@@ -9,7 +9,7 @@ bool act_branch_compare(struct session *session, struct call *call)
     struct text text = {session->answer, sizeof session->answer, 0, false};
     struct branch_pair pair;
     text_clear(&text);
-    for (uint32_t i = 0; i < session->variant_count; i++) {
+    for (uint32_t i = 0; i < session->variant_count && !text.cut; i++) {
         if (!(call->mask & 1u << i))
             continue;
         if (!branch_pair_open(session, call, i, &pair))

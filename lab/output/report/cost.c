@@ -4,56 +4,41 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/tui/canvas/canvas.h"
 #include "lab/output/price/price.h"
+#include "sim/engine/text_table.h"
 
-#define NAME_CELLS 16
-#define SIZE_CELLS 19
-
-static void pad(struct text *text, size_t from, int cells)
+static void append_machine(struct text_table *table, const char *name, struct machine_cost cost)
 {
-    text_add(text, "  ");
-    for (int i = canvas_width(text->at + from); i < cells; i++)
-        text_add_char(text, ' ');
-}
-
-static void machine_add(struct text *text, const char *name, struct machine_cost cost,
-                        enum language language)
-{
-    bool ko = language == LANGUAGE_KO;
-    size_t at = text->used;
-    text_add(text, name);
-    pad(text, at, NAME_CELLS);
-    at = text->used;
-    price_add_size(text, cost.cores, cost.ram_bytes, language);
-    pad(text, at, SIZE_CELLS);
+    enum language language = table->language;
+    text_add(text_table_cell(table), name);
+    price_add_size(text_table_cell(table), cost.cores, cost.ram_bytes, language);
+    struct text *cell = text_table_cell(table);
     if (cost.of_users)
-        text_add(text, ko ? "클라이언트만 있어 세지 않음" : "only clients: not counted");
+        text_add(cell, tr(language, "only clients: not counted", "클라이언트만 있어 세지 않음"));
     else if (!cost.price)
-        text_add(text, ko ? "요금표의 어느 사양보다도 큼" : "larger than every row");
+        text_add(cell, tr(language, "larger than every row", "요금표의 어느 사양보다도 큼"));
     else
-        money_add(text, cost.price->month, language);
+        money_add(cell, cost.price->month, language);
     if (cost.price &&
         (cost.price->cores != cost.cores || cost.price->ram_bytes != cost.ram_bytes)) {
-        text_add(text, ko ? "  " : "  as ");
-        price_add_size(text, cost.price->cores, cost.price->ram_bytes, language);
-        text_add(text, ko ? " 요금" : "");
+        text_add(cell, tr(language, "  as ", "  "));
+        price_add_size(cell, cost.price->cores, cost.price->ram_bytes, language);
+        text_add(cell, tr(language, "", " 요금"));
     }
-    text_add_char(text, '\n');
+    text_table_end_row(table);
 }
 
 static void sum_add(struct text *text, const struct cost *cost, enum language language)
 {
-    bool ko = language == LANGUAGE_KO;
-    text_add(text, ko ? "서버 " : "");
-    text_add_grouped(text, cost->machines);
-    text_add(text, ko ? "대: " : cost->machines == 1 ? " machine: " : " machines: ");
+    text_printf(text,
+                tr(language, cost->machines == 1 ? "%s machine: " : "%s machines: ", "서버 %s대: "),
+                GROUPED(cost->machines));
     if (cost->too_large && cost->too_large == cost->machines) {
-        text_add(text, ko ? "비용 모름\n" : "cost unknown\n");
+        text_add(text, tr(language, "cost unknown\n", "비용 모름\n"));
     } else {
-        text_add(text, ko ? "월 " : cost->too_large ? "over " : "");
+        text_add(text, tr(language, cost->too_large ? "over " : "", "월 "));
         money_add(text, cost->month, language);
-        text_add(text, !ko ? " a month\n" : cost->too_large ? " 초과\n" : "\n");
+        text_add(text, tr(language, " a month\n", cost->too_large ? " 초과\n" : "\n"));
     }
     if (cost->too_large) {
         cost_add_too_large(text, cost, language);
@@ -63,19 +48,14 @@ static void sum_add(struct text *text, const struct cost *cost, enum language la
 
 static void source_add(struct text *text, const struct prices *prices, enum language language)
 {
-    bool ko = language == LANGUAGE_KO;
-    if (prices->source[language][0]) {
-        text_add(text, ko ? "출처: " : "Source: ");
-        text_add(text, prices->source[language]);
-        text_add_char(text, '\n');
-    }
-    text_add(text, ko ? "디스크, 트래픽, 인건비는 세지 않습니다.\n"
-                      : "Disks, traffic and people's time are not counted.\n");
+    if (prices->source[language][0])
+        text_printf(text, tr(language, "Source: %s\n", "출처: %s\n"), prices->source[language]);
+    text_add(text, tr(language, "Disks, traffic and people's time are not counted.\n",
+                      "디스크, 트래픽, 인건비는 세지 않습니다.\n"));
     if (!prices->is_users)
         return;
     size_t at = text->used;
-    text_add(text, ko ? "요금표: " : "Prices: ");
-    text_add(text, prices->path);
+    text_printf(text, tr(language, "Prices: %s", "요금표: %s"), prices->path);
     language_clean(text, at);
     text_add_char(text, '\n');
 }
@@ -87,10 +67,10 @@ static void world_say(struct session *session, uint32_t variant, const struct pr
     enum language language = session->options.language;
     struct text text = TEXT(session->answer);
     struct cost cost = cost_of_world(prices, world);
-    text_clear(&text);
+    struct text_table table = text_table_begin(&text, language);
+    TEXT_TABLE_COLUMNS(&table, {.width = 14}, {.gap = 2, .width = 17});
     for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
-        machine_add(&text, component_at(world, id)->name, cost_of_machine(prices, world, id),
-                    language);
+        append_machine(&table, component_at(world, id)->name, cost_of_machine(prices, world, id));
         if (text.used > text.bytes / 2) {
             session_say(session, (int32_t)variant, session->answer);
             text_clear(&text);
@@ -98,6 +78,7 @@ static void world_say(struct session *session, uint32_t variant, const struct pr
     }
     sum_add(&text, &cost, language);
     source_add(&text, prices, language);
+    text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
 }
 
@@ -110,10 +91,7 @@ void cost_say(struct session *session, uint32_t variant)
     if (prices_load(prices)) {
         world_say(session, variant, prices);
     } else {
-        struct text text = TEXT(session->answer);
-        text_clear(&text);
-        text_add(&text, prices->trouble[session->options.language]);
-        text_add_char(&text, '\n');
+        text_printf(&TEXT(session->answer), "%s\n", prices->trouble[session->options.language]);
         session_say(session, (int32_t)variant, session->answer);
     }
     free(prices);

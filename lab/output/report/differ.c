@@ -7,9 +7,7 @@
 #include <string.h>
 
 #include "lab/session/session_state.h"
-
-#define NAME_CELLS  32
-#define VALUE_CELLS 26
+#include "sim/engine/text_table.h"
 
 /* Who is told, and how many it were. */
 struct telling {
@@ -129,55 +127,25 @@ uint32_t differ_settings(const struct world *a, const struct world *b, differ_fo
 
 /* --- as a table ------------------------------------------------------------------------------ */
 
-/* Letters of an East Asian word take two cells each, and three bytes. */
-static size_t cells_of(const char *words, size_t bytes)
+static void append_difference(void *user, const struct difference *difference)
 {
-    size_t cells = 0;
-    for (size_t i = 0; i < bytes; i++) {
-        unsigned char byte = (unsigned char)words[i];
-        cells += byte < 0x80 ? 1 : byte >= 0xE0 ? 2 : 0;
-    }
-    return cells;
-}
-
-static void pad(struct text *text, size_t from, size_t cells)
-{
-    size_t used = cells_of(text->at + from, text->used - from);
-    do
-        text_add_char(text, ' ');
-    while (++used < cells);
-}
-
-struct table {
-    struct text *text;
-    enum language language;
-};
-
-static void row_add(void *user, const struct difference *difference)
-{
-    const struct table *table = user;
-    size_t at = table->text->used;
-    text_add(table->text, difference->name);
-    pad(table->text, at, NAME_CELLS);
-    at = table->text->used;
-    found_add(table->text, &difference->value[0], difference->known[0], table->language);
-    pad(table->text, at, VALUE_CELLS);
-    found_add(table->text, &difference->value[1], difference->known[1], table->language);
-    text_add_char(table->text, '\n');
+    struct text_table *table = user;
+    text_add(text_table_cell(table), difference->name);
+    for (int w = 0; w < 2; w++)
+        found_add(text_table_cell(table), &difference->value[w], difference->known[w],
+                  table->language);
+    text_table_end_row(table);
 }
 
 void differ_table(const struct session *session, struct text *text, const char *const names[2],
                   struct world *const worlds[2])
 {
-    struct table table = {text, session->options.language};
-    size_t at = text->used;
-    pad(text, at, NAME_CELLS);
-    at = text->used;
-    text_add(text, names[0]);
-    pad(text, at, VALUE_CELLS);
-    text_add(text, names[1]);
-    text_add_char(text, '\n');
-    if (differ_metrics(session, worlds[0], worlds[1], row_add, &table) == 0)
-        text_add(text,
-                 table.language == LANGUAGE_KO ? "다른 지표가 없습니다\n" : "no metric differs\n");
+    struct text_table table = text_table_begin(text, session->options.language);
+    TEXT_TABLE_COLUMNS(&table, {.width = 31}, {.width = 25});
+    text_table_cell(&table);
+    text_add(text_table_cell(&table), names[0]);
+    text_table_heading(&table, names[1]);
+    if (differ_metrics(session, worlds[0], worlds[1], append_difference, &table) == 0)
+        text_add(text, tr(table.language, "no metric differs\n", "다른 지표가 없습니다\n"));
+    text_table_end(&table);
 }

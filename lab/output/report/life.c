@@ -8,12 +8,12 @@
 #include "lab/base/errors.h"
 #include "lab/output/report/report.h"
 #include "sim/engine/need.h"
+#include "sim/engine/text_table.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/sql.h"
 
-#define STEPS_MAX  64
-#define NAME_CELLS 12
-#define STEP_LOST  TRACE_COUNT /* the moment of the loss: no record, the ledger tells it */
+#define STEPS_MAX 64
+#define STEP_LOST TRACE_COUNT /* the moment of the loss: no record, the ledger tells it */
 
 struct step {
     uint64_t time_ns;
@@ -284,20 +284,15 @@ static void number_add(struct text *text, const struct step *step)
         text_add_u64(text, step->number);
 }
 
-static void step_say(struct text *text, const struct life *life, const struct world *world,
+static void step_say(struct text_table *table, const struct life *life, const struct world *world,
                      const struct step *step, bool ko)
 {
     char words[32];
     struct text number = TEXT(words);
     const char *const arguments[4] = {words, refusal_of(step, ko), NULL, NULL};
-    text_add(text, "  ");
-    clock_add(text, step->time_ns, 6);
-    text_add(text, "  ");
-    size_t at = text->used;
-    text_add(text, step->who ? component_at(world, step->who)->name : "-");
-    while (text->used - at < NAME_CELLS)
-        text_add_char(text, ' ');
-    text_add_char(text, ' ');
+    clock_add(text_table_cell(table), step->time_ns, 6);
+    text_add(text_table_cell(table), step->who ? component_at(world, step->who)->name : "-");
+    struct text *text = text_table_cell(table);
     text_clear(&number);
     if (step->what == STEP_LOST) {
         text_add(text, causes[life->ledger.cause < LOST_CAUSES ? life->ledger.cause : 0][ko]);
@@ -306,7 +301,7 @@ static void step_say(struct text *text, const struct life *life, const struct wo
         number_add(&number, step);
         text_add_template(text, ko ? sentence->ko : sentence->en, arguments);
     }
-    text_add_char(text, '\n');
+    text_table_end_row(table);
 }
 
 /* Its end, in one line. */
@@ -349,6 +344,8 @@ static void fork_say(struct text *text, const struct life *life, bool ko)
 
 static void life_say(struct text *text, const struct life *life, const struct world *world, bool ko)
 {
+    struct text_table table = text_table_begin(text, ko ? LANGUAGE_KO : LANGUAGE_EN);
+    TEXT_TABLE_COLUMNS(&table, {.gap = 2}, {.gap = 2, .width = 12}, {.gap = 1});
     text_add(text, ko ? "쓰기 #" : "write #");
     text_add_u64(text, life->write);
     if (life->sent) {
@@ -362,9 +359,10 @@ static void life_say(struct text *text, const struct life *life, const struct wo
             fork_say(text, life, ko);
             forked = false;
         }
-        step_say(text, life, world, &life->steps[i], ko);
+        step_say(&table, life, world, &life->steps[i], ko);
     }
     end_say(text, life, world, ko);
+    text_table_end(&table);
 }
 
 static bool no_write(const struct world *world, const char *words, struct error *error)

@@ -8,12 +8,10 @@
 #include <string.h>
 
 #include "sim/engine/need.h"
+#include "sim/engine/text_table.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/deliveries.h"
 #include "sim/pool/view.h"
-
-#define NAME_CELLS   15
-#define METRIC_CELLS 9
 
 static struct text answer_of(struct session *session)
 {
@@ -31,11 +29,11 @@ static void ledger_say(struct session *session, uint32_t variant)
 
 static void deliveries_say(struct session *session, uint32_t variant)
 {
-    bool ko = session->options.language == LANGUAGE_KO;
     struct text text = answer_of(session);
     deliveries_report(session->variants[variant].world, &text, session->options.language);
     if (text.used == 0)
-        text_add(&text, ko ? "아직 보낸 메시지가 없습니다.\n" : "No messages yet.\n");
+        text_add(&text, tr(session->options.language, "No messages yet.\n",
+                           "아직 보낸 메시지가 없습니다.\n"));
     session_say(session, (int32_t)variant, session->answer);
 }
 
@@ -44,61 +42,37 @@ static void deliveries_say(struct session *session, uint32_t variant)
 static const char *const machine_columns[] = {
     "up", "cpu", "ram_used", "page_cache_dirty", "disk_used", "disk_busy", NULL};
 
-static void full_name(struct text *text, const char *part, const char *metric)
-{
-    text_clear(text);
-    text_add(text, part);
-    text_add_char(text, '.');
-    text_add(text, metric);
-}
-
-static void pad_to(struct text *text, size_t at, size_t cells)
-{
-    while (text->used - at < cells)
-        text_add_char(text, ' ');
-}
-
 /* What a column says of a machine, short as on a screen; nothing while a guess asks for it. */
 static void cell_add(struct session *session, struct text *text, struct world *world, uint32_t id,
                      const char *metric)
 {
     char name[NAME_BYTES + 64];
-    struct text full = TEXT(name);
     struct value value;
     int row = metric_find(component_kind(world, id), metric);
-    full_name(&full, component_at(world, id)->name, metric);
+    text_printf(&TEXT(name), "%s.%s", component_at(world, id)->name, metric);
     if (row >= 0 && !session_hidden(session, name) && metric_read(world, id, (unsigned)row, &value))
         value_add_screen(text, &value);
-}
-
-/* A row of the table; of no machine (0) the names of its columns. */
-static void machine_add(struct session *session, struct text *text, struct world *world,
-                        uint32_t id)
-{
-    size_t at = text->used;
-    text_add(text, id ? component_at(world, id)->name : "machine");
-    pad_to(text, at, NAME_CELLS);
-    for (const char *const *column = machine_columns; *column; column++) {
-        size_t cells = strlen(*column) > METRIC_CELLS ? strlen(*column) : METRIC_CELLS;
-        text_add(text, "  ");
-        at = text->used;
-        if (id)
-            cell_add(session, text, world, id, *column);
-        else
-            text_add(text, *column);
-        if (column[1])
-            pad_to(text, at, cells);
-    }
-    text_add_char(text, '\n');
 }
 
 static void machines_say(struct session *session, uint32_t variant)
 {
     struct world *world = session->variants[variant].world;
     struct text text = answer_of(session);
-    machine_add(session, &text, world, 0);
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
-        machine_add(session, &text, world, id);
+    struct text_table table = text_table_begin(&text, session->options.language);
+    const struct text_column metric = {.gap = 2, .width = 9};
+    TEXT_TABLE_COLUMNS(&table, {.width = 15}, metric, metric, metric, {.gap = 2, .width = 16},
+                       metric);
+    text_add(text_table_cell(&table), "machine");
+    for (const char *const *column = machine_columns; *column; column++)
+        text_add(text_table_cell(&table), *column);
+    text_table_heading(&table, "");
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
+        text_add(text_table_cell(&table), component_at(world, id)->name);
+        for (const char *const *column = machine_columns; *column; column++)
+            cell_add(session, text_table_cell(&table), world, id, *column);
+        text_table_end_row(&table);
+    }
+    text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
 }
 
@@ -111,8 +85,7 @@ static bool any_hidden(const struct session *session, const char *const metrics[
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         for (size_t i = 0; metrics[i]; i++) {
             char name[NAME_BYTES + 64];
-            struct text full = TEXT(name);
-            full_name(&full, component_at(world, id)->name, metrics[i]);
+            text_printf(&TEXT(name), "%s.%s", component_at(world, id)->name, metrics[i]);
             if (metric_find(component_kind(world, id), metrics[i]) >= 0 &&
                 session_hidden(session, name))
                 return true;
@@ -201,13 +174,12 @@ static const struct row {
 
 void reports_visit(enum language language, command_word_visitor *visit, void *user)
 {
-    bool ko = language == LANGUAGE_KO;
     for (size_t i = 0; i < ROWS; i++)
-        visit(user, rows[i].name, ko ? rows[i].ko : rows[i].en);
+        visit(user, rows[i].name, tr(language, rows[i].en, rows[i].ko));
     for (unsigned kind = 1; kind < KIND_COUNT; kind++)
         for (const struct kind_report *report = catalog[kind]->report; report;
              report = report->next)
-            visit(user, report->name, ko ? report->ko : report->en);
+            visit(user, report->name, tr(language, report->en, report->ko));
 }
 
 static const struct row *row_named(const char *name)

@@ -5,23 +5,11 @@
 
 #include "lab/output/report/report.h"
 #include "sim/engine/need.h"
+#include "sim/engine/text_table.h"
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
 
-#define LOG_LINES    20
-#define COLUMN_CELLS 30
-
-static bool korean(const struct session *session)
-{
-    return session->options.language == LANGUAGE_KO;
-}
-
-static void pad_to(struct text *text, size_t line_at, size_t cells)
-{
-    while (text->used - line_at < cells)
-        text_add_char(text, ' ');
-    text_add_char(text, ' ');
-}
+#define LOG_LINES 20
 
 /* What the next start goes by, when the process goes by something else now. */
 static void file_say(const struct session *session, struct text *text, const struct world *world,
@@ -38,7 +26,7 @@ static void file_say(const struct session *session, struct text *text, const str
                     : running == file;
     if (same)
         return;
-    text_add(text, korean(session) ? "  (설정 파일에는 " : "  (its file says ");
+    text_add(text, tr(session->options.language, "  (its file says ", "  (설정 파일에는 "));
     if (row->unit == UNIT_TEXT && string_at(world, (ref)file)[0] == 0)
         text_add(text, "\"\"");
     else
@@ -46,50 +34,44 @@ static void file_say(const struct session *session, struct text *text, const str
     text_add_char(text, ')');
 }
 
-static void parameters_say(const struct session *session, struct text *text,
-                           const struct world *world, uint32_t id)
+static void append_parameters(const struct session *session, struct text_table *table,
+                              const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         const struct parameter *row = &kind->parameters[i];
-        size_t at = text->used;
-        text_add(text, "  ");
-        text_add(text, row->name);
-        pad_to(text, at, COLUMN_CELLS);
-        parameter_add(text, world, row, parameter_get(world, id, i));
-        file_say(session, text, world, id, i);
-        text_add_char(text, '\n');
+        text_add(text_table_cell(table), row->name);
+        parameter_add(text_table_cell(table), world, row, parameter_get(world, id, i));
+        file_say(session, table->text, world, id, i);
+        text_table_end_row(table);
     }
 }
 
-static void full_name(struct text *text, const char *part, const char *metric)
+static struct text_table begin_table(const struct session *session, struct text *text)
 {
-    text_clear(text);
-    text_add(text, part);
-    text_add_char(text, '.');
-    text_add(text, metric);
+    struct text_table table = text_table_begin(text, session->options.language);
+    TEXT_TABLE_COLUMNS(&table, {.gap = 2, .width = 28}, {.gap = 1});
+    return table;
 }
 
-static void metrics_say(struct session *session, struct text *text, struct world *world,
-                        const struct kind *kind, const char *part)
+static void append_metrics(struct session *session, struct text_table *table, struct world *world,
+                           const struct kind *kind, const char *part)
 {
     char name[NAME_BYTES + 64];
-    struct text full = TEXT(name);
     struct metric_ref metric;
     struct error error;
     struct value value;
+    if (kind->metric_count)
+        text_add(table->text, tr(table->language, " metrics\n", " 지표\n"));
     for (unsigned i = 0; i < kind->metric_count; i++) {
-        size_t at = text->used;
-        full_name(&full, part, kind->metrics[i].name);
+        text_printf(&TEXT(name), "%s.%s", part, kind->metrics[i].name);
         if (session_hidden(session, name))
             continue;
-        text_add(text, "  ");
-        text_add(text, kind->metrics[i].name);
-        pad_to(text, at, COLUMN_CELLS);
         bool known =
             world_metric(world, name, &metric, &error) && world_read(world, metric, &value);
-        found_add(text, &value, known, session->options.language);
-        text_add_char(text, '\n');
+        text_add(text_table_cell(table), kind->metrics[i].name);
+        found_add(text_table_cell(table), &value, known, table->language);
+        text_table_end_row(table);
     }
 }
 
@@ -98,20 +80,15 @@ static void head_say(const struct session *session, struct text *text, const str
 {
     const struct component *part = component_at(world, id);
     const struct kind *kind = component_kind(world, id);
-    bool ko = korean(session);
-    text_add(text, part->name);
-    text_add(text, "  ");
-    text_add(text, kind->name);
-    if (part->machine && part->machine != id) {
-        text_add(text, "  on ");
-        text_add(text, component_at(world, part->machine)->name);
-    }
-    if (kind->process || part->machine == id) {
-        text_add(text, "  ");
-        text_add(text, part->paused ? (ko ? "멈춰 세움" : "paused")
-                       : part->up   ? (ko ? "켜짐" : "up")
-                                    : (ko ? "꺼짐" : "down"));
-    }
+    enum language language = session->options.language;
+    text_printf(text, "%s  %s", part->name, kind->name);
+    if (part->machine && part->machine != id)
+        text_printf(text, "  on %s", component_at(world, part->machine)->name);
+    if (kind->process || part->machine == id)
+        text_printf(text, "  %s",
+                    part->paused ? tr(language, "paused", "멈춰 세움")
+                    : part->up   ? tr(language, "up", "켜짐")
+                                 : tr(language, "down", "꺼짐"));
     text_add_char(text, '\n');
 }
 
@@ -120,17 +97,15 @@ static void part_say(struct session *session, uint32_t variant, uint32_t id)
     struct world *world = session->variants[variant].world;
     struct text text = {session->answer, sizeof session->answer, 0, false};
     const struct kind *kind = component_kind(world, id);
-    text_clear(&text);
+    struct text_table table = begin_table(session, &text);
     head_say(session, &text, world, id);
     if (kind->parameter_count)
-        text_add(&text, korean(session) ? " 설정\n" : " parameters\n");
-    parameters_say(session, &text, world, id);
-    if (kind->metric_count)
-        text_add(&text, korean(session) ? " 지표\n" : " metrics\n");
-    metrics_say(session, &text, world, kind, component_at(world, id)->name);
+        text_add(&text, tr(session->options.language, " parameters\n", " 설정\n"));
+    append_parameters(session, &table, world, id);
+    append_metrics(session, &table, world, kind, component_at(world, id)->name);
     if (!hidden_part(session, component_at(world, id)->name)) {
         size_t before = text.used;
-        text_add(&text, korean(session) ? " 로그\n" : " log\n");
+        text_add(&text, tr(session->options.language, " log\n", " 로그\n"));
         size_t at = text.used;
         component_log_add(world, id, &text, LOG_LINES);
         if (text.used == at) {
@@ -140,6 +115,7 @@ static void part_say(struct session *session, uint32_t variant, uint32_t id)
             text_add_char(&text, '\n');
         }
     }
+    text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
 }
 
@@ -149,23 +125,20 @@ static void way_say(struct session *session, uint32_t variant, uint32_t a, uint3
     struct world *world = session->variants[variant].world;
     struct text text = {session->answer, sizeof session->answer, 0, false};
     char name[NAME_BYTES];
-    struct text way = TEXT(name);
+    struct text_table table = begin_table(session, &text);
     uint32_t link = link_find(world, a, b);
     if (link) {
         part_say(session, variant, link);
         return;
     }
-    text_clear(&way);
-    text_add(&way, component_at(world, a)->name);
-    text_add_char(&way, '~');
-    text_add(&way, component_at(world, b)->name);
-    text_clear(&text);
-    text_add(&text, name);
-    text_add(&text, korean(session) ? "  link\n 설정 (network의 기본값)\n"
-                                    : "  link\n parameters (the network's defaults)\n");
-    parameters_say(session, &text, world, world->network);
-    text_add(&text, korean(session) ? " 지표\n" : " metrics\n");
-    metrics_say(session, &text, world, catalog[KIND_LINK], name);
+    text_printf(&TEXT(name), "%s~%s", component_at(world, a)->name, component_at(world, b)->name);
+    text_printf(&text,
+                tr(table.language, "%s  link\n parameters (the network's defaults)\n",
+                   "%s  link\n 설정 (network의 기본값)\n"),
+                name);
+    append_parameters(session, &table, world, world->network);
+    append_metrics(session, &table, world, catalog[KIND_LINK], name);
+    text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
 }
 

@@ -8,8 +8,7 @@
 #include "lab/base/errors.h"
 #include "lab/output/report/differ.h"
 #include "lab/output/report/report.h"
-
-#define GAP 2
+#include "sim/engine/text_table.h"
 
 struct row {
     char name[2 * NAME_BYTES];
@@ -21,6 +20,7 @@ struct table {
     struct row *rows;
     uint32_t count, limit;
     bool settings; /* of parameters */
+    uint32_t mask; /* The variants that get a column. */
 };
 
 /* --- its rows --------------------------------------------------------------------------------- */
@@ -111,98 +111,53 @@ static void cell_add(const struct table *table, const struct row *row, uint32_t 
     text_add_char(text, '-'); /* no such part, or no value yet */
 }
 
-/* What stands in a column fits it: names and values have no wide letters. */
-static size_t width_of(const struct table *table, uint32_t i)
+static void append_rows(struct text_table *out, const void *user)
 {
-    size_t width = strlen(table->session->variants[i].name);
-    char cell[256];
-    for (uint32_t r = 0; r < table->count; r++) {
-        struct text text = TEXT(cell);
-        text_clear(&text);
-        cell_add(table, &table->rows[r], i, &text);
-        width = text.used > width ? text.used : width;
-    }
-    return width + GAP;
-}
-
-static size_t names_width(const struct table *table)
-{
-    size_t width = 0;
-    for (uint32_t r = 0; r < table->count; r++)
-        width = strlen(table->rows[r].name) > width ? strlen(table->rows[r].name) : width;
-    return width + GAP;
-}
-
-static void pad(struct text *text, size_t from, size_t cells)
-{
-    while (text->used - from < cells)
-        text_add_char(text, ' ');
-}
-
-static void line_end(struct text *text)
-{
-    while (text->used && text->at[text->used - 1] == ' ')
-        text->used--;
-    text_add_char(text, '\n');
-}
-
-static void table_add(const struct table *table, uint32_t mask, struct text *text)
-{
+    const struct table *table = user;
     const struct session *session = table->session;
-    size_t names = names_width(table), widths[VARIANTS_MAX];
+    text_table_cell(out);
     for (uint32_t i = 0; i < session->variant_count; i++)
-        widths[i] = width_of(table, i);
-    for (uint32_t r = 0; r <= table->count; r++) { /* the first line names the columns */
-        size_t at = text->used;
-        text_add(text, r ? table->rows[r - 1].name : "");
-        pad(text, at, names);
-        for (uint32_t i = 0; i < session->variant_count; i++) {
-            if (!(mask & 1u << i))
-                continue;
-            at = text->used;
-            if (r)
-                cell_add(table, &table->rows[r - 1], i, text);
-            else
-                text_add(text, session->variants[i].name);
-            pad(text, at, widths[i]);
-        }
-        line_end(text);
+        if (table->mask & 1u << i)
+            text_add(text_table_cell(out), session->variants[i].name);
+    text_table_heading(out, "");
+    for (uint32_t r = 0; r < table->count; r++) {
+        text_add(text_table_cell(out), table->rows[r].name);
+        for (uint32_t i = 0; i < session->variant_count; i++)
+            if (table->mask & 1u << i)
+                cell_add(table, &table->rows[r], i, text_table_cell(out));
+        text_table_end_row(out);
     }
 }
 
-static void changes_add(const struct session *session, struct text *text)
+static void append_differences(struct text_table *out, struct table *table, bool settings)
 {
-    for (uint32_t i = 0; i < session->variant_count; i++) {
-        text_add(text, session->variants[i].name);
-        text_add(text, session->variants[i].change[0] ? ": " : "");
-        text_add(text, session->variants[i].change);
-        text_add_char(text, '\n');
+    table->settings = settings;
+    rows_take(table);
+    if (table->count == 0) {
+        text_add(out->text, tr(out->language, "none\n", "없음\n"));
+        return;
     }
+    TEXT_TABLE_COLUMNS(out, {.fit = true}, {.gap = 2, .fit = true});
+    text_table_fit(out, append_rows, table);
+    append_rows(out, table);
 }
 
 bool report_variants(struct session *session, struct call *call)
 {
-    struct text text = {session->answer, sizeof session->answer, 0, false};
-    struct table table = {.session = session};
-    bool ko = session->options.language == LANGUAGE_KO;
+    struct text text = TEXT(session->answer);
+    struct text_table out = text_table_begin(&text, session->options.language);
+    struct table table = {.session = session, .mask = call->mask};
     if (!session->forked)
         return error_set(call->error, ERROR_NOT_FORKED, 1, NULL, NULL, NULL, NULL);
-    text_clear(&text);
-    changes_add(session, &text);
-    text_add(&text, ko ? "다른 설정\n" : "settings that differ\n");
-    table.settings = true;
-    rows_take(&table);
-    if (table.count)
-        table_add(&table, call->mask, &text);
-    else
-        text_add(&text, ko ? "없음\n" : "none\n");
-    text_add(&text, ko ? "다른 지표\n" : "metrics that differ\n");
-    table.settings = false;
-    rows_take(&table);
-    if (table.count)
-        table_add(&table, call->mask, &text);
-    else
-        text_add(&text, ko ? "없음\n" : "none\n");
+    for (uint32_t i = 0; i < session->variant_count; i++) {
+        const char *change = session->variants[i].change;
+        text_printf(&text, "%s%s%s\n", session->variants[i].name, change[0] ? ": " : "", change);
+    }
+    text_add(&text, tr(out.language, "settings that differ\n", "다른 설정\n"));
+    append_differences(&out, &table, true);
+    text_add(&text, tr(out.language, "metrics that differ\n", "다른 지표\n"));
+    append_differences(&out, &table, false);
+    text_table_end(&out);
     free(table.rows);
     session_say(session, -1, session->answer);
     return true;

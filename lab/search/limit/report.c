@@ -4,126 +4,100 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/tui/canvas/canvas.h"
 #include "lab/output/export/json.h"
 #include "lab/search/limit/cures.h"
 #include "lab/search/limit/wall.h"
+#include "sim/engine/text_table.h"
 
-#define LABEL_CELLS 21
-#define LOAD_CELLS  60
+#define LABEL_CELLS 17
 #define PLAIN_WORD  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.,/=%:+@"
 
-struct rows {
-    struct text *text;
-    const struct limit_result *result;
-    enum language language;
-    size_t row; /* where the present one begins */
-};
-
-static void say(struct rows *rows, const char *en, const char *ko)
+/* Starts a row with its label, and returns the cell after the label. */
+static struct text *begin_row(struct text_table *table, const char *en, const char *ko)
 {
-    text_add(rows->text, rows->language == LANGUAGE_KO ? ko : en);
+    text_add(text_table_cell(table), tr(table->language, en, ko));
+    return text_table_cell(table);
 }
 
-static void say_numbers(struct rows *rows, const char *en, const char *ko, uint64_t a, uint64_t b)
+static void append_load(struct text *text, const struct limit_result *result, uint64_t load,
+                        enum language language)
 {
-    char numbers[2][32];
-    for (unsigned i = 0; i < 2; i++) {
-        struct text text = TEXT(numbers[i]);
-        text_clear(&text);
-        text_add_grouped(&text, i ? b : a);
-    }
-    text_add_template(rows->text, rows->language == LANGUAGE_KO ? ko : en,
-                      (const char *const[4]){numbers[0], numbers[1]});
-}
-
-static void column(struct rows *rows, int cells)
-{
-    text_add(rows->text, "  ");
-    for (int at = canvas_width(rows->text->at + rows->row); at < cells; at++)
-        text_add_char(rows->text, ' ');
-}
-
-static void row_begin(struct rows *rows, const char *en, const char *ko)
-{
-    text_add_char(rows->text, '\n');
-    rows->row = rows->text->used;
-    text_add(rows->text, "  ");
-    say(rows, en, ko);
-    if (en[0])
-        column(rows, LABEL_CELLS);
-}
-
-static void load_add(struct rows *rows, uint64_t load)
-{
-    struct limit_raised raised = rows->result->raised;
+    struct limit_raised raised = result->raised;
     raised.unit = raised.unit == LIMIT_PEOPLE ? LIMIT_CONNECTIONS : raised.unit;
-    limit_load_add(rows->text, &raised, load, rows->language);
+    limit_load_add(text, &raised, load, language);
 }
 
-static void held_row(struct rows *rows)
+static void held_rows(struct text_table *table, const struct limit_result *result)
 {
-    const struct limit_result *result = rows->result;
-    row_begin(rows, "it held with", "버틴 부하");
-    load_add(rows, result->limit);
-    if (result->seeds > 1)
-        say_numbers(rows, ", {0} of {1} seeds", ", seed {1}개 중 {0}개", result->seeds_held,
-                    result->seeds);
+    enum language language = table->language;
+    struct text *cell = begin_row(table, "it held with", "버틴 부하");
+    append_load(cell, result, result->limit, language);
+    if (result->seeds > 1 && language == LANGUAGE_KO)
+        text_printf(cell, ", seed %u개 중 %u개", result->seeds, result->seeds_held);
+    else if (result->seeds > 1)
+        text_printf(cell, ", %u of %u seeds", result->seeds_held, result->seeds);
     if (result->held.p99_ns > 0) {
-        column(rows, LOAD_CELLS);
-        text_add(rows->text, "p99 ");
-        value_add_screen(rows->text,
+        cell = text_table_cell(table);
+        text_add(cell, "p99 ");
+        value_add_screen(cell,
                          &(struct value){.unit = UNIT_DURATION, .number = result->held.p99_ns});
     }
+    text_table_end_row(table);
     if (result->lowest == result->highest)
         return;
-    row_begin(rows, "with other seeds", "seed를 바꾸면");
-    say_numbers(rows, "{0} to {1}", "{0}~{1}", result->lowest, result->highest);
+    text_printf(begin_row(table, "with other seeds", "seed를 바꾸면"),
+                tr(language, "%s to %s", "%s~%s"), GROUPED(result->lowest),
+                GROUPED(result->highest));
+    text_table_end_row(table);
 }
 
-static void broke_row(struct rows *rows)
+static void broke_rows(struct text_table *table, const struct limit_result *result)
 {
-    const struct limit_result *result = rows->result;
-    row_begin(rows, "it broke with", "무너진 부하");
-    load_add(rows, result->breaks_at);
+    append_load(begin_row(table, "it broke with", "무너진 부하"), result, result->breaks_at,
+                table->language);
     for (uint32_t i = 0; i < result->broke.count && i < 3; i++) {
-        if (i)
-            row_begin(rows, "", "");
-        column(rows, LOAD_CELLS);
-        goals_broken_add(rows->text, &result->goals, &result->broke.broken[i], rows->language);
+        if (i) {
+            text_table_end_row(table);
+            begin_row(table, "", "");
+        }
+        goals_broken_add(text_table_cell(table), &result->goals, &result->broke.broken[i],
+                         table->language);
     }
+    text_table_end_row(table);
 }
 
-static void wall_rows(struct rows *rows)
+static void wall_rows(struct text_table *table, const struct limit_result *result)
 {
-    const struct limit_result *result = rows->result;
+    enum language language = table->language;
     for (uint32_t i = 0; i < result->wall_count && result->walls[i].moved.count; i++) {
         const struct limit_wall *wall = &result->walls[i];
-        const char *next = i + 1 < result->wall_count ? wall[1].words[rows->language] : "";
-        row_begin(rows, i ? "and the next" : "move the wall", i ? "그 다음 병목" : "병목을 풀면");
-        limit_changes_add(rows->text, &wall->moved);
-        if (wall->limit == LIMIT_UNKNOWN)
-            continue;
-        if (wall->breaks_at)
-            say_numbers(rows, ": {0}", ": {0}", limit_about(wall->limit), 0);
-        else
-            say_numbers(rows, ": {0} at least", ": {0} 이상", wall->limit, 0);
-        if (next[0])
-            say(rows, "; then ", "; 그 다음에는 ");
-        text_add(rows->text, next);
+        const char *next = i + 1 < result->wall_count ? wall[1].words[language] : "";
+        struct text *cell = i ? begin_row(table, "and the next", "그 다음 병목")
+                              : begin_row(table, "move the wall", "병목을 풀면");
+        limit_changes_add(cell, &wall->moved);
+        if (wall->limit != LIMIT_UNKNOWN) {
+            if (wall->breaks_at)
+                text_printf(cell, ": %s", GROUPED(limit_about(wall->limit)));
+            else
+                text_printf(cell, tr(language, ": %s at least", ": %s 이상"), GROUPED(wall->limit));
+            if (next[0])
+                text_printf(cell, tr(language, "; then %s", "; 그 다음에는 %s"), next);
+        }
+        text_table_end_row(table);
     }
 }
 
-static void cure_rows(struct rows *rows)
+static void cure_rows(struct text_table *table, const struct limit_result *result)
 {
-    if (rows->result->cures.count == 0)
+    if (result->cures.count == 0)
         return;
-    row_begin(rows, "cures that are on", "적용된 대책");
-    limit_cures_add(rows->text, &rows->result->cures);
-    if (!rows->result->without.known)
+    limit_cures_add(begin_row(table, "cures that are on", "적용된 대책"), &result->cures);
+    text_table_end_row(table);
+    if (!result->without.known)
         return;
-    row_begin(rows, "without them", "대책이 없으면");
-    limit_brief_add(rows->text, &rows->result->without, rows->language);
+    limit_brief_add(begin_row(table, "without them", "대책이 없으면"), &result->without,
+                    table->language);
+    text_table_end_row(table);
 }
 
 /* As a shell takes it. */
@@ -139,126 +113,126 @@ static void word_add(struct text *text, const char *word)
 static void set_add(struct text *text, const char *part, const char *key, const char *value)
 {
     char word[200];
-    struct text words = TEXT(word);
-    text_clear(&words);
-    text_add_template(&words, "{0}.{1}={2}", (const char *const[4]){part, key, value});
+    text_printf(&TEXT(word), "%s.%s=%s", part, key, value);
     text_add(text, " --set");
     word_add(text, word);
 }
 
 /* A plain run prints no latency and no queue: --print names the metric of the goal that broke. */
-static void print_add(struct rows *rows)
+static void print_add(struct text *text, const struct limit_result *result)
 {
-    const struct goal_broken *broken = rows->result->broke.broken;
-    char word[sizeof rows->result->goals.own->condition];
+    const struct goal_broken *broken = result->broke.broken;
+    char word[sizeof result->goals.own->condition];
     struct text words = TEXT(word);
-    if (rows->result->broke.count == 0)
+    if (result->broke.count == 0)
         return;
     text_clear(&words);
     if (broken->kind == GOAL_OWN) {
-        const char *condition = rows->result->goals.own[broken->own].condition;
+        const char *condition = result->goals.own[broken->own].condition;
         text_add_bytes(&words, condition, strcspn(condition, " "));
     } else {
-        text_add_template(&words, "{0}.{1}", (const char *const[4]){broken->part, broken->metric});
+        text_printf(&words, "%s.%s", broken->part, broken->metric);
     }
-    text_add(rows->text, " --print");
-    word_add(rows->text, word);
+    text_add(text, " --print");
+    word_add(text, word);
 }
 
 /* The search left the file's scheduled lines out, so the command takes them back.  Not with --with:
  * that would take back the line that it asks to put into the file, too. */
-static void plans_add(struct rows *rows, const struct limit_options *options, uint64_t until_s)
+static void plans_add(struct text *text, const struct limit_result *result,
+                      const struct limit_options *options, uint64_t until_s)
 {
     if (options->withs && options->withs[0])
         return;
-    if (rows->result->plans.once_ns <= until_s * SECOND_NS)
-        text_add(rows->text, " --set @0s=unschedule");
-    if (rows->result->plans.every_ns <= until_s * SECOND_NS)
-        text_add(rows->text, " --set @0s=stop-every");
+    if (result->plans.once_ns <= until_s * SECOND_NS)
+        text_add(text, " --set @0s=unschedule");
+    if (result->plans.every_ns <= until_s * SECOND_NS)
+        text_add(text, " --set @0s=stop-every");
 }
 
-static void run_add(struct rows *rows, const struct limit_options *options)
+static void run_add(struct text *text, const struct limit_result *result,
+                    const struct limit_options *options)
 {
-    const struct limit_result *result = rows->result;
     const struct limit_raised *raised = &result->raised;
     char value[48];
     struct text words = TEXT(value);
-    text_add(rows->text, "outage run");
-    word_add(rows->text, options->file);
+    text_add(text, "outage run");
+    word_add(text, options->file);
     for (const char *const *set = options->sets; set && *set; set++) {
-        text_add(rows->text, " --set");
-        word_add(rows->text, *set);
+        text_add(text, " --set");
+        word_add(text, *set);
     }
     for (uint32_t i = 0; i < result->helped.count; i++)
-        set_add(rows->text, result->helped.list[i].part, result->helped.list[i].key,
+        set_add(text, result->helped.list[i].part, result->helped.list[i].key,
                 result->helped.list[i].value);
     text_clear(&words);
     value_add_exact(&words, result->breaks_at * raised->one, raised->kept_as, NULL);
-    set_add(rows->text, raised->part, raised->key, value);
+    set_add(text, raised->part, raised->key, value);
     if (raised->with_people)
-        set_add(rows->text, raised->part, "people", value);
+        set_add(text, raised->part, "people", value);
     uint64_t until_s = (result->breaks_within_ns + SECOND_NS - 1) / SECOND_NS;
-    plans_add(rows, options, until_s);
-    snprintf(value, sizeof value, " --seed %u --until %llus", LIMIT_SEED_FIRST,
-             (unsigned long long)until_s);
-    text_add(rows->text, value);
-    print_add(rows);
-    for (const char *const *with = options->withs; with && *with; with++) {
-        row_begin(rows, "", "");
-        column(rows, LABEL_CELLS);
-        say(rows, "with this line in the file: ", "파일에 넣을 줄: ");
-        text_add(rows->text, *with);
-    }
+    plans_add(text, result, options, until_s);
+    text_printf(text, " --seed %u --until %" PRIu64 "s", LIMIT_SEED_FIRST, until_s);
+    print_add(text, result);
+    /* These lines belong to the command, so they are indented like its cell. */
+    for (const char *const *with = options->withs; with && *with; with++)
+        text_printf(text,
+                    tr(options->language, "\n  %*s  with this line in the file: %s",
+                       "\n  %*s  파일에 넣을 줄: %s"),
+                    LABEL_CELLS, "", *with);
 }
 
-static void helped_rows(struct rows *rows)
+static void generator_rows(struct text_table *table, const struct limit_result *result)
 {
-    for (uint32_t i = 0; i < rows->result->helped.count; i++) {
-        const struct limit_change *change = &rows->result->helped.list[i];
-        row_begin(rows, "load generator", "부하 생성기");
-        text_add_template(
-            rows->text,
-            rows->language == LANGUAGE_KO ? "이만큼 보내려고 올린 설정: {0} {1}={2} (원래 {3})"
-                                          : "{0} got {1}={2} in place of {3}, to send as much",
-            (const char *const[4]){change->part, change->key, change->value, change->was});
+    for (uint32_t i = 0; i < result->helped.count; i++) {
+        const struct limit_change *change = &result->helped.list[i];
+        text_printf(begin_row(table, "load generator", "부하 생성기"),
+                    tr(table->language, "%s got %s=%s in place of %s, to send as much",
+                       "이만큼 보내려고 올린 설정: %s %s=%s (원래 %s)"),
+                    change->part, change->key, change->value, change->was);
+        text_table_end_row(table);
     }
 }
 
 void limit_head_add(struct text *text, const struct limit_result *result,
                     const struct limit_options *options)
 {
-    struct rows rows = {text, result, options->language, 0};
     limit_answer_add(text, result, options->language);
     if (result->outcome != LIMIT_NEVER_HOLDS)
         return;
-    say(&rows, " Look at it with ", " 직접 보세요: ");
-    run_add(&rows, options);
+    text_add(text, tr(options->language, " Look at it with ", " 직접 보세요: "));
+    run_add(text, result, options);
 }
 
 void limit_rows_add(struct text *text, const struct limit_result *result,
                     const struct limit_options *options, uint64_t took_ns)
 {
-    struct rows rows = {text, result, options->language, 0};
+    enum language language = options->language;
+    struct text_table table = text_table_begin(text, language);
+    TEXT_TABLE_COLUMNS(&table, {.gap = 2, .width = LABEL_CELLS}, {.gap = 2, .width = 37});
+    text_add_char(text, '\n');
     if (result->limit)
-        held_row(&rows);
+        held_rows(&table, result);
     if (result->outcome == LIMIT_FOUND)
-        broke_row(&rows);
-    wall_rows(&rows);
+        broke_rows(&table, result);
+    wall_rows(&table, result);
     if (result->went_back && result->stage > LIMIT_GOING_BACK) {
-        row_begin(&rows, "", "");
-        limit_back_add(text, result, rows.language);
+        limit_back_add(text_table_cell(&table), result, language);
+        text_table_end_row(&table);
     }
-    cure_rows(&rows);
-    helped_rows(&rows);
+    cure_rows(&table, result);
+    generator_rows(&table, result);
     if (result->outcome == LIMIT_FOUND) {
-        row_begin(&rows, "see it break", "무너지는 것 보기");
-        run_add(&rows, options);
+        run_add(begin_row(&table, "see it break", "무너지는 것 보기"), result, options);
+        text_table_end_row(&table);
     }
-    row_begin(&rows, "", "");
-    say(&rows, "goals: ", "목표: ");
-    goals_add(text, &result->goals, rows.language);
-    say_numbers(&rows, result->runs == 1 ? "      1 run, {1} s\n" : "      {0} runs, {1} s\n",
-                "      실행 {0}번, {1}초\n", result->runs, (took_ns + SECOND_NS - 1) / SECOND_NS);
+    text_add(text, tr(language, "  goals: ", "  목표: "));
+    goals_add(text, &result->goals, language);
+    text_printf(text,
+                tr(language, result->runs == 1 ? "      %s run, %s s\n" : "      %s runs, %s s\n",
+                   "      실행 %s번, %s초\n"),
+                GROUPED(result->runs), GROUPED((took_ns + SECOND_NS - 1) / SECOND_NS));
+    text_table_end(&table);
 }
 
 /* --- JSON ------------------------------------------------------------------------------------- */

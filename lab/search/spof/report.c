@@ -15,16 +15,6 @@ struct said {
     const struct spof_options *options;
 };
 
-/* {0} and {1} are the numbers. */
-static void say(struct said *said, const char *en, const char *ko, uint64_t first, uint64_t second)
-{
-    char numbers[2][32] = {"", ""};
-    text_add_grouped(&TEXT(numbers[0]), first);
-    text_add_grouped(&TEXT(numbers[1]), second);
-    text_add_template(&said->text, said->options->language == LANGUAGE_KO ? ko : en,
-                      (const char *const[4]){numbers[0], numbers[1]});
-}
-
 static void fault_add(struct text *text, const struct worst_fault *fault)
 {
     if (fault->after_ns) {
@@ -73,53 +63,62 @@ static void repeat_add(struct text *text, const struct worst_set *set,
 static void head_add(struct said *said, bool given)
 {
     const struct worst *worst = said->worst;
+    struct text *text = &said->text;
+    enum language language = said->options->language;
     uint64_t singles = 0;
     for (uint32_t i = 0; i < worst->count; i++)
         singles += worst->sets[i].part_count == 1;
     if (worst->count == 0 && worst->whole)
-        say(said, "No single fault and no pair breaks a goal.\n",
-            "장애 하나로도, 두 개로도 목표가 깨지지 않습니다.\n", 0, 0);
+        text_add(text, tr(language, "No single fault and no pair breaks a goal.\n",
+                          "장애 하나로도, 두 개로도 목표가 깨지지 않습니다.\n"));
     else if (worst->count == 0)
-        say(said, "The search ended before it found a set that breaks a goal.\n",
-            "목표를 깨는 조합을 찾기 전에 탐색이 끝났습니다.\n", 0, 0);
+        text_add(text, tr(language, "The search ended before it found a set that breaks a goal.\n",
+                          "목표를 깨는 조합을 찾기 전에 탐색이 끝났습니다.\n"));
     else if (given && worst->sets[0].judged.count)
-        say(said, "This set breaks a goal.\n", "이 조합은 목표를 깹니다.\n", 0, 0);
+        text_add(text, tr(language, "This set breaks a goal.\n", "이 조합은 목표를 깹니다.\n"));
     else if (given)
-        say(said, "All goals hold with this set.\n", "이 조합에서는 목표를 모두 지킵니다.\n", 0, 0);
+        text_add(text, tr(language, "All goals hold with this set.\n",
+                          "이 조합에서는 목표를 모두 지킵니다.\n"));
     else if (worst->sets[0].count == 0)
-        say(said, "A goal breaks without any fault. Mend that first, or write your own goal.\n",
-            "장애가 없어도 목표가 깨집니다. 먼저 고치거나 goal을 직접 쓰세요.\n", 0, 0);
+        text_add(text,
+                 tr(language,
+                    "A goal breaks without any fault. Mend that first, or write your own goal.\n",
+                    "장애가 없어도 목표가 깨집니다. 먼저 고치거나 goal을 직접 쓰세요.\n"));
     else
-        say(said, "What breaks a goal: single faults {0}, pairs {1}.\n",
-            "목표를 깨는 장애: 단일 장애 {0}개, 두 장애의 조합 {1}개.\n", singles,
-            worst->count - singles);
+        text_printf(text,
+                    tr(language, "What breaks a goal: single faults %s, pairs %s.\n",
+                       "목표를 깨는 장애: 단일 장애 %s개, 두 장애의 조합 %s개.\n"),
+                    GROUPED(singles), GROUPED(worst->count - singles));
 }
 
 static void set_add(struct said *said, const struct worst_set *set, bool given)
 {
     struct text *text = &said->text;
+    enum language language = said->options->language;
     text_add(text, "\n  ");
     if (set->count == 0)
-        say(said, "no fault", "장애 없음", 0, 0);
+        text_add(text, tr(language, "no fault", "장애 없음"));
     for (uint32_t i = 0; i < set->count; i++) {
         text_add(text, i ? "; " : "");
         fault_add(text, &set->faults[i]);
     }
     if (set->part_count == 2 && set->faults[set->count - 1].after_ns)
-        say(said, "   (both at once break no goal)", "   (동시에 나면 목표를 지킵니다)", 0, 0);
+        text_add(text, tr(language, "   (both at once break no goal)",
+                          "   (동시에 나면 목표를 지킵니다)"));
     for (uint32_t i = 0; i < set->judged.count; i++) {
         const struct goal_broken *broken = &set->judged.broken[i];
         if (i && broken->kind == GOAL_UNANSWERED && broken->found * 10 <= broken->of)
             continue; /* the few that are on their way to fail like the others */
         text_add(text, "\n    ");
         if (broken->part[0] && broken->kind != GOAL_GROWS)
-            text_add_template(text, "{0}: ", (const char *const[4]){broken->part});
-        goals_broken_add(text, &said->worst->goals, broken, said->options->language);
+            text_printf(text, "%s: ", broken->part);
+        goals_broken_add(text, &said->worst->goals, broken, language);
     }
-    say(said, "\n    availability ", "\n    가용성 ", 0, 0);
+    text_add(text, tr(language, "\n    availability ", "\n    가용성 "));
     value_add_screen(text,
                      &(struct value){.unit = UNIT_PERCENT, .number = (int64_t)set->availability});
-    say(said, ", acked writes lost: {0}\n", ", OK를 받고 유실된 쓰기 {0}건\n", set->acked_lost, 0);
+    text_printf(text, tr(language, ", acked writes lost: %s\n", ", OK를 받고 유실된 쓰기 %s건\n"),
+                GROUPED(set->acked_lost));
     if (given)
         return;
     text_add(text, "    ");
@@ -130,22 +129,28 @@ static void set_add(struct said *said, const struct worst_set *set, bool given)
 static void foot_add(struct said *said, bool given)
 {
     const struct worst *worst = said->worst;
-    say(said, "\ngoals: ", "\n목표: ", 0, 0);
-    goals_add(&said->text, &worst->goals, said->options->language);
+    struct text *text = &said->text;
+    enum language language = said->options->language;
+    text_add(text, tr(language, "\ngoals: ", "\n목표: "));
+    goals_add(text, &worst->goals, language);
     if (!worst->goals.count)
-        say(said, ", no acked write is lost", ", 유실 없음", 0, 0);
-    say(said, "\ncounted for {0} s, from ", "\n집계: {0}초 동안, 마지막 장애 ",
-        SPOF_GOES_ON_NS / SECOND_NS, 0);
-    value_add_screen(&said->text, &(struct value){.unit = UNIT_DURATION,
-                                                  .number = (int64_t)said->options->settle_ns});
-    say(said, " after the last fault\n", " 뒤부터\n", 0, 0);
+        text_add(text, tr(language, ", no acked write is lost", ", 유실 없음"));
+    text_printf(text, tr(language, "\ncounted for %s s, from ", "\n집계: %s초 동안, 마지막 장애 "),
+                GROUPED(SPOF_GOES_ON_NS / SECOND_NS));
+    value_add_screen(
+        text, &(struct value){.unit = UNIT_DURATION, .number = (int64_t)said->options->settle_ns});
+    text_add(text, tr(language, " after the last fault\n", " 뒤부터\n"));
     if (!worst->whole)
-        say(said, "sets tried: {0}; not tried: {1}. A longer --for tries more.\n",
-            "시험한 조합 {0}개, 시험하지 못한 조합 {1}개. --for를 늘리면 더 시험합니다.\n",
-            worst->tried, worst->not_tried);
+        text_printf(
+            text,
+            tr(language, "sets tried: %s; not tried: %s. A longer --for tries more.\n",
+               "시험한 조합 %s개, 시험하지 못한 조합 %s개. --for를 늘리면 더 시험합니다.\n"),
+            GROUPED(worst->tried), GROUPED(worst->not_tried));
     else if (!given)
-        say(said, "sets tried: {0}; not tried: 0\n", "시험한 조합 {0}개, 시험하지 못한 조합 0개\n",
-            worst->tried, 0);
+        text_printf(text,
+                    tr(language, "sets tried: %s; not tried: 0\n",
+                       "시험한 조합 %s개, 시험하지 못한 조합 0개\n"),
+                    GROUPED(worst->tried));
 }
 
 static void said_put(FILE *file, struct said *said)

@@ -7,45 +7,14 @@
 
 #include "lab/search/sweep/sweep.h"
 
+#include "sim/engine/text_table.h"
+
 #define CELLS      11 /* of a number */
 #define LINE_BYTES 4096
 
 static const char *const names[SWEEP_SETTINGS] = {"file", "variant", "until", "version"};
 
-/* What the table says beside numbers and names. */
-enum said { SAID_MEDIAN, SAID_WORST, SAID_SEED, SAID_EACH, SAID_RUNS, SAID_ALL, SAID_COUNT };
-static const char *const said[SAID_COUNT][LANGUAGES] = {
-    [SAID_MEDIAN] = {"median", "중앙값"}, [SAID_WORST] = {"worst", "최악"},
-    [SAID_SEED] = {"seed", "seed"},       [SAID_EACH] = {"in each run", "(모든 실행)"},
-    [SAID_RUNS] = {"runs", "실행 횟수"},  [SAID_ALL] = {"all runs", "모든 실행"},
-};
-
 /* --- words ------------------------------------------------------------------------------------ */
-
-/* Letters of an East Asian word take two cells each, and three bytes. */
-static size_t cells_of(const char *words)
-{
-    size_t cells = 0;
-    for (; *words; words++) {
-        unsigned char byte = (unsigned char)*words;
-        cells += byte < 0x80 ? 1 : byte >= 0xE0 ? 2 : 0;
-    }
-    return cells;
-}
-
-static void right(struct text *text, const char *words, size_t cells)
-{
-    for (size_t used = cells_of(words); used < cells; used++)
-        text_add_char(text, ' ');
-    text_add(text, words);
-}
-
-static void left(struct text *text, const char *words, size_t cells)
-{
-    text_add(text, words);
-    for (size_t used = cells_of(words); used < cells; used++)
-        text_add_char(text, ' ');
-}
 
 /* A word as a shell reads it back. */
 static void shell_add(struct text *text, const char *words)
@@ -104,7 +73,6 @@ struct table {
     const struct sweep_results *results;
     enum language language;
     bool differs[SWEEP_SETTINGS + SWEEP_SETTINGS_MAX]; /* this label tells the rows apart */
-    size_t width;                                      /* of the first column */
 };
 
 static const char *label_name(const struct sweep_results *results, uint32_t label)
@@ -117,11 +85,7 @@ static const char *label_name(const struct sweep_results *results, uint32_t labe
 static void label_add(struct text *text, const char *name, const char *value)
 {
     const char *quote = !value[0] || strpbrk(value, " #") ? "\"" : "";
-    text_add(text, name);
-    text_add_char(text, '=');
-    text_add(text, quote);
-    text_add(text, value);
-    text_add(text, quote);
+    text_printf(text, "%s=%s%s%s", name, quote, value, quote);
 }
 
 /* The labels that differ between the rows, or those that all rows share. */
@@ -141,131 +105,96 @@ static void labels_add(struct text *text, const struct table *table,
     }
 }
 
-static void row_name(struct text *text, const struct table *table, const struct sweep_group *group)
+static void append_group_name(struct text_table *out, const struct table *table,
+                              const struct sweep_group *group)
 {
-    text_clear(text);
-    labels_add(text, table, group, true);
-    if (text->used == 0)
-        text_add(text, said[SAID_ALL][table->language]);
+    char name[LINE_BYTES] = "";
+    labels_add(&TEXT(name), table, group, true);
+    text_printf(text_table_cell(out), "  %s",
+                name[0] ? name : tr(table->language, "all runs", "모든 실행"));
 }
 
-static void labels_look(struct table *table)
+/* All metrics share one first column, so it must fit every name. */
+static void append_all_names(struct text_table *out, const void *user)
 {
-    const struct sweep_results *results = table->results;
-    char words[LINE_BYTES];
-    struct text text = TEXT(words);
-    for (uint32_t i = 0; i < SWEEP_SETTINGS + results->columns.setting_count; i++)
-        table->differs[i] = sweep_differs(results, i);
-    for (uint32_t m = 0; m < results->columns.metric_count; m++) {
-        size_t cells = strlen(results->columns.metrics[m].name);
-        table->width = cells > table->width ? cells : table->width;
-    }
-    for (uint32_t g = 0; g < results->group_count; g++) {
-        row_name(&text, table, results->groups[g]);
-        size_t cells = 2 + cells_of(words);
-        table->width = cells > table->width ? cells : table->width;
+    const struct table *table = user;
+    for (uint32_t m = 0; m < table->results->columns.metric_count; m++)
+        text_table_heading(out, table->results->columns.metrics[m].name);
+    for (uint32_t g = 0; g < table->results->group_count; g++) {
+        append_group_name(out, table, table->results->groups[g]);
+        text_table_end_row(out);
     }
 }
 
-static void number_add(struct text *text, const struct sweep_metric *metric, int64_t number)
+/* Each row is printed at once, because a sweep can have more rows than any buffer holds. */
+static void flush(struct text_table *out)
 {
-    char words[64];
-    struct text value = TEXT(words);
-    text_clear(&value);
-    sweep_value_add(&value, metric, number);
-    text_add_char(text, ' ');
-    right(text, words, CELLS);
+    fputs(out->text->at, stdout);
+    text_clear(out->text);
 }
 
-static void row_put(const struct table *table, const struct sweep_group *group,
-                    const struct sweep_metric *metric, const struct sweep_statistics *found)
+static void append_statistics(struct text_table *out, const struct sweep_metric *metric,
+                              const struct sweep_statistics *found)
 {
-    char words[LINE_BYTES], name[LINE_BYTES];
-    struct text text = TEXT(words), label = TEXT(name);
-    text_clear(&text);
-    row_name(&label, table, group);
-    text_add(&text, "  ");
-    left(&text, name, table->width - 2);
-    text_clear(&label);
-    text_add_grouped(&label, found->runs);
-    text_add_char(&text, ' ');
-    right(&text, name, CELLS);
+    text_add_grouped(text_table_cell(out), found->runs);
     if (found->runs) {
-        number_add(&text, metric, found->median);
-        number_add(&text, metric, found->low);
-        number_add(&text, metric, found->high);
-        number_add(&text, metric, found->worst);
-        text_clear(&label);
-        text_add_u64(&label, found->at->seed);
-        right(&text, name, CELLS);
+        sweep_value_add(text_table_cell(out), metric, found->median);
+        sweep_value_add(text_table_cell(out), metric, found->low);
+        sweep_value_add(text_table_cell(out), metric, found->high);
+        sweep_value_add(text_table_cell(out), metric, found->worst);
+        text_add_u64(text_table_cell(out), found->at->seed);
     }
-    puts(words);
+    text_table_end_row(out);
 }
 
-static void head_put(const struct table *table, const struct sweep_metric *metric)
-{
-    char words[LINE_BYTES];
-    struct text text = TEXT(words);
-    const char *const columns[] = {said[SAID_RUNS][table->language],
-                                   said[SAID_MEDIAN][table->language],
-                                   "5 %",
-                                   "95 %",
-                                   said[SAID_WORST][table->language],
-                                   NULL};
-    text_clear(&text);
-    left(&text, metric->name, table->width);
-    for (const char *const *column = columns; *column; column++) {
-        text_add_char(&text, ' ');
-        right(&text, *column, CELLS);
-    }
-    right(&text, said[SAID_SEED][table->language], CELLS);
-    printf("\n%s\n", words);
-}
-
-/* One line for a metric that is the same in each run. */
-static void same_put(const struct table *table, const struct sweep_metric *metric, int64_t value)
-{
-    char words[LINE_BYTES];
-    struct text text = TEXT(words);
-    text_clear(&text);
-    left(&text, metric->name, table->width);
-    number_add(&text, metric, value);
-    printf("\n%s %s\n", words, said[SAID_EACH][table->language]);
-}
-
-static void metric_put(const struct table *table, uint32_t m)
+static void print_metric(struct text_table *out, const struct table *table, uint32_t m)
 {
     const struct sweep_results *results = table->results;
     const struct sweep_metric *metric = &results->columns.metrics[m];
     uint32_t worst;
-    char words[LINE_BYTES];
-    struct text text = TEXT(words);
     struct sweep_statistics *found = sweep_statistics_of_all(results, m, &worst);
-    if (found[worst].runs && sweep_is_constant(results, found)) {
-        same_put(table, metric, found->worst);
-    } else if (found[worst].runs) {
-        head_put(table, metric);
-        for (uint32_t g = 0; g < results->group_count; g++)
-            row_put(table, results->groups[g], metric, &found[g]);
-        text_clear(&text);
-        sweep_command_add(&text, &results->columns, found[worst].at);
-        printf("  %s: %s\n", said[SAID_WORST][table->language], words);
+    if (found[worst].runs) {
+        putchar('\n');
+        text_add(text_table_cell(out), metric->name);
     }
+    if (found[worst].runs && sweep_is_constant(results, found)) {
+        sweep_value_add(text_table_cell(out), metric, found->worst);
+        text_add(text_table_cell(out), tr(out->language, "in each run", "(모든 실행)"));
+        text_table_end_row(out);
+    } else if (found[worst].runs) {
+        text_table_heading(out, tr(out->language, "runs\tmedian\t5 %\t95 %\tworst\tseed",
+                                   "실행 횟수\t중앙값\t5 %\t95 %\t최악\tseed"));
+        for (uint32_t g = 0; g < results->group_count; g++) {
+            append_group_name(out, table, results->groups[g]);
+            append_statistics(out, metric, &found[g]);
+            flush(out);
+        }
+        text_add(out->text, tr(out->language, "  worst: ", "  최악: "));
+        sweep_command_add(out->text, &results->columns, found[worst].at);
+        text_add_char(out->text, '\n');
+    }
+    flush(out);
     free(found);
 }
 
 void sweep_table(const struct sweep_results *results, enum language language)
 {
     struct table table = {.results = results, .language = language};
-    char words[LINE_BYTES];
-    struct text text = TEXT(words);
+    char lines[4 * LINE_BYTES] = ""; /* This holds a heading and a row with the longest name. */
+    struct text text = TEXT(lines);
+    struct text_table out = text_table_begin(&text, language);
+    const struct text_column number = {.width = CELLS, .right = true};
     if (!results->run_count)
         return;
-    labels_look(&table);
-    text_clear(&text);
+    for (uint32_t i = 0; i < SWEEP_SETTINGS + results->columns.setting_count; i++)
+        table.differs[i] = sweep_differs(results, i);
+    TEXT_TABLE_COLUMNS(&out, {.fit = true}, number, number, number, number, number,
+                       {.width = CELLS - 1, .right = true});
+    text_table_fit(&out, append_all_names, &table);
     labels_add(&text, &table, results->groups[0], false);
-    printf("%s%s%u", words, text.used ? ": " : "", results->run_count);
-    puts(language == LANGUAGE_KO ? "번 실행" : results->run_count == 1 ? " run" : " runs");
+    printf("%s%s%u", lines, text.used ? ": " : "", results->run_count);
+    puts(tr(language, results->run_count == 1 ? " run" : " runs", "번 실행"));
+    text_clear(&text);
     for (uint32_t m = 0; m < results->columns.metric_count; m++)
-        metric_put(&table, m);
+        print_metric(&out, &table, m);
 }

@@ -2,19 +2,8 @@
  * `report cluster`: which node has which slots and how busy it is, and what each believes of the
  * others.  Each node speaks for itself, so after a failure two may claim the same slots.
  */
+#include "sim/engine/text_table.h"
 #include "sim/redis/store_state.h"
-
-#define NAME_CELLS   12u
-#define ROLE_CELLS   16u
-#define SLOT_CELLS   16u
-#define NUMBER_CELLS 11u
-#define MEMORY_CELLS 22u
-
-static void fill(struct text *text, size_t before, size_t cells)
-{
-    while (text->used - before < cells)
-        text_add_char(text, ' ');
-}
 
 static void figure_add(struct text *text, uint64_t number, enum unit unit)
 {
@@ -33,39 +22,22 @@ static void range_add(void *user, uint32_t first, uint32_t last, uint32_t row)
     struct first_range *range = user;
     if (row != range->row || range->ranges++ > 0)
         return;
-    text_add_u64(range->text, first);
-    text_add_char(range->text, '-');
-    text_add_u64(range->text, last);
+    text_printf(range->text, "%u-%u", first, last);
 }
 
 static void slots_add(struct text *text, const struct cluster *cluster)
 {
     struct first_range range = {text, 1, 0};
-    size_t before = text->used;
     slots_each(cluster, range_add, &range);
     if (range.ranges == 0)
         text_add_char(text, '-');
     if (range.ranges > 1)
         text_add(text, " ...");
-    fill(text, before, SLOT_CELLS);
-}
-
-static void number_add(struct text *text, uint64_t number)
-{
-    char digits[32];
-    struct text cell = TEXT(digits);
-    text_clear(&cell);
-    text_add_grouped(&cell, number);
-    for (size_t i = cell.used; i < NUMBER_CELLS - 2; i++)
-        text_add_char(text, ' ');
-    text_add(text, digits);
-    text_add(text, "  ");
 }
 
 /* Beside maxmemory, or without one beside the machine's. */
 static void memory_add(struct text *text, const struct world *world, uint32_t id)
 {
-    size_t before = text->used;
     uint64_t most = parameter_get(world, id, STORE_MAXMEMORY);
     uint32_t machine = component_at(world, id)->machine;
     if (most == 0)
@@ -73,87 +45,85 @@ static void memory_add(struct text *text, const struct world *world, uint32_t id
     figure_add(text, used_memory(world, id), UNIT_SIZE);
     text_add(text, " / ");
     figure_add(text, most, UNIT_SIZE);
-    fill(text, before, MEMORY_CELLS);
 }
 
-static void node_add(struct text *text, const struct world *world, uint32_t id, bool korean)
+static void append_node(struct text_table *table, const struct world *world, uint32_t id)
 {
     const struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *self = node_self(world, cluster);
-    size_t before = text->used;
-    text_add(text, component_at(world, id)->name);
-    fill(text, before, NAME_CELLS);
-    before = text->used;
+    enum language language = table->language;
+    text_add(text_table_cell(table), component_at(world, id)->name);
+    struct text *role = text_table_cell(table);
     if (!component_at(world, id)->up) {
-        text_add(text, korean ? "꺼짐\n" : "down\n");
+        text_add(role, tr(language, "down", "꺼짐"));
+        text_table_end_row(table);
         return;
     }
-    if (self->of == 0) {
-        text_add(text, korean ? "마스터" : "master");
-        fill(text, before, korean ? ROLE_CELLS + 3 : ROLE_CELLS);
-    } else {
-        text_add(text, korean ? "복제: " : "copies ");
-        text_add(text, component_at(world, node_at(world, cluster, self->of)->component)->name);
-        fill(text, before, korean ? ROLE_CELLS + 2 : ROLE_CELLS);
-    }
-    slots_add(text, cluster);
-    number_add(text, store_at(world, id)->keys.keys);
-    number_add(text, cluster->per_second);
-    memory_add(text, world, id);
-    figure_add(text, machine_cpu(world, component_at(world, id)->machine), UNIT_PERCENT);
+    if (self->of == 0)
+        text_add(role, tr(language, "master", "마스터"));
+    else
+        text_printf(role, tr(language, "copies %s", "복제: %s"),
+                    component_at(world, node_at(world, cluster, self->of)->component)->name);
+    slots_add(text_table_cell(table), cluster);
+    text_add_grouped(text_table_cell(table), store_at(world, id)->keys.keys);
+    text_add_grouped(text_table_cell(table), cluster->per_second);
+    memory_add(text_table_cell(table), world, id);
+    figure_add(text_table_cell(table), machine_cpu(world, component_at(world, id)->machine),
+               UNIT_PERCENT);
     if (store_core_is_full(world, id))
-        text_add(text, korean ? "  Redis의 코어 하나는 가득 참" : "  its one core is full");
-    text_add_char(text, '\n');
+        text_add(table->text,
+                 tr(language, "  its one core is full", "  Redis의 코어 하나는 가득 참"));
+    text_table_end_row(table);
 }
 
-static void belief_add(struct text *text, const struct world *world, uint32_t id, bool korean)
+static void append_failed_peers(struct text_table *table, const struct world *world, uint32_t id)
 {
     const struct cluster *cluster = cluster_of(world, id);
-    size_t before = text->used;
-    unsigned told = 0;
-    if (!component_at(world, id)->up)
-        return;
-    text_add(text, component_at(world, id)->name);
-    fill(text, before, NAME_CELLS);
-    before = text->used;
-    text_add(text, cluster->ok != 0 ? "ok" : "fail");
-    fill(text, before, 6);
+    unsigned failed = 0;
+    text_add(text_table_cell(table), component_at(world, id)->name);
+    text_add(text_table_cell(table), cluster->ok != 0 ? "ok" : "fail");
+    struct text *cell = text_table_cell(table);
     for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
         const struct cluster_node *node = node_at(world, cluster, row);
-        if (!node_is(node, NODE_PFAIL | NODE_FAIL))
-            continue;
-        text_add(text, told++ == 0 ? "" : ", ");
-        text_add(text, component_at(world, node->component)->name);
-        text_add(text, node_is(node, NODE_FAIL) ? " fail" : " fail?");
+        if (node_is(node, NODE_PFAIL | NODE_FAIL))
+            text_printf(cell, "%s%s %s", failed++ == 0 ? "" : ", ",
+                        component_at(world, node->component)->name,
+                        node_is(node, NODE_FAIL) ? "fail" : "fail?");
     }
-    if (told == 0)
-        text_add(text, korean ? "모두 정상" : "all well");
-    text_add_char(text, '\n');
+    if (failed == 0)
+        text_add(cell, tr(table->language, "all well", "모두 정상"));
+    text_table_end_row(table);
 }
 
 static void table_add(const struct world *world, struct text *text, enum language language)
 {
-    bool korean = language == LANGUAGE_KO, any = false;
+    struct text_table table = text_table_begin(text, language);
+    bool any = false;
+    TEXT_TABLE_COLUMNS(&table, {.width = 11}, {.width = 15}, {.width = 15},
+                       {.width = 9, .right = true}, {.gap = 2, .width = 9, .right = true},
+                       {.gap = 2, .width = 21}, {.gap = 1});
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
         if (cluster_of(world, id) == NULL)
             continue;
         if (!any)
-            text_add(text, korean ? "노드        역할            슬롯                   키    "
-                                    "초당 명령  메모리 / 한도         머신 CPU\n"
-                                  : "node        role            slots                keys      "
-                                    "cmds/s  memory / limit        machine CPU\n");
+            text_table_heading(
+                &table, tr(language, "node\trole\tslots\tkeys\tcmds/s\tmemory / limit\tmachine CPU",
+                           "노드\t역할\t슬롯\t키\t초당 명령\t메모리 / 한도\t머신 CPU"));
         any = true;
-        node_add(text, world, id, korean);
+        append_node(&table, world, id);
     }
     if (!any) {
-        text_add(text, korean ? "클러스터가 없습니다.\n" : "There is no cluster.\n");
+        text_add(text, tr(language, "There is no cluster.\n", "클러스터가 없습니다.\n"));
         return;
     }
-    text_add(text, korean ? "\n노드마다    상태  응답하지 않는 노드\n"
-                          : "\nfound by    state nodes that do not answer\n");
+    text_add_char(text, '\n');
+    TEXT_TABLE_COLUMNS(&table, {.width = 11}, {.width = 5});
+    text_table_heading(&table, tr(language, "found by\tstate\tnodes that do not answer",
+                                  "노드마다\t상태\t응답하지 않는 노드"));
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        if (cluster_of(world, id) != NULL)
-            belief_add(text, world, id, korean);
+        if (cluster_of(world, id) != NULL && component_at(world, id)->up)
+            append_failed_peers(&table, world, id);
+    text_table_end(&table);
 }
 
 static const char *const metrics[] = {"cluster_state",

@@ -4,10 +4,8 @@
  */
 #include <string.h>
 
+#include "sim/engine/text_table.h"
 #include "sim/redis/store_state.h"
-
-#define NAME_CELLS   12u
-#define OFFSET_CELLS 14u
 
 static const struct replica *listed_at(const struct world *world, uint32_t master, uint32_t store)
 {
@@ -46,89 +44,67 @@ void store_stream_read(const struct world *world, uint32_t store, struct store_s
 
 /* --- the table -------------------------------------------------------------------------------- */
 
-static void cell(struct text *text, size_t before, size_t width)
-{
-    while (text->used - before < width)
-        text_add_char(text, ' ');
-}
-
-static void offset_add(struct text *text, uint64_t offset)
-{
-    size_t before = text->used;
-    text_add_grouped(text, offset);
-    cell(text, before, OFFSET_CELLS);
-}
-
-static const char *state_words(const struct store_stream *stream, bool korean)
+static const char *state_words(const struct store_stream *stream, enum language language)
 {
     if (!stream->up)
-        return korean ? "꺼짐" : "down";
+        return tr(language, "down", "꺼짐");
     if (stream->syncing)
-        return korean ? "스냅샷 받는 중" : "a snapshot comes";
+        return tr(language, "a snapshot comes", "스냅샷 받는 중");
     if (stream->link_up)
-        return korean ? "연결됨" : "link up";
+        return tr(language, "link up", "연결됨");
     if (stream->goes_on)
-        return korean ? "연결 없음, 이어 받을 수 있음" : "link down, can go on";
-    return korean ? "연결 없음, 전체 동기화 필요" : "link down, needs a full sync";
+        return tr(language, "link down, can go on", "연결 없음, 이어 받을 수 있음");
+    return tr(language, "link down, needs a full sync", "연결 없음, 전체 동기화 필요");
 }
 
-static void row_add(const struct world *world, struct text *text, uint32_t store, bool korean)
+static void append_store(struct text_table *table, const struct world *world, uint32_t store)
 {
+    enum language language = table->language;
     struct store_stream stream;
-    size_t before = text->used;
     store_stream_read(world, store, &stream);
-    text_add(text, stream.master == 0 ? "" : "  ");
-    text_add(text, component_at(world, store)->name);
-    cell(text, before, NAME_CELLS);
-    text_add_char(text, ' ');
-    offset_add(text, stream.offset);
+    text_printf(text_table_cell(table), "%s%s", stream.master == 0 ? "" : "  ",
+                component_at(world, store)->name);
+    text_add_grouped(text_table_cell(table), stream.offset);
+    struct text *cell = text_table_cell(table);
     if (stream.master == 0) {
-        text_add(text, korean ? "마스터" : "master");
-        if (stream.kept_from < stream.offset) {
-            text_add(text, korean ? ", 백로그 " : ", backlog from ");
-            text_add_grouped(text, stream.kept_from);
-            text_add(text, korean ? "부터" : "");
-        }
+        text_add(cell, tr(language, "master", "마스터"));
+        if (stream.kept_from < stream.offset)
+            text_printf(cell, tr(language, ", backlog from %s", ", 백로그 %s부터"),
+                        GROUPED(stream.kept_from));
         if (!stream.up)
-            text_add(text, korean ? ", 꺼짐" : ", down");
-        text_add_char(text, '\n');
-        return;
+            text_add(cell, tr(language, ", down", ", 꺼짐"));
+    } else {
+        text_printf(cell, "-%s B", GROUPED(stream.behind));
+        cell = text_table_cell(table);
+        if (stream.listed)
+            text_printf(cell, "ack %s lag %" PRIu64 " s  ", GROUPED(stream.acked),
+                        (uint64_t)stream.lag_s);
+        text_add(cell, state_words(&stream, language));
     }
-    before = text->used;
-    text_add_char(text, '-');
-    text_add_grouped(text, stream.behind);
-    text_add(text, " B");
-    cell(text, before, OFFSET_CELLS);
-    before = text->used;
-    if (stream.listed) {
-        text_add(text, "ack ");
-        text_add_grouped(text, stream.acked);
-        text_add(text, " lag ");
-        text_add_u64(text, stream.lag_s);
-        text_add(text, " s  ");
-    }
-    text_add(text, state_words(&stream, korean));
-    text_add_char(text, '\n');
+    text_table_end_row(table);
 }
 
 void store_replication_report(const struct world *world, struct text *text, enum language language)
 {
-    bool korean = language == LANGUAGE_KO, any = false;
+    struct text_table table = text_table_begin(text, language);
+    bool any = false;
+    TEXT_TABLE_COLUMNS(&table, {.width = 12}, {.width = 13});
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
         if (store_at(world, id)->repl.master != 0)
             continue;
         any = true;
-        row_add(world, text, id, korean);
+        append_store(&table, world, id);
         for (uint32_t of = 0; (of = component_next(world, of, KIND_STORE)) != 0;)
             if (store_at(world, of)->repl.master == id)
-                row_add(world, text, of, korean);
+                append_store(&table, world, of);
     }
     /* Chained ones stand below no master. */
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
         uint32_t master = store_at(world, id)->repl.master;
         if (master != 0 && store_at(world, master)->repl.master != 0)
-            row_add(world, text, id, korean);
+            append_store(&table, world, id);
     }
     if (!any)
-        text_add(text, korean ? "마스터가 없습니다.\n" : "There is no master.\n");
+        text_add(text, tr(language, "There is no master.\n", "마스터가 없습니다.\n"));
+    text_table_end(&table);
 }

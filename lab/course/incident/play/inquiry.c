@@ -9,6 +9,7 @@
 #include "lab/session/query.h"
 #include "lab/session/shell.h"
 #include "sim/engine/need.h"
+#include "sim/engine/text_table.h"
 #include "sim/reach.h"
 
 #define TELL_NS     (3 * SECOND_NS)
@@ -17,16 +18,8 @@
 #define GIVES_UP_NS (30 * SECOND_NS) /* who asks a process that never answers */
 #define LOG_LINES   30
 #define ANSWER_ROOM 262144
-#define NAME_CELLS  32
 
 /* --- print: the last scrape ------------------------------------------------------------------- */
-
-static void pad(struct text *text, size_t from)
-{
-    do
-        text_add_char(text, ' ');
-    while (text->used - from < NAME_CELLS && !text->cut);
-}
 
 /* Nobody scrapes an alert: the monitor has its figures itself. */
 static bool alert_read(struct world *world, const char *name, struct value *value)
@@ -38,29 +31,22 @@ static bool alert_read(struct world *world, const char *name, struct value *valu
            world_read(world, metric, value);
 }
 
-static void metric_add(struct oncall *oncall, struct text *text, const char *name)
+static void append_metric(struct oncall *oncall, struct text_table *table, const char *name)
 {
     struct value value;
     uint64_t at_ns;
-    char age[80];
-    size_t from = text->used;
-    text_add(text, name);
-    pad(text, from);
+    text_add(text_table_cell(table), name);
+    struct text *cell = text_table_cell(table);
     if (alert_read(call_world(oncall), name, &value)) {
-        value_add_screen(text, &value);
-        text_add_char(text, '\n');
-        return;
+        value_add_screen(cell, &value);
+    } else if (monitor_scraped(call_world(oncall), name, &value, &at_ns)) {
+        value_add_screen(cell, &value);
+        text_printf(cell, call_words(oncall, WORD_CALL_AGE),
+                    (unsigned)((oncall_now(oncall) - at_ns) / SECOND_NS));
+    } else {
+        text_add(cell, call_words(oncall, WORD_CALL_NO_VALUE));
     }
-    if (!monitor_scraped(call_world(oncall), name, &value, &at_ns)) {
-        text_add(text, call_words(oncall, WORD_CALL_NO_VALUE));
-        text_add_char(text, '\n');
-        return;
-    }
-    value_add_screen(text, &value);
-    snprintf(age, sizeof age, call_words(oncall, WORD_CALL_AGE),
-             (unsigned)((oncall_now(oncall) - at_ns) / SECOND_NS));
-    text_add(text, age);
-    text_add_char(text, '\n');
+    text_table_end_row(table);
 }
 
 /* Is it a metric, and one that a monitor can know? */
@@ -131,8 +117,11 @@ static void print_answer(struct oncall *oncall, const struct command *command, s
             monitor_query_add(text, call_world(oncall), &query, oncall->options.language);
         return;
     }
+    struct text_table table = text_table_begin(text, oncall->options.language);
+    TEXT_TABLE_COLUMNS(&table, {.width = 31});
     for (unsigned i = 1; i < command->count; i++)
-        metric_add(oncall, text, command_word(command, i));
+        append_metric(oncall, &table, command_word(command, i));
+    text_table_end(&table);
 }
 
 /* --- show: the configuration file and the log ------------------------------------------------- */
@@ -147,7 +136,7 @@ static bool is_default(const struct parameter *row, uint64_t value, const char *
            value_parse(row->initial, row->unit, row->named, &initial, &error) && initial == value;
 }
 
-static void file_add(struct text *text, const struct world *world, uint32_t id)
+static void file_add(struct text_table *table, const struct world *world, uint32_t id)
 {
     const struct component *part = component_at(world, id);
     const struct kind *kind = component_kind(world, id);
@@ -159,12 +148,9 @@ static void file_add(struct text *text, const struct world *world, uint32_t id)
         parameter_add(&value, world, &kind->parameters[i], values[i]);
         if (is_default(&kind->parameters[i], values[i], words))
             continue; /* nobody writes those down */
-        size_t from = text->used;
-        text_add(text, "  ");
-        text_add(text, kind->parameters[i].name);
-        pad(text, from);
-        text_add(text, words);
-        text_add_char(text, '\n');
+        text_add(text_table_cell(table), kind->parameters[i].name);
+        text_add(text_table_cell(table), words);
+        text_table_end_row(table);
     }
 }
 
@@ -185,28 +171,25 @@ static void show_answer(struct oncall *oncall, const struct command *command, st
         return;
     }
     const struct component *part = component_at(world, id);
-    text_add(text, part->name);
-    text_add(text, "  ");
-    text_add(text, component_kind(world, id)->name);
-    if (part->machine && part->machine != id) {
-        text_add(text, "  on ");
-        text_add(text, component_at(world, part->machine)->name);
-    }
+    struct text_table table = text_table_begin(text, oncall->options.language);
+    TEXT_TABLE_COLUMNS(&table, {.gap = 2, .width = 29}, {.gap = 1});
+    text_printf(text, "%s  %s", part->name, component_kind(world, id)->name);
+    if (part->machine && part->machine != id)
+        text_printf(text, "  on %s", component_at(world, part->machine)->name);
     text_add_char(text, '\n');
     size_t before = text->used;
-    text_add(text, call_words(oncall, WORD_CALL_FILE));
-    text_add_char(text, '\n');
+    text_printf(text, "%s\n", call_words(oncall, WORD_CALL_FILE));
     size_t file = text->used;
-    file_add(text, world, id);
+    file_add(&table, world, id);
     if (text->used == file)
         text->at[text->used = before] = 0;
     before = text->used;
-    text_add(text, call_words(oncall, WORD_CALL_LOG));
-    text_add_char(text, '\n');
+    text_printf(text, "%s\n", call_words(oncall, WORD_CALL_LOG));
     size_t log = text->used;
     component_log_add(world, id, text, LOG_LINES);
     if (text->used == log)
         text->at[text->used = before] = 0;
+    text_table_end(&table);
 }
 
 /* --- tell ------------------------------------------------------------------------------------- */

@@ -1,0 +1,70 @@
+/* A report that is longer than the session's answer ends, and says how many rows are missing. */
+#include "lab/session/session_state.h"
+#include "tests/unit/fixtures/session_fixture.h"
+
+static char answer[ANSWER_BYTES];
+
+static void keep_answer(void *user, int variant, const char *words)
+{
+    (void)user;
+    (void)variant;
+    snprintf(answer, sizeof answer, "%s", words);
+}
+
+/* Every row must be either printed or counted in the last line. */
+static void assert_cut(const char *script, const char *report, const char *heading, unsigned rows)
+{
+    for (enum language language = LANGUAGE_EN; language < LANGUAGES; language++) {
+        struct session_options options = {.language = language, .output = {.text = keep_answer}};
+        struct error error;
+        struct session *session = session_open(script, strlen(script), &options, &error);
+        assert_non_null(session);
+        session_build(session);
+        line(session, "run 5s");
+        line(session, report);
+        session_close(session);
+
+        unsigned missing = rows;
+        const char *at = answer;
+        /* A heading starts with its English title or with a Korean letter. */
+        for (; *at && strncmp(at, "...", 3) != 0; at += strcspn(at, "\n") + 1)
+            missing -= strncmp(at, heading, strlen(heading)) != 0 && (unsigned char)*at < 0x80;
+        char notice[100];
+        text_printf(&TEXT(notice),
+                    tr(language, "... %s more rows did not fit\n",
+                       "... 공간이 부족해 %s행을 생략했습니다\n"),
+                    GROUPED(missing));
+        assert_string_equal(at, notice);
+        assert_in_range(missing, 1, rows / 2);
+    }
+}
+
+static void thousands_of_machines(void **state)
+{
+    (void)state;
+    static char script[100000];
+    struct text text = TEXT(script);
+    for (unsigned i = 0; i < 3200; i++)
+        text_printf(&text, "machine host-%u\n", i);
+    assert_cut(script, "report machines", "machine ", 3200);
+}
+
+static void thousands_of_partitions(void **state)
+{
+    (void)state;
+    char script[1000];
+    struct text text = TEXT(script);
+    text_add(&text, "machine kafka-1\n");
+    for (unsigned i = 0; i < 7; i++)
+        text_printf(&text, "add kafka log-%u on kafka-1 partitions=1000\n", i);
+    assert_cut(script, "report partitions", "partition ", 7000);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(thousands_of_machines),
+        cmocka_unit_test(thousands_of_partitions),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
