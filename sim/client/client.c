@@ -19,7 +19,6 @@
 #include "sim/client/crowd.h"
 #include "sim/client/people.h"
 #include "sim/client/query.h"
-#include "sim/client/client_ahead.h"
 
 static bool is_crowd_op(uint64_t op)
 {
@@ -459,6 +458,5 @@ const struct kind client_kind = {
     .removed = client_removed,
     .leads_to = client_leads_to,
     .is_connected = seat_is_open,
-    .ask_ahead = client_ask_ahead,
     .is_dark = dark_now,
 };

@@ -195,10 +195,6 @@ struct kind {
     const struct map_rows *(*on_map)(struct world *world, uint32_t id);
     /* It is at one of its limits now: requests to it wait. */
     bool (*is_full)(const struct world *world, uint32_t id);
-    /* An event will soon come to it, in a world too large for the processor's caches: it asks for
-     * the memory that the event needs (sim/ahead.h).  Step 0 may read the state, which was asked
-     * for before, and step 1 what step 0 asked for. */
-    void (*ask_ahead)(const struct world *world, uint32_t id, unsigned step);
     /* Who asks gets no answers now. */
     bool (*is_dark)(const struct world *world, uint32_t id);
     const struct over_time *over_time; /* ends with a NULL metric; may be NULL */

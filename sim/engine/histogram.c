@@ -6,7 +6,6 @@
 
 #include <string.h>
 
-#include "sim/engine/ask.h"
 #include "sim/engine/hot.h"
 
 #define OCTAVE_BITS    6
@@ -78,12 +77,6 @@ void histogram_record(struct region *region, struct histogram *histogram, uint64
             return;
         }
     }
-}
-
-void histogram_ask(const struct region *region, const struct histogram *histogram)
-{
-    const uint64_t *counts = arena_at(region, histogram->buckets);
-    ask_line(counts + bucket_of(histogram->minimum));
 }
 
 void histogram_mark(struct region *region, struct histogram *histogram)

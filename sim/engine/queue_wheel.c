@@ -51,7 +51,6 @@ bool wheel_spread(struct region *region, struct queue *queue, unsigned level, un
         /* Given back before its keys are put, so that the arena is hardly ever asked for more. */
         struct chunk chunk;
         memcpy(&chunk, arena_at(region, list), sizeof chunk);
-        chunk_prefetch(region, chunk.next);
         arena_give(region, list, sizeof chunk);
         for (uint32_t i = 0; i < chunk.count; i++) {
             if (!wheel_put(region, queue, level - 1, chunk.keys[i])) {
@@ -82,7 +81,6 @@ static void slot_sweep(struct region *region, struct queue *queue, unsigned leve
     for (ref at = slot->first; at != 0;) {
         const struct chunk *from = arena_at(region, at);
         uint32_t count = from->count; /* `to` may be `from` */
-        chunk_prefetch(region, from->next);
         for (uint32_t i = 0; i < count; i++) {
             struct key key = from->keys[i];
             bool live = key_is_live(region, key);

@@ -23,15 +23,6 @@ struct chunk {
 };
 _Static_assert(sizeof(struct chunk) == 256, "a chunk fills its class of the arena");
 
-/* Asks for a chunk that will be read next. */
-static inline void chunk_prefetch(const struct region *region, ref at)
-{
-    const char *chunk = arena_at(region, at);
-    for (size_t i = 0; i < sizeof(struct chunk); i += 64) {
-        __builtin_prefetch(chunk + i, 1);
-    }
-}
-
 /* The first nanosecond of the slot of this level in which the time lies. */
 static inline uint64_t slot_first_ns(uint64_t time_ns, unsigned level)
 {

@@ -6,7 +6,6 @@
 #include "sim/machine/cpu_use.h"
 #include "sim/net/protocol.h"
 #include "sim/net/way.h"
-#include "sim/redis/store_ahead.h"
 #include "sim/redis/query/query.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
@@ -271,7 +270,6 @@ const struct kind store_kind = {.name = "store",
                                 .program = "redis-server",
                                 .role = ROLE_SERVICE,
                                 .taken_by = "kill",
-                                .ask_ahead = store_ask_ahead,
                                 .copy_of = store_copy_of,
                                 .file = store_file,
                                 .on_map = store_on_map,

@@ -260,31 +260,6 @@ static void a_full_slab_and_used_up_numbers_are_said(void **state)
     free(fixture);
 }
 
-static void what_comes_next_is_guessed(void **state)
-{
-    (void)state;
-    struct fixture *fixture = fixture_open(EVENTS, 0);
-    struct region *region = &fixture->region;
-    struct event event;
-    const struct event *guesses[8];
-    for (uint32_t i = 1; i <= 5; i++) {
-        queue_push(region, &fixture->queue, SECOND + (10 - i) / 2 * 10000, 7, i,
-                   &(struct payload){.u64 = {i}});
-    }
-    assert_true(queue_pop(region, &fixture->queue, &event));
-    assert_int_equal(queue_guess(region, &fixture->queue, guesses, 2), 2);
-    assert_int_equal(queue_guess(region, &fixture->queue, guesses, 8), 4);
-    for (uint32_t i = 0; i < 4; i++) {
-        const struct event guess = *guesses[i];
-        assert_true(queue_pop(region, &fixture->queue, &event));
-        assert_int_equal(guess.who, event.who);
-        assert_int_equal(guess.kind, event.kind);
-        assert_memory_equal(&guess.payload, &event.payload, sizeof event.payload);
-    }
-    assert_int_equal(queue_guess(region, &fixture->queue, guesses, 8), 0);
-    free(fixture);
-}
-
 static void a_full_arena_stops_pushes_and_not_what_waits(void **state)
 {
     (void)state;
@@ -408,7 +383,6 @@ int main(void)
         cmocka_unit_test(sixteen_slots_in_one_calendar_keep_the_order),
         cmocka_unit_test(masses_of_cancels_leave_the_others_in_order),
         cmocka_unit_test(a_cancelled_event_gives_its_slot_back),
-        cmocka_unit_test(what_comes_next_is_guessed),
         cmocka_unit_test(a_full_slab_and_used_up_numbers_are_said),
         cmocka_unit_test(a_full_arena_stops_pushes_and_not_what_waits),
         cmocka_unit_test(unknown_ids_are_refused),
