@@ -25,6 +25,7 @@ uint32_t rows_take(struct region *region, struct rows *rows, uint32_t bytes)
         void *item = rows_at(region, rows, bytes, row);
         memcpy(&rows->free, item, sizeof rows->free);
         memset(item, 0, sizeof rows->free);
+        assert(rows->free <= rows->used);
         return row;
     }
     if (rows->used == rows->limit && !rows_grow(region, rows, bytes))
@@ -34,6 +35,8 @@ uint32_t rows_take(struct region *region, struct rows *rows, uint32_t bytes)
 
 void rows_give(struct region *region, struct rows *rows, uint32_t bytes, uint32_t row)
 {
+    assert(row != 0 && row <= rows->used);
+    assert(row != rows->free); /* That would be a double free. */
     void *item = rows_at(region, rows, bytes, row);
     memset(item, 0, bytes);
     memcpy(item, &rows->free, sizeof rows->free);

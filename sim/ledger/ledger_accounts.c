@@ -78,6 +78,10 @@ void account_count(struct world *world, struct ledger_account *account, uint32_t
         sums->done += fate.state == WRITE_DONE ? one : 0;
         sums->away += fate.state == WRITE_AWAY ? one : 0;
     }
+    /* A write can only leave a state in which it was counted, so no sum drops below zero. */
+    assert(sums->there != UINT64_MAX && sums->unacked_kept != UINT64_MAX);
+    assert(fate.state != WRITE_GONE || sums->lost[fate.cause] != UINT64_MAX);
+    assert(sums->done <= sums->there && sums->away <= sums->there - sums->done);
 }
 
 void account_twice(struct world *world, struct ledger_account *account, uint32_t member)

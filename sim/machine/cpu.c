@@ -34,6 +34,7 @@ static inline void load_follow(const struct world *world, struct cpu *cpu, uint6
 {
     if (world->now_ns - cpu->load.tick * LOAD_NS >= LOAD_NS)
         load_reach(&cpu->load, world->now_ns / LOAD_NS);
+    assert(cpu->load.active + more >= less);
     cpu->load.active += more - less;
 }
 
@@ -49,6 +50,8 @@ static inline void list_append(struct world *world, struct cpu *cpu, enum work_l
 static inline void list_leave(struct world *world, struct cpu *cpu, enum work_list name,
                               uint32_t id)
 {
+    assert(work_at(world, id)->list == name);
+    assert(name != WORK_RUNNING || cpu->busy > 0);
     row_list_take_out(work_links(world), list_of(cpu, (uint16_t)name), id);
     cpu->busy -= name == WORK_RUNNING;
     load_follow(world, cpu, 0, name != WORK_STOPPED);
@@ -149,6 +152,7 @@ static void work_account(struct world *world, struct cpu *cpu, struct work *work
     const uint64_t ran_ns = turn_ns(world, work), got = work_got_ns(world, cpu, work);
 
     process_got(world, work, got);
+    assert(work->since_ns <= world->now_ns && got <= work->left_ns);
     work->left_ns -= got;
     work->ran_ns = ran_ns;
     work->since_ns = world->now_ns;

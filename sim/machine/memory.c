@@ -86,6 +86,7 @@ static void tenant_remove(struct world *world, struct tenant *tenant)
     struct machine_state *machine = machine_of(world, tenant->component);
     struct tenant *last = tenant_at(world, machine, machine->tenants.count - 1);
 
+    assert(machine->ram_used >= tenant->bytes);
     machine->ram_used -= tenant->bytes;
     memmove(tenant, tenant + 1, (size_t)(last - tenant) * sizeof *tenant);
     memset(last, 0, sizeof *last);
@@ -172,6 +173,7 @@ void memory_dismiss(struct world *world, uint32_t component, uint32_t pid, uint6
         return;
     if (bytes > child->bytes)
         bytes = child->bytes;
+    assert(machine_of(world, component)->ram_used >= child->bytes);
     child->bytes -= bytes;
     machine_of(world, component)->ram_used -= bytes;
 }
@@ -343,6 +345,7 @@ void memory_give(struct world *world, uint32_t component, uint64_t bytes)
         return;
     if (bytes > tenant->bytes)
         bytes = tenant->bytes;
+    assert(machine_of(world, component)->ram_used >= tenant->bytes);
     tenant->bytes -= bytes;
     machine_of(world, component)->ram_used -= bytes;
     children_keep(world, component, tenant->bytes);

@@ -47,6 +47,7 @@ static inline __attribute__((always_inline)) void segment_leaves(struct world *w
                               .to = (uint16_t)(1u - site->e),
                               .window = tcp_window_select(world, site)};
     end->snd_nxt += length;
+    assert(send_sequence_is_valid(end));
     end->rcv_wnd = segment.window;
     tcp_ack_paid(end, flight);
     uint64_t arrival_ns =
@@ -141,7 +142,9 @@ OWN_CODE static void take_ack(struct world *world, struct tcp_end *end, struct t
     struct tcp_sent *sent = tcp_sent_at(world, flight, 0);
     uint64_t rtt_ns = world->now_ns - sent->time_ns;
     uint32_t packets = 0;
+    assert(seq_before(end->snd_una, ack));
     end->snd_una = ack;
+    assert(send_sequence_is_valid(end));
     flight->retrans_ns = 0;
     for (;; sent = tcp_sent_at(world, flight, 0)) {
         flight->rack_ns = sent->time_ns;
@@ -168,6 +171,7 @@ static inline bool take_data(struct world *world, const struct tcp_site *site, u
     struct tcp_end *end = site->end;
     struct tcp_flight *written = tcp_flight(world, site->peer);
     end->rcv_nxt += length;
+    assert(!seq_before(end->rcv_nxt, end->rcv_read));
     site->kernel->tcp_bytes += length;
     memory_grown(world, site->machine);
     end_set(end, END_ACK);
