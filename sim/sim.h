@@ -95,7 +95,7 @@ const struct metric *world_metric_row(const struct world *world, struct metric_r
 bool world_watch_peak(struct world *world, struct metric_ref metric);
 void world_reset_peaks(struct world *world); /* at a mark */
 
-/* For tests: every invariant of DESIGN.md by full sums; false with what is wrong. */
+/* For tests: checks the invariants by full sums.  If one fails, returns false and says why. */
 bool world_check(struct world *world, struct text *why);
 
 #endif

@@ -11,8 +11,8 @@
 #include "lab/base/words/words.h"
 
 #define ANSWER_BYTES    262144
-#define MAX_DEFAULT_NS  (3600 * SECOND_NS) /* of `run until` without max */
-#define DIGEST_EVERY    100000u            /* events, as LANGUAGE.md says of shared runs */
+#define MAX_DEFAULT_NS  (3600 * SECOND_NS)            /* of `run until` without max */
+#define DIGEST_EVERY    100000u                       /* events between digests in a shared run */
 #define LONGEST_NS      (3650ull * 86400 * SECOND_NS) /* ten years: the clock never wraps */
 #define MARK_NAME_BYTES 32
 #define QUESTIONS_MAX   32

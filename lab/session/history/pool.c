@@ -149,7 +149,7 @@ void pool_drop(struct history_pool *pool, struct checkpoint *checkpoint)
 
 /* --- thinning --------------------------------------------------------------------------------- */
 
-/* How much closer together checkpoints of this age may stand: ENGINE.md, 1. */
+/* How much closer together checkpoints of this age may be. */
 static uint64_t tolerance(uint64_t age_ns)
 {
     if (age_ns <= 600 * SECOND_NS)

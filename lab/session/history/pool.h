@@ -2,8 +2,8 @@
  * The memory of checkpoints: blocks that many of them share, within one budget.
  *
  * A checkpoint is a table of blocks of 16 KiB.  What a world did not touch since the checkpoint
- * before is found by comparing bytes, which costs what copying costs and needs no mark at any write
- * (ENGINE.md, 1); its block is held by both.  So a large store that is mostly cold takes little.
+ * before is found by comparing bytes, which costs what copying costs and needs no mark at any
+ * write; its block is held by both.  So a large store that is mostly cold takes little.
  */
 #ifndef LAB_SESSION_HISTORY_POOL_H
 #define LAB_SESSION_HISTORY_POOL_H
