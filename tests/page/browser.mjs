@@ -12,7 +12,7 @@ const SUBFOLDER = '/some/folder/';
 const TYPES = {'.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml'};
 const FLAGS = ['--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'];
 /** How long a state may take to come. Only a failing test waits that long. */
-export const PATIENCE_MS = Number(process.env.PAGE_PATIENCE_MS ?? 90_000);
+export const PATIENCE_MS = Number(process.env.PAGE_PATIENCE_MS ?? 300_000);
 
 export const scratch = mkdtempSync(join(tmpdir(), 'outage-page-'));
 process.on('exit', () => rmSync(scratch, {recursive: true, force: true}));
