@@ -3,6 +3,11 @@
 
 set(DATA ${CMAKE_INSTALL_DATADIR}/outage)
 set(DOCUMENTS ${CMAKE_INSTALL_DATADIR}/doc/outage)
+# ./play builds only the program, so the man pages are built here if they are missing or out of date.
+install(CODE "
+  if(\"$<TARGET_FILE:lab>\" IS_NEWER_THAN \"${CMAKE_BINARY_DIR}/outage.ko.1.gz\")
+    execute_process(COMMAND \"${CMAKE_SOURCE_DIR}/setup/build-man\" \"${CMAKE_COMMAND}\" \"${CMAKE_BINARY_DIR}\" COMMAND_ERROR_IS_FATAL ANY)
+  endif()")
 install(TARGETS outage)
 install(DIRECTORY briefs lessons on-call worlds DESTINATION ${DATA})
 file(GLOB PAGES README*.md CONTRIBUTING.md)

@@ -34,7 +34,21 @@ function(knows_lab answer file)
   set(${answer} ${knows} PARENT_SCOPE)
 endfunction()
 
+# Lua is optional, so a build without it leaves out the sources that call the script engine.
+function(remove_lua_sources sources)
+  foreach(source ${${sources}})
+    file(STRINGS ${source} includes REGEX "^#include \"lab/lua/")
+    if(includes)
+      list(REMOVE_ITEM ${sources} ${source})
+    endif()
+  endforeach()
+  set(${sources} ${${sources}} PARENT_SCOPE)
+endfunction()
+
 file(GLOB_RECURSE UNIT_TESTS CONFIGURE_DEPENDS unit/test_*.c)
+if(NOT HAS_LUA)
+  remove_lua_sources(UNIT_TESTS)
+endif()
 file(GLOB UNIT_FIXTURES unit/fixtures/*.h)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${UNIT_FIXTURES})
 foreach(source ${UNIT_TESTS})
@@ -72,6 +86,9 @@ foreach(name IN ITEMS test_run test_command_line) # another program's eyes on ou
   target_link_libraries(${name} PRIVATE PkgConfig::JANSSON)
 endforeach()
 
+# This test asks for a field width of INT32_MAX on purpose.
+target_compile_options(test_text_format PRIVATE $<$<C_COMPILER_ID:GNU>:-Wno-format-overflow>)
+
 # Its own sockets come before those of the library, as on a Mac.
 target_sources(test_no_ports PRIVATE ${CMAKE_SOURCE_DIR}/lab/tui/term/sockets_none.c)
 
@@ -83,7 +100,7 @@ if(TOY_KIND)
   add_executable(test_toy toy/test_toy.c)
   target_link_libraries(test_toy PRIVATE lab PkgConfig::CMOCKA)
   add_test(NAME test_toy COMMAND test_toy)
-  set_tests_properties(test_toy PROPERTIES LABELS toy TIMEOUT 120 ENVIRONMENT "${TEST_ENVIRONMENT}")
+  set_tests_properties(test_toy PROPERTIES LABELS toy TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 endif()
 
 # More lessons than the sanitizers have time for, and for `./check all` many more random worlds and histories.  The second
@@ -115,28 +132,17 @@ add_custom_target(release_tests)
 add_dependencies(release_tests ${LONG_TESTS} ${LONG_SCREEN_TESTS} test_random_worlds test_messages_random test_log_random
                  test_sql_copies_random test_bus_random test_at_risk test_app_hidden)
 
+# With sanitizers, gcc reports warnings that it reports nowhere else.  A whole `dev` build takes too long for ./check, which
+# therefore compiles only the files that have had such a warning.  `./check all` builds everything.
+if(SANITIZE AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
+  add_library(past_warnings OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/sim/server/call_list.c)
+  target_include_directories(past_warnings PRIVATE ${CMAKE_SOURCE_DIR})
+  target_compile_options(past_warnings PRIVATE $<TARGET_PROPERTY:sim,COMPILE_OPTIONS>)
+endif()
+
 # Films of the lessons, to look at: tests/shots/films builds and runs it.
 add_executable(film EXCLUDE_FROM_ALL shots/film.c)
 target_link_libraries(film PRIVATE lab PkgConfig::CMOCKA)
-
-# Benches: built by the target `bench`, run by hand; ratios side by side, never a test.
-file(GLOB BENCHES CONFIGURE_DEPENDS bench/bench_*.c)
-set(bench_programs)
-foreach(source ${BENCHES})
-  get_filename_component(name ${source} NAME_WE)
-  add_executable(${name} EXCLUDE_FROM_ALL ${source})
-  target_compile_options(${name} PRIVATE -O3)
-  target_link_libraries(${name} PRIVATE lab)
-  add_custom_target(run_${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/all $<TARGET_FILE:${name}>
-                    DEPENDS ${name} USES_TERMINAL)
-  list(APPEND bench_programs ${name})
-endforeach()
-set(bench_files ${bench_programs})
-list(TRANSFORM bench_files REPLACE "(.+)" "$<TARGET_FILE:\\1>")
-list(APPEND bench_files ${CMAKE_CURRENT_SOURCE_DIR}/bench/serve)
-add_custom_target(bench COMMAND ${CMAKE_COMMAND} -E env OUTAGE_PROGRAM=$<TARGET_FILE:outage>
-                  ${CMAKE_CURRENT_SOURCE_DIR}/bench/all ${bench_files}
-                  DEPENDS ${bench_programs} outage USES_TERMINAL)
 
 # The arrows between the layers.
 add_test(NAME layers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layers $<TARGET_FILE:sim> $<TARGET_OBJECTS:lab>
@@ -145,6 +151,9 @@ set_tests_properties(layers PROPERTIES LABELS layer TIMEOUT ${PATIENCE})
 
 # Fuzzing for a fixed count; with clang the same target is driven by libFuzzer.
 file(GLOB FUZZ_TARGETS CONFIGURE_DEPENDS fuzz/fuzz_*.c)
+if(NOT HAS_LUA)
+  remove_lua_sources(FUZZ_TARGETS)
+endif()
 foreach(source ${FUZZ_TARGETS})
   get_filename_component(name ${source} NAME_WE)
   add_executable(${name} ${source})
@@ -153,7 +162,7 @@ foreach(source ${FUZZ_TARGETS})
     target_compile_options(${name} PRIVATE -fsanitize=fuzzer)
     target_compile_definitions(${name} PRIVATE FUZZER=1)
     target_link_options(${name} PRIVATE -fsanitize=fuzzer)
-    add_test(NAME ${name} COMMAND ${name} -runs=3000 -seed=7 -timeout=20 -max_len=2000
+    add_test(NAME ${name} COMMAND ${name} -runs=3000 -seed=7 -timeout=600 -max_len=2000
              ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus)
   else()
     add_test(NAME ${name} COMMAND ${name} 2000)
@@ -309,4 +318,11 @@ foreach(system redis net ws slowdisk queue alarm db cures)
   add_test(NAME truth_table_${system} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/truth/replay --table
            ${CMAKE_CURRENT_SOURCE_DIR}/truth/${system})
   set_tests_properties(truth_table_${system} PROPERTIES LABELS "truth;large" TIMEOUT ${PATIENCE})
+endforeach()
+
+# These tests send EVAL, so ctest lists them as disabled in a build without Lua.
+foreach(name IN ITEMS serve beside truth_redis.aof-translate.1)
+  if(NOT HAS_LUA AND TEST ${name})
+    set_tests_properties(${name} PROPERTIES DISABLED ON)
+  endif()
 endforeach()

@@ -254,9 +254,11 @@ void calls_read(struct world *world, uint32_t id)
     v->via_call = v->requests_call = 0;
     for (uint32_t i = 0; i < list.count; i++) {
         struct call_settings *now = &v->calls[POOL_CALLS + i].as;
+        /* The copy avoids a false -Wstringop-overread from gcc 12 with sanitizers. */
+        const struct call_settings previous = *now;
         if (kind_named(world, list.at[i].name) == KIND_NONE &&
-            strcmp(now->name, list.at[i].name) == 0)
-            list.at[i].sql = now->sql; /* it was removed */
+            strcmp(previous.name, list.at[i].name) == 0)
+            list.at[i].sql = previous.sql; /* it was removed */
         call_values(world, id, &list, i, &list.at[i]);
         *now = list.at[i];
         v->via_call = now->via ? POOL_CALLS + i : v->via_call;

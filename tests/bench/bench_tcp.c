@@ -45,7 +45,7 @@ static struct world *open_world(size_t *bytes)
     }
     SAY(world, "network", "latency=5ms");
     SAY(world, "machine", "redis-1", "ram=64GiB");
-    SAY(world, "add", "store", "cache", "on", "redis-1", "save=");
+    SAY(world, "add", "store", "cache", "on", "redis-1", "save=", "maxclients=100000");
     for (unsigned i = 0; i < MACHINES; i++) {
         SAY(world, "machine", machines[i]);
         SAY(world, "add", "client", clients[i], "on", machines[i], "to=cache", "rate=0/s");
@@ -74,8 +74,10 @@ int main(void)
     double opened = clock_seconds() - start;
     uint64_t used = region_used(&world->region) - before;
     uint64_t established = tcp_established(world, component_find(world, "redis-1"));
-    printf("%u connections opened in %.2f s, %u stand\n", CONNECTIONS, opened,
+    printf("%u connections opened in %.2f s, %u are established\n", CONNECTIONS, opened,
            (unsigned)established);
+    if (established != CONNECTIONS) /* The figures below would count closed connections. */
+        return 1;
     printf("bytes of state each: %.0f in all; %u in its slab\n", (double)used / CONNECTIONS,
            world->region.slabs[SLAB_CONNECTION].item_bytes);
     keep_goal("100,000 idle connections: state of each", (double)used / CONNECTIONS, "B", AT_MOST,
@@ -93,6 +95,7 @@ int main(void)
     idle = clock_seconds() - start;
     printf("with two keepalive probes each: %.0f simulated s a second (%llu events in 600 s)\n",
            600 / idle, (unsigned long long)(world->events - events));
+    established = tcp_established(world, component_find(world, "redis-1"));
     munmap(world, bytes);
     return established == CONNECTIONS ? 0 : 1;
 }
