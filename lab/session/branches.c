@@ -279,11 +279,7 @@ static void branch_enter(struct session *session, struct branch *branch)
 static void line_add(const struct session *session, struct text *text,
                      const struct branch_head *head, uint64_t end_ns, bool present)
 {
-    text_add(text, present ? "> " : "  ");
-    text_add(text, head->name);
-    for (size_t cells = strlen(head->name); cells < 12; cells++)
-        text_add_char(text, ' ');
-    text_add_char(text, ' ');
+    text_printf(text, "%s %-12s ", present ? ">" : " ", head->name);
     if (head->from[0]) {
         text_add(text, korean(session) ? "" : "since ");
         clock_add(text, head->from_ns, 3);

@@ -18,14 +18,7 @@ static bool is_letter(char c)
 
 static void row_add(struct text *text, const char *usage, const char *sentence, size_t cells)
 {
-    size_t at = text->used;
-    text_add(text, "  ");
-    text_add(text, usage);
-    do
-        text_add_char(text, ' ');
-    while (text->used - at < cells);
-    text_add(text, sentence);
-    text_add_char(text, '\n');
+    text_printf(text, "  %-*s %s\n", (int)cells - 3, usage, sentence);
 }
 
 static void usage_add(struct text *text, const char *usage, const char *sentence)
