@@ -46,7 +46,6 @@ static unsigned setting_of(const char *words)
     char key[64];
     struct text text = TEXT(key);
     unsigned row = 0;
-    text_clear(&text);
     text_add_bytes(&text, words, strcspn(words, "="));
     while (row < FLEET_SETTINGS && !text_same_letters(settings[row].name, key))
         row++;
@@ -62,7 +61,6 @@ static bool setting_read(struct world *world, const struct command *command, uns
     bool share = row <= FLEET_UNAVAILABLE && bytes > 1 && value[bytes - 1] == '%';
     char number[64];
     struct text text = TEXT(number);
-    text_clear(&text);
     text_add_bytes(&text, value, bytes - share);
     if (!parameter_parse(world, &settings[row], number, &values[row], error)) {
         error->word = (uint16_t)word;

@@ -202,7 +202,6 @@ void place_of(const struct kind *kind, const struct command *command, unsigned f
         size_t bytes = strcspn(words + start, "=");
         char key[64];
         struct text text = TEXT(key);
-        text_clear(&text);
         text_add_bytes(&text, words + start, bytes);
         if (parameter_find(kind, key) == (int)parameter) {
             error->word = (uint16_t)word;

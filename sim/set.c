@@ -20,7 +20,6 @@ static bool set_dotted(struct world *world, const struct command *command, struc
     struct text text = TEXT(owner);
     struct command name;
     struct pairs pairs;
-    text_clear(&text);
     text_add_bytes(&text, words, (size_t)(dot - words));
     if (strchr(owner, '~')) {
         command_of(&name, "set", owner, dot + 1, (const char *)NULL);

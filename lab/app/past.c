@@ -166,7 +166,6 @@ static uint64_t step_ns(const struct model *model)
 static void say_command(struct model *model)
 {
     struct text line = TEXT(model->last_command);
-    text_clear(&line);
     text_add(&line, "rewind ");
     clock_add(&line, model->past.cursor_ns, 3);
 }

@@ -49,7 +49,6 @@ bool slow_begin(struct model *model)
     if (session_now(model->session) != from_ns)
         drive_rewind(model, from_ns);
     struct text line = TEXT(model->last_command);
-    text_clear(&line);
     text_add(&line, "rewind ");
     clock_add(&line, from_ns, 3);
     model->drive.slow = SLOW_FAULT;

@@ -181,7 +181,6 @@ static void option_add(struct text *text, const struct manual_row *row, enum lan
 {
     char head[80];
     struct text words = TEXT(head);
-    text_clear(&words);
     text_add(&words, "  --");
     text_add(&words, row->name);
     if (row->argument) {

@@ -78,7 +78,6 @@ static void words_take(struct haproxy_reader *reader, struct haproxy_server *ser
 {
     char names[512];
     struct text left = TEXT(names);
-    text_clear(&left);
     text_add(&left, command_word(reader->words, 0));
     text_add(&left, first > 2 ? " " : "");
     text_add(&left, first > 2 ? command_word(reader->words, 1) : "");
@@ -103,7 +102,6 @@ static void address_take(struct haproxy_server *server, const char *address)
 {
     const char *colon = strrchr(address, ':');
     struct text text = TEXT(server->address);
-    text_clear(&text);
     text_add(&text, address);
     server->port = 0;
     for (const char *at = colon ? colon + 1 : ""; *at >= '0' && *at <= '9'; at++)
@@ -118,7 +116,6 @@ static struct haproxy_server *server_new(struct haproxy_reader *reader, const ch
     struct haproxy_server *server = &proxy->servers[proxy->server_count++];
     struct text text = TEXT(server->name);
     *server = proxy->usual;
-    text_clear(&text);
     text_add(&text, name);
     if (number > 0)
         text_add_u64(&text, number);

@@ -72,7 +72,6 @@ static const struct nginx_directive *requests_put(FILE *to, const struct nginx_s
     char words[WORDS_BYTES];
     struct text text = TEXT(words);
     struct limit_req limit;
-    text_clear(&text);
     text_add(&text, "rate=");
     text_add(&text, rate ? rate : "1r/s");
     if (!words_add(&text, said) || !limit_req_parse(words, &limit)) {

@@ -26,7 +26,6 @@ static bool store_set(struct settings *settings, int row, const char *value, str
     char words[COMMAND_BYTES], answer[16];
     struct text pair = TEXT(words), said = TEXT(answer);
     struct command command;
-    text_clear(&pair);
     text_add(&pair, store_parameters[row].name);
     text_add_char(&pair, '=');
     text_add(&pair, value);

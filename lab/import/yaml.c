@@ -71,7 +71,6 @@ static bool refuse_number(const struct builder *builder, const yaml_event_t *eve
 {
     char number[12];
     struct text text = TEXT(number);
-    text_clear(&text);
     text_add_u64(&text, most);
     return refuse(builder, event, id, number);
 }

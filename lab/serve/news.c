@@ -54,7 +54,6 @@ void news_port(struct serve *serve, const struct serve_port *port)
 {
     char number[8];
     struct text text = TEXT(number);
-    text_clear(&text);
     text_add_u64(&text, port->port);
     say(serve, WORD_SERVE_TAKEN, number);
 }

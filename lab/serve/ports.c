@@ -33,7 +33,6 @@ static bool make_guest(struct serve *serve, struct error *error)
     char machine[32], app[32], line[100];
     struct text text = TEXT(line);
     free_name(served_world(serve), "laptop", machine);
-    text_clear(&text);
     text_add(&text, "machine ");
     text_add(&text, machine);
     if (!session_line(serve->session, line, error))
@@ -201,7 +200,6 @@ void serve_port_words(const struct serve *serve, const struct serve_port *port, 
 {
     char number[8];
     struct text text = TEXT(number);
-    text_clear(&text);
     text_add_u64(&text, port->port);
     text_add_template(to, word_in(serve->options.language, WORD_SERVE_AT),
                       (const char *const[4]){component_at(served_world(serve), port->part)->name,

@@ -45,7 +45,6 @@ static void look(struct session *session, const struct call *call, uint32_t vari
     words_join(&words, call->command, from, end);
     text_clear(&found);
     found_add(&found, &expectation->value, known, session->options.language);
-    text_clear(&why);
     text_add(&why, reason);
     const struct session_output *output = &session->options.output;
     if (output->expect)

@@ -30,7 +30,6 @@ static struct peak_word *peak_add(struct session *session, const char *name)
     peak = &session->peaks[session->peak_count++];
     struct text text = TEXT(peak->name);
     peak->known = false;
-    text_clear(&text);
     text_add(&text, name);
     return peak;
 }

@@ -71,7 +71,6 @@ bool act_question(struct session *session, struct call *call)
     if (session->question_count == QUESTIONS_MAX)
         return error_set(call->error, ERROR_EXTRA_WORD, 0, "predict", usage_of(call), NULL, NULL);
     struct text text = TEXT(session->questions[session->question_count++]);
-    text_clear(&text);
     text_add(&text, name);
     return true;
 }
@@ -82,7 +81,6 @@ static bool metric_print(struct session *session, struct call *call, unsigned wo
     char line[COMMAND_BYTES];
     struct text text = TEXT(line);
     bool written = false;
-    text_clear(&text);
     text_add(&text, command_word(call->command, 1));
     for (uint32_t i = 0; i < session->variant_count && !written; i++) {
         struct metric_ref metric;

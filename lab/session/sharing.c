@@ -21,7 +21,6 @@ static void seed_write(const struct session *session, line_writer *line, void *u
 {
     char words[40];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "seed ");
     text_add_u64(&text, session->options.seed);
     line(user, words);
@@ -106,7 +105,6 @@ static void digest_write(const char *name, uint64_t events, uint64_t digest, lin
 {
     char words[128];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "expect-digest ");
     label_add(&text, name);
     text_add_u64(&text, events);

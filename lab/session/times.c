@@ -46,7 +46,6 @@ static bool joined(const struct command *command, struct error *error)
     char words[64];
     struct text text = TEXT(words);
     uint64_t number;
-    text_clear(&text);
     text_add(&text, "run ");
     text_add(&text, is(command, 1, "for") ? "" : command_word(command, 1));
     text_add(&text, command_word(command, 2));

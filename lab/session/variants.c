@@ -35,7 +35,6 @@ bool variant_unknown(const struct session *session, const char *name, size_t byt
     struct text text = TEXT(copy);
     const char *best = NULL;
     unsigned distance = 99;
-    text_clear(&text);
     text_add_bytes(&text, name, bytes);
     for (uint32_t i = 0; session->forked && i < session->variant_count; i++)
         nearest_try(copy, session->variants[i].name, &best, &distance);

@@ -28,7 +28,6 @@ static bool too_many(struct error *error)
 {
     char most[8];
     struct text text = TEXT(most);
-    text_clear(&text);
     text_add_u64(&text, BACKENDS_MAX);
     return error_set(error, ERROR_BALANCER_MANY, BALANCER_TO, most, NULL, NULL, NULL);
 }

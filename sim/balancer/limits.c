@@ -110,7 +110,6 @@ static void limit_log(struct world *world, uint32_t id, const struct front *f, c
     const char *zone = balancer_of(world, id)->nginx.limit_req.zone;
     char words[160];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, what);
     if (after != NULL) {
         text_add(&text, ", excess: ");

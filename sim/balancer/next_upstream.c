@@ -22,7 +22,6 @@ static void failure_log(struct world *world, uint32_t id, const struct front *f,
     uint32_t server = balancer_of(world, id)->backends[f->server - 1].component;
     char words[200];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, what);
     if (server != 0) {
         text_add(&text, ", upstream: \"");

@@ -57,7 +57,6 @@ static bool limit_word(struct word word, struct limit_req *limit)
         return word_requests(&word, &limit->delay) && word.bytes == 0;
     if (word_skip(&word, "zone=")) {
         struct text zone = TEXT(limit->zone);
-        text_clear(&zone);
         text_add_bytes(&zone, word.at, word.bytes);
         return word.bytes != 0;
     }

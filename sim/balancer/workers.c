@@ -43,7 +43,6 @@ static void not_enough(struct world *world, uint32_t id, const char *more)
 {
     char words[96];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add_u64(&text, parameter_get(world, id, BALANCER_WORKER_CONNECTIONS));
     text_add(&text, " worker_connections are not enough");
     text_add(&text, more);

@@ -410,7 +410,6 @@ static bool read_program(struct world *world, uint32_t id, struct value *value)
 {
     (void)value;
     struct text text = TEXT(value->words);
-    text_clear(&text);
     text_add(&text, guest_of(world, id)->program);
     return text.used != 0;
 }

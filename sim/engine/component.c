@@ -44,7 +44,6 @@ uint32_t component_find(const struct world *world, const char *name)
         return id;
     char swapped[NAME_BYTES];
     struct text text = TEXT(swapped);
-    text_clear(&text);
     text_add(&text, between + 1);
     text_add_char(&text, '~');
     text_add_bytes(&text, name, (size_t)(between - name));
@@ -72,7 +71,6 @@ uint32_t component_new(struct world *world, enum kind_id kind, const char *name,
         return 0;
     struct component *component = component_at(world, id);
     struct text text = TEXT(component->name);
-    text_clear(&text);
     text_add(&text, name);
     component->kind = (uint16_t)kind;
     component->machine = machine ? machine : kind == KIND_MACHINE ? id : 0;

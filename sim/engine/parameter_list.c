@@ -59,7 +59,6 @@ bool parameter_parse_list(struct world *world, const struct parameter *row, cons
     for (const char *at = words; at != NULL; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
         char item[64];
         struct text text = TEXT(item);
-        text_clear(&text);
         text_add_bytes(&text, at, strcspn(at, ","));
         if (list.count == PARAMETER_LIST_MOST)
             return parameter_parse(world, row, words, number, error);

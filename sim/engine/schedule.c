@@ -104,7 +104,6 @@ static void ramp_command(const struct world *world, const struct scheduled *row,
     uint64_t low = row->from < row->to ? row->from : row->to;
     uint64_t span = row->from < row->to ? row->to - row->from : row->from - row->to;
     uint64_t moved = (uint64_t)((u128)span * passed / all);
-    text_clear(&text);
     text_add(&text, command_packed_word(written, 1));
     text_add_char(&text, '=');
     value_add_exact(&text, row->from < row->to ? low + moved : row->from - moved,
@@ -150,7 +149,6 @@ static const struct parameter *need_ramped(struct world *world, const char *word
     struct command name;
     char owner[NAME_BYTES];
     struct text text = TEXT(owner);
-    text_clear(&text);
     text_add_bytes(&text, words, (size_t)(dot - words));
     command_of(&name, owner, (const char *)NULL);
     uint32_t id = need_component(world, &name, 0, error);

@@ -90,7 +90,6 @@ void text_add_count(struct text *text, uint64_t number, const char *what)
 {
     char digits[32];
     struct text column = TEXT(digits);
-    text_clear(&column);
     text_add_grouped(&column, number);
     text_add(text, "  ");
     for (size_t i = column.used; i < 12; i++)

@@ -30,7 +30,6 @@ static const char *value_of(const char *word, const char *key)
     char written[32];
     struct text text = TEXT(written);
     size_t bytes = strcspn(word, "=");
-    text_clear(&text);
     text_add_bytes(&text, word, bytes);
     return word[bytes] == '=' && text_same_key(written, key) ? word + bytes + 1 : NULL;
 }

@@ -274,7 +274,6 @@ void quorum_start(struct world *world, uint32_t id)
     const struct component *component = component_at(world, id);
     char words[48];
     struct text name = TEXT(words);
-    text_clear(&name);
     text_add(&name, component->name);
     text_add(&name, "/__cluster_metadata-0/0.log");
     if (component->life == 1)

@@ -46,7 +46,6 @@ static void scale(struct world *world, uint32_t id, struct fleet *fleet, uint64_
     if (replicas != fleet->settings[FLEET_REPLICAS]) {
         char line[64];
         struct text text = TEXT(line);
-        text_clear(&text);
         text_add(&text, "SuccessfulRescale New size: ");
         text_add_u64(&text, replicas);
         component_log(world, id, line);

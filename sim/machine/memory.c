@@ -223,7 +223,6 @@ static void kernel_killed(struct world *world, uint32_t machine, const struct te
     char words[192];
     struct text text = TEXT(words);
 
-    text_clear(&text);
     text_add(&text, "Out of memory: Killed process ");
     text_add_u64(&text, victim->pid != 0 ? victim->pid : component_pid(world, victim->component));
     text_add(&text, " (");

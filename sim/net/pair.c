@@ -15,7 +15,6 @@ int pair_of_machines(struct world *world, const struct command *command, unsigne
     if (between) {
         char left[NAME_BYTES];
         struct text text = TEXT(left);
-        text_clear(&text);
         text_add_bytes(&text, words, (size_t)(between - words));
         command_of(&two, left, between + 1, (const char *)NULL);
     } else {

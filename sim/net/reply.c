@@ -126,7 +126,6 @@ void reply_unknown(struct reply *reply, const struct string *words, uint32_t cou
 {
     char said[400];
     struct text text = TEXT(said);
-    text_clear(&text);
     text_add(&text, "ERR unknown command '");
     shown_add(&text, words[0], 128);
     text_add(&text, "', with args beginning with: ");

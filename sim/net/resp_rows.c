@@ -76,7 +76,6 @@ static void command_spell(struct spelling *to, const struct message *message, co
 {
     char name[32];
     struct text key = TEXT(name);
-    text_clear(&key);
     text_add(&key, "k:");
     text_add_u64(&key, message->command.key);
     text_add(&to->head, message->type == RESP_SET ? "*3\r\n" : "*2\r\n");
@@ -95,7 +94,6 @@ static void wait_spell(struct spelling *to, const struct message *message, const
 {
     char name[24];
     struct text replicas = TEXT(name);
-    text_clear(&replicas);
     text_add_u64(&replicas, message->wait.replicas);
     text_add(&to->head, "*3\r\n");
     bulk_add(&to->head, wire, strlen(wire));

@@ -125,7 +125,6 @@ static bool pool_aim(struct world *world, uint32_t id, uint32_t pool, const stru
     if (anew) {
         struct text name = TEXT(p->name);
         pool_disown(world, id, pool);
-        text_clear(&name);
         text_add(&name, to->name);
         p->rules = rules;
     }

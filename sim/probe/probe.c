@@ -160,7 +160,6 @@ static void say_failed(struct world *world, uint32_t id, enum probe_type type, c
 {
     char line[240];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, "kubelet: ");
     text_add(&text, type_words[type]);
     text_add(&text, " probe failed: ");
@@ -185,7 +184,6 @@ static void unhealthy(struct world *world, uint32_t id, enum probe_type type)
     struct payload payload = {.u32 = {id, component_at(world, id)->life}};
     char line[160];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, "kubelet: Container ");
     text_add(&text, component_at(world, id)->name);
     text_add(&text, type == PROBE_STARTUP ? " failed startup" : " failed liveness");

@@ -31,7 +31,6 @@ void tables_log(struct world *world, uint32_t id, const char *before, uint32_t n
 {
     char words[LOG_BYTES];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, before);
     node_add(world, &text, node);
     text_add(&text, after);
@@ -116,7 +115,6 @@ static void try_begin(struct world *world, uint32_t id)
     const struct payload life = life_of(world, id);
     char words[LOG_BYTES];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "Waiting for Mnesia tables for 30000 ms, ");
     text_add_u64(&text, TRIES - 1 - broker_of(world, id)->tries % TRIES);
     text_add(&text, " retries left");
@@ -141,7 +139,6 @@ static void timeout_log(struct world *world, uint32_t id, const char *before)
 {
     char words[LOG_BYTES];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, before);
     text_add(&text, "{timeout_waiting_for_tables,");
     members_add(world, &text, id, true);

@@ -96,7 +96,6 @@ static COLD uint32_t key_named(struct world *world, uint64_t number, bool make)
 {
     char name[32];
     struct text text = TEXT(name);
-    text_clear(&text);
     text_add(&text, "k:");
     text_add_u64(&text, number);
     return key_of(world, string_of(name), make);

@@ -22,7 +22,6 @@ static void log_rule(struct world *world, uint32_t id, uint64_t changes, uint64_
 {
     char words[96];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add_u64(&line, changes);
     text_add(&line, " changes in ");
     text_add_u64(&line, seconds);
@@ -34,7 +33,6 @@ static void log_growth(struct world *world, uint32_t id, uint64_t growth)
 {
     char words[96];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, "Starting automatic rewriting of AOF on ");
     text_add_u64(&line, growth);
     text_add(&line, "% growth");

@@ -10,7 +10,6 @@ void log_words(struct world *world, uint32_t id, const char *a, uint64_t number,
 {
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, a);
     text_add_u64(&line, number);
     text_add(&line, b);

@@ -128,7 +128,6 @@ void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uin
     uint32_t peer = tcp_peer(world, connection, id);
     char line[224];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, "Client id=");
     text_add_u64(&text, client != NULL ? client->number : 0);
     text_add(&text, " addr=");

@@ -131,7 +131,6 @@ static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t co
         return;
     char key[24];
     struct text text = TEXT(key);
-    text_clear(&text);
     text_add(&text, "k:");
     text_add_u64(&text, request->command.key);
     struct string words[3] = {string_of(names[request->type]), string_of(key), {"", 0}};

@@ -35,7 +35,6 @@ static void run_ckquorum(struct sentinel_query *query)
     bool majority = usable >= voters / 2 + 1;
     char words[300];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, quorum && majority ? "OK " : "NOQUORUM ");
     text_add_u64(&text, usable);
     text_add(&text, " usable Sentinels. ");
@@ -116,7 +115,6 @@ static void run_set(struct sentinel_query *query)
         setting_put(query->world, query->id, (unsigned)place, number);
         char more[80];
         struct text said = TEXT(more);
-        text_clear(&said);
         text_add_char(&said, ' ');
         text_add(&said, option.at);
         text_add_char(&said, ' ');

@@ -289,7 +289,6 @@ void failover_switch(struct world *world, uint32_t id, uint32_t master)
     uint64_t leader = sentinel->master.leader, leader_epoch = sentinel->master.leader_epoch;
     char more[NAME_BYTES + 8];
     struct text to = TEXT(more);
-    text_clear(&to);
     text_add(&to, " to ");
     text_add(&to, component_at(world, master)->name);
     sentinel_say(world, id, "+switch-master", &sentinel->master, more);

@@ -55,7 +55,6 @@ static void field_number(struct fields *fields, const char *name, int64_t number
 {
     char words[24];
     struct text value = TEXT(words);
-    text_clear(&value);
     text_add_i64(&value, number);
     field(fields, name, words);
 }

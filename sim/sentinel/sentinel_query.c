@@ -13,7 +13,6 @@ void sentinel_refuse_count(struct sentinel_query *query, const char *part)
 {
     char words[100];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "ERR wrong number of arguments for '");
     text_add_lower(&text, sentinel_word(query, 0));
     if (part != NULL) {
@@ -205,7 +204,6 @@ static void run_info(struct sentinel_query *query)
     bool watches = sentinel->master.component != 0, app = query->told == NULL;
     char words[500];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "# Sentinel\r\nsentinel_masters:");
     text_add_u64(&text, watches);
     text_add(&text, "\r\nsentinel_tilt:");
@@ -255,7 +253,6 @@ static void refuse_listener(struct sentinel_query *query)
 {
     char words[200];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "ERR Can't execute '");
     text_add_lower(&text, sentinel_word(query, 0));
     if (query->count > 1 && string_is(query->words[0], "SENTINEL")) {

@@ -51,7 +51,6 @@ void vote_enter_epoch(struct world *world, uint32_t id, uint64_t epoch)
     char words[24];
     struct text number = TEXT(words);
     sentinel_at(world, id)->epoch = epoch;
-    text_clear(&number);
     text_add_u64(&number, epoch);
     sentinel_say_words(world, id, "+new-epoch", words, words);
 }

@@ -80,7 +80,6 @@ void sentinel_say(struct world *world, uint32_t id, const char *event,
 {
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, event);
     text_add_char(&line, ' ');
     text_add(&line, kind_words(instance));
@@ -100,7 +99,6 @@ void sentinel_say_words(struct world *world, uint32_t id, const char *event, con
 {
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, event);
     text_add_char(&line, ' ');
     text_add(&line, logged);

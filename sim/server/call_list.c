@@ -120,7 +120,6 @@ static bool length_error(uint16_t row, uint32_t count, struct error *error)
 {
     char number[24];
     struct text text = TEXT(number);
-    text_clear(&text);
     text_add_u64(&text, count);
     return error_set(error, ERROR_CALLS_LENGTH, row, server_parameters[row].name, number, NULL,
                      NULL);

@@ -141,7 +141,6 @@ void draw_map_words(struct text *to, const struct model *model, const struct loo
         char place[PLACE_BYTES];
         struct text text = TEXT(place);
         size_t bytes = strcspn(words, "}");
-        text_clear(&text);
         text_add_bytes(&text, words + 1, bytes - 1);
         place_draw(&filling, place);
         words += bytes + (words[bytes] == '}');

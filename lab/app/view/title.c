@@ -95,7 +95,6 @@ static const char *clock_words(struct stage *stage, bool leads)
     unsigned decimals = drive_speed(drive) < 200 || model->screen->shows & SHOWS_PACKETS ? 3 : 1;
     char words[120];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, state ? state : "");
     text_add(&text, state ? "  " : "");
     clock_add(&text, now_ns, decimals);

@@ -83,7 +83,6 @@ static bool page_run(struct night *night)
         char line[COMMAND_BYTES * 2];
         struct text text = TEXT(line);
         size_t bytes = strcspn(at, "\n");
-        text_clear(&text);
         text_add_bytes(&text, at, bytes);
         at += bytes + (at[bytes] == '\n');
         if (language_split(&command, line, number, &error) &&
@@ -102,7 +101,6 @@ static bool figure(struct session *session, const char *part, const char *metric
 {
     char name[NAME_BYTES + 32];
     struct text text = TEXT(name);
-    text_clear(&text);
     text_add(&text, part);
     text_add_char(&text, '.');
     text_add(&text, metric);

@@ -117,7 +117,6 @@ static void names_check(struct incident_check *check)
         char words[COMMAND_BYTES * 2];
         struct text text = TEXT(words);
         size_t bytes = strcspn(line, "\n");
-        text_clear(&text);
         text_add_bytes(&text, line, bytes);
         line += bytes + (line[bytes] == '\n');
         if (!language_split(&command, words, number, &error))

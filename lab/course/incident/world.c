@@ -292,7 +292,6 @@ static bool line_read(struct world_reading *reading, const char *at, size_t byte
 {
     char line[COMMAND_BYTES * 2];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add_bytes(&text, at, bytes);
     if (!language_split(&reading->command, line, number, &reading->error))
         return false;

@@ -85,7 +85,6 @@ void check_fail_error(struct check *check, struct spot spot, const struct error 
     struct text text = TEXT(words);
     uint32_t line, column;
     spot_find(&spot, &line, &column);
-    text_clear(&text);
     text_add(&text, spot.path);
     text_add_char(&text, ':');
     text_add_u64(&text, line);
@@ -142,7 +141,6 @@ static void script_said(struct text *said, const char *script)
     while (*script) {
         size_t bytes = strcspn(script, "\n");
         struct text one = TEXT(line);
-        text_clear(&one);
         text_add_bytes(&one, script, bytes);
         script += bytes + (script[bytes] == '\n');
         if (!language_split(&command, line, 0, &error) ||

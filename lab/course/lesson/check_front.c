@@ -24,7 +24,6 @@ static bool lesson_there(const struct check *check, const char *id)
     char path[PLACE_BYTES];
     bool there = false;
     struct text beside = TEXT(path);
-    text_clear(&beside);
     text_add(&beside, check->folder);
     text_add(&beside, "/..");
     for (unsigned all = 0; all < 2 && !there; all++) {
@@ -46,7 +45,6 @@ static void check_needs(struct check *check, const struct lesson_text *text)
         char id[64];
         struct text one = TEXT(id);
         size_t bytes = strcspn(at, ", []");
-        text_clear(&one);
         text_add_bytes(&one, at, bytes);
         at += bytes;
         if (!lesson_there(check, id))

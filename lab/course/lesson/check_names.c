@@ -16,7 +16,6 @@ static bool run_counts(struct session *run, const char *name)
         struct text text = TEXT(condition);
         struct value found;
         bool held;
-        text_clear(&text);
         text_add(&text, name);
         text_add(&text, against[i]);
         known = session_holds(run, condition, &held, &found, &(struct error){0});

@@ -39,7 +39,6 @@ static bool line_read(struct reading *reading, const char *line, size_t bytes, u
     const char *colon = memchr(line, ':', bytes);
     char name[32];
     struct text key = TEXT(name);
-    text_clear(&key);
     text_add_bytes(&key, line, colon ? (size_t)(colon - line) : bytes);
     if (strspn(name, " \t") == strlen(name) || name[0] == '#')
         return true;

@@ -73,7 +73,6 @@ static bool begins_at(const struct command *command, unsigned *word)
 static void owner_take(struct giving *giving, const char *a, size_t bytes, const char *b)
 {
     struct text owner = TEXT(giving->owner);
-    text_clear(&owner);
     text_add_bytes(&owner, a, bytes);
     text_add(&owner, b ? "~" : "");
     text_add(&owner, b ? b : "");
@@ -169,7 +168,6 @@ static void giving_put(struct text *to, const struct giving *giving, unsigned wo
     struct command one;
     for (unsigned i = 0; i < giving->command.count; i++) {
         struct text text = TEXT(words);
-        text_clear(&text);
         text_add_bytes(&text, command_word(&giving->command, i),
                        i == word ? key : strlen(command_word(&giving->command, i)));
         text_add(&text, i == word ? value : "");
@@ -203,7 +201,6 @@ static char *setting_put(char *script, const char *owner, const char *key, size_
         char pair[COMMAND_BYTES];
         struct text words = TEXT(pair);
         struct command set;
-        text_clear(&words);
         text_add_bytes(&words, key, key_bytes + 1);
         text_add(&words, value);
         command_of(&set, "set", owner, pair, (const char *)NULL);
@@ -289,7 +286,6 @@ static void pair_add(struct text *to, const char *key, const char *value)
     char words[COMMAND_BYTES];
     struct text pair = TEXT(words);
     struct command one;
-    text_clear(&pair);
     text_add(&pair, key);
     text_add_char(&pair, '=');
     text_add(&pair, value);

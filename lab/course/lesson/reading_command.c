@@ -94,7 +94,6 @@ static bool marks_add(const struct lesson_command *c, unsigned at, struct questi
     char most[24];
     struct text text = TEXT(most);
     unsigned count = 0;
-    text_clear(&text);
     text_add_u64(&text, LESSON_MARKS);
     for (; *list; list += strspn(list, ","), count++) {
         size_t bytes = strcspn(list, ",");

@@ -58,7 +58,6 @@ static bool parameter_place(const struct world *world, const char *name, struct 
     const char *dot = strrchr(name, '.');
     char owner[NAME_BYTES];
     struct text text = TEXT(owner), words = TEXT(value->words);
-    text_clear(&text);
     text_add_bytes(&text, name, dot ? (size_t)(dot - name) : 0);
     uint32_t id = component_find(world, owner);
     int row = id ? parameter_find(component_kind(world, id), dot + 1) : -1;

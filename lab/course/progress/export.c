@@ -70,7 +70,6 @@ static bool kind_export(struct progress *progress, const struct record_kind *kin
 {
     char words[1024];
     struct text sql = TEXT(words);
-    text_clear(&sql);
     text_add(&sql, "SELECT ");
     for (unsigned i = 0; i < kind->count; i++) {
         text_add(&sql, i ? ", " : "");

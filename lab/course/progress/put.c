@@ -56,7 +56,6 @@ static void put_sql(struct text *sql, const struct record_kind *kind, enum put p
 {
     char table[64];
     struct text prefix = TEXT(table);
-    text_clear(&prefix);
     text_add(&prefix, kind->name);
     text_add(&prefix, ".");
     text_clear(sql);

@@ -123,7 +123,6 @@ void retro_number(FILE *file, int64_t number)
     char words[40];
     struct text text = TEXT(words);
     uint64_t size = number < 0 ? -(uint64_t)number : (uint64_t)number;
-    text_clear(&text);
     text_add(&text, number < 0 ? "-" : "");
     text_add_grouped(&text, size);
     fputs(words, file);

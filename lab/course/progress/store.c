@@ -26,7 +26,6 @@ void store_trouble(struct progress *progress, enum trouble trouble, const char *
     progress->trouble = trouble;
     for (int i = 0; i < 2; i++) {
         struct text argument = TEXT(progress->arguments[i]);
-        text_clear(&argument);
         text_add(&argument, words[i] ? words[i] : "");
     }
 }

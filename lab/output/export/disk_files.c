@@ -34,7 +34,6 @@ static bool file_write(struct disk_files *files, const struct variant *variant, 
     struct world *world = variant->world;
     char path[256];
     struct text text = TEXT(path);
-    text_clear(&text);
     text_add(&text, variant->name);
     text_add(&text, variant->name[0] ? "/" : "");
     text_add(&text, component_at(world, store)->name);

@@ -31,7 +31,6 @@ static void told_add(void *user, const char *name)
             return;
     rows->told = array_grow(rows->told, rows->told_count, &rows->told_limit, sizeof *rows->told);
     struct text text = TEXT(rows->told[rows->told_count]);
-    text_clear(&text);
     text_add(&text, name);
     rows->told_count += !text.cut;
 }

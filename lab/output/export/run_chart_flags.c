@@ -157,7 +157,6 @@ static void draw_line(const struct chart_flags *flags, struct svg *svg, uint32_t
         char number[24];
         const char *const arguments[4] = {number};
         struct text count = TEXT(number);
-        text_clear(&count);
         text_add_grouped(&count, flags->count - FLAG_LISTED + flags->chart->marks_left_out);
         text_add_template(&text, word_in(flags->language, WORD_CHART_MORE), arguments);
         svg_text(svg, x, y, SVG_START, SVG_SIZE, SVG_DIM, words);

@@ -28,7 +28,6 @@ static void expected_offer(const struct telling *telling)
         struct command command;
         struct error error;
         size_t bytes = strcspn(script, "\n");
-        text_clear(&line);
         text_add_bytes(&line, script, bytes);
         script += bytes + (script[bytes] == '\n');
         if (!language_split(&command, words, 1, &error))

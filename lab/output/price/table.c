@@ -37,12 +37,10 @@ static bool wrong_at(struct prices *prices, const struct command *line, unsigned
 {
     char shown[64];
     struct text cut = TEXT(shown);
-    text_clear(&cut);
     text_add(&cut, what);
     language_clean(&cut, 0);
     for (unsigned language = 0; language < LANGUAGES; language++) {
         struct text text = TEXT(prices->trouble[language]);
-        text_clear(&text);
         text_add(&text, prices->path);
         text_add_char(&text, ':');
         text_add_u64(&text, line ? line->line : 1);

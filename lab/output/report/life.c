@@ -383,7 +383,6 @@ static bool life_read(struct session *session, uint32_t variant, struct life *li
     uint64_t write = life->write;
     char words[24];
     struct text number = TEXT(words);
-    text_clear(&number);
     text_add_u64(&number, write);
     if (session->hidden)
         return error_set(error, ERROR_HIDDEN, 0, "trace-write", NULL, NULL, NULL);

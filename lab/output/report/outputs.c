@@ -111,7 +111,6 @@ static bool watch_full(unsigned word, struct error *error)
 {
     char most[16];
     struct text text = TEXT(most);
-    text_clear(&text);
     text_add_grouped(&text, WATCHED_MAX);
     return error_set(error, ERROR_WATCH_FULL, (uint16_t)word, most, NULL, NULL, NULL);
 }

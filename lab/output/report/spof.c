@@ -246,7 +246,6 @@ bool spof_parts_full(struct error *error)
 {
     char most[16];
     struct text text = TEXT(most);
-    text_clear(&text);
     text_add_grouped(&text, SPOF_PARTS_MAX);
     return error_set(error, ERROR_SPOF_FULL, 0, most, NULL, NULL, NULL);
 }

@@ -60,7 +60,6 @@ static bool price_words(const struct model *model, const struct plan *plan, stru
     uint64_t then = built ? cost_of(model, session_variant(session, 0)->world) : now;
     for (unsigned i = 0; i < LANGUAGES && built; i++) {
         struct text about = TEXT(row->about[i]);
-        text_clear(&about);
         text_add(&about, then < now ? "-" : "+");
         amount_add(&about, design->brief->currency, then < now ? now - then : then - now,
                    (enum language)i);

@@ -67,7 +67,6 @@ static struct found_row *add_row(struct found *found, enum found_kind kind, cons
     struct text text = TEXT(row->words);
     memset(row, 0, sizeof *row);
     row->kind = kind;
-    text_clear(&text);
     text_add(&text, words);
     return row;
 }
@@ -76,7 +75,6 @@ static void add_help(struct found *found, const char *kind, const char *name, co
 {
     char words[FOUND_BYTES];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, kind);
     text_add(&text, " ");
     text_add(&text, name);
@@ -198,7 +196,6 @@ static void show_help(struct model *model, const struct found_row *row)
 {
     struct text to = TEXT(model->answer);
     struct error error;
-    text_clear(&to);
     text_add(&to, row->words);
     text_add(&to, "\n\n");
     size_t before = to.used;

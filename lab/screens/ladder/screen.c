@@ -125,7 +125,6 @@ static void press_packet(struct model *model)
     }
     const struct ladder_row *row = &side->scene.rows[ladders_row(side)];
     struct text to = TEXT(model->answer);
-    text_clear(&to);
     text_add_u64(&to, row->number);
     text_add(&to, "  ");
     text_add(&to, row->words);

@@ -97,7 +97,6 @@ static void look_for(void *user, const char *line)
     lines->missing = !found;
     lines->count++;
     struct text before = TEXT(lines->before);
-    text_clear(&before);
     text_add(&before, line);
 }
 
@@ -129,7 +128,6 @@ static void check_code(struct walk *walk, const struct block *block)
         char line[ROW_BYTES];
         struct text text = TEXT(line);
         size_t length = strcspn(words, "\n");
-        text_clear(&text);
         text_add_bytes(&text, words + strspn(words, " "), length - strspn(words, " "));
         if (!is_whole(walk, line))
             walk->report(walk->user, walk->model.language, block->line, line);

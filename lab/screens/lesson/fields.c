@@ -92,7 +92,6 @@ static void press_saw_later(struct model *model)
 static void say_hint(struct model *model, const char *hint)
 {
     struct text to = TEXT(model->message);
-    text_clear(&to);
     text_add(&to, model_say(model, WORD_HINT_IS));
     text_add_char(&to, ' ');
     prose_add(&to, model, hint);

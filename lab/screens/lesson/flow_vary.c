@@ -182,7 +182,6 @@ static void changes_redo(struct model *model)
             continue;
         }
         struct text to = TEXT(model->message);
-        text_clear(&to);
         text_add(&to, model_say(model, WORD_NOT_AT_FIRST));
         text_add_char(&to, ' ');
         error_add(&to, &error, model->language);

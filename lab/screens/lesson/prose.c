@@ -146,7 +146,6 @@ static int paragraph_draw(const struct prose *prose, int at, struct canvas *canv
         prose_mark(prose->model, &marked, paragraph->text.words);
     } else {
         struct text text = TEXT(marked.text);
-        text_clear(&text);
         text_add(&text, paragraph->text.words);
         marked.used = text.used;
         memset(marked.style, STYLE_PLAIN, sizeof marked.style);

@@ -65,7 +65,6 @@ static bool fill(void *user, const char *metric, struct text *to)
     }
     char owner[NAME_BYTES];
     struct text part = TEXT(owner);
-    text_clear(&part);
     text_add_bytes(&part, name, point ? (size_t)(point - name) : 0);
     const struct world *world = world_of(model, metric, colon);
     uint32_t id = component_find(world, owner);

@@ -110,7 +110,6 @@ static void write_goals(const struct model *model, struct sheet *sheet)
     const struct incident *incident = oncall_incident(on_call_of(model)->oncall);
     char words[300];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, model_say(model, WORD_CALL_LEGEND));
     for (uint32_t i = 0; i < incident->goal_count; i++) {
         text_add(&text, i ? ", " : "");
@@ -194,7 +193,6 @@ static void write_ways(const struct model *model, struct sheet *sheet)
     char words[300];
     struct text text = TEXT(words);
     oncall_result(oncall, &result);
-    text_clear(&text);
     text_add(&text, model_say(model, WORD_CALL_LOOKING));
     text_add(&text, ": ");
     oncall_losses_add(&text, &result.looking, model->language);

@@ -47,7 +47,6 @@ static void edit(struct model *model)
 {
     char line[LINE_BYTES], prefix[40];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, twins_prefix(model, prefix));
     add_setting(&text, model, false);
     if (strcmp(line, prefix) != 0)

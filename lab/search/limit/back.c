@@ -74,7 +74,6 @@ void limit_back_add(struct text *text, const struct limit_result *result, enum l
     char said[3][32];
     for (unsigned i = 0; i < 3; i++) {
         struct text number = TEXT(said[i]);
-        text_clear(&number);
         text_add_grouped(&number, numbers[i]);
     }
     text_add_template(text,

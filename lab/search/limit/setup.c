@@ -189,7 +189,6 @@ static bool later_add(struct opening *opening, const struct command *command)
     struct error error;
     const char *name = command_word(command, 0);
     command_tail(&tail, command, 1);
-    text_clear(&text);
     text_add(&text, strcmp(name, "at") == 0 ? "after" : name);
     text_add_char(&text, ' ');
     language_join(&text, &tail);

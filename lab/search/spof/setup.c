@@ -21,7 +21,6 @@ bool worst_goes_on(struct worst_search *search)
 bool worst_refuse(struct worst_search *search, const char *place, const char *en, const char *ko)
 {
     struct text text = TEXT(search->worst->trouble);
-    text_clear(&text);
     text_add(&text, place ? place : "");
     text_add(&text, place ? ": " : "");
     text_add(&text, search->options->spof->language == LANGUAGE_KO ? ko : en);

@@ -87,7 +87,6 @@ static void row_put(struct chart *chart, const struct svg_plot *plot, int64_t pl
     svg_rect(&chart->svg, low, y - BOX / 2.0, svg_plot_x(plot, found->high) - low, BOX, BOX_COLOUR);
     svg_line(&chart->svg, median, y - BOX / 2.0, median, y + BOX / 2.0, 4, MEDIAN_COLOUR, NULL);
     svg_curve(&chart->svg, plot, 0, &worst, 1, SVG_MARKS);
-    text_clear(&seed);
     text_add_u64(&seed, found->at->seed);
     svg_text(&chart->svg, WIDTH - SVG_MARGIN, y + SVG_SIZE * 0.35, SVG_END, SVG_SIZE, SVG_DIM,
              words);

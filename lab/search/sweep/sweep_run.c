@@ -76,7 +76,6 @@ static void defect_look(struct sweep_running *running, struct world *world)
 {
     char words[SENTENCE_BYTES];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "defect: ");
     if (world_check(world, &text))
         return;

@@ -120,7 +120,6 @@ static void tool_add(struct text *text, const struct kind *kind, const char *top
     for (uint32_t i = 0; kind->tool && kind->tool(i, &command); i++) {
         char usage[300];
         struct text words = TEXT(usage);
-        text_clear(&words);
         text_add(&words, command.name);
         text_add(&words, *command.arguments ? " " : "");
         text_add(&words, command.arguments);
@@ -275,7 +274,6 @@ static void word_row_add(void *user, const char *name, const char *help)
     const struct word_rows *rows = user;
     char usage[40];
     struct text words = TEXT(usage);
-    text_clear(&words);
     text_add(&words, rows->command);
     text_add_char(&words, ' ');
     text_add(&words, name);
@@ -334,7 +332,6 @@ static void kind_mentions(struct mentions *mentions, const struct kind *kind,
     for (uint32_t i = 0; kind->tool && kind->tool(i, &command); i++) {
         char usage[300];
         struct text words = TEXT(usage);
-        text_clear(&words);
         text_add(&words, command.name);
         text_add(&words, " ");
         text_add(&words, command.arguments);

@@ -57,7 +57,6 @@ static void say(struct world *world, uint32_t id, const char *before, uint64_t n
 {
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, before);
     text_add_u64(&line, number);
     text_add(&line, middle);
@@ -237,7 +236,6 @@ void election_vote(struct world *world, uint32_t id, uint32_t by, const struct b
     const char *denied = vote_denied(world, id, by, request);
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, denied != NULL ? "Failover auth denied to " : "Failover auth granted to ");
     cluster_name_add(&line, request->name);
     text_add(&line, denied != NULL ? denied : " for epoch ");

@@ -22,7 +22,6 @@ static void moved(struct query *query, uint32_t slot, uint32_t to)
 {
     char words[80];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "MOVED ");
     text_add_u64(&text, slot);
     text_add_char(&text, ' ');

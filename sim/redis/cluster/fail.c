@@ -67,7 +67,6 @@ static void say(struct world *world, uint32_t id, const char *before, uint32_t a
 {
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, before);
     cluster_name_add(&line, node_at(world, cluster_of(world, id), about)->name);
     text_add(&line, after);

@@ -155,7 +155,6 @@ void redis_cluster_failover(struct query *query)
     enum manual_way way = query_is(query, 2, "FORCE")      ? MANUAL_FORCE
                           : query_is(query, 2, "TAKEOVER") ? MANUAL_TAKEOVER
                                                            : MANUAL_AGREED;
-    text_clear(&why);
     text_add(&why, "");
     if (cluster_asked(query) == NULL)
         return;

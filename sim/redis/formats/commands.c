@@ -10,7 +10,6 @@ static void line(struct output *output, char sign, uint64_t number)
 {
     char letters[32];
     struct text text = TEXT(letters);
-    text_clear(&text);
     text_add_char(&text, sign);
     text_add_u64(&text, number);
     text_add(&text, "\r\n");
@@ -44,7 +43,6 @@ void resp_time(struct output *output, uint64_t time_ms)
 {
     char digits[24];
     struct text text = TEXT(digits);
-    text_clear(&text);
     text_add_u64(&text, time_ms);
     resp_word(output, (struct string){digits, (uint32_t)text.used});
 }

@@ -22,7 +22,6 @@ static void aux_number(struct output *output, const char *name, uint64_t number)
 {
     char digits[24];
     struct text text = TEXT(digits);
-    text_clear(&text);
     text_add_u64(&text, number);
     aux(output, name, (struct string){digits, (uint32_t)text.used});
 }

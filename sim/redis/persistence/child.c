@@ -99,7 +99,6 @@ static void child_fail(struct world *world, uint32_t id, unsigned which, const c
     struct child *child = &store_at(world, id)->children[which];
     char words[120];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, child->type == CHILD_RDB ? "Write error saving DB on disk(rdbSaveRio): "
                                              : "Write error writing append only file on disk: ");
     text_add(&line, why);

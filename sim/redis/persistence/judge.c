@@ -12,7 +12,6 @@
 static void refuse(struct store *store, const char *a, const char *b, const char *c)
 {
     struct text line = TEXT(store->load.words);
-    text_clear(&line);
     text_add(&line, a);
     text_add(&line, b);
     text_add(&line, c);
@@ -52,7 +51,6 @@ static void checksum_words(struct store *store, const struct file *file)
 {
     uint64_t right = (file->mark[SNAPSHOT_POSITION] + 1) * 0x9e3779b97f4a7c15u;
     struct text line = TEXT(store->load.words);
-    text_clear(&line);
     text_add(&line, "Wrong RDB checksum expected: (");
     text_add_hex(&line, right ^ right >> 29, 16);
     text_add(&line, ") but got (");

@@ -39,7 +39,6 @@ static void log_seconds(struct world *world, uint32_t id, const char *what)
     const struct store *store = store_at(world, id);
     char words[120];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, what);
     text_add_fixed(&line, (int64_t)((world->now_ns - store->load.started_ns) / MS_NS), 3);
     text_add(&line, " seconds");
@@ -52,7 +51,6 @@ static void log_truncation(struct world *world, uint32_t id)
     const char *name = file_at(world, store->load.truncated)->name;
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, "!!! Warning: short read while loading the AOF file ");
     text_add(&line, name);
     text_add(&line, "!!!");

@@ -172,7 +172,6 @@ static uint32_t child_file(struct world *world, uint32_t id, const struct child 
 {
     char name[48];
     struct text text = TEXT(name);
-    text_clear(&text);
     text_add(&text, "temp-rewriteaof-bg-");
     text_add_u64(&text, child->pid);
     text_add(&text, ".aof");

@@ -353,7 +353,6 @@ void reply_parts(struct query *query)
     reply_array(query->reply, 1 + 2 * parts_of(row));
     char line[400];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, row->name);
     text_add(&text, " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
     reply_status(query->reply, line);

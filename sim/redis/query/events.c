@@ -97,7 +97,6 @@ static bool is_in(const char *list, const char *name)
 {
     char word[40];
     struct text text = TEXT(word);
-    text_clear(&text);
     text_add_char(&text, ' ');
     text_add(&text, name);
     text_add_char(&text, ' ');

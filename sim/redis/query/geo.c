@@ -66,7 +66,6 @@ void reply_distance(struct reply *reply, uint64_t meters, enum globe_unit unit)
     char letters[32];
     struct text text = TEXT(letters);
     uint64_t units = globe_ten_thousandths(globe_in_unit(meters, unit));
-    text_clear(&text);
     text_add_u64(&text, units / 10000);
     text_add_char(&text, '.');
     text_add_padded(&text, units % 10000, 4);

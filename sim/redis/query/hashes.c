@@ -65,7 +65,6 @@ void redis_hincrby(struct query *query)
     }
     char digits[MEMBER_DIGITS];
     struct text text = TEXT(digits);
-    text_clear(&text);
     text_add_i64(&text, number);
     const struct string words[2] = {query->words[2], {digits, (uint32_t)text.used}};
     query_edit(query, query->words[1], EDIT_HSET, words, 2, 0);

@@ -250,7 +250,6 @@ void query_edit_number(struct query *query, struct string name, enum edit_op op,
 {
     char digits[NUMBER_BYTES];
     struct text text = TEXT(digits);
-    text_clear(&text);
     text_add_i64(&text, number);
     const struct string words[2] = {{digits, (uint32_t)text.used},
                                     value == NULL ? (struct string){"", 0} : *value};

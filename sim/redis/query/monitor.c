@@ -59,7 +59,6 @@ static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint3
     struct text text = TEXT(words);
     uint64_t us = world->date_ms * 1000 + world->now_ns / US_NS;
     uint32_t peer = connection == 0 ? 0 : tcp_peer(world, connection, id);
-    text_clear(&text);
     text_add_char(&text, '+');
     text_add_u64(&text, us / 1000000);
     text_add_char(&text, '.');

@@ -121,7 +121,6 @@ static void refuse_count(struct query *query)
 {
     char words[80];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "ERR wrong number of arguments for '");
     text_add_lower(&text, query->row->name);
     text_add(&text, "' command");
@@ -302,7 +301,6 @@ static bool is_elsewhere_only(const struct string *words, uint32_t count, struct
     char name[64];
     struct text text = TEXT(name);
     text_clear(here);
-    text_clear(&text);
     text_add(&text, words[0].at);
     if (row == NULL) {
         text_add(here, SIMULATED);

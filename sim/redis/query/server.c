@@ -201,7 +201,6 @@ static void debug_populate(struct query *query)
         key_names_expect(world, (uint32_t)count);
     for (int64_t i = 0; i < count && world->region.full == 0; i++) {
         struct text text = TEXT(name), words_of_value = TEXT(value);
-        text_clear(&text);
         text_add(&text, query->count > 3 ? query->words[3].at : "key");
         text_add_char(&text, ':');
         text_add_i64(&text, i);

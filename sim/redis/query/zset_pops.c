@@ -15,7 +15,6 @@ static void log_as(struct query *query, const struct pop *pop, struct string key
 {
     char digits[24];
     struct text text = TEXT(digits);
-    text_clear(&text);
     text_add_u64(&text, count);
     const struct string words[] = {
         string_of(pop->most ? "ZPOPMAX" : "ZPOPMIN"), key, {digits, (uint32_t)text.used}};

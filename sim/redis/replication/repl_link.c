@@ -17,7 +17,6 @@ static void say(struct world *world, uint32_t id, const char *words, uint32_t ma
 {
     char line[150];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, words);
     if (master != 0)
         repl_address_add(&text, world, master);
@@ -138,7 +137,6 @@ static void ping_refused(struct world *world, uint32_t id, enum resp_type type)
                                                 : "LOADING Redis is loading the dataset in memory";
     char words[120];
     struct text text = TEXT(words);
-    text_clear(&text);
     text_add(&text, "Error reply to PING from master: '-");
     text_add(&text, why);
     text_add(&text, "'");

@@ -22,7 +22,6 @@ bool repl_transfer_begin(struct world *world, uint32_t id, const struct message 
     struct repl *repl = repl_of(world, id);
     char name[48];
     struct text text = TEXT(name);
-    text_clear(&text);
     text_add(&text, "temp-");
     text_add_u64(&text, clock_s(world));
     text_add_char(&text, '.');

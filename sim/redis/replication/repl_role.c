@@ -34,7 +34,6 @@ static void shift_id(struct world *world, uint32_t id)
     repl->replid2 = repl->replid;
     repl->second_offset = repl->offset;
     repl->replid = repl_new_id(world, id);
-    text_clear(&text);
     text_add(&text, "Setting secondary replication ID to ");
     repl_id_add(&text, repl->replid2);
     text_add(&text, ", valid up to offset: ");

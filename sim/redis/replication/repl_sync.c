@@ -31,7 +31,6 @@ static void say(struct world *world, uint32_t id, const char *before, const stru
 {
     char words[150];
     struct text line = TEXT(words);
-    text_clear(&line);
     text_add(&line, before);
     repl_address_add(&line, world, replica->component);
     text_add(&line, after);

@@ -90,7 +90,6 @@ static void waiter_log(struct world *world, uint32_t id, const struct waiter *wa
 {
     char line[120];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, "WAIT ");
     text_add_u64(&text, waiter->replicas);
     text_add(&text, ": ");

@@ -17,7 +17,6 @@ static void say(struct world *world, uint32_t id, const char *words, const char 
     uint32_t target = takeover_of(world, id)->target;
     char line[150];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, "FAILOVER to ");
     if (target != 0)
         repl_address_add(&text, world, target);
@@ -84,7 +83,6 @@ void takeover_check(struct world *world, uint32_t id)
     char line[100];
     struct text text = TEXT(line);
     takeover->target = target;
-    text_clear(&text);
     text_add(&text, "Failover target ");
     repl_address_add(&text, world, target);
     text_add(&text, " is synced, failing over.");
@@ -107,7 +105,6 @@ bool takeover_asked(struct world *world, uint32_t id, uint64_t replid)
     struct repl *repl = &store_at(world, id)->repl;
     char line[100];
     struct text text = TEXT(line);
-    text_clear(&text);
     text_add(&text, "Failover request received for replid ");
     repl_id_add(&text, replid);
     text_add_char(&text, '.');

@@ -162,7 +162,6 @@ static void losses_find(struct oncall *oncall)
     for (uint32_t i = 0; i < oncall->lost_count; i++) {
         char number[40];
         struct text text = TEXT(number);
-        text_clear(&text);
         text_add_grouped(&text, (uint64_t)oncall->lost[i].count);
         snprintf(oncall->lost[i].words, sizeof oncall->lost[i].words,
                  call_words(oncall, WORD_CALL_LOST_THEN), number);

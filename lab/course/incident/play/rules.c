@@ -157,7 +157,6 @@ uint32_t rules_part(const struct world *world, const struct command *command)
     char name[NAME_BYTES];
     struct text part = TEXT(name);
     const char *words = command_word(command, 1);
-    text_clear(&part);
     text_add_bytes(&part, words, strcspn(words, ".="));
     return component_find(world, name);
 }

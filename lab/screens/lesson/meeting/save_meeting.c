@@ -181,7 +181,6 @@ bool save_note(struct model *model, const char *words)
     if (flow_active(model) && meeting_of(model)->on)
         snprintf(kept.lesson, sizeof kept.lesson, "%s", flow_of(model)->lesson->id);
     struct text text = TEXT(kept.words);
-    text_clear(&text);
     text_add(&text, words);
     bool taken = progress_note(model->progress, &kept, wall_ms(model));
     save_trouble(model);

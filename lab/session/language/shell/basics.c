@@ -31,7 +31,6 @@ static void run_cd(struct job *job)
     char path[sizeof job->shell->directory], name[NAME_BYTES];
     struct text text = TEXT(path);
     const char *to = job_word(job, 1), *at = to + (*to == '~');
-    text_clear(&text);
     text_add(&text, *to == '/' ? "" : *to && *to != '~' ? directory_of(job) : "/root");
     text.used -= text.used == 1;
     for (size_t bytes; *(at += strspn(at, "/")); at += bytes) {

@@ -160,7 +160,6 @@ static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t d
 {
     struct text line = TEXT(job->shell->line);
     job_skip(job, from);
-    text_clear(&line);
     text_add(&line, "tell ");
     text_add(&line, job_name(job, id));
     text_add(&line, " -n ");
@@ -180,7 +179,6 @@ static void asker_place(struct job *job, uint32_t id)
     struct job sed = *job;
     char script[120];
     struct text text = TEXT(script);
-    text_clear(&text);
     text_add(&text, "s/addr=127.0.0.1:50788 laddr=127.0.0.1:/addr=");
     if (job->machine)
         text_add_ip(&text, tcp_address(job->world, job->machine));

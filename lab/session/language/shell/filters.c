@@ -43,7 +43,6 @@ static bool pattern_take(struct shell_filter *grep, const char *words, bool fixe
     struct text pattern = TEXT(grep->pattern);
     regex_t regex;
     grep->extended = grep->extended && !fixed;
-    text_clear(&pattern);
     text_add(&pattern, !whole ? "" : grep->extended ? "\\<(" : "\\<\\(");
     for (; *words; words++) {
         if (fixed && strchr(".[\\*^$", *words))

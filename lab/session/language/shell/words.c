@@ -159,7 +159,6 @@ void job_refuses(struct job *job, const char *en, const char *ko, const char *a,
 void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from)
 {
     struct text line = TEXT(job->shell->line);
-    text_clear(&line);
     text_add(&line, verb); /* first: it may be one of the job's words */
     job_skip(job, from);
     text_add_char(&line, ' ');
