@@ -23,11 +23,6 @@ struct branch {
     uint32_t mark_count;
 };
 
-static bool korean(const struct session *session)
-{
-    return session->options.language == LANGUAGE_KO;
-}
-
 /* --- names ------------------------------------------------------------------------------------ */
 
 static struct branch_head *here(struct session *session)
@@ -281,16 +276,16 @@ static void line_add(const struct session *session, struct text *text,
 {
     text_printf(text, "%s %-12s ", present ? ">" : " ", head->name);
     if (head->from[0]) {
-        text_add(text, korean(session) ? "" : "since ");
+        text_add(text, tr(session->options.language, "since ", ""));
         clock_add(text, head->from_ns, 3);
-        text_add(text, korean(session) ? "에 갈라짐: " : " from ");
+        text_add(text, tr(session->options.language, " from ", "에 갈라짐: "));
         text_add(text, head->from);
     } else {
-        text_add(text, korean(session) ? "처음부터" : "from the beginning");
+        text_add(text, tr(session->options.language, "from the beginning", "처음부터"));
     }
-    text_add(text, korean(session) ? ", " : ", to ");
+    text_add(text, tr(session->options.language, ", to ", ", "));
     clock_add(text, end_ns, 3);
-    text_add(text, korean(session) ? "까지" : "");
+    text_add(text, tr(session->options.language, "", "까지"));
     if (head->first[0]) {
         text_add(text, "   ");
         text_add(text, head->first);

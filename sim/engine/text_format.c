@@ -187,7 +187,7 @@ void text_vprintf(struct text *text, const char *format, va_list list)
         format = parse_conversion(format + literal + 1, &arguments, &conversion);
         if (!append_argument(text, &conversion, *format++, &arguments)) {
             /* The remaining arguments cannot be found without this one's type. */
-            assert(!"text_printf does not support this conversion");
+            assert(false && "text_printf does not support this conversion");
             text->cut = true;
             break;
         }

@@ -16,11 +16,6 @@
 #define ROWS_MOST  200u /* of the table */
 #define NAMED_MOST 8u   /* in a sentence */
 
-static bool korean(const struct session *session)
-{
-    return session->options.language == LANGUAGE_KO;
-}
-
 /* A key may hold any bytes; a terminal gets none that would steer it. */
 static void key_add(struct text *text, const struct world *world, uint32_t key)
 {
@@ -44,7 +39,7 @@ static const char *fate(const struct session *session, uint32_t state)
         [GUEST_KEY_BACK] = {"deleted, and there again", "삭제했는데 되살아남"},
         [GUEST_KEY_UNDELETE] = {"deleted, but not on the disk yet: a power cut brings it back",
                                 "삭제했지만 아직 디스크에 없음: 정전이 나면 되살아남"}};
-    return words[state][korean(session)];
+    return words[state][session->options.language == LANGUAGE_KO];
 }
 
 static void append_key(const struct session *session, struct text_table *table,
@@ -170,8 +165,8 @@ static void survivors_add(const struct session *session, struct text *text, uint
     text_add_grouped(&first, there);
     text_add_grouped(&second, count);
     text_add_template(text,
-                      korean(session) ? "{0}: 앱이 쓴 키 {2}개 가운데 {1}개가 남아 있습니다.\n"
-                                      : "{0}: {1} of the app's {2} keys are there.\n",
+                      tr(session->options.language, "{0}: {1} of the app's {2} keys are there.\n",
+                         "{0}: 앱이 쓴 키 {2}개 가운데 {1}개가 남아 있습니다.\n"),
                       arguments);
 }
 
@@ -229,10 +224,10 @@ static uint64_t last_fault_ns(const struct session *session, struct text *text)
     text_clear(&clock);
     clock_add(&clock, last_ns, 1);
     text_add_template(text,
-                      korean(session)
-                          ? "{0}에 난 고장 전까지 앱이 쓴 키입니다. 고장 직후를 기준으로 셉니다.\n"
-                          : "What the app had written before the fault at {0}, as it found it "
-                            "afterwards:\n",
+                      tr(session->options.language,
+                         "What the app had written before the fault at {0}, as it found it "
+                         "afterwards:\n",
+                         "{0}에 난 고장 전까지 앱이 쓴 키입니다. 고장 직후를 기준으로 셉니다.\n"),
                       (const char *const[4]){time, NULL, NULL, NULL});
     return last_ns;
 }
