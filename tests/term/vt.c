@@ -125,6 +125,9 @@ static _Noreturn void become(const char *program, const struct vt_options *optio
     const char *arguments[16] = {program};
     setenv("TERM", options->term ? options->term : "xterm-256color", 1);
     setenv("LC_ALL", options->locale ? options->locale : "C.UTF-8", 1);
+    /* A late report would change what is drawn. */
+    if (options->answers == VT_ANSWERS_WIDE || options->wide)
+        setenv("OUTAGE_PROBE_MS", "600000", 1);
     unsetenv("LINES");
     unsetenv("COLUMNS");
     unsetenv("NO_COLOR");

@@ -5,14 +5,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/select.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "lab/tui/canvas/grapheme.h"
-
-enum { PATIENCE_MS = 100 };
+#include "lab/tui/term/wall.h"
 
 /* Reads "ESC [ row ; column R" out of what else is typed. */
 struct listening {
@@ -82,32 +81,27 @@ static void ask(int output)
     }
 }
 
-static int64_t now_ms(void)
-{
-    struct timespec now;
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
-
-/* Within less than a second.  On macOS poll() refuses /dev/tty. */
-static bool is_readable(int input, int within_ms)
+/* This uses select(), because poll() refuses /dev/tty on macOS. */
+static bool is_readable(int input, uint64_t deadline_ns)
 {
     fd_set readable;
-    struct timeval patience = {.tv_usec = (suseconds_t)within_ms * 1000};
-    if (input >= FD_SETSIZE)
+    int64_t left_us = (int64_t)(deadline_ns - wall_ns()) / 1000;
+    struct timeval timeout = {(time_t)(left_us / 1000000), (suseconds_t)(left_us % 1000000)};
+    if (input >= FD_SETSIZE || left_us <= 0)
         return false;
     FD_ZERO(&readable);
     FD_SET(input, &readable);
-    return select(input + 1, &readable, NULL, NULL, &patience) > 0;
+    return select(input + 1, &readable, NULL, NULL, &timeout) > 0;
 }
 
 bool probe_signs(int input, int output, uint32_t *wide, char *typed, size_t bytes, size_t *count)
 {
     struct listening listening = {.typed = typed, .typed_bytes = bytes};
     ask(output);
-    int64_t deadline_ms = now_ms() + PATIENCE_MS, now = now_ms();
-    while (listening.reports < GRAPHEME_SIGNS && now < deadline_ms &&
-           is_readable(input, (int)(deadline_ms - now))) {
+    const char *setting = getenv("OUTAGE_PROBE_MS");
+    uint64_t timeout_ns = (setting ? strtoull(setting, NULL, 10) : 100) * 1000000;
+    uint64_t deadline_ns = wall_ns() + timeout_ns;
+    while (listening.reports < GRAPHEME_SIGNS && is_readable(input, deadline_ns)) {
         char answer[256];
         unsigned before = listening.reports;
         ssize_t got = read(input, answer, sizeof answer);
@@ -115,9 +109,8 @@ bool probe_signs(int input, int output, uint32_t *wide, char *typed, size_t byte
             break;
         for (ssize_t i = 0; i < got; i++)
             listen_to(&listening, answer[i]);
-        now = now_ms();
         if (listening.reports > before) /* someone who types is not an answer */
-            deadline_ms = now + PATIENCE_MS;
+            deadline_ns = wall_ns() + timeout_ns;
     }
     keep_typed(&listening, listening.held, listening.held_count);
     *count = listening.typed_count;
