@@ -347,7 +347,7 @@ static void wrong_settings_are_errors(void **unused)
     (void)unused;
     static const struct {
         const char *line;
-        unsigned error;
+        const struct error_code *error;
     } rows[] = {{"add client c on app-1 to=db op=set", ERROR_CLIENT_NO_STORE},
                 {"add client c on app-1 to=cache op=select", ERROR_CLIENT_NO_STORE},
                 {"add client c on app-1 to=cache maximumPoolSize=5", ERROR_CLIENT_NO_SQL},

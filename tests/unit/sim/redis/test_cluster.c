@@ -205,7 +205,7 @@ static void mistakes_are_told(void **unused)
 {
     static const struct {
         const char *line;
-        unsigned error;
+        const struct error_code *error;
     } rows[] = {
         {"cluster create n1,n2", ERROR_CLUSTER_FEW},
         {"cluster create n1,n2,nobody", ERROR_NOTHING_NAMED},
