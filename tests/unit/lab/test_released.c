@@ -33,7 +33,7 @@ static void assert_says(const char *words)
 static struct where released_copy(void)
 {
     struct where place = place_make();
-    shell(&place, "cp -r \"$OUTAGE_SOURCE\"/tests/released/* .");
+    shell(&place, "find \"$OUTAGE_SOURCE\"/tests/released -maxdepth 1 -type f -exec cp -t . {} +");
     return place;
 }
 
@@ -224,11 +224,13 @@ static void what_outage_new_wrote_still_passes_the_check(void **state)
 {
     (void)state;
     struct where place = released_copy();
+    shell(&place, "cp -r \"$OUTAGE_SOURCE\"/tests/released/authored-0.6.0 .");
     outage(&place,
            "check --seeds 1 --lang en authored-0.6.0/lessons/19-mine "
            "authored-0.6.0/on-call/13-mine authored-0.6.0/briefs/mine",
            0);
     assert_says("3 passed, 0 failed");
+    shell(&place, "rm -r authored-0.6.0");
     place_remove(&place);
 }
 

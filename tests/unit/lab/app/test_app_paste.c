@@ -133,8 +133,8 @@ static void a_paste_past_the_limit_runs_nothing(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     static char text[PASTE_BYTES + 2];
-    memset(text, '\r', sizeof text - 1);
-    memcpy(text, "kill cache", 10);
+    strcpy(text, "kill cache");
+    memset(text + strlen(text), '\r', sizeof text - 1 - strlen(text));
     open_sandbox(lab);
     type(lab, ":");
     paste(lab, text);

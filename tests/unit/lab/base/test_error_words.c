@@ -9,7 +9,6 @@
 #include <cmocka.h>
 
 #include "lab/base/errors.h"
-#include "lab/base/errors.h"
 #include "sim/sim.h"
 
 static void sentence(const struct error *error, enum language language, char words[400])
