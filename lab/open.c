@@ -10,7 +10,7 @@
 #include "lab/app/linked.h"
 #include "lab/course/brief/brief.h"
 #include "lab/screens.h"
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/version.h"

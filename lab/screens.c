@@ -1,7 +1,7 @@
 /* The table of screens. */
 #include "lab/screens.h"
 
-#include "lab/screens/lesson/check_cut.h"
+#include "lab/screens/lesson/steps/check_cut.h"
 #include "lab/screens/lesson/meeting/guest.h"
 
 /* Home is the first.  Enter on a part opens the first screen that is made for it, so `part`, which

@@ -8,7 +8,7 @@
 #include "lab/screens/found/screen.h"
 #include "lab/screens/home/screen.h"
 #include "lab/screens/ladder/screen.h"
-#include "lab/screens/lesson/screen.h"
+#include "lab/screens/lesson/steps/screen.h"
 #include "lab/screens/life/screen.h"
 #include "lab/screens/limit/screen.h"
 #include "lab/screens/on_call/screen.h"

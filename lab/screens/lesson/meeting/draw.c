@@ -1,13 +1,13 @@
 /* A meeting's own screens: who and which questions before it, and one sentence each. */
 #include "lab/app/figures.h"
-#include "lab/screens/lesson/flow.h"
-#include "lab/screens/lesson/guesses.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/steps/guesses.h"
 #include "lab/screens/lesson/meeting/meeting.h"
-#include "lab/screens/lesson/page.h"
-#include "lab/screens/lesson/pictures/picture.h"
+#include "lab/screens/lesson/steps/page.h"
+#include "lab/app/pictures/picture.h"
 #include "lab/screens/lesson/words.h"
 #include "lab/app/view/draw.h"
-#include "lab/screens/lesson/screen.h"
+#include "lab/screens/lesson/steps/screen.h"
 
 #define NAME_COLUMNS 18
 #define NAME_CELLS   8

@@ -2,13 +2,13 @@
  */
 #include <string.h>
 
-#include "lab/screens/lesson/guesses.h"
+#include "lab/screens/lesson/steps/guesses.h"
 #include "lab/screens/lesson/meeting/meeting.h"
-#include "lab/screens/lesson/page.h"
+#include "lab/screens/lesson/steps/page.h"
 #include "lab/screens/lesson/words.h"
 #include "lab/tui/term/host.h"
 #include "lab/app/view/draw.h"
-#include "lab/screens/lesson/screen.h"
+#include "lab/screens/lesson/steps/screen.h"
 
 #define NUMBER_COLUMNS 30
 #define LARGER_COLUMNS 26 /* more, for large digits */

@@ -8,7 +8,7 @@
 #include "lab/app/drive.h"
 #include "lab/app/for_chat.h"
 #include "lab/app/home.h"
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/tui/term/host.h"
 #include "lab/app/view/draw.h"

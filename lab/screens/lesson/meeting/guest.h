@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_MEETING_GUEST_H
 #define LAB_SCREENS_LESSON_MEETING_GUEST_H
 
-#include "lab/screens/lesson/screen.h"
+#include "lab/screens/lesson/steps/screen.h"
 
 struct chat_line;
 

@@ -6,7 +6,7 @@
 
 #include "lab/app/for_chat.h"
 #include "lab/base/paste/chat.h"
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 
 /* The questions that are still to come. */
 static void press_link(struct model *model)

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/home.h"
 #include "lab/screens/lesson/meeting/save_meeting.h"
 

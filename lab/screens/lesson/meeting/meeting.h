@@ -7,7 +7,7 @@
 #ifndef LAB_SCREENS_LESSON_MEETING_MEETING_H
 #define LAB_SCREENS_LESSON_MEETING_MEETING_H
 
-#include "lab/screens/lesson/screen.h"
+#include "lab/screens/lesson/steps/screen.h"
 
 /* --- choosing (meeting_choose.c) -------------------------------------------------------------- */
 

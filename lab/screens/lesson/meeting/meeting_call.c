@@ -2,7 +2,7 @@
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #include "lab/app/drive.h"
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/words.h"
 
 uint64_t meeting_call_ns(const struct model *model)

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "lab/app/drive.h"
-#include "lab/screens/lesson/flow.h"
-#include "lab/screens/lesson/pictures/picture.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/app/pictures/picture.h"
 #include "lab/screens/lesson/meeting/save_meeting.h"
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/words.h"

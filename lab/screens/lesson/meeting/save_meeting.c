@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/screens/lesson/flow.h"
-#include "lab/screens/lesson/save.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/save.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #define ATTEMPTS_MAX  16

@@ -1,6 +1,6 @@
 /* A meeting's screens and their keys: choosing, sentences, notes. */
-#include "lab/screens/lesson/chat.h"
-#include "lab/screens/lesson/screen.h"
+#include "lab/screens/lesson/meeting/chat.h"
+#include "lab/screens/lesson/steps/screen.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Long work goes in slices, gives what it gives at once, and Esc stops it. */
-#include "lab/screens/lesson/ours_run.h"
+#include "lab/screens/lesson/steps/ours_run.h"
 #include "tests/unit/fixtures/host_fixture.h"
 
 static struct lab *searching(const char *script, bool slices)

@@ -5,7 +5,7 @@
 #include <glob.h>
 
 #include "lab/app/figures.h"
-#include "lab/screens/lesson/ours_run.h"
+#include "lab/screens/lesson/steps/ours_run.h"
 #include "lab/app/twins.h"
 #include "lab/session/snapshot/writes.h"
 

@@ -3,7 +3,7 @@
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/app/home.h"
-#include "lab/screens/lesson/save.h"
+#include "lab/screens/lesson/flow/save.h"
 
 static uint64_t clock_ms = NOW;
 

@@ -5,7 +5,7 @@
 #include "lab/app/task.h"
 #include "lab/session/language/text_file.h"
 #include "lab/screens/brief/state.h"
-#include "lab/screens/lesson/save.h"
+#include "lab/screens/lesson/flow/save.h"
 
 static bool tries_all; /* with any word behind the program */
 

@@ -1,6 +1,6 @@
 /* Lessons 7 and 8 played by keys: what the screen counts before the decisive moment, at it and at
  * the end. */
-#include "lab/screens/lesson/pictures/picture.h"
+#include "lab/app/pictures/picture.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 
 static struct lab *open_lesson(const char *id)

@@ -2,7 +2,7 @@
  * world's metrics, and nothing is given away before a guess. */
 #include "tests/unit/fixtures/live_fixture.h"
 
-#include "lab/screens/lesson/pictures/picture.h"
+#include "lab/app/pictures/picture.h"
 
 enum { SPOF = 12, QUEUE, ALARM };
 

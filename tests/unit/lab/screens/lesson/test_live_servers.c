@@ -1,5 +1,5 @@
 /* Lessons 9 to 11 played by keys: what the pictures show is what the metrics count. */
-#include "lab/screens/lesson/pictures/picture.h"
+#include "lab/app/pictures/picture.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 
 static struct lab *open_lesson(const char *id)

@@ -1,7 +1,7 @@
 /* A meeting: who and what, its clock, notes, sentences, presenting. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 
 /* --- before it -------------------------------------------------------------------------------- */
 

@@ -3,7 +3,7 @@
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/progress_disk.h"
 
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 
 /* A meeting with one question, as keys; each line is a moment at which it may end. */
 static const char *const lines[] = {

@@ -1,7 +1,7 @@
 /* The two rounds of guesses: when there is a second, what is kept of both, who changed. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/screens/lesson/flow.h"
+#include "lab/screens/lesson/flow/flow.h"
 
 static void a_second_round_comes_where_the_guesses_differ(void **state)
 {

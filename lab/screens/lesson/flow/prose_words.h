@@ -1,0 +1,26 @@
+/*
+ * A lesson's prose, with the numbers of the run filled in.
+ */
+#ifndef LAB_SCREENS_LESSON_FLOW_PROSE_WORDS_H
+#define LAB_SCREENS_LESSON_FLOW_PROSE_WORDS_H
+
+#include "lab/app/model.h"
+
+#define PROSE_BYTES 4096
+
+/* Text without its marks, and the style of each byte. */
+struct marked {
+    char text[PROSE_BYTES];
+    uint8_t style[PROSE_BYTES];
+    size_t used;
+};
+
+void prose_mark(const struct model *model, struct marked *to, const char *words);
+void prose_add(struct text *to, const struct model *model, const char *words); /* as plain text */
+
+/* "Passed. Price: disk 7 MB": of a run of vary that passed. */
+void price_add(struct text *to, const struct model *model);
+/* "There is a way with disk 3 MB. See it?"; false when none is known. */
+bool price_add_cheaper(struct text *to, const struct model *model);
+
+#endif
