@@ -8,18 +8,20 @@
 #include "lab/app/task.h"
 
 static void add_rows(struct actions *actions, const struct model *model, const struct action *rows,
-                     enum listing line)
+                     enum listing line, enum key_group group)
 {
     for (const struct action *row = rows; row && (row->label || row->also); row++) {
         if ((row->on && !(row->on & model->screen->shows)) || (row->here && !row->here(model)))
             continue;
         if (row->also) {
-            add_rows(actions, model, row->also, line ? line : row->line);
+            add_rows(actions, model, row->also, line ? line : row->line,
+                     row->group ? row->group : group);
         } else if (actions->count < ACTIONS_MOST) {
             struct action *to = &actions->rows[actions->count++];
             *to = *row;
             to->line = row->listed ? row->listed(model) : row->line;
-            to->line = line && to->line != IN_HELP ? line : to->line;
+            to->line = line && to->line < IN_HELP ? line : to->line;
+            to->group = row->group ? row->group : group;
         }
     }
 }
@@ -27,12 +29,14 @@ static void add_rows(struct actions *actions, const struct model *model, const s
 void actions_take(struct actions *actions, const struct model *model)
 {
     actions->count = 0;
-    add_rows(actions, model, task_is_on(model) ? task_keys : model_place(model)->keys, AS_IN_ROW);
+    add_rows(actions, model, task_is_on(model) ? task_keys : model_place(model)->keys, AS_IN_ROW,
+             KEYS_SCREEN);
     if (task_is_on(model) || (model->screen->shows & SHOWS_ALONE))
         return;
     for (const struct screen *const *screen = model->screens; !model->asking && *screen; screen++)
-        add_rows(actions, model, (*screen)->offers, AS_IN_ROW);
-    add_rows(actions, model, model->asking ? keys_of_any_field : keys_of_any_screen, AS_IN_ROW);
+        add_rows(actions, model, (*screen)->offers, AS_IN_ROW, KEYS_SCREEN);
+    add_rows(actions, model, model->asking ? keys_of_any_field : keys_of_any_screen, AS_IN_ROW,
+             KEYS_SCREEN);
 }
 
 /* Up, Down and the pages, where all is seen already. */
@@ -50,7 +54,8 @@ void actions_listed(struct actions *actions, const struct model *model, uint32_t
     actions_take(actions, model);
     for (unsigned i = 0; i < actions->count; i++) {
         const struct action *row = &actions->rows[i];
-        if ((!row->useful || row->useful(model)) && !has_nothing_to_scroll(model, row, scroll_most))
+        if (row->line != UNLISTED && (!row->useful || row->useful(model)) &&
+            !has_nothing_to_scroll(model, row, scroll_most))
             actions->rows[kept++] = *row;
     }
     actions->count = kept;

@@ -7,7 +7,10 @@
 #include "lab/app/model.h"
 
 /* Where a key is listed. */
-enum listing { AS_IN_ROW, ON_LINE, IF_ROOM, IN_HELP };
+enum listing { AS_IN_ROW, ON_LINE, IF_ROOM, IN_HELP, UNLISTED };
+
+/* The heading under which help lists a key. The first is the screen's own. */
+enum key_group { KEYS_SCREEN, KEYS_TIME, KEYS_ANALYZE, KEYS_MEETING, KEYS_GENERAL, KEY_GROUPS };
 
 struct action {
     /* As the key line says it: "q", "Space", "Shift Tab", "Ctrl-L", "<-"; "1-8" is eight keys. */
@@ -20,9 +23,12 @@ struct action {
     void (*call)(struct model *model);
     void (*step)(struct model *model, int by);
     int by;
-    char second; /* a letter that does the same; 0 none */
-    bool moves;  /* a cursor: at its end the key says so */
-    unsigned on; /* of a screen's `offers`: on screens that show one of these */
+    char second;          /* a letter that does the same; 0 none */
+    bool moves;           /* a cursor: at its end the key says so */
+    unsigned on;          /* of a screen's `offers`: on screens that show one of these */
+    enum key_group group; /* On a row with `also`, this applies to the rows that have none. */
+    /* Replaces the label if the row also describes an UNLISTED one: "←→", "+ -". May be NULL. */
+    const char *shown;
     /* Each may be NULL.  The key exists now; it has something to do, and is listed; other words,
      * on a screen that scrolls so far (NULL: the row's); another listing. */
     bool (*here)(const struct model *model);

@@ -327,6 +327,34 @@ const struct action page_keys[] = {
     {"End", IN_HELP, {"to the last", "맨 아래로"}, .step = screen_step, .by = FAR, .moves = true},
     {0}};
 
+static const struct action unlisted_steps[] = {
+    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
+    {"PgUp", UNLISTED, .step = screen_step, .by = -10},
+    {"PgDn", UNLISTED, .step = screen_step, .by = 10},
+    {"Home", UNLISTED, .step = screen_step, .by = -FAR},
+    {"End", UNLISTED, .step = screen_step, .by = FAR},
+    {0}};
+
+const struct action select_keys[] = {{"Down",
+                                      ON_LINE,
+                                      {"select", "선택"},
+                                      .step = screen_step,
+                                      .by = 1,
+                                      .second = 'j',
+                                      .shown = "↑↓"},
+                                     {.also = unlisted_steps},
+                                     {0}};
+
+const struct action scroll_keys[] = {{"Down",
+                                      ON_LINE,
+                                      {"scroll", "스크롤"},
+                                      .step = screen_step,
+                                      .by = 1,
+                                      .second = 'j',
+                                      .shown = "↑↓"},
+                                     {.also = unlisted_steps},
+                                     {0}};
+
 const struct action escape_keys[] = {{"Esc", ON_LINE, {"back", "뒤로"}, .call = model_back}, {0}};
 
 /* --- everywhere ------------------------------------------------------------------------------- */

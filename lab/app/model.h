@@ -31,7 +31,8 @@ enum overlay {
     OVERLAY_SITUATION,
     OVERLAY_ANSWER,
     OVERLAY_PACKET,
-    OVERLAY_CHAT
+    OVERLAY_CHAT,
+    OVERLAY_MENU /* the keys of the screen as buttons, for a phone */
 };
 
 #define SPEED_SLOWEST    0 /* x0.01 */
@@ -124,6 +125,10 @@ struct home {
     uint32_t lesson_count;
     bool own[HOME_LESSONS]; /* the user's; by place in the list, as the next two */
     bool done[HOME_LESSONS], begun[HOME_LESSONS];
+    uint8_t step[HOME_LESSONS];  /* of a started lesson: 1 (Guess) to 5 (At work); 0 unknown */
+    bool due[HOME_LESSONS];      /* Its review is due. */
+    uint8_t topic[HOME_LESSONS]; /* index + 1 into `topics`; 0: "Your lessons" */
+    struct topics *topics;       /* of lessons/order; may be NULL */
     uint32_t go_on, review; /* place + 1 of the lesson to go on with, and of the one due; 0 none */
     uint32_t go_on_step, review_days;
     uint64_t review_due_ms;

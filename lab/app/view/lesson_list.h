@@ -1,0 +1,28 @@
+/* The parts that home shares with the screen that plans a meeting: its tabs and its lessons. */
+#ifndef LAB_APP_VIEW_LESSON_LIST_H
+#define LAB_APP_VIEW_LESSON_LIST_H
+
+#include "lab/app/model.h"
+#include "lab/tui/canvas/canvas.h"
+
+enum home_tab { TAB_LESSONS, TAB_SANDBOX, TAB_ON_CALL, TAB_DESIGN, TAB_STUDY_GROUP, HOME_TABS };
+
+/* Draws rows 0 and 1. A click on a tab presses its key, which is Esc for "Lessons". */
+void home_header(const struct model *model, struct canvas *canvas, enum home_tab current);
+
+/* All strings may be styled. */
+struct lesson_list {
+    uint32_t selected; /* an index into home.lessons; any other value selects no row */
+    /* One cell before each title. NULL shows a grey circle. */
+    const char *marks[HOME_LESSONS];
+    /* Explains the mark at the right of the row, under 120 columns. May be NULL. */
+    const char *notes[HOME_LESSONS];
+    const char *legend; /* Explains the marks in the last row, from 120 columns. May be NULL. */
+};
+
+/* Draws the lessons by topic between the page's margins, from row `top` to before row `end`. The
+ * last row counts the hidden lessons. A row's spot is its distance from the selected one. */
+void lesson_list_draw(const struct model *model, struct canvas *canvas, int top, int end,
+                      const struct lesson_list *list);
+
+#endif
