@@ -20,10 +20,7 @@ static struct cell *cell_at(const struct canvas *canvas, int row, int column)
 
 static void set_blank(struct cell *cell)
 {
-    memset(cell, 0, sizeof *cell);
-    cell->bytes[0] = ' ';
-    cell->width = 1;
-    cell->style = STYLE_PLAIN;
+    *cell = (struct cell){.bytes = " ", .width = 1, .background = cell->background};
 }
 
 bool canvas_init(struct canvas *canvas, int rows, int columns)
@@ -50,6 +47,7 @@ bool canvas_resize(struct canvas *canvas, int rows, int columns)
     canvas->rows = rows;
     canvas->columns = columns;
     canvas->large = columns >= CANVAS_LARGE_COLUMNS && rows >= CANVAS_LARGE_ROWS;
+    canvas->phone = columns < CANVAS_PHONE_COLUMNS;
     canvas_clear(canvas);
     return true;
 }
@@ -58,7 +56,7 @@ void canvas_clear(struct canvas *canvas)
 {
     struct cell *end = canvas->cells + (size_t)canvas->rows * (size_t)canvas->columns;
     for (struct cell *cell = canvas->cells; cell < end; cell++)
-        set_blank(cell);
+        *cell = (struct cell){.bytes = " ", .width = 1, .background = STYLE_BASE};
     canvas->cursor_row = -1;
     canvas->cursor_column = -1;
     canvas->scroll_most = 0;
@@ -113,15 +111,24 @@ static void put(struct canvas *canvas, int row, int column, enum style style,
         set_blank(cell + grapheme->width);
     memcpy(cell->bytes, grapheme->bytes, sizeof cell->bytes);
     cell->width = grapheme->width;
-    cell->style = (uint8_t)style;
+    cell->style = (uint8_t)(style % STYLE_BOLD);
+    cell->bold = style & STYLE_BOLD;
     cell->joined = false;
     cell->flaw = covers ? FLAW_COVERS : FLAW_NONE;
     cell->spot_kind = SPOT_NONE;
     cell->spot_value = 0;
-    if (grapheme->width == 2) {
-        memset(cell + 1, 0, sizeof *cell);
-        cell[1].style = (uint8_t)style;
-    }
+    if (grapheme->width == 2)
+        cell[1] = (struct cell){.style = cell->style, .background = cell->background, .bold = cell->bold};
+}
+
+void canvas_fill(struct canvas *canvas, int row, int column, int rows, int columns, enum style background)
+{
+    static const struct grapheme space = {" ", 1};
+    for (int y = row > 0 ? row : 0; y < row + rows && y < canvas->rows; y++)
+        for (int x = column > 0 ? column : 0; x < column + columns && x < canvas->columns; x++) {
+            put(canvas, y, x, STYLE_TEXT, &space);
+            cell_at(canvas, y, x)->background = (uint8_t)background;
+        }
 }
 
 /* `rest` had no room behind the column. */

@@ -9,28 +9,50 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* What a cell means; the terminal decides how it looks.  Nothing is said by colour alone. */
+/* The role of a cell's color; the theme decides how it looks.  Structure is grey, violet is the user,
+ * and every other color has one meaning.  Nothing is shown by color alone. */
 enum style {
-    STYLE_PLAIN,
-    STYLE_DIM, /* rules, help lines */
+    STYLE_TEXT,   /* Sentences. */
+    STYLE_STRONG, /* Titles, questions and values; always bold. */
+    STYLE_MUTED,  /* Labels and units. */
+    STYLE_YOU,    /* Keys, focus, guesses and hidden values. */
+    STYLE_FLOW,   /* Healthy traffic and data. */
+    STYLE_GOOD,   /* Right, passed, kept or recovered. */
+    STYLE_WARN,   /* Waiting or at risk. */
+    STYLE_BAD,    /* Lost or failing. */
+    STYLE_CODE,   /* Settings and commands. */
+    STYLE_LINE,   /* Borders and wires. */
+    STYLE_RAISED, /* Tracks and rules. */
+    STYLE_GRID,   /* The screen behind an overlay. */
+    STYLE_FLOW_SOFT, /* The soft styles are for sparklines. */
+    STYLE_WARN_SOFT,
+    STYLE_BAD_SOFT,
+    STYLE_BASE,    /* The screen's background, and text on a colored fill. */
+    STYLE_BAND,    /* The status bar's background. */
+    STYLE_SURFACE, /* The background of a field, a grey button or a selected row. */
+
+    /* Only the screens that are drawn with lab/tui/widgets use the following names. */
     STYLE_TITLE,
-    STYLE_STRONG,
     STYLE_SELECTED, /* reverse */
-    STYLE_SAFE,     /* on disk, running: green */
-    STYLE_RISK,     /* at risk: yellow */
-    STYLE_GONE,     /* lost, off: red */
-    STYLE_ACTION,   /* what can be pressed: cyan */
+    STYLE_GONE,     /* lost, off */
+    STYLE_ACTION,   /* what can be pressed */
     STYLE_A,        /* twins */
     STYLE_B,
-    STYLE_MOVES,     /* there and moving: blue */
-    STYLE_GUESS,     /* the nearest guess, and what a guess hides: violet */
+    STYLE_GUESS,     /* the nearest guess, and what a guess hides */
     STYLE_GUESS_DIM, /* the other guesses */
-    STYLE_COUNT
+    STYLE_COUNT,
+    STYLE_PLAIN = STYLE_TEXT,
+    STYLE_DIM = STYLE_MUTED,
+    STYLE_SAFE = STYLE_GOOD,
+    STYLE_RISK = STYLE_WARN,
+    STYLE_MOVES = STYLE_FLOW,
+
+    STYLE_BOLD = 0x20 /* A flag that can be added to any style: STYLE_BAD | STYLE_BOLD. */
 };
 
 /* What a click on a cell means.  Cells carry it, so it moves with them, and goes when they are
  * written over. */
-enum spot_kind { SPOT_NONE, SPOT_KEY, SPOT_PART, SPOT_ROW };
+enum spot_kind { SPOT_NONE, SPOT_KEY, SPOT_PART, SPOT_ROW, SPOT_TIME /* in ms */ };
 struct spot {
     enum spot_kind kind;
     int32_t value;
@@ -46,7 +68,8 @@ enum flaw { FLAW_NONE, FLAW_WORDS_CUT, FLAW_NUMBER_CUT, FLAW_COVERS };
 struct cell {
     char bytes[24]; /* one grapheme in UTF-8, NUL-ended; "" is the second half of a wide one */
     uint8_t width;  /* 1, 2; 0 second half */
-    uint8_t style;
+    uint8_t style, background; /* enum style; writing text keeps the background */
+    bool bold : 1;
     bool joined : 1; /* it goes on with the number that the cell before it holds a part of */
     unsigned flaw : 2;
     uint8_t spot_kind;
@@ -56,11 +79,14 @@ struct cell {
 /* From this size on the same is shown larger, then more. */
 #define CANVAS_LARGE_COLUMNS 120
 #define CANVAS_LARGE_ROWS    40
+#define CANVAS_PHONE_COLUMNS 80 /* A narrower screen gets the phone layout. */
 
 struct canvas {
     int rows, columns;
     struct cell *cells; /* rows * columns */
     bool large;         /* as its size says; of a part of a screen, as the screen is */
+    bool phone; /* The same for the phone layout. */
+    bool flat; /* The terminal has no grey backgrounds: 16 colors or none. */
     bool ascii;         /* signs that are not one cell wide here: frames and digits in ASCII */
     int cursor_row, cursor_column; /* -1: hidden */
     uint32_t scroll_most;          /* how far what was drawn can be scrolled */
@@ -102,6 +128,12 @@ void canvas_bar(struct canvas *canvas, int row, int column, int columns,
  * left; as text where they have no room.  Returns the column after.  Text may hold 0-9 , . % - */
 int canvas_digits(struct canvas *canvas, int row, int column, enum style style, const char *number);
 int canvas_digits_rows(const struct canvas *canvas);
+
+/* Blanks the cells of a rectangle that are on the canvas, and gives them a background. */
+void canvas_fill(struct canvas *canvas, int row, int column, int rows, int columns, enum style background);
+
+/* Where a line may break after the word that starts here.  A number keeps its unit. */
+const char *canvas_word_end(const char *word);
 
 bool canvas_is_blank(const struct canvas *canvas, int row, int column); /* from this cell on */
 /* Puts a canvas into another one, as far as it fits, with its cursor where it has one. */

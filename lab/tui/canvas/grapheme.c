@@ -136,14 +136,14 @@ const char *grapheme_next(const char *text, struct grapheme *grapheme)
     return text + size;
 }
 
-_Static_assert(GRAPHEME_SIGNS <= 32, "a set of them is a uint32_t");
+_Static_assert(GRAPHEME_SIGNS <= 64, "a set of them is a uint64_t");
 
 /* What fills boxes and bars stays apart: there, waits, over, and the empty rest of a scale. */
 const struct grapheme_sign grapheme_signs[GRAPHEME_SIGNS] = {
     {"─", "-"}, {"│", "|"}, {"┌", "+"}, {"┐", "+"}, {"└", "+"}, {"┘", "+"}, {"├", "+"},
     {"┤", "+"}, {"┬", "+"}, {"┴", "+"}, {"┼", "+"}, {"▀", "#"}, {"▄", "#"}, {"█", "#"},
     {"▓", "="}, {"▒", "="}, {"░", ":"}, {"·", "."}, {"●", "o"}, {"▁", "_"}, {"▂", "_"},
-    {"▃", "_"}, {"▅", "#"}, {"▆", "#"}, {"▇", "#"}, {"×", "x"},
+    {"▃", "_"}, {"▅", "#"}, {"▆", "#"}, {"▇", "#"}, {"×", "x"}, {"╭", "+"}, {"╮", "+"}, {"╰", "+"}, {"╯", "+"}, {"┏", "+"}, {"┓", "+"}, {"┗", "+"}, {"┛", "+"}, {"┣", "+"}, {"┫", "+"}, {"┻", "+"}, {"━", "="}, {"╸", "="}, {"╺", "="}, {"┸", "="}, {"╌", "-"}, {"┃", "|"}, {"╻", "|"}, {"╹", "|"}, {"┊", "|"}, {"▌", "|"}, {"○", "."}, {"■", "#"}, {"✓", "+"}, {"▶", ">"}, {"›", ">"}, {"→", ">"}, {"◀", "<"}, {"‹", "<"}, {"←", "<"}, {"▼", "v"}, {"↓", "v"}, {"↑", "^"},
 };
 
 /* Its place in the table; GRAPHEME_SIGNS: it has none. */
@@ -170,7 +170,7 @@ void grapheme_to_ascii(struct grapheme *grapheme)
         set_one(grapheme, '?');
 }
 
-const char *grapheme_narrow(const char *sign, uint32_t wide)
+const char *grapheme_narrow(const char *sign, uint64_t wide)
 {
     if (!wide || (unsigned char)sign[0] < 0x80)
         return sign;

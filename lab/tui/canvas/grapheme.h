@@ -21,7 +21,7 @@ const char *grapheme_next(const char *text, struct grapheme *grapheme);
 
 /* The signs of frames, large digits and bars, which some terminals draw two cells wide, and what
  * stands for each there.  Frames and digits are made of the first ones. */
-enum { GRAPHEME_SIGNS = 26, GRAPHEME_FRAME_SIGNS = 14 };
+enum { GRAPHEME_SIGNS = 59, GRAPHEME_FRAME_SIGNS = 14 };
 struct grapheme_sign {
     char sign[4], ascii[2];
 };
@@ -30,7 +30,7 @@ extern const struct grapheme_sign grapheme_signs[GRAPHEME_SIGNS];
 /* The same sign for terminals that draw those of frames two cells wide; the width stays. */
 void grapheme_to_ascii(struct grapheme *grapheme);
 /* What a terminal gets for a sign: `wide` has a bit for each of the table that is wide there. */
-const char *grapheme_narrow(const char *sign, uint32_t wide);
+const char *grapheme_narrow(const char *sign, uint64_t wide);
 
 /* Where a number that begins here ends, 42,298  1.1  00:30; `text` itself: none begins here. */
 const char *grapheme_number_end(const char *text);

@@ -84,7 +84,7 @@ static bool is_unit(const char *words)
     return false;
 }
 
-static const char *word_end(const char *word)
+const char *canvas_word_end(const char *word)
 {
     const char *end = word + strcspn(word, " \n");
     bool number = end > word && end[-1] >= '0' && end[-1] <= '9';
@@ -103,7 +103,7 @@ int canvas_wrap(const char *text, int width, canvas_line *line, void *user)
             continue;
         }
         const char *word = text + strspn(text, " ");
-        const char *end = word_end(word);
+        const char *end = canvas_word_end(word);
         if (line_is_open &&
             wrapping.width + (int)(word - text) + width_until(word, end) > wrapping.most) {
             end_line(&wrapping); /* the blanks between the lines go */

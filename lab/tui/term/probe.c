@@ -20,7 +20,7 @@ struct listening {
     char *typed;
     size_t typed_bytes, typed_count;
     unsigned reports; /* one for each sign, in their order */
-    uint32_t wide;
+    uint64_t wide;
 };
 
 static void keep_typed(struct listening *listening, const char *bytes, size_t count)
@@ -44,7 +44,7 @@ static void take_report(struct listening *listening)
     listening->held[listening->held_count] = '\0';
     const char *column = strchr(listening->held, ';');
     if (listening->reports < GRAPHEME_SIGNS && (!column || strcmp(column, ";2") != 0))
-        listening->wide |= (uint32_t)1 << listening->reports;
+        listening->wide |= (uint64_t)1 << listening->reports;
     listening->reports++;
     listening->held_count = 0;
 }
@@ -94,7 +94,7 @@ static bool is_readable(int input, uint64_t deadline_ns)
     return select(input + 1, &readable, NULL, NULL, &timeout) > 0;
 }
 
-bool probe_signs(int input, int output, uint32_t *wide, char *typed, size_t bytes, size_t *count)
+bool probe_signs(int input, int output, uint64_t *wide, char *typed, size_t bytes, size_t *count)
 {
     struct listening listening = {.typed = typed, .typed_bytes = bytes};
     ask(output);

@@ -13,6 +13,6 @@
  * cell, a bit each.  Returns false when the terminal does not say where its cursor is.
  * The terminal reads key by key without echo; `input` is non-blocking.  What was typed meanwhile is
  * kept: *count bytes of at most `bytes` in `typed`. */
-bool probe_signs(int input, int output, uint32_t *wide, char *typed, size_t bytes, size_t *count);
+bool probe_signs(int input, int output, uint64_t *wide, char *typed, size_t bytes, size_t *count);
 
 #endif

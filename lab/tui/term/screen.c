@@ -29,7 +29,7 @@ static struct {
     struct termios before;
     struct canvas shown; /* what the terminal shows */
     bool send_all, ascii, suspended, mouse, lent;
-    uint32_t wide;    /* signs that are not one cell wide here, as in grapheme_signs */
+    uint64_t wide;    /* signs that are not one cell wide here, as in grapheme_signs */
     char typed[4096]; /* while the terminal was asked; from typed_from on not read yet */
     size_t typed_count, typed_from;
     attr_t attributes[STYLE_COUNT];

@@ -1,0 +1,55 @@
+/* The header and the margins of home, lessons and meetings. */
+#include "lab/app/view/page.h"
+
+struct rect page_body(const struct canvas *canvas, bool has_steps)
+{
+    int margin = canvas->large ? 3 : 1, top = canvas->large || (canvas->phone && has_steps) ? 3 : 2;
+    return (struct rect){top, margin, canvas->rows - top - !canvas->phone, canvas->columns - 2 * margin};
+}
+
+static bool shows_key(const struct page_header *header, int index)
+{
+    return !header->steps && header->tabs[index].key && index != header->current && ui_width(header->tabs[index].key) == 1;
+}
+
+/* Draws right-aligned tabs with a heavy rule under the current one, and returns their first column. */
+static int draw_tabs(struct canvas *canvas, int row, int end, const struct page_header *header)
+{
+    const char *gap = !header->steps ? "   " : canvas->large ? "  ›  " : " › ";
+    int start = end + ui_width(gap);
+    for (int i = 0; i < header->tab_count; i++)
+        start -= ui_width(header->tabs[i].label) + 2 * shows_key(header, i) + ui_width(gap);
+    int column = start = ui_max(0, start);
+    for (int i = 0; i < header->tab_count; i++) {
+        const struct page_tab *tab = &header->tabs[i];
+        enum style style = i == header->current ? STYLE_YOU | STYLE_BOLD : header->steps && i > header->current ? STYLE_MUTED : STYLE_TEXT;
+        int first = column = ui_text(canvas, row, column, 0, STYLE_LINE, i ? gap : "");
+        if (shows_key(header, i))
+            column = ui_text(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, tab->key) + 1;
+        column = ui_text(canvas, row, column, 0, style, tab->label);
+        if (i == header->current)
+            ui_repeat(canvas, row + 1, first, column - first, STYLE_YOU, "━");
+        if (tab->key)
+            canvas_spot(canvas, row, first, 1, column - first, spot_key(tab->key));
+    }
+    return start;
+}
+
+struct rect page_header(struct canvas *canvas, const struct page_header *header)
+{
+    struct rect body = page_body(canvas, header->steps);
+    int tab_row = canvas->phone && header->steps, end = body.column + body.columns;
+    ui_rule(canvas, tab_row + 1, body.column, body.columns);
+    int tabs = header->tab_count ? draw_tabs(canvas, tab_row, end - tab_row, header) : end;
+    int limit = header->tab_count && !tab_row ? tabs - 2 : ui_right(canvas, 0, end, STYLE_MUTED, header->right) - (header->right ? 2 : 0);
+    const char *prefix = !header->title ? UI_YOU("outage") : canvas->phone ? UI_YOU("‹") " " : canvas->large ? UI_YOU("outage") " / " : "";
+    int column = ui_text(canvas, 0, body.column, limit, STYLE_LINE, prefix);
+    /* The note says where the learner is, so a long title gives way to it. */
+    const char *note = UI_FIT(limit - column - (header->title ? 20 : 3), header->note);
+    int note_columns = *note ? ui_width(note) + 2 : 0;
+    column = ui_text_ellipsis(canvas, 0, column, limit - note_columns, STYLE_STRONG, header->title);
+    ui_text(canvas, 0, ui_min(column + 3, limit - ui_width(note)), limit, STYLE_MUTED, note);
+    if (canvas->phone && header->title)
+        canvas_spot(canvas, 0, 0, 1, body.column + 2, spot_key("Esc"));
+    return body;
+}

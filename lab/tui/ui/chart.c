@@ -1,0 +1,299 @@
+/* Sparklines, charts, the timeline and the guess bar, which share their ticks and markers. */
+#include "lab/tui/ui/chart.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/engine/text.h"
+
+#define NS_PER_MS     INT64_C(1000000)
+#define NS_PER_SECOND (1000 * NS_PER_MS)
+#define NS_PER_MINUTE (60 * NS_PER_SECOND)
+#define LABEL_BYTES   64
+
+/* Maps the values from `min` to `max` onto columns. */
+struct axis {
+    int column, columns;
+    int64_t min, max;
+};
+
+static int axis_column(const struct axis *axis, int64_t value)
+{
+    if (value <= axis->min || axis->max <= axis->min)
+        return axis->column;
+    double share = value >= axis->max ? 1 : (double)(value - axis->min) / (double)(axis->max - axis->min);
+    return axis->column + (int)(share * (axis->columns - 1) + 0.5);
+}
+
+int64_t ui_round_up(int64_t value)
+{
+    int64_t power = 1;
+    while (power < INT64_MAX / 100 && 5 * power < value)
+        power *= 10;
+    return value <= power ? power : value <= 2 * power ? 2 * power : 5 * power;
+}
+
+static void format_in_unit(char *to, size_t bytes, int64_t time_ns, int64_t unit_ns, enum language language)
+{
+    struct text text = {to, bytes, 0, false};
+    text_add_decimal(&text, (time_ns + unit_ns / 20) / (unit_ns / 10), 1);
+    text_add(&text, unit_ns == NS_PER_MS ? " ms" : unit_ns == NS_PER_SECOND ? tr(language, " s", "초") : tr(language, " min", "분"));
+}
+
+void ui_format_time(char *to, size_t bytes, uint64_t time_ns, enum language language)
+{
+    int64_t ns = (int64_t)(time_ns < INT64_MAX / 2 ? time_ns : INT64_MAX / 2);
+    format_in_unit(to, bytes, ns, ns && ns < NS_PER_SECOND ? NS_PER_MS : ns >= 10 * NS_PER_MINUTE ? NS_PER_MINUTE : NS_PER_SECOND, language);
+}
+
+/* --- ticks and markers ------------------------------------------------------------------------ */
+
+/* Centers a label on its tick unless it would touch the one before or pass `end`, and returns the
+ * first column that the next label may use. */
+static int tick_label(struct canvas *canvas, int row, const struct axis *axis, int64_t value, const char *label, int free_from, int end)
+{
+    int width = ui_width(label);
+    int column = ui_min(ui_max(axis->column, axis_column(axis, value) - width / 2), axis->column + axis->columns - width);
+    if (column < free_from || column + width > end)
+        return free_from;
+    return ui_text(canvas, row, column, 0, STYLE_MUTED, label) + 2;
+}
+
+static void time_ticks(struct canvas *canvas, int row, const struct axis *axis, enum language language)
+{
+    int64_t span = axis->max - axis->min, wanted = span / ui_max(1, ui_min(9, axis->columns / 10));
+    int64_t unit = span < 2 * NS_PER_SECOND ? NS_PER_MS : span > 10 * NS_PER_MINUTE ? NS_PER_MINUTE : NS_PER_SECOND;
+    int64_t step = ui_round_up((wanted + unit - 1) / unit) * unit;
+    if (step == 50 * NS_PER_SECOND)
+        step = wanted <= 30 * NS_PER_SECOND ? 30 * NS_PER_SECOND : NS_PER_MINUTE;
+    int free_from = axis->column;
+    for (int64_t time = (axis->min + step - 1) / step * step; time <= axis->max; time += step) {
+        char label[LABEL_BYTES];
+        format_in_unit(label, sizeof label, time, unit, language);
+        free_from = tick_label(canvas, row, axis, time, label, free_from, axis->column + axis->columns);
+    }
+}
+
+/* The ways to label a marker, from the best to the worst. */
+enum { LONG_RIGHT, LONG_LEFT, SHORT_RIGHT, SHORT_LEFT, UNLABELLED, PLACEMENTS };
+
+struct placed_marker {
+    const struct ui_marker *marker;
+    int column;
+    int score[PLACEMENTS], previous[PLACEMENTS]; /* Of the best layout up to here; -1: none. */
+};
+
+static const char *placement_label(const struct placed_marker *placed, int placement)
+{
+    return placement == UNLABELLED ? NULL : placement <= LONG_LEFT ? placed->marker->label : placed->marker->short_label;
+}
+
+/* The columns that a label takes on one side of its triangle, with the spaces around it. */
+static int placement_reach(const struct placed_marker *placed, int placement, bool left)
+{
+    int width = ui_width(placement_label(placed, placement));
+    return width && (placement % 2 == 1) == left ? width + 2 : 0;
+}
+
+static int by_value(const void *a, const void *b)
+{
+    const struct ui_marker *first = ((const struct placed_marker *)a)->marker, *second = ((const struct placed_marker *)b)->marker;
+    return first->at != second->at ? (first->at > second->at ? 1 : -1) : (first > second) - (first < second);
+}
+
+/* Finds the layout that shows the most labels, by dynamic programming from left to right. */
+static void score_placements(struct placed_marker *placed, int count, int left, int right)
+{
+    static const int points[PLACEMENTS] = {21, 20, 15, 14, 0};
+    for (int i = 0; i < count; i++)
+        for (int p = 0; p < PLACEMENTS; p++) {
+            int start = placed[i].column - placement_reach(&placed[i], p, true);
+            bool fits = p == UNLABELLED || (ui_width(placement_label(&placed[i], p)) && start + 1 >= left && placed[i].column + placement_reach(&placed[i], p, false) <= right);
+            placed[i].score[p] = fits && i == 0 ? points[p] : -1;
+            for (int q = 0; fits && i > 0 && q < PLACEMENTS; q++) {
+                const struct placed_marker *before = &placed[i - 1];
+                if (before->score[q] >= 0 && before->column + placement_reach(before, q, false) < start && before->score[q] + points[p] > placed[i].score[p]) {
+                    placed[i].score[p] = before->score[q] + points[p];
+                    placed[i].previous[p] = q;
+                }
+            }
+        }
+}
+
+/* Labels may extend to the column `left`, which can be before the axis. */
+static void draw_markers(struct canvas *canvas, int row, const struct axis *axis, int left, const struct ui_marker *markers, int count)
+{
+    struct placed_marker placed[UI_MAX_MARKERS] = {0};
+    int right = axis->column + axis->columns, best = UNLABELLED;
+    count = ui_min(count, ui_min(UI_MAX_MARKERS, axis->columns));
+    if (count < 1)
+        return;
+    for (int i = 0; i < count; i++)
+        placed[i].marker = &markers[i];
+    qsort(placed, (size_t)count, sizeof *placed, by_value);
+    for (int i = 0; i < count; i++) /* Markers of the same column move apart. */
+        placed[i].column = ui_min(ui_max(axis_column(axis, placed[i].marker->at), i ? placed[i - 1].column + 1 : 0), right - count + i);
+    score_placements(placed, count, left, right);
+    for (int p = 0; p < PLACEMENTS; p++)
+        best = placed[count - 1].score[p] > placed[count - 1].score[best] ? p : best;
+    for (int i = count - 1; i >= 0; best = placed[i--].previous[best]) {
+        const char *label = placement_label(&placed[i], best);
+        enum style style = placed[i].marker->style;
+        int start = placed[i].column - placement_reach(&placed[i], best, true);
+        if (label) {
+            start += best % 2 == 0;
+            canvas_fill(canvas, row, ui_max(start, left), 1, ui_width(label) + 2 - (start < left), STYLE_BASE);
+            ui_text(canvas, row, start + 1, 0, style, label);
+        }
+        canvas_write(canvas, row, placed[i].column, 0, style, "▼");
+    }
+}
+
+/* --- series ----------------------------------------------------------------------------------- */
+
+/* Returns the index of the worst sample in a column, or -1. */
+static int column_sample(const struct ui_series *series, int column, int columns)
+{
+    int64_t span = ui_max(series->span, series->count);
+    int first = (int)(column * span / columns), end = (int)((column + 1) * span / columns), worst = -1;
+    for (int i = first; i < ui_min(series->count, ui_max(end, first + 1)); i++) {
+        int64_t value = series->values[i];
+        if (value != UI_NO_VALUE && (worst < 0 || (series->low_is_worse ? value < series->values[worst] : value > series->values[worst])))
+            worst = i;
+    }
+    return worst;
+}
+
+static enum style sample_style(const struct ui_series *series, int index)
+{
+    enum style style = series->styles ? (enum style)series->styles[index] : series->style;
+    return style ? style : STYLE_FLOW;
+}
+
+static int scaled(int64_t value, int64_t max, int steps)
+{
+    return value <= 0 ? 0 : value >= max ? steps : (int)((double)value / (double)max * steps + 0.5);
+}
+
+void ui_sparkline(struct canvas *canvas, int row, int column, int columns, const struct ui_series *series)
+{
+    static const char *const eighths[] = {"▁", "▁", "▂", "▃", "▄", "▅", "▆", "▇"};
+    for (int i = 0; i < columns; i++) {
+        int sample = column_sample(series, i, columns);
+        if (sample < 0)
+            continue;
+        int64_t value = series->values[sample];
+        enum style style = sample_style(series, sample);
+        if (value > 0)
+            style = style == STYLE_BAD ? STYLE_BAD_SOFT : style == STYLE_WARN ? STYLE_WARN_SOFT : STYLE_FLOW_SOFT;
+        else if (style != STYLE_BAD || !(series->styles || series->low_is_worse))
+            style = STYLE_LINE;
+        canvas_write(canvas, row, column + i, 0, style, eighths[scaled(value, series->max, 7)]);
+    }
+}
+
+static void draw_bars(struct canvas *canvas, struct rect plot, const struct ui_chart *chart, int64_t max)
+{
+    for (int i = 0, previous = -1; i < plot.columns; i++) {
+        int sample = column_sample(&chart->series, i, plot.columns), axis_row = plot.row + plot.rows;
+        if (sample < 0 || chart->series.values[sample] <= 0 || (chart->one_bar_per_sample && sample == previous))
+            continue;
+        previous = sample;
+        int halves = scaled(chart->series.values[sample], max, 2 * plot.rows);
+        enum style style = sample_style(&chart->series, sample);
+        canvas_write(canvas, axis_row, plot.column + i, 0, style, halves ? "┸" : "━");
+        for (int row = 1; row <= halves / 2; row++)
+            canvas_write(canvas, axis_row - row, plot.column + i, 0, style, halves > 2 * row ? "┃" : "╻");
+        if (chart->series.values[sample] > max)
+            canvas_write(canvas, plot.row, plot.column + i, 0, style, "↑");
+    }
+}
+
+/* A gridline's value has one significant digit, or is 1.5 or 2.5 times a power of ten. */
+static int64_t gridline_step(const struct ui_series *series, int intervals)
+{
+    int64_t max = series->max, power = 1;
+    for (int i = 0; series->max <= 0 && i < series->count; i++)
+        max = series->values[i] > max ? series->values[i] : max;
+    int64_t step = max > 0 ? (max - 1) / intervals + 1 : 1;
+    while (step / power >= 10)
+        power *= 10;
+    int64_t grain = power >= 10 && step < 3 * power ? power / 2 : power;
+    return step > INT64_MAX / 8 ? step - 1 : (step + grain - 1) / grain * grain;
+}
+
+struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_chart *chart)
+{
+    char labels[4][LABEL_BYTES];
+    int height = area.rows - 2, intervals = height % 3 == 0 ? 3 : 2, gutter = 0;
+    if (height < 2)
+        return (struct rect){0};
+    int unused_rows = height % intervals; /* Gridlines must fall on whole rows. */
+    height -= unused_rows;
+    int64_t step = gridline_step(&chart->series, intervals);
+    for (int i = 0; i <= intervals; i++) {
+        if (chart->format && i > 0)
+            chart->format(labels[i], LABEL_BYTES, i * step, chart->user);
+        else
+            text_add_grouped(&TEXT(labels[i]), (uint64_t)(i * step));
+        gutter = ui_max(gutter, ui_width(labels[i]) + 1);
+    }
+    struct rect plot = {area.row + unused_rows, area.column + gutter, height, area.columns - gutter};
+    struct axis axis = {plot.column, plot.columns, (int64_t)chart->start_ns, (int64_t)chart->end_ns};
+    if (plot.columns < 4)
+        return (struct rect){0};
+    for (int i = 0; i <= intervals; i++) {
+        int row = plot.row + height - i * height / intervals;
+        ui_right(canvas, row, plot.column - 1, STYLE_MUTED, labels[i]);
+        ui_repeat(canvas, row, plot.column, plot.columns, i && !canvas->flat ? STYLE_RAISED : STYLE_LINE, i ? "╌" : "─");
+    }
+    for (int i = 0; i < chart->marker_count; i++)
+        for (int row = area.row + 1; row < plot.row + height; row++)
+            canvas_write(canvas, row, axis_column(&axis, chart->markers[i].at), 0, STYLE_LINE, "┊");
+    draw_bars(canvas, plot, chart, intervals * step);
+    draw_markers(canvas, area.row, &axis, plot.column, chart->markers, chart->marker_count);
+    time_ticks(canvas, area.row + area.rows - 1, &axis, chart->language);
+    return plot;
+}
+
+/* --- the timeline and the guess bar ----------------------------------------------------------- */
+
+void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeline *timeline)
+{
+    int indent = timeline->clock ? ui_max(canvas->large ? 13 : 11, ui_width(timeline->clock) + 1) : 0, track = area.row + 1;
+    struct axis axis = {area.column + indent, area.columns - indent, 0, (int64_t)timeline->end_ns};
+    if (area.rows < 2 || axis.columns < 2)
+        return;
+    int now = axis_column(&axis, (int64_t)timeline->now_ns), fault_start = axis_column(&axis, (int64_t)timeline->fault_start_ns);
+    int fault_end = axis_column(&axis, (int64_t)(timeline->fault_end_ns < timeline->end_ns ? timeline->fault_end_ns : timeline->end_ns));
+    ui_text(canvas, track, area.column, 0, STYLE_STRONG, timeline->clock);
+    for (int i = 0; i < axis.columns; i++) {
+        int column = axis.column + i;
+        bool broken = timeline->fault_start_ns < timeline->fault_end_ns && column >= fault_start && column <= fault_end;
+        enum style style = column == now ? STYLE_STRONG : broken ? STYLE_BAD : column < now ? STYLE_FLOW : STYLE_LINE;
+        canvas_write(canvas, track, column, 0, style, column == now ? "●" : column < now ? "━" : "─");
+        canvas_spot(canvas, track, column, 1, 1, (struct spot){SPOT_TIME, (int32_t)(axis.max / NS_PER_MS * i / (axis.columns - 1))});
+    }
+    draw_markers(canvas, area.row, &axis, area.column, timeline->events, timeline->event_count);
+    if (area.rows > 2) {
+        ui_text(canvas, track + 1, area.column + 2, 0, STYLE_MUTED, UI_FIT(indent - 3, timeline->speed));
+        time_ticks(canvas, track + 1, &axis, timeline->language);
+    }
+}
+
+void ui_guess_bar(struct canvas *canvas, int row, int column, int columns, const struct ui_guess_bar *bar)
+{
+    char with_unit[LABEL_BYTES];
+    struct axis axis = {column, columns, 0, bar->max > 0 ? bar->max : 1};
+    int filled = bar->value > 0 ? axis_column(&axis, bar->value) + 1 - column : 0;
+    ui_repeat(canvas, row + 1, column, filled, bar->style, "▀");
+    ui_repeat(canvas, row + 1, column + filled, columns - filled, canvas->flat ? STYLE_LINE : STYLE_RAISED, canvas->flat || canvas->ascii ? "─" : "▀");
+    draw_markers(canvas, row, &axis, column, bar->guesses, bar->guess_count);
+    struct grouped_digits max = grouped_digits((uint64_t)axis.max);
+    text_printf(&TEXT(with_unit), "%s%s", max.digits, bar->unit ? bar->unit : "");
+    int last = ui_right(canvas, row + 2, column + columns, STYLE_MUTED, UI_FIT(columns - 3, with_unit, max.digits));
+    int64_t step = columns < 90 && axis.max % 2 == 0 ? axis.max / 2 : ui_round_up((axis.max + 5) / 6);
+    int free_from = column;
+    for (int64_t value = 0; value < axis.max; value += step)
+        free_from = tick_label(canvas, row + 2, &axis, value, GROUPED((uint64_t)value), free_from, last - 2);
+}

@@ -1,0 +1,73 @@
+/* Widgets with a scale: sparklines, charts, the timeline and the guess bar. */
+#ifndef LAB_TUI_UI_CHART_H
+#define LAB_TUI_UI_CHART_H
+
+#include "lab/tui/ui/text.h"
+#include "sim/engine/language.h"
+
+#define UI_NO_VALUE INT64_MIN /* A sample that was not measured gets no bar. */
+
+/* The smallest of 1, 2 and 5 times a power of ten that is at least `value`. */
+int64_t ui_round_up(int64_t value);
+/* "200 ms", "42.3 s", "42.3초", "10 min". */
+void ui_format_time(char *to, size_t bytes, uint64_t time_ns, enum language language);
+
+/* Samples at equal distances.  A column that covers several of them shows the worst. */
+struct ui_series {
+    const int64_t *values;
+    int count;
+    int span;              /* The samples that the whole width stands for; 0 means `count`. */
+    int64_t max;           /* The top of the scale. */
+    enum style style;      /* STYLE_FLOW, STYLE_WARN or STYLE_BAD. */
+    const uint8_t *styles; /* Optional: a style for each sample. */
+    bool low_is_worse;     /* As for throughput. */
+};
+void ui_sparkline(struct canvas *canvas, int row, int column, int columns, const struct ui_series *series);
+
+/* A labelled triangle above a scale.  Its label goes to whichever side has room; where neither has,
+ * the short label is tried, and then none. */
+#define UI_MAX_MARKERS 16
+struct ui_marker {
+    int64_t at; /* A time in ns, or a value on the guess bar. */
+    const char *label, *short_label;
+    enum style style; /* Of the triangle, and the default of its label. */
+};
+
+struct ui_chart {
+    struct ui_series series; /* Its max is rounded up for the gridlines, or else found. */
+    uint64_t start_ns, end_ns;
+    const struct ui_marker *markers;
+    int marker_count;
+    bool one_bar_per_sample; /* For counts, which must not look wider than they are. */
+    /* Formats a gridline's value with its unit.  NULL prints the number. */
+    void (*format)(char *to, size_t bytes, int64_t value, const void *user);
+    const void *user;
+    enum language language;
+};
+/* Needs at least 4 rows.  The first has the top gridline and the markers, and the last two have the
+ * x axis and its labels.  Returns the area of the bars. */
+struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_chart *chart);
+
+struct ui_timeline {
+    uint64_t now_ns, end_ns;
+    uint64_t fault_start_ns, fault_end_ns; /* The track is red in between; equal times: nowhere. */
+    const char *clock, *speed; /* At the left of the track and below that; NULL leaves no room. */
+    const struct ui_marker *events;
+    int event_count;
+    enum language language;
+};
+/* The rows are the events, the track and, if there is a third, the ticks.  A click on the track is
+ * a SPOT_TIME. */
+void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeline *timeline);
+
+struct ui_guess_bar {
+    int64_t value, max; /* The value may be UI_NO_VALUE. */
+    enum style style;
+    const char *unit;                /* After the last tick, with its space: " orders", "건". */
+    const struct ui_marker *guesses; /* A guess beyond the scale is pinned to its end. */
+    int guess_count;
+};
+/* Takes three rows: the guesses, the bar and the ticks. */
+void ui_guess_bar(struct canvas *canvas, int row, int column, int columns, const struct ui_guess_bar *bar);
+
+#endif

@@ -1,0 +1,70 @@
+/* The parts of a system's picture: boxes, dots, wires and meters, and a row of connected boxes. */
+#ifndef LAB_TUI_UI_DIAGRAM_H
+#define LAB_TUI_UI_DIAGRAM_H
+
+#include "lab/tui/ui/controls.h"
+
+/* The style of a utilization: amber from 80%, and red from 98%. */
+enum style ui_utilization_style(int64_t used, int64_t total);
+
+/* One row with a label, a bar on a grey track, and a value. */
+struct ui_meter {
+    const char *label, *value;
+    int64_t used, total;
+    enum style style;                 /* By default, that of the utilization. */
+    int label_columns, value_columns; /* These align a list of meters; 0 fits the text. */
+    bool hidden;                      /* An empty track, and `?` as the value. */
+};
+void ui_meter(struct canvas *canvas, int row, int column, int columns, const struct ui_meter *meter);
+
+/* An amount as a grid of dots, filled from the left.  STYLE_BAD is drawn as lost, with open dots. */
+#define UI_DOT_GROUPS   4
+#define UI_MAX_DOT_ROWS 5
+struct ui_dots {
+    struct ui_dot_group {
+        int64_t amount;
+        enum style style;
+    } groups[UI_DOT_GROUPS];
+    int64_t capacity; /* What the grid stands for.  If it is small enough, one dot is one item. */
+    const char *unit; /* For a box's legend, with its space: " orders", "건".  NULL: no legend. */
+};
+/* Returns the amount that one dot stands for, which is 1, 2, 2.5 or 5 times a power of ten. */
+int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *dots);
+
+enum ui_wire_state { WIRE_STILL, WIRE_FLOWING, WIRE_WAITING, WIRE_FAILING, WIRE_UNUSED, WIRE_NONE };
+struct ui_wire {
+    enum ui_wire_state state;
+    bool leftward;
+    unsigned beat;             /* The dots move with it. */
+    const char *above, *below; /* A label that does not fit is left out. */
+};
+void ui_wire(struct canvas *canvas, int row, int column, int columns, const struct ui_wire *wire);
+
+/* A component.  From the top it has its lines, its meter and its dots, as far as they fit. */
+#define UI_BOX_LINES 5
+struct ui_box {
+    const char *title, *tag, *legend;
+    const char *state; /* In capitals and in the border's style, in place of the tag. */
+    enum style border; /* STYLE_BAD for the cause of a failure, STYLE_WARN for a blocker. */
+    bool selected;
+    const char *lines[UI_BOX_LINES];       /* Muted by default; the most important comes first. */
+    const char *short_lines[UI_BOX_LINES]; /* Each replaces its line in a narrow box. */
+    struct ui_meter meter;                 /* Drawn if it has a total. */
+    struct ui_dots dots;                   /* Drawn if it has a capacity. */
+};
+/* Returns the free rows below its content.  A line that does not fit is left out, never cut. */
+struct rect ui_box(struct canvas *canvas, struct rect area, const struct ui_box *box);
+
+/* Boxes from left to right, each as tall as its content and centered on the wires. */
+#define UI_MAX_NODES 8
+struct ui_node {
+    struct ui_wire wire; /* From the box on its left. */
+    struct ui_box box;
+    int columns;    /* Its width if there is room.  Set it, so that it stays as numbers grow. */
+    int extra_rows; /* Rows that the caller wants to draw into. */
+    int drop_order; /* If the row is too narrow, the highest goes first; 0 always stays. */
+    struct rect area, free; /* Set by ui_chain; both are empty for a box that was left out. */
+};
+void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, int count);
+
+#endif
