@@ -4,15 +4,18 @@
 struct rect page_body(const struct canvas *canvas, bool has_steps)
 {
     int margin = canvas->large ? 3 : 1, top = canvas->large || (canvas->phone && has_steps) ? 3 : 2;
-    return (struct rect){top, margin, canvas->rows - top - !canvas->phone, canvas->columns - 2 * margin};
+    return (struct rect){top, margin, canvas->rows - top - !canvas->phone,
+                         canvas->columns - 2 * margin};
 }
 
 static bool shows_key(const struct page_header *header, int index)
 {
-    return !header->steps && header->tabs[index].key && index != header->current && ui_width(header->tabs[index].key) == 1;
+    return !header->steps && header->tabs[index].key && index != header->current &&
+           ui_width(header->tabs[index].key) == 1;
 }
 
-/* Draws right-aligned tabs with a heavy rule under the current one, and returns their first column. */
+/* Draws right-aligned tabs with a heavy rule under the current one, and returns their first column.
+ */
 static int draw_tabs(struct canvas *canvas, int row, int end, const struct page_header *header)
 {
     const char *gap = !header->steps ? "   " : canvas->large ? "  ›  " : " › ";
@@ -22,7 +25,9 @@ static int draw_tabs(struct canvas *canvas, int row, int end, const struct page_
     int column = start = ui_max(0, start);
     for (int i = 0; i < header->tab_count; i++) {
         const struct page_tab *tab = &header->tabs[i];
-        enum style style = i == header->current ? STYLE_YOU | STYLE_BOLD : header->steps && i > header->current ? STYLE_MUTED : STYLE_TEXT;
+        enum style style = i == header->current                   ? STYLE_YOU | STYLE_BOLD
+                           : header->steps && i > header->current ? STYLE_MUTED
+                                                                  : STYLE_TEXT;
         int first = column = ui_text(canvas, row, column, 0, STYLE_LINE, i ? gap : "");
         if (shows_key(header, i))
             column = ui_text(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, tab->key) + 1;
@@ -41,8 +46,14 @@ struct rect page_header(struct canvas *canvas, const struct page_header *header)
     int tab_row = canvas->phone && header->steps, end = body.column + body.columns;
     ui_rule(canvas, tab_row + 1, body.column, body.columns);
     int tabs = header->tab_count ? draw_tabs(canvas, tab_row, end - tab_row, header) : end;
-    int limit = header->tab_count && !tab_row ? tabs - 2 : ui_right(canvas, 0, end, STYLE_MUTED, header->right) - (header->right ? 2 : 0);
-    const char *prefix = !header->title ? UI_YOU("outage") : canvas->phone ? UI_YOU("‹") " " : canvas->large ? UI_YOU("outage") " / " : "";
+    int limit =
+        header->tab_count && !tab_row
+            ? tabs - 2
+            : ui_right(canvas, 0, end, STYLE_MUTED, header->right) - (header->right ? 2 : 0);
+    const char *prefix = !header->title  ? UI_YOU("outage")
+                         : canvas->phone ? UI_YOU("‹") " "
+                         : canvas->large ? UI_YOU("outage") " / "
+                                         : "";
     int column = ui_text(canvas, 0, body.column, limit, STYLE_LINE, prefix);
     /* The note says where the learner is, so a long title gives way to it. */
     const char *note = UI_FIT(limit - column - (header->title ? 20 : 3), header->note);

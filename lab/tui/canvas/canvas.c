@@ -118,10 +118,12 @@ static void put(struct canvas *canvas, int row, int column, enum style style,
     cell->spot_kind = SPOT_NONE;
     cell->spot_value = 0;
     if (grapheme->width == 2)
-        cell[1] = (struct cell){.style = cell->style, .background = cell->background, .bold = cell->bold};
+        cell[1] =
+            (struct cell){.style = cell->style, .background = cell->background, .bold = cell->bold};
 }
 
-void canvas_fill(struct canvas *canvas, int row, int column, int rows, int columns, enum style background)
+void canvas_fill(struct canvas *canvas, int row, int column, int rows, int columns,
+                 enum style background)
 {
     static const struct grapheme space = {" ", 1};
     for (int y = row > 0 ? row : 0; y < row + rows && y < canvas->rows; y++)

@@ -9,21 +9,21 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* The role of a cell's color; the theme decides how it looks.  Structure is grey, violet is the user,
- * and every other color has one meaning.  Nothing is shown by color alone. */
+/* The role of a cell's color; the theme decides how it looks.  Structure is grey, violet is the
+ * user, and every other color has one meaning.  Nothing is shown by color alone. */
 enum style {
-    STYLE_TEXT,   /* Sentences. */
-    STYLE_STRONG, /* Titles, questions and values; always bold. */
-    STYLE_MUTED,  /* Labels and units. */
-    STYLE_YOU,    /* Keys, focus, guesses and hidden values. */
-    STYLE_FLOW,   /* Healthy traffic and data. */
-    STYLE_GOOD,   /* Right, passed, kept or recovered. */
-    STYLE_WARN,   /* Waiting or at risk. */
-    STYLE_BAD,    /* Lost or failing. */
-    STYLE_CODE,   /* Settings and commands. */
-    STYLE_LINE,   /* Borders and wires. */
-    STYLE_RAISED, /* Tracks and rules. */
-    STYLE_GRID,   /* The screen behind an overlay. */
+    STYLE_TEXT,      /* Sentences. */
+    STYLE_STRONG,    /* Titles, questions and values; always bold. */
+    STYLE_MUTED,     /* Labels and units. */
+    STYLE_YOU,       /* Keys, focus, guesses and hidden values. */
+    STYLE_FLOW,      /* Healthy traffic and data. */
+    STYLE_GOOD,      /* Right, passed, kept or recovered. */
+    STYLE_WARN,      /* Waiting or at risk. */
+    STYLE_BAD,       /* Lost or failing. */
+    STYLE_CODE,      /* Settings and commands. */
+    STYLE_LINE,      /* Borders and wires. */
+    STYLE_RAISED,    /* Tracks and rules. */
+    STYLE_GRID,      /* The screen behind an overlay. */
     STYLE_FLOW_SOFT, /* The soft styles are for sparklines. */
     STYLE_WARN_SOFT,
     STYLE_BAD_SOFT,
@@ -85,8 +85,8 @@ struct canvas {
     int rows, columns;
     struct cell *cells; /* rows * columns */
     bool large;         /* as its size says; of a part of a screen, as the screen is */
-    bool phone; /* The same for the phone layout. */
-    bool flat; /* The terminal has no grey backgrounds: 16 colors or none. */
+    bool phone;         /* The same for the phone layout. */
+    bool flat;          /* The terminal has no grey backgrounds: 16 colors or none. */
     bool ascii;         /* signs that are not one cell wide here: frames and digits in ASCII */
     int cursor_row, cursor_column; /* -1: hidden */
     uint32_t scroll_most;          /* how far what was drawn can be scrolled */
@@ -130,7 +130,8 @@ int canvas_digits(struct canvas *canvas, int row, int column, enum style style, 
 int canvas_digits_rows(const struct canvas *canvas);
 
 /* Blanks the cells of a rectangle that are on the canvas, and gives them a background. */
-void canvas_fill(struct canvas *canvas, int row, int column, int rows, int columns, enum style background);
+void canvas_fill(struct canvas *canvas, int row, int column, int rows, int columns,
+                 enum style background);
 
 /* Where a line may break after the word that starts here.  A number keeps its unit. */
 const char *canvas_word_end(const char *word);

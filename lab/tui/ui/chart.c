@@ -21,7 +21,8 @@ static int axis_column(const struct axis *axis, int64_t value)
 {
     if (value <= axis->min || axis->max <= axis->min)
         return axis->column;
-    double share = value >= axis->max ? 1 : (double)(value - axis->min) / (double)(axis->max - axis->min);
+    double share =
+        value >= axis->max ? 1 : (double)(value - axis->min) / (double)(axis->max - axis->min);
     return axis->column + (int)(share * (axis->columns - 1) + 0.5);
 }
 
@@ -33,36 +34,48 @@ int64_t ui_round_up(int64_t value)
     return value <= power ? power : value <= 2 * power ? 2 * power : 5 * power;
 }
 
-static void format_in_unit(char *to, size_t bytes, int64_t time_ns, int64_t unit_ns, enum language language)
+static void format_in_unit(char *to, size_t bytes, int64_t time_ns, int64_t unit_ns,
+                           enum language language)
 {
     struct text text = {to, bytes, 0, false};
     text_add_decimal(&text, (time_ns + unit_ns / 20) / (unit_ns / 10), 1);
-    text_add(&text, unit_ns == NS_PER_MS ? " ms" : unit_ns == NS_PER_SECOND ? tr(language, " s", "초") : tr(language, " min", "분"));
+    text_add(&text, unit_ns == NS_PER_MS       ? " ms"
+                    : unit_ns == NS_PER_SECOND ? tr(language, " s", "초")
+                                               : tr(language, " min", "분"));
 }
 
 void ui_format_time(char *to, size_t bytes, uint64_t time_ns, enum language language)
 {
     int64_t ns = (int64_t)(time_ns < INT64_MAX / 2 ? time_ns : INT64_MAX / 2);
-    format_in_unit(to, bytes, ns, ns && ns < NS_PER_SECOND ? NS_PER_MS : ns >= 10 * NS_PER_MINUTE ? NS_PER_MINUTE : NS_PER_SECOND, language);
+    format_in_unit(to, bytes, ns,
+                   ns && ns < NS_PER_SECOND   ? NS_PER_MS
+                   : ns >= 10 * NS_PER_MINUTE ? NS_PER_MINUTE
+                                              : NS_PER_SECOND,
+                   language);
 }
 
 /* --- ticks and markers ------------------------------------------------------------------------ */
 
 /* Centers a label on its tick unless it would touch the one before or pass `end`, and returns the
  * first column that the next label may use. */
-static int tick_label(struct canvas *canvas, int row, const struct axis *axis, int64_t value, const char *label, int free_from, int end)
+static int tick_label(struct canvas *canvas, int row, const struct axis *axis, int64_t value,
+                      const char *label, int free_from, int end)
 {
     int width = ui_width(label);
-    int column = ui_min(ui_max(axis->column, axis_column(axis, value) - width / 2), axis->column + axis->columns - width);
+    int column = ui_min(ui_max(axis->column, axis_column(axis, value) - width / 2),
+                        axis->column + axis->columns - width);
     if (column < free_from || column + width > end)
         return free_from;
     return ui_text(canvas, row, column, 0, STYLE_MUTED, label) + 2;
 }
 
-static void time_ticks(struct canvas *canvas, int row, const struct axis *axis, enum language language)
+static void time_ticks(struct canvas *canvas, int row, const struct axis *axis,
+                       enum language language)
 {
     int64_t span = axis->max - axis->min, wanted = span / ui_max(1, ui_min(9, axis->columns / 10));
-    int64_t unit = span < 2 * NS_PER_SECOND ? NS_PER_MS : span > 10 * NS_PER_MINUTE ? NS_PER_MINUTE : NS_PER_SECOND;
+    int64_t unit = span < 2 * NS_PER_SECOND    ? NS_PER_MS
+                   : span > 10 * NS_PER_MINUTE ? NS_PER_MINUTE
+                                               : NS_PER_SECOND;
     int64_t step = ui_round_up((wanted + unit - 1) / unit) * unit;
     if (step == 50 * NS_PER_SECOND)
         step = wanted <= 30 * NS_PER_SECOND ? 30 * NS_PER_SECOND : NS_PER_MINUTE;
@@ -70,7 +83,8 @@ static void time_ticks(struct canvas *canvas, int row, const struct axis *axis, 
     for (int64_t time = (axis->min + step - 1) / step * step; time <= axis->max; time += step) {
         char label[LABEL_BYTES];
         format_in_unit(label, sizeof label, time, unit, language);
-        free_from = tick_label(canvas, row, axis, time, label, free_from, axis->column + axis->columns);
+        free_from =
+            tick_label(canvas, row, axis, time, label, free_from, axis->column + axis->columns);
     }
 }
 
@@ -85,7 +99,9 @@ struct placed_marker {
 
 static const char *placement_label(const struct placed_marker *placed, int placement)
 {
-    return placement == UNLABELLED ? NULL : placement <= LONG_LEFT ? placed->marker->label : placed->marker->short_label;
+    return placement == UNLABELLED  ? NULL
+           : placement <= LONG_LEFT ? placed->marker->label
+                                    : placed->marker->short_label;
 }
 
 /* The columns that a label takes on one side of its triangle, with the spaces around it. */
@@ -97,8 +113,10 @@ static int placement_reach(const struct placed_marker *placed, int placement, bo
 
 static int by_value(const void *a, const void *b)
 {
-    const struct ui_marker *first = ((const struct placed_marker *)a)->marker, *second = ((const struct placed_marker *)b)->marker;
-    return first->at != second->at ? (first->at > second->at ? 1 : -1) : (first > second) - (first < second);
+    const struct ui_marker *first = ((const struct placed_marker *)a)->marker,
+                           *second = ((const struct placed_marker *)b)->marker;
+    return first->at != second->at ? (first->at > second->at ? 1 : -1)
+                                   : (first > second) - (first < second);
 }
 
 /* Finds the layout that shows the most labels, by dynamic programming from left to right. */
@@ -108,11 +126,15 @@ static void score_placements(struct placed_marker *placed, int count, int left, 
     for (int i = 0; i < count; i++)
         for (int p = 0; p < PLACEMENTS; p++) {
             int start = placed[i].column - placement_reach(&placed[i], p, true);
-            bool fits = p == UNLABELLED || (ui_width(placement_label(&placed[i], p)) && start + 1 >= left && placed[i].column + placement_reach(&placed[i], p, false) <= right);
+            bool fits = p == UNLABELLED ||
+                        (ui_width(placement_label(&placed[i], p)) && start + 1 >= left &&
+                         placed[i].column + placement_reach(&placed[i], p, false) <= right);
             placed[i].score[p] = fits && i == 0 ? points[p] : -1;
             for (int q = 0; fits && i > 0 && q < PLACEMENTS; q++) {
                 const struct placed_marker *before = &placed[i - 1];
-                if (before->score[q] >= 0 && before->column + placement_reach(before, q, false) < start && before->score[q] + points[p] > placed[i].score[p]) {
+                if (before->score[q] >= 0 &&
+                    before->column + placement_reach(before, q, false) < start &&
+                    before->score[q] + points[p] > placed[i].score[p]) {
                     placed[i].score[p] = before->score[q] + points[p];
                     placed[i].previous[p] = q;
                 }
@@ -121,7 +143,8 @@ static void score_placements(struct placed_marker *placed, int count, int left, 
 }
 
 /* Labels may extend to the column `left`, which can be before the axis. */
-static void draw_markers(struct canvas *canvas, int row, const struct axis *axis, int left, const struct ui_marker *markers, int count)
+static void draw_markers(struct canvas *canvas, int row, const struct axis *axis, int left,
+                         const struct ui_marker *markers, int count)
 {
     struct placed_marker placed[UI_MAX_MARKERS] = {0};
     int right = axis->column + axis->columns, best = UNLABELLED;
@@ -132,7 +155,9 @@ static void draw_markers(struct canvas *canvas, int row, const struct axis *axis
         placed[i].marker = &markers[i];
     qsort(placed, (size_t)count, sizeof *placed, by_value);
     for (int i = 0; i < count; i++) /* Markers of the same column move apart. */
-        placed[i].column = ui_min(ui_max(axis_column(axis, placed[i].marker->at), i ? placed[i - 1].column + 1 : 0), right - count + i);
+        placed[i].column = ui_min(
+            ui_max(axis_column(axis, placed[i].marker->at), i ? placed[i - 1].column + 1 : 0),
+            right - count + i);
     score_placements(placed, count, left, right);
     for (int p = 0; p < PLACEMENTS; p++)
         best = placed[count - 1].score[p] > placed[count - 1].score[best] ? p : best;
@@ -142,7 +167,8 @@ static void draw_markers(struct canvas *canvas, int row, const struct axis *axis
         int start = placed[i].column - placement_reach(&placed[i], best, true);
         if (label) {
             start += best % 2 == 0;
-            canvas_fill(canvas, row, ui_max(start, left), 1, ui_width(label) + 2 - (start < left), STYLE_BASE);
+            canvas_fill(canvas, row, ui_max(start, left), 1, ui_width(label) + 2 - (start < left),
+                        STYLE_BASE);
             ui_text(canvas, row, start + 1, 0, style, label);
         }
         canvas_write(canvas, row, placed[i].column, 0, style, "▼");
@@ -155,10 +181,13 @@ static void draw_markers(struct canvas *canvas, int row, const struct axis *axis
 static int column_sample(const struct ui_series *series, int column, int columns)
 {
     int64_t span = ui_max(series->span, series->count);
-    int first = (int)(column * span / columns), end = (int)((column + 1) * span / columns), worst = -1;
+    int first = (int)(column * span / columns), end = (int)((column + 1) * span / columns),
+        worst = -1;
     for (int i = first; i < ui_min(series->count, ui_max(end, first + 1)); i++) {
         int64_t value = series->values[i];
-        if (value != UI_NO_VALUE && (worst < 0 || (series->low_is_worse ? value < series->values[worst] : value > series->values[worst])))
+        if (value != UI_NO_VALUE &&
+            (worst < 0 || (series->low_is_worse ? value < series->values[worst]
+                                                : value > series->values[worst])))
             worst = i;
     }
     return worst;
@@ -175,7 +204,8 @@ static int scaled(int64_t value, int64_t max, int steps)
     return value <= 0 ? 0 : value >= max ? steps : (int)((double)value / (double)max * steps + 0.5);
 }
 
-void ui_sparkline(struct canvas *canvas, int row, int column, int columns, const struct ui_series *series)
+void ui_sparkline(struct canvas *canvas, int row, int column, int columns,
+                  const struct ui_series *series)
 {
     static const char *const eighths[] = {"▁", "▁", "▂", "▃", "▄", "▅", "▆", "▇"};
     for (int i = 0; i < columns; i++) {
@@ -185,25 +215,31 @@ void ui_sparkline(struct canvas *canvas, int row, int column, int columns, const
         int64_t value = series->values[sample];
         enum style style = sample_style(series, sample);
         if (value > 0)
-            style = style == STYLE_BAD ? STYLE_BAD_SOFT : style == STYLE_WARN ? STYLE_WARN_SOFT : STYLE_FLOW_SOFT;
+            style = style == STYLE_BAD    ? STYLE_BAD_SOFT
+                    : style == STYLE_WARN ? STYLE_WARN_SOFT
+                                          : STYLE_FLOW_SOFT;
         else if (style != STYLE_BAD || !(series->styles || series->low_is_worse))
             style = STYLE_LINE;
         canvas_write(canvas, row, column + i, 0, style, eighths[scaled(value, series->max, 7)]);
     }
 }
 
-static void draw_bars(struct canvas *canvas, struct rect plot, const struct ui_chart *chart, int64_t max)
+static void draw_bars(struct canvas *canvas, struct rect plot, const struct ui_chart *chart,
+                      int64_t max)
 {
     for (int i = 0, previous = -1; i < plot.columns; i++) {
-        int sample = column_sample(&chart->series, i, plot.columns), axis_row = plot.row + plot.rows;
-        if (sample < 0 || chart->series.values[sample] <= 0 || (chart->one_bar_per_sample && sample == previous))
+        int sample = column_sample(&chart->series, i, plot.columns),
+            axis_row = plot.row + plot.rows;
+        if (sample < 0 || chart->series.values[sample] <= 0 ||
+            (chart->one_bar_per_sample && sample == previous))
             continue;
         previous = sample;
         int halves = scaled(chart->series.values[sample], max, 2 * plot.rows);
         enum style style = sample_style(&chart->series, sample);
         canvas_write(canvas, axis_row, plot.column + i, 0, style, halves ? "┸" : "━");
         for (int row = 1; row <= halves / 2; row++)
-            canvas_write(canvas, axis_row - row, plot.column + i, 0, style, halves > 2 * row ? "┃" : "╻");
+            canvas_write(canvas, axis_row - row, plot.column + i, 0, style,
+                         halves > 2 * row ? "┃" : "╻");
         if (chart->series.values[sample] > max)
             canvas_write(canvas, plot.row, plot.column + i, 0, style, "↑");
     }
@@ -238,14 +274,17 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
             text_add_grouped(&TEXT(labels[i]), (uint64_t)(i * step));
         gutter = ui_max(gutter, ui_width(labels[i]) + 1);
     }
-    struct rect plot = {area.row + unused_rows, area.column + gutter, height, area.columns - gutter};
-    struct axis axis = {plot.column, plot.columns, (int64_t)chart->start_ns, (int64_t)chart->end_ns};
+    struct rect plot = {area.row + unused_rows, area.column + gutter, height,
+                        area.columns - gutter};
+    struct axis axis = {plot.column, plot.columns, (int64_t)chart->start_ns,
+                        (int64_t)chart->end_ns};
     if (plot.columns < 4)
         return (struct rect){0};
     for (int i = 0; i <= intervals; i++) {
         int row = plot.row + height - i * height / intervals;
         ui_right(canvas, row, plot.column - 1, STYLE_MUTED, labels[i]);
-        ui_repeat(canvas, row, plot.column, plot.columns, i && !canvas->flat ? STYLE_RAISED : STYLE_LINE, i ? "╌" : "─");
+        ui_repeat(canvas, row, plot.column, plot.columns,
+                  i && !canvas->flat ? STYLE_RAISED : STYLE_LINE, i ? "╌" : "─");
     }
     for (int i = 0; i < chart->marker_count; i++)
         for (int row = area.row + 1; row < plot.row + height; row++)
@@ -260,40 +299,60 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
 
 void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeline *timeline)
 {
-    int indent = timeline->clock ? ui_max(canvas->large ? 13 : 11, ui_width(timeline->clock) + 1) : 0, track = area.row + 1;
+    int indent =
+            timeline->clock ? ui_max(canvas->large ? 13 : 11, ui_width(timeline->clock) + 1) : 0,
+        track = area.row + 1;
     struct axis axis = {area.column + indent, area.columns - indent, 0, (int64_t)timeline->end_ns};
     if (area.rows < 2 || axis.columns < 2)
         return;
-    int now = axis_column(&axis, (int64_t)timeline->now_ns), fault_start = axis_column(&axis, (int64_t)timeline->fault_start_ns);
-    int fault_end = axis_column(&axis, (int64_t)(timeline->fault_end_ns < timeline->end_ns ? timeline->fault_end_ns : timeline->end_ns));
+    int now = axis_column(&axis, (int64_t)timeline->now_ns),
+        fault_start = axis_column(&axis, (int64_t)timeline->fault_start_ns);
+    int fault_end = axis_column(&axis, (int64_t)(timeline->fault_end_ns < timeline->end_ns
+                                                     ? timeline->fault_end_ns
+                                                     : timeline->end_ns));
     ui_text(canvas, track, area.column, 0, STYLE_STRONG, timeline->clock);
     for (int i = 0; i < axis.columns; i++) {
         int column = axis.column + i;
-        bool broken = timeline->fault_start_ns < timeline->fault_end_ns && column >= fault_start && column <= fault_end;
-        enum style style = column == now ? STYLE_STRONG : broken ? STYLE_BAD : column < now ? STYLE_FLOW : STYLE_LINE;
-        canvas_write(canvas, track, column, 0, style, column == now ? "●" : column < now ? "━" : "─");
-        canvas_spot(canvas, track, column, 1, 1, (struct spot){SPOT_TIME, (int32_t)(axis.max / NS_PER_MS * i / (axis.columns - 1))});
+        bool broken = timeline->fault_start_ns < timeline->fault_end_ns && column >= fault_start &&
+                      column <= fault_end;
+        enum style style = column == now  ? STYLE_STRONG
+                           : broken       ? STYLE_BAD
+                           : column < now ? STYLE_FLOW
+                                          : STYLE_LINE;
+        canvas_write(canvas, track, column, 0, style,
+                     column == now  ? "●"
+                     : column < now ? "━"
+                                    : "─");
+        canvas_spot(
+            canvas, track, column, 1, 1,
+            (struct spot){SPOT_TIME, (int32_t)(axis.max / NS_PER_MS * i / (axis.columns - 1))});
     }
     draw_markers(canvas, area.row, &axis, area.column, timeline->events, timeline->event_count);
     if (area.rows > 2) {
-        ui_text(canvas, track + 1, area.column + 2, 0, STYLE_MUTED, UI_FIT(indent - 3, timeline->speed));
+        ui_text(canvas, track + 1, area.column + 2, 0, STYLE_MUTED,
+                UI_FIT(indent - 3, timeline->speed));
         time_ticks(canvas, track + 1, &axis, timeline->language);
     }
 }
 
-void ui_guess_bar(struct canvas *canvas, int row, int column, int columns, const struct ui_guess_bar *bar)
+void ui_guess_bar(struct canvas *canvas, int row, int column, int columns,
+                  const struct ui_guess_bar *bar)
 {
     char with_unit[LABEL_BYTES];
     struct axis axis = {column, columns, 0, bar->max > 0 ? bar->max : 1};
     int filled = bar->value > 0 ? axis_column(&axis, bar->value) + 1 - column : 0;
     ui_repeat(canvas, row + 1, column, filled, bar->style, "▀");
-    ui_repeat(canvas, row + 1, column + filled, columns - filled, canvas->flat ? STYLE_LINE : STYLE_RAISED, canvas->flat || canvas->ascii ? "─" : "▀");
+    ui_repeat(canvas, row + 1, column + filled, columns - filled,
+              canvas->flat ? STYLE_LINE : STYLE_RAISED, canvas->flat || canvas->ascii ? "─" : "▀");
     draw_markers(canvas, row, &axis, column, bar->guesses, bar->guess_count);
     struct grouped_digits max = grouped_digits((uint64_t)axis.max);
     text_printf(&TEXT(with_unit), "%s%s", max.digits, bar->unit ? bar->unit : "");
-    int last = ui_right(canvas, row + 2, column + columns, STYLE_MUTED, UI_FIT(columns - 3, with_unit, max.digits));
-    int64_t step = columns < 90 && axis.max % 2 == 0 ? axis.max / 2 : ui_round_up((axis.max + 5) / 6);
+    int last = ui_right(canvas, row + 2, column + columns, STYLE_MUTED,
+                        UI_FIT(columns - 3, with_unit, max.digits));
+    int64_t step =
+        columns < 90 && axis.max % 2 == 0 ? axis.max / 2 : ui_round_up((axis.max + 5) / 6);
     int free_from = column;
     for (int64_t value = 0; value < axis.max; value += step)
-        free_from = tick_label(canvas, row + 2, &axis, value, GROUPED((uint64_t)value), free_from, last - 2);
+        free_from = tick_label(canvas, row + 2, &axis, value, GROUPED((uint64_t)value), free_from,
+                               last - 2);
 }

@@ -22,7 +22,8 @@ struct ui_series {
     const uint8_t *styles; /* Optional: a style for each sample. */
     bool low_is_worse;     /* As for throughput. */
 };
-void ui_sparkline(struct canvas *canvas, int row, int column, int columns, const struct ui_series *series);
+void ui_sparkline(struct canvas *canvas, int row, int column, int columns,
+                  const struct ui_series *series);
 
 /* A labelled triangle above a scale.  Its label goes to whichever side has room; where neither has,
  * the short label is tried, and then none. */
@@ -68,6 +69,7 @@ struct ui_guess_bar {
     int guess_count;
 };
 /* Takes three rows: the guesses, the bar and the ticks. */
-void ui_guess_bar(struct canvas *canvas, int row, int column, int columns, const struct ui_guess_bar *bar);
+void ui_guess_bar(struct canvas *canvas, int row, int column, int columns,
+                  const struct ui_guess_bar *bar);
 
 #endif

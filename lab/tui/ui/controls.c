@@ -4,14 +4,16 @@
 #include <stdio.h>
 #include <string.h>
 
-static void border_label(struct canvas *canvas, int row, int column, int limit, enum style style, const char *text)
+static void border_label(struct canvas *canvas, int row, int column, int limit, enum style style,
+                         const char *text)
 {
     canvas_write(canvas, row, column, limit, style, " ");
     column = ui_text_ellipsis(canvas, row, column + 1, limit - 1, style, text);
     canvas_write(canvas, row, column, limit, style, " ");
 }
 
-struct rect ui_frame(struct canvas *canvas, struct rect area, int padding, const struct ui_frame *frame)
+struct rect ui_frame(struct canvas *canvas, struct rect area, int padding,
+                     const struct ui_frame *frame)
 {
     enum style border = frame->border ? frame->border : STYLE_LINE;
     int bottom = area.row + area.rows - 1, right = area.column + area.columns - 1;
@@ -23,14 +25,17 @@ struct rect ui_frame(struct canvas *canvas, struct rect area, int padding, const
         ui_repeat(canvas, row, area.column + 1, side ? 0 : area.columns - 2, border, "─");
         canvas_write(canvas, row, right, 0, border, side ? "│" : top ? "╮" : "╯");
     }
-    int title = ui_width(frame->title), tag = ui_width(frame->tag), legend = ui_width(frame->legend);
+    int title = ui_width(frame->title), tag = ui_width(frame->tag),
+        legend = ui_width(frame->legend);
     if (title && area.columns > 6)
-        border_label(canvas, area.row, area.column + 1 + (title + 5 <= area.columns), right, STYLE_STRONG, frame->title);
+        border_label(canvas, area.row, area.column + 1 + (title + 5 <= area.columns), right,
+                     STYLE_STRONG, frame->title);
     if (tag && (title ? title + 3 : 0) + tag + 6 <= area.columns)
         border_label(canvas, area.row, right - tag - 3, right, STYLE_MUTED, frame->tag);
     if (legend && legend + 5 <= area.columns)
         border_label(canvas, bottom, right - legend - 3, right, STYLE_MUTED, frame->legend);
-    return (struct rect){area.row + 1, area.column + 1 + padding, area.rows - 2, ui_max(0, area.columns - 2 - 2 * padding)};
+    return (struct rect){area.row + 1, area.column + 1 + padding, area.rows - 2,
+                         ui_max(0, area.columns - 2 - 2 * padding)};
 }
 
 struct rect ui_overlay(struct canvas *canvas, struct rect area, const struct ui_frame *frame)
@@ -57,9 +62,11 @@ void ui_rule(struct canvas *canvas, int row, int column, int columns)
     ui_repeat(canvas, row, column, columns, canvas->flat ? STYLE_LINE : STYLE_RAISED, "─");
 }
 
-void ui_heading(struct canvas *canvas, int row, int column, int columns, const char *title, const char *note)
+void ui_heading(struct canvas *canvas, int row, int column, int columns, const char *title,
+                const char *note)
 {
-    int end = column + columns, start = ui_text_ellipsis(canvas, row, column, end, STYLE_STRONG, title) + 1;
+    int end = column + columns,
+        start = ui_text_ellipsis(canvas, row, column, end, STYLE_STRONG, title) + 1;
     if (ui_width(note) && start + ui_width(note) + 1 <= end)
         end = ui_right(canvas, row, end, STYLE_MUTED, note) - 1;
     ui_rule(canvas, row, start, end - start);
@@ -87,7 +94,9 @@ static int key_width(const struct canvas *canvas, const struct ui_button *button
 
 int ui_button_width(const struct canvas *canvas, const struct ui_button *button)
 {
-    return button->columns ? button->columns : key_width(canvas, button) + ui_width(button->label) + (canvas->large ? 4 : 2);
+    return button->columns
+               ? button->columns
+               : key_width(canvas, button) + ui_width(button->label) + (canvas->large ? 4 : 2);
 }
 
 int ui_button(struct canvas *canvas, int row, int column, const struct ui_button *button)
@@ -107,7 +116,8 @@ int ui_button(struct canvas *canvas, int row, int column, const struct ui_button
         ui_text(canvas, row, start, end, key_style, button->key);
     ui_text_ellipsis(canvas, row, start + key, end - 1, label_style, button->label);
     if (button->key && !button->disabled)
-        canvas_spot(canvas, row - button->padded, column, 1 + 2 * button->padded, area.columns, spot_key(button->key));
+        canvas_spot(canvas, row - button->padded, column, 1 + 2 * button->padded, area.columns,
+                    spot_key(button->key));
     return end;
 }
 
@@ -127,7 +137,8 @@ void ui_selection(struct canvas *canvas, struct rect area)
         canvas_write(canvas, area.row + i, area.column, 0, STYLE_YOU, "▌");
 }
 
-void ui_scrollbar(struct canvas *canvas, int row, int column, int rows, int first, int visible, int total)
+void ui_scrollbar(struct canvas *canvas, int row, int column, int rows, int first, int visible,
+                  int total)
 {
     if (visible >= total)
         return;
@@ -135,7 +146,8 @@ void ui_scrollbar(struct canvas *canvas, int row, int column, int rows, int firs
     int start = (rows - length) * ui_min(first, total - visible) / (total - visible);
     for (int i = 0; i < rows; i++) {
         bool thumb = i >= start && i < start + length;
-        canvas_write(canvas, row + i, column, 0, thumb ? STYLE_LINE : STYLE_GRID, thumb ? "┃" : "│");
+        canvas_write(canvas, row + i, column, 0, thumb ? STYLE_LINE : STYLE_GRID,
+                     thumb ? "┃" : "│");
     }
 }
 
@@ -165,10 +177,12 @@ int ui_digits(struct canvas *canvas, int row, int column, enum style style, cons
 {
     while (*number) {
         int bytes = (int)strcspn(number, "0123456789");
-        column = canvas_print(canvas, row + 2, column, 0, style | STYLE_BOLD, "%.*s", bytes, number);
+        column =
+            canvas_print(canvas, row + 2, column, 0, style | STYLE_BOLD, "%.*s", bytes, number);
         for (number += bytes; is_digit(*number); number++, column += 3)
             for (int i = 0; i < UI_DIGIT_ROWS; i++)
-                canvas_write(canvas, row + i, column, 0, style | STYLE_BOLD, (canvas->ascii ? ascii_digits : heavy_digits)[i][*number - '0']);
+                canvas_write(canvas, row + i, column, 0, style | STYLE_BOLD,
+                             (canvas->ascii ? ascii_digits : heavy_digits)[i][*number - '0']);
     }
     return column;
 }
@@ -190,15 +204,20 @@ void ui_field(struct canvas *canvas, struct rect area, const struct ui_field *fi
     int column = area.column + margin, end = area.column + area.columns - margin;
     ui_slab(canvas, area, STYLE_SURFACE, field->padded);
     if (canvas->flat && area.rows > 1 && field->padded)
-        ui_frame(canvas, (struct rect){area.row - 1, area.column, area.rows + 2, area.columns}, 0, &(struct ui_frame){0});
+        ui_frame(canvas, (struct rect){area.row - 1, area.column, area.rows + 2, area.columns}, 0,
+                 &(struct ui_frame){0});
     else if (canvas->flat)
         brackets(canvas, (struct rect){middle, area.column, 1, area.columns});
     if (field->name)
-        column = 1 + ui_text_ellipsis(canvas, area.row, column, (column + end) / 2, field->focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG, field->name);
-    bool large = area.rows >= UI_DIGIT_ROWS && *text && !text[strspn(text, "0123456789,.")] && ui_digits_width(text) < end - column;
+        column = 1 + ui_text_ellipsis(canvas, area.row, column, (column + end) / 2,
+                                      field->focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG,
+                                      field->name);
+    bool large = area.rows >= UI_DIGIT_ROWS && *text && !text[strspn(text, "0123456789,.")] &&
+                 ui_digits_width(text) < end - column;
     const char *placeholder = *text ? "" : UI_FIT(end - column - 1, field->placeholder);
     int cursor = large ? ui_digits(canvas, area.row, column, STYLE_YOU, text)
-                       : ui_text(canvas, middle, column, end, STYLE_YOU | STYLE_BOLD, visible_tail(text, end - column - 1));
+                       : ui_text(canvas, middle, column, end, STYLE_YOU | STYLE_BOLD,
+                                 visible_tail(text, end - column - 1));
     int used = ui_text(canvas, middle, cursor + 1, end, STYLE_MUTED, placeholder);
     if (end - ui_width(field->unit) > (large || area.rows == 1 ? used : column - 1))
         ui_right(canvas, area.row + area.rows - 1, end, STYLE_MUTED, field->unit);

@@ -12,13 +12,15 @@ struct ui_frame {
     enum style border;  /* Grey by default.  A violet border marks where input goes. */
 };
 /* Returns the inside, without a margin of `padding` columns at each side. */
-struct rect ui_frame(struct canvas *canvas, struct rect area, int padding, const struct ui_frame *frame);
+struct rect ui_frame(struct canvas *canvas, struct rect area, int padding,
+                     const struct ui_frame *frame);
 
 /* Dims everything that has been drawn, removes its click targets, and draws a violet frame. */
 struct rect ui_overlay(struct canvas *canvas, struct rect area, const struct ui_frame *frame);
 
 /* A title, a rule, and a note at the right end. */
-void ui_heading(struct canvas *canvas, int row, int column, int columns, const char *title, const char *note);
+void ui_heading(struct canvas *canvas, int row, int column, int columns, const char *title,
+                const char *note);
 void ui_rule(struct canvas *canvas, int row, int column, int columns);
 
 /* Fills the area.  If `padded`, half a row is added in the rows above and below it. */
@@ -36,13 +38,16 @@ int ui_button_width(const struct canvas *canvas, const struct ui_button *button)
 /* Returns the column after it. */
 int ui_button(struct canvas *canvas, int row, int column, const struct ui_button *button);
 
-/* A short verdict on a fill, which is STYLE_GOOD or grey (STYLE_LINE).  Returns the column after it. */
+/* A short verdict on a fill, which is STYLE_GOOD or grey (STYLE_LINE).  Returns the column after
+ * it. */
 int ui_badge(struct canvas *canvas, int row, int column, enum style fill, const char *text);
 
-/* Marks a list's selected row with a grey fill and a violet bar.  Draw the row's text afterwards. */
+/* Marks a list's selected row with a grey fill and a violet bar.  Draw the row's text afterwards.
+ */
 void ui_selection(struct canvas *canvas, struct rect area);
 /* Draws nothing if all `total` rows are visible. */
-void ui_scrollbar(struct canvas *canvas, int row, int column, int rows, int first, int visible, int total);
+void ui_scrollbar(struct canvas *canvas, int row, int column, int rows, int first, int visible,
+                  int total);
 
 /* A number of three rows, from the top left.  Characters other than digits are written in its last
  * row.  Returns the column after it. */

@@ -16,7 +16,8 @@ enum style ui_utilization_style(int64_t used, int64_t total)
 
 void ui_meter(struct canvas *canvas, int row, int column, int columns, const struct ui_meter *meter)
 {
-    enum style style = meter->style ? meter->style : ui_utilization_style(meter->used, meter->total);
+    enum style style =
+        meter->style ? meter->style : ui_utilization_style(meter->used, meter->total);
     const char *value = meter->hidden ? UI_HIDDEN : meter->value;
     int label = ui_max(meter->label_columns, ui_width(meter->label)), end = column + columns;
     int value_columns = ui_max(meter->value_columns, ui_width(value));
@@ -28,10 +29,14 @@ void ui_meter(struct canvas *canvas, int row, int column, int columns, const str
     }
     int track = end - column - value_columns - (value_columns > 0), filled = 0;
     if (!meter->hidden && meter->used > 0 && meter->total > 0 && track > 0)
-        filled = meter->used >= meter->total ? track : ui_max(1, (int)((double)meter->used / (double)meter->total * track + 0.5));
+        filled = meter->used >= meter->total
+                     ? track
+                     : ui_max(1, (int)((double)meter->used / (double)meter->total * track + 0.5));
     ui_repeat(canvas, row, column, filled, style, "━");
-    ui_repeat(canvas, row, column + filled, track - filled, canvas->flat ? STYLE_LINE : STYLE_RAISED, canvas->flat ? "─" : "━");
-    ui_right(canvas, row, end, style == STYLE_WARN || style == STYLE_BAD ? style | STYLE_BOLD : STYLE_TEXT, value);
+    ui_repeat(canvas, row, column + filled, track - filled,
+              canvas->flat ? STYLE_LINE : STYLE_RAISED, canvas->flat ? "─" : "━");
+    ui_right(canvas, row, end,
+             style == STYLE_WARN || style == STYLE_BAD ? style | STYLE_BOLD : STYLE_TEXT, value);
 }
 
 static int64_t amount_per_dot(int64_t capacity, int slots)
@@ -57,14 +62,19 @@ int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *d
         rows = (slots + across - 1) / across;
     }
     for (int i = 0; i <= UI_DOT_GROUPS; i++) {
-        struct ui_dot_group group = i < UI_DOT_GROUPS ? dots->groups[i] : (struct ui_dot_group){0, STYLE_LINE};
-        const char *glyph = i == UI_DOT_GROUPS ? "·" : group.style == STYLE_BAD ? "○" : group.style == STYLE_WARN && canvas->flat ? "▒" : "●";
+        struct ui_dot_group group =
+            i < UI_DOT_GROUPS ? dots->groups[i] : (struct ui_dot_group){0, STYLE_LINE};
+        const char *glyph = i == UI_DOT_GROUPS                          ? "·"
+                            : group.style == STYLE_BAD                  ? "○"
+                            : group.style == STYLE_WARN && canvas->flat ? "▒"
+                                                                        : "●";
         sum += group.amount > 0 ? group.amount : 0;
         int64_t until = i == UI_DOT_GROUPS ? slots : (sum + per_dot / 2) / per_dot;
         if (group.amount > 0 && until <= drawn) /* A small amount must not look like none. */
             until = drawn + 1;
         for (; drawn < until && drawn < slots; drawn++)
-            canvas_write(canvas, area.row + rows - 1 - drawn % rows, area.column + 2 * (drawn / rows), 0, group.style, glyph);
+            canvas_write(canvas, area.row + rows - 1 - drawn % rows,
+                         area.column + 2 * (drawn / rows), 0, group.style, glyph);
     }
     return per_dot;
 }
@@ -81,7 +91,8 @@ void ui_wire(struct canvas *canvas, int row, int column, int columns, const stru
         if (to_head == 0) {
             glyph = wire->state == WIRE_FAILING ? "×" : wire->leftward ? "◀" : "▶";
             style = wire->state == WIRE_FAILING ? STYLE_BAD | STYLE_BOLD : STYLE_LINE;
-        } else if (wire->state == WIRE_FLOWING && i % 4 == (int)((wire->beat + 1) % (columns > 4 ? 4 : 2))) {
+        } else if (wire->state == WIRE_FLOWING &&
+                   i % 4 == (int)((wire->beat + 1) % (columns > 4 ? 4 : 2))) {
             glyph = "●";
             style = STYLE_FLOW;
         } else if (wire->state == WIRE_WAITING && to_head % 2 == 0 && to_head <= 6) {
@@ -106,20 +117,28 @@ static int content_width(const struct ui_box *box, bool shortest)
 {
     int width = box->dots.capacity ? 5 : 1;
     for (int i = 0; i < UI_BOX_LINES; i++)
-        width = ui_max(width, ui_width(shortest && box->short_lines[i] ? box->short_lines[i] : box->lines[i]));
+        width = ui_max(
+            width, ui_width(shortest && box->short_lines[i] ? box->short_lines[i] : box->lines[i]));
     if (box->meter.total)
-        width = ui_max(width, ui_width(box->meter.label) + ui_width(box->meter.value) + (shortest ? 1 : 8));
+        width = ui_max(width, ui_width(box->meter.label) + ui_width(box->meter.value) +
+                                  (shortest ? 1 : 8));
     return width;
 }
 
 /* The state is never left out: in a narrow box it moves to the bottom border. */
-static void draw_box_frame(struct canvas *canvas, struct rect area, const struct ui_box *box, const char *legend)
+static void draw_box_frame(struct canvas *canvas, struct rect area, const struct ui_box *box,
+                           const char *legend)
 {
     char state[120];
-    struct ui_frame frame = {box->title, box->tag, legend, box->border ? box->border : box->selected ? STYLE_YOU : STYLE_LINE};
+    struct ui_frame frame = {box->title, box->tag, legend,
+                             box->border     ? box->border
+                             : box->selected ? STYLE_YOU
+                                             : STYLE_LINE};
     if (box->state) {
-        snprintf(state, sizeof state, UI_STYLED("%s"), UI_LETTER((box->border ? box->border : STYLE_BAD) | STYLE_BOLD), box->state);
-        *(ui_width(box->title) + ui_width(state) + 9 <= area.columns ? &frame.tag : &frame.legend) = state;
+        snprintf(state, sizeof state, UI_STYLED("%s"),
+                 UI_LETTER((box->border ? box->border : STYLE_BAD) | STYLE_BOLD), box->state);
+        *(ui_width(box->title) + ui_width(state) + 9 <= area.columns ? &frame.tag : &frame.legend) =
+            state;
     }
     ui_frame(canvas, area, 0, &frame);
     if (box->selected && ui_width(box->title) + 5 <= area.columns)
@@ -130,7 +149,8 @@ struct rect ui_box(struct canvas *canvas, struct rect area, const struct ui_box 
 {
     char legend[80];
     int padding = canvas->large && content_width(box, false) + 6 <= area.columns ? 3 : 2;
-    struct rect free = {area.row + 1, area.column + padding, area.rows - 2, area.columns - 2 * padding};
+    struct rect free = {area.row + 1, area.column + padding, area.rows - 2,
+                        area.columns - 2 * padding};
     int lines = line_count(box), graphics = (box->meter.total != 0) + (box->dots.capacity != 0);
     if (lines == 1 && !graphics && free.rows == 3) /* A single line sits on the wire's row. */
         free.row++, free.rows--;
@@ -152,12 +172,16 @@ struct rect ui_box(struct canvas *canvas, struct rect area, const struct ui_box 
     int64_t per_dot = 0;
     if (box->dots.capacity && free.rows > 0) {
         int gap = free.rows > UI_MAX_DOT_ROWS;
-        per_dot = ui_dots(canvas, (struct rect){free.row + gap, free.column, free.rows - gap, free.columns}, &box->dots);
+        per_dot = ui_dots(canvas,
+                          (struct rect){free.row + gap, free.column, free.rows - gap, free.columns},
+                          &box->dots);
         free.rows = 0;
     }
     bool explains_dots = per_dot > 1 && box->dots.unit && !box->legend && area.rows > 4;
     if (explains_dots)
-        snprintf(legend, sizeof legend, "%s = %s%s", box->dots.groups[0].style == STYLE_BAD && box->dots.groups[0].amount ? "○" : "●", GROUPED((uint64_t)per_dot), box->dots.unit);
+        snprintf(legend, sizeof legend, "%s = %s%s",
+                 box->dots.groups[0].style == STYLE_BAD && box->dots.groups[0].amount ? "○" : "●",
+                 GROUPED((uint64_t)per_dot), box->dots.unit);
     draw_box_frame(canvas, area, box, explains_dots ? legend : box->legend);
     return free;
 }
@@ -165,7 +189,9 @@ struct rect ui_box(struct canvas *canvas, struct rect area, const struct ui_box 
 static int min_node_width(const struct ui_node *node)
 {
     const struct ui_box *box = &node->box;
-    return ui_max(content_width(box, true), ui_max(ui_width(box->title), box->state ? ui_width(box->state) + 1 : 0)) + 4;
+    return ui_max(content_width(box, true),
+                  ui_max(ui_width(box->title), box->state ? ui_width(box->state) + 1 : 0)) +
+           4;
 }
 
 static int node_rows(const struct ui_node *node, int columns, int max_rows)
@@ -173,7 +199,8 @@ static int node_rows(const struct ui_node *node, int columns, int max_rows)
     int rows = 2 + line_count(&node->box) + (node->box.meter.total != 0) + node->extra_rows;
     int64_t capacity = node->box.dots.capacity, across = ui_max(1, (columns - 5) / 2);
     if (capacity)
-        rows += capacity > across * UI_MAX_DOT_ROWS ? UI_MAX_DOT_ROWS + 1 : (int)((capacity + across - 1) / across);
+        rows += capacity > across * UI_MAX_DOT_ROWS ? UI_MAX_DOT_ROWS + 1
+                                                    : (int)((capacity + across - 1) / across);
     return ui_min(max_rows > 4 ? ui_max(rows, 5) : 4, ui_min(max_rows, MAX_BOX_ROWS));
 }
 
@@ -208,7 +235,8 @@ static int grow(int *widths, const int *wishes, int count, int spare)
 }
 
 /* Sets the widths of the wires (even indexes) and the boxes (odd); returns the unused columns. */
-static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int count, int columns, int *widths)
+static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int count, int columns,
+                         int *widths)
 {
     int wishes[3][2 * UI_MAX_NODES];
     for (int i = 0; i < count; i++)
@@ -224,7 +252,8 @@ static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int
         wishes[1][2 * i] = ui_max(7, label + 2);
         wishes[2][2 * i] = 30;
         wishes[0][2 * i + 1] = content;
-        wishes[1][2 * i + 1] = wishes[2][2 * i + 1] = ui_max(node->columns, content + 2 * canvas->large);
+        wishes[1][2 * i + 1] = wishes[2][2 * i + 1] =
+            ui_max(node->columns, content + 2 * canvas->large);
     }
     for (; spare < 0; spare++) { /* The widest box gives way, and loses its longest lines. */
         int widest = 1;
@@ -251,7 +280,8 @@ void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, in
         if (wire)
             ui_wire(canvas, middle, column, wire, &node->wire);
         int rows = node_rows(node, columns, area.rows);
-        node->area = (struct rect){ui_min(middle - (rows - 1) / 2, area.row + area.rows - rows), column + wire, rows, columns};
+        node->area = (struct rect){ui_min(middle - (rows - 1) / 2, area.row + area.rows - rows),
+                                   column + wire, rows, columns};
         node->free = ui_box(canvas, node->area, &node->box);
         column += wire + columns;
     }

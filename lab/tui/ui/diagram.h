@@ -15,9 +15,11 @@ struct ui_meter {
     int label_columns, value_columns; /* These align a list of meters; 0 fits the text. */
     bool hidden;                      /* An empty track, and `?` as the value. */
 };
-void ui_meter(struct canvas *canvas, int row, int column, int columns, const struct ui_meter *meter);
+void ui_meter(struct canvas *canvas, int row, int column, int columns,
+              const struct ui_meter *meter);
 
-/* An amount as a grid of dots, filled from the left.  STYLE_BAD is drawn as lost, with open dots. */
+/* An amount as a grid of dots, filled from the left.  STYLE_BAD is drawn as lost, with open dots.
+ */
 #define UI_DOT_GROUPS   4
 #define UI_MAX_DOT_ROWS 5
 struct ui_dots {

@@ -8,7 +8,14 @@
 #include "lab/tui/canvas/grapheme.h"
 
 #define MARKS "\x01\x02\x03\x04\x0e\x0f"
-enum { STRONG_BEGIN = 1, CODE_BEGIN = 3, CODE_END = 4, SPAN_BEGIN = 0x0e, MAX_DEPTH = 6, RUN_BYTES = 2048 };
+enum {
+    STRONG_BEGIN = 1,
+    CODE_BEGIN = 3,
+    CODE_END = 4,
+    SPAN_BEGIN = 0x0e,
+    MAX_DEPTH = 6,
+    RUN_BYTES = 2048
+};
 
 /* The styles of the open spans.  They last from one line of a paragraph to the next. */
 struct pen {
@@ -65,7 +72,8 @@ int ui_width(const char *text)
 }
 
 /* A row outside the canvas draws nothing, but still moves the pen. */
-static int draw_span(struct canvas *canvas, int row, int column, int limit, struct pen *pen, const char *text, const char *end)
+static int draw_span(struct canvas *canvas, int row, int column, int limit, struct pen *pen,
+                     const char *text, const char *end)
 {
     char run[RUN_BYTES];
     while (text < end) {
@@ -84,13 +92,15 @@ static int draw_span(struct canvas *canvas, int row, int column, int limit, stru
     return column;
 }
 
-int ui_text(struct canvas *canvas, int row, int column, int limit, enum style style, const char *text)
+int ui_text(struct canvas *canvas, int row, int column, int limit, enum style style,
+            const char *text)
 {
     struct pen pen = {{style}, 0};
     return text ? draw_span(canvas, row, column, limit, &pen, text, text + strlen(text)) : column;
 }
 
-int ui_printf(struct canvas *canvas, int row, int column, int limit, enum style style, const char *format, ...)
+int ui_printf(struct canvas *canvas, int row, int column, int limit, enum style style,
+              const char *format, ...)
 {
     char text[RUN_BYTES];
     va_list arguments;
@@ -109,7 +119,8 @@ static const char *before_number(const char *text, const char *at)
     return at;
 }
 
-int ui_text_ellipsis(struct canvas *canvas, int row, int column, int limit, enum style style, const char *text)
+int ui_text_ellipsis(struct canvas *canvas, int row, int column, int limit, enum style style,
+                     const char *text)
 {
     struct pen pen = {{style}, 0};
     int room = (limit > 0 ? ui_min(limit, canvas->columns) : canvas->columns) - column - 2;
@@ -129,12 +140,15 @@ int ui_right(struct canvas *canvas, int row, int end, enum style style, const ch
     return column;
 }
 
-void ui_center(struct canvas *canvas, int row, int column, int columns, enum style style, const char *text)
+void ui_center(struct canvas *canvas, int row, int column, int columns, enum style style,
+               const char *text)
 {
-    ui_text(canvas, row, column + ui_max(0, columns - ui_width(text)) / 2, column + columns, style, text);
+    ui_text(canvas, row, column + ui_max(0, columns - ui_width(text)) / 2, column + columns, style,
+            text);
 }
 
-void ui_repeat(struct canvas *canvas, int row, int column, int count, enum style style, const char *glyph)
+void ui_repeat(struct canvas *canvas, int row, int column, int count, enum style style,
+               const char *glyph)
 {
     for (int i = 0; i < count; i++)
         canvas_write(canvas, row, column + i, 0, style, glyph);
@@ -179,7 +193,8 @@ static const char *line_end(const char *text, int columns)
     return end;
 }
 
-int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum style style, const char *text)
+int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum style style,
+                 const char *text)
 {
     struct pen pen = {{style}, 0};
     int line = 0;
@@ -187,7 +202,8 @@ int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum s
         const char *end = line_end(text, ui_max(2, area.columns));
         bool visible = line >= first_line && line - first_line < area.rows;
         if (canvas)
-            draw_span(canvas, visible ? area.row + line - first_line : -1, area.column, area.column + area.columns, &pen, text, end);
+            draw_span(canvas, visible ? area.row + line - first_line : -1, area.column,
+                      area.column + area.columns, &pen, text, end);
         text = end + strspn(end, " ");
         text += *text == '\n';
     }
