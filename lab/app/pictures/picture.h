@@ -11,8 +11,10 @@
 #include "lab/course/lesson/views.def"
 #undef VIEW
 
-/* Of the part of the lesson that is open. */
-const struct picture *picture_of(const struct stage *stage);
+/* Returns the picture with this name, or the default picture if there is none or `view` is NULL. */
+const struct picture *picture_named(const char *view);
+/* Draws stage->picture on the whole canvas. Two cases get a half and a heading each. */
+void picture_draw_stage(struct stage *stage, struct canvas *canvas);
 
 /* The stage with the questions, the cases and the picture of the lesson. */
 void live_stage_take(struct stage *stage, const struct model *model);

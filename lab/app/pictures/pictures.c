@@ -1,8 +1,9 @@
 /* Which picture a lesson shows; and those that a screen of their own draws already. */
 #include <string.h>
 
-#include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/pictures/picture.h"
+#include "lab/app/screens.h"
+#include "lab/app/view/form.h"
 
 static const struct picture *const pictures[] = {
 #define VIEW(variable, name) &picture_##variable,
@@ -11,13 +12,20 @@ static const struct picture *const pictures[] = {
     NULL,
 };
 
-const struct picture *picture_of(const struct stage *stage)
+const struct picture *picture_named(const char *view)
 {
-    const char *name = flow_view(stage->model);
-    for (size_t i = 0; name && pictures[i]; i++)
-        if (strcmp(pictures[i]->name, name) == 0)
+    for (size_t i = 0; view && pictures[i]; i++)
+        if (strcmp(pictures[i]->name, view) == 0)
             return pictures[i];
     return &picture_parts;
+}
+
+void picture_draw_stage(struct stage *stage, struct canvas *canvas)
+{
+    if (stage->picture->whole)
+        stage->picture->draw(stage, 0, canvas);
+    else
+        form_halves(stage, canvas, true, stage->picture->draw);
 }
 
 static void copies(struct stage *stage, unsigned side, struct canvas *canvas)

@@ -4,18 +4,23 @@
 
 #include "lab/app/view/stage.h"
 
-/* The number that runs towards the guesses. */
+#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
+
+/* The large number that runs towards the guesses. */
 struct tally {
     bool known;
-    int64_t number;
+    int64_t number; /* In the question's unit. */
     enum fill fill;
-    const char *words; /* what it counts: "orders gone" */
+    /* What the number counts, with its unit: "orders at risk". If it is empty, the question's
+     * `label=` or its unit is shown. If the number is not known, this says why. */
+    const char *words;
+    enum style style; /* Of the number and the bar. 0 is the style of healthy traffic. */
+    bool provisional; /* It counts something else for now, so `words` wins over `label=`. */
 };
 
-/* There is nothing to count, and the words say why. */
 static inline struct tally tally_none(const char *why)
 {
-    return (struct tally){false, 0, FILL_OVER, why};
+    return (struct tally){.words = why};
 }
 
 struct picture {

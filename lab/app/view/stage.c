@@ -43,6 +43,14 @@ void stage_take_twins(struct stage *stage)
     }
 }
 
+bool stage_figure(const struct stage *stage, const char *name, struct value *value)
+{
+    const struct model *model = stage->model;
+    char qualified[LINE_BYTES];
+    return model->session && !session_hidden(model->session, name) &&
+           session_figure(model->session, twins_figure_name(model, name, qualified), value);
+}
+
 const char *stage_print(struct stage *stage, const char *format, ...)
 {
     char *at = stage->words + stage->used;

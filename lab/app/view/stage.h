@@ -21,6 +21,8 @@ struct asked {
     const struct question *question; /* NULL: none */
     uint32_t at;                     /* its place in the lesson */
     bool open;
+    bool answered;  /* The run has ended once, so `answer` is known. */
+    int64_t answer; /* In the question's unit. For a choice, its index. */
 };
 
 struct picture;
@@ -35,6 +37,9 @@ struct stage {
     struct asked asks[STAGE_SIDES]; /* of each case its own; of one world the one that is asked */
     struct asked now;               /* that is asked, or was asked first */
     bool open;                      /* one of this part of the lesson is */
+    bool ended;                     /* The screen shows the result of a run that has ended. */
+    uint64_t fault_ns;              /* When the question's fault happens; 0 without a question. */
+    uint64_t planned_ns; /* The run's planned length, for scales that must not change; 0 unknown. */
     unsigned beat;                  /* dots move with it; 0 while the clock stands */
     const struct picture *picture;
     const char *unit;            /* what is counted: "orders" */
@@ -49,6 +54,10 @@ struct stage {
 void stage_take(struct stage *stage, const struct model *model);
 /* After it: two cases, called as their variants, where there are twins and none is shown alone. */
 void stage_take_twins(struct stage *stage);
+
+/* Reads a metric that belongs to no component of the snapshot: "world.dark", "b:db.rows.since",
+ * "shop.pool_active.peak". Returns false if it is hidden or has no value, and always at home. */
+bool stage_figure(const struct stage *stage, const char *name, struct value *value);
 
 /* Words that last as long as the stage. */
 const char *stage_print(struct stage *stage, const char *format, ...)

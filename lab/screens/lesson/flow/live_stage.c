@@ -94,7 +94,7 @@ static void take_worst(struct stage *stage)
 void live_stage_take(struct stage *stage, const struct model *model)
 {
     stage_take(stage, model);
-    stage->picture = picture_of(stage);
+    stage->picture = picture_named(flow_view(model));
     take_question(stage);
     const struct question *question = stage->now.question;
     int64_t scale;

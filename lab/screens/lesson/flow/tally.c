@@ -81,7 +81,7 @@ bool tally_is_final(const struct stage *stage, uint32_t question)
 
 void tally_take(struct stage *stage, unsigned side, struct tally *tally)
 {
-    const struct picture *picture = picture_of(stage);
+    const struct picture *picture = stage->picture;
     const struct asked *asked = &stage->asks[side];
     const struct question *question = asked->question ? asked->question : stage->now.question;
     *tally = (struct tally){.words = ""};
