@@ -1,7 +1,6 @@
 /* The table of screens. */
 #include "lab/screens.h"
 
-#include "lab/screens/lesson/steps/check_cut.h"
 #include "lab/screens/lesson/meeting/guest.h"
 
 /* Home is the first.  Enter on a part opens the first screen that is made for it, so `part`, which
@@ -25,10 +24,3 @@ const struct screen *const screens[] = {
     &room_screen, &queue_screen, &partitions_screen, &served_screen, &server_screen, &part_screen,
     /* in a frame of another page */
     &embed_screen, NULL};
-
-static void pages_check(struct lesson *lesson, lesson_cut *report, void *user)
-{
-    view_cut(screens, lesson, report, user);
-}
-
-lesson_pages_check *const lesson_pages = pages_check;

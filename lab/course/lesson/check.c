@@ -79,18 +79,31 @@ static bool seen_before(struct check *check, const char *words)
     return false;
 }
 
+static void add_location(struct text *text, const struct spot *spot)
+{
+    uint32_t line, column;
+    spot_find(spot, &line, &column);
+    text_printf(text, "%s:%u:%u: ", spot->path, line, column);
+}
+
+void check_warn(struct check *check, struct spot spot, const struct error_code *id, const char *a,
+                const char *b)
+{
+    char message[1024];
+    struct text text = TEXT(message);
+    struct error error;
+    error_set(&error, id, 0, a, b, NULL, NULL);
+    add_location(&text, &spot);
+    text_add(&text, tr(check->language, "warning: ", "경고: "));
+    error_add(&text, &error, check->language);
+    check->report(check->user, message);
+}
+
 void check_fail_error(struct check *check, struct spot spot, const struct error *error)
 {
     char words[1024];
     struct text text = TEXT(words);
-    uint32_t line, column;
-    spot_find(&spot, &line, &column);
-    text_add(&text, spot.path);
-    text_add_char(&text, ':');
-    text_add_u64(&text, line);
-    text_add_char(&text, ':');
-    text_add_u64(&text, column);
-    text_add(&text, ": ");
+    add_location(&text, &spot);
     error_add(&text, error, check->language);
     if (seen_before(check, words))
         return;
@@ -198,6 +211,7 @@ uint32_t lesson_check(const char *folder, unsigned seeds, enum language language
     check.said = said_take(lesson);
     check_front(&check);
     check_parity(&check);
+    check_annotation_parity(&check);
     check_scenes(&check);
     if (check.scenes[0].told) {
         check_words(&check);
@@ -206,8 +220,9 @@ uint32_t lesson_check(const char *folder, unsigned seeds, enum language language
     check_expects(&check);
     check_answers(&check, seeds);
     check_goals(&check);
+    check_annotations(&check);
     check_scenes_close(&check);
-    check_pages(&check, lesson);
+    check_fit(&check);
     free(check.said);
     lesson_close(lesson);
     return check.failed;

@@ -2,6 +2,7 @@
 #ifndef LAB_COURSE_LESSON_CHECK_H
 #define LAB_COURSE_LESSON_CHECK_H
 
+#include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/run.h"
 
 /* What a second of a person's waiting holds: the engine fires about four million events a second
@@ -52,6 +53,9 @@ struct spot spot_world(const struct check *check, uint32_t line, const char *wor
 void check_fail(struct check *check, struct spot spot, const struct error_code *id, const char *a,
                 const char *b, const char *c);
 void check_fail_error(struct check *check, struct spot spot, const struct error *error);
+/* Reports something that the author should see, but that does not fail the check. */
+void check_warn(struct check *check, struct spot spot, const struct error_code *id, const char *a,
+                const char *b);
 
 /* The word of a line at which an error stands, from the wrong byte on; "" when it has none. */
 const char *check_word(char words[COMMAND_BYTES], const char *line, const struct error *error);
@@ -71,6 +75,8 @@ void check_words(struct check *check);
 void check_file(struct check *check, const struct lesson_text *text);
 /* Names of answers, hides, faults, prices, goals, commands exist (check_names.c). */
 void check_names(struct check *check);
+/* Fails unless the run has this metric. */
+void check_metric(struct check *check, struct session *run, uint32_t line, const char *name);
 
 /* --- numbers (numbers.c) ---------------------------------------------------------------------- */
 
@@ -98,10 +104,12 @@ void check_scenes(struct check *check);
 void check_scenes_close(struct check *check);
 const struct scene *scene_of(const struct check *check, enum lesson_step step, uint32_t part);
 
-/* --- pages (check_pages.c) -------------------------------------------------------------------- */
-
-/* Each text that no page of the smallest screen shows whole, in both languages. */
-void check_pages(struct check *check, struct lesson *lesson);
+/* Warns about text that is too long for its place on a small screen (check_fit.c). */
+void check_fit(struct check *check);
+/* The optional lines match in both languages (check_annotations.c). */
+void check_annotation_parity(struct check *check);
+/* Their times and metrics exist, and every Fix option works on its own. */
+void check_annotations(struct check *check);
 
 void check_expects(struct check *check);
 void check_answers(struct check *check, unsigned seeds);

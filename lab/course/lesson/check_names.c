@@ -24,7 +24,7 @@ static bool run_counts(struct session *run, const char *name)
 }
 
 /* A metric, with the nearest known name for a misspelt one. */
-static void metric_check(struct check *check, struct session *run, uint32_t line, const char *name)
+void check_metric(struct check *check, struct session *run, uint32_t line, const char *name)
 {
     const char *behind = name;
     struct world *world = lesson_world_of(run, &behind);
@@ -55,9 +55,14 @@ static void line_check(struct check *check, const struct scene *scene, uint32_t 
     char wrong[COMMAND_BYTES];
     struct error error;
     struct session *session = scene_built(check, scene, 0, 0);
-    if (session && !session_line(session, words, &error) && always_wrong(&error))
+    char command[COMMAND_BYTES];
+    for (const char *rest = words; session && lesson_next_command(&rest, TEXT(command));) {
+        if (session_line(session, command, &error) || !always_wrong(&error))
+            continue;
         check_fail_error(
-            check, spot_text(check_text(check), line, check_word(wrong, words, &error)), &error);
+            check, spot_text(check_text(check), line, check_word(wrong, command, &error)), &error);
+        break;
+    }
     session_close(session);
 }
 
@@ -111,11 +116,11 @@ static void question_check(struct check *check, const struct scene *scene,
     bool map = question->form == QUESTION_MAP;
     for (unsigned i = 0; question->hides[i]; i++)
         if (strcmp(question->hides[i], question->answer) != 0)
-            metric_check(check, run, question->line, question->hides[i]);
+            check_metric(check, run, question->line, question->hides[i]);
     if (map)
         map_check(check, run, question);
     if (question->answer[0] && (!map || strchr(question->answer, '.')))
-        metric_check(check, run, question->answer_line, question->answer);
+        check_metric(check, run, question->answer_line, question->answer);
     else if (!question->answer[0] && !question->answer_choice)
         check_fail(check, spot_text(check_text(check), question->line, question->name),
                    ERROR_LESSON_NO_ANSWER, question->name, NULL, NULL);
@@ -159,9 +164,9 @@ static bool acts_after_others(struct check *check, struct panel *panel, const st
     }
     for (uint32_t i = panel->next; panel->session && i < at; i++)
         if (blocks[i].kind == BLOCK_COMMAND && blocks[i].part == blocks[at].part)
-            session_line(panel->session, blocks[i].words, &error);
+            lesson_apply(panel->session, blocks[i].words, &error);
     panel->next = at + 1;
-    return panel->session && session_line(panel->session, blocks[at].words, &error);
+    return panel->session && lesson_apply(panel->session, blocks[at].words, &error);
 }
 
 static void block_check(struct check *check, struct panel *panel, const struct scene *scene,
@@ -174,7 +179,7 @@ static void block_check(struct check *check, struct panel *panel, const struct s
     if (block->kind == BLOCK_COMMAND && !(adds && acts_after_others(check, panel, scene, step, at)))
         line_check(check, scene, block->line, block->words);
     else if (block->kind == BLOCK_PRICE)
-        metric_check(check, scene->told, block->line, last ? last + 1 : block->words);
+        check_metric(check, scene->told, block->line, last ? last + 1 : block->words);
 }
 
 /* Checks `own`: its settings exist in the act's world, and there is a metric to count. */
@@ -192,7 +197,7 @@ static void own_check(struct check *check, const struct scene *scene, const stru
     if (!own.metric[0])
         check_fail(check, spot_text(text, block->line, NULL), ERROR_LESSON_OWN, NULL, NULL, NULL);
     else
-        metric_check(check, scene->told, block->line, own.metric);
+        check_metric(check, scene->told, block->line, own.metric);
     if (!own_line(&run, &own, &settings, &error))
         check_fail_error(check, spot_text(text, block->line, error.arguments[0]), &error);
     free(script);

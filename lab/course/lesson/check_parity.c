@@ -115,7 +115,7 @@ static void check_steps(struct check *check)
         const struct lesson_text *other = &check->lesson->text[!language];
         for (unsigned step = 0; step < STEP_COUNT; step++) {
             bool wanted = step < STEP_REVIEW || text->step_line[step] || other->step_line[step];
-            if (wanted && text->block_count[step] == 0)
+            if (wanted && lesson_step_empty(text, (enum lesson_step)step))
                 check_fail(check, spot_text(text, line_for(text, step), NULL), ERROR_LESSON_NO_STEP,
                            lesson_step_name((enum lesson_step)step), NULL, NULL);
         }
@@ -151,6 +151,12 @@ static const char *question_differs(const struct question *a, const struct quest
         return "unit";
     if (strcmp(a->numbers, b->numbers) != 0)
         return "numbers";
+    if (a->scale != b->scale)
+        return "scale";
+    if (!a->button != !b->button)
+        return "button";
+    if (!a->label != !b->label)
+        return "label";
     for (unsigned i = 0; i < LESSON_HIDES; i++)
         if (!a->hides[i] != !b->hides[i] || (a->hides[i] && strcmp(a->hides[i], b->hides[i]) != 0))
             return "hides";
@@ -217,6 +223,8 @@ void check_parity(struct check *check)
         if (one || (a->words && b->words && strcmp(a->words, b->words) != 0))
             differs(check, ko, b->line, lesson_front_keys[same[i]]);
     }
+    if (!en->front[FRONT_TEASER].words != !ko->front[FRONT_TEASER].words)
+        differs(check, ko, ko->front[FRONT_TEASER].line, "teaser");
     check_steps(check);
     for (unsigned step = 0; step < STEP_COUNT; step++)
         parity_of_step(check, step);

@@ -89,7 +89,7 @@ static const struct block *reveal_all(struct check *check, struct session *sessi
     uint32_t at = 0;
     while ((reveal = reveal_of(check_text(check), &at))) {
         last = reveal;
-        if (session_line(session, reveal->words, &error))
+        if (lesson_apply(session, reveal->words, &error))
             continue;
         check_fail_error(
             check,

@@ -108,6 +108,11 @@ static void question_check(struct prose_check words, enum lesson_step step,
     words.line = question->line;
     words.asked = WORDS_COUNTED | WORDS_FILLED;
     words_check(&words, question->words);
+    words.asked = WORDS_COUNTED;
+    if (question->button)
+        words_check(&words, question->button);
+    if (question->label)
+        words_check(&words, question->label);
     words.asked = 0;
     for (unsigned i = 0; i < LESSON_CHOICES; i++)
         if (question->choices[i])
@@ -128,6 +133,31 @@ static bool is_sentence(enum block_kind kind)
 {
     return kind == BLOCK_PARAGRAPH || kind == BLOCK_ITEM || kind == BLOCK_ASK ||
            kind == BLOCK_HINT || kind == BLOCK_GOAL || kind == BLOCK_REASON;
+}
+
+/* The places in a `why` may name a component that only its option adds. */
+static void annotation_check(struct prose_check words, const struct annotation *annotation)
+{
+    const struct scene *scene = scene_of(words.check, annotation->step, annotation->part);
+    enum annotation_kind kind = annotation->kind;
+    struct session *changed = NULL;
+    struct error error;
+    if (!scene->told || !annotation->text)
+        return;
+    if (kind == ANNOTATION_WHY && strchr(annotation->text, '{')) {
+        changed = scene_built(words.check, scene, 0, 0);
+        if (changed)
+            lesson_apply(changed, words.text->blocks[STEP_VARY][annotation->block].words, &error);
+    }
+    bool filled = kind == ANNOTATION_CAPTION || kind == ANNOTATION_RESULT || kind == ANNOTATION_WHY;
+    words.run = changed && !strstr(annotation->text, "{spof.") ? changed : scene->told;
+    words.line = annotation->line;
+    words.asked = WORDS_COUNTED | (filled ? WORDS_FILLED : 0);
+    if (kind != ANNOTATION_CHART)
+        words_check(&words, annotation->text);
+    if (annotation->detail)
+        words_check(&words, annotation->detail);
+    session_close(changed);
 }
 
 /* --- the file as it is written ---------------------------------------------------------------- */
@@ -180,6 +210,8 @@ void check_words(struct check *check)
                 if (is_sentence(block->kind) && words.run)
                     words_check(&words, block->words);
             }
+        for (uint32_t i = 0; i < text->annotation_count; i++)
+            annotation_check(words, &text->annotations[i]);
         for (uint32_t i = 0; i < text->question_count; i++)
             question_check(words, STEP_PREDICT, &text->questions[i]);
         for (uint32_t i = 0; i < text->review_count; i++)

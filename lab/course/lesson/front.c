@@ -13,7 +13,7 @@ static bool is_border(const char *line)
 }
 
 const char *const lesson_front_keys[FRONT_KEYS] = {"id",   "title", "minutes", "needs",
-                                                   "asks", "view",  "meeting"};
+                                                   "asks", "view",  "meeting", "teaser"};
 
 static const struct error_code *front_error(const struct reading *reading)
 {

@@ -89,7 +89,7 @@ bool reading_part(struct reading *reading, enum lesson_step step, const char *na
     for (uint32_t i = 0; i < *count; i++)
         if (strcmp(to->parts[step][i].name, name) == 0)
             return reading_fail(reading, line, 5, ERROR_LESSON_TWICE, name, NULL);
-    bool first = to->block_count[step] == 0; /* nothing stands before it */
+    bool first = lesson_step_empty(to, step);
     text_clear(&words);
     text_add_u64(&words, LESSON_PARTS);
     if (*count == LESSON_PARTS)
@@ -274,6 +274,8 @@ bool lesson_read(struct lesson *lesson, enum language language, struct text *why
 static void question_release(struct question *question)
 {
     free(question->words);
+    free(question->button);
+    free(question->label);
     for (unsigned i = 0; i < LESSON_CHOICES; i++)
         free(question->choices[i]);
     for (unsigned i = 0; i < LESSON_HIDES; i++)
@@ -297,8 +299,10 @@ void lesson_text_release(struct lesson_text *text)
     free(text->source);
     free(text->path);
     for (unsigned step = 0; step < STEP_COUNT; step++) {
-        for (uint32_t i = 0; i < text->block_count[step]; i++)
+        for (uint32_t i = 0; i < text->block_count[step]; i++) {
             free(text->blocks[step][i].words);
+            free(text->blocks[step][i].info);
+        }
         free(text->blocks[step]);
     }
     for (uint32_t i = 0; i < text->question_count; i++)
@@ -312,6 +316,11 @@ void lesson_text_release(struct lesson_text *text)
         free(text->goals[i].condition);
     }
     free(text->goals);
+    for (uint32_t i = 0; i < text->annotation_count; i++) {
+        free(text->annotations[i].text);
+        free(text->annotations[i].detail);
+    }
+    free(text->annotations);
 }
 
 void lesson_close(struct lesson *lesson)

@@ -54,6 +54,9 @@ struct question {
     char answer[72];    /* the metric of `answer`, of a map also a list "lb,cache"; or "" */
     char answer_choice; /* 'a'.. of a choice, 0 */
     char within[24];    /* "5%", "20", "" */
+    int64_t scale;      /* scale=: where the guess bar ends, in the question's unit; 0 if absent */
+    char *button;       /* button=: the verb on the Guess button, or NULL */
+    char *label;        /* label=: what the large number counts, or NULL */
     struct belief *beliefs;
     uint32_t belief_count;
 };
@@ -92,6 +95,7 @@ struct block {
     uint32_t line;
     uint32_t part; /* of its step, see lesson_text */
     char *words;
+    char *info; /* What follows the opening fence of a BLOCK_CODE, or NULL. */
 };
 
 /* The keys of the front matter, in the order in which they are written. */
@@ -103,6 +107,7 @@ enum front_key {
     FRONT_ASKS,
     FRONT_VIEW,
     FRONT_MEETING, /* the act that a meeting plays; without it the first */
+    FRONT_TEASER,  /* the text of the card on the home screen */
     FRONT_KEYS
 };
 extern const char *const lesson_front_keys[FRONT_KEYS]; /* their names */
@@ -143,6 +148,8 @@ struct lesson_text { /* one language */
     uint32_t review_count;
     struct lesson_goal *goals;
     uint32_t goal_count;
+    struct annotation *annotations; /* The optional lines; annotations.h has their accessors. */
+    uint32_t annotation_count;
     char *path;
 };
 

@@ -4,7 +4,7 @@
 #ifndef LAB_COURSE_LESSON_READING_H
 #define LAB_COURSE_LESSON_READING_H
 
-#include "lab/course/lesson/lesson.h"
+#include "lab/course/lesson/annotations.h"
 
 struct reading;
 
@@ -50,6 +50,15 @@ bool reading_markdown(struct reading *reading, const char *body);
 /* One line of a `lab` fence (reading_command.c). */
 bool reading_command(struct reading *reading, enum lesson_step step, const char *line,
                      uint32_t line_number);
+
+/* Returns true if the command is one of the optional lines, which reading_annotation then reads. */
+bool reading_is_annotation(const struct command *command);
+bool reading_annotation(struct reading *reading, enum lesson_step step,
+                        const struct command *command);
+/* Reads scale=, button= or label=, which is word number `index` of a predict line. */
+bool reading_is_display_option(const char *word);
+bool reading_display_option(struct reading *reading, const struct command *command, unsigned index,
+                            struct question *question);
 
 /* A heading of the third level. */
 bool reading_part(struct reading *reading, enum lesson_step step, const char *name, uint32_t line);

@@ -136,6 +136,8 @@ static bool predict_option(const struct lesson_command *c, unsigned i, struct qu
     const char *words = word(c, i), *value = strchr(words, '=');
     if (!value)
         return fail(c, i, ERROR_NOT_KEY_VALUE, words, "unit=orders");
+    if (reading_is_display_option(words))
+        return reading_display_option(c->reading, &c->command, i, question);
     size_t bytes = (size_t)(value++ - words);
     if (bytes == 4 && memcmp(words, "unit", 4) == 0) {
         return take(c, i, TEXT(question->unit), value);
@@ -162,7 +164,8 @@ static bool predict_option(const struct lesson_command *c, unsigned i, struct qu
         if (!(question->choices[words[0] - 'a'] = strdup(value)))
             return no_memory(c);
     } else {
-        return fail(c, i, ERROR_LESSON_OPTION, words, "unit= hides= at= parts= a= b=");
+        return fail(c, i, ERROR_LESSON_OPTION, words,
+                    "unit= hides= at= parts= scale= button= label= a= b=");
     }
     return true;
 }
@@ -181,7 +184,8 @@ static bool form_read(const char *word, enum question_form *form)
 static bool predict_options(const struct lesson_command *c, struct question *question)
 {
     for (unsigned i = 3; i < c->command.count; i++) {
-        bool sentence = c->command.words[i].quoted && !question->words && !is_option(word(c, i));
+        bool sentence = c->command.words[i].quoted && !question->words && !is_option(word(c, i)) &&
+                        !reading_is_display_option(word(c, i));
         if (sentence && !(question->words = strdup(word(c, i))))
             return no_memory(c);
         if (!sentence && !predict_option(c, i, question))
@@ -488,5 +492,7 @@ bool reading_command(struct reading *reading, enum lesson_step step, const char 
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (strcmp(word(&c, 0), rows[i].name) == 0)
             return rows[i].read(&c);
+    if (reading_is_annotation(&c.command))
+        return reading_annotation(reading, step, &c.command);
     return reading_block(reading, step, BLOCK_COMMAND, line, line_number) != NULL;
 }

@@ -204,6 +204,19 @@ static bool html_end(struct walk *walk)
     return true;
 }
 
+static bool code_end(struct walk *walk, const MD_ATTRIBUTE *info)
+{
+    struct lesson_text *text = walk->reading->to;
+    bool empty = walk->used == 0;
+    if (!block_end(walk, BLOCK_CODE))
+        return false;
+    if (empty || !info->size)
+        return true;
+    struct block *block = &text->blocks[walk->step][text->block_count[walk->step] - 1];
+    block->info = strndup(info->text, info->size);
+    return block->info != NULL;
+}
+
 static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
 {
     struct walk *walk = user;
@@ -225,7 +238,7 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
         else if (walk->fence == FENCE_WORLD)
             ok = block_end(walk, BLOCK_WORLD);
         else
-            ok = block_end(walk, BLOCK_CODE);
+            ok = code_end(walk, &((MD_BLOCK_CODE_DETAIL *)detail)->info);
         walk->fence = FENCE_NONE;
         words_clear(walk);
         break;

@@ -3,6 +3,17 @@
 
 #include <string.h>
 
+#include "lab/course/lesson/annotations.h"
+
+bool lesson_apply(struct session *session, const char *line, struct error *error)
+{
+    char command[COMMAND_BYTES];
+    while (lesson_next_command(&line, TEXT(command)))
+        if (!session_line(session, command, error))
+            return false;
+    return true;
+}
+
 struct session *lesson_run_built(const struct lesson_run *run, struct error *error)
 {
     struct session_options options = {.language = run->language,
@@ -14,7 +25,7 @@ struct session *lesson_run_built(const struct lesson_run *run, struct error *err
         return NULL;
     session_build(session);
     for (const char *const *change = run->changes; change && *change; change++)
-        if (!session_line(session, *change, error)) {
+        if (!lesson_apply(session, *change, error)) {
             session_close(session);
             return NULL;
         }

@@ -16,6 +16,9 @@ struct lesson_run {
     const char *const *changes; /* lines that act when the building is done; NULL-ended, or NULL */
 };
 
+/* Executes the commands of a line, which `&&` may join, and stops at the first error. */
+bool lesson_apply(struct session *session, const char *line, struct error *error);
+
 /* The world as its script builds it, with the changes; the caller closes it.  NULL with the error
  * when the script cannot be read or a change is refused; a line of the script that fails is in the
  * session's own state. */

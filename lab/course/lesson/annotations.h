@@ -1,0 +1,112 @@
+/*
+ * What the screens read from a lesson beyond its questions and goals: the optional lines, the Fix
+ * options, and the parts of an explanation.
+ *
+ * Every function takes the text of one language.  `step` and `part` address a `### part` of that
+ * step, as in struct block; lesson_act_part() finds it for a question.  Returned pointers live as
+ * long as the lesson.  Prose has the marks of struct block, and its {places} are not filled in.
+ * scale=, button= and label= are fields of struct question.
+ */
+#ifndef LAB_COURSE_LESSON_ANNOTATIONS_H
+#define LAB_COURSE_LESSON_ANNOTATIONS_H
+
+#include "lab/course/lesson/lesson.h"
+
+enum annotation_kind {
+    ANNOTATION_CAPTION, /* caption TIME "text" ["detail"] */
+    ANNOTATION_RESULT,  /* caption result "text" ["detail"] */
+    ANNOTATION_WORST,   /* worst-moment TIME */
+    ANNOTATION_EVENT,   /* event TIME "text" */
+    ANNOTATION_CHART,   /* chart METRIC "detail"; the metric is in `text` */
+    ANNOTATION_WHY,     /* why "text" */
+    ANNOTATION_COLUMN,  /* column "text" */
+    ANNOTATION_TERM     /* term "text" "detail" */
+};
+
+struct annotation {
+    enum annotation_kind kind;
+    enum lesson_step step;
+    uint32_t part, line;
+    uint32_t block; /* The index of the option, goal or price that a `why` or `column` follows. */
+    uint64_t time_ns;
+    char *text, *detail; /* Each is NULL if the line does not have it. */
+};
+
+/* Returns the part of `step` (Watch or Explain) that belongs to a question's part of Predict. */
+uint32_t lesson_act_part(const struct lesson_text *text, enum lesson_step step, uint32_t act);
+bool lesson_step_empty(const struct lesson_text *text, enum lesson_step step);
+
+/* Returns the text of the home screen's card, which is the hook if there is no `teaser:`. */
+const char *lesson_teaser(const struct lesson_text *text);
+
+/* Appends the paragraphs of a part, joined by spaces.  A part of Predict without any takes those
+ * of Brief.  A part of Review gives only those before its question, because the rest answer it. */
+void lesson_facts(struct text *to, const struct lesson_text *text, enum lesson_step step,
+                  uint32_t part);
+/* Returns the length of the first sentence in bytes, without the space that follows it. */
+size_t lesson_sentence_length(const char *prose);
+
+/* --- Watch and Review ------------------------------------------------------------------------- */
+
+/* These return the caption that applies at a time, and the caption of the result, or NULL. */
+const struct annotation *lesson_caption(const struct lesson_text *text, enum lesson_step step,
+                                        uint32_t part, uint64_t now_ns);
+const struct annotation *lesson_result_caption(const struct lesson_text *text,
+                                               enum lesson_step step, uint32_t part);
+/* Returns TIME_NEVER if the part has no `worst-moment`. */
+uint64_t lesson_worst_moment(const struct lesson_text *text, enum lesson_step step, uint32_t part);
+/* Returns NULL if the event at this time has no label, and "" if it is hidden.  Vary has them too.
+ */
+const char *lesson_event_label(const struct lesson_text *text, enum lesson_step step, uint32_t part,
+                               uint64_t time_ns);
+
+/* Returns the annotation number `index` of a kind in a part, or NULL.  The chart of Explain or Vary
+ * is ANNOTATION_CHART number 0, and the terms are the ANNOTATION_TERMs of STEP_WORK, part 0. */
+const struct annotation *lesson_annotation(const struct lesson_text *text,
+                                           enum annotation_kind kind, enum lesson_step step,
+                                           uint32_t part, uint32_t index);
+
+/* --- Why -------------------------------------------------------------------------------------- */
+
+/* No string is NULL, but any may be empty.  Together they hold every sentence exactly once. */
+struct explanation {
+    char *headline;       /* The first sentence. */
+    char *cause;          /* As many of the remaining sentences as fit. */
+    char *concept;        /* The first later sentence with a bold term. */
+    char *concept_detail; /* The rest of the concept's paragraph. */
+    struct block *detail; /* The paragraphs, items and code that go below the fold. */
+    uint32_t detail_count;
+};
+
+/* Splits a part of Explain so that the cause wraps to at most `rows` rows of `columns` cells.
+ * {places} are filled in if `fill` is not NULL.  Free the result with explanation_free(). */
+struct explanation lesson_explanation(const struct lesson_text *text, uint32_t part, int columns,
+                                      int rows, lesson_fill *fill, void *user);
+void explanation_free(struct explanation *explanation);
+
+/* --- Fix -------------------------------------------------------------------------------------- */
+
+struct lesson_option {
+    char label[256];              /* The `# comment`, or else the commands. */
+    char commands[COMMAND_BYTES]; /* The line without its comment; `&&` joins several commands. */
+    const char *why;              /* NULL if it has none. */
+    uint32_t line;
+};
+
+uint32_t lesson_option_count(const struct lesson_text *text);
+bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson_option *option);
+/* Copies the next command of a line to `to` and advances *line.  Returns false at the end of the
+ * line or at its comment. */
+bool lesson_next_command(const char **line, struct text to);
+/* Returns the heading of a BLOCK_GOAL or BLOCK_PRICE of Vary, or NULL if it has none. */
+const char *lesson_column(const struct lesson_text *text, const struct block *block);
+
+/* --- At work ---------------------------------------------------------------------------------- */
+
+/* The parts of "sql MySQL: Find the blocking transaction".  Missing parts are empty. */
+struct code_heading {
+    char language[32], tag[96], title[256];
+};
+struct code_heading lesson_code_heading(const struct block *code);
+
+#endif

@@ -1,0 +1,111 @@
+/* Checks the optional lines of a lesson and its Fix options. */
+#include "lab/base/errors.h"
+#include "lab/course/lesson/check.h"
+
+#include <string.h>
+
+static const char *const names[] = {
+    [ANNOTATION_CAPTION] = "caption",    [ANNOTATION_RESULT] = "caption",
+    [ANNOTATION_WORST] = "worst-moment", [ANNOTATION_EVENT] = "event",
+    [ANNOTATION_CHART] = "chart",        [ANNOTATION_WHY] = "why",
+    [ANNOTATION_COLUMN] = "column",      [ANNOTATION_TERM] = "term"};
+
+static bool equivalent(const struct annotation *a, const struct annotation *b)
+{
+    if (a->kind != b->kind || a->step != b->step || a->part != b->part || a->block != b->block ||
+        a->time_ns != b->time_ns || !a->detail != !b->detail)
+        return false;
+    if (a->kind == ANNOTATION_CHART)
+        return strcmp(a->text, b->text) == 0;
+    return !a->text || !a->text[0] == !b->text[0];
+}
+
+/* This is only a warning, because released lessons may have any text after a fence's language. */
+static void check_code_headings(struct check *check, const struct lesson_text *en,
+                                const struct lesson_text *ko)
+{
+    for (uint32_t i = 0; i < en->block_count[STEP_WORK] && i < ko->block_count[STEP_WORK]; i++) {
+        const struct block *block = &ko->blocks[STEP_WORK][i];
+        struct code_heading a = lesson_code_heading(&en->blocks[STEP_WORK][i]);
+        struct code_heading b = lesson_code_heading(block);
+        if (!a.title[0] != !b.title[0] || !a.tag[0] != !b.tag[0])
+            check_warn(check, spot_text(ko, block->line - 1, NULL), ERROR_LESSON_PARITY,
+                       a.title[0] ? a.title : b.title, NULL);
+    }
+}
+
+void check_annotation_parity(struct check *check)
+{
+    const struct lesson_text *en = &check->lesson->text[LANGUAGE_EN];
+    const struct lesson_text *ko = &check->lesson->text[LANGUAGE_KO];
+    const struct lesson_text *longer = en->annotation_count > ko->annotation_count ? en : ko;
+    const struct lesson_text *other = longer == en ? ko : en;
+    if (check->failed) /* Other differences shift the blocks that annotations refer to. */
+        return;
+    check_code_headings(check, en, ko);
+    for (uint32_t i = 0; i < longer->annotation_count; i++) {
+        const struct annotation *annotation = &longer->annotations[i];
+        if (i < other->annotation_count && equivalent(annotation, &other->annotations[i]))
+            continue;
+        check_fail(check, spot_text(longer, annotation->line, NULL), ERROR_LESSON_PARITY,
+                   names[annotation->kind], NULL, NULL);
+        return;
+    }
+}
+
+static bool is_watched(struct session *run, const char *metric)
+{
+    lesson_world_of(run, &metric);
+    for (uint32_t i = 0; i < session_watched(run); i++)
+        if (strcmp(session_watched_name(run, i), metric) == 0)
+            return true;
+    return false;
+}
+
+static void check_annotation(struct check *check, const struct annotation *annotation)
+{
+    const struct lesson_text *text = check_text(check);
+    struct session *run = scene_of(check, annotation->step, annotation->part)->run;
+    uint32_t failed = check->failed;
+    if (!run)
+        return;
+    if (annotation->time_ns > session_now(run)) {
+        char end[40];
+        struct text time = TEXT(end);
+        value_add_screen(
+            &time, &(struct value){.unit = UNIT_DURATION, .number = (int64_t)session_now(run)});
+        check_fail(check, spot_text(text, annotation->line, NULL), ERROR_LESSON_TOO_LATE, end, NULL,
+                   NULL);
+    }
+    if (annotation->kind != ANNOTATION_CHART)
+        return;
+    check_metric(check, run, annotation->line, annotation->text);
+    /* Fix samples its own metrics, but Why plots what the run has recorded. */
+    if (check->failed == failed && annotation->step == STEP_EXPLAIN &&
+        !is_watched(run, annotation->text))
+        check_fail(check, spot_text(text, annotation->line, annotation->text),
+                   ERROR_LESSON_UNWATCHED, annotation->text, NULL, NULL);
+}
+
+/* Options used to add up, so in a released lesson one may depend on an earlier one. */
+static void check_options_alone(struct check *check)
+{
+    const struct lesson_text *text = check_text(check);
+    struct lesson_option option;
+    struct error error;
+    for (uint32_t i = 0; !check->failed && lesson_option(text, i, &option); i++) {
+        struct session *session = scene_built(check, scene_of(check, STEP_VARY, 0), 0, 0);
+        if (session && !lesson_apply(session, option.commands, &error))
+            check_warn(check, spot_text(text, option.line, NULL), ERROR_LESSON_NOT_ALONE, NULL,
+                       NULL);
+        session_close(session);
+    }
+}
+
+void check_annotations(struct check *check)
+{
+    const struct lesson_text *text = check_text(check);
+    for (uint32_t i = 0; i < text->annotation_count; i++)
+        check_annotation(check, &text->annotations[i]);
+    check_options_alone(check);
+}

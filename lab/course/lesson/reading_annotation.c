@@ -1,0 +1,171 @@
+/* Reads the optional lines of a lesson, which only affect how it is presented. */
+#include "lab/base/errors.h"
+#include "lab/course/lesson/reading.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define IN(step) (1u << (step))
+
+static const struct syntax {
+    const char *name;
+    enum annotation_kind kind;
+    unsigned steps;
+    bool has_time;
+    unsigned min_strings, max_strings;
+    const char *step_names, *usage;
+} syntaxes[] = {
+    {"caption", ANNOTATION_CAPTION, IN(STEP_WATCH) | IN(STEP_REVIEW), true, 1, 2, "## watch",
+     "caption TIME|result \"HEADLINE\" \"DETAIL\""},
+    {"worst-moment", ANNOTATION_WORST, IN(STEP_WATCH) | IN(STEP_REVIEW), true, 0, 0, "## watch",
+     "worst-moment TIME"},
+    {"event", ANNOTATION_EVENT, IN(STEP_WATCH) | IN(STEP_REVIEW) | IN(STEP_VARY), true, 1, 1,
+     "## watch, ## vary", "event TIME \"LABEL\""},
+    {"chart", ANNOTATION_CHART, IN(STEP_EXPLAIN) | IN(STEP_VARY), false, 2, 2,
+     "## explain, ## vary", "chart METRIC \"HEADING\""},
+    {"why", ANNOTATION_WHY, IN(STEP_VARY), false, 1, 1, "## vary", "why \"SENTENCE\""},
+    {"column", ANNOTATION_COLUMN, IN(STEP_VARY), false, 1, 1, "## vary", "column \"HEADING\""},
+    {"term", ANNOTATION_TERM, IN(STEP_WORK), false, 2, 2, "## work", "term \"NAME\" \"MEANING\""},
+};
+
+static const struct syntax *syntax_of(const struct command *command)
+{
+    for (size_t i = 0; i < sizeof syntaxes / sizeof *syntaxes; i++)
+        if (strcmp(command_word(command, 0), syntaxes[i].name) == 0)
+            return &syntaxes[i];
+    return NULL;
+}
+
+bool reading_is_annotation(const struct command *command)
+{
+    const struct syntax *syntax = syntax_of(command);
+    /* `chart FILE.svg` is a command of worlds, and lessons may use it as one. */
+    return syntax && (syntax->kind != ANNOTATION_CHART || command->count > 2);
+}
+
+static bool fail_at(struct reading *reading, const struct command *command, unsigned word,
+                    const struct error_code *id, const char *a, const char *b)
+{
+    word = word < command->count ? word : command->count - 1u;
+    return reading_fail(reading, command->line, command->words[word].column, id, a, b);
+}
+
+/* Replaces pairs of ** and ` with the marks that paragraphs have. */
+static char *copy_with_marks(const char *from)
+{
+    char *copy = malloc(strlen(from) + 1), *to = copy;
+    bool bold = false, code = false;
+    if (!copy)
+        return NULL;
+    for (; *from; from++) {
+        if (*from == '`' && (code || strchr(from + 1, '`'))) {
+            code = !code;
+            *to++ = code ? '\x03' : '\x04';
+        } else if (!code && strncmp(from, "**", 2) == 0 && (bold || strstr(from + 2, "**"))) {
+            bold = !bold;
+            *to++ = bold ? '\x01' : '\x02';
+            from++;
+        } else {
+            *to++ = *from;
+        }
+    }
+    *to = 0;
+    return copy;
+}
+
+/* Finds the option that a `why` follows, or the goal or price that a `column` follows. */
+static bool find_subject(const struct lesson_text *text, struct annotation *annotation)
+{
+    const struct block *blocks = text->blocks[STEP_VARY];
+    uint32_t count = text->block_count[STEP_VARY];
+    while (annotation->kind == ANNOTATION_COLUMN && count && blocks[count - 1].kind == BLOCK_REASON)
+        count--;
+    if (!count)
+        return false;
+    annotation->block = count - 1;
+    enum block_kind kind = blocks[count - 1].kind;
+    return annotation->kind == ANNOTATION_WHY ? kind == BLOCK_COMMAND
+                                              : kind == BLOCK_GOAL || kind == BLOCK_PRICE;
+}
+
+static bool is_duplicate(const struct lesson_text *text, const struct annotation *added)
+{
+    const struct annotation *old;
+    for (uint32_t i = 0; (old = lesson_annotation(text, added->kind, added->step, added->part, i));
+         i++)
+        if (old->block == added->block &&
+            (old->time_ns == added->time_ns || added->kind == ANNOTATION_WORST))
+            return added->kind != ANNOTATION_TERM;
+    return false;
+}
+
+static bool append(struct lesson_text *text, const struct annotation *annotation,
+                   const struct command *command, unsigned first_string)
+{
+    struct annotation *all = realloc(text->annotations, (text->annotation_count + 1) * sizeof *all);
+    if (!all)
+        return false;
+    text->annotations = all;
+    struct annotation *added = &all[text->annotation_count++];
+    *added = *annotation;
+    for (unsigned i = first_string; i < command->count; i++) {
+        char **string = i == first_string ? &added->text : &added->detail;
+        *string = copy_with_marks(command_word(command, i));
+        if (!*string)
+            return false;
+    }
+    return true;
+}
+
+bool reading_annotation(struct reading *reading, enum lesson_step step,
+                        const struct command *command)
+{
+    const struct syntax *syntax = syntax_of(command);
+    struct annotation annotation = {
+        .kind = syntax->kind, .step = step, .part = reading->part, .line = command->line};
+    unsigned first = syntax->has_time ? 2 : 1, end = first + syntax->max_strings;
+    struct error error;
+    if (!(syntax->steps & IN(step)))
+        return fail_at(reading, command, 0, ERROR_LESSON_WRONG_STEP, syntax->name,
+                       syntax->step_names);
+    for (unsigned i = first + (syntax->kind == ANNOTATION_CHART); i < command->count; i++)
+        if (i >= end || !command->words[i].quoted)
+            return fail_at(reading, command, i, ERROR_LESSON_USAGE, syntax->name, syntax->usage);
+    if (command->count < first + syntax->min_strings)
+        return fail_at(reading, command, end, ERROR_LESSON_USAGE, syntax->name, syntax->usage);
+    if (syntax->kind == ANNOTATION_CAPTION && strcmp(command_word(command, 1), "result") == 0)
+        annotation.kind = ANNOTATION_RESULT;
+    else if (syntax->has_time && !value_parse(command_word(command, 1), UNIT_DURATION, NULL,
+                                              &annotation.time_ns, &error))
+        return fail_at(reading, command, 1, ERROR_LESSON_USAGE, syntax->name, syntax->usage);
+    if (syntax->kind == ANNOTATION_WHY && !find_subject(reading->to, &annotation))
+        return fail_at(reading, command, 0, ERROR_LESSON_WHY, NULL, NULL);
+    if (syntax->kind == ANNOTATION_COLUMN && !find_subject(reading->to, &annotation))
+        return fail_at(reading, command, 0, ERROR_LESSON_COLUMN, NULL, NULL);
+    if (is_duplicate(reading->to, &annotation))
+        return fail_at(reading, command, 0, ERROR_LESSON_TWICE, syntax->name, NULL);
+    return append(reading->to, &annotation, command, first) ||
+           fail_at(reading, command, 0, ERROR_WORLD_MEMORY, NULL, NULL);
+}
+
+bool reading_is_display_option(const char *word)
+{
+    return strncmp(word, "scale=", 6) == 0 || strncmp(word, "button=", 7) == 0 ||
+           strncmp(word, "label=", 6) == 0;
+}
+
+bool reading_display_option(struct reading *reading, const struct command *command, unsigned index,
+                            struct question *question)
+{
+    const char *word = command_word(command, index), *value = strchr(word, '=') + 1;
+    if (word[0] == 's')
+        return (lesson_guess_number(value, &question->scale) && question->scale > 0) ||
+               fail_at(reading, command, index, ERROR_LESSON_OPTION, word, "scale=50000");
+    char **string = word[0] == 'b' ? &question->button : &question->label;
+    if (*string)
+        return fail_at(reading, command, index, ERROR_LESSON_TWICE, word, NULL);
+    if (!value[0])
+        return fail_at(reading, command, index, ERROR_LESSON_SENTENCE, word, NULL);
+    *string = strdup(value);
+    return *string || fail_at(reading, command, index, ERROR_WORLD_MEMORY, NULL, NULL);
+}
