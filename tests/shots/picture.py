@@ -5,15 +5,16 @@ usage: picture.py COLUMNS ROWS OUT.png < capture      (Debian: python3-pil fonts
 
 Frames, bars and big digits are drawn as shapes, so that no font's gaps are taken for the lab's.
 """
+import copy
 import functools
 import re
 import sys
 import unicodedata
 
-from PIL import Image, ImageDraw, ImageFont
+from PIL import Image, ImageDraw, ImageFont, ImageOps
 
-CELL_WIDTH, CELL_HEIGHT = 10, 20
-FONT_SIZES = {False: 16, True: 18}  # narrow, wide: what fills the cells
+CELL_WIDTH, CELL_HEIGHT = 12, 24
+FONT_SIZES = {False: 20, True: 21}  # narrow, wide: what fills the cells
 INK, PAPER = (212, 212, 212), (20, 20, 23)
 FONTS = {  # (wide, bold)
     (False, False): "/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf",
@@ -27,15 +28,16 @@ SIXTEEN = [
     (102, 102, 102), (241, 76, 76), (35, 209, 139), (245, 245, 67),
     (59, 142, 234), (214, 112, 214), (41, 184, 219), (255, 255, 255),
 ]
-ARMS = {  # which sides a line leaves the cell's middle on: left, right, up, down
-    "─": "lr", "│": "ud", "┌": "rd", "┐": "ld", "└": "ru", "┘": "lu",
-    "├": "rud", "┤": "lud", "┬": "lrd", "┴": "lru", "┼": "lrud",
+# The sides on which a line leaves the cell's center: left, right, up, down. Capitals are heavy lines.
+ARMS = dict(zip("─│┌┐└┘├┤┬┴┼╌┊━┃┏┓┗┛┣┫┳┻╋╸╺╹╻┸",
+                "lr ud rd ld ru lu rud lud lrd lru lrud lr ud LR UD RD LD RU LU RUD LUD LRD LRU LRUD L R U D lrU".split()))
+ROUND_CORNERS = {"╭": (1, 1), "╮": (-1, 1), "╰": (1, -1), "╯": (-1, -1)}
+# Left, top, right and bottom as shares of the cell, and the share of ink.
+BLOCKS = {sign: (0, 1 - eighths / 8, 1, 1, 1) for eighths, sign in enumerate("▁▂▃▄▅▆▇█", 1)} | {
+    "▀": (0, 0, 1, 0.5, 1), "▌": (0, 0, 0.5, 1, 1), "▐": (0.5, 0, 1, 1, 1),
+    "▓": (0, 0, 1, 1, 0.7), "▒": (0, 0, 1, 1, 0.45), "░": (0, 0, 1, 1, 0.25),
 }
-FILLS = {  # upper edge, lower edge in halves of a cell; how much ink
-    "▀": (0, 1, 1.0), "▄": (1, 2, 1.0), "█": (0, 2, 1.0), "▓": (0, 2, 0.7),
-    "▒": (0, 2, 0.45), "░": (0, 2, 0.25), "▁": (1.75, 2, 1.0), "▂": (1.5, 2, 1.0),
-    "▃": (1.25, 2, 1.0), "▅": (0.75, 2, 1.0), "▆": (0.5, 2, 1.0), "▇": (0.25, 2, 1.0),
-}
+OVERSAMPLING = 4
 
 
 def palette(index):
@@ -86,8 +88,8 @@ class Pen:
             return palette(next(numbers, 7))
         return tuple(next(numbers, 0) for _ in range(3))
 
-    def colors(self):
-        ink, paper = self.ink or INK, self.paper or PAPER
+    def colors(self, background):
+        ink, paper = self.ink or INK, self.paper or background
         if self.reverse:
             ink, paper = paper, ink
         return (blend(ink, paper, 0.55) if self.dim else ink), paper
@@ -108,45 +110,74 @@ def font_of(wide, bold):
     return ImageFont.truetype(FONTS[(wide, bold)], FONT_SIZES[wide])
 
 
+def draw_arms(draw, sign, width, height):
+    x, y = width // 2, height // 2
+    for arm in ARMS[sign]:
+        half = 2 * OVERSAMPLING if arm.isupper() else OVERSAMPLING * 3 // 4
+        draw.rectangle({"l": (0, y - half, x + half - 1, y + half - 1),
+                        "r": (x - half, y - half, width, y + half - 1),
+                        "u": (x - half, 0, x + half - 1, y + half - 1),
+                        "d": (x - half, y - half, x + half - 1, height)}[arm.lower()], 255)
+    if sign == "╌":
+        for i in range(2):
+            draw.rectangle(((i + 0.6) * x, 0, (i + 1) * x - 1, height), 0)
+    if sign == "┊":
+        for i in range(4):
+            draw.rectangle((0, (i + 0.5) * height / 4, width, (i + 1) * height / 4 - 1), 0)
+
+
+def shape(sign):
+    """Draws a line or a block so that it reaches the edges of its cell, as terminals do."""
+    width, height = CELL_WIDTH * OVERSAMPLING, CELL_HEIGHT * OVERSAMPLING
+    mask = Image.new("L", (width, height))
+    draw = ImageDraw.Draw(mask)
+    if sign in ARMS:
+        draw_arms(draw, sign, width, height)
+    elif sign in BLOCKS:
+        left, top, right, bottom, ink = BLOCKS[sign]
+        draw.rectangle((left * width, top * height, right * width - 1, bottom * height - 1), round(255 * ink))
+    else:
+        half = OVERSAMPLING * 3 // 4
+        (left, right), (top, bottom) = (
+            sorted((center - half * direction, center + 4 * height * direction))
+            for center, direction in zip((width // 2, height // 2), ROUND_CORNERS[sign]))
+        draw.rounded_rectangle((left, top, right - 1, bottom - 1), width // 2 + half, outline=255, width=2 * half)
+    return mask.resize((CELL_WIDTH, CELL_HEIGHT), Image.BOX)
+
+
 @functools.cache
 def glyph(sign, width, bold):
     """Its mask, with a cell to spare on each side."""
-    font = font_of(width == 2, bold)
     mask = Image.new("L", ((width + 2) * CELL_WIDTH, CELL_HEIGHT))
+    if sign in ARMS or sign in BLOCKS or sign in ROUND_CORNERS:
+        mask.paste(shape(sign), (CELL_WIDTH, 0))
+        return mask
+    font = font_of(width == 2, bold)
     left = (mask.width - font.getlength(sign)) / 2
-    ImageDraw.Draw(mask).text((left, CELL_HEIGHT - 5), sign, font=font, fill=255, anchor="ls")
+    ImageDraw.Draw(mask).text((left, CELL_HEIGHT - 7 + width), sign, font=font, fill=255, anchor="ls")
     return mask
 
 
 class Picture:
-    def __init__(self, columns, rows):
-        self.image = Image.new("RGB", (columns * CELL_WIDTH, rows * CELL_HEIGHT), PAPER)
-        self.draw = ImageDraw.Draw(self.image)
+    def __init__(self):
+        self.cells = []
 
     def sign(self, row, column, sign, width, pen):
-        x, y = column * CELL_WIDTH, row * CELL_HEIGHT
-        right, bottom = x + width * CELL_WIDTH, y + CELL_HEIGHT
-        ink, paper = pen.colors()
-        if paper != PAPER:
-            self.draw.rectangle((x, y, right - 1, bottom - 1), fill=paper)
-        if sign in FILLS:
-            upper, lower, share = FILLS[sign]
-            half = CELL_HEIGHT // 2
-            self.draw.rectangle((x, y + upper * half, right - 1, y + lower * half - 1),
-                                fill=blend(ink, paper, share))
-        elif sign in ARMS:
-            self.lines(x, y, ARMS[sign], ink)
-        elif sign.strip():
-            self.image.paste(ink, (x - CELL_WIDTH, y), glyph(sign, width, pen.bold))
-        if pen.underline:
-            self.draw.line((x, bottom - 2, right - 1, bottom - 2), fill=ink)
+        self.cells.append((column * CELL_WIDTH, row * CELL_HEIGHT, sign, width, copy.copy(pen)))
 
-    def lines(self, x, y, arms, ink):
-        middle_x, middle_y = x + CELL_WIDTH // 2, y + CELL_HEIGHT // 2
-        ends = {"l": (x, middle_y), "r": (x + CELL_WIDTH - 1, middle_y),
-                "u": (middle_x, y), "d": (middle_x, y + CELL_HEIGHT - 1)}
-        for arm in arms:
-            self.draw.line((middle_x, middle_y) + ends[arm], fill=ink)
+    def image(self, columns, rows):
+        """tmux omits erased cells at the end of a row, so they get the first cell's background."""
+        background = (self.cells[0][4].paper if self.cells else None) or PAPER
+        image = Image.new("RGB", (columns * CELL_WIDTH, rows * CELL_HEIGHT), background)
+        for x, y, _, width, pen in self.cells:
+            image.paste(pen.colors(background)[1], (x, y, x + width * CELL_WIDTH, y + CELL_HEIGHT))
+        for x, y, sign, width, pen in self.cells:
+            ink = pen.colors(background)[0]
+            if sign.strip():
+                image.paste(ink, (x - CELL_WIDTH, y), glyph(sign, width, pen.bold))
+            if pen.underline:
+                image.paste(ink, (x, y + CELL_HEIGHT - 2, x + width * CELL_WIDTH, y + CELL_HEIGHT - 1))
+        return ImageOps.expand(image, CELL_WIDTH, background)
 
     def row(self, row, text, pen):
         column = 0
@@ -163,11 +194,11 @@ def main():
     if len(sys.argv) != 4:
         sys.exit(__doc__)
     columns, rows, path = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
-    picture, pen = Picture(columns, rows), Pen()
+    picture, pen = Picture(), Pen()
     capture = open(0, encoding="utf-8", errors="replace").read()
     for row, text in enumerate(capture.split("\n")[:rows]):
         picture.row(row, text, pen)
-    picture.image.save(path)
+    picture.image(columns, rows).save(path)
 
 
 if __name__ == "__main__":
