@@ -9,6 +9,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/lab.h"
+#include "lab/tui/term/screen.h"
 #include "lab/course/lesson/authoring.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
@@ -185,6 +186,31 @@ static bool language_take(int *argc, char **argv, struct told *told)
     return true;
 }
 
+/* Removes --theme and its value, wherever they stand. Returns false after reporting a bad value. */
+static bool theme_take(int *argc, char **argv, enum language language)
+{
+    int kept = 1;
+    for (int i = 1; i < *argc; i++) {
+        const char *name = NULL;
+        if (strncmp(argv[i], "--theme=", 8) == 0)
+            name = argv[i] + 8;
+        else if (strcmp(argv[i], "--theme") == 0)
+            name = i + 1 < *argc ? argv[++i] : "";
+        if (!name)
+            argv[kept++] = argv[i];
+        else if (theme_named(name) != THEME_AUTO)
+            screen_set_theme(theme_named(name));
+        else if (name[0])
+            return batch_misuse(ERROR_NOT_A_CHOICE, name, "dark|light", "", language) ==
+                   STATUS_HELD;
+        else
+            return batch_misuse(ERROR_OPTION_VALUE, "--theme", NULL, "", language) == STATUS_HELD;
+    }
+    argv[kept] = NULL;
+    *argc = kept;
+    return true;
+}
+
 static bool asks_help(const char *word)
 {
     return strcmp(word, "-h") == 0 || strcmp(word, "--help") == 0;
@@ -260,7 +286,7 @@ int main(int argc, char **argv)
     struct told told = language_of_locale();
     signal(SIGPIPE, SIG_DFL); /* who reads no more ends the program quietly, as `yes | head` */
     charts_show_worlds();
-    if (!language_take(&argc, argv, &told))
+    if (!language_take(&argc, argv, &told) || !theme_take(&argc, argv, told.language))
         return STATUS_WRONG;
     if (argc > 1 && asks_help(argv[1]))
         return page_show(NULL, told.language);

@@ -35,8 +35,9 @@ void actions_take(struct actions *actions, const struct model *model)
         return;
     for (const struct screen *const *screen = model->screens; !model->asking && *screen; screen++)
         add_rows(actions, model, (*screen)->offers, AS_IN_ROW, KEYS_SCREEN);
-    add_rows(actions, model, model->asking ? keys_of_any_field : keys_of_any_screen, AS_IN_ROW,
-             KEYS_SCREEN);
+    const struct action *common =
+        model->screen->shows & SHOWS_NEW_LOOK ? global_keys : keys_of_any_screen;
+    add_rows(actions, model, model->asking ? keys_of_any_field : common, AS_IN_ROW, KEYS_SCREEN);
 }
 
 /* Up, Down and the pages, where all is seen already. */

@@ -16,6 +16,7 @@ static bool lesson_add(struct model *model, const struct content *place, struct 
     if (!lesson)
         return false;
     lesson->number = place->number;
+    home->topic[home->lesson_count] = home->topics ? place->topic : 0;
     home->own[home->lesson_count] = place->own;
     home->lessons[home->lesson_count++] = lesson;
     return true;
@@ -26,7 +27,8 @@ void home_read(struct model *model)
     struct home *home = &model->home;
     uint32_t count = 0;
     struct content *places = places_list(SHELF_LESSONS, &count);
-    places_order(SHELF_LESSONS, places, count);
+    home->topics = malloc(sizeof *home->topics);
+    places_order(SHELF_LESSONS, places, count, home->topics);
     home->lessons = calloc(HOME_LESSONS, sizeof *home->lessons);
     for (uint32_t i = 0; home->lessons && i < count; i++) {
         struct text why = TEXT(home->trouble);
@@ -57,7 +59,8 @@ bool home_folder(struct model *model, const char *folder, uint32_t *at)
         last = home->lessons[*at]->number > last ? home->lessons[*at]->number : last;
     }
     snprintf(path, sizeof path, "%s", folder);
-    return lesson_add(model, &(struct content){path, last + 1, true}, &why);
+    return lesson_add(model, &(struct content){.path = path, .number = last + 1, .own = true},
+                      &why);
 }
 
 bool home_has(const struct model *model, uint32_t row)

@@ -11,6 +11,7 @@
 #include "lab/app/slow.h"
 #include "lab/app/system.h"
 #include "lab/app/twins.h"
+#include "lab/tui/term/host.h"
 
 #define FAR 100000 /* further than any list is long */
 
@@ -295,7 +296,8 @@ void keys_inside(struct model *model)
 
 static void open_prompt(struct model *model)
 {
-    drive_play(model, model->drive.playing);
+    if (model->session)
+        drive_play(model, model->drive.playing);
     prompt_open(model, "");
 }
 
@@ -424,3 +426,42 @@ const struct action keys_of_any_screen[] = {
     {"?", ON_LINE, {"help", "도움말"}, .call = keys_help, .second = '/'},
     {"q", ON_LINE, {"quit", "끝"}, .call = keys_quit, .says = quit_words, .listed = quit_listed},
     {0}};
+
+static void open_search(struct model *model)
+{
+    if (model->session)
+        drive_play(model, false);
+    screen_enter(model, "found", 0);
+}
+
+static bool is_at_top(const struct model *model)
+{
+    return model->screen->back == TO_THE_SHELL;
+}
+
+static bool can_quit(const struct model *model)
+{
+    return is_at_top(model) && !host_is_page();
+}
+
+static bool can_go_home(const struct model *model)
+{
+    return !is_at_top(model);
+}
+
+static enum listing listed_at_top(const struct model *model)
+{
+    return is_at_top(model) ? ON_LINE : IN_HELP;
+}
+
+static const struct action ungrouped_global_keys[] = {
+    {"/", IN_HELP, {"search", "검색"}, .call = open_search},
+    {":", IN_HELP, {"type a command", "명령 입력"}, .call = open_prompt, .second = ';'},
+    {"L", IN_HELP, {"한국어", "English"}, .call = keys_language, .listed = listed_at_top},
+    {"Ctrl-L", IN_HELP, {"redraw", "다시 그리기"}, .call = redraw},
+    {"?", ON_LINE, {"help", "도움말"}, .call = keys_help},
+    {"q", ON_LINE, {"quit", "종료"}, .call = keys_quit, .here = can_quit},
+    {"q", IN_HELP, {"home", "홈"}, .call = keys_home, .here = can_go_home},
+    {0}};
+
+const struct action global_keys[] = {{.also = ungrouped_global_keys, .group = KEYS_GENERAL}, {0}};

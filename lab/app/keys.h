@@ -24,6 +24,8 @@ extern const struct action page_keys[];   /* PgUp, PgDn, Home, End */
 extern const struct action escape_keys[]; /* back to the screen below */
 /* Up, Down, the pages, Home and End as one entry of the key line: "↑↓ select" or "↑↓ scroll". */
 extern const struct action select_keys[], scroll_keys[];
+/* Language, search, prompt, help and quit. A screen with SHOWS_NEW_LOOK gets them after its own. */
+extern const struct action global_keys[];
 /* They come after all others. */
 extern const struct action keys_of_any_screen[], keys_of_any_field[];
 

@@ -88,6 +88,7 @@ void model_release(struct model *model)
     for (uint32_t i = 0; i < model->home.lesson_count; i++)
         lesson_close(model->home.lessons[i]);
     free(model->home.lessons);
+    free(model->home.topics);
     free(model->paste.chats);
     for (unsigned i = 0; i < KEEPERS_MOST; i++)
         free(model->keepers[i].state);

@@ -84,8 +84,8 @@ struct screen {
     uint64_t (*cursor)(const struct model *model);
     /* Called after a click has selected a row. NULL: the click presses Enter. */
     void (*row_clicked)(struct model *model);
-    /* Called for a click on the timeline, with the position from 0 to 1000. May be NULL. */
-    void (*seek)(struct model *model, uint32_t thousandths);
+    /* Called for a click on the timeline. May be NULL. */
+    void (*seek)(struct model *model, uint64_t time_ns);
     /* What the digits do; NULL or no row: the faults of the selected part. */
     unsigned (*panel)(const struct model *model, struct panel_row rows[PANEL_MAX]);
     void (*again)(struct model *model); /* the key 9; NULL: back to 0 s */

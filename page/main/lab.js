@@ -3,7 +3,7 @@ import {freePath, Home, same} from './home.js';
 import {followField, takeKeys} from './keyboard.js';
 import {copyText, dialog, download, element, hideLoading, offerLink, showLoading, showNotice, showWarning} from './notice.js';
 import {HOME, Program} from './program.js';
-import {rowText, terminal, useKoreanFont, useWebgl} from './terminal.js';
+import {rowText, terminal, theme, useKoreanFont, useWebgl} from './terminal.js';
 import {chooseLanguage, language, languageOfKeyLine, say} from './words.js';
 
 /** @typedef {{name: string, bytes: Uint8Array}} World */
@@ -88,7 +88,7 @@ export function start(world) {
 /** @param {string} what @param {import('./program.js').Files} files @param {boolean} keeps */
 function run(what, files, keeps) {
   const env = {OUTAGE_PAGE: location.href.split('#')[0], ...(!keeps && {OUTAGE_PROGRESS: ''})};
-  const args = ['--lang', language, ...(what ? [what] : [])];
+  const args = ['--lang', language, '--theme', theme, ...(what ? [what] : [])];
   terminal.write('\x1bc'); // in order with what the last lab wrote, unlike reset()
   const program = new Program({args, env, files, rows: terminal.rows, columns: terminal.cols}, onNews);
   const started = {program, keeps, drawn: false, ended: false};

@@ -5,6 +5,7 @@ import {Terminal} from './xterm.js';
 
 const FONTS = 'Menlo, Consolas, "DejaVu Sans Mono", "Liberation Mono", "Roboto Mono", monospace';
 const KOREAN_FONT = 'Outage Hangul';
+const SET_BACKGROUND = 11; // the number of the OSC sequence
 const LEAST = {columns: 80, rows: 24};
 const ROOMY = {columns: 120, rows: 40}; // from here on the lab draws large numbers and fuller boxes
 
@@ -13,12 +14,29 @@ export const terminal = new Terminal({
   fontFamily: FONTS,
   scrollback: 0,
   macOptionClickForcesSelection: true,
-  theme: {background: '#111111', foreground: '#f0f0f0'},
 });
+
+/** @type {'dark' | 'light'} */
+export let theme = matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark';
+
+/** Gives the page around the cells the lab's colors. */
+function applyTheme() {
+  document.documentElement.classList.toggle('light', theme === 'light');
+  const style = getComputedStyle(document.documentElement);
+  const [background, foreground] = ['--back', '--text'].map(name => style.getPropertyValue(name).trim());
+  terminal.options.theme = {background, foreground, cursor: foreground, selectionBackground: '#af87ff66'};
+}
 
 export function openTerminal() {
   terminal.loadAddon(new Unicode11Addon());
   terminal.unicode.activeVersion = '11';
+  applyTheme();
+  // The lab announces its background after `:theme`.
+  terminal.parser.registerOscHandler(SET_BACKGROUND, color => {
+    theme = color === 'white' ? 'light' : 'dark';
+    applyTheme();
+    return true;
+  });
   terminal.open(element('screen'));
   fit();
   new ResizeObserver(fit).observe(element('room'));

@@ -145,6 +145,7 @@ int screen_loop_run(struct screen_loop *screen)
     screen_size(&rows, &columns);
     if (canvas_init(&screen->canvas, rows, columns)) {
         screen->canvas.ascii = screen_is_ascii();
+        screen->canvas.flat = screen_is_flat();
         screen->model.mouse = screen_has_mouse();
         screen->model.draw = on_busy;
         screen->model.host = screen;

@@ -27,25 +27,79 @@ static uint32_t called(const struct content *places, uint32_t first, uint32_t co
     return count;
 }
 
-void places_order(enum shelf shelf, struct content *places, uint32_t count)
+struct ordering {
+    struct content *places;
+    uint32_t count, placed;
+    struct topics *topics;
+    char *heading; /* the current topic, until its first place is found */
+};
+
+static void copy_name(char *to, size_t bytes, const char *name)
+{
+    name += strspn(name, " \t");
+    size_t length = strcspn(name, "|");
+    while (length && (name[length - 1] == ' ' || name[length - 1] == '\t'))
+        length--;
+    text_printf(&(struct text){.at = to, .bytes = bytes}, "%.*s", (int)length, name);
+}
+
+/* A topic with one name has it in both languages. */
+static void add_topic(struct topics *topics, const char *heading)
+{
+    const char *bar = strchr(heading, '|');
+    if (topics->count == MAX_TOPICS)
+        return;
+    copy_name(topics->names[topics->count][LANGUAGE_EN], sizeof **topics->names, heading);
+    copy_name(topics->names[topics->count][LANGUAGE_KO], sizeof **topics->names,
+              bar ? bar + 1 : heading);
+    topics->count++;
+}
+
+static void place_next(struct ordering *ordering, const char *id)
+{
+    struct content *places = ordering->places;
+    uint32_t index = called(places, ordering->placed, ordering->count, id);
+    if (index == ordering->count)
+        return;
+    if (ordering->heading)
+        add_topic(ordering->topics, ordering->heading);
+    ordering->heading = NULL;
+    struct content next = places[index];
+    next.topic = (uint8_t)ordering->topics->count;
+    memmove(&places[ordering->placed + 1], &places[ordering->placed],
+            (index - ordering->placed) * sizeof *places);
+    places[ordering->placed++] = next;
+}
+
+static void read_line(struct ordering *ordering, char *line)
+{
+    char *rest = NULL;
+    line[strcspn(line, "#")] = 0;
+    char *colon = strrchr(line, ':');
+    if (colon) {
+        *colon = 0;
+        ordering->heading = line;
+        line = colon + 1;
+    }
+    for (char *id = strtok_r(line, " \t\r", &rest); id; id = strtok_r(NULL, " \t\r", &rest))
+        place_next(ordering, id);
+}
+
+void places_order(enum shelf shelf, struct content *places, uint32_t count, struct topics *topics)
 {
     char folder[PLACE_BYTES], path[PLACE_BYTES + sizeof "/order"], *rest = NULL;
     size_t bytes;
-    uint32_t placed = 0;
+    struct topics unused;
+    struct ordering ordering = {
+        .places = places, .count = count, .topics = topics ? topics : &unused};
+    ordering.topics->count = 0;
     if (!places_home(shelf, folder))
         return;
     snprintf(path, sizeof path, "%s/order", folder);
     char *order = input_file_read(path, order_bytes_most, &bytes);
     if (!order)
         return;
-    for (char *line = strtok_r(order, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
-        line[strcspn(line, "# \t\r")] = 0;
-        uint32_t at = called(places, placed, count, line);
-        if (at == count)
-            continue;
-        const struct content next = places[at];
-        memmove(&places[placed + 1], &places[placed], (at - placed) * sizeof *places);
-        places[placed++] = next;
-    }
+    for (char *line = strtok_r(order, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+        read_line(&ordering, line);
     free(order);
 }

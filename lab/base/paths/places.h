@@ -28,13 +28,21 @@ struct content {
     char *path;
     uint32_t number; /* the folder's; of a list all differ, so the user's own may get another */
     bool own;        /* the user's, not the program's */
+    uint8_t topic;   /* index + 1 into the topics of places_order; 0: none */
+};
+
+#define MAX_TOPICS 32
+struct topics {
+    char names[MAX_TOPICS][LANGUAGES][64];
+    uint32_t count;
 };
 
 /* All of a shelf: the program's own by number and name, then the user's.  The caller frees. */
 struct content *places_list(enum shelf shelf, uint32_t *count);
-/* Puts such a list in the order of the file `order` in the program's own folder: an id a line.
- * Those that it does not name follow as they were. */
-void places_order(enum shelf shelf, struct content *places, uint32_t count);
+/* Sorts such a list by the file `order` in the program's own folder. A line is `English | Korean:
+ * id id ...`, or ids that join the topic above. Places that it does not name follow unchanged.
+ * `topics` may be NULL; it receives the topics that have a place. */
+void places_order(enum shelf shelf, struct content *places, uint32_t count, struct topics *topics);
 /* Those of one folder. */
 struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count);
 void places_free(struct content *places, uint32_t count);

@@ -30,7 +30,7 @@ static void briefs_read(struct model *model, struct text *why)
     struct briefs *briefs = briefs_of(model);
     uint32_t count = 0;
     struct content *places = places_list(SHELF_BRIEFS, &count);
-    places_order(SHELF_BRIEFS, places, count);
+    places_order(SHELF_BRIEFS, places, count, NULL);
     briefs->count = 0;
     briefs->read = true;
     for (uint32_t i = 0; i < count && briefs->count < BRIEFS_LISTED; i++) {

@@ -283,12 +283,29 @@ static enum progress take_csi(struct keys *keys, const struct output *output)
     return PROGRESS_DONE;
 }
 
+/* A slow terminal reports its background color after the probe has stopped waiting. Esc and `]`
+ * are also keys, so only the report's exact beginning is dropped. */
+static enum progress take_color_report(const struct keys *keys, const struct output *output)
+{
+    static const char start[] = "\033]11;";
+    unsigned char last = keys->held[keys->count - 1];
+    if (keys->count >= sizeof start)
+        return last == '\a' || last == '\\' ? PROGRESS_DONE : PROGRESS_WAIT;
+    if (last == (unsigned char)start[keys->count - 1])
+        return PROGRESS_WAIT;
+    for (size_t i = 0; i + 1 < keys->count; i++)
+        give_byte(output, keys->held[i]);
+    return PROGRESS_INVALID;
+}
+
 static enum progress take_escape(struct keys *keys, const struct output *output)
 {
     if (keys->count == 1)
         return PROGRESS_WAIT;
     if (keys->held[1] == '[')
         return keys->count == 2 ? PROGRESS_WAIT : take_csi(keys, output);
+    if (keys->held[1] == ']')
+        return take_color_report(keys, output);
     if (keys->held[1] != 'O') {
         give_code(output, KEY_CODE_ESCAPE); /* then the byte by itself: nothing typed is lost */
         return PROGRESS_INVALID;

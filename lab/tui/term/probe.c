@@ -17,16 +17,26 @@
 struct listening {
     char held[24]; /* a report that is not complete yet */
     size_t held_count;
-    char *typed;
-    size_t typed_bytes, typed_count;
     unsigned reports; /* one for each sign, in their order */
-    uint64_t wide;
+    struct probe *probe;
 };
 
 static void keep_typed(struct listening *listening, const char *bytes, size_t count)
 {
-    for (size_t i = 0; i < count && listening->typed_count < listening->typed_bytes; i++)
-        listening->typed[listening->typed_count++] = bytes[i];
+    struct probe *probe = listening->probe;
+    for (size_t i = 0; i < count && probe->typed_count < probe->typed_bytes; i++)
+        probe->typed[probe->typed_count++] = bytes[i];
+}
+
+/* The color report stays among the typed bytes, because the key decoder drops it anyway. */
+static void find_color(struct probe *probe)
+{
+    static const char start[] = "\033]11;";
+    const size_t length = sizeof start - 1;
+    for (size_t i = 0; i + length < probe->typed_count; i++)
+        if (memcmp(probe->typed + i, start, length) == 0)
+            snprintf(probe->color, sizeof probe->color, "%.*s",
+                     (int)(probe->typed_count - i - length), probe->typed + i + length);
 }
 
 static bool may_go_on(const struct listening *listening, char byte)
@@ -44,7 +54,7 @@ static void take_report(struct listening *listening)
     listening->held[listening->held_count] = '\0';
     const char *column = strchr(listening->held, ';');
     if (listening->reports < GRAPHEME_SIGNS && (!column || strcmp(column, ";2") != 0))
-        listening->wide |= (uint64_t)1 << listening->reports;
+        listening->probe->wide |= (uint64_t)1 << listening->reports;
     listening->reports++;
     listening->held_count = 0;
 }
@@ -65,10 +75,12 @@ static void listen_to(struct listening *listening, char byte)
         keep_typed(listening, &byte, 1);
 }
 
-static void ask(int output)
+/* Terminals answer in order, so nobody waits for a color report that never comes. */
+static void ask(int output, bool asks_color)
 {
     char question[GRAPHEME_SIGNS * 16];
-    size_t length = 0;
+    size_t length =
+        (size_t)snprintf(question, sizeof question, "%s", asks_color ? "\033]11;?\033\\" : "");
     for (int i = 0; i < GRAPHEME_SIGNS; i++)
         length += (size_t)snprintf(question + length, sizeof question - length, "\r%s\033[6n",
                                    grapheme_signs[i].sign);
@@ -94,10 +106,10 @@ static bool is_readable(int input, uint64_t deadline_ns)
     return select(input + 1, &readable, NULL, NULL, &timeout) > 0;
 }
 
-bool probe_signs(int input, int output, uint64_t *wide, char *typed, size_t bytes, size_t *count)
+bool probe_terminal(int input, int output, struct probe *probe)
 {
-    struct listening listening = {.typed = typed, .typed_bytes = bytes};
-    ask(output);
+    struct listening listening = {.probe = probe};
+    ask(output, probe->asks_color);
     const char *setting = getenv("OUTAGE_PROBE_MS");
     uint64_t timeout_ns = (setting ? strtoull(setting, NULL, 10) : 100) * 1000000;
     uint64_t deadline_ns = wall_ns() + timeout_ns;
@@ -113,7 +125,6 @@ bool probe_signs(int input, int output, uint64_t *wide, char *typed, size_t byte
             deadline_ns = wall_ns() + timeout_ns;
     }
     keep_typed(&listening, listening.held, listening.held_count);
-    *count = listening.typed_count;
-    *wide = listening.wide;
+    find_color(probe);
     return listening.reports > 0;
 }

@@ -1,5 +1,5 @@
 /*
- * How wide a terminal draws the signs of frames and bars: asked, not guessed.
+ * Asks the terminal how wide it draws box glyphs, and for its background color.
  */
 #ifndef LAB_TUI_TERM_PROBE_H
 #define LAB_TUI_TERM_PROBE_H
@@ -8,11 +8,17 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Prints each sign of grapheme_signs on the cursor's row, asks for the cursor (CPR), and wipes the
- * row; waits until the terminal has been silent for 100 ms.  *wide gets those that do not take one
- * cell, a bit each.  Returns false when the terminal does not say where its cursor is.
- * The terminal reads key by key without echo; `input` is non-blocking.  What was typed meanwhile is
- * kept: *count bytes of at most `bytes` in `typed`. */
-bool probe_signs(int input, int output, uint64_t *wide, char *typed, size_t bytes, size_t *count);
+struct probe {
+    bool asks_color;
+    char color[32]; /* The background as the terminal reports it (OSC 11), or "". */
+    uint64_t wide;  /* A bit for each of grapheme_signs that does not take one cell. */
+    char *typed;    /* The caller's buffer for what is typed meanwhile. */
+    size_t typed_bytes, typed_count;
+};
+
+/* Prints each of grapheme_signs on the cursor's row, asks for the cursor's position (CPR), and
+ * erases the row. It gives up after 100 ms of silence, and returns false if no position came.
+ * The terminal must be in cbreak mode without echo, and `input` must be non-blocking. */
+bool probe_terminal(int input, int output, struct probe *probe);
 
 #endif

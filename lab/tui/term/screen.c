@@ -1,5 +1,4 @@
-/* The terminal through ncurses, the only file that knows it: an own grid, and only what changed is
- * added. */
+/* The terminal through ncurses. It keeps its own grid, and adds only the cells that changed. */
 #include "lab/tui/term/screen.h"
 #include "lab/tui/term/screen_host.h"
 
@@ -14,13 +13,13 @@
 #include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
-#include <unistr.h>
 #ifdef __GLIBC__
 #include <malloc.h>
 #endif
 
 #include "lab/tui/canvas/grapheme.h"
 #include "lab/tui/term/crash.h"
+#include "lab/tui/term/pens.h"
 #include "lab/tui/term/probe.h"
 
 static struct {
@@ -32,16 +31,8 @@ static struct {
     uint64_t wide;    /* signs that are not one cell wide here, as in grapheme_signs */
     char typed[4096]; /* while the terminal was asked; from typed_from on not read yet */
     size_t typed_count, typed_from;
-    attr_t attributes[STYLE_COUNT];
+    struct palette palette;
 } screen;
-
-static const struct look {
-    attr_t attributes, without_color;
-    short of_256, of_16, of_8; /* 0: the terminal's own */
-} looks[STYLE_COUNT] = {
-#define LOOK(style, ...) [style] = {__VA_ARGS__},
-#include "lab/tui/term/looks.def"
-};
 
 bool screen_set_locale(void)
 {
@@ -52,20 +43,13 @@ bool screen_set_locale(void)
     return false;
 }
 
-static void set_styles(bool no_color)
+static int count_colors(bool no_color)
 {
     const char *wish = getenv("NO_COLOR");
-    bool colors = !no_color && !(wish && *wish) && has_colors() && start_color() == OK;
-    short background = COLOR_BLACK;
-    if (colors && use_default_colors() == OK)
-        background = -1;
-    for (short style = 0; style < STYLE_COUNT; style++) {
-        const struct look *look = &looks[style];
-        short color = COLORS == 256 ? look->of_256 : COLORS == 16 ? look->of_16 : look->of_8;
-        screen.attributes[style] = colors ? look->attributes : look->without_color;
-        if (colors && color > 0 && init_pair((short)(style + 1), color, background) == OK)
-            screen.attributes[style] |= (attr_t)COLOR_PAIR(style + 1);
-    }
+    if (no_color || (wish && *wish) || !has_colors() || start_color() != OK)
+        return 0;
+    /* A direct-color terminal has indexes only for the first eight. */
+    return COLORS == 256 ? 256 : COLORS >= 16 && COLORS < 256 ? 16 : 8;
 }
 
 static const char *capability(const char *name)
@@ -164,18 +148,27 @@ static void set_modes(void)
     curs_set(0);
 }
 
-static void choose_signs(const struct screen_options *options, bool locale_is_utf8)
+/* Asks the terminal for the width of the glyphs and, unless it is known, for its background. */
+static void probe(const struct screen_options *options, bool locale_is_utf8)
 {
-    const uint32_t frames = ((uint32_t)1 << GRAPHEME_FRAME_SIGNS) - 1;
-    screen.ascii = options->ascii;
-    screen.wide = 0;
+    const uint64_t frames = ((uint64_t)1 << GRAPHEME_FRAME_SIGNS) - 1;
+    struct probe probe = {.asks_color =
+                              screen.palette.theme == THEME_AUTO && screen.palette.colors >= 16,
+                          .typed = screen.typed,
+                          .typed_bytes = sizeof screen.typed};
+    bool answers =
+        !options->ascii && probe_terminal(fileno(screen.input), fileno(screen.output), &probe);
+    screen.ascii = options->ascii || (answers ? (probe.wide & frames) != 0 : !locale_is_utf8);
+    screen.wide = probe.wide;
+    for (unsigned i = 0; i < GRAPHEME_SIGNS; i++) /* Half of a large digit would be unreadable. */
+        if (probe.wide >> i & 1 && strstr("━┃┏┓┗┛┣┫┻╸╺╹╻", grapheme_signs[i].sign))
+            screen.ascii = true;
     screen.typed_from = 0;
-    screen.typed_count = 0;
-    if (options->ascii)
-        return;
-    bool answers = probe_signs(fileno(screen.input), fileno(screen.output), &screen.wide,
-                               screen.typed, sizeof screen.typed, &screen.typed_count);
-    screen.ascii = answers ? (screen.wide & frames) != 0 : !locale_is_utf8;
+    screen.typed_count = probe.typed_count;
+    if (screen.palette.theme == THEME_AUTO)
+        screen.palette.theme = theme_of_color(probe.color);
+    if (screen.palette.theme == THEME_AUTO)
+        screen.palette.theme = theme_of_colorfgbg(getenv("COLORFGBG"));
 }
 
 static enum screen_error start_curses(void)
@@ -219,10 +212,13 @@ enum screen_error screen_open(const struct screen_options *options)
     guard_against_crashes();
     set_modes();
     ask_for_reports(true);
-    set_styles(options->no_color);
+    screen.palette.colors = count_colors(options->no_color);
+    if (screen.palette.colors)
+        use_default_colors();
     screen_fit();
     refresh();
-    choose_signs(options, locale_is_utf8);
+    probe(options, locale_is_utf8);
+    screen_set_theme(screen.palette.theme);
     return SCREEN_OPENED;
 }
 
@@ -281,6 +277,24 @@ bool screen_is_ascii(void)
     return screen.ascii;
 }
 
+bool screen_is_flat(void)
+{
+    return screen.palette.colors < 256;
+}
+
+void screen_set_theme(enum theme theme)
+{
+    screen.palette.theme = theme;
+    screen.send_all = true;
+    if (screen.curses)
+        pens_reset(screen.palette);
+}
+
+enum theme screen_theme(void)
+{
+    return screen.palette.theme == THEME_LIGHT ? THEME_LIGHT : THEME_DARK;
+}
+
 void screen_lend_mouse(bool lent)
 {
     if (!screen.output || lent == screen.lent)
@@ -318,28 +332,11 @@ void screen_size(int *rows, int *columns)
     *columns = COLS;
 }
 
-static void add_cell(int row, int column, const struct cell *cell)
-{
-    wchar_t text[CCHARW_MAX + 1];
-    size_t length = 0;
-    const uint8_t *next = (const uint8_t *)grapheme_narrow(cell->bytes, screen.wide);
-    while (*next && length < CCHARW_MAX) {
-        ucs4_t code_point;
-        next += u8_strmbtouc(&code_point, next);
-        text[length++] = (wchar_t)code_point;
-    }
-    text[length] = L'\0';
-    cchar_t sign;
-    attr_t attributes = screen.attributes[cell->style];
-    setcchar(&sign, text, attributes, (short)PAIR_NUMBER(attributes), NULL);
-    mvadd_wch(row, column, &sign);
-}
-
 /* What belongs at a place of the terminal: the canvas, and blanks beyond it or where a wide sign is
  * cut. */
 static const struct cell *cell_for(const struct canvas *canvas, int row, int column)
 {
-    static const struct cell blank = {.bytes = " ", .width = 1, .style = STYLE_PLAIN};
+    static const struct cell blank = {.bytes = " ", .width = 1, .background = STYLE_BASE};
     if (row >= canvas->rows || column >= canvas->columns)
         return &blank;
     const struct cell *cell = canvas->cells + (size_t)row * (size_t)canvas->columns + column;
@@ -357,7 +354,7 @@ static bool show_row(const struct canvas *canvas, int row)
         shown[column] = *cell;
         changed = true;
         if (cell->width > 0)
-            add_cell(row, column, cell);
+            pens_draw(row, column, cell, screen.wide);
     }
     return changed;
 }

@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 #include "lab/tui/canvas/canvas.h"
+#include "lab/tui/term/palette.h"
 #include "sim/engine/error.h"
 
 struct screen_options {
@@ -42,7 +43,12 @@ void screen_close(void);
 /* Whether canvases must be drawn in ASCII: asked for, or frames are not one cell wide here.  Other
  * signs that are not are replaced one by one when they are shown. */
 bool screen_is_ascii(void);
-bool screen_has_mouse(void); /* the terminal was asked to report it */
+bool screen_is_flat(void); /* There are no grey backgrounds, because it has at most 16 colors. */
+/* Overrides the theme that the terminal's background suggests. It may be called before screen_open.
+ */
+void screen_set_theme(enum theme theme);
+enum theme screen_theme(void); /* never THEME_AUTO */
+bool screen_has_mouse(void);   /* the terminal was asked to report it */
 void screen_size(int *rows, int *columns);
 
 /* Shows what differs from the last canvas; a canvas of another size is cut or padded with blanks.

@@ -10,23 +10,13 @@
 enum { SIDE_MOST = 1000 }; /* rows or columns */
 
 static struct {
-    bool open, send_all, ascii, colors, mouse;
+    bool open, send_all, ascii, mouse;
+    struct palette palette;
     int rows, columns;
     struct canvas shown;
     char unsent[65536];
     size_t unsent_bytes;
 } screen = {.rows = 24, .columns = 80};
-
-/* The attributes of curses, as SGR has them. */
-enum { A_NORMAL = 0, A_BOLD = 1, A_DIM = 2, A_UNDERLINE = 4, A_REVERSE = 7 };
-
-static const struct look {
-    int attribute, without_color, color;
-} looks[STYLE_COUNT] = {
-#define LOOK(style, attribute, without_color, of_256, ...)                                         \
-    [style] = {attribute, without_color, of_256},
-#include "lab/tui/term/looks.def"
-};
 
 static void send(void)
 {
@@ -52,16 +42,21 @@ static void put_place(int row, int column)
     put(text);
 }
 
-static void put_style(int style)
+static void put_pen(struct pen pen)
 {
-    char text[32];
-    const struct look *look = &looks[style];
-    if (screen.colors && look->color)
-        snprintf(text, sizeof text, "\033[0;%d;38;5;%dm", look->attribute, look->color);
-    else
-        snprintf(text, sizeof text, "\033[0;%dm",
-                 screen.colors ? look->attribute : look->without_color);
+    char text[48];
+    snprintf(text, sizeof text, "\033[0%s%s", pen.bold ? ";1" : "", pen.reverse ? ";7" : "");
     put(text);
+    snprintf(text, sizeof text, ";38;5;%d;48;5;%dm", pen.foreground, pen.background);
+    put(screen.palette.colors ? text : "m");
+}
+
+/* The page gives its own background the same theme. */
+static void erase_all(void)
+{
+    put(screen_theme() == THEME_LIGHT ? "\033]11;white\a" : "\033]11;black\a");
+    put_pen(palette_pen(screen.palette, &(struct cell){.width = 1, .background = STYLE_BASE}));
+    put("\033[2J");
 }
 
 bool screen_set_locale(void)
@@ -76,7 +71,7 @@ enum screen_error screen_open(const struct screen_options *options)
         return SCREEN_CANNOT_OPEN;
     screen.open = screen.send_all = true;
     screen.ascii = options->ascii;
-    screen.colors = !options->no_color && !(wish && *wish);
+    screen.palette.colors = options->no_color || (wish && *wish) ? 0 : 256;
     screen.mouse = !options->no_mouse;
     /* A screen of its own, no line that wraps, marks around a paste; buttons and the wheel. */
     put("\033[?1049h\033[?7l\033[?25l\033[?2004h");
@@ -107,6 +102,22 @@ bool screen_is_ascii(void)
     return screen.ascii;
 }
 
+bool screen_is_flat(void)
+{
+    return screen.palette.colors < 256;
+}
+
+void screen_set_theme(enum theme theme)
+{
+    screen.palette.theme = theme;
+    screen.send_all = true;
+}
+
+enum theme screen_theme(void)
+{
+    return screen.palette.theme == THEME_LIGHT ? THEME_LIGHT : THEME_DARK;
+}
+
 bool screen_has_mouse(void)
 {
     return screen.mouse;
@@ -135,7 +146,7 @@ void screen_redraw(void)
 /* The canvas, and blanks beyond it or where a wide sign is cut. */
 static const struct cell *cell_for(const struct canvas *canvas, int row, int column)
 {
-    static const struct cell blank = {.bytes = " ", .width = 1, .style = STYLE_PLAIN};
+    static const struct cell blank = {.bytes = " ", .width = 1, .background = STYLE_BASE};
     if (row >= canvas->rows || column >= canvas->columns)
         return &blank;
     const struct cell *cell = canvas->cells + (size_t)row * (size_t)canvas->columns + column;
@@ -150,7 +161,9 @@ static bool width_is_agreed(const struct cell *cell)
     return strlen(cell->bytes) <= 3 && (cell->width == 1 || hangul);
 }
 
-static void show_row(const struct canvas *canvas, int row, int *style)
+#define NO_PEN (DEFAULT_COLOR - 1) /* as a foreground: nothing has been drawn yet */
+
+static void show_row(const struct canvas *canvas, int row, struct pen *last)
 {
     struct cell *shown = screen.shown.cells + (size_t)row * (size_t)screen.columns;
     int cursor = -1;
@@ -163,11 +176,14 @@ static void show_row(const struct canvas *canvas, int row, int *style)
             continue;
         if (cursor != column)
             put_place(row, column);
-        if (*style != cell->style)
-            put_style(*style = cell->style);
+        struct pen pen = palette_pen(screen.palette, cell);
+        if (pen.foreground != last->foreground || pen.background != last->background ||
+            pen.bold != last->bold || pen.reverse != last->reverse)
+            put_pen(pen);
+        *last = pen;
         if (cell->width > 1 && !width_is_agreed(cell))
             put("\033[2X"); /* nothing old stays in its second cell */
-        put(cell->bytes);
+        put(palette_glyph(screen.palette, cell));
         cursor = width_is_agreed(cell) ? column + cell->width : -1;
     }
 }
@@ -180,17 +196,17 @@ void screen_show(const struct canvas *canvas)
         return;
     bool changed = screen.send_all || shown->cursor_row != canvas->cursor_row ||
                    shown->cursor_column != canvas->cursor_column;
-    int style = -1;
+    struct pen last = {.foreground = NO_PEN};
     if (screen.send_all) {
         canvas_clear(shown);
-        put("\033[0m\033[2J");
+        erase_all();
     }
     screen.send_all = false;
     for (int row = 0; row < screen.rows; row++)
-        show_row(canvas, row, &style);
+        show_row(canvas, row, &last);
     shown->cursor_row = canvas->cursor_row;
     shown->cursor_column = canvas->cursor_column;
-    if (!changed && style < 0)
+    if (!changed && last.foreground == NO_PEN)
         return;
     bool visible = canvas->cursor_row >= 0 && canvas->cursor_column >= 0;
     if (visible)

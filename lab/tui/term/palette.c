@@ -1,0 +1,115 @@
+/* The palette. See palette.h. */
+#include "lab/tui/term/palette.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { GREY = 8, WHITE = 7, BRIGHT = 8 }; /* of the 16 colors */
+
+static const struct color {
+    short dark, light, of_16;
+    bool bold, bold_without_color;
+} colors[STYLE_COUNT] = {
+    [STYLE_TEXT] = {252, 236, DEFAULT_COLOR},
+    [STYLE_STRONG] = {231, 232, DEFAULT_COLOR, .bold = true},
+    [STYLE_MUTED] = {247, 241, WHITE},
+    [STYLE_YOU] = {141, 91, 13, .bold_without_color = true},
+    [STYLE_FLOW] = {80, 25, 14},
+    [STYLE_GOOD] = {114, 22, 10},
+    [STYLE_WARN] = {215, 130, 11},
+    [STYLE_BAD] = {203, 160, 9, .bold_without_color = true},
+    [STYLE_CODE] = {152, 23, 6},
+    [STYLE_LINE] = {240, 248, GREY},
+    [STYLE_RAISED] = {237, 253, GREY},
+    [STYLE_GRID] = {236, 254, GREY},
+    [STYLE_FLOW_SOFT] = {66, 67, 6},
+    [STYLE_WARN_SOFT] = {179, 172, 3},
+    [STYLE_BAD_SOFT] = {131, 167, 1},
+    [STYLE_BASE] = {233, 231, DEFAULT_COLOR},
+    [STYLE_BAND] = {234, 255, DEFAULT_COLOR},
+    [STYLE_SURFACE] = {235, 255, DEFAULT_COLOR},
+    [STYLE_TITLE] = {231, 232, DEFAULT_COLOR, .bold = true},
+    [STYLE_SELECTED] = {252, 236, DEFAULT_COLOR},
+    [STYLE_GONE] = {203, 160, 9, .bold = true},
+    [STYLE_ACTION] = {141, 91, 13, .bold_without_color = true},
+    [STYLE_A] = {75, 26, 12, .bold = true},
+    [STYLE_B] = {218, 125, 5, .bold = true},
+    [STYLE_GUESS] = {141, 91, 13, .bold = true},
+    [STYLE_GUESS_DIM] = {140, 97, 5},
+};
+
+static struct pen pen_of_256(bool light, const struct cell *cell)
+{
+    const struct color *ink = &colors[cell->style], *paper = &colors[cell->background];
+    struct pen pen = {.foreground = light ? ink->light : ink->dark,
+                      .background = light ? paper->light : paper->dark};
+    if (cell->style == STYLE_MUTED && cell->width != 1) /* Hangul has thinner strokes. */
+        pen.foreground = light ? 239 : 250;
+    if (light && cell->style == STYLE_WARN && cell->background != STYLE_BASE)
+        pen.foreground = 94; /* The usual amber has too little contrast on grey. */
+    return pen;
+}
+
+/* The terminal keeps its own background, so a colored fill becomes reverse video. */
+static struct pen flat_pen(struct palette palette, const struct cell *cell)
+{
+    bool filled = cell->background != STYLE_BASE && cell->background != STYLE_BAND &&
+                  cell->background != STYLE_SURFACE;
+    short color = colors[filled ? cell->background : cell->style].of_16;
+    if (palette.theme == THEME_LIGHT && color > GREY) /* Bright colors vanish on white. */
+        color -= BRIGHT;
+    else if (palette.theme == THEME_LIGHT && color == WHITE)
+        color = GREY;
+    if (palette.colors == 0 || (palette.colors < 16 && color == GREY))
+        color = DEFAULT_COLOR;
+    else if (palette.colors < 16 && color > GREY)
+        color -= BRIGHT;
+    return (struct pen){.foreground = color, .background = DEFAULT_COLOR, .reverse = filled};
+}
+
+struct pen palette_pen(struct palette palette, const struct cell *cell)
+{
+    const struct color *color = &colors[cell->style];
+    struct pen pen = palette.colors == 256 ? pen_of_256(palette.theme == THEME_LIGHT, cell)
+                                           : flat_pen(palette, cell);
+    pen.bold = cell->bold || color->bold || (!palette.colors && color->bold_without_color);
+    pen.reverse |= cell->style == STYLE_SELECTED;
+    return pen;
+}
+
+const char *palette_glyph(struct palette palette, const struct cell *cell)
+{
+    bool waiting_dot = cell->style == STYLE_WARN && strcmp(cell->bytes, "●") == 0;
+    return waiting_dot && !palette.colors ? "▒" : cell->bytes;
+}
+
+enum theme theme_named(const char *name)
+{
+    if (name && strcmp(name, "dark") == 0)
+        return THEME_DARK;
+    return name && strcmp(name, "light") == 0 ? THEME_LIGHT : THEME_AUTO;
+}
+
+enum theme theme_of_color(const char *report)
+{
+    static const unsigned long luma_weights[] = {299, 587, 114};
+    const char *next = report && strncmp(report, "rgb", 3) == 0 ? strchr(report, ':') : NULL;
+    unsigned long luma = 0;
+    for (int i = 0; i < 3; i++) {
+        size_t digits = next && *next ? strspn(++next, "0123456789abcdefABCDEF") : 0;
+        if (digits < 1 || digits > 4)
+            return THEME_AUTO;
+        luma += luma_weights[i] * strtoul(next, NULL, 16) / ((1UL << 4 * digits) - 1);
+        next += digits;
+    }
+    return luma > 500 ? THEME_LIGHT : THEME_DARK;
+}
+
+enum theme theme_of_colorfgbg(const char *value)
+{
+    const char *background = value ? strrchr(value, ';') : NULL;
+    if (!background || background[1] < '0' || background[1] > '9')
+        return THEME_AUTO;
+    long color = strtol(background + 1, NULL, 10);
+    return color == WHITE || (color > GREY && color < 16) ? THEME_LIGHT : THEME_DARK;
+}
