@@ -11,6 +11,7 @@
 #include "sim/net/payload.h"
 
 #include "sim/net/process.h"
+#include "sim/engine/resource.h"
 
 #define BACKLOG                                                                                    \
     4096u /* HAProxy listens with the frontend's maxconn, the kernel cuts it to somaxconn */
@@ -304,6 +305,19 @@ static const struct old_name nginx_names[] = {{"proxy_read_timeout", BALANCER_TI
                                               {"proxy_connect_timeout", BALANCER_TIMEOUT_CONNECT},
                                               {NULL, 0}};
 
+static void balancer_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    if (!component_at(world, id)->up)
+        return;
+    struct balancer_workers workers = balancer_workers_of(world, id);
+    tcp_ports_resource(world, id, NULL, list);
+    resource_add_metric(list, world, id, RESOURCE_CONNECTIONS, "connections", "maxconn");
+    resource_add(list, (struct resource){.type = RESOURCE_CONNECTIONS,
+                                         .metric = "connections",
+                                         .used = workers.used,
+                                         .limit = workers.limit});
+}
+
 const struct kind balancer_kind = {
     .name = "balancer",
     .also = "haproxy",
@@ -325,6 +339,7 @@ const struct kind balancer_kind = {
     .metric_count = BALANCER_METRICS + RESTART_METRICS,
     .parameters = balancer_parameters,
     .old_names = nginx_names,
+    .resources = balancer_resources,
     .metrics = balancer_metrics,
     .check = balancer_check,
     .signal = balancer_signal,

@@ -19,6 +19,7 @@
 #include "sim/client/crowd.h"
 #include "sim/client/people.h"
 #include "sim/client/query.h"
+#include "sim/pool/view.h"
 
 static bool is_crowd_op(uint64_t op)
 {
@@ -430,6 +431,13 @@ static const struct preset client_presets[] = {
     {CLIENT_OP, CLIENT_OP_PRODUCE, CLIENT_TIMEOUT, PRODUCING_DELIVERY_NS}, {0, 0, 0, 0}};
 
 /* The tables' rows are client_rows.c. */
+/* Its own `connections` setting is part of the load, not of the system, so it is left out. */
+static void client_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    tcp_ports_resource(world, id, "free_ports", list);
+    pools_resources(world, id, list);
+}
+
 const struct kind client_kind = {
     .name = "client",
     .role = ROLE_USER,
@@ -446,6 +454,7 @@ const struct kind client_kind = {
     .metric_count = CLIENT_METRICS + RESTART_METRICS,
     .presets = client_presets,
     .parameters = client_parameters,
+    .resources = client_resources,
     .metrics = client_metrics,
     .metric_named = client_metric_named,
     .check = client_check,

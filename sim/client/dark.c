@@ -143,6 +143,21 @@ uint64_t dark_ns(const struct world *world, const struct dark *dark)
     return (now.seconds + second_is_dark(&best)) * SECOND_NS;
 }
 
+uint64_t dark_live_ns(const struct world *world)
+{
+    struct dark now = *dark_of_all(world), next;
+    uint64_t judged_ns = dark_ns(world, &now);
+    dark_reach(&now, world->now_ns / SECOND_NS);
+    next = now;
+    second_passes(&next);
+    /* Responses that are merely slow keep arriving, and may still rescue the previous second. */
+    bool continues =
+        second_is_dark(&now.before) && (next.before.due == 0 || second_is_dark(&next.before));
+    return continues
+               ? (now.seconds + 1) * SECOND_NS + (next.before.due ? world->now_ns % SECOND_NS : 0)
+               : judged_ns;
+}
+
 bool dark_now(const struct world *world, uint32_t client)
 {
     const struct client *c = client_of(world, client);

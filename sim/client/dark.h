@@ -39,6 +39,9 @@ void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acke
 /* How many of a client's users wait, and of its connections should be open and are. */
 void dark_follow(struct world *world, uint32_t client);
 uint64_t dark_ns(const struct world *world, const struct dark *dark);
+/* For a running counter: dark_ns of all clients, plus the part of a continuing outage that has not
+ * been judged yet. */
+uint64_t dark_live_ns(const struct world *world);
 /* For a second it has got no OK, though requests ended; or none of its connections is open. */
 bool dark_now(const struct world *world, uint32_t client);
 

@@ -64,6 +64,16 @@ uint32_t recent_count(const struct world *world, const struct recent *recent)
     return recent->count - recent_old(world, recent);
 }
 
+uint32_t recent_latencies(const struct world *world, const struct recent *recent, uint64_t min_ns,
+                          uint64_t *latencies)
+{
+    uint32_t count = 0;
+    for (uint32_t i = recent_old(world, recent); i < recent->count; i++)
+        if (recent_at(world, recent, i)->latency_ns >= min_ns)
+            latencies[count++] = recent_at(world, recent, i)->latency_ns;
+    return count;
+}
+
 /* --- percentiles: a script may ask after each event ------------------------------------------- */
 
 #define HEAP_MOST 512u

@@ -19,6 +19,10 @@ uint32_t recent_count(const struct world *world, const struct recent *recent);
 /* Nearest rank, exact; the ring is not changed.  Count must not be 0. */
 uint64_t recent_percentile(const struct world *world, const struct recent *recent,
                            uint32_t permille);
+/* Copies the latencies of at least `min_ns` to `latencies`, which has room for recent_count, and
+ * returns their number. */
+uint32_t recent_latencies(const struct world *world, const struct recent *recent, uint64_t min_ns,
+                          uint64_t *latencies);
 void recent_release(struct world *world, struct recent *recent);
 
 #endif

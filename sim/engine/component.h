@@ -18,6 +18,7 @@ struct world;
 struct ledger_keeper;
 struct dependencies;
 struct protocol;
+struct resource_list;
 
 #define NAME_BYTES 72 /* A~B: two names of 32 and the sign between */
 
@@ -195,6 +196,8 @@ struct kind {
     const struct map_rows *(*on_map)(struct world *world, uint32_t id);
     /* It is at one of its limits now: requests to it wait. */
     bool (*is_full)(const struct world *world, uint32_t id);
+    /* Appends the resources that limit its load (sim/engine/resource.h). */
+    void (*resources)(struct world *world, uint32_t id, struct resource_list *list);
     /* Who asks gets no answers now. */
     bool (*is_dark)(const struct world *world, uint32_t id);
     const struct over_time *over_time; /* ends with a NULL metric; may be NULL */

@@ -482,6 +482,7 @@ const struct kind machine_kind = {
     .parameter_count = MACHINE_PARAMETERS,
     .metric_count = sizeof metrics / sizeof *metrics,
     .parameters = parameters,
+    .resources = machine_resources,
     .metrics = metrics,
     .check = machine_check,
     .init = machine_init,

@@ -28,35 +28,15 @@ struct message exporter_get(uint32_t part)
 
 /* --- its answer ------------------------------------------------------------------------------- */
 
-static uint64_t digits_of(int64_t number)
-{
-    uint64_t digits = 1;
-    for (; number > 9 || number < -9; number /= 10)
-        digits++;
-    return digits;
-}
-
-/* A metric as the text format has it: # HELP NAME WORDS, # TYPE NAME gauge, NAME NUMBER. */
-static uint64_t line_bytes(const struct kind *kind, const struct metric *row, int64_t number)
-{
-    uint64_t name = strlen(kind->name) + 1 + strlen(row->name);
-    uint64_t type = row->type == METRIC_COUNTER ? strlen("counter") : strlen("gauge");
-    return strlen("# HELP  \n# TYPE  \n \n") + 3 * name + strlen(row->en) + type +
-           digits_of(number);
-}
-
 static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metric,
-                               struct exported *values, uint64_t *body_bytes)
+                               struct exported *values)
 {
-    const struct metric *row = &component_kind(world, part)->metrics[metric];
     uint64_t counts[BUCKETS];
     buckets_read(world, part, metric, counts);
     for (unsigned bucket = 1; bucket <= BUCKETS; bucket++) {
         int64_t count = (int64_t)counts[bucket - 1] - counted_before(world, part, metric, bucket);
         values[bucket - 1] = (struct exported){
             .metric = (uint16_t)metric, .bucket = (uint16_t)bucket, .value = (double)count};
-        *body_bytes += strlen(row->name) + strlen("{le=\"\"} \n") + strlen(bucket_bound(bucket)) +
-                       digits_of(count);
     }
     return BUCKETS;
 }
@@ -67,8 +47,9 @@ static bool is_of_no_pool(const struct world *world, uint32_t part, const struct
     if (row->read == cure_read_state || row->read == cure_read_open_time ||
         (row->read == NULL && row->offset < sizeof(struct cures) && pools_are_in(world, part)))
         return !cures_are_on(world, part);
-    return row->read == NULL && row->offset < sizeof(struct pools) && pools_are_in(world, part) &&
-           pools_of(world, part)->named == 0;
+    bool of_pool = row->read == pools_read_active_mean ||
+                   (row->read == NULL && row->offset < sizeof(struct pools));
+    return of_pool && pools_are_in(world, part) && pools_of(world, part)->named == 0;
 }
 
 static bool is_of_restarts(const struct metric *row)
@@ -99,14 +80,14 @@ static bool is_unused(const struct world *world, uint32_t part, const struct met
 
 /* Adds what one metric says now; how many values. */
 static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
-                           struct exported *values, uint64_t *body_bytes)
+                           struct exported *values)
 {
     const struct kind *kind = component_kind(world, part);
     const struct metric *row = &kind->metrics[metric];
     struct value value;
     double number;
     if (metric_is_histogram(row))
-        return export_buckets(world, part, metric, values, body_bytes);
+        return export_buckets(world, part, metric, values);
     if (is_unused(world, part, row) || !metric_read(world, part, metric, &value))
         return 0;
     /* Restarts and probes are counted outside the process, so they outlive it. */
@@ -115,8 +96,6 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     if (!sample_value(kind, metric, &value, &number))
         return 0;
     *values = (struct exported){.metric = (uint16_t)metric, .value = number};
-    if (row->read != process_read_cpu) /* like the exporter's other lines about its process */
-        *body_bytes += line_bytes(kind, row, value.number);
     return 1;
 }
 
@@ -126,16 +105,14 @@ static bool is_let_in(struct world *world, uint32_t part)
     return component_at(world, part)->kind != KIND_STORE || !store_is_full(world, part);
 }
 
-uint32_t exporter_values(struct world *world, uint32_t part, struct exported *values,
-                         uint64_t *body_bytes)
+uint32_t exporter_values(struct world *world, uint32_t part, struct exported *values)
 {
     const struct kind *kind = component_kind(world, part);
-    uint64_t ignored = 0;
     uint32_t count = 0;
     if (kind == NULL || !is_let_in(world, part))
         return 0;
     for (unsigned i = 0; i < kind->metric_count && count < SCRAPED_METRICS; i++)
-        count += export_one(world, part, i, &values[count], body_bytes ? body_bytes : &ignored);
+        count += export_one(world, part, i, &values[count]);
     return count;
 }
 
@@ -143,8 +120,8 @@ static struct message answer_of(struct world *world, uint32_t part)
 {
     struct message answer = {.type = EXPORTER_METRICS, .http = {.number = part}};
     struct exported values[EXPORTED_MOST];
-    uint64_t body_bytes = 0;
-    uint32_t count = exporter_values(world, part, values, &body_bytes);
+    uint32_t count = exporter_values(world, part, values);
+    uint64_t body_bytes = count != 0 ? EXPORTER_PAGE_BYTES : 0;
     answer.http.status = component_kind(world, part) != NULL && is_let_in(world, part) ? 200 : 503;
     void *payload = count == 0 ? NULL : payload_write(world, &answer, count * sizeof *values);
     if (payload != NULL)

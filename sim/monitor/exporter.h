@@ -10,15 +10,18 @@
 #define SCRAPED_METRICS 256u                        /* of one part at most */
 #define EXPORTED_MOST   (SCRAPED_METRICS + BUCKETS) /* values in one answer */
 
+/* The size of every scraped page, about that of 30 metrics with their help texts.  It is fixed
+ * because it decides the scrape's packets: a reworded or an added metric must not change results.
+ */
+#define EXPORTER_PAGE_BYTES 4096u
+
 struct exported {
     uint16_t metric, bucket; /* the metric's place in its kind's table; of a histogram, from 1 on */
     uint32_t unused;
     double value; /* seconds, bytes, counts (sample_value) */
 };
 
-/* Fills `values`, which has room for EXPORTED_MOST: how many.  0: the part lets no exporter in.
- * `body_bytes` (may be NULL) grows by what they take as text. */
-uint32_t exporter_values(struct world *world, uint32_t part, struct exported *values,
-                         uint64_t *body_bytes);
+/* Fills `values`, which has room for EXPORTED_MOST: how many.  0: the part lets no exporter in. */
+uint32_t exporter_values(struct world *world, uint32_t part, struct exported *values);
 
 #endif

@@ -6,6 +6,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/quic/quic.h"
 #include "sim/net/way.h"
+#include "sim/engine/resource.h"
 
 /* The ways of a link: [0] as its name reads, [1] back. */
 struct link_state {
@@ -213,6 +214,21 @@ const struct kind network_kind = {
     .changed = network_changed,
 };
 
+/* Each direction is a wire of its own, which is busy while it sends. */
+static void link_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    const struct link_state *state = component_state(world, id);
+    for (unsigned i = 0; i < 2; i++) {
+        const struct way *way = way_at(world, state->ways[i]);
+        double seconds = 8.0 * (double)way->bytes / (double)way->values[LINK_BANDWIDTH];
+        resource_add(list, (struct resource){.type = RESOURCE_LINK,
+                                             .used = way->free_ns > world->now_ns,
+                                             .limit = 1,
+                                             .busy_ns = (uint64_t)(seconds * (double)SECOND_NS),
+                                             .has_busy_ns = way->cut == 0});
+    }
+}
+
 const struct kind link_kind = {
     .name = "link",
     .role = ROLE_GROUND,
@@ -223,6 +239,7 @@ const struct kind link_kind = {
     .parameter_count = LINK_PARAMETERS,
     .metric_count = sizeof metrics / sizeof metrics[0],
     .parameters = rows,
+    .resources = link_resources,
     .metrics = metrics,
     .changed = link_changed,
     .removed = link_removed,

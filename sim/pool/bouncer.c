@@ -11,6 +11,7 @@
 #include "sim/machine/machine.h"
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"
+#include "sim/engine/resource.h"
 
 #define BACKLOG      128u /* listen_backlog */
 #define JANITOR_NS   (SECOND_NS / 3)
@@ -227,6 +228,12 @@ static const struct over_time bouncer_over_time[] = {
 
 static const struct protocol *const bouncer_protocols[] = {&sql_protocol, NULL};
 
+static void bouncer_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    resource_add_metric(list, world, id, RESOURCE_CONNECTIONS, "connections", "max_client_conn");
+    resource_add_metric(list, world, id, RESOURCE_POOL, "sv_active", "default_pool_size");
+}
+
 const struct kind bouncer_kind = {
     .name = "pgbouncer",
     .program = "pgbouncer",
@@ -241,6 +248,7 @@ const struct kind bouncer_kind = {
     .parameter_count = BOUNCER_PARAMETERS + RESTART_PARAMETERS,
     .metric_count = BOUNCER_METRICS + RESTART_METRICS,
     .parameters = bouncer_parameters,
+    .resources = bouncer_resources,
     .metrics = bouncer_metrics,
     .check = bouncer_check,
     .signal = bouncer_signal,

@@ -27,10 +27,13 @@ static void become(struct world *world, uint32_t id, uint32_t line, unsigned sta
         p->idle_count--;
         all->idle--;
     }
-    all->active -= is_in_use(l);
+    bool was_in_use = is_in_use(l);
     l->state = (uint8_t)state;
     l->since_ns = world->now_ns;
-    all->active += is_in_use(l);
+    if (is_in_use(l) != was_in_use) {
+        all->active = was_in_use ? all->active - 1 : all->active + 1;
+        meter_set(&all->active_meter, world->now_ns / POOL_MEAN_SECONDS, all->active * FACTOR_ONE);
+    }
     if (state == POOL_LINE_IDLE) {
         struct sql_pool *p = sql_pool_at(world, id, l->pool);
         row_list_put_first(pool_line_links(world, id), &p->idle, line);

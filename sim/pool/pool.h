@@ -19,6 +19,7 @@
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/engine/world.h"
+#include "sim/machine/machine.h"
 
 /* The order of the shared rows of parameters, from the owner's first one on. */
 enum pool_parameter {
@@ -75,7 +76,12 @@ struct pools {
     uint32_t keepcnt, unused;
     uint64_t keepidle_ns, keepintvl_ns, user_timeout_ns;
     struct stream keys, chance;
+    struct meter active_meter; /* of `active`, in thousandths; see POOL_MEAN_SECONDS */
 };
+
+/* A meter averages over one second, so `active_meter` gets a clock that is this much slower. */
+#define POOL_MEAN_SECONDS 10u
+bool pools_read_active_mean(struct world *world, uint32_t id, struct value *value);
 
 static inline struct pools *pools_of(const struct world *world, uint32_t id)
 {

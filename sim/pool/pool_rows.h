@@ -69,7 +69,7 @@
      "how long a connection to a database may take to be made; 0s: no limit", \
      "DB에 연결을 맺는 데 기다리는 시간; 0s면 제한이 없습니다"}
 
-#define POOL_METRICS 8
+#define POOL_METRICS 9
 #define POOL_METRIC_ROWS \
     {"pool_active", UNIT_COUNT, METRIC_GAUGE, offsetof(struct pools, active), NULL, \
      "connections to a database that are in use", "사용 중인 DB 커넥션"}, \
@@ -91,7 +91,10 @@
      "락 대기 시간이 초과된 쿼리 (55P03, 1205)"}, \
     {"stale", UNIT_COUNT, METRIC_COUNTER, offsetof(struct pools, stale), NULL, \
      "selects that did not show a write for which it had got an OK", \
-     "OK를 받은 자기 쓰기가 보이지 않은 select"}
+     "OK를 받은 자기 쓰기가 보이지 않은 select"}, \
+    {"pool_active_mean", UNIT_FACTOR, METRIC_GAUGE, 0, pools_read_active_mean, \
+     "database connections in use, averaged over the last 10 s", \
+     "사용 중인 DB 커넥션 수의 최근 10초 평균"}
 /* clang-format on */
 
 #endif

@@ -16,6 +16,7 @@ void pools_init(struct world *world, uint32_t id, unsigned first_parameter,
                                           .event = event,
                                           .keys = stream_of(world->seed, name, "rows"),
                                           .chance = stream_of(world->seed, name, "pool")};
+    meter_start(&pools_of(world, id)->active_meter, world->now_ns / POOL_MEAN_SECONDS);
 }
 
 /* --- settings --------------------------------------------------------------------------------- */
@@ -336,6 +337,7 @@ void pools_gone(struct world *world, uint32_t id)
     vector_clear(&world->region, &all->due);
     all->ended = (struct row_list){0, 0};
     all->active = all->idle = all->pending = all->connected = 0;
+    meter_set(&all->active_meter, world->now_ns / POOL_MEAN_SECONDS, 0);
     all->to_do = 0;
     all->named = 0;
 }

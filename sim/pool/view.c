@@ -2,6 +2,7 @@
 #include "sim/pool/view.h"
 
 #include "sim/pool/pool_state.h"
+#include "sim/engine/resource.h"
 
 bool pools_are_in(const struct world *world, uint32_t id)
 {
@@ -43,4 +44,21 @@ bool pool_line_sight(const struct world *world, uint32_t id, uint32_t *at,
         return true;
     }
     return false;
+}
+
+void pools_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    struct pool_sight pool;
+    for (uint32_t i = 0; pool_sight(world, id, i, &pool); i++)
+        resource_add(list, (struct resource){.type = RESOURCE_POOL,
+                                             .metric = "pool_active",
+                                             .used = pool.active,
+                                             .limit = pool.size});
+}
+
+bool pools_read_active_mean(struct world *world, uint32_t id, struct value *value)
+{
+    value->number = (int64_t)meter_last_second(&pools_of(world, id)->active_meter,
+                                               world->now_ns / POOL_MEAN_SECONDS);
+    return true;
 }

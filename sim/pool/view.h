@@ -33,6 +33,8 @@ bool pool_sight(const struct world *world, uint32_t id, uint32_t i, struct pool_
 /* The next connection; *at is 0 at first.  A connection keeps its `at`.  False at the end. */
 bool pool_line_sight(const struct world *world, uint32_t id, uint32_t *at,
                      struct pool_line_sight *sight);
+/* Appends each pool that has a size limit. */
+void pools_resources(struct world *world, uint32_t id, struct resource_list *list);
 
 /* Is it of a kind that has pools? */
 bool pools_are_in(const struct world *world, uint32_t id);

@@ -7,6 +7,7 @@
 #include "sim/machine/machine.h"
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"
+#include "sim/engine/resource.h"
 
 #define BACKLOG    128
 #define IDLE_BYTES 131592192u /* without a message (rabbit.alarm.1) */
@@ -395,6 +396,19 @@ static const struct over_time broker_over_time[] = {
 static const struct protocol *const protocols[] = {&amqp_protocol, NULL};
 static const struct operation operations[] = {{.message = AMQP_PUBLISH, .writes = true}};
 
+static void broker_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    uint64_t ram = parameter_get(world, component_at(world, id)->machine, MACHINE_RAM);
+    struct value memory;
+    resource_add_metric(list, world, id, RESOURCE_QUEUE, "ready", "max-length");
+    if (metric_read(world, id, (unsigned)metric_find(component_kind(world, id), "memory"), &memory))
+        resource_add(list, (struct resource){.type = RESOURCE_MEMORY,
+                                             .metric = "memory",
+                                             .used = (uint64_t)memory.number,
+                                             .limit = ram / FACTOR_ONE *
+                                                      parameter_get(world, id, BROKER_WATERMARK)});
+}
+
 const struct kind broker_kind = {
     .name = "rabbitmq",
     .program = "beam.smp",
@@ -411,6 +425,7 @@ const struct kind broker_kind = {
     .parameter_count = BROKER_PARAMETERS + RESTART_PARAMETERS,
     .metric_count = BROKER_METRICS + RESTART_METRICS,
     .parameters = broker_parameters,
+    .resources = broker_resources,
     .metrics = broker_metrics,
     .operations = operations,
     .check = broker_check,

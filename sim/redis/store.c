@@ -9,6 +9,7 @@
 #include "sim/redis/query/query.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
+#include "sim/engine/resource.h"
 
 static void store_init(struct world *world, uint32_t id)
 {
@@ -266,6 +267,23 @@ static const struct over_time store_over_time[] = {
 static const struct protocol *const store_protocols[] = {&resp_protocol, &replication_protocol,
                                                          &cluster_protocol, NULL};
 
+static void store_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    /* The process's CPU time includes a forked child, which runs on a core of its own. */
+    uint64_t cpu = component_at(world, id)->up ? process_cpu(world, id) : 0;
+    if (cpu >= CORE_FULL && child_active(world, id))
+        cpu = cpu > 100 * PERCENT_ONE ? cpu - 100 * PERCENT_ONE : 0;
+    resource_add(
+        list, (struct resource){
+                  .type = RESOURCE_CPU, .metric = "cpu", .used = cpu, .limit = 100 * PERCENT_ONE});
+    if (!component_at(world, id)->up)
+        return;
+    resource_add_metric(list, world, id, RESOURCE_CONNECTIONS, "connected_clients", "maxclients");
+    /* With an eviction policy, a cache at maxmemory is in its normal state. */
+    if (parameter_get(world, id, STORE_MAXMEMORY_POLICY) == POLICY_NOEVICTION)
+        resource_add_metric(list, world, id, RESOURCE_MEMORY, "used_memory", "maxmemory");
+}
+
 const struct kind store_kind = {.name = "store",
                                 .program = "redis-server",
                                 .role = ROLE_SERVICE,
@@ -288,6 +306,7 @@ const struct kind store_kind = {.name = "store",
                                 .metric_count = STORE_METRICS + RESTART_METRICS,
                                 .parameters = store_parameters,
                                 .old_names = store_old_names,
+                                .resources = store_resources,
                                 .metrics = store_metrics,
                                 .metric_named = store_metric_named,
                                 .report = &replication,

@@ -457,6 +457,7 @@ const struct kind server_kind = {
     .metric_count = SERVER_METRICS + RESTART_METRICS,
     .parameters = server_parameters,
     .takes_list = calls_take_list,
+    .resources = server_resources,
     .metrics = server_metrics,
     .metric_named = server_metric_named,
     .presets = server_presets,

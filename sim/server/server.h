@@ -150,6 +150,7 @@ struct server_walls {
 };
 void server_walls_take(const struct world *world, struct server_walls *walls);
 void server_walls_of(const struct world *world, uint32_t id, struct server_walls *walls);
+void server_resources(struct world *world, uint32_t id, struct resource_list *list);
 
 struct text_table;
 

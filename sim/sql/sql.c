@@ -3,6 +3,7 @@
 #include "sim/net/process.h"
 #include "sim/sql/sql_inside.h"
 #include "sim/sql/tell.h"
+#include "sim/engine/resource.h"
 
 /* The last thing that each event does: the kernel may kill it here. */
 void sql_settle(struct world *world, uint32_t id)
@@ -210,6 +211,17 @@ static const struct operation operations[] = {{.message = SQL_SELECT},
                                               {.message = SQL_UPDATE, .writes = true},
                                               {.message = SQL_BEGIN, .writes = true}};
 
+static void sql_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    const struct sql *db = sql_of(world, id);
+    if (component_at(world, id)->up && db->set.max_connections > db->set.reserved_connections)
+        resource_add(list, (struct resource){.type = RESOURCE_CONNECTIONS,
+                                             .metric = "connections",
+                                             .used = db->connections,
+                                             .limit = db->set.max_connections -
+                                                      db->set.reserved_connections});
+}
+
 #define DATABASE                                                                                   \
     .role = ROLE_SERVICE, .taken_by = "kill", .state_bytes = sizeof(struct sql), .process = true,  \
     .buildable = true, .metric_count = SQL_METRICS + RESTART_METRICS, .metrics = sql_metrics,      \
@@ -217,7 +229,7 @@ static const struct operation operations[] = {{.message = SQL_SELECT},
     .init = sql_init, .signal = sql_signal, .event = sql_event, .socket = sql_socket,              \
     .settled = sql_settled, .removed = sql_removed, .keeps = &sql_keeper,                          \
     .copy_of = replication_source, .on_map = sql_on_map, .is_full = sql_is_full,                   \
-    .over_time = over_time, .protocols = protocols
+    .resources = sql_resources, .over_time = over_time, .protocols = protocols
 #define INNODB                                                                                     \
     DATABASE, .ports = {3306}, .parameter_count = MYSQL_PARAMETERS + RESTART_PARAMETERS,           \
               .old_names = mysql_old_names

@@ -449,6 +449,7 @@ const struct kind worker_kind = {
     .parameter_count = WORKER_PARAMETERS + RESTART_PARAMETERS,
     .metric_count = WORKER_METRICS + RESTART_METRICS,
     .parameters = worker_parameters,
+    .resources = worker_resources,
     .metrics = worker_metrics,
     .metric_named = worker_metric_named,
     .check = worker_check,

@@ -184,10 +184,12 @@ bool worker_sql_begin(struct world *world, uint32_t id, uint32_t task); /* false
 
 /* --- worker_rows.c ---------------------------------------------------------------------------- */
 
-#define WORKER_METRICS 26
+#define WORKER_METRICS 27
 /* A metric about its calls, of a worker that has no cure for them: a monitor is not told. */
 bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row);
 extern const struct parameter worker_parameters[];
 extern const struct metric worker_metrics[];
+
+void worker_resources(struct world *world, uint32_t id, struct resource_list *list);
 
 #endif

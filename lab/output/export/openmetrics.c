@@ -108,7 +108,7 @@ static void part_sample(struct openmetrics *metrics, const char *variant, struct
     struct exported values[EXPORTED_MOST];
     struct table *table = table_of(metrics, variant, part->name, component_kind(world, id));
     double *row = row_add(metrics, table);
-    uint32_t count = part->up && !part->paused ? exporter_values(world, id, values, NULL) : 0;
+    uint32_t count = part->up && !part->paused ? exporter_values(world, id, values) : 0;
     row[0] = count > 0;
     for (uint32_t i = 0; i < count; i++) {
         const struct exported *value = &values[i];

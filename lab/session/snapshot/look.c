@@ -147,6 +147,9 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     sight_take(world, &look->crowd);
     server_walls_take(world, &look->walls);
     look_waits_take(&look->waits, world, hidden, user);
+    status_take(&look->status, world, &look->tracks.status);
+    if (hidden)
+        status_hide(&look->status, world, hidden, user);
 }
 
 void look_chart(struct look *look, const char *name, uint32_t unit, bool hidden)

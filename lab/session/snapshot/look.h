@@ -6,6 +6,7 @@
 #define LAB_SESSION_SNAPSHOT_LOOK_H
 
 #include "lab/session/snapshot/look_waits.h"
+#include "lab/session/snapshot/status.h"
 #include "sim/ledger/ledger.h"
 #include "sim/machine/coming.h"
 #include "sim/server/server.h"
@@ -78,6 +79,7 @@ struct chart {
 struct tracks {
     struct chart *all; /* "cache.keys" */
     uint32_t count, room;
+    struct status_history status;
 };
 
 struct look {
@@ -93,6 +95,7 @@ struct look {
     uint32_t chart_count;
     struct chart charts[LOOK_CHARTS];
     struct tracks tracks;
+    struct status status;
     /* Hidden by nothing: who draws them asks the metrics that say the same. */
     struct crowd_sight crowd;
     struct server_walls walls;

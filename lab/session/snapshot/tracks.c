@@ -86,6 +86,7 @@ static int64_t sum_of(struct world *world, uint32_t id, const char *metrics)
 void tracks_sample(struct tracks *tracks, struct world *world)
 {
     uint32_t next = 0;
+    status_history_sample(&tracks->status, world);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct over_time *rows = component_kind(world, id)->over_time;
         const char *part = component_at(world, id)->name;
@@ -106,12 +107,14 @@ void tracks_sample(struct tracks *tracks, struct world *world)
 
 void tracks_back(struct tracks *tracks, uint64_t time_ns)
 {
+    status_history_rewind(&tracks->status, time_ns);
     for (uint32_t i = 0; i < tracks->count; i++)
         chart_back(&tracks->all[i], time_ns);
 }
 
 void tracks_copy(struct tracks *to, const struct tracks *from)
 {
+    status_history_copy(&to->status, &from->status);
     to->count = 0;
     if (!from->count || !make_room(to, from->count))
         return;
@@ -121,6 +124,7 @@ void tracks_copy(struct tracks *to, const struct tracks *from)
 
 void tracks_release(struct tracks *tracks)
 {
+    status_history_free(&tracks->status);
     free(tracks->all);
     memset(tracks, 0, sizeof *tracks);
 }

@@ -12,6 +12,7 @@
 #include "sim/machine/machine.h"
 #include "sim/net/address.h"
 #include "sim/net/way.h"
+#include "sim/engine/resource.h"
 
 #define CHUNKS      256u
 #define CHUNK_PORTS 256u
@@ -320,4 +321,15 @@ uint32_t tcp_ports_free(const struct world *world, uint32_t machine)
     }
     uint32_t all = range[1] - range[0] + 1;
     return most < all ? all - most : 0;
+}
+
+void tcp_ports_resource(const struct world *world, uint32_t id, const char *metric,
+                        struct resource_list *list)
+{
+    uint32_t machine = component_at(world, id)->machine;
+    uint32_t all = tcp_ports_all(world, machine);
+    resource_add(list, (struct resource){.type = RESOURCE_PORTS,
+                                         .metric = metric,
+                                         .used = all - tcp_ports_free(world, machine),
+                                         .limit = all});
 }

@@ -1,0 +1,249 @@
+/* The definitions of the status fields, read from a world. */
+#include "lab/session/snapshot/status.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/client/client.h"
+#include "sim/ledger/ledger.h"
+
+/* A metric of the component; 0 if its kind has none of this name, or if it has no value yet. */
+static int64_t metric_of(struct world *world, uint32_t id, const char *name)
+{
+    int row = metric_find(component_kind(world, id), name);
+    struct value value;
+    return row >= 0 && metric_read(world, id, (unsigned)row, &value) ? value.number : 0;
+}
+
+/* --- LOST ------------------------------------------------------------------------------------- */
+
+/* The ledger counts a loss when the store is back.  Until then, it is what the files lack. */
+static int64_t missing_while_down(struct world *world, uint32_t store)
+{
+    if (metric_find(component_kind(world, store), "at_risk") >= 0)
+        return metric_of(world, store, "at_risk");
+    bool has_power = component_at(world, component_at(world, store)->machine)->up;
+    return metric_of(world, store, has_power ? "at_risk_kill" : "at_risk_power");
+}
+
+static void take_lost(struct status *status, struct world *world, const struct status *previous)
+{
+    int64_t *lost = &status->values[STATUS_LOST];
+    bool loading = false, messages = false, writes = false;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct kind *kind = component_kind(world, id);
+        struct ledger_kept kept = kind->keeps ? ledger_kept_by(world, id) : (struct ledger_kept){0};
+        messages = messages || kind->hands_out;
+        if (kept.acked == 0)
+            continue;
+        bool up = component_at(world, id)->up;
+        writes = writes || !kind->hands_out;
+        *lost += (int64_t)kept.losses.lost + (up ? 0 : missing_while_down(world, id));
+        loading = loading || (up && kept.losses.unreachable != 0);
+        status->recovering = status->recovering || kept.losses.unreachable != 0;
+    }
+    status->lost_unit = messages && !writes ? STATUS_MESSAGES : STATUS_WRITES;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const struct client *client = client_of(world, id);
+        if (!client->is_crowd || client->crowd.is_location)
+            continue;
+        int64_t missed = metric_of(world, id, "missed");
+        if (missed != 0 || (*lost == 0 && !writes))
+            status->lost_unit = STATUS_DELIVERIES;
+        *lost += missed;
+    }
+    if (loading && previous && previous->values[STATUS_LOST] > *lost)
+        *lost = previous->values[STATUS_LOST];
+}
+
+/* --- LATENCY ---------------------------------------------------------------------------------- */
+
+static int compare_descending(const void *a, const void *b)
+{
+    uint64_t left = *(const uint64_t *)a, right = *(const uint64_t *)b;
+    return (left < right) - (left > right);
+}
+
+/* The p99 of all clients together lies between the lowest and the highest of their own. */
+static uint64_t combined_p99(const struct world *world)
+{
+    uint64_t min_ns = UINT64_MAX, max_ns = 0, total = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const struct recent *recent = &client_of(world, id)->recent;
+        if (recent_count(world, recent) == 0)
+            continue;
+        uint64_t p99_ns = recent_percentile(world, recent, 990);
+        min_ns = p99_ns < min_ns ? p99_ns : min_ns;
+        max_ns = p99_ns > max_ns ? p99_ns : max_ns;
+        total += recent_count(world, recent);
+    }
+    uint64_t *slowest = min_ns < max_ns ? malloc(total * sizeof *slowest) : NULL;
+    if (!slowest)
+        return max_ns;
+    size_t count = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        count += recent_latencies(world, &client_of(world, id)->recent, min_ns, slowest + count);
+    qsort(slowest, count, sizeof *slowest, compare_descending);
+    uint64_t p99_ns = total / 100 < count ? slowest[total / 100] : min_ns;
+    free(slowest);
+    return p99_ns;
+}
+
+/* --- FAILED and THROUGHPUT -------------------------------------------------------------------- */
+
+/* Sums over the clients that the status does not keep. */
+struct load {
+    int64_t successful, configured; /* requests per second */
+    int64_t deliveries_due;         /* per second, to connections that stay open */
+    int64_t longest_wait_ns;
+};
+
+static struct load take_clients(struct status *status, struct world *world)
+{
+    struct load load = {0};
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const struct client *client = client_of(world, id);
+        int64_t successful = recent_count(world, &client->recent);
+        int64_t wait_ns = metric_of(world, id, "waits");
+        load.longest_wait_ns = wait_ns > load.longest_wait_ns ? wait_ns : load.longest_wait_ns;
+        status->values[STATUS_THROUGHPUT] += successful;
+        status->values[STATUS_FAILED] += (int64_t)(client->refused + client->timed_out);
+        status->refused += (int64_t)client->refused;
+        if (client->is_crowd) { /* Its requests are the handshakes. */
+            status->values[STATUS_FAILED] += (int64_t)client->connect_failures;
+            load.deliveries_due += metric_of(world, id, "due");
+            continue;
+        }
+        status->sent += (int64_t)client->sent;
+        status->acked += (int64_t)client->acked;
+        load.successful += successful;
+        load.configured += client_closed_loop(world, id) ? successful : metric_of(world, id, "due");
+    }
+    return load;
+}
+
+/* The samples around the moment one second ago. */
+struct window {
+    const struct status *before, *after;
+    double fraction; /* of the way from `before` to `after` */
+};
+
+static bool find_window(struct window *window, const struct status *status,
+                        const struct status_history *history)
+{
+    static const struct status start;
+    uint64_t from_ns = status->now_ns > SECOND_NS ? status->now_ns - SECOND_NS : 0;
+    uint32_t count = history ? status_history_until(history, from_ns) : 0;
+    bool has_later =
+        history && count < history->count && history->samples[count].now_ns < status->now_ns;
+    window->before = count ? &history->samples[count - 1] : &start;
+    window->after = has_later ? &history->samples[count] : status;
+    uint64_t span_ns = window->after->now_ns - window->before->now_ns;
+    window->fraction = span_ns ? (double)(from_ns - window->before->now_ns) / (double)span_ns : 0;
+    return from_ns - window->before->now_ns <= SECOND_NS;
+}
+
+static int64_t interpolate(const struct window *window, int64_t before, int64_t after)
+{
+    return before + (int64_t)((double)(after - before) * window->fraction + 0.5);
+}
+
+/* The requests sent in the last second are those that succeeded in it plus the growth of all the
+ * others.  While the others are steady, that is exact even between two samples. */
+static int64_t sent_in_window(const struct status *status, const struct window *window,
+                              int64_t successful)
+{
+    const struct status *before = window->before, *after = window->after;
+    int64_t others_before = before->sent - before->acked, others_after = after->sent - after->acked;
+    if (10 * llabs(others_after - others_before) > after->sent - before->sent)
+        return status->sent - interpolate(window, before->sent, after->sent);
+    return successful + status->sent - status->acked -
+           interpolate(window, others_before, others_after);
+}
+
+static enum status_response response_of(const struct status *status, const struct status *earlier,
+                                        const struct load *load)
+{
+    int64_t failed = status->values[STATUS_FAILED] - (earlier ? earlier->values[STATUS_FAILED] : 0);
+    int64_t refused = status->refused - (earlier ? earlier->refused : 0);
+    bool active = status->offered > 0 || load->longest_wait_ns > 0;
+    if (status->values[STATUS_THROUGHPUT] > 0)
+        return STATUS_RESPONDING;
+    if (failed > 0 && (earlier || active))
+        return 2 * refused > failed ? STATUS_ONLY_ERRORS : STATUS_NO_RESPONSE;
+    if (load->longest_wait_ns >= (int64_t)SECOND_NS || load->deliveries_due > 1 ||
+        (earlier && active && earlier->offered > 1 && status->offered > 1))
+        return STATUS_NO_RESPONSE;
+    return active ? STATUS_WAITING : STATUS_IDLE;
+}
+
+void status_take(struct status *status, struct world *world, const struct status_history *history)
+{
+    uint32_t count = history ? status_history_until(history, world->now_ns) : 0;
+    *status = (struct status){.now_ns = world->now_ns, .down_ns = (int64_t)dark_live_ns(world)};
+    take_lost(status, world, count ? &history->samples[count - 1] : NULL);
+    struct load load = take_clients(status, world);
+    struct window window;
+    bool known = find_window(&window, status, history);
+    int64_t sent = known ? sent_in_window(status, &window, load.successful) : load.configured;
+    status->offered = (sent > 0 ? sent : 0) + load.deliveries_due;
+    status->values[STATUS_LATENCY] = (int64_t)combined_p99(world);
+    status->response = response_of(status, known ? window.before : NULL, &load);
+    status_take_capacity(status, world, known && status->now_ns ? window.before : NULL);
+}
+
+/* --- hidden fields ---------------------------------------------------------------------------- */
+
+#define FIELD(name) (1u << STATUS_##name)
+
+/* The metrics of clients and stores that say the same as a field. */
+static const struct {
+    const char *metric;
+    unsigned fields;
+} revealing[] = {
+    {"acked_lost", FIELD(LOST)},
+    {"at_risk", FIELD(LOST)},
+    {"at_risk_power", FIELD(LOST)},
+    {"keys", FIELD(LOST)},
+    {"missed", FIELD(LOST)},
+    {"deliveries", FIELD(LOST) | FIELD(THROUGHPUT)},
+    {"failed", FIELD(FAILED)},
+    {"refused", FIELD(FAILED)},
+    {"timed_out", FIELD(FAILED)},
+    {"connect_failures", FIELD(FAILED)},
+    {"last_latency_p99", FIELD(LATENCY)},
+    {"last_latency_p50", FIELD(LATENCY)},
+    {"latency_p99", FIELD(LATENCY)},
+    {"latency_p50", FIELD(LATENCY)},
+    {"latency_mean", FIELD(LATENCY)},
+    {"latency_max", FIELD(LATENCY)},
+    {"delay_mean", FIELD(LATENCY)},
+    {"throughput", FIELD(THROUGHPUT)},
+    {"pool_active_mean", FIELD(CAPACITY)},
+};
+
+void status_hide(struct status *status, struct world *world,
+                 bool (*is_hidden)(void *user, const char *metric), void *user)
+{
+    char name[2 * NAME_BYTES];
+    struct resource_list list;
+    unsigned fields = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const char *owner = component_at(world, id)->name;
+        for (size_t i = 0; i < sizeof revealing / sizeof *revealing; i++) {
+            snprintf(name, sizeof name, "%s.%s", owner, revealing[i].metric);
+            if (is_hidden(user, name))
+                fields |= revealing[i].fields;
+        }
+        component_resources(world, id, &list);
+        for (uint32_t i = 0; i < list.count; i++) {
+            snprintf(name, sizeof name, "%s.%s", owner,
+                     list.items[i].metric ? list.items[i].metric : "");
+            if (list.items[i].metric && is_hidden(user, name))
+                fields |= FIELD(CAPACITY);
+        }
+    }
+    for (unsigned field = 0; field < STATUS_FIELDS; field++)
+        status->hidden[field] = (fields >> field & 1) != 0;
+}

@@ -1,0 +1,86 @@
+/*
+ * The status of a system: LOST, FAILED, LATENCY p99, THROUGHPUT and CAPACITY, with their history.
+ *
+ * A `struct look` carries both: look_take fills `look->status`, and tracks_sample, tracks_back and
+ * tracks_copy maintain `look->tracks.status`.  Without a look, call status_history_sample from the
+ * session's `sample` callback, at least once per simulated second.
+ */
+#ifndef LAB_SESSION_SNAPSHOT_STATUS_H
+#define LAB_SESSION_SNAPSHOT_STATUS_H
+
+#include "sim/engine/resource.h"
+
+enum status_field {
+    STATUS_LOST,       /* acknowledged writes that no longer exist, in total */
+    STATUS_FAILED,     /* requests that ended in an error or a timeout, in total */
+    STATUS_LATENCY,    /* p99 of the last second's successful requests, in ns */
+    STATUS_THROUGHPUT, /* successful requests in the last second */
+    STATUS_CAPACITY,   /* utilization of the busiest resource, in whole percent */
+    STATUS_FIELDS
+};
+
+/* What the clients received in the last second.  Only STATUS_RESPONDING has a latency. */
+enum status_response {
+    STATUS_IDLE,    /* No request was under way. */
+    STATUS_WAITING, /* The first requests were sent less than a second ago. */
+    STATUS_RESPONDING,
+    STATUS_ONLY_ERRORS,
+    STATUS_NO_RESPONSE
+};
+
+/* What LOST counts. */
+enum status_unit { STATUS_WRITES, STATUS_MESSAGES, STATUS_DELIVERIES };
+
+#define STATUS_BUSY_TIMES 16
+
+struct status {
+    uint64_t now_ns;
+    int64_t values[STATUS_FIELDS];
+    bool hidden[STATUS_FIELDS]; /* The field could give away the answer to an open guess. */
+    int64_t offered;            /* new requests in the last second, without retries */
+    int64_t down_ns;            /* world.dark without its lag, for a counter that runs */
+    enum status_response response;
+    enum status_unit lost_unit;
+    bool recovering;  /* A store is down or loading, so LOST is what its files lack so far. */
+    uint32_t busiest; /* the component of CAPACITY; 0 if nothing runs */
+    enum resource_type resource;
+
+    /* Totals from which a later status derives its rates. */
+    int64_t sent, acked, refused;
+    struct status_busy_time {
+        uint32_t key, busy_us; /* busy_us wraps */
+    } busy_times[STATUS_BUSY_TIMES];
+};
+
+/* Samples in the order of time.  A zeroed history is empty. */
+struct status_history {
+    struct status *samples;
+    uint32_t count, capacity;
+};
+
+/* Reads the world.  `history` may be NULL or empty, which makes `offered` the configured rate. */
+void status_take(struct status *status, struct world *world, const struct status_history *history);
+/* Sets `hidden` for the fields that rest on a metric, such as "cache.keys", that is hidden. */
+void status_hide(struct status *status, struct world *world,
+                 bool (*is_hidden)(void *user, const char *metric), void *user);
+
+/* Appends the world's status, after dropping any samples from its time on. */
+void status_history_sample(struct status_history *history, struct world *world);
+/* Drops the samples after `time_ns`. */
+void status_history_rewind(struct status_history *history, uint64_t time_ns);
+void status_history_copy(struct status_history *to, const struct status_history *from);
+void status_history_free(struct status_history *history);
+/* The number of samples up to and including `time_ns`. */
+uint32_t status_history_until(const struct status_history *history, uint64_t time_ns);
+
+/* The worst moment from `from_ns` on: the first at which LOST has its final value; without a loss
+ * the last with the lowest share of successful requests; if none failed, that of the highest p99.
+ * Returns `from_ns` if there is no such sample. */
+uint64_t status_worst_moment(const struct status_history *history, uint64_t from_ns);
+
+/* --- for status.c ----------------------------------------------------------------------------- */
+
+/* Sets CAPACITY, `busiest`, `resource` and `busy_times`.  `earlier` may be NULL. */
+void status_take_capacity(struct status *status, struct world *world, const struct status *earlier);
+
+#endif

@@ -1,0 +1,99 @@
+/* CAPACITY: the busiest of the resources that the components report. */
+#include "lab/session/snapshot/status.h"
+
+#define DEPTH_MAX 8
+/* Memory and disk space hold a baseline at any load, so they count only when they are half full. */
+#define STORAGE_MIN_PERCENT 50
+
+static bool is_storage(enum resource_type type)
+{
+    return type == RESOURCE_HEAP || type == RESOURCE_MEMORY || type == RESOURCE_DISK_SPACE;
+}
+
+static bool calls(const struct world *world, uint32_t from, uint32_t to)
+{
+    const struct kind *kind = component_kind(world, from);
+    uint32_t target;
+    for (uint32_t i = 0; kind->leads_to && (target = kind->leads_to(world, from, i)) != 0; i++)
+        if (target == to)
+            return true;
+    return false;
+}
+
+/* Hops from a client, along the first caller at each hop.  A machine has its first process's. */
+static unsigned depth_of(const struct world *world, uint32_t id)
+{
+    unsigned depth = 0;
+    for (uint32_t other = 0;
+         depth < DEPTH_MAX && (other = component_next(world, other, KIND_NONE)) != 0;) {
+        bool hosted = component_at(world, other)->machine == id;
+        if (other == id || (!hosted && !calls(world, other, id)))
+            continue;
+        depth += !hosted;
+        id = other;
+        other = 0;
+    }
+    return depth;
+}
+
+/* Records the resource's busy time, and returns its average utilization since `earlier`, or -1. */
+static double average_utilization(struct status *status, const struct status *earlier, uint32_t key,
+                                  const struct resource *resource)
+{
+    uint32_t busy_us = (uint32_t)(resource->busy_ns / US_NS);
+    unsigned slot = 0;
+    while (slot < STATUS_BUSY_TIMES && status->busy_times[slot].key != 0)
+        slot++;
+    if (slot < STATUS_BUSY_TIMES)
+        status->busy_times[slot] = (struct status_busy_time){key, busy_us};
+    for (unsigned i = 0; earlier && resource->has_busy_ns && i < STATUS_BUSY_TIMES; i++) {
+        uint32_t added_us = busy_us - earlier->busy_times[i].busy_us;
+        if (earlier->busy_times[i].key == key && added_us <= INT32_MAX)
+            return (double)added_us * US_NS / (double)(status->now_ns - earlier->now_ns) /
+                   (double)resource->limit;
+    }
+    return -1;
+}
+
+static int64_t percent_of(struct status *status, const struct status *earlier, uint32_t key,
+                          const struct resource *resource)
+{
+    double share = resource->busy_ns ? average_utilization(status, earlier, key, resource) : -1;
+    if (share < 0)
+        share = (double)resource->used / (double)resource->limit;
+    return share >= 1 ? 100 : (int64_t)(100 * share + 0.5);
+}
+
+/* A saturated resource makes those upstream of it fill up too, so the last one is the cause. */
+static bool wins_tie(const struct status *status, const struct world *world, uint32_t id,
+                     enum resource_type type)
+{
+    unsigned depth = depth_of(world, id), best = depth_of(world, status->busiest);
+    if (depth != best)
+        return depth > best;
+    return type != status->resource ? type > status->resource
+                                    : component_kind(world, id)->process &&
+                                          !component_kind(world, status->busiest)->process;
+}
+
+void status_take_capacity(struct status *status, struct world *world, const struct status *earlier)
+{
+    struct resource_list list;
+    int64_t *max = &status->values[STATUS_CAPACITY];
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        component_resources(world, id, &list);
+        for (uint32_t i = 0; i < list.count; i++) {
+            enum resource_type type = list.items[i].type;
+            int64_t percent = percent_of(status, earlier, id * RESOURCES_MAX + i, &list.items[i]);
+            /* Of the idle resources only a CPU is worth naming. */
+            if (percent < (is_storage(type) ? STORAGE_MIN_PERCENT : type != RESOURCE_CPU))
+                continue;
+            if (status->busiest == 0 || percent > *max ||
+                (percent == *max && wins_tie(status, world, id, type))) {
+                *max = percent;
+                status->busiest = id;
+                status->resource = type;
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+/* Collects the resources that a kind reports. */
+#include "sim/engine/resource.h"
+
+void component_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    const struct kind *kind = component_kind(world, id);
+    list->count = 0;
+    if (kind->resources)
+        kind->resources(world, id, list);
+}
+
+void resource_add(struct resource_list *list, struct resource resource)
+{
+    if (resource.limit != 0 && resource.limit != UINT64_MAX && list->count < RESOURCES_MAX)
+        list->items[list->count++] = resource;
+}
+
+void resource_add_metric(struct resource_list *list, struct world *world, uint32_t id,
+                         enum resource_type type, const char *metric, const char *parameter)
+{
+    const struct kind *kind = component_kind(world, id);
+    int row = metric_find(kind, metric);
+    int setting = parameter ? parameter_find(kind, parameter) : 0;
+    struct value value;
+    if (row < 0 || setting < 0 || !metric_read(world, id, (unsigned)row, &value))
+        return;
+    uint64_t limit = parameter ? parameter_get(world, id, (unsigned)setting) : 100 * PERCENT_ONE;
+    resource_add(
+        list, (struct resource){
+                  .type = type, .metric = metric, .used = (uint64_t)value.number, .limit = limit});
+}

@@ -1,0 +1,55 @@
+/* The resources of a server: connections, threads or event loops, pools and heap. */
+#include "sim/engine/resource.h"
+#include "sim/machine/cpu_use.h"
+#include "sim/pool/view.h"
+#include "sim/server/server_state.h"
+
+static void add_limit(struct resource_list *list, enum resource_type type, const char *metric,
+                      const struct wall_use *use)
+{
+    resource_add(list, (struct resource){
+                           .type = type, .metric = metric, .used = use->used, .limit = use->limit});
+}
+
+/* A loop is either busy or idle at any instant, so its CPU time is the better measure.  A loop
+ * that blocks uses no CPU, but it is saturated when requests have queued for a second. */
+static void add_event_loops(const struct world *world, uint32_t id, struct resource_list *list)
+{
+    const struct server *server = server_of(world, id);
+    uint64_t limit = server->loop_count * (100ull * PERCENT_ONE);
+    bool saturated = server->queued != 0 && world->now_ns - server->pressed_ns >= SECOND_NS;
+    resource_add(list, (struct resource){.type = RESOURCE_EVENT_LOOPS,
+                                         .metric = "threads_busy",
+                                         .used = saturated ? limit : process_cpu(world, id),
+                                         .limit = limit});
+}
+
+static void add_call_pools(const struct server *server, struct resource_list *list)
+{
+    for (const struct call *call = server->calls; call < server->calls + POOLS; call++)
+        if (!call->as.sql && call->line_count != 0)
+            resource_add(list, (struct resource){.type = RESOURCE_POOL,
+                                                 .used = call->line_count - call->line_idle,
+                                                 .limit = call->as.connections});
+}
+
+void server_resources(struct world *world, uint32_t id, struct resource_list *list)
+{
+    const struct server *server = server_of(world, id);
+    struct server_walls limits;
+    if (!component_at(world, id)->up)
+        return;
+    server_walls_of(world, id, &limits);
+    add_limit(list, RESOURCE_CONNECTIONS, "connections", &limits.of[WALL_CONNECTIONS]);
+    add_limit(list, RESOURCE_FILES, "connections", &limits.of[WALL_FILES]);
+    if (limits.loops)
+        add_event_loops(world, id, list);
+    else
+        add_limit(list, RESOURCE_THREADS, "threads_busy", &limits.of[WALL_THREADS]);
+    add_call_pools(server, list);
+    pools_resources(world, id, list);
+    add_limit(list, RESOURCE_GC, "gc_share", &limits.of[WALL_GC]);
+    if (limits.of[WALL_HEAP].full) /* After an OutOfMemoryError it accepts nothing more. */
+        limits.of[WALL_HEAP].used = limits.of[WALL_HEAP].limit;
+    add_limit(list, RESOURCE_HEAP, "heap_live", &limits.of[WALL_HEAP]);
+}
