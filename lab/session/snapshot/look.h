@@ -95,7 +95,7 @@ struct look {
     uint32_t chart_count;
     struct chart charts[LOOK_CHARTS];
     struct tracks tracks;
-    struct status status;
+    struct system_status status;
     /* Hidden by nothing: who draws them asks the metrics that say the same. */
     struct crowd_sight crowd;
     struct server_walls walls;

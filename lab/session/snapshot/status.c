@@ -27,7 +27,8 @@ static int64_t missing_while_down(struct world *world, uint32_t store)
     return metric_of(world, store, has_power ? "at_risk_kill" : "at_risk_power");
 }
 
-static void take_lost(struct status *status, struct world *world, const struct status *previous)
+static void take_lost(struct system_status *status, struct world *world,
+                      const struct system_status *previous)
 {
     int64_t *lost = &status->values[STATUS_LOST];
     bool loading = false, messages = false, writes = false;
@@ -99,7 +100,7 @@ struct load {
     int64_t longest_wait_ns;
 };
 
-static struct load take_clients(struct status *status, struct world *world)
+static struct load take_clients(struct system_status *status, struct world *world)
 {
     struct load load = {0};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
@@ -108,10 +109,10 @@ static struct load take_clients(struct status *status, struct world *world)
         int64_t wait_ns = metric_of(world, id, "waits");
         load.longest_wait_ns = wait_ns > load.longest_wait_ns ? wait_ns : load.longest_wait_ns;
         status->values[STATUS_THROUGHPUT] += successful;
-        status->values[STATUS_FAILED] += (int64_t)(client->refused + client->timed_out);
+        status->values[STATUS_FAILURES] += (int64_t)(client->refused + client->timed_out);
         status->refused += (int64_t)client->refused;
         if (client->is_crowd) { /* Its requests are the handshakes. */
-            status->values[STATUS_FAILED] += (int64_t)client->connect_failures;
+            status->values[STATUS_FAILURES] += (int64_t)client->connect_failures;
             load.deliveries_due += metric_of(world, id, "due");
             continue;
         }
@@ -125,14 +126,14 @@ static struct load take_clients(struct status *status, struct world *world)
 
 /* The samples around the moment one second ago. */
 struct window {
-    const struct status *before, *after;
+    const struct system_status *before, *after;
     double fraction; /* of the way from `before` to `after` */
 };
 
-static bool find_window(struct window *window, const struct status *status,
+static bool find_window(struct window *window, const struct system_status *status,
                         const struct status_history *history)
 {
-    static const struct status start;
+    static const struct system_status start;
     uint64_t from_ns = status->now_ns > SECOND_NS ? status->now_ns - SECOND_NS : 0;
     uint32_t count = history ? status_history_until(history, from_ns) : 0;
     bool has_later =
@@ -151,10 +152,10 @@ static int64_t interpolate(const struct window *window, int64_t before, int64_t 
 
 /* The requests sent in the last second are those that succeeded in it plus the growth of all the
  * others.  While the others are steady, that is exact even between two samples. */
-static int64_t sent_in_window(const struct status *status, const struct window *window,
+static int64_t sent_in_window(const struct system_status *status, const struct window *window,
                               int64_t successful)
 {
-    const struct status *before = window->before, *after = window->after;
+    const struct system_status *before = window->before, *after = window->after;
     int64_t others_before = before->sent - before->acked, others_after = after->sent - after->acked;
     if (10 * llabs(others_after - others_before) > after->sent - before->sent)
         return status->sent - interpolate(window, before->sent, after->sent);
@@ -162,10 +163,12 @@ static int64_t sent_in_window(const struct status *status, const struct window *
            interpolate(window, others_before, others_after);
 }
 
-static enum status_response response_of(const struct status *status, const struct status *earlier,
+static enum status_response response_of(const struct system_status *status,
+                                        const struct system_status *earlier,
                                         const struct load *load)
 {
-    int64_t failed = status->values[STATUS_FAILED] - (earlier ? earlier->values[STATUS_FAILED] : 0);
+    int64_t failed =
+        status->values[STATUS_FAILURES] - (earlier ? earlier->values[STATUS_FAILURES] : 0);
     int64_t refused = status->refused - (earlier ? earlier->refused : 0);
     bool active = status->offered > 0 || load->longest_wait_ns > 0;
     if (status->values[STATUS_THROUGHPUT] > 0)
@@ -178,10 +181,12 @@ static enum status_response response_of(const struct status *status, const struc
     return active ? STATUS_WAITING : STATUS_IDLE;
 }
 
-void status_take(struct status *status, struct world *world, const struct status_history *history)
+void status_take(struct system_status *status, struct world *world,
+                 const struct status_history *history)
 {
     uint32_t count = history ? status_history_until(history, world->now_ns) : 0;
-    *status = (struct status){.now_ns = world->now_ns, .down_ns = (int64_t)dark_live_ns(world)};
+    *status =
+        (struct system_status){.now_ns = world->now_ns, .down_ns = (int64_t)dark_live_ns(world)};
     take_lost(status, world, count ? &history->samples[count - 1] : NULL);
     struct load load = take_clients(status, world);
     struct window window;
@@ -208,10 +213,10 @@ static const struct {
     {"keys", FIELD(LOST)},
     {"missed", FIELD(LOST)},
     {"deliveries", FIELD(LOST) | FIELD(THROUGHPUT)},
-    {"failed", FIELD(FAILED)},
-    {"refused", FIELD(FAILED)},
-    {"timed_out", FIELD(FAILED)},
-    {"connect_failures", FIELD(FAILED)},
+    {"failed", FIELD(FAILURES)},
+    {"refused", FIELD(FAILURES)},
+    {"timed_out", FIELD(FAILURES)},
+    {"connect_failures", FIELD(FAILURES)},
     {"last_latency_p99", FIELD(LATENCY)},
     {"last_latency_p50", FIELD(LATENCY)},
     {"latency_p99", FIELD(LATENCY)},
@@ -223,7 +228,7 @@ static const struct {
     {"pool_active_mean", FIELD(CAPACITY)},
 };
 
-void status_hide(struct status *status, struct world *world,
+void status_hide(struct system_status *status, struct world *world,
                  bool (*is_hidden)(void *user, const char *metric), void *user)
 {
     char name[2 * NAME_BYTES];

@@ -12,7 +12,7 @@
 
 enum status_field {
     STATUS_LOST,       /* acknowledged writes that no longer exist, in total */
-    STATUS_FAILED,     /* requests that ended in an error or a timeout, in total */
+    STATUS_FAILURES,   /* requests that ended in an error or a timeout, in total */
     STATUS_LATENCY,    /* p99 of the last second's successful requests, in ns */
     STATUS_THROUGHPUT, /* successful requests in the last second */
     STATUS_CAPACITY,   /* utilization of the busiest resource, in whole percent */
@@ -33,7 +33,7 @@ enum status_unit { STATUS_WRITES, STATUS_MESSAGES, STATUS_DELIVERIES };
 
 #define STATUS_BUSY_TIMES 16
 
-struct status {
+struct system_status {
     uint64_t now_ns;
     int64_t values[STATUS_FIELDS];
     bool hidden[STATUS_FIELDS]; /* The field could give away the answer to an open guess. */
@@ -44,6 +44,7 @@ struct status {
     bool recovering;  /* A store is down or loading, so LOST is what its files lack so far. */
     uint32_t busiest; /* the component of CAPACITY; 0 if nothing runs */
     enum resource_type resource;
+    char owner[NAME_BYTES]; /* what people call the resource's owner: "shop", "Redis" */
 
     /* Totals from which a later status derives its rates. */
     int64_t sent, acked, refused;
@@ -54,14 +55,15 @@ struct status {
 
 /* Samples in the order of time.  A zeroed history is empty. */
 struct status_history {
-    struct status *samples;
+    struct system_status *samples;
     uint32_t count, capacity;
 };
 
 /* Reads the world.  `history` may be NULL or empty, which makes `offered` the configured rate. */
-void status_take(struct status *status, struct world *world, const struct status_history *history);
+void status_take(struct system_status *status, struct world *world,
+                 const struct status_history *history);
 /* Sets `hidden` for the fields that rest on a metric, such as "cache.keys", that is hidden. */
-void status_hide(struct status *status, struct world *world,
+void status_hide(struct system_status *status, struct world *world,
                  bool (*is_hidden)(void *user, const char *metric), void *user);
 
 /* Appends the world's status, after dropping any samples from its time on. */
@@ -81,6 +83,7 @@ uint64_t status_worst_moment(const struct status_history *history, uint64_t from
 /* --- for status.c ----------------------------------------------------------------------------- */
 
 /* Sets CAPACITY, `busiest`, `resource` and `busy_times`.  `earlier` may be NULL. */
-void status_take_capacity(struct status *status, struct world *world, const struct status *earlier);
+void status_take_capacity(struct system_status *status, struct world *world,
+                          const struct system_status *earlier);
 
 #endif

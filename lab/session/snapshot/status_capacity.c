@@ -1,6 +1,8 @@
 /* CAPACITY: the busiest of the resources that the components report. */
 #include "lab/session/snapshot/status.h"
 
+#include <stdio.h>
+
 #define DEPTH_MAX 8
 /* Memory and disk space hold a baseline at any load, so they count only when they are half full. */
 #define STORAGE_MIN_PERCENT 50
@@ -37,8 +39,8 @@ static unsigned depth_of(const struct world *world, uint32_t id)
 }
 
 /* Records the resource's busy time, and returns its average utilization since `earlier`, or -1. */
-static double average_utilization(struct status *status, const struct status *earlier, uint32_t key,
-                                  const struct resource *resource)
+static double average_utilization(struct system_status *status, const struct system_status *earlier,
+                                  uint32_t key, const struct resource *resource)
 {
     uint32_t busy_us = (uint32_t)(resource->busy_ns / US_NS);
     unsigned slot = 0;
@@ -55,8 +57,8 @@ static double average_utilization(struct status *status, const struct status *ea
     return -1;
 }
 
-static int64_t percent_of(struct status *status, const struct status *earlier, uint32_t key,
-                          const struct resource *resource)
+static int64_t percent_of(struct system_status *status, const struct system_status *earlier,
+                          uint32_t key, const struct resource *resource)
 {
     double share = resource->busy_ns ? average_utilization(status, earlier, key, resource) : -1;
     if (share < 0)
@@ -65,7 +67,7 @@ static int64_t percent_of(struct status *status, const struct status *earlier, u
 }
 
 /* A saturated resource makes those upstream of it fill up too, so the last one is the cause. */
-static bool wins_tie(const struct status *status, const struct world *world, uint32_t id,
+static bool wins_tie(const struct system_status *status, const struct world *world, uint32_t id,
                      enum resource_type type)
 {
     unsigned depth = depth_of(world, id), best = depth_of(world, status->busiest);
@@ -76,7 +78,23 @@ static bool wins_tie(const struct status *status, const struct world *world, uin
                                           !component_kind(world, status->busiest)->process;
 }
 
-void status_take_capacity(struct status *status, struct world *world, const struct status *earlier)
+/* A machine with a single process is called by that process, and the only Redis is "Redis". */
+static const char *owner_name(const struct world *world, uint32_t id)
+{
+    uint32_t hosted = 0, processes = 0, stores = 0;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;) {
+        stores += component_at(world, other)->kind == KIND_STORE;
+        if (other != id && component_at(world, other)->machine == id) {
+            hosted = other;
+            processes++;
+        }
+    }
+    const struct component *owner = component_at(world, processes == 1 ? hosted : id);
+    return owner->kind == KIND_STORE && stores == 1 ? "Redis" : owner->name;
+}
+
+void status_take_capacity(struct system_status *status, struct world *world,
+                          const struct system_status *earlier)
 {
     struct resource_list list;
     int64_t *max = &status->values[STATUS_CAPACITY];
@@ -96,4 +114,6 @@ void status_take_capacity(struct status *status, struct world *world, const stru
             }
         }
     }
+    if (status->busiest != 0)
+        snprintf(status->owner, sizeof status->owner, "%s", owner_name(world, status->busiest));
 }

@@ -13,7 +13,7 @@ static bool reserve(struct status_history *history, uint32_t count)
         return true;
     while (capacity < count)
         capacity *= 2;
-    struct status *samples = realloc(history->samples, capacity * sizeof *samples);
+    struct system_status *samples = realloc(history->samples, capacity * sizeof *samples);
     if (!samples)
         return false;
     history->samples = samples;
@@ -77,7 +77,7 @@ void status_history_free(struct status_history *history)
 
 /* Arrivals are random, so a second counts as failing only when a tenth of its requests is missing.
  */
-static int64_t success_percent(const struct status *status)
+static int64_t success_percent(const struct system_status *status)
 {
     int64_t successful = status->values[STATUS_THROUGHPUT];
     if (status->response <= STATUS_WAITING || 10 * successful >= 9 * status->offered)
@@ -90,10 +90,11 @@ uint64_t status_worst_moment(const struct status_history *history, uint64_t from
     uint32_t first = from_ns ? status_history_until(history, from_ns - 1) : 0;
     if (first == history->count)
         return from_ns;
-    const struct status *begin = &history->samples[first], *end = history->samples + history->count;
-    const struct status *lowest = begin, *slowest = begin;
+    const struct system_status *begin = &history->samples[first],
+                               *end = history->samples + history->count;
+    const struct system_status *lowest = begin, *slowest = begin;
     int64_t lost = end[-1].values[STATUS_LOST];
-    for (const struct status *sample = begin; sample < end; sample++) {
+    for (const struct system_status *sample = begin; sample < end; sample++) {
         if (lost > 0 && sample->values[STATUS_LOST] == lost)
             return sample->now_ns;
         if (success_percent(sample) <= success_percent(lowest))

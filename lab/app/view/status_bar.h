@@ -1,0 +1,62 @@
+/* The status bar: LOST, FAILED, LATENCY p99, THROUGHPUT and CAPACITY of one or two cases. */
+#ifndef LAB_APP_VIEW_STATUS_BAR_H
+#define LAB_APP_VIEW_STATUS_BAR_H
+
+#include "lab/session/snapshot/status.h"
+#include "lab/tui/ui/chart.h"
+
+#define STATUS_BAR_CASES 2
+
+struct status_bar {
+    enum language language;
+    struct status_case {
+        const struct system_status *status;
+        const struct status_history *history; /* Samples after status->now_ns are ignored. */
+        const char *name;                     /* Shown only beside a second case. */
+    } cases[STATUS_BAR_CASES];
+    unsigned case_count;
+    const char *lost_unit;    /* "orders" or "messages"; NULL: as the system says. */
+    uint64_t latency_goal_ns; /* 0 means 200 ms. */
+    /* Only the charts of a tall screen use these.  An `end_ns` of 0 means the present. */
+    uint64_t end_ns;
+    const struct ui_marker *events;
+    int event_count;
+};
+
+struct stage;
+/* Returns the bar of the stage's cases, to which the caller may add the optional members. */
+struct status_bar status_bar_of(const struct stage *stage);
+
+/* The rows that the bar takes at the bottom of page_body, with its padding: 2 on a phone and at
+ * 80x24, 5 from 120x40, and from 56 rows on all but 35, which it fills with charts. */
+int status_bar_rows(const struct canvas *screen);
+/* `area` has the body's columns and usually status_bar_rows rows.  Fewer rows give a smaller form,
+ * down to 2. */
+void status_bar_draw(struct canvas *screen, struct rect area, const struct status_bar *bar);
+
+/* --- for status_bar.c and status_charts.c ----------------------------------------------------- */
+
+#define STATUS_CHART_ROWS 21
+#define STATUS_POINTS_MAX 256
+
+const char *status_label(enum status_field field, enum language language);
+/* STYLE_STRONG while the field is healthy, and else STYLE_WARN or STYLE_BAD. */
+enum style status_style(const struct status_bar *bar, const struct system_status *status,
+                        enum status_field field);
+/* Draws the value in the longest form that fits. */
+void status_value_draw(struct canvas *canvas, int row, int column, int columns,
+                       const struct status_bar *bar, const struct system_status *status,
+                       enum status_field field);
+
+/* A field's history.  FAILED is per second there, and "no response" is above every latency. */
+struct status_series {
+    struct ui_series series;
+    int64_t values[STATUS_POINTS_MAX];
+    uint8_t styles[STATUS_POINTS_MAX];
+};
+/* Divides the time up to `end_ns` into `count` points, of which each has its worst sample. */
+void status_series_take(struct status_series *to, const struct status_bar *bar, unsigned side,
+                        enum status_field field, uint64_t end_ns, int count);
+void status_charts_draw(struct canvas *canvas, struct rect area, const struct status_bar *bar);
+
+#endif

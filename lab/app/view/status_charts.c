@@ -1,0 +1,216 @@
+/* The status fields over time: the series of the sparklines, and the charts of a tall screen. */
+#include "lab/app/view/status_bar.h"
+
+#include <stdio.h>
+
+#define LABEL_COLUMNS 22
+#define GUTTER        8 /* of every chart's gridline labels, so that all share one time axis */
+#define MIN_ROWS      3 /* two gridlines and the zero line */
+
+/* --- series ----------------------------------------------------------------------------------- */
+
+static int64_t point_value(const struct system_status *sample, const struct system_status *previous,
+                           enum status_field field)
+{
+    if (field == STATUS_LATENCY && sample->response != STATUS_RESPONDING)
+        return sample->response > STATUS_RESPONDING ? INT64_MAX : 0;
+    if (field != STATUS_FAILURES)
+        return sample->values[field];
+    uint64_t span_ns = sample->now_ns - (previous ? previous->now_ns : 0);
+    int64_t added = sample->values[field] - (previous ? previous->values[field] : 0);
+    /* The present may lie just after a sample, where one failure would look like a high rate. */
+    span_ns = span_ns < SECOND_NS / 2 ? SECOND_NS / 2 : span_ns;
+    return added > 0 ? ((int64_t)SECOND_NS * added + (int64_t)span_ns - 1) / (int64_t)span_ns : 0;
+}
+
+/* The scale leaves room above a healthy value, so that it looks low and a failure stands out. */
+static int64_t scale_of(const struct status_series *series, enum status_field field)
+{
+    int64_t max = 1;
+    for (int i = 0; i < series->series.count; i++)
+        if (series->values[i] != INT64_MAX && series->values[i] > max)
+            max = series->values[i];
+    if (field == STATUS_LATENCY)
+        return max < 50 * (int64_t)MS_NS    ? 4 * max
+               : max < 200 * (int64_t)MS_NS ? 200 * (int64_t)MS_NS
+                                            : max;
+    return field == STATUS_CAPACITY ? 100 : field == STATUS_THROUGHPUT ? max * 3 / 2 : max;
+}
+
+void status_series_take(struct status_series *to, const struct status_bar *bar, unsigned side,
+                        enum status_field field, uint64_t end_ns, int count)
+{
+    const struct system_status *now = bar->cases[side].status, *previous = NULL;
+    const struct status_history *history = bar->cases[side].history;
+    uint32_t samples = history && now->now_ns ? status_history_until(history, now->now_ns - 1) : 0;
+    int filled = 0;
+    count = ui_max(1, ui_min(count, STATUS_POINTS_MAX));
+    for (uint32_t i = 0; i <= samples; i++) {
+        const struct system_status *sample = i < samples ? &history->samples[i] : now;
+        int64_t value = point_value(sample, previous, field);
+        enum style style = field == STATUS_FAILURES && value == 0
+                               ? STYLE_STRONG
+                               : status_style(bar, sample, field);
+        int last = sample->now_ns >= end_ns
+                       ? count - 1
+                       : (int)((double)sample->now_ns / (double)end_ns * count);
+        bool is_worse = last < filled && (field == STATUS_THROUGHPUT ? value < to->values[last]
+                                                                     : value > to->values[last]);
+        /* Rates need a whole second, and the last point is always the value beside the series. */
+        if (field == STATUS_THROUGHPUT && sample->now_ns < SECOND_NS && sample != now)
+            continue;
+        if (is_worse || (sample == now && last < filled && field != STATUS_FAILURES))
+            filled = last;
+        for (; filled <= last; filled++) {
+            to->values[filled] = value;
+            to->styles[filled] = (uint8_t)(style == STYLE_STRONG ? STYLE_FLOW : style);
+        }
+        previous = sample;
+    }
+    to->series = (struct ui_series){.values = to->values,
+                                    .count = filled,
+                                    .span = count,
+                                    .styles = to->styles,
+                                    .low_is_worse = field == STATUS_THROUGHPUT};
+    to->series.max = scale_of(to, field);
+}
+
+/* --- charts ----------------------------------------------------------------------------------- */
+
+struct axis_format {
+    enum status_field field;
+    enum language language;
+};
+
+static void format_gridline(char *to, size_t bytes, int64_t value, const void *user)
+{
+    const struct axis_format *format = user;
+    char words[32];
+    if (format->field == STATUS_LATENCY)
+        ui_format_time(words, sizeof words, (uint64_t)value, format->language);
+    else
+        snprintf(words, sizeof words, "%s%s", GROUPED((uint64_t)value),
+                 format->field == STATUS_CAPACITY ? "%"
+                 : format->field == STATUS_LOST   ? ""
+                                                  : "/s");
+    snprintf(to, bytes, "%*s%s", ui_max(0, GUTTER - ui_width(words)), "", words);
+}
+
+static uint64_t end_of(const struct status_bar *bar)
+{
+    uint64_t now_ns = bar->cases[0].status->now_ns;
+    return bar->end_ns > now_ns ? bar->end_ns : now_ns > SECOND_NS ? now_ns : SECOND_NS;
+}
+
+/* The highest value of either case, and the number of points at which the field was unhealthy. */
+struct extent {
+    int64_t max;
+    int unhealthy;
+    bool any;
+};
+
+static struct extent extent_of(const struct status_bar *bar, enum status_field field)
+{
+    struct extent extent = {0};
+    struct status_series series;
+    for (unsigned side = 0; side < bar->case_count && !bar->cases[side].status->hidden[field];
+         side++) {
+        status_series_take(&series, bar, side, field, end_of(bar), STATUS_POINTS_MAX);
+        int64_t max =
+            field == STATUS_THROUGHPUT ? series.series.max * 2 / 3 + 1 : series.series.max;
+        extent.max = max > extent.max ? max : extent.max;
+        for (int i = 0; i < series.series.count; i++) {
+            extent.any = extent.any || series.values[i] > 0;
+            extent.unhealthy += series.styles[i] != STYLE_FLOW;
+        }
+    }
+    return extent;
+}
+
+/* `area` has the label at its left.  The chart's time labels go into the row below it, which the
+ * next field clears, so only the last chart keeps them. */
+static void field_chart(struct canvas *canvas, struct rect area, const struct status_bar *bar,
+                        unsigned side, enum status_field field, int64_t max, bool labelled)
+{
+    struct axis_format format = {field, bar->language};
+    struct ui_marker markers[UI_MAX_MARKERS];
+    struct status_series series;
+    struct rect plot = {area.row, area.column + LABEL_COLUMNS, area.rows + 1,
+                        area.columns - LABEL_COLUMNS};
+    status_series_take(&series, bar, side, field, end_of(bar), plot.columns - GUTTER - 1);
+    for (int i = 0; i < series.series.count; i++)
+        series.styles[i] = series.styles[i] == STYLE_FLOW ? STYLE_FLOW_SOFT : series.styles[i];
+    series.series.max = max;
+    int count = ui_min(bar->event_count, UI_MAX_MARKERS);
+    for (int i = 0; i < count; i++)
+        markers[i] =
+            labelled ? bar->events[i]
+                     : (struct ui_marker){.at = bar->events[i].at, .style = bar->events[i].style};
+    ui_chart(canvas, plot,
+             &(struct ui_chart){.series = series.series,
+                                .end_ns = end_of(bar),
+                                .markers = markers,
+                                .marker_count = count,
+                                .format = format_gridline,
+                                .user = &format,
+                                .language = bar->language});
+}
+
+/* A field that stayed at zero is a line of text.  The one that was unhealthy longest is taller. */
+static void share_rows(int rows[STATUS_FIELDS], const struct extent extents[STATUS_FIELDS],
+                       int available)
+{
+    int worst = STATUS_LATENCY;
+    for (int i = 0; i < STATUS_FIELDS; i++) {
+        rows[i] = extents[i].any ? MIN_ROWS : 1;
+        available -= rows[i] + 1;
+        worst = extents[i].unhealthy > extents[worst].unhealthy ? i : worst;
+    }
+    for (int i = -2; i < STATUS_FIELDS && available >= 2; i++) {
+        int field = i < 0 ? worst : i;
+        if (extents[field].any && (i < 0 || field != worst)) {
+            rows[field] += 2;
+            available -= 2;
+        }
+    }
+}
+
+static void case_charts(struct canvas *canvas, struct rect area, const struct status_bar *bar,
+                        unsigned side, const struct extent extents[STATUS_FIELDS])
+{
+    int rows[STATUS_FIELDS], row = area.row + 1, last = -1;
+    ui_heading(canvas, area.row, area.column, area.columns,
+               bar->case_count > 1 ? bar->cases[side].name
+                                   : tr(bar->language, "Status over time", "시간에 따른 상태"),
+               NULL);
+    share_rows(rows, extents, area.rows - 1);
+    for (int i = 0; i < STATUS_FIELDS; row += rows[i++] + 1) {
+        enum status_field field = (enum status_field)i;
+        bool charted = extents[i].any;
+        int end =
+            ui_text(canvas, row, area.column, 0, STYLE_MUTED, status_label(field, bar->language));
+        status_value_draw(canvas, row + charted, charted ? area.column : end + 2,
+                          charted ? LABEL_COLUMNS : 2 * LABEL_COLUMNS, bar, bar->cases[side].status,
+                          field);
+        if (!charted)
+            continue;
+        if (last >= 0)
+            canvas_fill(canvas, last, area.column, 1, area.columns, STYLE_BASE);
+        field_chart(canvas, (struct rect){row, area.column, rows[i], area.columns}, bar, side,
+                    field, extents[i].max, last < 0);
+        last = row + rows[i];
+    }
+}
+
+void status_charts_draw(struct canvas *canvas, struct rect area, const struct status_bar *bar)
+{
+    struct extent extents[STATUS_FIELDS];
+    int columns = bar->case_count > 1 ? (area.columns - 4) / 2 : area.columns;
+    for (int i = 0; i < STATUS_FIELDS; i++)
+        extents[i] = extent_of(bar, (enum status_field)i);
+    for (unsigned side = 0; side < bar->case_count; side++)
+        case_charts(canvas,
+                    (struct rect){area.row, area.column + (int)side * (area.columns - columns),
+                                  area.rows, columns},
+                    bar, side, extents);
+}
