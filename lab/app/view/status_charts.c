@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "lab/tui/ui/controls.h"
+
 #define LABEL_COLUMNS 22
 #define GUTTER        8 /* of every chart's gridline labels, so that all share one time axis */
 #define MIN_ROWS      3 /* two gridlines and the zero line */
