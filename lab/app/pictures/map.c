@@ -106,7 +106,7 @@ static bool list_place(struct canvas *canvas, struct map_nodes *nodes, int count
     return true;
 }
 
-static void list_draw(struct canvas *canvas, struct map_nodes *nodes)
+static void name_list_draw(struct canvas *canvas, struct map_nodes *nodes)
 {
     int count = ui_min(nodes->count, canvas->rows * canvas->columns / 3);
     while (count > 0 && !list_place(canvas, nodes, count, false))
@@ -284,7 +284,7 @@ void map_draw(struct stage *stage, unsigned side, struct canvas *canvas,
         layout.tiers[nodes.items[i].tier].count++;
     }
     if (!layout_choose(&layout)) {
-        list_draw(canvas, &nodes);
+        name_list_draw(canvas, &nodes);
         return;
     }
     for (int i = layout.first; i < layout.count; i++) {
