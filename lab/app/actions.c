@@ -35,9 +35,8 @@ void actions_take(struct actions *actions, const struct model *model)
         return;
     for (const struct screen *const *screen = model->screens; !model->asking && *screen; screen++)
         add_rows(actions, model, (*screen)->offers, AS_IN_ROW, KEYS_SCREEN);
-    const struct action *common =
-        model->screen->shows & SHOWS_NEW_LOOK ? global_keys : keys_of_any_screen;
-    add_rows(actions, model, model->asking ? keys_of_any_field : common, AS_IN_ROW, KEYS_SCREEN);
+    add_rows(actions, model, model->asking ? keys_of_any_field : keys_of_any_screen, AS_IN_ROW,
+             KEYS_SCREEN);
 }
 
 /* Up, Down and the pages, where all is seen already. */
@@ -130,7 +129,7 @@ bool actions_press(struct model *model, const struct key *key)
     for (unsigned i = 0; i < actions.count; i++) {
         if (!action_takes(&actions.rows[i], key) || !action_do(model, &actions.rows[i], key))
             continue;
-        if (actions.rows[i].moves)
+        if (actions.rows[i].moves && !(model->screen->shows & SHOWS_NEW_LOOK))
             idle_told(model, place);
         return true;
     }

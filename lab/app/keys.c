@@ -419,7 +419,7 @@ void keys_leave_field(struct model *model)
 const struct action keys_of_any_field[] = {
     {"Ctrl-L", IN_HELP, {"draw again", "화면 다시 그리기"}, .call = redraw}, {0}};
 
-const struct action keys_of_any_screen[] = {
+static const struct action old_global_keys[] = {
     {.also = escape_keys, .on = SHOWS_DETAIL},
     {"L", IN_HELP, {"한국어로 바꾸기", "switch to English"}, .call = keys_language},
     {.also = keys_of_any_field},
@@ -465,3 +465,12 @@ static const struct action ungrouped_global_keys[] = {
     {0}};
 
 const struct action global_keys[] = {{.also = ungrouped_global_keys, .group = KEYS_GENERAL}, {0}};
+
+static bool has_old_look(const struct model *model)
+{
+    return !(model->screen->shows & SHOWS_NEW_LOOK);
+}
+
+const struct action keys_of_any_screen[] = {{.also = global_keys, .on = SHOWS_NEW_LOOK},
+                                            {.also = old_global_keys, .here = has_old_look},
+                                            {0}};

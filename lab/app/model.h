@@ -46,9 +46,6 @@ enum overlay {
 #define DRAWS_PER_SECOND 4 /* numbers change so often */
 #define BEATS_PER_SECOND 8
 
-/* What the home screen offers after its lessons. */
-enum { HOME_ON_CALL, HOME_BRIEFS, HOME_SANDBOX, HOME_FILE, HOME_SEARCH, HOME_ENTRIES };
-
 /* Something that a person would look up for. */
 struct news {
     uint64_t time_ns;
@@ -120,7 +117,6 @@ struct twins {
 
 struct home {
     uint32_t cursor;
-    uint32_t number;         /* typed so far */
     struct lesson **lessons; /* the program's own, then the user's */
     uint32_t lesson_count;
     bool own[HOME_LESSONS]; /* the user's; by place in the list, as the next two */
@@ -137,12 +133,9 @@ struct home {
     uint32_t guessed;                       /* place + 1 of the lesson of the last guess; 0 none */
     int64_t guess, counted;
     char unit[SAVED_QUESTION_BYTES];
-    struct orders *orders; /* the world that runs at home; NULL: not yet */
-    bool paused;
-    uint64_t pulling_ns; /* so long a `1` still waits for a second digit; 0: none does */
-    bool pulled;         /* the open lesson was entered by the plug */
-    bool asked_back;     /* ... and was told that its guess may be the number of a lesson */
-    char trouble[300];   /* a lesson that cannot be read */
+    bool pulled;       /* the open lesson was entered by the plug */
+    bool asked_back;   /* ... and was told that its guess may be the number of a lesson */
+    char trouble[300]; /* a lesson that cannot be read */
 };
 
 /* Of a world that is built by keys (building.h). */
@@ -193,7 +186,7 @@ struct busy {
 };
 
 /* What one screen keeps. */
-#define KEEPERS_MOST 12
+#define KEEPERS_MOST 24
 struct keeper {
     const struct screen *screen;
     void *state;

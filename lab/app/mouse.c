@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/idle.h"
 #include "lab/app/keys.h"
 #include "lab/app/system.h"
 #include "lab/app/update.h"
@@ -25,15 +26,21 @@ static const struct action *taker_of(const struct actions *actions, const struct
     return NULL;
 }
 
-/* A field that reads its letters by itself takes that of a choice; the same again is Enter.  No
- * click types anything else: an action's digit would become a guess. */
-static void click_choice(struct model *model, const struct key *key)
+/* Finds the key whose label a spot holds, because a cell has room only for a digest. */
+static bool key_of_spot(struct spot spot, struct key *key)
 {
-    const struct screen *place = model_place(model);
-    if (!place->type || place->stands == FIELD_IN_PROMPT || key->letter < 'a' || key->letter > 'z')
-        return;
-    const struct field *field = place->field ? place->field(model) : &model->field;
-    press(model, strcmp(field->text, key->utf8) == 0 ? (struct key){.code = KEY_CODE_ENTER} : *key);
+    for (enum key_code code = KEY_CODE_ENTER; code <= KEY_CODE_PAGE_DOWN; code++) {
+        *key = (struct key){.code = code};
+        if (spot_is(spot, spot_key(key_label(key))))
+            return true;
+    }
+    for (char letter = ' '; letter <= '~'; letter++) {
+        *key =
+            (struct key){.code = KEY_CODE_TEXT, .letter = (unsigned char)letter, .utf8 = {letter}};
+        if (spot_is(spot, spot_key(key_label(key))))
+            return true;
+    }
+    return false;
 }
 
 static void click_key(struct model *model, const struct actions *actions, struct spot spot)
@@ -43,24 +50,46 @@ static void click_key(struct model *model, const struct actions *actions, struct
             press(model, action_key(&actions->rows[i]));
             return;
         }
-    for (int sign = '!'; sign <= '~'; sign++) { /* one of "1-8" */
-        const char letter = (char)sign;
-        const struct key key = {
-            .code = KEY_CODE_TEXT, .letter = (unsigned char)letter, .utf8 = {letter}};
-        const char after_field[] = {'E', 's', 'c', ' ', letter, 0};
-        if (spot_is(spot, spot_key(after_field))) {
-            press(model, (struct key){.code = KEY_CODE_ESCAPE});
-            press(model, key);
-            return;
-        }
-        if (!spot_is(spot, spot_key(key.utf8)))
-            continue;
-        if (taker_of(actions, &key))
-            press(model, key);
-        else
-            click_choice(model, &key);
+    struct key key;
+    bool new_look = model->screen->shows & SHOWS_NEW_LOOK;
+    if (!key_of_spot(spot, &key))
         return;
-    }
+    /* A button that is drawn under the prompt must not type into it. */
+    if (taker_of(actions, &key) || (new_look && !model_asks_line(model)))
+        press(model, key);
+}
+
+/* A click beside the buttons closes an overlay, unless it holds a paste that would be lost. */
+static void click_overlay(struct model *model, const struct actions *actions, struct spot spot)
+{
+    if (spot.kind == SPOT_KEY)
+        click_key(model, actions, spot);
+    else if (model->overlay != OVERLAY_CHAT)
+        press(model, (struct key){.code = KEY_CODE_ESCAPE});
+}
+
+static void open_row(struct model *model, int steps)
+{
+    const struct screen *place = model_place(model)->step ? model_place(model) : model->screen;
+    if (model_asks_line(model) || !place->step)
+        return;
+    for (int i = 0; i < abs(steps); i++) /* A longer step may be a page. */
+        place->step(model, steps < 0 ? -1 : 1);
+    if (place->row_clicked)
+        place->row_clicked(model);
+    else
+        press(model, (struct key){.code = KEY_CODE_ENTER});
+}
+
+static void click_page(struct model *model, const struct actions *actions, struct spot spot)
+{
+    model->message[0] = 0;
+    if (spot.kind == SPOT_KEY)
+        click_key(model, actions, spot);
+    else if (spot.kind == SPOT_ROW)
+        open_row(model, spot.value);
+    else if (spot.kind == SPOT_TIME && model->screen->seek && !model_asks_line(model))
+        model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
 }
 
 /* A long list scrolls to the chosen row: the second click of a double click would hit another. */
@@ -123,7 +152,9 @@ static void click(struct model *model, const struct actions *actions, const stru
 {
     struct spot spot = canvas_spot_at(seen, key->row, key->column);
     if (model->overlay != OVERLAY_NONE)
-        press(model, (struct key){.code = KEY_CODE_ESCAPE});
+        click_overlay(model, actions, spot);
+    else if (model->screen->shows & SHOWS_NEW_LOOK)
+        click_page(model, actions, spot);
     else if (spot.kind == SPOT_KEY)
         click_key(model, actions, spot);
     else if (spot.kind == SPOT_ROW)
@@ -138,7 +169,9 @@ static void wheel(struct model *model, const struct actions *actions, bool up)
 {
     const struct key arrow = {.code = up ? KEY_CODE_UP : KEY_CODE_DOWN};
     const struct key page = {.code = up ? KEY_CODE_PAGE_UP : KEY_CODE_PAGE_DOWN};
-    bool typing = model->asking && model_place(model)->stands != FIELD_WITHOUT_TEXT;
+    bool typing = model->screen->shows & SHOWS_NEW_LOOK
+                      ? model_asks_line(model)
+                      : model->asking && model_place(model)->stands != FIELD_WITHOUT_TEXT;
     const struct action *action = taker_of(actions, typing ? &page : &arrow);
     bool over = model->overlay != OVERLAY_NONE;
     if (!over && action && action->step)
@@ -157,8 +190,12 @@ void mouse_or_key(struct model *model, const struct canvas *seen, const struct k
         update_key(model, key);
         return;
     }
-    if (update_is_too_small(model))
+    if (update_is_too_small(model)) {
+        if (key->code == KEY_CODE_CLICK &&
+            canvas_spot_at(seen, key->row, key->column).kind == SPOT_KEY)
+            press(model, (struct key){.code = KEY_CODE_ESCAPE});
         return;
+    }
     model->redraw = true;
     actions_take(&actions, model);
     if (model->screen->shows & SHOWS_ALONE) {

@@ -6,6 +6,7 @@
 #include <string.h>
 #include "lab/app/answer.h"
 #include "lab/app/keys.h"
+#include "lab/tui/term/screen.h"
 
 void prompt_open(struct model *model, const char *text)
 {
@@ -32,6 +33,27 @@ void prompt_keep(struct model *model, const char *line)
     prompt->at = prompt->count;
 }
 
+/* `theme` switches between light and dark, and `theme NAME` picks one. Returns false for any other
+ * line. */
+static bool switch_theme(struct model *model, const char *line)
+{
+    if (strncmp(line, "theme", 5) != 0 || (line[5] && line[5] != ' '))
+        return false;
+    const char *name = line + 5 + strspn(line + 5, " ");
+    enum theme other = screen_theme() == THEME_DARK ? THEME_LIGHT : THEME_DARK;
+    enum theme theme = *name ? theme_named(name) : other;
+    model->wrong = 0;
+    if (theme == THEME_AUTO) {
+        model_tell(model, "%s",
+                   tr(model->language, "The themes are dark and light.",
+                      "테마는 dark와 light가 있습니다."));
+        return true;
+    }
+    screen_set_theme(theme);
+    keys_leave_field(model);
+    return true;
+}
+
 void prompt_commit(struct model *model)
 {
     char line[LINE_BYTES];
@@ -45,6 +67,8 @@ void prompt_commit(struct model *model)
         return;
     }
     prompt_keep(model, line);
+    if (switch_theme(model, line + start))
+        return;
     app_answer(model, line + start, &answer);
     if (answer.meaning == MEANS_REFUSED) {
         model->wrong += model->wrong ? (uint32_t)start : 0;
@@ -128,6 +152,10 @@ void prompt_complete(struct model *model, prompt_source *source)
 
 static void commands(struct model *model, const char *line, prompt_candidate *found, void *user)
 {
+    if (line[0] && strncmp("theme", line, strlen(line)) == 0)
+        found(user, "theme", "");
+    if (!model->session)
+        return;
     session_complete(model->session, line, found, user);
     if (!model->guide && strncmp("limit", line, strlen(line)) == 0) /* a screen takes this line */
         found(user, "limit", "");

@@ -6,6 +6,7 @@
 #include "lab/app/chat_step.h"
 #include "lab/app/drive.h"
 #include "lab/app/idle.h"
+#include "lab/app/keys.h"
 #include "lab/app/paste.h"
 #include "lab/app/screens.h"
 #include "lab/app/twins.h"
@@ -13,8 +14,29 @@
 
 bool update_is_too_small(const struct model *model)
 {
-    return !(model->screen->shows & SHOWS_ALONE) &&
-           (model->rows < ROWS_NEEDED || model->columns < COLUMNS_NEEDED);
+    unsigned shows = model->screen->shows;
+    bool fits_phone = model->rows >= PHONE_ROWS && model->columns >= PHONE_COLUMNS;
+    if (shows & SHOWS_ALONE || (shows & SHOWS_NEW_LOOK && fits_phone))
+        return false;
+    return model->rows < ROWS_NEEDED || model->columns < COLUMNS_NEEDED;
+}
+
+bool update_can_leave_too_small(const struct model *model)
+{
+    return model->rows >= PHONE_ROWS && model->columns >= PHONE_COLUMNS;
+}
+
+/* A phone cannot be enlarged, so Esc returns to a screen that fits. */
+static void too_small_key(struct model *model, const struct key *key)
+{
+    model->quit = key->code == KEY_CODE_TEXT && key->letter == 'q';
+    if (key->code != KEY_CODE_ESCAPE || !update_can_leave_too_small(model))
+        return;
+    model->overlay = OVERLAY_NONE;
+    if (model->depth > 1 && model->below[model->depth - 1]->shows & SHOWS_NEW_LOOK)
+        actions_press(model, key);
+    else
+        keys_home(model);
 }
 
 struct field *update_open_field(struct model *model)
@@ -24,12 +46,27 @@ struct field *update_open_field(struct model *model)
     return model->asking->field ? model->asking->field(model) : &model->field;
 }
 
+/* The menu's rows and those of help are buttons, and help's border offers the search. */
+static bool passes_through(const struct model *model, const struct key *key)
+{
+    if (!(model->screen->shows & SHOWS_NEW_LOOK) || key->code == KEY_CODE_ESCAPE)
+        return false;
+    if (model->overlay == OVERLAY_HELP)
+        return key->clicked || (key->code == KEY_CODE_TEXT && key->letter == '/');
+    return model->overlay == OVERLAY_MENU && key->code == KEY_CODE_TEXT;
+}
+
 static bool overlay_key(struct model *model, const struct key *key)
 {
     if (model->overlay == OVERLAY_NONE)
         return false;
     if (model->overlay == OVERLAY_CHAT && chat_step_key(model, key))
         return true;
+    if (passes_through(model, key)) {
+        model->overlay = OVERLAY_NONE;
+        model->scroll = 0;
+        return false;
+    }
     uint32_t most = model->scroll_most, *at = &model->scroll;
     uint32_t by = key->code == KEY_CODE_PAGE_DOWN || key->code == KEY_CODE_PAGE_UP ? 10 : 1;
     char letter = key->code == KEY_CODE_TEXT && !key->syllable ? (char)key->letter : 0;
@@ -64,7 +101,7 @@ void update_type(struct model *model, struct field *field, const struct key *key
 static void act(struct model *model, const struct key *key)
 {
     if (update_is_too_small(model)) {
-        model->quit = key->code == KEY_CODE_TEXT && key->letter == 'q';
+        too_small_key(model, key);
         return;
     }
     if (model->screen->shows & SHOWS_ALONE) { /* it has no line for "does nothing here" */
@@ -76,13 +113,14 @@ static void act(struct model *model, const struct key *key)
     if (twins_digit(model, key))
         return;
     struct field *field = update_open_field(model);
-    if (model->asking == FIELD_NONE) /* what was said was read */
+    bool new_look = model->screen->shows & SHOWS_NEW_LOOK;
+    if (model->asking == FIELD_NONE || (new_look && !model_asks_line(model))) /* It was read. */
         model->message[0] = 0;
     if (actions_press(model, key))
         return;
     if (field)
         update_type(model, field, key);
-    else
+    else if (!new_look || key->syllable)
         idle_key(model, key);
 }
 

@@ -6,8 +6,11 @@
 
 #define ROWS_NEEDED    23 /* 24 less the status line of tmux */
 #define COLUMNS_NEEDED 80
+#define PHONE_ROWS     33 /* Screens with SHOWS_NEW_LOOK also work from this size. */
+#define PHONE_COLUMNS  40
 
-bool update_is_too_small(const struct model *model); /* for the open screen */
+bool update_is_too_small(const struct model *model);        /* for the open screen */
+bool update_can_leave_too_small(const struct model *model); /* Home would fit. */
 void update_key(struct model *model, const struct key *key);
 /* Returns true if the key's effect can depend on what was rendered last. Rendering is expensive, so
  * the other keys of a burst are handled without it. */

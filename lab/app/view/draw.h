@@ -33,6 +33,7 @@ void draw_status(const struct model *model, struct canvas *canvas, enum style st
 void draw_last_command(const struct model *model, struct canvas *canvas);
 /* Over what a screen drew: the prompt, what was said, the key line. */
 void draw_foot(const struct model *model, struct canvas *canvas);
+void draw_prompt(const struct model *model, struct canvas *canvas, int row, int column);
 void draw_blank(struct canvas *canvas, int row, int rows);
 void draw_field(struct canvas *canvas, int row, int column, const struct field *field);
 

@@ -138,13 +138,14 @@ static void draw_wrong_word(const struct model *model, struct canvas *canvas, in
     canvas_write(canvas, row, column + canvas_width(before), 0, STYLE_SELECTED, word);
 }
 
-static void draw_prompt(const struct model *model, struct canvas *canvas, int row)
+void draw_prompt(const struct model *model, struct canvas *canvas, int row, int column)
 {
     const char *label = model->asking->label[model->language];
-    int column = MARGIN;
+    if (label && canvas_width(label) > canvas->columns / 2)
+        label = "";
     if (label)
         column = canvas_write(canvas, row, column, 0, STYLE_DIM, label) + 1;
-    else if (model->asking == FIELD_COMMAND)
+    else if (model->asking == FIELD_COMMAND && model->session)
         column = canvas_write(canvas, row, column, 0, STYLE_ACTION, session_host(model->session));
     column = canvas_write(canvas, row, column, 0, STYLE_ACTION, label ? ">" : ":") + 1;
     draw_field(canvas, row, column, &model->field);
@@ -200,7 +201,7 @@ void draw_foot(const struct model *model, struct canvas *canvas)
         draw_blank(canvas, canvas->rows - 2, 1);
         if (draw_is_short(canvas))
             canvas_rule(canvas, canvas->rows - 3);
-        draw_prompt(model, canvas, canvas->rows - 2);
+        draw_prompt(model, canvas, canvas->rows - 2, MARGIN);
     }
     draw_keys(model, canvas);
 }

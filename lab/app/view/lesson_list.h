@@ -17,7 +17,8 @@ struct lesson_list {
     const char *marks[HOME_LESSONS];
     /* Explains the mark at the right of the row, under 120 columns. May be NULL. */
     const char *notes[HOME_LESSONS];
-    const char *legend; /* Explains the marks in the last row, from 120 columns. May be NULL. */
+    const char *legend;  /* Explains the marks in the last row, from 120 columns. May be NULL. */
+    const char *meeting; /* The hook of a row above the lessons, HOME_MEETING. May be NULL. */
 };
 
 /* Draws the lessons by topic between the page's margins, from row `top` to before row `end`. The

@@ -5,22 +5,35 @@
 
 #include "lab/app/screens.h"
 #include "lab/app/update.h"
+#include "lab/app/view/chrome.h"
 #include "lab/app/view/draw.h"
-
-static void write_line(void *user, const char *line)
-{
-    struct canvas *canvas = user;
-    canvas_write(canvas, canvas->cursor_row++, 0, 0, STYLE_PLAIN, line);
-}
 
 static void view_too_small(const struct model *model, struct canvas *canvas)
 {
     char words[300];
+    bool narrow = model->screen->shows & SHOWS_NEW_LOOK && model->columns < COLUMNS_NEEDED;
     snprintf(words, sizeof words, model_say(model, WORD_TOO_SMALL), model->columns, model->rows,
-             COLUMNS_NEEDED, ROWS_NEEDED);
-    canvas->cursor_row = 0;
-    canvas_wrap(words, canvas->columns, write_line, canvas);
-    canvas->cursor_row = -1;
+             narrow ? PHONE_COLUMNS : COLUMNS_NEEDED, narrow ? PHONE_ROWS : ROWS_NEEDED);
+    int rows = ui_paragraph(canvas, ui_whole(canvas), 0, STYLE_TEXT, words);
+    if (update_can_leave_too_small(model))
+        ui_button(canvas, rows + 2, 1,
+                  &(struct ui_button){"Esc", tr(model->language, "Back (Esc)", "뒤로 (Esc)"),
+                                      .padded = true, .columns = canvas->columns - 2});
+}
+
+/* Returns false if the overlay needs the whole screen. */
+static bool draw_over_page(const struct model *model, struct canvas *canvas, uint32_t scroll_most)
+{
+    canvas->scroll_most = 0;
+    if (model->overlay == OVERLAY_HELP)
+        chrome_help(model, canvas, scroll_most);
+    else if (model->overlay == OVERLAY_MENU)
+        chrome_menu(model, canvas);
+    else if (model->overlay == OVERLAY_CHAT)
+        view_chat(model, canvas);
+    else
+        return model->overlay == OVERLAY_ANSWER && chrome_answer(model, canvas);
+    return true;
 }
 
 uint32_t view_render(const struct model *model, struct canvas *canvas)
@@ -30,13 +43,17 @@ uint32_t view_render(const struct model *model, struct canvas *canvas)
         view_too_small(model, canvas);
         return 0;
     }
+    bool new_look = model->screen->shows & SHOWS_NEW_LOOK,
+         alone = model->screen->shows & SHOWS_ALONE;
     model->screen->draw(model, canvas);
-    if (model->overlay != OVERLAY_NONE) {
-        uint32_t under = canvas->scroll_most;
+    uint32_t under = canvas->scroll_most;
+    if (new_look && !alone)
+        chrome_foot(model, canvas);
+    else if (!alone && model->overlay == OVERLAY_NONE)
+        draw_foot(model, canvas);
+    if (model->overlay != OVERLAY_NONE && !(new_look && draw_over_page(model, canvas, under))) {
         canvas_clear(canvas);
         view_overlay(model, canvas, under);
-    } else if (!(model->screen->shows & SHOWS_ALONE)) {
-        draw_foot(model, canvas);
     }
     return canvas->scroll_most;
 }

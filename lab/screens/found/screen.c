@@ -38,8 +38,6 @@ static const struct action keys[] = {{"Enter", ON_LINE, {"open", "열기"}, .cal
                                      {.also = list_keys},
                                      {.also = page_keys},
                                      {0}};
-static const struct action offers[] = {
-    {"/", IF_ROOM, {"look it up", "찾아보기"}, .call = ask, .on = SHOWS_LESSONS}, {0}};
 
 const struct screen found_screen = {.name = "found",
                                     .bytes = sizeof(struct found),
@@ -48,7 +46,6 @@ const struct screen found_screen = {.name = "found",
                                     .back = TO_HOME,
                                     .draw = view_found,
                                     .keys = keys,
-                                    .offers = offers,
                                     .step = search_step,
                                     .cursor = cursor,
                                     .open = open_search};

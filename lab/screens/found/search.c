@@ -214,10 +214,13 @@ void search_follow(struct model *model)
     if (found->cursor >= found->count)
         return;
     const struct found_row *row = &found->rows[found->cursor];
-    if (row->kind == FOUND_LESSON)
-        screen_enter(model, "lesson", row->lesson);
-    else
+    if (row->kind != FOUND_LESSON) {
         show_help(model, row);
+        return;
+    }
+    if (model->guide) /* The search was opened in another lesson. */
+        model_home(model);
+    screen_enter(model, "lesson", row->lesson);
 }
 
 void search_step(struct model *model, int by)

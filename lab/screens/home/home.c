@@ -1,140 +1,232 @@
-/* Home in the form of every world: a running Redis, and the lessons where the answer would be.
- * Before it, the choice of a language. */
-#include <stdio.h>
+/* Draws home: a card for the selected row above the list of lessons. */
 #include <string.h>
 
-#include "lab/screens/home/cursor.h"
-#include "lab/screens/home/offer.h"
-#include "lab/screens/home/orders.h"
+#include "lab/app/home.h"
+#include "lab/app/view/lesson_list.h"
+#include "lab/app/view/page.h"
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/home/preview.h"
 #include "lab/screens/home/screen.h"
 #include "lab/screens/home/words.h"
-#include "lab/app/view/draw.h"
-#include "lab/app/view/form.h"
 
-static void take_orders(struct stage *stage, const struct model *model)
+enum { STEPS = 5, TEASER_COLUMNS = 40, MAX_TEASER_ROWS = 8, TALL_ROWS = 50 };
+
+struct card {
+    const char *title;
+    char tag[96], teaser[1024];
+    struct ui_button buttons[2]; /* The second has no label if there is only one. */
+};
+
+/* The last sentence is the question, so it is bold and starts a line. */
+static void add_teaser(struct text *to, const char *teaser)
 {
-    const struct orders *orders = model->home.orders;
-    stage_take(stage, model);
-    stage->unit = "orders";
-    stage->unit_told = true;
-    if (!orders)
-        return;
-    stage->looks[0] = &orders->look;
-    stage->beat =
-        orders_run(model) ? 1 + (unsigned)(orders->since_ns * BEATS_PER_SECOND / SECOND_NS) : 0;
+    const char *question = teaser;
+    for (const char *next = teaser; *next; next += strspn(next, " ")) {
+        question = next;
+        next += ui_max(1, (int)lesson_sentence_length(next));
+    }
+    int facts = (int)(question - teaser);
+    while (facts && teaser[facts - 1] == ' ')
+        facts--;
+    text_printf(to, "%.*s%s" UI_STRONG("%s"), facts, teaser, facts ? "\n" : "", question);
 }
 
-/* "00:41 / 01:00": the run begins anew then. */
-static const char *clock_words(struct stage *stage)
+static void add_step(struct text *to, const struct model *model, uint32_t index)
 {
-    const struct model *model = stage->model;
-    const char *language = stage_say(stage, WORD_LANGUAGE_NOW);
-    char words[64];
-    struct text clock = TEXT(words);
-    if (!stage_user(stage, 0))
-        return language;
-    text_clear(&clock);
-    clock_add(&clock, stage->looks[0]->now_ns, 0);
-    text_add(&clock, " / ");
-    clock_add(&clock, ORDERS_RUN_NS, 0);
-    return stage_print(stage, "%s   %s", model->home.paused ? stage_say(stage, WORD_PAUSED) : words,
-                       language);
+    unsigned step = model->home.step[index];
+    if (!step)
+        text_add(to, tr(model->language, "started", "진행 중"));
+    else if (model->language == LANGUAGE_KO)
+        text_printf(to, "%d단계 중 %u단계", STEPS, step);
+    else
+        text_printf(to, "step %u of %d", step, STEPS);
 }
 
-/* A lesson's folder, from its end when it is long. */
-static const char *folder_of(struct stage *stage, const struct lesson *lesson, int columns)
+static void take_lesson_card(struct card *card, const struct model *model, uint32_t index)
 {
-    const char *path = lesson->world_path;
-    const char *from = stage_print(stage, "%.*s", (int)(strlen(path) - strlen("/world.lab")), path);
-    while (canvas_width(from) > columns && strchr(from + 1, '/'))
-        from = strchr(from + 1, '/');
-    return from;
-}
-
-/* What the row at the cursor leads to. */
-static const char *status_words(struct stage *stage)
-{
-    const struct model *model = stage->model;
     const struct home *home = &model->home;
-    const struct lesson *lesson = home_lesson(model);
-    if (home->pulling_ns)
-        return tr(stage->model->language,
-                  "Pulling the plug... For lesson 10 and up, type the second digit.",
-                  "전원을 뽑습니다... 10강부터는 둘째 숫자를 이어서 누르세요.");
-    if (home->cursor == HOME_MEETING)
-        return stage_print(stage, "%s: %s", stage_say(stage, WORD_THREE_ON_ONE_SCREEN),
-                           stage_say(stage, WORD_EIGHT_MINUTES));
-    if (home->cursor == home->lesson_count + HOME_BRIEFS)
-        return tr(stage->model->language,
-                  "Design a system that meets its requirements within a budget.",
-                  "예산 안에서 요구 사항을 지키는 시스템을 설계합니다.");
-    if (!lesson)
-        return stage_say(stage, WORD_LESSON_TAKES);
-    const struct lesson_text *text = &lesson->text[model->language];
-    if (home->cursor == home_plug(model))
-        return stage_print(stage, "%u %s: %s (%s)", lesson->number, text->title, text->asks,
-                           stage_print(stage, stage_say(stage, WORD_MINUTES), lesson->minutes));
-    if (home->cursor < home->lesson_count && home->own[home->cursor])
-        return stage_print(stage, "%s  %s",
-                           folder_of(stage, lesson, model->columns - 4 - canvas_width(text->asks)),
-                           text->asks);
-    return text->asks;
+    const struct lesson *lesson = home->lessons[index];
+    enum language language = model->language;
+    const char *label = tr(language, "Make your guess", "예측하기");
+    card->title = lesson->text[language].title;
+    add_teaser(&TEXT(card->teaser), lesson_teaser(&lesson->text[language]));
+    text_printf(&TEXT(card->tag), tr(language, "%u min", "%u분"), lesson->minutes);
+    if (home->due[index]) {
+        label = tr(language, "Review", "복습하기");
+        text_printf(&TEXT(card->tag), UI_WARN("%s"),
+                    tr(language, "review due: one question", "복습할 차례: 한 문제"));
+        card->buttons[1] =
+            (struct ui_button){.key = "R", .label = tr(language, "Whole lesson", "강의 전체")};
+    } else if (home->begun[index]) {
+        label = tr(language, "Continue", "이어서 하기");
+        add_step(&TEXT(card->tag), model, index);
+    } else if (home->done[index]) {
+        label = tr(language, "Play it again", "다시 하기");
+        text_printf(&TEXT(card->tag), UI_GOOD("✓") " %s", tr(language, "done", "완료"));
+    }
+    card->buttons[0] = (struct ui_button){"Enter", label, .primary = true};
 }
 
-static void nothing_draw(struct canvas *canvas, const void *what)
+static void add_meeting_progress(struct text *to, const struct model *model)
 {
-    (void)canvas;
-    (void)what;
+    text_printf(to,
+                tr(model->language, "You stopped at question %u of %u.",
+                   "%u번째 문제에서 멈췄습니다 (전체 %u문제)."),
+                model->home.meeting_at, model->home.meeting_questions);
+}
+
+static void take_meeting_card(struct card *card, const struct model *model)
+{
+    struct text teaser = TEXT(card->teaser);
+    card->title = tr(model->language, "Unfinished meeting", "끝나지 않은 모임");
+    add_meeting_progress(&teaser, model);
+    text_add(&teaser, tr(model->language, "\nThe guesses so far are saved.",
+                         "\n지금까지의 예측은 저장되어 있습니다."));
+    card->buttons[0] = (struct ui_button){
+        "Enter", tr(model->language, "Open the meeting", "모임 열기"), .primary = true};
+}
+
+static void draw_picture(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    struct canvas part;
+    if (!ui_part_begin(&part, canvas, area))
+        return;
+    preview_draw(model, &part);
+    ui_part_end(&part, canvas, area);
+}
+
+/* On a phone the buttons share the row's width. */
+static void draw_buttons(struct canvas *canvas, struct card *card, int row, struct rect inside)
+{
+    int count = card->buttons[1].label ? 2 : 1, column = inside.column;
+    for (int i = 0; i < count; i++) {
+        card->buttons[i].padded = canvas->large || canvas->phone;
+        card->buttons[i].columns = canvas->phone ? (inside.columns + 1) / count - 1 : 0;
+        column = ui_button(canvas, row, column, &card->buttons[i]) + 1;
+    }
+}
+
+/* The teaser and the buttons are left of the picture. Returns the row after the card. */
+static int draw_wide_card(const struct model *model, struct canvas *canvas, struct card *card,
+                          struct rect area)
+{
+    int large = canvas->large,
+        columns = large ? TEASER_COLUMNS + (area.columns > 150) * 20 : area.columns / 2;
+    int teaser_rows = ui_min(ui_paragraph_rows(columns, card->teaser), MAX_TEASER_ROWS);
+    int rows = large ? ui_max(teaser_rows + 5, canvas->rows >= TALL_ROWS ? 11 : 8)
+                     : ui_max(teaser_rows + 1, canvas->rows >= 30 ? 6 : 4);
+    area.rows = rows + 2;
+    struct rect inside = ui_frame(canvas, area, 2 + large,
+                                  &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
+    ui_paragraph(canvas, (struct rect){inside.row + large, inside.column, teaser_rows, columns}, 0,
+                 STYLE_TEXT, card->teaser);
+    draw_buttons(canvas, card, inside.row + ui_max(teaser_rows, 3) + 2 * large, inside);
+    int width = ui_min(inside.columns - columns - 1, PAGE_TEXT_COLUMNS);
+    draw_picture(model, canvas,
+                 (struct rect){inside.row + large, inside.column + inside.columns - width,
+                               rows - 2 * large, width});
+    return area.row + area.rows;
+}
+
+static int draw_phone_card(const struct model *model, struct canvas *canvas, struct card *card,
+                           struct rect area)
+{
+    int picture_rows = model->home.cursor == HOME_MEETING ? 0 : 4;
+    int teaser_rows = ui_min(ui_paragraph_rows(area.columns - 4, card->teaser), MAX_TEASER_ROWS);
+    area.rows = picture_rows + teaser_rows + 5;
+    struct rect inside =
+        ui_frame(canvas, area, 1, &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
+    draw_picture(model, canvas,
+                 (struct rect){inside.row, inside.column, picture_rows, inside.columns});
+    ui_paragraph(
+        canvas,
+        (struct rect){inside.row + picture_rows, inside.column, teaser_rows, inside.columns}, 0,
+        STYLE_TEXT, card->teaser);
+    draw_buttons(canvas, card, inside.row + inside.rows - 2, inside);
+    return area.row + area.rows;
+}
+
+static void add_count(struct text *to, const char *mark, const char *format, unsigned count)
+{
+    if (!count)
+        return;
+    text_printf(to, "%s%s ", to->used ? "   " : "", mark);
+    text_printf(to, format, count);
+}
+
+static void draw_list(const struct model *model, struct canvas *canvas, int top, int end)
+{
+    const struct home *home = &model->home;
+    enum language language = model->language;
+    char steps[HOME_LESSONS][40], legend[160] = "", meeting[120];
+    unsigned done = 0, started = 0, due = 0;
+    struct lesson_list list = {.selected = home->cursor, .legend = legend};
+    for (uint32_t i = 0; i < home->lesson_count; i++) {
+        if (home->due[i]) {
+            list.marks[i] = UI_WARN_BOLD("!");
+            list.notes[i] = tr(language, UI_WARN("review due"), UI_WARN("복습할 차례"));
+            due++;
+        } else if (home->begun[i]) {
+            add_step(&TEXT(steps[i]), model, i);
+            list.marks[i] = UI_SPAN("D", "●");
+            list.notes[i] = steps[i];
+            started++;
+        } else if (home->done[i]) {
+            list.marks[i] = UI_GOOD("✓");
+            list.notes[i] = tr(language, "done", "완료");
+            done++;
+        }
+    }
+    struct text counts = TEXT(legend);
+    add_count(&counts, UI_GOOD("✓"), tr(language, "%u done", "완료 %u개"), done);
+    add_count(&counts, UI_SPAN("D", "●"), tr(language, "%u started", "진행 중 %u개"), started);
+    add_count(&counts, UI_WARN_BOLD("!"),
+              tr(language, due > 1 ? "%u reviews due" : "%u review due", "복습할 차례 %u개"), due);
+    add_meeting_progress(&TEXT(meeting), model);
+    list.meeting = home->half_done ? meeting : NULL;
+    lesson_list_draw(model, canvas, top, end, &list);
 }
 
 void view_home(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage;
-    struct stage *const boxed = &stage;
-    const struct pairs none = {0};
-    bool large = canvas->large;
-    take_orders(&stage, model);
-    struct form form = {.title = "outage",
-                        .step = tr(stage.model->language, "break it here, before it breaks at work",
-                                   "회사에서 터지기 전에 여기서 부숴 보세요"),
-                        .clock = clock_words(&stage),
-                        .picture = {nothing_draw, NULL, {0, 1, 0}},
-                        .answer = {lessons_draw, &boxed, {7, 14, 1}},
-                        .log = {.draw = due_draw, .what = &boxed},
-                        .actions = &none,
-                        .spare_rows = !large && due_spares_a_row(&stage),
-                        .leads = true};
-    if (home_plug(model) < model->home.lesson_count) {
-        form.question = tr(stage.model->language,
-                           "Redis said OK to all these orders. Pull the plug: how many are left?",
-                           "Redis가 OK를 준 주문들입니다. 전원을 뽑으면 몇 건이 남을까요?");
-        form.picture =
-            (struct form_box){offer_draw, &boxed, {large ? 9 : 5, large ? canvas->rows / 5 : 5, 0}};
+    const struct home *home = &model->home;
+    struct rect body = page_body(canvas, false), area = body;
+    struct card card = {0};
+    home_header(model, canvas, TAB_LESSONS);
+    if (!home->lesson_count) {
+        ui_paragraph(canvas, body, 0, STYLE_WARN,
+                     home->trouble[0] ? home->trouble : model_say(model, WORD_NO_LESSONS));
+        return;
     }
-    form_draw(&stage, &form, canvas);
-    if (model->asking == FIELD_NONE)
-        draw_status(model, canvas, STYLE_PLAIN, status_words(&stage));
+    if (!canvas->large)
+        area.row += ui_paragraph(canvas, body, 0, STYLE_MUTED,
+                                 tr(model->language,
+                                    "A backend simulator. Break it before it breaks at work.",
+                                    "백엔드 시뮬레이터입니다. 장애는 여기서 먼저 겪어 보세요."));
+    if (home->cursor < home->lesson_count)
+        take_lesson_card(&card, model, home->cursor);
+    else
+        take_meeting_card(&card, model);
+    int top = canvas->phone ? draw_phone_card(model, canvas, &card, area)
+                            : draw_wide_card(model, canvas, &card, area);
+    draw_list(model, canvas, top + 1, body.row + body.rows - !canvas->phone);
 }
 
 void view_language(const struct model *model, struct canvas *canvas)
 {
-    static const struct pair languages[] = {{.first = {"한국어", STYLE_PLAIN}},
-                                            {.first = {"English", STYLE_PLAIN}}};
-    const struct list list = {
-        .rows = languages, .count = 2, .chosen = model->language != LANGUAGE_KO};
-    char words[120];
-    snprintf(words, sizeof words, "%s   %s", word_in(LANGUAGE_KO, WORD_CHOOSE_LANGUAGE),
-             word_in(LANGUAGE_EN, WORD_CHOOSE_LANGUAGE));
-    const struct phrase question = {words, STYLE_STRONG};
-    enum { ALL, BEFORE, CHOICE, ABOVE, QUESTION, LIST, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.across = true},
-        [BEFORE] = {.columns = {5, 0, 0}},
-        [CHOICE] = {.columns = {0, 0, 1}},
-        [ABOVE] = {CHOICE, .rows = {5, 0, 0}},
-        [QUESTION] = {CHOICE, .rows = {2, 0, 0}, .draw = text_draw, .what = &question},
-        [LIST] = {CHOICE, .rows = {2, 0, 0}, .draw = list_draw, .what = &list},
-    };
-    boxes_draw(boxes, BOXES, canvas);
-    draw_frame(model, canvas, "outage", "");
+    static const char *const names[] = {"한국어", "English"};
+    struct rect body = page_header(canvas, &(struct page_header){0});
+    int columns = ui_min(body.columns, 44), selected = model->language != LANGUAGE_KO;
+    struct rect area = {body.row + body.rows / 4, (canvas->columns - columns) / 2, 9, columns};
+    struct rect inside = ui_frame(canvas, area, 2, &(struct ui_frame){.border = STYLE_YOU});
+    for (int i = 0; i < 2; i++) {
+        struct rect row = {inside.row + 3 + 2 * i, inside.column, 1, inside.columns};
+        ui_text(canvas, inside.row + i, inside.column, 0, STYLE_STRONG,
+                word_in(i ? LANGUAGE_EN : LANGUAGE_KO, WORD_CHOOSE_LANGUAGE));
+        if (i == selected)
+            ui_selection(canvas, row);
+        ui_text(canvas, row.row, row.column + 2, 0,
+                i == selected ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, names[i]);
+        canvas_spot(canvas, row.row, row.column, 2, row.columns, spot_row(i - selected));
+    }
 }

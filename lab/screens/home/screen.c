@@ -8,29 +8,13 @@
 #include "lab/app/keys.h"
 #include "lab/base/errors.h"
 #include "lab/base/paths/places.h"
-#include "lab/screens/home/cursor.h"
-#include "lab/screens/home/orders.h"
-#include "lab/screens/home/words.h"
+#include "lab/screens/home/preview.h"
 #include "lab/tui/term/host.h"
-
-#define SECOND_DIGIT_NS SECOND_NS /* `1` is the plug, and the beginning of 12 */
 
 static void press_choose(struct model *model)
 {
     model->screen = PLACE_HOME;
     progress_language_keep(model->progress, model->language);
-}
-
-static bool open_number(struct model *model, uint32_t number)
-{
-    uint32_t at;
-    if (home_numbered(model, number, &at)) {
-        model->home.cursor = at;
-        screen_enter(model, "lesson", at);
-        return true;
-    }
-    model_tell(model, "%s", model_say(model, WORD_NO_SUCH_LESSON));
-    return false;
 }
 
 static void say_drop(struct model *model)
@@ -50,123 +34,94 @@ static void press_file(struct model *model)
     field_clear(&model->field);
 }
 
-static void press_open(struct model *model)
+/* An unfinished meeting is the row above the first lesson. */
+static void select_step(struct model *model, int by)
 {
     struct home *home = &model->home;
-    uint32_t number = home->number;
-    home_forget_digits(home);
-    if (number)
-        open_number(model, number);
-    else if (home->cursor == HOME_GO_ON)
-        screen_enter(model, "lesson", home->go_on - 1);
-    else if (home->cursor == HOME_REVIEW)
-        screen_enter(model, "review", home->review - 1);
-    else if (home->cursor == HOME_MEETING)
+    uint32_t above = home->half_done;
+    if (!home->lesson_count)
+        return;
+    uint32_t row = home->cursor < home->lesson_count ? home->cursor + above : 0;
+    row = step_within(row, by, home->lesson_count + above - 1);
+    home->cursor = row < above ? HOME_MEETING : row - above;
+}
+
+static bool has_lessons(const struct model *model)
+{
+    return model->home.lesson_count > 0;
+}
+
+static bool is_review_due(const struct model *model)
+{
+    return model->home.cursor < model->home.lesson_count && model->home.due[model->home.cursor];
+}
+
+static void open_lesson(struct model *model)
+{
+    screen_enter(model, "lesson", model->home.cursor);
+}
+
+static void open_selected(struct model *model)
+{
+    if (model->home.cursor >= model->home.lesson_count)
         screen_enter(model, "meeting", 0);
-    else if (home->cursor < home->lesson_count)
-        screen_enter(model, "lesson", home->cursor);
-    else if (home->cursor == home->lesson_count + HOME_ON_CALL)
-        screen_enter(model, "calls", 0);
-    else if (home->cursor == home->lesson_count + HOME_BRIEFS)
-        screen_enter(model, "briefs", 0);
-    else if (home->cursor == home->lesson_count + HOME_SANDBOX)
-        screen_enter(model, "sandbox", 0);
-    else if (home->cursor == home->lesson_count + HOME_FILE)
-        press_file(model);
+    else if (is_review_due(model))
+        screen_enter(model, "review", model->home.cursor);
     else
-        screen_enter(model, "found", 0);
+        open_lesson(model);
 }
 
-static void pull(struct model *model)
+static const char *open_words(const struct model *model, uint32_t scroll_most)
 {
-    home_forget_digits(&model->home);
-    screen_enter(model, "plug", home_plug(model));
+    const struct home *home = &model->home;
+    (void)scroll_most;
+    if (is_review_due(model))
+        return tr(model->language, "review", "복습");
+    bool resumes = home->cursor >= home->lesson_count || home->begun[home->cursor];
+    return resumes ? tr(model->language, "continue", "이어서") : NULL;
 }
 
-static bool press_number(struct model *model, const struct key *key)
+static const char *file_words(const struct model *model, uint32_t scroll_most)
 {
-    struct home *home = &model->home;
-    uint32_t digit = (uint32_t)(key->letter - '0'), at;
-    bool longer = home_numbered(model, home->number * 10 + digit, &at);
-    home->number = longer ? home->number * 10 + digit : digit;
-    model->message[0] = 0;
-    if (home_numbered(model, home->number, &at))
-        home->cursor = at;
-    bool plug = at < home->lesson_count && at == home_plug(model);
-    home->pulling_ns = plug ? SECOND_DIGIT_NS : 0;
-    if (plug && key->clicked)
-        pull(model);
-    return true;
+    (void)scroll_most;
+    return model->columns < CANVAS_LARGE_COLUMNS
+               ? NULL
+               : tr(model->language, "open your compose file", "compose 파일 열기");
 }
 
-static bool is_pulling(const struct model *model)
+static void toggle_pause(struct model *model)
 {
-    return model->home.pulling_ns > 0;
-}
-
-static void press_let_go(struct model *model)
-{
-    home_forget_digits(&model->home);
-}
-
-static void press_pause(struct model *model)
-{
-    model->home.paused = !model->home.paused;
-    orders_look(model);
-}
-
-static bool has_plug(const struct model *model)
-{
-    return home_plug(model) < model->home.lesson_count;
+    preview_of(model)->paused = !preview_of(model)->paused;
 }
 
 static const char *pause_words(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return model->home.paused ? NULL : model_say(model, WORD_PAUSE);
+    return preview_of(model)->paused ? tr(model->language, "run the preview", "미리 보기 실행")
+                                     : NULL;
 }
 
-static const char *open_words(const struct model *model, uint32_t scroll_most)
+static bool is_phone(const struct model *model)
 {
-    (void)scroll_most;
-    if (!has_plug(model) || model->home.cursor != home_plug(model))
-        return NULL;
-    return model->language == LANGUAGE_KO ? "상황부터 읽기" : "read first";
+    return model->columns < CANVAS_PHONE_COLUMNS;
 }
 
-/* --- time ------------------------------------------------------------------------------------- */
-
-static bool is_seen(const struct model *model)
+static void open_menu(struct model *model)
 {
-    return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE;
+    model->overlay = OVERLAY_MENU;
+    model->scroll = 0;
 }
 
-static bool moves(const struct model *model)
+static void open_search(struct model *model)
 {
-    return is_pulling(model) || (is_seen(model) && orders_run(model));
+    screen_enter(model, "found", 0);
 }
 
-static void time_passed(struct model *model, uint64_t elapsed_ns)
-{
-    struct home *home = &model->home;
-    if (is_pulling(model) && (!is_seen(model) || model->asking))
-        home_forget_digits(home);
-    else if (home->pulling_ns > elapsed_ns)
-        home->pulling_ns -= elapsed_ns;
-    else if (is_pulling(model))
-        pull(model);
-    if (is_seen(model) && orders_run(model))
-        orders_time(model, elapsed_ns);
-}
-
-static void left(struct model *model)
-{
-    home_forget_digits(&model->home);
-    model->home.pulled = model->home.asked_back = false;
-}
-
-static const struct listener listener = {
-    .left = left, .closed = orders_close, .moves = moves, .time = time_passed};
+static const struct listener listener = {.closed = preview_close,
+                                         .language = preview_language,
+                                         .moves = preview_moves,
+                                         .time = preview_time,
+                                         .work = preview_work};
 
 /* --- a file ----------------------------------------------------------------------------------- */
 
@@ -197,43 +152,46 @@ static void open_file(struct model *model)
 }
 
 static const struct action file_keys[] = {
-    {"Enter", ON_LINE, {"do it", "실행"}, .call = open_file},
-    {"Esc", ON_LINE, {"leave it", "그만두기"}, .call = keys_leave_field},
+    {"Enter", ON_LINE, {"open", "열기"}, .call = open_file},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
     {0}};
 
 const struct screen file_field = {
     .keys = file_keys, .stands = FIELD_IN_PROMPT, .label = {"file", "파일"}};
 
-static uint64_t cursor(const struct model *model)
-{
-    return model->home.cursor;
-}
-
 static const struct action keys[] = {
-    {"Enter", ON_LINE, {"open", "열기"}, .call = press_open, .says = open_words},
-    {"0-9", ON_LINE, {"choose a lesson", "강의 고르기"}, .act = press_number},
-    {"Esc",
+    {.also = select_keys, .here = has_lessons},
+    {"Enter",
+     ON_LINE,
+     {"start", "시작"},
+     .call = open_selected,
+     .here = has_lessons,
+     .says = open_words},
+    {"R",
      IN_HELP,
-     {"let go of the plug", "전원 뽑기 취소"},
-     .call = press_let_go,
-     .here = is_pulling},
-    {"Space", IF_ROOM, {"run", "진행"}, .call = press_pause, .here = has_plug, .says = pause_words},
-    {.also = list_keys},
-    {.also = page_keys},
-    {"<-", IN_HELP, {"the other column", "옆 칸으로"}, .step = home_across, .by = -1},
-    {"->", IN_HELP, {"the other column", "옆 칸으로"}, .step = home_across, .by = 1},
-    {"o", IN_HELP, {"open a file", "파일 열기"}, .call = press_file},
+     {"open the whole lesson", "강의 전체 열기"},
+     .call = open_lesson,
+     .here = is_review_due},
+    {"/", ON_LINE, {"search", "검색"}, .call = open_search, .group = KEYS_GENERAL},
+    {"o", ON_LINE, {"open a file", "파일 열기"}, .call = press_file, .says = file_words},
+    {"Space",
+     IN_HELP,
+     {"pause the preview", "미리 보기 멈춤"},
+     .call = toggle_pause,
+     .here = has_lessons,
+     .says = pause_words},
+    {"Tab", IN_HELP, {"menu", "메뉴"}, .call = open_menu, .here = is_phone},
     {0}};
 
 const struct screen home_screen = {
     .name = "home",
     .help = {"Lessons, reviews, meetings and worlds", "강의, 복습, 모임, 샌드박스"},
-    .shows = SHOWS_LESSONS,
+    .bytes = sizeof(struct preview),
+    .shows = SHOWS_LESSONS | SHOWS_NEW_LOOK,
     .back = TO_THE_SHELL,
     .draw = view_home,
     .keys = keys,
-    .step = home_step,
-    .cursor = cursor,
+    .step = select_step,
     .listener = &listener,
     .lines = home_lines};
 
@@ -244,11 +202,12 @@ static void language_step(struct model *model, int by)
 }
 
 static const struct action language_keys[] = {
-    {"Enter", ON_LINE, {"choose", "고르기"}, .call = press_choose}, {.also = list_keys}, {0}};
+    {.also = select_keys}, {"Enter", ON_LINE, {"choose", "고르기"}, .call = press_choose}, {0}};
 
 const struct screen language_screen = {
     .name = "language",
     .help = {"Choose the language of the lab", "연습실의 언어를 고릅니다"},
+    .shows = SHOWS_NEW_LOOK,
     .back = TO_THE_SHELL,
     .draw = view_language,
     .keys = language_keys,

@@ -1,0 +1,263 @@
+/* The overlays of the new look: help, the phone's menu, and a command's long answer. */
+#include "lab/app/view/chrome.h"
+
+#include <string.h>
+
+#include "lab/app/linked.h"
+
+enum { MAX_HELP_COLUMNS = 98, MAX_HELP_ROWS = 160, GROUP_GAP = 3, MAX_ENTRIES = ACTIONS_MOST };
+
+struct entry {
+    char name[32];
+    const char *words;
+    const char *key; /* A click presses it. May be NULL. */
+};
+
+struct group {
+    const char *title;
+    struct entry entries[MAX_ENTRIES];
+    int count;
+};
+
+struct glossary_row {
+    const char *name[LANGUAGES], *words[LANGUAGES];
+};
+
+#define SYMBOL(styled, en, ko)                                                                     \
+    {                                                                                              \
+        {styled, styled},                                                                          \
+        {                                                                                          \
+            en, ko                                                                                 \
+        }                                                                                          \
+    }
+
+static const struct glossary_row picture_symbols[] = {
+    SYMBOL(UI_FLOW("●"), "healthy", "정상"),
+    SYMBOL(UI_WARN("●"), "waiting or at risk", "대기 중이거나 유실 위험"),
+    SYMBOL(UI_BAD("○"), "lost", "유실"),
+    SYMBOL(UI_BAD("×"), "failing", "실패"),
+    SYMBOL(UI_HIDDEN, "not known yet", "아직 모름"),
+    {{0}, {0}}};
+
+static const struct glossary_row list_symbols[] = {
+    SYMBOL(UI_LINE("○"), "not started", "시작 전"),
+    SYMBOL(UI_YOU("●"), "started", "진행 중"),
+    SYMBOL(UI_GOOD("✓"), "done", "완료"),
+    SYMBOL(UI_WARN_BOLD("!"), "review due", "복습할 차례"),
+    {{0}, {0}}};
+
+static const struct glossary_row status_fields[] = {
+    {{"LOST", "유실"},
+     {"Acknowledged writes that no longer exist", "성공 응답을 받았지만 사라진 쓰기"}},
+    {{"FAILED", "실패한 요청"},
+     {"Requests that ended in an error or a timeout", "에러나 타임아웃으로 끝난 요청"}},
+    {{"LATENCY p99", "지연 시간 p99"},
+     {"99% of last second's responses were at least this fast",
+      "최근 1초 동안 응답의 99%가 이 시간 안에 도착"}},
+    {{"THROUGHPUT", "초당 처리량"},
+     {"Successful requests per second, out of those offered",
+      "1초 동안 들어온 요청 중 성공한 요청"}},
+    {{"CAPACITY", "용량 사용률"},
+     {"Utilization of the busiest resource", "가장 바쁜 자원의 사용률"}},
+    {{0}, {0}}};
+
+static void take_glossary(struct group *group, const char *title, const struct glossary_row *rows,
+                          enum language language)
+{
+    group->title = title;
+    for (group->count = 0; rows->name[0]; rows++) {
+        struct entry *entry = &group->entries[group->count++];
+        *entry = (struct entry){.words = rows->words[language]};
+        text_add(&TEXT(entry->name), rows->name[language]);
+    }
+}
+
+static void take_keys(struct group *group, const struct model *model, enum key_group which,
+                      uint32_t scroll_most)
+{
+    static const char *const titles[KEY_GROUPS][LANGUAGES] = {
+        [KEYS_SCREEN] = {"This screen", "이 화면"},
+        [KEYS_TIME] = {"Time", "시간"},
+        [KEYS_ANALYZE] = {"Analyze", "분석"},
+        [KEYS_MEETING] = {"Study group", "스터디 모임"},
+        [KEYS_GENERAL] = {"General", "공통"}};
+    struct actions keys;
+    chrome_keys(&keys, model, scroll_most);
+    group->title = titles[which][model->language];
+    group->count = 0;
+    for (const struct action *key = keys.rows; key < keys.rows + keys.count; key++) {
+        if (key->group != which || strcmp(key->label, "?") == 0)
+            continue;
+        const char *name = chrome_key_name(key);
+        bool capital = name[0] >= 'A' && name[0] <= 'Z' && !name[1];
+        struct entry *entry = &group->entries[group->count++];
+        *entry = (struct entry){.words = action_words(model, key, scroll_most), .key = key->label};
+        text_printf(&TEXT(entry->name), UI_YOU("%s%s"), capital ? "Shift-" : "", name);
+    }
+}
+
+/* Returns the row after the group. */
+static int draw_group(struct canvas *canvas, int row, int column, int columns,
+                      const struct group *group)
+{
+    int indent = 0;
+    for (int i = 0; i < group->count; i++)
+        indent = ui_max(indent, ui_width(group->entries[i].name) + 2);
+    ui_heading(canvas, row++, column, columns, group->title, NULL);
+    for (const struct entry *entry = group->entries; entry < group->entries + group->count;
+         entry++) {
+        struct rect words = {row, column + indent, MAX_HELP_ROWS, columns - indent};
+        ui_text(canvas, row, column, 0, STYLE_MUTED, entry->name);
+        int rows = ui_max(1, ui_paragraph(canvas, words, 0, STYLE_TEXT, entry->words));
+        if (entry->key)
+            canvas_spot(canvas, row, column, rows, columns, spot_key(entry->key));
+        row += rows;
+    }
+    return row;
+}
+
+/* Each group goes below the shortest column. Returns the number of rows. */
+static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint32_t scroll_most)
+{
+    enum language language = model->language;
+    bool has_list = model->screen->shows & SHOWS_LESSONS;
+    int count = sheet->phone ? 1 : sheet->large ? 3 : 2, ends[3] = {0};
+    int columns = (sheet->columns - (count - 1) * GROUP_GAP) / count;
+    struct group group;
+    for (int which = 0; which <= KEY_GROUPS; which++) {
+        int shortest = 0;
+        if (which < KEY_GROUPS)
+            take_keys(&group, model, (enum key_group)which, scroll_most);
+        else
+            take_glossary(&group, tr(language, "Symbols", "기호"),
+                          has_list ? list_symbols : picture_symbols, language);
+        for (int i = 1; i < count; i++)
+            shortest = ends[i] < ends[shortest] ? i : shortest;
+        if (group.count)
+            ends[shortest] = 1 + draw_group(sheet, ends[shortest], shortest * (columns + GROUP_GAP),
+                                            columns, &group);
+    }
+    int row = ui_max(ends[0], ui_max(ends[1], ends[2]));
+    if (model->session) {
+        take_glossary(&group, tr(language, "Status bar", "상태 표시줄"), status_fields, language);
+        row = 1 + draw_group(sheet, row, 0, sheet->columns, &group);
+    }
+    if (!model->mouse || sheet->phone)
+        return row - 1;
+    return row + ui_paragraph(
+                     sheet, (struct rect){row, 0, 2, sheet->columns}, 0, STYLE_MUTED,
+                     tr(language, "Click a key to press it. Hold Shift and drag to select text.",
+                        "키를 클릭해도 됩니다. 글자를 선택하려면 Shift를 누른 채 드래그하세요."));
+}
+
+/* The columns of an overlay's border and padding, on both sides together. */
+static int frame_columns(const struct canvas *canvas)
+{
+    return canvas->large ? 8 : 4;
+}
+
+static int max_inner_columns(const struct canvas *canvas)
+{
+    return page_body(canvas, false).columns - frame_columns(canvas);
+}
+
+/* Opens a centered overlay for content of this size, and returns the visible part of it. */
+static struct rect open_overlay(const struct model *model, struct canvas *canvas, int rows,
+                                int columns, const char *title)
+{
+    int padding = canvas->large, visible = ui_min(rows, canvas->rows - 2 - 4 * padding);
+    struct rect area = {.rows = visible + 2 + 2 * padding,
+                        .columns = columns + frame_columns(canvas)};
+    area.row = (canvas->rows - area.rows) / 2;
+    area.column = (canvas->columns - area.columns) / 2;
+    struct rect inside = ui_overlay(canvas, area, &(struct ui_frame){.title = title});
+    canvas_scrolls(canvas, rows, visible);
+    const struct {
+        struct action key;
+        bool shown;
+    } hints[] = {
+        {{"Esc", .words = {"close", "닫기"}}, true},
+        {{"Down", .words = {"scroll", "스크롤"}, .shown = "↑↓"}, rows > visible && !canvas->phone},
+        {{"/", .words = {"search terms and commands", "용어와 명령 검색"}},
+         model->overlay == OVERLAY_HELP && !canvas->phone}};
+    int row = area.row + area.rows - 1, end = area.column + area.columns - 2;
+    for (size_t i = 0; i < sizeof hints / sizeof *hints; i++) {
+        const char *words = hints[i].key.words[model->language];
+        int width = ui_width(chrome_key_name(&hints[i].key)) + ui_width(words) + 3;
+        if (!hints[i].shown || end - width <= area.column)
+            continue;
+        canvas_fill(canvas, row, end -= width, 1, width, STYLE_BASE);
+        chrome_key_hint(canvas, row, end + 1, &hints[i].key, words);
+    }
+    inside = (struct rect){inside.row + padding, inside.column, visible, columns};
+    if (rows > visible)
+        ui_scrollbar(canvas, inside.row, area.column + area.columns - 2, visible,
+                     (int)model->scroll, visible, rows);
+    return inside;
+}
+
+static int first_row(const struct model *model, const struct canvas *canvas)
+{
+    return (int)(model->scroll < canvas->scroll_most ? model->scroll : canvas->scroll_most);
+}
+
+void chrome_help(const struct model *model, struct canvas *canvas, uint32_t scroll_most)
+{
+    struct canvas sheet;
+    int columns = ui_min(max_inner_columns(canvas), MAX_HELP_COLUMNS);
+    if (!ui_part_begin(&sheet, canvas, (struct rect){0, 0, MAX_HELP_ROWS, columns}))
+        return;
+    int rows = ui_min(draw_help_sheet(model, &sheet, scroll_most), MAX_HELP_ROWS);
+    struct rect inside =
+        open_overlay(model, canvas, rows, columns, tr(model->language, "Keys", "단축키"));
+    struct canvas window = sheet;
+    window.cells += first_row(model, canvas) * columns;
+    window.rows = inside.rows;
+    canvas_paste(canvas, inside.row, inside.column, &window);
+    canvas_release(&sheet);
+}
+
+void chrome_menu(const struct model *model, struct canvas *canvas)
+{
+    static const struct action rows[] = {{"s", .words = {"Sandbox", "샌드박스"}},
+                                         {"c", .words = {"On call", "온콜"}},
+                                         {"d", .words = {"System design", "시스템 설계"}},
+                                         {"g", .words = {"Study group", "스터디 모임"}},
+                                         {"/", .words = {"Search", "검색"}},
+                                         {"?", .words = {"Help", "도움말"}}};
+    const int count = sizeof rows / sizeof *rows;
+    struct rect inside =
+        open_overlay(model, canvas, 3 * count, ui_min(max_inner_columns(canvas), 34),
+                     tr(model->language, "Menu", "메뉴"));
+    for (int i = 0; i < count && 3 * i + 2 < inside.rows; i++)
+        ui_button(canvas, inside.row + 3 * i + 1, inside.column,
+                  &(struct ui_button){rows[i].label, rows[i].words[model->language], .padded = true,
+                                      .columns = inside.columns});
+}
+
+static int longest_line(const char *text)
+{
+    char line[ANSWER_BYTES];
+    int longest = 0;
+    while (*text) {
+        size_t bytes = strcspn(text, "\n");
+        text_printf(&TEXT(line), "%.*s", (int)bytes, text);
+        longest = ui_max(longest, canvas_width(line));
+        text += bytes + (text[bytes] != 0);
+    }
+    return longest;
+}
+
+/* A table that fits the screen should not wrap, and a link must have no border between its rows. */
+bool chrome_answer(const struct model *model, struct canvas *canvas)
+{
+    const char *link = linked_in_answer(model);
+    int longest = longest_line(model->answer), room = max_inner_columns(canvas);
+    if ((longest > room && longest < canvas->columns - 1) || (link && longest_line(link) > room))
+        return false;
+    int columns = ui_min(room, ui_max(longest, ui_max(40, ui_width(model->last_command))));
+    struct rect inside = open_overlay(model, canvas, ui_paragraph_rows(columns, model->answer),
+                                      columns, model->last_command);
+    ui_paragraph(canvas, inside, first_row(model, canvas), STYLE_TEXT, model->answer);
+    return true;
+}

@@ -1,0 +1,129 @@
+/* The last rows of a screen with the new look: the message, the prompt and the key line. */
+#include "lab/app/view/chrome.h"
+
+#include <string.h>
+
+#include "lab/app/view/draw.h"
+
+enum { MAX_KEYS = 8, MAX_KEYS_WIDE = 12, WIDE_COLUMNS = 200 };
+
+void chrome_keys(struct actions *actions, const struct model *model, uint32_t scroll_most)
+{
+    unsigned kept = 0;
+    actions_listed(actions, model, scroll_most);
+    for (unsigned i = 0; i < actions->count; i++) {
+        unsigned earlier = 0;
+        while (earlier < kept && strcmp(actions->rows[earlier].label, actions->rows[i].label) != 0)
+            earlier++;
+        if (earlier == kept)
+            actions->rows[kept++] = actions->rows[i];
+    }
+    actions->count = kept;
+}
+
+const char *chrome_key_name(const struct action *action)
+{
+    static const char *const names[][2] = {{"Up", "↑"},       {"Down", "↓"},
+                                           {"<-", "←"},       {"->", "→"},
+                                           {"Delete", "Del"}, {"Shift Tab", "Shift-Tab"}};
+    for (size_t i = 0; !action->shown && i < sizeof names / sizeof *names; i++)
+        if (strcmp(action->label, names[i][0]) == 0)
+            return names[i][1];
+    return action->shown ? action->shown : action->label;
+}
+
+int chrome_key_hint(struct canvas *canvas, int row, int column, const struct action *action,
+                    const char *words)
+{
+    int end = ui_text(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, chrome_key_name(action));
+    end = ui_text(canvas, row, end + 1, 0, STYLE_MUTED, words);
+    canvas_spot(canvas, row, column, 1, end - column, spot_key(action->label));
+    return end;
+}
+
+struct key_line {
+    struct actions keys;
+    int widths[ACTIONS_MOST];
+    bool shown[ACTIONS_MOST];
+    int gap, free_columns, free_keys;
+};
+
+/* `label` may be NULL, which matches every key. */
+static void add_keys(struct key_line *line, enum listing listing, const char *label)
+{
+    for (unsigned i = 0; i < line->keys.count; i++) {
+        const struct action *key = &line->keys.rows[i];
+        if (line->shown[i] || key->line != listing || (label && strcmp(key->label, label) != 0) ||
+            !line->free_keys || line->widths[i] > line->free_columns)
+            continue;
+        line->shown[i] = true;
+        line->free_keys--;
+        line->free_columns -= line->widths[i] + line->gap;
+    }
+}
+
+static void draw_keys(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    struct key_line line = {.gap = canvas->large ? 3 : 2,
+                            .free_columns = body.columns,
+                            .free_keys =
+                                canvas->columns >= WIDE_COLUMNS ? MAX_KEYS_WIDE : MAX_KEYS};
+    chrome_keys(&line.keys, model, canvas->scroll_most);
+    for (unsigned i = 0; i < line.keys.count; i++) {
+        struct action *key = &line.keys.rows[i];
+        line.widths[i] = ui_width(chrome_key_name(key)) + 1 +
+                         ui_width(action_words(model, key, canvas->scroll_most));
+        key->line = strcmp(key->label, "?") == 0 ? ON_LINE : key->line;
+    }
+    /* Help and the way out are never the keys that give way. */
+    add_keys(&line, ON_LINE, "?");
+    add_keys(&line, ON_LINE, "Esc");
+    add_keys(&line, ON_LINE, NULL);
+    add_keys(&line, IF_ROOM, NULL);
+    int row = canvas->rows - 1, column = body.column;
+    canvas_fill(canvas, row, 0, 1, canvas->columns, STYLE_BASE);
+    for (unsigned i = 0; i < line.keys.count; i++) {
+        const struct action *key = &line.keys.rows[i];
+        const char *words = action_words(model, key, canvas->scroll_most);
+        if (line.shown[i] && strcmp(key->label, "?") == 0)
+            chrome_key_hint(canvas, row, body.column + body.columns - line.widths[i], key, words);
+        else if (line.shown[i])
+            column = chrome_key_hint(canvas, row, column, key, words) + line.gap;
+    }
+}
+
+/* Blanks the rows from `top` to before `end`. Half a status bar would be misread, so if they touch
+ * it, all of it goes. */
+static void clear_rows(struct canvas *canvas, int top, int end)
+{
+    const struct cell *middle = canvas->cells + canvas->columns / 2;
+    while (top > 0 && middle[top * canvas->columns].background == STYLE_BAND &&
+           middle[(top - 1) * canvas->columns].background == STYLE_BAND)
+        top--;
+    canvas_fill(canvas, top, 0, end - top, canvas->columns, STYLE_BASE);
+}
+
+void chrome_foot(const struct model *model, struct canvas *canvas)
+{
+    struct rect body = page_body(canvas, false);
+    const char *message = model->message[0] ? model->message : model->stale;
+    bool prompt = model->asking && model_place(model)->stands == FIELD_IN_PROMPT;
+    /* A phone has no other way to leave a prompt. */
+    bool has_keys = !canvas->phone || prompt;
+    int end = canvas->rows - has_keys;
+    int rows = ui_min(ui_paragraph_rows(body.columns - 3, message), canvas->rows / 2);
+    struct rect area = {end - prompt - rows, body.column, rows, body.columns};
+    if (rows || prompt)
+        clear_rows(canvas, area.row, end);
+    if (rows) {
+        ui_selection(canvas, area);
+        ui_paragraph(canvas, (struct rect){area.row, area.column + 2, rows, area.columns - 3}, 0,
+                     STYLE_STRONG, message);
+    }
+    if (prompt) {
+        ui_slab(canvas, (struct rect){end - 1, body.column, 1, body.columns}, STYLE_SURFACE, false);
+        draw_prompt(model, canvas, end - 1, body.column + 1);
+    }
+    if (has_keys)
+        draw_keys(model, canvas, body);
+}

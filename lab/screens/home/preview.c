@@ -1,0 +1,116 @@
+/* The system in home's card. See preview.h. */
+#include "lab/screens/home/preview.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/guide.h"
+#include "lab/app/home.h"
+#include "lab/app/pictures/picture.h"
+#include "lab/app/update.h"
+#include "lab/base/paths/places.h"
+#include "lab/screens/home/screen.h"
+
+struct preview *preview_of(const struct model *model)
+{
+    return screen_state(model, PLACE_HOME);
+}
+
+static bool is_visible(const struct model *model)
+{
+    return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE &&
+           model->home.cursor < model->home.lesson_count && !update_is_too_small(model);
+}
+
+static bool is_current(const struct model *model)
+{
+    return preview_of(model)->lesson == model->home.cursor + 1;
+}
+
+/* A lesson with an error has no preview. The error is shown when the user opens it. */
+static struct model *open_model(const struct model *model)
+{
+    struct model *shown = preview_of(model)->model;
+    return is_current(model) && shown && shown->guide && shown->session ? shown : NULL;
+}
+
+void preview_close(struct model *model)
+{
+    struct preview *preview = preview_of(model);
+    if (preview->model)
+        model_release(preview->model);
+    free(preview->model);
+    *preview = (struct preview){.paused = preview->paused};
+}
+
+static void open_selected(struct model *model)
+{
+    struct preview *preview = preview_of(model);
+    const char *world = model->home.lessons[model->home.cursor]->world_path;
+    char folder[PLACE_BYTES];
+    uint32_t index;
+    preview->lesson = model->home.cursor + 1;
+    model->redraw = true;
+    if (!preview->model) {
+        preview->model = malloc(sizeof *preview->model);
+        if (!preview->model)
+            return;
+        model_init(preview->model, model->screens, model->language);
+        preview->model->slices = true;
+    }
+    model_home(preview->model);
+    text_printf(&TEXT(folder), "%.*s", (int)(strlen(world) - strlen("/world.lab")), world);
+    if (home_folder(preview->model, folder, &index))
+        screen_enter(preview->model, "lesson", index);
+}
+
+bool preview_moves(const struct model *model)
+{
+    if (!is_visible(model) || !is_current(model))
+        return is_visible(model);
+    const struct model *shown = open_model(model);
+    return shown && !preview_of(model)->paused && update_wants_frames(shown);
+}
+
+static void follow_redraw(struct model *model, struct model *shown)
+{
+    model->redraw |= shown->redraw;
+    shown->redraw = false;
+}
+
+void preview_time(struct model *model, uint64_t elapsed_ns)
+{
+    if (is_visible(model) && !is_current(model))
+        open_selected(model);
+    if (!preview_moves(model))
+        return;
+    update_time(open_model(model), elapsed_ns);
+    follow_redraw(model, open_model(model));
+}
+
+bool preview_work(struct model *model)
+{
+    struct model *shown =
+        is_visible(model) && !preview_of(model)->paused ? open_model(model) : NULL;
+    if (!shown)
+        return false;
+    bool more = update_work(shown);
+    follow_redraw(model, shown);
+    return more;
+}
+
+void preview_language(struct model *model)
+{
+    if (preview_of(model)->model)
+        model_set_language(preview_of(model)->model, model->language);
+}
+
+void preview_draw(const struct model *model, struct canvas *canvas)
+{
+    static struct stage stage; /* It is too large for the stack. */
+    const struct model *shown = open_model(model);
+    if (!shown)
+        return;
+    shown->guide->take_stage(&stage, shown);
+    picture_draw_stage(&stage, canvas);
+}
