@@ -3,8 +3,8 @@ import {freePath, Home, same} from './home.js';
 import {followField, takeKeys} from './keyboard.js';
 import {copyText, dialog, download, element, hideLoading, offerLink, showLoading, showNotice, showWarning} from './notice.js';
 import {HOME, Program} from './program.js';
-import {rowText, terminal, theme, useKoreanFont, useWebgl} from './terminal.js';
-import {chooseLanguage, language, languageOfKeyLine, say} from './words.js';
+import {terminal, theme, useKoreanFont, useWebgl} from './terminal.js';
+import {language, say} from './words.js';
 
 /** @typedef {{name: string, bytes: Uint8Array}} World */
 
@@ -129,7 +129,6 @@ function onNews(news) {
 function onPicture() {
   hideLoading();
   followField();
-  if (lab?.keeps && terminal.textarea?.readOnly) chooseLanguage(languageOfKeyLine(rowText(terminal.rows - 1)) ?? language);
   if (language === 'ko') useKoreanFont();
   if (!firstPicture) return;
   firstPicture = false;

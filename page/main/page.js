@@ -5,7 +5,7 @@ import {followSize, hasUnsaved, isEmbedded, leaveAddress, start, type} from './l
 import {dialog, element, hideLoading, showNotice} from './notice.js';
 import {openTerminal, terminal} from './terminal.js';
 import {listenToTouch} from './touch.js';
-import {recallLanguage, say, showWords} from './words.js';
+import {chooseLanguage, recallLanguage, say, showWords} from './words.js';
 
 function listenToBar() {
   const chooser = /** @type {HTMLInputElement} */ (element('chooser'));
@@ -44,7 +44,7 @@ function listenToDrops() {
 
 function begin() {
   element('bar').hidden = isEmbedded();
-  openTerminal();
+  openTerminal(language => isEmbedded() || chooseLanguage(language));
   terminal.onResize(followSize);
   listenToKeys(type);
   listenToTouch(type, () => !isEmbedded());

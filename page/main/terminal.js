@@ -6,6 +6,9 @@ import {Terminal} from './xterm.js';
 const FONTS = 'Menlo, Consolas, "DejaVu Sans Mono", "Liberation Mono", "Roboto Mono", monospace';
 const KOREAN_FONT = 'Outage Hangul';
 const SET_BACKGROUND = 11; // the number of the OSC sequence
+const SCREEN_REPORT = 7770; // the lab's own sequence: COLUMNS;LANGUAGE
+const ROWS_BELOW_FIELD = 7;
+const PHONE = {columns: 40, rows: 33};
 const LEAST = {columns: 80, rows: 24};
 const ROOMY = {columns: 120, rows: 40}; // from here on the lab draws large numbers and fuller boxes
 
@@ -27,7 +30,13 @@ function applyTheme() {
   terminal.options.theme = {background, foreground, cursor: foreground, selectionBackground: '#af87ff66'};
 }
 
-export function openTerminal() {
+/** Home and lessons have a layout for phones. A first guess saves a second resize at the start. */
+let allowsPhone = !location.hash.includes('embed');
+/** The room's width while the phone layout is shown, or 0. */
+let phoneWidth = 0;
+
+/** @param {(language: 'en' | 'ko') => void} onLanguage */
+export function openTerminal(onLanguage) {
   terminal.loadAddon(new Unicode11Addon());
   terminal.unicode.activeVersion = '11';
   applyTheme();
@@ -35,6 +44,15 @@ export function openTerminal() {
   terminal.parser.registerOscHandler(SET_BACKGROUND, color => {
     theme = color === 'white' ? 'light' : 'dark';
     applyTheme();
+    return true;
+  });
+  terminal.parser.registerOscHandler(SCREEN_REPORT, report => {
+    const [columns, language] = report.split(';');
+    onLanguage(language === 'ko' ? 'ko' : 'en');
+    if (allowsPhone === Number(columns) < LEAST.columns) return true;
+    allowsPhone = !allowsPhone;
+    phoneWidth = 0;
+    setTimeout(fit); // xterm.js must not be resized while it parses.
     return true;
   });
   terminal.open(element('screen'));
@@ -74,10 +92,24 @@ function shrinkUntil(wanted, largest, smallest) {
   return undefined;
 }
 
+/** A phone's keyboard covers the lower rows, so the screen moves up until the field and its button show. */
+function revealField() {
+  const cell = grid(), hidden = terminal.rows * cell.height - element('room').clientHeight;
+  const wanted = (terminal.buffer.active.cursorY + ROWS_BELOW_FIELD) * cell.height - element('room').clientHeight;
+  element('screen').style.top = `${-Math.max(0, Math.min(hidden, wanted))}px`;
+}
+
 function fit() {
-  if (!element('room').clientWidth) return; // in a frame that is not shown yet
-  const cells = shrinkUntil(ROOMY, 16, 13) ?? shrinkUntil(LEAST, 16, 3) ?? LEAST;
+  const room = element('room');
+  if (!room.clientWidth) return; // in a frame that is not shown yet
+  const keyboardOpened = room.clientWidth === phoneWidth && terminal.textarea?.readOnly === false &&
+    room.clientHeight < terminal.rows * grid().height;
+  if (keyboardOpened) return revealField();
+  const cells = shrinkUntil(ROOMY, 16, 13) ?? shrinkUntil(LEAST, 16, 11) ??
+    (allowsPhone ? shrinkUntil(PHONE, 16, 9) : undefined) ?? shrinkUntil(LEAST, 11, 3) ?? LEAST;
+  phoneWidth = cells.columns < LEAST.columns ? room.clientWidth : 0;
   terminal.resize(cells.columns, cells.rows);
+  element('screen').style.top = '0';
   element('screen').style.marginLeft = `${-Math.floor((grid().width * terminal.cols) / 2)}px`;
 }
 

@@ -91,13 +91,3 @@ export function chooseLanguage(chosen) {
     // No storage: the choice lasts for this visit.
   }
 }
-
-/**
- * The language that the lab speaks, by its key line; an English one may offer "한국어".
- * @param {string} line
- * @returns {Language | undefined}
- */
-export function languageOfKeyLine(line) {
-  if (/[가-힣]/.test(line.replace('한국어', ''))) return 'ko';
-  return /\b(help|keys|back|home|quit)\b/.test(line) ? 'en' : undefined;
-}

@@ -93,6 +93,8 @@ static void on_draw(void *user)
     model->redraw = model->clear = false;
     host_mouse(for_chat_is_shown(model));
     screen_show(&screen->canvas);
+    host_screen(model->screen->shows & SHOWS_NEW_LOOK ? PHONE_COLUMNS : COLUMNS_NEEDED,
+                model->language);
 }
 
 /* Keys typed during blocking work are dropped, because they were meant for the previous screen. */

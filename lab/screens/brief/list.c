@@ -208,7 +208,7 @@ static const struct action keys[] = {
     {.also = page_keys},
     {0}};
 static const struct action offers[] = {
-    {"d", IN_HELP, {"design briefs", "설계 과제"}, .call = show, .on = SHOWS_LESSONS}, {0}};
+    {"d", IN_HELP, {"system design", "시스템 설계"}, .call = show, .on = SHOWS_LESSONS}, {0}};
 static const struct listener listener = {.tick = tick};
 
 const struct screen briefs_screen = {

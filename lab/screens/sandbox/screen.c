@@ -71,12 +71,8 @@ static const struct action keys[] = {
     {.also = list_keys},
     {.also = page_keys},
     {0}};
-static const struct action offers[] = {{"s",
-                                        IN_HELP,
-                                        {"break what you like", "마음대로 부수기"},
-                                        .call = press_sandbox,
-                                        .on = SHOWS_LESSONS},
-                                       {0}};
+static const struct action offers[] = {
+    {"s", IN_HELP, {"sandbox", "샌드박스"}, .call = press_sandbox, .on = SHOWS_LESSONS}, {0}};
 
 const struct screen sandbox_screen = {
     .name = "sandbox",

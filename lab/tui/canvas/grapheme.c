@@ -103,12 +103,29 @@ static size_t valid_bytes(const uint8_t *start, size_t size)
     return invalid ? (size_t)(invalid - start) : size;
 }
 
+/* Returns 1 for a line, block or shape (U+2500 to U+25FC), 2 for a Hangul syllable, and 0 for
+ * anything else. These never join a preceding one of them, so they need no Unicode tables. */
+static uint8_t common_width(const uint8_t *text)
+{
+    if ((text[0] & 0xf0) != 0xe0 || (text[1] & 0xc0) != 0x80 || (text[2] & 0xc0) != 0x80)
+        return 0;
+    unsigned code_point = (text[0] & 0x0fu) << 12 | (text[1] & 0x3fu) << 6 | (text[2] & 0x3fu);
+    if (code_point >= 0x2500 && code_point <= 0x25fc)
+        return 1;
+    return code_point >= 0xac00 && code_point <= 0xd7a3 ? 2 : 0;
+}
+
 const char *grapheme_next(const char *text, struct grapheme *grapheme)
 {
     const uint8_t *start = (const uint8_t *)text;
-    if (start[0] < 0x80 && start[1] < 0x80) {
+    if (start[0] < 0x80 && (start[1] < 0x80 || common_width(start + 1))) {
         set_ascii(grapheme, start[0]);
         return text + 1;
+    }
+    uint8_t width = common_width(start);
+    if (width && (start[3] < 0x80 || common_width(start + 3))) {
+        *grapheme = (struct grapheme){{text[0], text[1], text[2]}, width};
+        return text + 3;
     }
     size_t valid = valid_bytes(start, strnlen(text, CLUSTER_BYTES));
     if (valid == 0) {

@@ -32,3 +32,9 @@ void host_mouse(bool selects)
 {
     screen_lend_mouse(selects);
 }
+
+void host_screen(int min_columns, enum language language)
+{
+    (void)min_columns;
+    (void)language;
+}

@@ -72,7 +72,10 @@ int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *d
         int64_t until = i == UI_DOT_GROUPS ? slots : (sum + per_dot / 2) / per_dot;
         if (group.amount > 0 && until <= drawn) /* A small amount must not look like none. */
             until = drawn + 1;
-        for (; drawn < until && drawn < slots; drawn++)
+        int reserved = 0;
+        for (int later = i + 1; later < UI_DOT_GROUPS; later++)
+            reserved += dots->groups[later].amount > 0;
+        for (; drawn < until && drawn < slots - reserved; drawn++)
             canvas_write(canvas, area.row + rows - 1 - drawn % rows,
                          area.column + 2 * (drawn / rows), 0, group.style, glyph);
     }

@@ -1,6 +1,9 @@
 /* The lab runs in a page. */
 #include "lab/tui/term/host.h"
 
+#include <stdio.h>
+#include <string.h>
+
 #include "lab/tui/term/page/page.h"
 
 bool host_is_page(void)
@@ -32,4 +35,15 @@ void host_copy(const char *text)
 void host_mouse(bool selects)
 {
     (void)selects;
+}
+
+/* This is a private OSC sequence, which page/main/terminal.js handles. */
+void host_screen(int min_columns, enum language language)
+{
+    static char last[32];
+    char report[sizeof last] = "";
+    snprintf(report, sizeof report, "\033]7770;%d;%s\a", min_columns, tr(language, "en", "ko"));
+    if (strcmp(report, last) != 0)
+        worker_show(report, strlen(report));
+    memcpy(last, report, sizeof last);
 }
