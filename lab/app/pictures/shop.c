@@ -1,21 +1,39 @@
-/* A shop, its pool of connections and its database, as several pictures draw them. */
-#include "lab/app/pictures/shop.h"
-
+/* Three pictures of a server in front of a database.  `view: refill` shows a cold cache, `view:
+ * pool` the connection pool, and `view: locks` the chain of waits in front of a table. */
 #include <string.h>
 
-#include "lab/screens/lesson/flow/flow.h"
+#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/database.h"
 
-#define CPU_FULL (CPU_ALL / 100 * 95)
+struct shop {
+    const struct look *look;
+    const struct part *client, *server, *database, *cache;
+    int64_t pool_size, in_use;
+    int64_t waiting; /* Requests that wait for a thread, a connection or another one's query. */
+};
 
-const struct part *database_next(const struct look *look, const struct part *after)
+static bool read_shop(const struct stage *stage, unsigned side, struct shop *shop)
 {
-    for (uint32_t i = after ? (uint32_t)(after - look->parts) + 1 : 0; i < look->part_count; i++)
-        if (look_figure_of(look, &look->parts[i], "log_since_checkpoint"))
-            return &look->parts[i];
-    return NULL;
+    const struct look *look = stage->looks[side];
+    const struct part *server = chain_find(look, KIND_SERVER);
+    *shop = (struct shop){.look = look,
+                          .client = stage_user(stage, side),
+                          .server = server,
+                          .database = database_next(look, NULL),
+                          .cache = chain_find(look, KIND_STORE)};
+    if (!shop->client || !server || !shop->database)
+        return false;
+    shop->pool_size = (int64_t)look_setting(look, server, "maximumPoolSize");
+    shop->in_use = look_number(look, server, "pool_active");
+    /* With single flight, a request waits for the shared query in its thread, not at the pool. */
+    int64_t followers = look_number(look, server, "threads_busy") - shop->in_use;
+    bool shares = look_setting(look, server, "single_flight") && shop->in_use && followers > 0;
+    shop->waiting = look_number(look, server, "queued") +
+                    (shares ? followers : look_number(look, server, "pool_pending"));
+    return true;
 }
 
-const char *database_product(const struct part *database)
+static const char *product_name(const struct part *database)
 {
     const char *kind = catalog[database->kind]->name;
     return strcmp(kind, "mysql") == 0     ? "MySQL"
@@ -23,119 +41,252 @@ const char *database_product(const struct part *database)
                                           : "PostgreSQL";
 }
 
-bool shop_take(const struct stage *stage, unsigned side, struct shop *shop)
+static struct ui_node server_node(struct stage *stage, unsigned side, const struct shop *shop,
+                                  int64_t min_capacity)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *server = lineup_part(look, KIND_SERVER);
-    *shop = (struct shop){.look = look,
-                          .user = stage_user(stage, side),
-                          .server = server,
-                          .database = database_next(look, NULL)};
-    if (!shop->user || !server || !shop->database)
-        return false;
-    shop->size = (int64_t)look_setting(look, server, "maximumPoolSize");
-    shop->used = look_number(look, server, "pool_active");
-    shop->hides_used = lineup_hides(look, server, "pool_active");
-    shop->hides_waiting = lineup_hides(look, server, "pool_pending");
-    /* With single flight a page waits for another one's query in its thread, not at the pool. */
-    int64_t beside = look_number(look, server, "threads_busy") - shop->used;
-    bool shares = look_setting(look, server, "single_flight") && shop->used && beside > 0;
-    shop->waiting = look_number(look, server, "queued") +
-                    (shares ? beside : look_number(look, server, "pool_pending"));
-    return true;
+    bool hidden = chain_is_hidden(shop->look, shop->server, "pool_pending");
+    struct ui_node node =
+        chain_node(stage, side, shop->server, chain_tr(stage, "shop", "쇼핑몰"), 27);
+    node.box.tag = stage_print(stage, "%s/s", stage_count(stage, shop->look->status.offered));
+    node.box.lines[0] = chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, shop->waiting,
+                                     "%s waiting", "%s건 대기");
+    if (!hidden && min_capacity)
+        node.box.dots = (struct ui_dots){.groups = {{shop->waiting, STYLE_WARN}},
+                                         .capacity = chain_capacity(min_capacity, shop->waiting),
+                                         .unit = chain_tr(stage, " requests", "건")};
+    return node;
 }
 
-struct tank shop_tank(struct stage *stage, unsigned side, const struct shop *shop, int64_t most)
+/* The wire that leaves the server for its database. */
+static struct ui_wire query_wire(const struct stage *stage, unsigned side, const struct shop *shop,
+                                 const struct part *to)
 {
-    struct tank tank = lineup_tank(stage, side, shop->server);
-    if (lineup_is_dead(&tank))
-        return tank;
-    while (most < shop->waiting)
-        most *= 2;
-    tank.most = shop->hides_waiting ? 0 : most;
-    tank.amount = shop->waiting;
-    tank.fill = FILL_WAITS;
-    if (shop->hides_waiting)
-        tank.lines[1] =
-            (struct phrase){tr(stage->model->language, "? wait", "?건 대기"), STYLE_GUESS};
-    tank.lines[0] = shop->waiting && !shop->hides_waiting
-                        ? lineup_says(stage, STYLE_RISK, "%s wait", "%s건 대기", shop->waiting)
-                        : lineup_says(stage, STYLE_PLAIN, "%s pages/s", "요청 %s/s",
-                                      look_number(shop->look, shop->user, "due"));
-    return tank;
+    bool all_hits = shop->cache && !look_setting(shop->look, shop->server, "cold") &&
+                    !shop->in_use && !look_number(shop->look, shop->database, "throughput");
+    struct ui_wire wire =
+        chain_wire(stage, side, to, !stage_is_dead(stage, side, shop->server) && !all_hits);
+    if (wire.state == WIRE_FLOWING && shop->waiting && !stage->open)
+        wire.state = WIRE_WAITING;
+    return wire;
 }
 
-struct framed shop_pool(struct stage *stage, const struct shop *shop, struct places_taken *places)
+static struct ui_node pool_node(struct stage *stage, unsigned side, const struct shop *shop,
+                                const struct canvas *canvas)
 {
-    bool full = shop->used >= shop->size;
-    struct tank tank = {.title = tr(stage->model->language, "connection pool", "커넥션 풀")};
-    *places = shop->hides_used
-                  ? (struct places_taken){shop->size, shop->size, FILL_HIDDEN}
-                  : (struct places_taken){shop->used, shop->size, full ? FILL_WAITS : FILL_MOVES};
-    tank.lines[0] = (struct phrase){
-        stage_print(stage, tr(stage->model->language, "%s of %s in use", "%s / %s 사용 중"),
-                    shop->hides_used ? "?" : stage_count(stage, shop->used),
-                    stage_count(stage, shop->size)),
-        fill_style(places->fill)};
-    return (struct framed){tank, places_taken_draw, places};
+    bool hidden = chain_is_hidden(shop->look, shop->server, "pool_active");
+    enum style style = shop->in_use >= shop->pool_size ? STYLE_WARN : STYLE_FLOW;
+    struct ui_node node = {.wire = query_wire(stage, side, shop, NULL), .columns = 25};
+    node.box.title = canvas->columns < 50 ? chain_tr(stage, "pool", "커넥션 풀")
+                                          : chain_tr(stage, "connection pool", "커넥션 풀");
+    node.box.short_lines[0] =
+        stage_print(stage, chain_tr(stage, "%s of %s", "%s / %s"),
+                    chain_number(stage, hidden ? STYLE_YOU : style, shop->in_use, "%s", "%s"),
+                    stage_count(stage, shop->pool_size));
+    node.box.lines[0] =
+        stage_print(stage, chain_tr(stage, "%s in use", "%s 사용 중"), node.box.short_lines[0]);
+    if (!hidden)
+        node.box.dots =
+            (struct ui_dots){.groups = {{shop->in_use, style}}, .capacity = shop->pool_size};
+    return node;
 }
 
-int64_t shop_cpu(const struct shop *shop)
+static struct ui_node database_node(struct stage *stage, unsigned side, const struct shop *shop)
 {
-    if (!shop->look->now_ns) /* no time has passed that it could be a share of */
-        return 0;
-    return look_number(shop->look, look_part_id(shop->look, shop->database->machine), "cpu");
+    bool hidden = chain_is_hidden(shop->look, shop->database, "throughput");
+    int64_t queries = look_number(shop->look, shop->database, "throughput");
+    enum style style = hidden ? STYLE_YOU : STYLE_STRONG;
+    struct ui_node node = chain_node(stage, side, shop->database, product_name(shop->database), 25);
+    node.wire = query_wire(stage, side, shop, shop->database);
+    node.box.lines[0] = chain_number(stage, style, queries, "%s queries/s", "쿼리 %s/s");
+    node.box.meter = chain_cpu(stage, side, shop->database, hidden);
+    node.drop_order = 2;
+    return node;
 }
 
-const char *shop_cpu_words(struct stage *stage, const struct shop *shop)
+/* With cache-aside only the server talks to the cache, so the cache is drawn on its other side. */
+static struct ui_wire cache_wire(const struct stage *stage, unsigned side, const struct shop *shop)
 {
-    return stage_print(stage, "CPU %d %%", (int)((shop_cpu(shop) * 100 + CPU_ALL / 2) / CPU_ALL));
+    struct ui_wire wire =
+        chain_wire(stage, side, shop->cache, !stage_is_dead(stage, side, shop->server));
+    wire.leftward = true;
+    return wire;
 }
 
-struct tank shop_database(struct stage *stage, unsigned side, const struct shop *shop)
+/* --- refill ----------------------------------------------------------------------------------- */
+
+static void draw_refill(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct tank tank = lineup_tank(stage, side, shop->database);
-    bool full = shop_cpu(shop) >= CPU_FULL;
-    tank.title = database_product(shop->database);
-    if (lineup_is_dead(&tank))
-        return tank;
-    tank.most = CPU_ALL;
-    if (lineup_hides(shop->look, shop->database, "throughput")) {
-        tank.lines[0] =
-            (struct phrase){tr(stage->model->language, "? queries/s", "쿼리 ?/s"), STYLE_GUESS};
-        tank.fill = FILL_HIDDEN;
-        tank.amount = CPU_ALL;
-        return tank;
+    struct shop shop;
+    if (!read_shop(stage, side, &shop) || !shop.cache) {
+        picture_parts.draw(stage, side, canvas);
+        return;
     }
-    tank.fill = full ? FILL_WAITS : FILL_MOVES;
-    tank.amount = shop_cpu(shop);
-    tank.lines[0] = lineup_says(stage, full ? STYLE_RISK : STYLE_PLAIN, "%s queries/s", "쿼리 %s/s",
-                                look_number(shop->look, shop->database, "throughput"));
-    tank.lines[1] = (struct phrase){shop_cpu_words(stage, shop), full ? STYLE_RISK : STYLE_DIM};
-    return tank;
+    struct ui_node nodes[] = {chain_node(stage, side, shop.cache, "Redis", 29),
+                              server_node(stage, side, &shop, 5000),
+                              database_node(stage, side, &shop)};
+    int64_t keys = look_number(shop.look, shop.cache, "keys");
+    int64_t products = (int64_t)look_setting(shop.look, shop.server, "calls_keys");
+    bool hidden = stage->open && stage->before[side]; /* How fast it refills is the answer. */
+    nodes[0].box.lines[0] =
+        chain_number(stage, hidden ? STYLE_YOU : STYLE_STRONG, keys, "%s keys", "키 %s개");
+    if (!hidden)
+        nodes[0].box.dots = (struct ui_dots){.groups = {{keys, STYLE_FLOW}},
+                                             .capacity = chain_capacity(products * 5 / 4, keys),
+                                             .unit = chain_tr(stage, " keys", "개")};
+    nodes[1].wire = cache_wire(stage, side, &shop);
+    nodes[1].wire.above = "GET, SET";
+    nodes[2].wire.above = chain_tr(stage, "on a miss", "캐시 미스");
+    ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
-bool shop_asks_for(const struct stage *stage, const char *metric)
+/* --- pool ------------------------------------------------------------------------------------- */
+
+static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    const char *answer = stage->now.question->answer;
-    size_t bytes = strlen(answer), end = strlen(metric);
-    return bytes >= end && strcmp(answer + bytes - end, metric) == 0;
+    struct shop shop;
+    struct value peak;
+    if (!read_shop(stage, side, &shop)) {
+        picture_parts.draw(stage, side, canvas);
+        return;
+    }
+    bool hot_key = shop.cache && look_setting(shop.look, shop.server, "calls_keys") == 1;
+    struct ui_node nodes[] = {chain_node(stage, side, shop.cache, "Redis", 12),
+                              server_node(stage, side, &shop, hot_key ? 100 : 0),
+                              pool_node(stage, side, &shop, canvas),
+                              database_node(stage, side, &shop)};
+    if (hot_key) {
+        nodes[0].box.lines[0] =
+            look_number(shop.look, shop.cache, "keys")
+                ? chain_tr(stage, UI_GOOD("cached "), UI_GOOD("키 있음"))
+                : chain_tr(stage, UI_BAD_BOLD("expired"), UI_BAD_BOLD("키 만료"));
+        nodes[0].drop_order = 1;
+        nodes[1].wire = cache_wire(stage, side, &shop);
+    }
+    if (canvas->columns < 30)
+        nodes[2].drop_order = 1;
+    if (stage->sides == 1 && !stage->open &&
+        stage_figure(stage, stage_print(stage, "%s.pool_active.peak", shop.server->name), &peak))
+        nodes[2].box.legend =
+            chain_number(stage, STYLE_STRONG, peak.number, "peak %s", "최대 %s개");
+    ui_chain(canvas, ui_whole(canvas), nodes + !hot_key, 3 + hot_key - (stage->sides > 1));
 }
 
-bool shop_counted(struct stage *stage, unsigned side, int64_t *number)
+/* --- locks ------------------------------------------------------------------------------------ */
+
+struct lock_chain {
+    const struct lock_party *holder;  /* The long transaction or statement that has the table. */
+    const struct lock_party *blocker; /* The first such statement that waits for it. */
+    bool queries_blocked;
+};
+
+static bool is_manual(const struct lock_party *party)
 {
-    const struct model *model = stage->model;
-    const char *answer = stage->now.question->answer, *colon = strchr(answer, ':');
-    struct value now, since, value;
-    int64_t scale;
-    if (colon)
-        answer = stage_print(stage, "%s%s",
-                             session_variant(model->session, stage->variants[side])->name, colon);
-    if (!flow_figure_now(model, "world.time", &now) ||
-        !flow_figure_now(model, "world.time.since", &since) || since.number == now.number ||
-        !flow_figure_now(model, answer, &value))
-        return false;
-    lesson_unit(stage->now.question, &scale);
-    *number = value.number / scale;
-    return true;
+    return party->doing >= LOCK_DOING_LONG_TRANSACTION;
 }
+
+static struct lock_chain read_locks(const struct shop *shop, bool hidden)
+{
+    const struct lock_line *line = &shop->look->waits.table;
+    struct lock_chain locks = {0};
+    for (uint32_t i = 0; i < line->holders && i < LOCK_VIEW_HOLDERS && !locks.holder; i++)
+        locks.holder = is_manual(&line->holder[i]) ? &line->holder[i] : NULL;
+    for (uint32_t i = 0; !hidden && i < line->waiters && i < LOCK_VIEW_WAITERS; i++) {
+        if (!is_manual(&line->waiter[i]))
+            locks.queries_blocked = true;
+        else if (!locks.blocker)
+            locks.blocker = &line->waiter[i];
+    }
+    return locks;
+}
+
+static const char *party_name(const struct stage *stage, const struct lock_party *party)
+{
+    return party->doing == LOCK_DOING_ALTER  ? "ALTER TABLE"
+           : party->doing == LOCK_DOING_LOCK ? "LOCK TABLE"
+           : party->doing == LOCK_DOING_DROP ? "DROP TABLE"
+                                             : chain_tr(stage, "the report", "통계 작업");
+}
+
+static int64_t party_seconds(const struct shop *shop, const struct lock_party *party)
+{
+    return (int64_t)((shop->look->now_ns - party->since_ns) / SECOND_NS);
+}
+
+static struct ui_node blocker_node(struct stage *stage, const struct shop *shop,
+                                   const struct lock_party *party)
+{
+    struct ui_node node = {.wire = {.state = WIRE_WAITING},
+                           .box = {.title = party_name(stage, party), .border = STYLE_WARN},
+                           .columns = 20,
+                           .drop_order = 1};
+    node.box.lines[0] =
+        chain_number(stage, STYLE_WARN, party_seconds(shop, party), "waiting %s s", "%s초째 대기");
+    if (party->work_ns)
+        node.box.legend = stage_print(stage, chain_tr(stage, "takes %s", "%s 작업"),
+                                      stage_value(stage, UNIT_DURATION, (int64_t)party->work_ns));
+    return node;
+}
+
+static struct ui_node table_node(struct stage *stage, unsigned side, const struct shop *shop,
+                                 const struct lock_chain *locks, const struct canvas *canvas)
+{
+    struct ui_node node =
+        chain_node(stage, side, shop->database, chain_tr(stage, "table", "테이블"), 25);
+    bool blocks = locks->blocker || locks->queries_blocked;
+    node.wire = chain_wire(stage, side, shop->database, shop->server->up);
+    node.box.tag = product_name(shop->database);
+    node.box.meter = chain_cpu(stage, side, shop->database, false);
+    node.box.lines[0] = chain_tr(stage, "no long lock", "긴 락 없음");
+    node.drop_order = 3;
+    if (locks->holder) {
+        node.box.lines[0] =
+            chain_number(stage, blocks ? STYLE_BAD : STYLE_STRONG,
+                         party_seconds(shop, locks->holder), "held for %s s", "%s초째 점유");
+        if (canvas->rows > 4)
+            node.box.lines[1] = stage_print(stage, chain_tr(stage, "by %s", "%s의 락"),
+                                            party_name(stage, locks->holder));
+    }
+    if (blocks && !node.box.state) {
+        node.box.state = chain_tr(stage, "LOCKED", "잠김");
+        node.box.border = STYLE_BAD;
+        node.wire.state = WIRE_WAITING;
+    }
+    return node;
+}
+
+static void draw_locks(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct shop shop;
+    if (stage->sides > 1 || !read_shop(stage, side, &shop)) {
+        draw_pool(stage, side, canvas);
+        return;
+    }
+    struct lock_chain locks = read_locks(&shop, stage->open);
+    struct ui_node nodes[4] = {server_node(stage, side, &shop, 6000),
+                               pool_node(stage, side, &shop, canvas)};
+    int count = 2;
+    nodes[1].drop_order = 4;
+    if (locks.queries_blocked) {
+        nodes[1].box.dots.groups[0].style = STYLE_WARN;
+        nodes[1].box.legend = chain_tr(stage, UI_WARN("all blocked"), UI_WARN("모두 락 대기"));
+    }
+    if (locks.blocker)
+        nodes[count++] = blocker_node(stage, &shop, locks.blocker);
+    nodes[count++] = table_node(stage, side, &shop, &locks, canvas);
+    ui_chain(canvas, ui_whole(canvas), nodes, count);
+}
+
+static bool count_locks(struct stage *stage, unsigned side, struct tally *tally)
+{
+    int64_t seconds = stage->looks[side]->status.down_ns / (int64_t)SECOND_NS;
+    *tally = (struct tally){
+        .known = true, .number = seconds, .words = "", .style = seconds ? STYLE_BAD : STYLE_FLOW};
+    return chain_asks_for(stage, ".dark");
+}
+
+const struct picture picture_refill = {
+    .name = "refill", .draw = draw_refill, .count = chain_count_since, .unit = "writes"};
+const struct picture picture_pool = {
+    .name = "pool", .draw = draw_pool, .count = chain_count_since, .unit = "writes"};
+const struct picture picture_locks = {
+    .name = "locks", .draw = draw_locks, .count = count_locks, .unit = "writes"};

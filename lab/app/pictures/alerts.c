@@ -1,0 +1,210 @@
+/* `view: resolved` shows what Prometheus knows about a target, and the notifications on a phone.
+ * `view: waits` shows the four delays between a target's failure and the page. */
+#include <stdlib.h>
+
+#include "lab/app/pictures/chain.h"
+
+enum { DELAY_SCRAPE, DELAY_EVALUATION, DELAY_FOR, DELAY_GROUP_WAIT, DELAYS };
+
+struct monitoring {
+    const struct look *look;
+    const struct part *monitor, *target;
+    const struct look_alert *alert;
+    bool down;                          /* The target is down. */
+    bool hidden;                        /* The alert's state would answer the open question. */
+    const struct news *last, *previous; /* Notifications; NULL if there is none. */
+};
+
+/* The target is the first process that is down, else the one in the rule, else the clients'. */
+static bool read_monitoring(const struct stage *stage, unsigned side, struct monitoring *monitoring)
+{
+    const struct look *look = stage->looks[side];
+    const struct look_alert *alert = &look->waits.alert;
+    const struct part *client = look_user(look), *named = look_part_of(look, alert->expression);
+    *monitoring =
+        (struct monitoring){.look = look,
+                            .monitor = chain_find(look, KIND_MONITOR),
+                            .target = named || !client ? named : look_part_id(look, client->to),
+                            .alert = alert};
+    for (uint32_t i = 0; i < look->part_count && !monitoring->down; i++) {
+        const struct part *part = &look->parts[i];
+        monitoring->down = catalog[part->kind]->process && part != monitoring->monitor &&
+                           stage_is_dead(stage, side, part);
+        if (monitoring->down)
+            monitoring->target = part;
+    }
+    for (uint32_t i = 0; i < stage->model->news_count; i++) {
+        const struct news *news = &stage->model->news[i];
+        if ((news->what == TRACE_PAGED || news->what == TRACE_RESOLVED) &&
+            stage_has_news(stage, side, news)) {
+            monitoring->previous = monitoring->last;
+            monitoring->last = news;
+        }
+    }
+    monitoring->hidden = stage->open && (stage->before[side] || monitoring->down);
+    return monitoring->monitor && monitoring->target && alert->name[0];
+}
+
+static struct ui_node target_node(struct stage *stage, unsigned side,
+                                  const struct monitoring *monitoring)
+{
+    const struct part *target = monitoring->target;
+    struct ui_node node =
+        chain_node(stage, side, target, target->kind == KIND_STORE ? "Redis" : target->name, 19);
+    node.box.lines[0] = monitoring->down ? chain_tr(stage, UI_BAD_BOLD("down"), UI_BAD_BOLD("다운"))
+                                         : chain_tr(stage, UI_GOOD("up"), UI_GOOD("정상"));
+    node.drop_order = DELAYS + 1;
+    return node;
+}
+
+static const char *notification(struct stage *stage, const struct news *news, bool with_time)
+{
+    const char *text = news->what == TRACE_PAGED ? UI_BAD_BOLD("FIRING") : UI_GOOD_BOLD("RESOLVED");
+    return !with_time ? text
+                      : stage_print(stage, chain_tr(stage, "%s at %d s", "%s %d초"), text,
+                                    (int)((news->time_ns + SECOND_NS / 2) / SECOND_NS));
+}
+
+static struct ui_node phone_node(struct stage *stage, unsigned side,
+                                 const struct monitoring *monitoring, bool with_times)
+{
+    const struct news *last = monitoring->hidden ? NULL : monitoring->last;
+    bool recent = last && monitoring->look->now_ns - last->time_ns < 5 * SECOND_NS;
+    struct ui_node node = {.wire = chain_wire(stage, side, NULL, recent),
+                           .box = {.title = chain_tr(stage, "phone", "휴대폰")},
+                           .columns = with_times ? 25 : 14};
+    if (stage->open) {
+        node.box.lines[0] =
+            last ? chain_number(stage, STYLE_YOU, 0, "next: %s", "다음: %s") : UI_HIDDEN;
+        node.box.lines[1] = last ? notification(stage, last, with_times) : NULL;
+        node.box.short_lines[1] = last ? notification(stage, last, false) : NULL;
+        return node;
+    }
+    node.box.lines[0] = chain_tr(stage, "silent", "조용함");
+    for (int i = 0; i < 2 && last; i++, last = monitoring->previous) {
+        node.box.lines[i] = notification(stage, last, with_times);
+        node.box.short_lines[i] = notification(stage, last, false);
+    }
+    return node;
+}
+
+static struct ui_node monitor_node(struct stage *stage, unsigned side,
+                                   const struct monitoring *monitoring)
+{
+    const struct alert_view *view = &monitoring->alert->view;
+    struct ui_node node = chain_node(stage, side, monitoring->monitor, "Prometheus", 38);
+    const char *state = monitoring->hidden             ? UI_HIDDEN
+                        : view->state == ALERT_FIRING  ? UI_BAD_BOLD("firing")
+                        : view->state == ALERT_PENDING ? UI_WARN_BOLD("pending")
+                                                       : UI_STRONG("inactive");
+    node.wire = chain_wire(stage, side, monitoring->target, !node.box.state);
+    node.wire.leftward = true; /* Prometheus pulls the metrics. */
+    node.wire.above = chain_tr(stage, "scrape", "수집");
+    node.box.lines[0] = stage_print(stage, chain_tr(stage, "alert %s", "알림 %s"), state);
+    node.box.lines[1] = view->known || monitoring->hidden
+                            ? chain_number(stage, monitoring->hidden ? STYLE_YOU : STYLE_STRONG,
+                                           view->thousandths / 1000, "value %s", "값 %s")
+                        : monitoring->down
+                            ? chain_tr(stage, UI_WARN_BOLD("no data"), UI_WARN_BOLD("데이터 없음"))
+                            : chain_tr(stage, "no data yet", "아직 데이터 없음");
+    node.box.lines[2] = stage_print(stage, UI_CODE("%s"), monitoring->alert->expression);
+    node.box.short_lines[2] = "";
+    return node;
+}
+
+static void draw_resolved(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct monitoring monitoring;
+    if (!read_monitoring(stage, side, &monitoring)) {
+        picture_parts.draw(stage, side, canvas);
+        return;
+    }
+    struct ui_node nodes[] = {target_node(stage, side, &monitoring),
+                              monitor_node(stage, side, &monitoring),
+                              phone_node(stage, side, &monitoring, true)};
+    ui_chain(canvas, ui_whole(canvas), nodes, 3);
+}
+
+/* Finds when each delay began, and when the last one ended.  TIME_NEVER means not yet. */
+static void read_delays(const struct monitoring *monitoring, uint64_t start_ns[DELAYS + 1])
+{
+    const struct alert_view *view = &monitoring->alert->view;
+    bool firing = view->state == ALERT_FIRING;
+    start_ns[DELAY_SCRAPE] = monitoring->down ? monitoring->target->stopped_ns : TIME_NEVER;
+    start_ns[DELAY_EVALUATION] = monitoring->alert->down_ns;
+    start_ns[DELAY_FOR] = view->holds_ns;
+    start_ns[DELAY_GROUP_WAIT] = firing ? view->since_ns : TIME_NEVER;
+    start_ns[DELAYS] = !firing || view->last_page_ns < view->since_ns ? TIME_NEVER
+                       : view->first_page_ns >= view->since_ns        ? view->first_page_ns
+                                                                      : view->last_page_ns;
+    /* A rule can match while nothing is down, and then the earlier delays took no time. */
+    for (int i = DELAYS; i-- > 0;)
+        start_ns[i] = start_ns[i] < start_ns[i + 1] ? start_ns[i] : start_ns[i + 1];
+}
+
+static struct ui_node delay_node(struct stage *stage, unsigned side, const uint64_t *start_ns,
+                                 int delay)
+{
+    static const struct words titles[DELAYS] = {
+        {"scrape", "수집"}, {"rule", "평가"}, {"for", "for"}, {"group_wait", "group_wait"}};
+    static const struct words purposes[DELAYS] = {{"has to fail", "실패 확인"},
+                                                  {"is evaluated", "규칙 평가"},
+                                                  {"stays pending", "pending 유지"},
+                                                  {"batches alerts", "알림 묶기"}};
+    uint64_t now_ns = stage->looks[side]->now_ns;
+    bool begun = start_ns[delay] <= now_ns, over = start_ns[delay + 1] <= now_ns;
+    struct ui_node node = {.wire = chain_wire(stage, side, NULL, false),
+                           .box = {.title = stage_say(stage, &titles[delay]),
+                                   .border = begun && !over ? STYLE_WARN : STYLE_TEXT,
+                                   .lines = {"-", stage_say(stage, &purposes[delay])},
+                                   .short_lines = {"-   ", ""}}};
+    if (!begun)
+        return node;
+    /* Rounding the boundaries, and not the lengths, makes the four numbers add up to the total. */
+    uint64_t from = (start_ns[delay] - start_ns[0]) / SECOND_NS;
+    uint64_t to = ((over ? start_ns[delay + 1] : now_ns) - start_ns[0]) / SECOND_NS;
+    node.box.lines[0] = node.box.short_lines[0] =
+        chain_number(stage, over ? STYLE_STRONG : STYLE_WARN, (int64_t)(to - from), "%s s", "%s초");
+    return node;
+}
+
+static void draw_waits(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct monitoring monitoring;
+    uint64_t start_ns[DELAYS + 1];
+    /* That the delays follow each other is part of the answer. */
+    if (stage->open || !read_monitoring(stage, side, &monitoring) ||
+        stage_is_dead(stage, side, monitoring.monitor)) {
+        draw_resolved(stage, side, canvas);
+        return;
+    }
+    read_delays(&monitoring, start_ns);
+    struct ui_node nodes[DELAYS + 2] = {target_node(stage, side, &monitoring)};
+    int current = 0;
+    while (current + 1 < DELAYS && start_ns[current + 1] <= monitoring.look->now_ns)
+        current++;
+    for (int i = 0; i < DELAYS; i++) {
+        nodes[i + 1] = delay_node(stage, side, start_ns, i);
+        nodes[i + 1].drop_order = abs(i - current);
+        if (canvas->columns < 110)
+            nodes[i + 1].box.lines[1] = NULL;
+    }
+    nodes[0].columns = 13;
+    nodes[DELAYS + 1] = phone_node(stage, side, &monitoring, false);
+    ui_chain(canvas, ui_whole(canvas), nodes, DELAYS + 2);
+}
+
+static bool count_waits(struct stage *stage, unsigned side, struct tally *tally)
+{
+    struct monitoring monitoring;
+    if (!chain_asks_for(stage, ".dark") || !read_monitoring(stage, side, &monitoring))
+        return chain_count_since(stage, side, tally);
+    uint64_t down_ns =
+        monitoring.down ? monitoring.look->now_ns - monitoring.target->stopped_ns : 0;
+    *tally = (struct tally){
+        .known = true, .number = (int64_t)(down_ns / SECOND_NS), .words = "", .style = STYLE_BAD};
+    return true;
+}
+
+const struct picture picture_waits = {.name = "waits", .draw = draw_waits, .count = count_waits};
+const struct picture picture_resolved = {.name = "resolved", .draw = draw_resolved};

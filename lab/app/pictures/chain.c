@@ -1,0 +1,156 @@
+/* Boxes, wires and counters that the pictures of queues, monitors and databases share. */
+#include "lab/app/pictures/chain.h"
+
+#include <string.h>
+
+#include "lab/course/lesson/lesson.h"
+#include "lab/session/snapshot/tracks.h"
+
+const struct part *chain_find(const struct look *look, enum kind_id kind)
+{
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if (look->parts[i].kind == kind)
+            return &look->parts[i];
+    return NULL;
+}
+
+bool chain_is_hidden(const struct look *look, const struct part *part, const char *metric)
+{
+    const struct figure *figure = look_figure_of(look, part, metric);
+    return figure && figure->hidden;
+}
+
+int64_t chain_rate(const struct look *look, const struct part *part, const char *metric)
+{
+    struct track track;
+    if (track_named(look, part, metric, &track))
+        return track.known ? track.now : 0;
+    for (uint32_t i = 0; i < look->chart_count; i++)
+        if (track_watched(look, i, &track) == part &&
+            strcmp(strchr(look->charts[i].name, '.') + 1, metric) == 0)
+            return track.known ? track.now : 0;
+    return -1;
+}
+
+int64_t chain_capacity(int64_t min, int64_t amount)
+{
+    int64_t capacity = min > 0 ? min : 1;
+    while (capacity < amount)
+        capacity *= 2;
+    return capacity;
+}
+
+const char *chain_number(struct stage *stage, enum style style, int64_t number, const char *en,
+                         const char *ko)
+{
+    enum style shown = number > 0 ? style : STYLE_STRONG;
+    const char *value = style == STYLE_YOU
+                            ? UI_HIDDEN
+                            : stage_print(stage, UI_STYLED("%s"), UI_LETTER(shown | STYLE_BOLD),
+                                          stage_count(stage, number > 0 ? number : 0));
+    return stage_print(stage, chain_tr(stage, en, ko), value);
+}
+
+struct ui_node chain_node(const struct stage *stage, unsigned side, const struct part *part,
+                          const char *title, int columns)
+{
+    const char *state = stage_state(stage, side, part);
+    return (struct ui_node){
+        .box = {.title = title, .state = state, .border = state ? STYLE_BAD : STYLE_TEXT},
+        .columns = columns};
+}
+
+struct ui_wire chain_wire(const struct stage *stage, unsigned side, const struct part *to,
+                          bool flowing)
+{
+    enum ui_wire_state state = stage_is_dead(stage, side, to)              ? WIRE_FAILING
+                               : flowing && stage->looks[side]->now_ns > 0 ? WIRE_FLOWING
+                                                                           : WIRE_STILL;
+    return (struct ui_wire){.state = state, .beat = stage->beat};
+}
+
+struct ui_wire chain_client_wire(const struct stage *stage, unsigned side)
+{
+    const struct look *look = stage->looks[side];
+    const struct part *client = stage_user(stage, side);
+    struct ui_wire wire =
+        chain_wire(stage, side, look_part_id(look, client->to), stage_asks(stage, side, client));
+    if (wire.state == WIRE_FLOWING && !stage_is_answered(stage, side, client))
+        wire.state = look_number(look, client, "in_flight") ? WIRE_WAITING : WIRE_FAILING;
+    return wire;
+}
+
+struct ui_node chain_client(struct stage *stage, unsigned side, const char *title)
+{
+    const struct look *look = stage->looks[side];
+    const struct part *client = stage_user(stage, side);
+    int64_t acked = look_number(look, client, "acked"),
+            failed = look_number(look, client, "failed");
+    struct ui_node node = {.box = {.title = title}, .columns = 25};
+    node.box.lines[0] = chain_number(stage, STYLE_STRONG, acked, "%s acknowledged", "%s건 성공");
+    node.box.short_lines[0] = chain_number(stage, STYLE_STRONG, acked, "%s OK", "%s건");
+    if (failed && !look->status.hidden[STATUS_FAILURES])
+        node.box.legend = chain_number(stage, STYLE_BAD, failed, "%s failed", "%s건 실패");
+    else if (!look->status.hidden[STATUS_THROUGHPUT])
+        node.box.legend =
+            stage_print(stage, "%s/s", stage_count(stage, look->status.values[STATUS_THROUGHPUT]));
+    return node;
+}
+
+struct ui_meter chain_cpu(struct stage *stage, unsigned side, const struct part *part, bool hidden)
+{
+    const struct look *look = stage->looks[side];
+    int64_t cpu = look->now_ns ? look_number(look, look_part_id(look, part->machine), "cpu") : 0;
+    int percent = (int)((cpu + (int64_t)PERCENT_ONE / 2) / (int64_t)PERCENT_ONE);
+    return (struct ui_meter){.label = "CPU",
+                             .value = stage_print(stage, "%d%%", percent),
+                             .used = hidden ? 0 : percent,
+                             .total = 100,
+                             .value_columns = 4,
+                             .hidden = hidden};
+}
+
+bool chain_asks_for(const struct stage *stage, const char *suffix)
+{
+    const char *answer = stage->now.question ? stage->now.question->answer : "";
+    size_t length = strlen(answer), suffix_length = strlen(suffix);
+    return length >= suffix_length && strcmp(answer + length - suffix_length, suffix) == 0;
+}
+
+bool chain_count_since(struct stage *stage, unsigned side, struct tally *tally)
+{
+    if (!chain_asks_for(stage, ".since"))
+        return false;
+    const char *answer = stage->now.question->answer, *colon = strchr(answer, ':');
+    struct value now, since, value;
+    int64_t scale;
+    if (colon) /* Each case counts the metric in its own variant. */
+        answer =
+            stage_print(stage, "%s%s",
+                        session_variant(stage->model->session, stage->variants[side])->name, colon);
+    bool marked = stage_figure(stage, "world.time", &now) &&
+                  stage_figure(stage, "world.time.since", &since) && since.number != now.number &&
+                  stage_figure(stage, answer, &value);
+    lesson_unit(stage->now.question, &scale);
+    int64_t number = marked ? value.number / scale : 0;
+    *tally = (struct tally){.known = true,
+                            .number = number,
+                            .words = "",
+                            .style = number > 1 ? STYLE_WARN : STYLE_FLOW};
+    return true;
+}
+
+struct tally chain_count_loss(const struct stage *stage, bool after_fault, int64_t at_risk,
+                              int64_t lost)
+{
+    if (after_fault)
+        return (struct tally){.known = true,
+                              .number = lost,
+                              .words = chain_tr(stage, "orders lost", "건 유실"),
+                              .style = lost ? STYLE_BAD : STYLE_GOOD};
+    return (struct tally){.known = true,
+                          .number = at_risk,
+                          .words = chain_tr(stage, "orders at risk", "건 유실 위험"),
+                          .style = at_risk ? STYLE_WARN : STYLE_FLOW,
+                          .provisional = true};
+}

@@ -1,0 +1,213 @@
+/* `view: orders` shows whether a RabbitMQ queue's messages are in memory or on disk.
+ * `view: mails` shows a worker that empties the queue, and the customers who get duplicates. */
+#include "lab/app/pictures/chain.h"
+
+enum { MIN_CAPACITY = 5000 };
+
+struct broker {
+    const struct look *look;
+    const struct part *client, *queue, *worker;
+    bool restarting; /* The process runs, but it does not deliver messages yet. */
+    int64_t queued;
+};
+
+static int64_t queue_length(const struct look *look, const struct part *queue)
+{
+    return look_number(look, queue, "ready") + look_number(look, queue, "unacked");
+}
+
+static bool read_broker(const struct stage *stage, unsigned side, struct broker *broker)
+{
+    const struct look *look = stage->looks[side];
+    *broker = (struct broker){.look = look,
+                              .client = stage_user(stage, side),
+                              .queue = chain_find(look, KIND_RABBITMQ),
+                              .worker = chain_find(look, KIND_WORKER)};
+    if (!broker->client || !broker->queue)
+        return false;
+    const struct figure *oldest = look_figure_of(look, broker->worker, "oldest");
+    broker->restarting =
+        broker->queue->up && broker->queue->stopped_ns > 0 &&
+        (oldest ? !oldest->known : look_number(look, broker->client, "unreachable") > 0);
+    broker->queued = queue_length(look, broker->queue);
+    return true;
+}
+
+static struct ui_node broker_node(struct stage *stage, unsigned side, const struct broker *broker)
+{
+    struct ui_node node = chain_node(stage, side, broker->queue, "RabbitMQ", 36);
+    if (broker->restarting) {
+        node.box.state = chain_tr(stage, "RESTARTING", "재시작 중");
+        node.box.border = STYLE_BAD;
+    }
+    node.box.dots.unit = chain_tr(stage, " orders", "건");
+    return node;
+}
+
+static struct ui_node worker_node(struct stage *stage, unsigned side, const struct broker *broker)
+{
+    const struct look *look = broker->look;
+    const struct part *worker = broker->worker;
+    struct ui_node node = chain_node(stage, side, worker, chain_tr(stage, "worker", "워커"), 20);
+    bool runs = !node.box.state && broker->queue->up;
+    int64_t rate = runs ? chain_rate(look, worker, "done+done_twice") : 0;
+    node.wire = chain_wire(stage, side, worker,
+                           runs && (rate > 0 || look_number(look, worker, "busy") > 0));
+    node.drop_order = 1;
+    if (runs && chain_is_hidden(look, worker, "done_twice")) { /* That hides its rate, too. */
+        node.box.lines[0] = node.wire.state == WIRE_FLOWING ? chain_tr(stage, "sending", "발송 중")
+                                                            : chain_tr(stage, "idle", "대기 중");
+        return node;
+    }
+    node.box.lines[0] = chain_number(stage, STYLE_STRONG, rate, "%s emails/s", "초당 %s통");
+    node.box.short_lines[0] = chain_number(stage, STYLE_STRONG, rate, "%s/s", "%s/s");
+    return node;
+}
+
+/* --- orders ----------------------------------------------------------------------------------- */
+
+struct storage {
+    int64_t memory, disk, lost;
+};
+
+/* A broker that is down reports nothing, but its disk still holds what it held at the fault. */
+static struct storage read_storage(const struct stage *stage, unsigned side,
+                                   const struct broker *broker)
+{
+    bool away = (!broker->queue->up || broker->restarting) && stage->before[side];
+    const struct look *look = away ? stage->before[side] : broker->look;
+    const struct part *queue = look_part(look, broker->queue->name);
+    int64_t queued = queue_length(look, queue), memory = look_number(look, queue, "at_risk_kill");
+    int64_t lost = broker->look->status.values[STATUS_LOST];
+    memory = away ? lost : memory;
+    memory = memory < queued ? memory : queued;
+    return (struct storage){.memory = away ? 0 : memory, .disk = queued - memory, .lost = lost};
+}
+
+static void show_storage(struct stage *stage, struct storage storage, struct ui_box *box)
+{
+    const char *memory =
+        chain_number(stage, STYLE_WARN, storage.memory, "%s in memory", "메모리에만 %s건");
+    const char *disk = chain_number(stage, STYLE_GOOD, storage.disk, "%s on disk", "디스크에 %s건");
+    bool mostly_memory = storage.memory > storage.disk;
+    box->lines[0] =
+        storage.lost ? chain_number(stage, STYLE_BAD, storage.lost, "%s lost", "%s건 유실") : NULL;
+    box->lines[1] = mostly_memory ? memory : disk;
+    box->lines[2] = storage.lost ? NULL : mostly_memory ? disk : memory;
+    box->dots.groups[0] = (struct ui_dot_group){storage.lost, STYLE_BAD};
+    box->dots.groups[1] = (struct ui_dot_group){storage.disk, STYLE_GOOD};
+    box->dots.groups[2] = (struct ui_dot_group){storage.memory, STYLE_WARN};
+    box->dots.capacity = chain_capacity(MIN_CAPACITY, storage.lost + storage.disk + storage.memory);
+}
+
+static void draw_orders(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct broker broker;
+    if (!read_broker(stage, side, &broker)) {
+        picture_parts.draw(stage, side, canvas);
+        return;
+    }
+    struct ui_node nodes[3] = {chain_client(stage, side, chain_tr(stage, "shop", "쇼핑몰")),
+                               broker_node(stage, side, &broker)};
+    struct storage storage = read_storage(stage, side, &broker);
+    struct ui_box *queue = &nodes[1].box;
+    nodes[0].drop_order = 2;
+    nodes[1].wire = chain_client_wire(stage, side);
+    if (stage->sides > 1) /* The broker needs the columns. */
+        nodes[0].box.lines[0] = nodes[0].box.short_lines[0], nodes[0].columns = 0;
+    if (broker.worker)
+        nodes[2] = worker_node(stage, side, &broker);
+    if (stage->sides > 1)
+        nodes[2].box.lines[0] = nodes[2].box.short_lines[0], nodes[2].columns = 0;
+    if (broker.worker && storage.lost && !broker.queue->stopped_ns) { /* The worker lost them. */
+        nodes[2].box.lines[0] = nodes[2].box.short_lines[0] =
+            chain_number(stage, STYLE_BAD, storage.lost, "%s lost", "%s건 유실");
+        storage.lost = 0;
+    }
+    if (stage->open) {
+        queue->lines[0] = chain_number(stage, STYLE_YOU, 0, "%s on disk", "디스크에 %s건");
+        queue->lines[1] =
+            chain_number(stage, STYLE_STRONG, broker.queued, "%s queued", "%s건 대기");
+        queue->dots.groups[0] = (struct ui_dot_group){broker.queued, STYLE_FLOW};
+        queue->dots.capacity = chain_capacity(MIN_CAPACITY, broker.queued);
+    } else {
+        show_storage(stage, storage, queue);
+    }
+    ui_chain(canvas, ui_whole(canvas), nodes, broker.worker ? 3 : 2);
+}
+
+static bool count_orders(struct stage *stage, unsigned side, struct tally *tally)
+{
+    struct broker broker;
+    if (!chain_asks_for(stage, ".acked_lost") || !read_broker(stage, side, &broker))
+        return false;
+    struct storage storage = read_storage(stage, side, &broker);
+    *tally = chain_count_loss(stage, storage.lost || broker.queue->stopped_ns > 0, storage.memory,
+                              storage.lost);
+    return true;
+}
+
+/* --- mails ------------------------------------------------------------------------------------ */
+
+static struct ui_node customers_node(struct stage *stage, const struct broker *broker)
+{
+    const struct look *look = broker->look;
+    int64_t twice = look_number(look, broker->client, "done_twice");
+    int64_t once = look_number(look, broker->client, "done") - twice;
+    enum style style = chain_is_hidden(look, broker->client, "done_twice") ? STYLE_YOU : STYLE_WARN;
+    struct ui_node node = {.box = {.title = chain_tr(stage, "customers", "고객")}, .columns = 36};
+    node.box.lines[0] = chain_number(stage, style, twice, "%s got two emails", "%s명 중복 수신");
+    node.box.short_lines[0] = chain_number(stage, style, twice, "%s got two", "%s명 중복");
+    node.box.lines[1] = chain_number(stage, STYLE_STRONG, once, "%s got one", "%s명 정상");
+    node.box.dots = (struct ui_dots){.groups = {{twice, STYLE_WARN}, {once, STYLE_GOOD}},
+                                     .unit = chain_tr(stage, " people", "명")};
+    return node;
+}
+
+static void draw_mails(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct broker broker;
+    if (!read_broker(stage, side, &broker) || !broker.worker) {
+        picture_parts.draw(stage, side, canvas);
+        return;
+    }
+    const struct look *look = broker.look;
+    struct ui_node nodes[] = {broker_node(stage, side, &broker), worker_node(stage, side, &broker),
+                              customers_node(stage, &broker)};
+    struct ui_box *queue = &nodes[0].box;
+    int64_t orders = look_number(look, broker.client, "acked");
+    int64_t repeats = broker.queued - (orders - look_number(look, broker.client, "done"));
+    /* Acks and confirms in flight make a few orders look as if they had been sent already. */
+    if (stage->open || repeats <= look_number(look, broker.queue, "unacked") +
+                                      look_number(look, broker.client, "in_flight"))
+        repeats = 0;
+    if (queue->state) {
+        queue->lines[0] = chain_tr(stage, "not available", "사용 불가");
+    } else {
+        queue->lines[0] =
+            chain_number(stage, STYLE_STRONG, broker.queued, "%s queued", "%s건 대기");
+        queue->lines[1] = stage->open ? ""
+                                      : chain_number(stage, STYLE_WARN, repeats, "%s already sent",
+                                                     "%s건은 이미 발송");
+        queue->short_lines[1] = "";
+        queue->dots.groups[0] = (struct ui_dot_group){repeats, STYLE_WARN};
+        queue->dots.groups[1] = (struct ui_dot_group){broker.queued - repeats, STYLE_FLOW};
+    }
+    queue->dots.capacity = nodes[2].box.dots.capacity =
+        chain_capacity(MIN_CAPACITY * 6 / 5, orders);
+    nodes[2].wire = chain_wire(stage, side, NULL, nodes[1].wire.state == WIRE_FLOWING);
+    ui_chain(canvas, ui_whole(canvas), nodes, 3);
+}
+
+static bool count_mails(struct stage *stage, unsigned side, struct tally *tally)
+{
+    int64_t twice = look_number(stage->looks[side], stage_user(stage, side), "done_twice");
+    *tally = (struct tally){
+        .known = true, .number = twice, .words = "", .style = twice ? STYLE_WARN : STYLE_FLOW};
+    return chain_asks_for(stage, ".done_twice");
+}
+
+const struct picture picture_orders = {
+    .name = "orders", .draw = draw_orders, .count = count_orders};
+const struct picture picture_mails = {
+    .name = "mails", .draw = draw_mails, .count = count_mails, .unit = "orders"};

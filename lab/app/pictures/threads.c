@@ -1,0 +1,196 @@
+/* Two pictures of a server's queue and thread pool.  `view: lanes` shows which limit is reached
+ * first, and `view: storm` shows the retries and the requests that the client has abandoned. */
+#include <string.h>
+
+#include "lab/app/pictures/chain.h"
+
+enum { MIN_QUEUE_CAPACITY = 10000 };
+
+static struct ui_node queue_node(struct stage *stage, unsigned side, const struct part *server)
+{
+    const struct look *look = stage->looks[side];
+    bool hidden = chain_is_hidden(look, server, "queued");
+    int64_t queued = look_number(look, server, "queued");
+    uint64_t limit = look_setting(look, server, "queue");
+    bool bounded = limit > 0 && limit < MIN_QUEUE_CAPACITY;
+    struct ui_node node = {.wire = chain_client_wire(stage, side),
+                           .box = {.title = chain_tr(stage, "queue", "대기열")},
+                           .columns = bounded ? 25 : 33};
+    node.box.lines[0] =
+        chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, queued, "%s waiting", "%s건 대기");
+    if (bounded)
+        node.box.tag = stage_print(stage, chain_tr(stage, "max %d", "최대 %d"), (int)limit);
+    if (!hidden)
+        node.box.dots = (struct ui_dots){
+            .groups = {{0, STYLE_BAD}, {queued, STYLE_WARN}},
+            .capacity = bounded ? (int64_t)limit : chain_capacity(MIN_QUEUE_CAPACITY, queued),
+            .unit = chain_tr(stage, " requests", "건")};
+    return node;
+}
+
+static struct ui_node threads_node(struct stage *stage, unsigned side, const struct part *server)
+{
+    const struct look *look = stage->looks[side];
+    bool hidden = chain_is_hidden(look, server, "threads_busy");
+    int64_t busy = look_number(look, server, "threads_busy");
+    int64_t threads = (int64_t)look_setting(look, server, "maxThreads");
+    enum style style = busy >= threads ? STYLE_WARN : STYLE_FLOW;
+    struct ui_node node = chain_node(stage, side, server, chain_tr(stage, "threads", "스레드"), 25);
+    node.wire = chain_wire(stage, side, NULL, !node.box.state && (hidden || busy > 0));
+    node.box.short_lines[0] =
+        stage_print(stage, chain_tr(stage, "%s of %s", "%s / %s"),
+                    chain_number(stage, hidden ? STYLE_YOU : style, busy, "%s", "%s"),
+                    stage_count(stage, threads));
+    node.box.lines[0] =
+        stage_print(stage, chain_tr(stage, "%s busy", "%s 사용 중"), node.box.short_lines[0]);
+    if (!hidden)
+        node.box.dots =
+            (struct ui_dots){.groups = {{0, STYLE_BAD}, {busy, style}}, .capacity = threads};
+    return node;
+}
+
+/* --- lanes ------------------------------------------------------------------------------------ */
+
+/* Returns the first second in which a watched metric reached the amount, or 0. */
+static int reached_at(const struct look *look, const struct part *part, const char *metric,
+                      int64_t amount)
+{
+    for (uint32_t i = 0; i < look->chart_count; i++) {
+        const struct chart *chart = &look->charts[i];
+        if (chart->hidden || look_part_of(look, chart->name) != part ||
+            strcmp(strchr(chart->name, '.') + 1, metric) != 0)
+            continue;
+        for (uint32_t at = chart->first; at < chart->count; at++)
+            if (chart->samples[at] >= amount && (at + 1) * chart->step_ns <= look->now_ns)
+                return (int)((at + 1) * chart->step_ns / SECOND_NS);
+    }
+    return 0;
+}
+
+static void mark_limit(struct stage *stage, struct ui_box *box, int second, const char *format)
+{
+    if (second > 0)
+        box->legend = stage_print(stage, UI_WARN("%s"), stage_print(stage, format, second));
+}
+
+static void draw_lanes(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    const struct look *look = stage->looks[side];
+    const struct part *server = chain_find(look, KIND_SERVER);
+    if (!server || !stage_user(stage, side)) {
+        picture_parts.draw(stage, side, canvas);
+        return;
+    }
+    int64_t api_ms = stage_setting(stage, side, server, "external") / (int64_t)MS_NS;
+    struct ui_node nodes[] = {
+        {.box = {.title = chain_tr(stage, "clients", "클라이언트")},
+         .columns = 20,
+         .drop_order = 1},
+        queue_node(stage, side, server),
+        threads_node(stage, side, server),
+        {.wire = chain_wire(stage, side, NULL, server->up),
+         .box = {.title = "API",
+                 .lines = {chain_number(stage, STYLE_STRONG, api_ms, "%s ms", "%s ms")}},
+         .columns = 13,
+         .drop_order = 2}};
+    nodes[0].box.lines[0] = chain_number(
+        stage, chain_is_hidden(look, server, "refused") ? STYLE_YOU : STYLE_BAD,
+        look_number(look, stage_user(stage, side), "failed"), "%s errors", "에러 %s건");
+    nodes[2].box.meter = chain_cpu(
+        stage, side, server, chain_is_hidden(look, look_part_id(look, server->machine), "cpu"));
+    int errors_at = reached_at(look, server, "refused", 1);
+    int full_at = reached_at(look, server, "queued", nodes[1].box.dots.capacity);
+    if (errors_at && (!full_at || errors_at < full_at)) /* Only a full queue rejects requests. */
+        full_at = errors_at;
+    mark_limit(stage, &nodes[0].box, errors_at, chain_tr(stage, "since %d s", "%d초부터"));
+    mark_limit(stage, &nodes[1].box, full_at, chain_tr(stage, "full at %d s", "%d초에 가득"));
+    mark_limit(stage, &nodes[2].box,
+               reached_at(look, server, "threads_busy", nodes[2].box.dots.capacity),
+               chain_tr(stage, "ran out at %d s", "%d초에 고갈"));
+    ui_chain(canvas, ui_whole(canvas), nodes, api_ms > 0 ? 4 : 3);
+}
+
+/* --- storm ------------------------------------------------------------------------------------ */
+
+/* Describes the circuit breaker, or else the rate limiter, or returns NULL. */
+static const char *client_guard(struct stage *stage, const struct look *look,
+                                const struct part *client)
+{
+    const struct figure *state = look_figure_of(look, client, "breaker_state");
+    int64_t limit = (int64_t)(look_setting(look, client, "rate_limit") / RATE_ONE);
+    if (!state || !look_setting(look, client, "breaker"))
+        return limit > 0 && look_setting(look, client, "rate_limit") % RATE_ONE == 0
+                   ? chain_number(stage, STYLE_STRONG, limit, "limit %s/s", "제한 %s/s")
+                   : NULL;
+    if (stage->open)
+        return chain_number(stage, STYLE_YOU, 0, "breaker %s", "서킷 %s");
+    if (strcmp(state->value.words, "closed") == 0)
+        return chain_tr(stage, "breaker " UI_GOOD("closed"), "서킷 " UI_GOOD("닫힘"));
+    if (strcmp(state->value.words, "open") == 0)
+        return chain_tr(stage, "breaker " UI_BAD_BOLD("open"), "서킷 " UI_BAD_BOLD("열림"));
+    return chain_tr(stage, "breaker " UI_WARN("half-open"), "서킷 " UI_WARN("반열림"));
+}
+
+static struct ui_node app_node(struct stage *stage, unsigned side, const struct part *client)
+{
+    const struct look *look = stage->looks[side];
+    bool hidden = chain_is_hidden(look, client, "retries");
+    int64_t retries = chain_rate(look, client, "retries");
+    struct ui_node node = {
+        .box = {.title = chain_tr(stage, "app", "앱")}, .columns = 25, .drop_order = 2};
+    node.box.lines[0] =
+        chain_number(stage, STYLE_STRONG, look->status.offered, "%s orders/s", "주문 %s/s");
+    if (hidden || retries >= 0)
+        node.box.lines[1] = chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, retries,
+                                         "+ %s retries/s", "+ 재시도 %s/s");
+    node.box.legend = client_guard(stage, look, client);
+    return node;
+}
+
+/* Abandoned requests are the oldest, so they come first. */
+static void show_abandoned(struct stage *stage, struct ui_box *box, int64_t abandoned)
+{
+    box->dots.groups[0].amount = abandoned;
+    box->dots.groups[1].amount -= abandoned;
+    box->lines[1] = chain_number(stage, STYLE_BAD, abandoned, "%s abandoned", "%s건 이미 포기");
+    box->short_lines[1] = "";
+}
+
+static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    const struct look *look = stage->looks[side];
+    const struct part *client = stage_user(stage, side), *server = chain_find(look, KIND_SERVER);
+    if (!client || !server || look->walls.loops) {
+        picture_parts.draw(stage, side, canvas);
+        return;
+    }
+    struct ui_node nodes[] = {app_node(stage, side, client), queue_node(stage, side, server),
+                              threads_node(stage, side, server)};
+    if (!canvas->phone) {
+        nodes[1].box.title = chain_tr(stage, "Tomcat queue", "Tomcat 대기열");
+        nodes[2].box.title = chain_tr(stage, "Tomcat threads", "Tomcat 스레드");
+    }
+    if (!stage->open) {
+        show_abandoned(stage, &nodes[1].box, look->waits.queue.queued_left);
+        show_abandoned(stage, &nodes[2].box, look->waits.queue.working_left);
+        nodes[2].box.legend =
+            chain_number(stage, STYLE_GOOD, look->status.values[STATUS_THROUGHPUT], "goodput %s/s",
+                         "유효 처리량 %s/s");
+    }
+    if (canvas->rows < 5) /* The abandoned requests matter more than a single row of dots. */
+        nodes[1].box.dots.capacity = nodes[2].box.dots.capacity = 0;
+    nodes[2].drop_order = 1;
+    ui_chain(canvas, ui_whole(canvas), nodes, 3);
+}
+
+static bool count_storm(struct stage *stage, unsigned side, struct tally *tally)
+{
+    if (!chain_count_since(stage, side, tally))
+        return false;
+    tally->style = tally->number ? STYLE_BAD : STYLE_FLOW;
+    return true;
+}
+
+const struct picture picture_lanes = {.name = "lanes", .draw = draw_lanes};
+const struct picture picture_storm = {
+    .name = "storm", .draw = draw_storm, .count = count_storm, .unit = "orders"};
