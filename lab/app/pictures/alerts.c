@@ -116,7 +116,7 @@ static void draw_resolved(struct stage *stage, unsigned side, struct canvas *can
 {
     struct monitoring monitoring;
     if (!read_monitoring(stage, side, &monitoring)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct ui_node nodes[] = {target_node(stage, side, &monitoring),
@@ -146,11 +146,11 @@ static struct ui_node delay_node(struct stage *stage, unsigned side, const uint6
                                  int delay)
 {
     static const struct words titles[DELAYS] = {
-        {"scrape", "수집"}, {"rule", "평가"}, {"for", "for"}, {"group_wait", "group_wait"}};
-    static const struct words purposes[DELAYS] = {{"has to fail", "실패 확인"},
-                                                  {"is evaluated", "규칙 평가"},
-                                                  {"stays pending", "pending 유지"},
-                                                  {"batches alerts", "알림 묶기"}};
+        {{"scrape", "수집"}}, {{"rule", "평가"}}, {{"for", "for"}}, {{"group_wait", "group_wait"}}};
+    static const struct words purposes[DELAYS] = {{{"has to fail", "실패 확인"}},
+                                                  {{"is evaluated", "규칙 평가"}},
+                                                  {{"stays pending", "pending 유지"}},
+                                                  {{"batches alerts", "알림 묶기"}}};
     uint64_t now_ns = stage->looks[side]->now_ns;
     bool begun = start_ns[delay] <= now_ns, over = start_ns[delay + 1] <= now_ns;
     struct ui_node node = {.wire = chain_wire(stage, side, NULL, false),

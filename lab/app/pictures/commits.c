@@ -53,7 +53,7 @@ static void draw_commits(struct stage *stage, unsigned side, struct canvas *canv
     const struct look *look = stage->looks[side];
     const struct part *database = database_next(look, NULL), *client = stage_user(stage, side);
     if (!database || !client) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct writes writes = stage_writes(stage, side);
@@ -210,7 +210,7 @@ static void draw_semi_sync(struct stage *stage, unsigned side, struct canvas *ca
 {
     struct replication pair;
     if (!read_replication(stage, side, &pair)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct ui_node nodes[] = {chain_client(stage, side, chain_tr(stage, "app", "앱")),

@@ -104,7 +104,7 @@ static void draw_orders(struct stage *stage, unsigned side, struct canvas *canva
 {
     struct broker broker;
     if (!read_broker(stage, side, &broker)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct ui_node nodes[3] = {chain_client(stage, side, chain_tr(stage, "shop", "쇼핑몰")),
@@ -168,7 +168,7 @@ static void draw_mails(struct stage *stage, unsigned side, struct canvas *canvas
 {
     struct broker broker;
     if (!read_broker(stage, side, &broker) || !broker.worker) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     const struct look *look = broker.look;

@@ -129,7 +129,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     struct group group;
     if (!read_group(stage, side, &group) || canvas->rows < group.count + 2) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     int rows = ui_min(canvas->rows / group.count, BOX_ROWS + 1);

@@ -118,7 +118,7 @@ static void draw_refill(struct stage *stage, unsigned side, struct canvas *canva
 {
     struct shop shop;
     if (!read_shop(stage, side, &shop) || !shop.cache) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct ui_node nodes[] = {chain_node(stage, side, shop.cache, "Redis", 29),
@@ -146,7 +146,7 @@ static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
     struct shop shop;
     struct value peak;
     if (!read_shop(stage, side, &shop)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     bool hot_key = shop.cache && look_setting(shop.look, shop.server, "calls_keys") == 1;
@@ -169,6 +169,19 @@ static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
         nodes[2].box.legend =
             chain_number(stage, STYLE_STRONG, peak.number, "peak %s", "최대 %s개");
     ui_chain(canvas, ui_whole(canvas), nodes + !hot_key, 3 + hot_key - (stage->sides > 1));
+}
+
+/* The mean is kept in thousandths. */
+static bool count_pool(struct stage *stage, unsigned side, struct tally *tally)
+{
+    const struct look *look = stage->looks[side];
+    if (!chain_asks_for(stage, ".pool_active_mean"))
+        return chain_count_since(stage, side, tally);
+    int64_t mean = look_number(look, chain_find(look, KIND_SERVER), "pool_active_mean");
+    *tally = (struct tally){.known = true,
+                            .number = (mean + (int64_t)FACTOR_ONE / 2) / (int64_t)FACTOR_ONE,
+                            .words = ""};
+    return true;
 }
 
 /* --- locks ------------------------------------------------------------------------------------ */
@@ -285,8 +298,6 @@ static bool count_locks(struct stage *stage, unsigned side, struct tally *tally)
 }
 
 const struct picture picture_refill = {
-    .name = "refill", .draw = draw_refill, .count = chain_count_since, .unit = "writes"};
-const struct picture picture_pool = {
-    .name = "pool", .draw = draw_pool, .count = chain_count_since, .unit = "writes"};
-const struct picture picture_locks = {
-    .name = "locks", .draw = draw_locks, .count = count_locks, .unit = "writes"};
+    .name = "refill", .draw = draw_refill, .count = chain_count_since};
+const struct picture picture_pool = {.name = "pool", .draw = draw_pool, .count = count_pool};
+const struct picture picture_locks = {.name = "locks", .draw = draw_locks, .count = count_locks};

@@ -78,7 +78,7 @@ static void draw_lanes(struct stage *stage, unsigned side, struct canvas *canvas
     const struct look *look = stage->looks[side];
     const struct part *server = chain_find(look, KIND_SERVER);
     if (!server || !stage_user(stage, side)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     int64_t api_ms = stage_setting(stage, side, server, "external") / (int64_t)MS_NS;
@@ -161,7 +161,7 @@ static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas
     const struct look *look = stage->looks[side];
     const struct part *client = stage_user(stage, side), *server = chain_find(look, KIND_SERVER);
     if (!client || !server || look->walls.loops) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct ui_node nodes[] = {app_node(stage, side, client), queue_node(stage, side, server),
