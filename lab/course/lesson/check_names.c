@@ -173,13 +173,14 @@ static void block_check(struct check *check, struct panel *panel, const struct s
                         unsigned step, uint32_t at)
 {
     const struct block *block = &check_text(check)->blocks[step][at];
-    const char *last = strrchr(block->words, ' ');
+    const char *last = strrchr(block->words, ' '), *price = last ? last + 1 : block->words;
     bool adds = strncmp(block->words, "add ", 4) == 0 || strncmp(block->words, "link ", 5) == 0 ||
                 strncmp(block->words, "set ", 4) == 0 || strncmp(block->words, "alert ", 6) == 0;
     if (block->kind == BLOCK_COMMAND && !(adds && acts_after_others(check, panel, scene, step, at)))
         line_check(check, scene, block->line, block->words);
-    else if (block->kind == BLOCK_PRICE)
-        check_metric(check, scene->told, block->line, last ? last + 1 : block->words);
+    else if (block->kind == BLOCK_PRICE && /* A price may also be a setting, such as the cores. */
+             lesson_place(scene->told, price, &(struct value){0}) == TOLD_NONE)
+        check_metric(check, scene->told, block->line, price);
 }
 
 /* Checks `own`: its settings exist in the act's world, and there is a metric to count. */

@@ -107,6 +107,8 @@ static int64_t scale_of(const struct question *question, uint32_t unit)
     int64_t scale;
     if (unit == UNIT_RATE)
         return (int64_t)RATE_ONE;
+    if (unit == UNIT_FACTOR)
+        return (int64_t)FACTOR_ONE;
     if (unit == UNIT_REDIS || unit == UNIT_JVM)
         unit = UNIT_SIZE;
     return lesson_unit(question, &scale) == (enum unit)unit ? scale : 1;
