@@ -1,73 +1,40 @@
-/* The embedded picture: title and clock, the picture, the vitals. */
-#include <string.h>
-
+/* The embedded picture: the title and the clock, the picture, and the status bar. */
 #include "lab/app/drive.h"
 #include "lab/app/guide.h"
-#include "lab/app/update.h"
+#include "lab/app/pictures/picture.h"
+#include "lab/app/view/status_bar.h"
 #include "lab/screens/embed/screen.h"
-#include "lab/app/view/draw.h"
-#include "lab/app/view/title.h"
-#include "lab/app/view/vitals.h"
+#include "lab/tui/ui/controls.h"
 
-static void picture_draw(struct canvas *canvas, const void *what)
-{
-    struct stage *stage = *(struct stage *const *)what;
-    if (stage->picture->whole)
-        stage->picture->draw(stage, 0, canvas);
-    else
-        form_halves(stage, canvas, true, stage->picture->draw);
-}
+enum { MAX_PICTURE_ROWS = 10, ROOMY_ROWS = 15 };
 
-/* In a narrow frame the title needs the room of the last fault. */
-static const char *short_clock(struct stage *stage)
+static void draw_title(const struct model *model, struct canvas *canvas, struct rect body)
 {
-    const struct model *model = stage->model;
-    char words[64];
-    struct text text = TEXT(words);
-    text_clear(&text);
-    clock_add(&text, model->look.now_ns, drive_speed(&model->drive) < 200 ? 3 : 1);
-    if (!model->drive.playing)
-        return stage_print(stage, "%s  %s", stage_say(stage, WORD_PAUSED), words);
-    text_add(&text, "   ");
-    draw_speed_add(&text, drive_speed(&model->drive));
-    return stage_print(stage, "%s", words);
-}
-
-static void head_draw(struct canvas *canvas, const void *what)
-{
-    struct stage *stage = *(struct stage *const *)what;
-    const struct model *model = stage->model;
     const struct embed *embed = embed_of(model);
-    const struct form form = {
-        .title = embed->lesson ? model->home.lessons[embed->lesson - 1]->text[model->language].title
-                               : model->look.title,
-        .clock = canvas->columns < COLUMNS_NEEDED ? short_clock(stage) : NULL,
-        .step = "",
-        .leads = true};
-    title_draw(stage, &form, canvas);
-}
-
-/* Each is whole, or left out: the last ones first. */
-static void vitals_draw(struct canvas *canvas, const void *what)
-{
-    struct fact facts[FACTS_MOST];
-    int width = -2;
-    memcpy(facts, what, sizeof facts);
-    for (int i = 0; i < FACTS_MOST; i++) {
-        width += canvas_width(facts[i].label) + canvas_width(facts[i].value.words) + 4;
-        if (i && width > canvas->columns)
-            facts[i] = (struct fact){.label = "", .value = {"", STYLE_PLAIN}};
+    const char *title = embed->lesson
+                            ? model->home.lessons[embed->lesson - 1]->text[model->language].title
+                            : model->look.title;
+    uint64_t speed = drive_speed(&model->drive);
+    char time[32], clock[96];
+    struct text text = TEXT(clock);
+    ui_format_time(time, sizeof time, model->look.now_ns, model->language);
+    text_printf(&text, UI_STRONG("%s %s") "  ", model->drive.playing ? "▶" : "■", time);
+    if (model->drive.playing) {
+        text_add_decimal(&text, (int64_t)speed, 3);
+        text_add(&text, "×");
+    } else {
+        text_add(&text, tr(model->language, "paused", "멈춤"));
     }
-    facts_draw(canvas, facts);
+    int end = ui_right(canvas, 0, body.column + body.columns, STYLE_MUTED, clock);
+    ui_text_ellipsis(canvas, 0, body.column, end - 2, STYLE_STRONG, title);
 }
 
 void view_embed(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* large, and drawing is one at a time */
-    struct stage *const drawn = &stage;
-    struct fact facts[FACTS_MOST];
+    static struct stage stage; /* It is too large for the stack. */
+    struct canvas part;
     if (!model->session || session_state(model->session) == SESSION_FAILED) {
-        text_draw(canvas, &(struct phrase){model->message, STYLE_RISK});
+        ui_paragraph(canvas, ui_whole(canvas), 0, STYLE_WARN, model->message);
         return;
     }
     if (model->guide) {
@@ -76,16 +43,22 @@ void view_embed(const struct model *model, struct canvas *canvas)
         stage_take(&stage, model);
         stage_take_twins(&stage);
     }
-    vitals_take(&stage, facts);
-    enum { ALL, HEAD, BODY, LEFT, INSIDE, PICTURE, VITALS, RIGHT, BOXES };
-    const struct box boxes[BOXES] = {
-        [HEAD] = {ALL, .rows = {1 + (canvas->rows > 14), 0, 0}, .draw = head_draw, .what = &drawn},
-        [BODY] = {ALL, .across = true, .rows = {2, 0, 1}},
-        [LEFT] = {BODY, .columns = {MARGIN, 0, 0}},
-        [INSIDE] = {BODY, .columns = {1, 0, 1}},
-        [PICTURE] = {INSIDE, .rows = {1, 0, 1}, .draw = picture_draw, .what = &drawn},
-        [VITALS] = {INSIDE, .rows = {1, 0, 0}, .draw = vitals_draw, .what = facts},
-        [RIGHT] = {BODY, .columns = {MARGIN, 0, 0}},
-    };
-    boxes_draw(boxes, BOXES, canvas);
+    int top = 1 + (canvas->rows >= ROOMY_ROWS), bar_rows = canvas->large ? 5 : 2;
+    struct rect body = {top, 1, canvas->rows - top - bar_rows, canvas->columns - 2};
+    struct rect picture = body;
+    draw_title(model, canvas, body);
+    if (top > 1)
+        ui_rule(canvas, 1, body.column, body.columns);
+    if (model->guide) { /* A lesson's picture is designed for the size that it has in the lesson. */
+        picture.rows = ui_min(body.rows, MAX_PICTURE_ROWS);
+        picture.row += (body.rows - picture.rows) / 2;
+    }
+    if (ui_part_begin(&part, canvas, picture)) {
+        picture_draw_stage(&stage, &part);
+        ui_part_end(&part, canvas, picture);
+    }
+    const struct status_bar bar = status_bar_of(&stage);
+    if (body.rows > 0)
+        status_bar_draw(canvas, (struct rect){top + body.rows, body.column, bar_rows, body.columns},
+                        &bar);
 }

@@ -344,7 +344,7 @@ static void an_ascii_canvas_has_no_sign_of_doubtful_width(void **state)
     struct canvas *canvas = *state;
     canvas->ascii = true;
     canvas_write(canvas, 0, 0, 0, STYLE_PLAIN, "─│┌┐└┘├┬┼▀▄█▓░ 가é●→");
-    assert_row(canvas, 0, "-|+++++++###=: 가?o?");
+    assert_row(canvas, 0, "-|+++++++###=: 가?o>");
     canvas_write(canvas, 5, 0, 0, STYLE_PLAIN,
                  "█▒░x· ▁▂▃▄▅▆▇█ 3×4"); /* each amount is another one */
     assert_row(canvas, 5, "#=:x. ___##### 3x4");
