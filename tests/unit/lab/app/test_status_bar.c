@@ -1,0 +1,153 @@
+/* The status bar at every size, read from the grid. */
+#include "tests/unit/fixtures/status_fixture.h"
+
+#include "lab/app/view/page.h"
+#include "lab/app/view/status_bar.h"
+
+static char screen[65536];
+static struct sampled healthy, broken;
+
+static int open_worlds(void **state)
+{
+    (void)state;
+    sampled_do(&healthy, REDIS_ORDERS " arrival=constant");
+    sampled_until(&healthy, 14000);
+    sampled_do(&broken, REDIS_ORDERS " arrival=constant");
+    sampled_until(&broken, 12000);
+    sampled_do(&broken, "power-cut b");
+    sampled_until(&broken, 14000);
+    return 0;
+}
+
+static int close_worlds(void **state)
+{
+    (void)state;
+    sampled_close(&healthy);
+    sampled_close(&broken);
+    return 0;
+}
+
+static struct status_bar bar_of(const struct sampled *first, const struct sampled *second)
+{
+    struct status_bar bar = {.cases = {{&first->status, &first->history, "Power cut"}}, .case_count = 1, .lost_unit = "orders"};
+    if (second)
+        bar.cases[bar.case_count++] = (struct status_case){&second->status, &second->history, "No fault"};
+    return bar;
+}
+
+/* Leaves the text in `screen`, and fails if anything is cut or lies outside the bar's rows. */
+static void draw(const struct status_bar *bar, int columns, int rows)
+{
+    struct canvas canvas;
+    assert_true(canvas_init(&canvas, rows, columns));
+    struct rect area = page_body(&canvas, true);
+    area.row += area.rows - status_bar_rows(&canvas);
+    area.rows = status_bar_rows(&canvas);
+    status_bar_draw(&canvas, area, bar);
+    screen[0] = 0;
+    for (int row = 0; row < rows; row++) {
+        char line[2048];
+        canvas_row(&canvas, row, line, sizeof line);
+        assert_true(!line[0] || (row >= area.row && row < area.row + area.rows));
+        if (line[0])
+            strcat(strcat(screen, line), "\n");
+    }
+    for (int i = 0; i < rows * columns; i++)
+        if (canvas.cells[i].flaw)
+            fail_msg("cut at %dx%d, row %d:\n%s", columns, rows, i / columns, screen);
+    canvas_release(&canvas);
+}
+
+static void assert_shows(const char *words, bool shown)
+{
+    if ((strstr(screen, words) != NULL) != shown)
+        fail_msg("%s: %s\n%s", shown ? "missing" : "shown", words, screen);
+}
+
+static void every_size_shows_the_same_values(void **state)
+{
+    (void)state;
+    static const int sizes[][2] = {{80, 23}, {100, 30}, {120, 40}, {160, 50}, {200, 60}};
+    char lost[40];
+    snprintf(lost, sizeof lost, "%s orders", GROUPED((uint64_t)plain_metric(broken.world, "orders.acked")));
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        struct status_bar bar = bar_of(&broken, NULL);
+        draw(&bar, sizes[i][0], sizes[i][1]);
+        assert_shows(lost, true);
+        assert_shows("no response", true);
+        assert_shows("0 of 1,000/s", true);
+        assert_shows("0% Redis CPU", true);
+        assert_shows("▁▇", sizes[i][0] >= 120 && sizes[i][1] < 56);
+        assert_shows("Status over time", sizes[i][1] >= 56);
+        bar = bar_of(&healthy, NULL);
+        draw(&bar, sizes[i][0], sizes[i][1]);
+        assert_shows("0 requests", true);
+        assert_shows("1,000 of 1,000/s", true);
+    }
+}
+
+static void a_phone_shows_the_two_fields_that_got_worse(void **state)
+{
+    (void)state;
+    struct status_bar bar = bar_of(&broken, NULL);
+    draw(&bar, 40, 33);
+    assert_shows("LOST                FAILED\n", true);
+    bar = bar_of(&healthy, NULL);
+    draw(&bar, 40, 33);
+    assert_shows("THROUGHPUT          LATENCY p99\n", true);
+}
+
+static void a_hidden_field_has_no_number_and_no_history(void **state)
+{
+    (void)state;
+    struct sampled guessing = broken;
+    struct status_bar bar = bar_of(&guessing, NULL);
+    for (int i = 0; i < STATUS_FIELDS; i++)
+        guessing.status.hidden[i] = true;
+    for (int rows = 40; rows <= 60; rows += 20) {
+        draw(&bar, 120, rows);
+        assert_shows("? shown later", true);
+        assert_null(strpbrk(screen, "012345678"));
+        assert_shows("▁", false);
+    }
+}
+
+static void a_small_excess_shows_as_equal(void **state)
+{
+    (void)state;
+    struct sampled run = healthy;
+    struct status_bar bar = bar_of(&run, NULL);
+    run.status.offered = 985;
+    draw(&bar, 120, 40);
+    assert_shows("1,000 of 1,000/s", true);
+    run.status.offered = 100;
+    draw(&bar, 120, 40);
+    assert_shows("1,000/s, 100 new", true);
+}
+
+static void two_cases_are_both_shown_and_nothing_is_cut(void **state)
+{
+    (void)state;
+    struct status_bar bar = bar_of(&broken, &healthy);
+    draw(&bar, 80, 24);
+    assert_shows("0 │ 1,000", true);
+    draw(&bar, 120, 40);
+    assert_shows("No fault    0 orders", true);
+    for (int columns = 40; columns <= 200; columns += 4)
+        for (int i = 0; i < 12; i++) {
+            bar.language = i % 2 ? LANGUAGE_KO : LANGUAGE_EN;
+            bar.case_count = 1u + (i % 4 >= 2);
+            draw(&bar, columns, (int[]){33, 40, 57}[i / 4]);
+        }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_size_shows_the_same_values),
+        cmocka_unit_test(a_phone_shows_the_two_fields_that_got_worse),
+        cmocka_unit_test(a_hidden_field_has_no_number_and_no_history),
+        cmocka_unit_test(a_small_excess_shows_as_equal),
+        cmocka_unit_test(two_cases_are_both_shown_and_nothing_is_cut)};
+    return cmocka_run_group_tests(tests, open_worlds, close_worlds);
+}

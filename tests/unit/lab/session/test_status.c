@@ -1,0 +1,200 @@
+/* The definitions of the status fields, against worlds whose answers are known. */
+#include "tests/unit/fixtures/status_fixture.h"
+
+static void assert_busiest(const struct sampled *run, const char *owner, enum resource_type type, int64_t min, int64_t max)
+{
+    assert_string_equal(run->status.owner, owner);
+    assert_int_equal(run->status.resource, type);
+    assert_in_range(run->status.values[STATUS_CAPACITY], min, max);
+}
+
+static void a_power_cut_loses_every_acknowledged_write(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    sampled_do(&run, REDIS_ORDERS);
+    const int64_t *values = sampled_until(&run, 3300);
+    assert_int_equal(values[STATUS_LOST] + values[STATUS_FAILURES], 0);
+    assert_int_equal(values[STATUS_THROUGHPUT], plain_metric(run.world, "orders.throughput"));
+    assert_int_equal(values[STATUS_LATENCY], plain_metric(run.world, "orders.last_latency_p99"));
+    assert_true(llabs(run.status.offered - values[STATUS_THROUGHPUT]) <= 4);
+    assert_busiest(&run, "Redis", RESOURCE_CPU, 0, 3);
+    sampled_do(&run, "power-cut b");
+    sampled_until(&run, 5300);
+    int64_t acked = plain_metric(run.world, "orders.acked");
+    assert_int_equal(values[STATUS_LOST], acked);
+    assert_int_equal(values[STATUS_FAILURES], plain_metric(run.world, "orders.timed_out"));
+    assert_int_equal(run.status.response, STATUS_NO_RESPONSE);
+    assert_int_equal(values[STATUS_THROUGHPUT], 0);
+    assert_in_range(run.status.offered, 900, 1100);
+    sampled_do(&run, "power-on b");
+    for (uint64_t ms = 5400; ms <= 9000; ms += 100)
+        assert_int_equal(sampled_until(&run, ms)[STATUS_LOST], acked);
+    assert_int_equal(plain_metric(run.world, "orders.acked_lost"), acked);
+    assert_int_equal(status_worst_moment(&run.history, 3300 * MS_NS), 3500 * MS_NS);
+    sampled_close(&run);
+}
+
+static void failed_requests_are_not_lost_and_retries_are_not_offered(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    sampled_do(&run, "add server web on b; add client users on a to=web op=http rate=100/s "
+                     "arrival=constant retry=3 retry_delay=10ms");
+    sampled_until(&run, 2000);
+    sampled_do(&run, "kill web");
+    const int64_t *values = sampled_until(&run, 5200);
+    assert_true(plain_metric(run.world, "users.retries") > 900);
+    assert_int_equal(run.status.offered, 100);
+    assert_int_equal(run.status.response, STATUS_ONLY_ERRORS);
+    assert_in_range(values[STATUS_FAILURES], 310, 321);
+    assert_int_equal(values[STATUS_LOST], 0);
+    sampled_close(&run);
+}
+
+/* The slow client has 0.5% of the requests at first, and then 5%. */
+static void the_p99_is_that_of_all_requests_together(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    sampled_do(&run, "add server fast on b; add server slow on c external=300ms;"
+                     "add client many on a to=fast op=http rate=995/s arrival=constant connections=50;"
+                     "add client few on a to=slow op=http rate=5/s arrival=constant connections=50");
+    assert_in_range(sampled_until(&run, 3000)[STATUS_LATENCY], 1, 20 * MS_NS);
+    sampled_do(&run, "set few rate=50/s");
+    assert_in_range(sampled_until(&run, 6000)[STATUS_LATENCY], 300 * MS_NS, 320 * MS_NS);
+    sampled_close(&run);
+}
+
+static void a_single_request_is_waiting_then_answered_then_over(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    sampled_do(&run, "add server web on b external=700ms; add client one on a to=web op=http count=1 rate=max");
+    sampled_until(&run, 600);
+    assert_int_equal(run.status.response, STATUS_WAITING);
+    assert_in_range(sampled_until(&run, 1000)[STATUS_LATENCY], 700 * MS_NS, 720 * MS_NS);
+    sampled_until(&run, 3000);
+    assert_int_equal(run.status.response, STATUS_IDLE);
+    sampled_close(&run);
+}
+
+static void a_blocked_pool_wins_over_the_threads_that_wait_for_it(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    sampled_do(&run, SHOP "rate=100/s arrival=constant");
+    sampled_until(&run, 2000);
+    sampled_do(&run, "long-transaction db for 6s");
+    sampled_until(&run, 3000);
+    sampled_do(&run, "alter-table db takes=10ms");
+    for (int64_t ms = 4100; ms < 8000; ms += 300) {
+        sampled_until(&run, (uint64_t)ms);
+        assert_int_equal(run.status.down_ns, (ms - 3000) * (int64_t)MS_NS);
+    }
+    assert_int_equal(plain_metric(run.world, "shop.threads_busy"), 200);
+    assert_busiest(&run, "shop", RESOURCE_POOL, 100, 100);
+    assert_int_equal(run.status.values[STATUS_FAILURES], 0);
+    sampled_until(&run, 12000);
+    assert_int_equal(run.status.down_ns, plain_metric(run.world, "world.dark"));
+    assert_int_equal(status_worst_moment(&run.history, 3 * SECOND_NS), 8 * SECOND_NS);
+    sampled_close(&run);
+}
+
+/* Each world is loaded to a known share of one resource. */
+static void capacity_is_the_utilization_of_the_busiest_resource(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *commands, *owner;
+        enum resource_type type;
+        int64_t min, max;
+    } worlds[] = {
+        {"set b cores=2; add server web on b service=10ms; add client users on a to=web op=http "
+         "rate=120/s arrival=constant connections=20", "web", RESOURCE_CPU, 58, 66},
+        {"add server web on b maxThreads=100 external=500ms; add client users on a to=web op=http "
+         "rate=100/s arrival=constant connections=100", "web", RESOURCE_THREADS, 49, 52},
+        {"add server web on b maxConnections=50; add client crowd on a to=web op=ws connections=40",
+         "web", RESOURCE_CONNECTIONS, 80, 80},
+        {"add rabbitmq jobs on b; add worker mail on c from=jobs threads=1 work=20ms;"
+         "add client orders on a to=jobs op=publish rate=30/s arrival=constant", "mail", RESOURCE_WORKERS, 57, 63},
+        {"add store cache on b; set a~b bandwidth=10Mbit; add client orders on a to=cache "
+         "value=5000 rate=100/s arrival=constant", "a~b", RESOURCE_LINK, 39, 45},
+        /* The log keeps the disk busy all the time, far below the limit. */
+        {"add store cache on b appendonly=yes appendfsync=always; add client orders on a to=cache "
+         "rate=2000/s connections=50", "Redis", RESOURCE_CPU, 0, 20},
+    };
+    for (size_t i = 0; i < sizeof worlds / sizeof *worlds; i++) {
+        struct sampled run = {0};
+        sampled_do(&run, worlds[i].commands);
+        sampled_until(&run, 4200);
+        assert_busiest(&run, worlds[i].owner, worlds[i].type, worlds[i].min, worlds[i].max);
+        sampled_close(&run);
+    }
+}
+
+/* Little's law: 200 requests/s that hold a connection for a little over 10 ms. */
+static void the_mean_of_a_pool_is_rate_times_hold_time(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    sampled_do(&run, SHOP "rate=200/s");
+    sampled_until(&run, 12000);
+    assert_in_range(plain_metric(run.world, "shop.pool_active_mean"), 1950, 2400);
+    sampled_do(&run, "kill shop");
+    sampled_until(&run, 23000);
+    assert_int_equal(plain_metric(run.world, "shop.pool_active_mean"), 0);
+    sampled_close(&run);
+}
+
+static bool is_named(void *user, const char *metric)
+{
+    return strcmp(user, metric) == 0;
+}
+
+static void a_hidden_metric_hides_only_the_field_that_reveals_it(void **state)
+{
+    (void)state;
+    static char metrics[STATUS_FIELDS][32] = {"users.acked_lost", "users.timed_out", "users.latency_max", "users.throughput", "shop.pool_active"};
+    struct sampled run = {0};
+    sampled_do(&run, SHOP "rate=10/s");
+    sampled_until(&run, 1000);
+    for (unsigned i = 0; i < STATUS_FIELDS; i++) {
+        status_hide(&run.status, run.world, is_named, metrics[i]);
+        for (unsigned field = 0; field < STATUS_FIELDS; field++)
+            assert_int_equal(run.status.hidden[field], field == i);
+    }
+    sampled_close(&run);
+}
+
+static void the_history_is_bounded_and_can_be_rewound(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    struct status_history copy = {0};
+    sampled_do(&run, "add store cache on b");
+    sampled_until(&run, 2500000);
+    assert_in_range(run.history.count, 2048, 4096);
+    assert_int_equal(run.history.samples[0].now_ns, SECOND_NS / 2);
+    status_history_copy(&copy, &run.history);
+    status_history_rewind(&run.history, 2400200 * MS_NS);
+    assert_int_equal(run.history.samples[run.history.count - 1].now_ns, 2400 * SECOND_NS);
+    assert_int_equal(copy.count, run.history.count + 200);
+    status_history_free(&copy);
+    sampled_close(&run);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_power_cut_loses_every_acknowledged_write),
+        cmocka_unit_test(failed_requests_are_not_lost_and_retries_are_not_offered),
+        cmocka_unit_test(the_p99_is_that_of_all_requests_together),
+        cmocka_unit_test(a_single_request_is_waiting_then_answered_then_over),
+        cmocka_unit_test(a_blocked_pool_wins_over_the_threads_that_wait_for_it),
+        cmocka_unit_test(capacity_is_the_utilization_of_the_busiest_resource),
+        cmocka_unit_test(the_mean_of_a_pool_is_rate_times_hold_time),
+        cmocka_unit_test(a_hidden_metric_hides_only_the_field_that_reveals_it),
+        cmocka_unit_test(the_history_is_bounded_and_can_be_rewound)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,37 @@
+/* The size of a scraped page decides packets, and so results.  It must not follow the metrics. */
+#include "tests/unit/fixtures/store_fixture.h"
+
+#include "sim/monitor/exporter.h"
+
+struct scraped {
+    uint32_t values;
+    int64_t bytes;
+};
+
+static struct scraped scrape(const char *store_parameters)
+{
+    struct exported values[EXPORTED_MOST];
+    struct world *world = store_world(store_parameters);
+    plain_say(world, "machine ops");
+    plain_say(world, "add monitor prom on ops");
+    run_more_ms(world, 40000);
+    struct scraped scraped = {exporter_values(world, component_find(world, "cache"), values),
+                              plain_metric(world, "ops.network_receive_bytes")};
+    plain_close(world);
+    return scraped;
+}
+
+static void more_metrics_do_not_make_the_page_larger(void **state)
+{
+    (void)state;
+    struct scraped plain = scrape(""), with_restarts = scrape("restart=always");
+    assert_true(with_restarts.values > plain.values);
+    assert_true(plain.bytes > 2 * EXPORTER_PAGE_BYTES);
+    assert_int_equal(with_restarts.bytes, plain.bytes);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(more_metrics_do_not_make_the_page_larger)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
