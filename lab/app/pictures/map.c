@@ -230,8 +230,11 @@ static void wires_draw(struct layout *layout, const struct tier *left, const str
     static const int rank[] = {[WIRE_NONE] = 0,    [WIRE_UNUSED] = 1,  [WIRE_STILL] = 2,
                                [WIRE_FAILING] = 3, [WIRE_WAITING] = 4, [WIRE_FLOWING] = 5};
     const struct look *look = layout->look;
-    int column = left->column + left->columns, columns = right->column - column,
-        turn = (columns - 1) / 3;
+    int column = left->column + left->columns, columns = right->column - column;
+    if (!layout->framed &&
+        columns >= MIN_WIRE + 2) /* A name needs a space that a border does not. */
+        column++, columns -= 2;
+    int turn = (columns - 1) / 3;
     uint8_t *cells = calloc((size_t)layout->canvas->rows, (size_t)columns);
     for (int pass = 0; cells && pass < 2; pass++) {
         for (const struct map_node *to = right->nodes; to < right->nodes + right->count; to++) {
@@ -253,6 +256,11 @@ static void wires_draw(struct layout *layout, const struct tier *left, const str
         if (pass == 0)
             cells_draw(layout->canvas, cells, column, columns);
     }
+    for (const struct map_node *from = left->nodes; cells && from < left->nodes + left->count;
+         from++)
+        if (from->box.state && cells[from->wire_row * columns] &&
+            (layout->framed || left->count == 1))
+            ui_repeat(layout->canvas, from->wire_row, column, turn, STYLE_LINE, "╌");
     free(cells);
 }
 
@@ -261,7 +269,7 @@ static bool layout_choose(struct layout *layout)
 {
     bool has_clients = layout->count > 1 && part_is_user(layout->tiers[0].nodes->part) &&
                        !layout->tiers[0].nodes->candidate;
-    for (int attempt = layout->canvas->rows < 3 ? 2 : 0; attempt < 4; attempt++) {
+    for (int attempt = layout->canvas->rows < 4 ? 2 : 0; attempt < 4; attempt++) {
         layout->framed = attempt < 2;
         layout->first = attempt % 2 && has_clients;
         if (columns_share(layout))

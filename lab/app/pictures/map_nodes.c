@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "lab/tui/ui/chart.h"
+
 #define NO_TIER (-1)
 
 /* A line of a box.  One that is not STYLE_STRONG appears only when its metric is not 0. */
@@ -150,8 +152,16 @@ static void box_take(struct map_node *node, struct map_nodes *nodes, struct stag
         box->title = stage_print(stage, "%s %s", marks->marked >> i & 1 ? "■" : "○", part->name);
         box->border = marks->marked >> i & 1 ? STYLE_YOU : box->border;
     }
-    if (box->state)
+    if (box->state) {
+        char time[32];
+        ui_format_time(time, sizeof time,
+                       (look->now_ns - part->stopped_ns) / (100 * MS_NS) * (100 * MS_NS),
+                       stage->model->language);
+        line_add(box,
+                 stage_print(stage, tr(stage->model->language, "down for %s", "%s째 중단"), time),
+                 NULL);
         return;
+    }
     relations_add(node, nodes, stage, look, true);
     backends_add(box, stage, side, part);
     if (master && master->known)

@@ -29,9 +29,12 @@ static int close_worlds(void **state)
 
 static struct status_bar bar_of(const struct sampled *first, const struct sampled *second)
 {
-    struct status_bar bar = {.cases = {{&first->status, &first->history, "Power cut"}}, .case_count = 1, .lost_unit = "orders"};
+    struct status_bar bar = {.cases = {{&first->status, &first->history, "Power cut"}},
+                             .case_count = 1,
+                             .lost_unit = "orders"};
     if (second)
-        bar.cases[bar.case_count++] = (struct status_case){&second->status, &second->history, "No fault"};
+        bar.cases[bar.case_count++] =
+            (struct status_case){&second->status, &second->history, "No fault"};
     return bar;
 }
 
@@ -69,7 +72,8 @@ static void every_size_shows_the_same_values(void **state)
     (void)state;
     static const int sizes[][2] = {{80, 23}, {100, 30}, {120, 40}, {160, 50}, {200, 60}};
     char lost[40];
-    snprintf(lost, sizeof lost, "%s orders", GROUPED((uint64_t)plain_metric(broken.world, "orders.acked")));
+    snprintf(lost, sizeof lost, "%s orders",
+             GROUPED((uint64_t)plain_metric(broken.world, "orders.acked")));
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         struct status_bar bar = bar_of(&broken, NULL);
         draw(&bar, sizes[i][0], sizes[i][1]);

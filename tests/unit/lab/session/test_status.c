@@ -1,7 +1,8 @@
 /* The definitions of the status fields, against worlds whose answers are known. */
 #include "tests/unit/fixtures/status_fixture.h"
 
-static void assert_busiest(const struct sampled *run, const char *owner, enum resource_type type, int64_t min, int64_t max)
+static void assert_busiest(const struct sampled *run, const char *owner, enum resource_type type,
+                           int64_t min, int64_t max)
 {
     assert_string_equal(run->status.owner, owner);
     assert_int_equal(run->status.resource, type);
@@ -57,9 +58,10 @@ static void the_p99_is_that_of_all_requests_together(void **state)
 {
     (void)state;
     struct sampled run = {0};
-    sampled_do(&run, "add server fast on b; add server slow on c external=300ms;"
-                     "add client many on a to=fast op=http rate=995/s arrival=constant connections=50;"
-                     "add client few on a to=slow op=http rate=5/s arrival=constant connections=50");
+    sampled_do(&run,
+               "add server fast on b; add server slow on c external=300ms;"
+               "add client many on a to=fast op=http rate=995/s arrival=constant connections=50;"
+               "add client few on a to=slow op=http rate=5/s arrival=constant connections=50");
     assert_in_range(sampled_until(&run, 3000)[STATUS_LATENCY], 1, 20 * MS_NS);
     sampled_do(&run, "set few rate=50/s");
     assert_in_range(sampled_until(&run, 6000)[STATUS_LATENCY], 300 * MS_NS, 320 * MS_NS);
@@ -70,7 +72,9 @@ static void a_single_request_is_waiting_then_answered_then_over(void **state)
 {
     (void)state;
     struct sampled run = {0};
-    sampled_do(&run, "add server web on b external=700ms; add client one on a to=web op=http count=1 rate=max");
+    sampled_do(
+        &run,
+        "add server web on b external=700ms; add client one on a to=web op=http count=1 rate=max");
     sampled_until(&run, 600);
     assert_int_equal(run.status.response, STATUS_WAITING);
     assert_in_range(sampled_until(&run, 1000)[STATUS_LATENCY], 700 * MS_NS, 720 * MS_NS);
@@ -111,18 +115,24 @@ static void capacity_is_the_utilization_of_the_busiest_resource(void **state)
         int64_t min, max;
     } worlds[] = {
         {"set b cores=2; add server web on b service=10ms; add client users on a to=web op=http "
-         "rate=120/s arrival=constant connections=20", "web", RESOURCE_CPU, 58, 66},
+         "rate=120/s arrival=constant connections=20",
+         "web", RESOURCE_CPU, 58, 66},
         {"add server web on b maxThreads=100 external=500ms; add client users on a to=web op=http "
-         "rate=100/s arrival=constant connections=100", "web", RESOURCE_THREADS, 49, 52},
-        {"add server web on b maxConnections=50; add client crowd on a to=web op=ws connections=40",
+         "rate=100/s arrival=constant connections=100",
+         "web", RESOURCE_THREADS, 49, 52},
+        {"add server web on b websocket=yes maxConnections=50; add client crowd on a to=web op=ws "
+         "connections=40",
          "web", RESOURCE_CONNECTIONS, 80, 80},
         {"add rabbitmq jobs on b; add worker mail on c from=jobs threads=1 work=20ms;"
-         "add client orders on a to=jobs op=publish rate=30/s arrival=constant", "mail", RESOURCE_WORKERS, 57, 63},
+         "add client orders on a to=jobs op=publish rate=30/s arrival=constant",
+         "mail", RESOURCE_WORKERS, 57, 63},
         {"add store cache on b; set a~b bandwidth=10Mbit; add client orders on a to=cache "
-         "value=5000 rate=100/s arrival=constant", "a~b", RESOURCE_LINK, 39, 45},
+         "value=5000B rate=100/s arrival=constant",
+         "a~b", RESOURCE_LINK, 39, 45},
         /* The log keeps the disk busy all the time, far below the limit. */
         {"add store cache on b appendonly=yes appendfsync=always; add client orders on a to=cache "
-         "rate=2000/s connections=50", "Redis", RESOURCE_CPU, 0, 20},
+         "rate=2000/s connections=50",
+         "Redis", RESOURCE_CPU, 0, 20},
     };
     for (size_t i = 0; i < sizeof worlds / sizeof *worlds; i++) {
         struct sampled run = {0};
@@ -155,7 +165,9 @@ static bool is_named(void *user, const char *metric)
 static void a_hidden_metric_hides_only_the_field_that_reveals_it(void **state)
 {
     (void)state;
-    static char metrics[STATUS_FIELDS][32] = {"users.acked_lost", "users.timed_out", "users.latency_max", "users.throughput", "shop.pool_active"};
+    static char metrics[STATUS_FIELDS][32] = {"users.acked_lost", "users.timed_out",
+                                              "users.latency_max", "users.throughput",
+                                              "shop.pool_active"};
     struct sampled run = {0};
     sampled_do(&run, SHOP "rate=10/s");
     sampled_until(&run, 1000);

@@ -1,0 +1,134 @@
+/* The default picture at every size, read from the grid. */
+#include "tests/unit/fixtures/status_fixture.h"
+
+#include "lab/app/pictures/map.h"
+
+#define CHAT                                                                                       \
+    "add store cache on c; machine d; add store cache-2 on d replicaof=cache;"                     \
+    "add server chat-1 on b calls=cache; add server chat-2 on b calls=cache;"                      \
+    "add balancer lb on b to=chat-1,chat-2; add client users on a to=lb op=http rate=30/s"
+
+static struct model model;
+static struct stage stage;
+static struct sampled run;
+static char screen[65536];
+static const char *const names[] = {"lb", "chat-1", "chat-2", "cache", "cache-2"};
+
+static void stage_until(uint64_t ms, look_hidden *hidden)
+{
+    sampled_until(&run, ms);
+    look_take(&model.look, run.world, hidden, NULL);
+    stage = (struct stage){.model = &model, .looks = {&model.look}, .sides = 1};
+}
+
+static int close_world(void **state)
+{
+    (void)state;
+    look_release(&model.look);
+    sampled_close(&run);
+    run = (struct sampled){0};
+    model.language = LANGUAGE_EN;
+    return 0;
+}
+
+/* Leaves the text in `screen`, and fails if anything is cut. */
+static void draw(int columns, int rows, const struct map_marks *marks)
+{
+    struct canvas canvas;
+    assert_true(canvas_init(&canvas, rows, columns));
+    stage.used = 0;
+    map_draw(&stage, 0, &canvas, marks);
+    screen[0] = 0;
+    for (int row = 0; row < rows; row++) {
+        char line[2048];
+        canvas_row(&canvas, row, line, sizeof line);
+        strcat(strcat(screen, line), "\n");
+    }
+    for (int i = 0; i < rows * columns; i++)
+        if (canvas.cells[i].flaw)
+            fail_msg("cut at %dx%d:\n%s", columns, rows, screen);
+    canvas_release(&canvas);
+}
+
+static void assert_shows(const char *words)
+{
+    if (!strstr(screen, words))
+        fail_msg("missing: %s\n%s", words, screen);
+}
+
+static void a_dead_server_and_a_late_balancer_are_visible(void **state)
+{
+    (void)state;
+    sampled_do(&run, CHAT);
+    stage_until(3000, NULL);
+    draw(114, 9, NULL);
+    assert_shows("replica");
+    assert_null(strstr(screen, "×"));
+    sampled_do(&run, "kill chat-1");
+    stage_until(3500, NULL);
+    draw(114, 9, NULL);
+    assert_shows("2 of 2 up");
+    assert_shows(stage_state(&stage, 0, look_part(&model.look, "chat-1")));
+    draw(38, 4, NULL);
+    assert_shows("chat-1 ×");
+}
+
+static void every_candidate_has_its_checkbox_from_a_phone_on(void **state)
+{
+    (void)state;
+    const struct map_marks marks = {names, 5, .marked = 1u << 3, .cursor = 1};
+    sampled_do(&run, CHAT);
+    stage_until(2000, NULL);
+    for (int columns = 38; columns <= 114; columns += 4)
+        for (int rows = 4; rows <= 10; rows++) {
+            draw(columns, rows, &marks);
+            for (unsigned i = 0; i < marks.count; i++)
+                assert_shows(stage_print(&stage, "%s %s", i == 3 ? "■" : "○", names[i]));
+        }
+}
+
+static bool hides_keys(void *user, const char *metric)
+{
+    (void)user;
+    return strcmp(metric, "cache.keys") == 0;
+}
+
+static void a_hidden_metric_is_a_question_mark(void **state)
+{
+    (void)state;
+    sampled_do(&run, REDIS_ORDERS);
+    stage_until(2000, hides_keys);
+    draw(78, 4, NULL);
+    assert_shows("? keys");
+}
+
+static void a_large_system_keeps_its_failed_component_in_sight(void **state)
+{
+    (void)state;
+    sampled_do(&run, "add rabbitmq jobs on b; add client orders on a to=jobs op=publish rate=9/s;"
+                     "add monitor prom on a");
+    for (int i = 1; i <= 12; i++) {
+        char line[80];
+        snprintf(line, sizeof line, "add worker mail-%d on c from=jobs", i);
+        sampled_do(&run, line);
+    }
+    stage_until(1000, NULL);
+    sampled_do(&run, "kill mail-11");
+    stage_until(2000, NULL);
+    for (int columns = 18; columns <= 114; columns += 3)
+        for (int rows = 3; rows <= 10; rows++) {
+            model.language = (columns + rows) % 2 ? LANGUAGE_KO : LANGUAGE_EN;
+            draw(columns, rows, NULL);
+            assert_shows("mail-11 ×");
+        }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(a_dead_server_and_a_late_balancer_are_visible, close_world),
+        cmocka_unit_test_teardown(every_candidate_has_its_checkbox_from_a_phone_on, close_world),
+        cmocka_unit_test_teardown(a_hidden_metric_is_a_question_mark, close_world),
+        cmocka_unit_test_teardown(a_large_system_keeps_its_failed_component_in_sight, close_world)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
