@@ -183,9 +183,52 @@ static bool reads_choice(void *user, const char *words)
     return choice_of(words, *(const int *)user) >= 0;
 }
 
+/* With Korean input on, the keys a to f type these letters.  Two in a row ("ㅠㅠ") are an emoticon.
+ * Returns -1 if the text is not one such letter, with at most a polite ending. */
+static int hangul_choice(const char *text)
+{
+    static const char *const letters[] = {"ㅁ", "ㅠ", "ㅊ", "ㅇ", "ㄷ", "ㄹ"};
+    static const char *const endings[] = {"", "요", "번", "번이요", "입니다"};
+    for (size_t i = 0; i < COUNT(letters); i++) {
+        if (strncmp(text, letters[i], strlen(letters[i])) != 0)
+            continue;
+        const char *rest = text + strlen(letters[i]);
+        size_t length = strcspn(rest, "?!.");
+        if (!rest[length + strspn(rest + length, "?!.")] &&
+            is_among(rest, length, endings, COUNT(endings)))
+            return (int)i;
+    }
+    return -1;
+}
+
+bool chat_keeps_guess(const char *text)
+{
+    static const char *const subjects[] = {"저는 ", "전 ", "저도 ", "나는 ",  "난 ", "나도 ",
+                                           "그냥 ", "I ",  "I'll ", "still ", "the "};
+    static const char *const phrases[] = {
+        "그대로",   "그대로 갑니다", "그대로 갈게", "유지",          "유지합니다",
+        "유지할게", "동일",          "동일합니다",  "안 바꿈",       "안 바꿀게",
+        "안 바꿔",  "same",          "keep",        "keep it",       "keep mine",
+        "stay",     "unchanged",     "no change",   "same as before"};
+    char words[CHAT_TEXT_BYTES];
+    for (size_t i = 0; i < COUNT(subjects); i++)
+        if (strncasecmp(text, subjects[i], strlen(subjects[i])) == 0)
+            text += strlen(subjects[i]);
+    snprintf(words, sizeof words, "%s", text);
+    trim(words);
+    do {
+        if (is_among(words, strlen(words), phrases, COUNT(phrases)))
+            return true;
+    } while (shorten(words));
+    return false;
+}
+
 int chat_choice(const char *text, int count)
 {
     char word[CHAT_TEXT_BYTES];
+    int typed = hangul_choice(text);
+    if (typed >= 0)
+        return typed < count ? typed : -1;
     const char *article = strncasecmp(text, "a ", 2) == 0 ? text : strstr(text, " a ");
     if (article && (article[2 + (article != text)] | 0x20) >= 'a' &&
         (article[2 + (article != text)] | 0x20) <= 'z')

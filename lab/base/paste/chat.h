@@ -42,7 +42,10 @@ int chat_names_alike(const char *one, const char *other);
  * whether some words are an answer.  False: there is none, or there are two. */
 typedef bool chat_reads(void *user, const char *words);
 bool chat_answer(const char *text, chat_reads *reads, void *user, char to[CHAT_TEXT_BYTES]);
-/* One of `count` choices, from 0: "b", "B요", "2번", "(b)".  -1: none. */
+/* One of `count` choices, from 0: "b", "B요", "2번", "(b)", "ㅠ" (b with Korean input).  -1: none.
+ */
 int chat_choice(const char *text, int count);
+/* Returns true if the writer keeps an earlier guess: "same", "그대로요". */
+bool chat_keeps_guess(const char *text);
 
 #endif

@@ -78,60 +78,61 @@ static char *page_of(struct progress *progress, uint32_t number, enum language l
     return page;
 }
 
-static const char english_page[] = "# Meeting 2, 2026-02-03\n"
-                                   "\n"
-                                   "- When: 2026-02-03 12:00-12:31\n"
-                                   "- People: 3\n"
-                                   "- Questions: 1\n"
-                                   "\n"
-                                   "## The plug\n"
-                                   "\n"
-                                   "> Which?\n"
-                                   "\n"
-                                   "| who | first guess |\n"
-                                   "| --- | ---: |\n"
-                                   "| A | a snapshot |\n"
-                                   "| B | b log |\n"
-                                   "| C | a snapshot |\n"
-                                   "\n"
-                                   "Not counted: the run was not watched to its end.\n"
-                                   "\n"
-                                   "> How many?\n"
-                                   "\n"
-                                   "| who | first guess | second guess |\n"
-                                   "| --- | ---: | ---: |\n"
-                                   "| A | 1,000 orders | 40,000 orders (4만 \\| \\<b\\>) |\n"
-                                   "| B | 21,000 orders | 40,001 orders (4만 \\| \\<b\\>) |\n"
-                                   "| C | 41,000 orders |  |\n"
-                                   "\n"
-                                   "Counted: **39,443 orders**\n"
-                                   "\n"
-                                   "Nearest guess: A (557 orders apart)\n"
-                                   "\n"
-                                   "Changed toward the count: A, B\n"
-                                   "\n"
-                                   "### One sentence each\n"
-                                   "\n"
-                                   "- B: OK was \\*not\\*  \\[31m safe \\# and more\n"
-                                   "\n"
-                                   "### On the screen\n"
-                                   "\n"
-                                   "- received OK: 42,298\n"
-                                   "\n"
-                                   "### To type at work\n"
-                                   "\n"
-                                   "```sh\n"
-                                   "redis-cli CONFIG GET save\n"
-                                   "```\n"
-                                   "\n"
-                                   "### Replay\n"
-                                   "\n"
-                                   "Open this file and the same outage happens again:\n"
-                                   "\n"
-                                   "```sh\n"
-                                   "outage 'ours it'\\''s.lab'\n"
-                                   "```\n"
-                                   "\n";
+static const char english_page[] =
+    "# Meeting 2, 2026-02-03\n"
+    "\n"
+    "- Date: 2026-02-03 12:00-12:31\n"
+    "- People: 3\n"
+    "- Questions: 1\n"
+    "\n"
+    "## The plug\n"
+    "\n"
+    "> Which?\n"
+    "\n"
+    "| Name | First guess |\n"
+    "| --- | ---: |\n"
+    "| A | a snapshot |\n"
+    "| B | b log |\n"
+    "| C | a snapshot |\n"
+    "\n"
+    "There is no result, because the run was not watched to the end.\n"
+    "\n"
+    "> How many?\n"
+    "\n"
+    "| Name | First guess | Second guess |\n"
+    "| --- | ---: | ---: |\n"
+    "| A | 1,000 orders | 40,000 orders (4만 \\| \\<b\\>) |\n"
+    "| B | 21,000 orders | 40,001 orders (4만 \\| \\<b\\>) |\n"
+    "| C | 41,000 orders |  |\n"
+    "\n"
+    "Result: **39,443 orders**\n"
+    "\n"
+    "Closest guess: A (557 orders off)\n"
+    "\n"
+    "Closer after the discussion: A, B\n"
+    "\n"
+    "### Takeaways\n"
+    "\n"
+    "- B: OK was \\*not\\*  \\[31m safe \\# and more\n"
+    "\n"
+    "### Notes\n"
+    "\n"
+    "- received OK: 42,298\n"
+    "\n"
+    "### At work\n"
+    "\n"
+    "```sh\n"
+    "redis-cli CONFIG GET save\n"
+    "```\n"
+    "\n"
+    "### Replay\n"
+    "\n"
+    "Open this file to replay the same outage.\n"
+    "\n"
+    "```sh\n"
+    "outage 'ours it'\\''s.lab'\n"
+    "```\n"
+    "\n";
 
 static void a_meeting_becomes_a_page(void **state)
 {
@@ -151,19 +152,19 @@ static void a_meeting_becomes_a_page(void **state)
     free(page);
     page = page_of(progress, 2, LANGUAGE_KO);
     static const char *const korean[] = {"# 모임 회고 2, 2026-02-03\n",
-                                         "- 사람: 3명\n",
+                                         "- 참석자: 3명\n",
                                          "## 전원을 뽑으면\n",
                                          "| 나 | 21,000건 | 40,001건 (4만 ",
-                                         "실제: **39,443건**",
+                                         "결과: **39,443건**",
                                          "가장 가까운 예측: 가 님 (557건 차이)",
                                          "- 나: OK was",
-                                         "같은 장애가 다시 납니다.\n\n```sh\noutage 'ours it"};
+                                         "같은 장애를 재현합니다.\n\n```sh\noutage 'ours it"};
     for (size_t i = 0; i < sizeof korean / sizeof *korean; i++)
         if (!strstr(page, korean[i]))
             fail_msg("not there: %s\n%s", korean[i], page);
     free(page);
     page = page_of(progress, 1, LANGUAGE_EN); /* a meeting at which nothing was asked */
-    assert_string_equal(page, "# Meeting 1, 2026-01-27\n\n- When: 2026-01-27 12:00 (not ended)\n- "
+    assert_string_equal(page, "# Meeting 1, 2026-01-27\n\n- Date: 2026-01-27 12:00 (unfinished)\n- "
                               "People: 0\n- Questions: 0\n\n");
     free(page);
     progress_close(progress);
