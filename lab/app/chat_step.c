@@ -43,6 +43,13 @@ const struct chat_step *chat_step_of(const struct model *model)
 
 /* --- names ------------------------------------------------------------------------------------ */
 
+const char *chat_default_name(enum language language, uint32_t person)
+{
+    static const char *const names[CHAT_PEOPLE][LANGUAGES] = {
+        {"A", "가"}, {"B", "나"}, {"C", "다"}, {"D", "라"}};
+    return names[person % CHAT_PEOPLE][language];
+}
+
 static struct alias *alias_of(struct chats *chats, const char *name)
 {
     for (uint32_t i = 0; i < chats->alias_count && i < ALIASES_MOST; i++)
@@ -232,7 +239,7 @@ static void sort(const struct model *model)
         chats->understood[i] = said->taken;
         if (said->taken && !step->reader->every && said->person >= 0 &&
             has_answered(step, (uint32_t)said->person, i + 1))
-            leave_out(said, tr(model->language, "a later line replaces it", "나중 줄로 고침"));
+            leave_out(said, tr(model->language, "replaced by a later line", "뒤의 줄로 대체됨"));
     }
 }
 
@@ -270,12 +277,13 @@ static void sift(const struct model *model, struct chats *chats)
         struct text why = TEXT(chats->why[i]);
         text_clear(&why);
         if ((i < again && !line->timed) || was_taken(chats, line))
-            text_add(&why, tr(model->language, "pasted before", "이미 붙여넣은 줄"));
+            text_add(&why, tr(model->language, "already pasted", "이미 붙여 넣은 줄"));
         else if (line->cut)
             text_add(&why, tr(model->language, "400 bytes or longer", "400바이트 이상"));
         else if (reader->unwrap && !reader->unwrap(model, line, &why))
             text_add(&why, chats->why[i][0] ? "" : "-");
-        else if (!reader->talk && chat_is_small_talk(line->text))
+        else if (!reader->talk && chat_is_small_talk(line->text) &&
+                 !(reader->is_answer && reader->is_answer(model, line->text)))
             text_add(&why, tr(model->language, "small talk", "잡담"));
     }
 }
@@ -425,7 +433,7 @@ bool chat_step_key(struct model *model, const struct key *key)
         answer_name(model, key);
     else if (key->code == KEY_CODE_ENTER)
         take(model, true);
-    else if (text && key->letter == 'n')
+    else if (text && (key->letter == 'e' || key->letter == 'n'))
         ask_again(model);
     return true;
 }

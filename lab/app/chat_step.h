@@ -37,6 +37,10 @@ struct chat_reader {
     bool (*at_once)(const struct model *model, const struct chat_said *said, uint32_t count);
     /* The lines that are taken, in the chat's order; at least one. */
     void (*take)(struct model *model, const struct chat_said *said, uint32_t count);
+    /* May be NULL.  Returns true for an answer that looks like small talk, such as "ㅠ" for b. */
+    bool (*is_answer)(const struct model *model, const char *text);
+    /* The overlay's heading above what was read, and its button.  Both have a default. */
+    struct words heading, button;
     bool every;    /* each line counts; else a person's later line replaces the earlier one */
     bool nameless; /* lines without a writer are nobody's; else the people's, in order */
     bool talk;     /* small talk goes to `understands` too */
@@ -62,5 +66,7 @@ bool chat_step_key(struct model *model, const struct key *key);  /* false: it ma
 /* Within `take`: from now on this name of the chat is that person; "" ignores it. */
 void chat_step_remember(struct model *model, const char *name, const char *person);
 bool chat_step_remembers(const struct model *model, const char *name);
+/* What a person without a name is called: A, B, C or D. */
+const char *chat_default_name(enum language language, uint32_t person);
 
 #endif

@@ -1,0 +1,19 @@
+/* Saves a page of Markdown in the current folder, or offers it as a download in a browser. */
+#ifndef LAB_SCREENS_LESSON_STEPS_MARKDOWN_FILE_H
+#define LAB_SCREENS_LESSON_STEPS_MARKDOWN_FILE_H
+
+#include "lab/app/model.h"
+#include "lab/base/files/output_file.h"
+
+#define MARKDOWN_NAME_BYTES 96
+
+/* Opens STEM.md, or STEM-2.md and so on if that exists, because no file is ever overwritten.
+ * Returns NULL with the error. */
+struct output_file *markdown_open(const char *stem, char name[MARKDOWN_NAME_BYTES],
+                                  struct error *error);
+
+/* These tell the user where the file is, or why it could not be written. */
+void markdown_saved(struct model *model, const char *name);
+void markdown_failed(struct model *model, const struct error *error);
+
+#endif

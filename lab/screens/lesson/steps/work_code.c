@@ -1,0 +1,130 @@
+/* Colors code by a few rules that suit shell commands, SQL and configuration files. */
+#include "lab/screens/lesson/steps/work_code.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum syntax { SYNTAX_OTHER, SYNTAX_SHELL, SYNTAX_SQL, SYNTAX_CONFIG };
+
+static const struct code_language {
+    const char *name, *tag;
+    enum syntax syntax;
+} languages[] = {{"sh", "shell", SYNTAX_SHELL},      {"bash", "shell", SYNTAX_SHELL},
+                 {"shell", "shell", SYNTAX_SHELL},   {"sql", "SQL", SYNTAX_SQL},
+                 {"properties", "", SYNTAX_CONFIG},  {"yaml", "YAML", SYNTAX_CONFIG},
+                 {"yml", "YAML", SYNTAX_CONFIG},     {"nginx", "", SYNTAX_CONFIG},
+                 {"conf", "", SYNTAX_CONFIG},        {"ini", "", SYNTAX_CONFIG},
+                 {"toml", "TOML", SYNTAX_CONFIG},    {"", "", SYNTAX_OTHER}};
+
+static const struct code_language *find_language(const char *name)
+{
+    const struct code_language *language = languages;
+    while (language->name[0] && strcmp(language->name, name) != 0)
+        language++;
+    return language;
+}
+
+struct code_info code_info_of(const struct block *block, enum language language)
+{
+    static const char *const titles[][LANGUAGES] = {[SYNTAX_OTHER] = {"Code", "코드"},
+                                                    [SYNTAX_SHELL] = {"Commands", "명령어"},
+                                                    [SYNTAX_SQL] = {"Queries", "쿼리"},
+                                                    [SYNTAX_CONFIG] = {"Settings", "설정"}};
+    struct code_info info = {0};
+    const char *rest = block->info ? block->info : "";
+    size_t length = strcspn(rest, " ");
+    text_add_bytes(&TEXT(info.language), rest, length);
+    rest += length + strspn(rest + length, " ");
+    const struct code_language *known = find_language(info.language);
+    const char *colon = strstr(rest, ": ");
+    if (colon)
+        text_add_bytes(&TEXT(info.tag), rest, (size_t)(colon - rest));
+    else
+        text_add(&TEXT(info.tag), known->tag[0] ? known->tag : info.language);
+    rest = colon ? colon + 2 : rest;
+    text_add(&TEXT(info.title), rest[0] ? rest : titles[known->syntax][language]);
+    return info;
+}
+
+static bool starts_comment(const char *line, const char *at, enum syntax syntax)
+{
+    if (at > line && at[-1] != ' ')
+        return false;
+    if (syntax == SYNTAX_SQL)
+        return strncmp(at, "--", 2) == 0;
+    return *at == '#' || (syntax == SYNTAX_OTHER && strncmp(at, "//", 2) == 0);
+}
+
+/* A token is a quoted string, a word, or a single separator. */
+static size_t token_length(const char *at)
+{
+    const char *close = *at == '\'' || *at == '"' ? strchr(at + 1, *at) : NULL;
+    size_t length = close ? (size_t)(close - at) + 1 : strcspn(at, " =;,()|");
+    return length ? length : 1;
+}
+
+/* `first` is true for the first word of a command or a setting. */
+static enum style token_style(const char *token, size_t length, enum syntax syntax, bool first)
+{
+    bool is_value = isdigit((unsigned char)*token) || *token == '\'' || *token == '"';
+    if (strchr(" =;,()|", *token) || (length == 1 && *token == '-'))
+        return STYLE_TEXT;
+    if (syntax == SYNTAX_CONFIG)
+        return first ? STYLE_CODE : STYLE_STRONG;
+    if (syntax == SYNTAX_SHELL && first)
+        return STYLE_CODE;
+    if (syntax == SYNTAX_SQL && strspn(token, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == length)
+        return STYLE_CODE;
+    return is_value ? STYLE_STRONG : *token == '@' ? STYLE_CODE : STYLE_TEXT;
+}
+
+static void highlight(struct text *to, const char *line, enum syntax syntax)
+{
+    bool first = true;
+    for (const char *at = line; *at;) {
+        bool comment = starts_comment(line, at, syntax);
+        size_t length = comment ? strlen(at) : token_length(at);
+        enum style style = comment ? STYLE_MUTED : token_style(at, length, syntax, first);
+        if (style == STYLE_TEXT)
+            text_add_bytes(to, at, length);
+        else
+            text_printf(to, UI_STYLED("%.*s"), UI_LETTER(style), (int)length, at);
+        first = *at == '|' || *at == ';' || (first && style == STYLE_TEXT);
+        at += length;
+    }
+}
+
+/* The rest of a wrapped line is indented, so that it does not look like another command. */
+static int draw_line(struct canvas *canvas, struct rect area, const char *line, enum syntax syntax)
+{
+    size_t spaces = strspn(line, " "), bytes = 4 * strlen(line) + 1;
+    int indent = ui_min((int)spaces, area.columns / 2), rows = 1;
+    struct text styled = {.at = calloc(1, bytes), .bytes = bytes};
+    if (!styled.at)
+        return rows;
+    highlight(&styled, line + spaces, syntax);
+    struct rect first = {area.row, area.column + indent, 1, area.columns - indent - 2};
+    struct rect rest = {area.row + 1, first.column + 2, INT16_MAX, first.columns};
+    if (ui_width(styled.at) <= area.columns - indent) {
+        ui_text(canvas, first.row, first.column, 0, STYLE_TEXT, styled.at);
+    } else {
+        ui_paragraph(canvas, first, 0, STYLE_TEXT, styled.at);
+        rows = ui_paragraph(canvas, rest, 1, STYLE_TEXT, styled.at);
+    }
+    free(styled.at);
+    return rows;
+}
+
+int code_draw(struct canvas *canvas, struct rect area, const char *language, const char *code)
+{
+    char *copy = strdup(code), *rest = copy;
+    int top = area.row;
+    for (char *tab = copy; tab && (tab = strchr(tab, '\t'));)
+        *tab = ' ';
+    while (rest && *rest)
+        area.row += draw_line(canvas, area, strsep(&rest, "\n"), find_language(language)->syntax);
+    free(copy);
+    return area.row - top;
+}
