@@ -1,5 +1,4 @@
 /* One lesson of a meeting's page: each question with its guesses, and what was noted beside it. */
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -94,7 +93,6 @@ struct asked {
     const struct question *question;     /* NULL: the lesson does not ask it any more */
     const struct saved_counted *counted; /* NULL: not counted */
     bool choice, map;
-    bool lettered; /* Versions up to 0.6 showed choices as a, b, c instead of 1, 2, 3. */
     const char *unit;
 };
 
@@ -104,10 +102,7 @@ static void put_value(const struct asked *asked, int64_t number)
     if (asked->choice) {
         bool known = asked->question && number >= 0 && number < LESSON_CHOICES &&
                      asked->question->choices[number];
-        if (asked->lettered)
-            putc(number >= 0 && number < 26 ? (char)('a' + number) : '?', file);
-        else
-            fprintf(file, "(%" PRIu64 ")", (uint64_t)number + 1);
+        putc(number >= 0 && number < 26 ? (char)('a' + number) : '?', file);
         if (known) {
             putc(' ', file);
             retro_put(file, asked->question->choices[number]);
@@ -293,9 +288,6 @@ static void put_question(const struct retro *retro, const struct retro_lesson *p
     asked.choice = asked.question  ? asked.question->form == QUESTION_CHOICE
                    : asked.counted ? asked.counted->choice
                                    : false;
-    for (uint32_t i = 0; i < page->guess_count; i++)
-        if (strcmp(page->guesses[i].question, name) == 0)
-            asked.lettered |= page->guesses[i].words[0] > '9';
     asked.map = asked.question && asked.question->form == QUESTION_MAP;
     asked.unit = asked.question ? asked.question->unit : asked.counted ? asked.counted->unit : "";
     const char *words = asked.question  ? asked.question->words

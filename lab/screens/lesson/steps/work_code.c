@@ -26,26 +26,19 @@ static const struct code_language *find_language(const char *name)
     return language;
 }
 
-struct code_info code_info_of(const struct block *block, enum language language)
+struct code_heading code_heading_of(const struct block *block, enum language language)
 {
     static const char *const titles[][LANGUAGES] = {[SYNTAX_OTHER] = {"Code", "코드"},
                                                     [SYNTAX_SHELL] = {"Commands", "명령어"},
                                                     [SYNTAX_SQL] = {"Queries", "쿼리"},
                                                     [SYNTAX_CONFIG] = {"Settings", "설정"}};
-    struct code_info info = {0};
-    const char *rest = block->info ? block->info : "";
-    size_t length = strcspn(rest, " ");
-    text_add_bytes(&TEXT(info.language), rest, length);
-    rest += length + strspn(rest + length, " ");
-    const struct code_language *known = find_language(info.language);
-    const char *colon = strstr(rest, ": ");
-    if (colon)
-        text_add_bytes(&TEXT(info.tag), rest, (size_t)(colon - rest));
-    else
-        text_add(&TEXT(info.tag), known->tag[0] ? known->tag : info.language);
-    rest = colon ? colon + 2 : rest;
-    text_add(&TEXT(info.title), rest[0] ? rest : titles[known->syntax][language]);
-    return info;
+    struct code_heading heading = lesson_code_heading(block);
+    const struct code_language *known = find_language(heading.language);
+    if (!heading.tag[0])
+        text_add(&TEXT(heading.tag), known->tag[0] ? known->tag : heading.language);
+    if (!heading.title[0])
+        text_add(&TEXT(heading.title), titles[known->syntax][language]);
+    return heading;
 }
 
 static bool starts_comment(const char *line, const char *at, enum syntax syntax)

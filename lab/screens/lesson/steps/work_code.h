@@ -2,15 +2,11 @@
 #ifndef LAB_SCREENS_LESSON_STEPS_WORK_CODE_H
 #define LAB_SCREENS_LESSON_STEPS_WORK_CODE_H
 
-#include "lab/course/lesson/lesson.h"
+#include "lab/course/lesson/annotations.h"
 #include "lab/tui/ui/text.h"
 
-/* What follows the fence in "```sql MySQL: Find the blocking transaction". */
-struct code_info {
-    char language[24], tag[80], title[200];
-};
 /* A fence without a tag or a title gets them from its language. */
-struct code_info code_info_of(const struct block *block, enum language language);
+struct code_heading code_heading_of(const struct block *block, enum language language);
 
 /* Draws the block's lines from area.row on, wraps long ones, and returns the number of rows. */
 int code_draw(struct canvas *canvas, struct rect area, const char *language, const char *code);
