@@ -18,10 +18,12 @@ static const char *const titles[2][2] = {[LINK] = {"The link for the chat", "채
 
 const char *for_chat_copied(const struct model *model)
 {
-    return host_is_page()
-               ? tr(model->language, "Paste it into the chat.", "채팅창에 붙여 넣으세요.")
-               : tr(model->language, "It is copied if your terminal allows that. Else select it.",
-                    "터미널이 허용하면 복사됩니다. 안 되면 마우스로 선택하세요.");
+    if (host_is_page())
+        return tr(model->language, "Copied. Paste it into the chat.",
+                  "복사했습니다. 채팅창에 붙여 넣으세요.");
+    return tr(model->language,
+              "Copied. If your terminal blocks that, select the text with the mouse.",
+              "복사했습니다. 터미널이 복사를 막으면 마우스로 선택하세요.");
 }
 
 static void row_add(void *user, const char *row)

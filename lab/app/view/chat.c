@@ -79,10 +79,10 @@ static int draw_lines(const struct model *model, struct canvas *canvas, const st
             ui_text_ellipsis(canvas, row, who, who + table->who - 1, STYLE_STRONG,
                              who_of(step, said, model->language));
         }
-        int reading = said->taken ? draw_reading(canvas, row, table->reading,
-                                                 STYLE_YOU | STYLE_BOLD, said->shown)
-                                  : draw_reading(canvas, row, table->who + table->reading,
-                                                 STYLE_MUTED, said->shown);
+        int reading =
+            said->taken
+                ? draw_reading(canvas, row, table->reading, STYLE_YOU | STYLE_BOLD, said->shown)
+                : draw_reading(canvas, row, table->who + table->reading, STYLE_MUTED, said->shown);
         row += ui_max(rows, reading) + table->spacing;
     }
     return row - top - table->spacing;

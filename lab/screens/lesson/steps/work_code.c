@@ -11,12 +11,12 @@ enum syntax { SYNTAX_OTHER, SYNTAX_SHELL, SYNTAX_SQL, SYNTAX_CONFIG };
 static const struct code_language {
     const char *name, *tag;
     enum syntax syntax;
-} languages[] = {{"sh", "shell", SYNTAX_SHELL},      {"bash", "shell", SYNTAX_SHELL},
-                 {"shell", "shell", SYNTAX_SHELL},   {"sql", "SQL", SYNTAX_SQL},
-                 {"properties", "", SYNTAX_CONFIG},  {"yaml", "YAML", SYNTAX_CONFIG},
-                 {"yml", "YAML", SYNTAX_CONFIG},     {"nginx", "", SYNTAX_CONFIG},
-                 {"conf", "", SYNTAX_CONFIG},        {"ini", "", SYNTAX_CONFIG},
-                 {"toml", "TOML", SYNTAX_CONFIG},    {"", "", SYNTAX_OTHER}};
+} languages[] = {{"sh", "shell", SYNTAX_SHELL},     {"bash", "shell", SYNTAX_SHELL},
+                 {"shell", "shell", SYNTAX_SHELL},  {"sql", "SQL", SYNTAX_SQL},
+                 {"properties", "", SYNTAX_CONFIG}, {"yaml", "YAML", SYNTAX_CONFIG},
+                 {"yml", "YAML", SYNTAX_CONFIG},    {"nginx", "", SYNTAX_CONFIG},
+                 {"conf", "", SYNTAX_CONFIG},       {"ini", "", SYNTAX_CONFIG},
+                 {"toml", "TOML", SYNTAX_CONFIG},   {"", "", SYNTAX_OTHER}};
 
 static const struct code_language *find_language(const char *name)
 {
