@@ -1,305 +1,295 @@
-/* `view: disk`: what users write goes into a memory, from there into the kernel's page cache, and
- * only then to the disk. */
-#include "lab/tui/widgets/boxes.h"
-#include "lab/app/pictures/picture.h"
+/* `view: disk`: which acknowledged writes are only in memory, and which have reached the disk. */
+#include "lab/app/pictures/map.h"
+#include "lab/app/pictures/redis.h"
 
-/* A memory without a log is judged by all that it took until the fault, one with a log by the last
- * seconds: an fsync follows the next. */
-#define REACH_NS     (60 * SECOND_NS)
-#define REACH_LOG_NS (3 * SECOND_NS)
-#define NARROW       100 /* columns */
+enum { DEFAULT_FILL_S = 60, AOF_FILL_S = 3, MIN_AOF_BOXES_COLUMNS = 50, WIDE_COLUMNS = 108 };
 
-/* Where the writes of one store are. */
-struct places {
-    int64_t memory, cache, disk; /* memory: only in the process; cache: in the kernel, too */
-    bool stopped, powerless;     /* stays so when it is back: the picture keeps what was lost */
-    bool log, saves;             /* saves: something is on its way to the disk right now */
-    int64_t fsync_ns;            /* how long the one that runs has taken; 0: none runs */
-};
-
-static struct places places_of(const struct stage *stage, unsigned side)
-{
-    const struct look *look = stage->looks[side];
-    const struct part *store = stage_store(stage, side);
-    struct places places = {0};
-    if (!store)
-        return places;
-    struct writes writes = stage_writes(stage, side);
-    /* What it held when it broke: a dead process has no figures. */
-    const struct look *held = writes.gone > 0 && stage->before[side] ? stage->before[side] : look;
-    const struct part *then = look_part(held, store->name);
-    int64_t risk = look_number(held, then, "at_risk_power");
-    int64_t killed = look_number(held, then, "at_risk_kill");
-    places.stopped = writes.gone > 0;
-    places.powerless = places.stopped && stage_lost_power(stage, side, store);
-    places.memory = killed < risk ? killed : risk;
-    places.cache = risk - places.memory;
-    /* Where only the process dies, what the kernel has is safe too; but it is not on the disk. */
-    int64_t unsafe = places.stopped ? writes.gone : writes.risk;
-    places.disk = writes.safe - (!places.powerless && unsafe == places.memory ? places.cache : 0);
-    places.log = stage_setting(stage, side, store, "appendonly") != 0;
-    if (stage_is_dead(stage, side, store))
-        return places;
-    places.fsync_ns = look_number(look, store, "aof_fsync_time");
-    /* The disk keeps up with the log when no more than a second waits for it. */
-    bool keeps_up = risk <= look_number(look, stage_user(stage, side), "due") * 6 / 5;
-    places.saves = look_number(look, store, "rdb_bgsave_in_progress") > 0 ||
-                   (places.log && places.fsync_ns == 0 && keeps_up && writes.acked > 0);
-    return places;
-}
-
-/* A scale that stands still while it fills: the writes of so long a time. */
-static int64_t scale_of(const struct stage *stage, int64_t time_ns, int64_t amount)
-{
-    int64_t due = look_number(stage->looks[0], stage_user(stage, 0), "due");
-    int64_t most = due * (time_ns / (int64_t)MS_NS) / 1000 * 21 / 20;
-    most = most > 10 ? most : 10;
-    while (most < amount)
-        most *= 2;
-    return most;
-}
-
-/* From the start to the fault that the question is about. */
-static int64_t reach_ns(const struct stage *stage)
-{
-    const struct question *question = stage->now.question;
-    uint64_t fault_ns =
-        question ? session_first(stage->model->session, &question->fault) : TIME_NEVER;
-    uint64_t was_ns = stage->before[0] ? stage->before[0]->now_ns : 0;
-    if (fault_ns == TIME_NEVER || fault_ns < was_ns)
-        fault_ns = was_ns;
-    return (int64_t)(fault_ns ? fault_ns : REACH_NS);
-}
-
-/* --- one world: the app, the memory, the disk ------------------------------------------------- */
-
-/* While the guess is open: how many it took is no secret, but what a fault left of them is. */
-static struct tank open_memory(struct stage *stage, const struct writes *writes, int64_t most)
-{
-    const char *state = stage_state(stage, 0, stage_store(stage, 0));
-    bool broke = state || writes->gone > 0;
-    return (struct tank){
-        .title = tr(stage->model->language, "Redis memory", "Redis 메모리"),
-        .state = state,
-        .frame = state ? STYLE_GONE : STYLE_PLAIN,
-        .fill = broke ? FILL_HIDDEN : FILL_MOVES,
-        .amount = broke ? most : writes->acked,
-        .most = most,
-        .lines = {{broke ? "?" : stage_amount(stage, writes->acked), STYLE_PLAIN}}};
-}
-
-static struct tank memory_tank(struct stage *stage, const struct writes *writes, int64_t most,
-                               bool narrow)
-{
-    bool lost = writes->gone > 0;
-    int64_t amount = lost ? writes->gone : writes->risk;
-    const char *words = stage_amount(stage, amount);
-    const char *state = stage_state(stage, 0, stage_store(stage, 0));
-    if (stage->open)
-        return open_memory(stage, writes, most);
-    if (lost)
-        words = stage_print(stage, tr(stage->model->language, "%s gone", "%s 사라짐"), words);
-    return (struct tank){
-        .title = narrow && state
-                     ? tr(stage->model->language, "memory", "메모리") /* room for both */
-                     : tr(stage->model->language, "only in memory", "메모리에만 있음"),
-        .state = state,
-        .frame = state ? STYLE_GONE : STYLE_PLAIN,
-        .fill = lost ? FILL_GONE : FILL_WAITS,
-        .amount = amount,
-        .most = most,
-        .lines = {{words, lost ? STYLE_GONE : STYLE_RISK}}};
-}
-
-static struct tank disk_tank(struct stage *stage, const struct writes *writes, int64_t most)
-{
-    const struct look *look = stage->looks[0];
-    unsigned stores = 0;
-    for (uint32_t i = 0; i < look->part_count; i++)
-        stores += part_keeps(&look->parts[i]);
-    struct tank tank = {
-        .title = stores > 1 ? tr(stage->model->language, "disk or replica", "디스크나 레플리카")
-                            : tr(stage->model->language, "on the disk", "디스크"),
-        .fill = stage->open ? FILL_HIDDEN : FILL_SAFE,
-        .amount = stage->open ? most : writes->safe,
-        .most = most};
-    if (stage->open)
-        tank.lines[0] = (struct phrase){stage_say(stage, WORD_SHOWN_AFTER_GUESS), STYLE_GUESS};
-    else if (writes->safe > 0)
-        tank.lines[0] = (struct phrase){stage_amount(stage, writes->safe), STYLE_SAFE};
-    else if (!writes->acked && look_number(look, stage_store(stage, 0), "keys") > 0)
-        tank.lines[0] = (struct phrase){
-            tr(stage->model->language, "none that got an OK", "OK 받은 것 없음"), STYLE_DIM};
-    else
-        tank.lines[0] =
-            (struct phrase){tr(stage->model->language, "empty", "비어 있음"), STYLE_DIM};
-    return tank;
-}
-
-static void draw_alone(struct stage *stage, struct canvas *canvas)
-{
-    const struct part *app = stage_user(stage, 0);
-    struct writes writes = stage_writes(stage, 0);
-    struct places places = places_of(stage, 0);
-    int64_t held = stage->open ? writes.acked : writes.gone > 0 ? writes.gone : writes.risk;
-    int64_t most = scale_of(stage, reach_ns(stage), held > writes.safe ? held : writes.safe);
-    struct tank memory = memory_tank(stage, &writes, most, canvas->columns < NARROW);
-    struct tank disk = disk_tank(stage, &writes, most);
-    struct tank user = stage_user_tank(stage, 0);
-    struct wire requests = stage_user_wire(stage, 0);
-    struct wire saves = {.flows = places.saves && !stage->open, .beat = stage->beat};
-    bool way = stage->open || saves.flows || writes.safe > 0; /* else nothing leads to the disk */
-    if (app)
-        user.title = stage_print(stage, tr(stage->model->language, "%s app", "%s 앱"), app->name);
-    enum { ALL, USER, REQUESTS, MEMORY, SAVES, DISK, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.across = true},
-        [USER] = {.columns = {16, 20, 0}, .draw = tank_draw, .what = &user},
-        [REQUESTS] = {.columns = {6, 10, 0}, .draw = wire_draw, .what = &requests},
-        [MEMORY] = {.columns = {24, 30, 3}, .draw = tank_draw, .what = &memory},
-        [SAVES] = {.columns = {4, 8, 0}, .draw = way ? wire_draw : NULL, .what = &saves},
-        [DISK] = {.columns = {26, 26, 2}, .draw = tank_draw, .what = &disk},
-    };
-    boxes_draw(boxes, BOXES, canvas);
-}
-
-/* --- two cases: a half each, on one scale ----------------------------------------------------- */
-
-#define LABEL_COLUMNS 12
-
-/* Room for "39,370건 사라짐", the same for all: equal amounts look equal. */
-#define WORDS_COLUMNS 15
-#define BESIDE_LEAST  50 /* columns; in fewer the words stand below the bar */
-
-/* How much is in one place. */
-struct amount {
-    struct level bar;
-    struct phrase below;
-};
-
-static void amount_draw(struct canvas *canvas, const void *what)
-{
-    const struct amount *amount = what;
-    bool below = amount->below.words != NULL;
-    const struct box boxes[] = {
-        {0},
-        {.rows = {1, 0, 1}, .draw = level_draw, .what = &amount->bar},
-        {.rows = {below, 0, 0}, .draw = below ? text_draw : NULL, .what = &amount->below}};
-    boxes_draw(boxes, 3, canvas);
-}
-
-static struct amount amount_of(struct stage *stage, const struct canvas *canvas, const char *label,
-                               int64_t number, int64_t most, enum fill fill)
-{
-    const char *format = fill == FILL_GONE ? tr(stage->model->language, "%s gone", "%s건 사라짐")
-                         : fill == FILL_SAFE ? tr(stage->model->language, "%s saved", "%s건 저장됨")
-                                             : tr(stage->model->language, "%s", "%s건");
-    const char *words = number > 0 ? stage_print(stage, format, stage_count(stage, number)) : "";
-    struct amount amount = {.bar = {.label = label,
-                                    .label_columns = LABEL_COLUMNS,
-                                    .fill = fill,
-                                    .amount = number,
-                                    .most = most}};
-    if (canvas->columns < BESIDE_LEAST) {
-        words = stage_print(stage, "%*s%s", LABEL_COLUMNS + 1, "", words);
-        amount.below = (struct phrase){words, fill_style(fill)};
-        return amount;
-    }
-    int blanks = WORDS_COLUMNS - canvas_width(words);
-    amount.bar.words = stage_print(stage, "%s%*s", words, blanks > 0 ? blanks : 0, "");
-    return amount;
-}
-
-/* Snapshots: what a save has not taken yet, and what it has. */
-static void draw_saved(struct stage *stage, const struct places *here, const struct places *other,
-                       struct canvas *canvas)
-{
-    int64_t risk = here->memory + here->cache, beside = other->memory + other->cache;
-    int64_t held = risk > beside ? risk : beside;
-    int64_t disk = here->disk > other->disk ? here->disk : other->disk;
-    int64_t most = scale_of(stage, reach_ns(stage), held > disk ? held : disk);
-    const struct amount memory =
-        amount_of(stage, canvas, tr(stage->model->language, "memory only", "메모리에만"), risk,
-                  most, here->stopped ? FILL_GONE : FILL_WAITS);
-    const struct amount saved =
-        amount_of(stage, canvas, tr(stage->model->language, "on the disk", "디스크"), here->disk,
-                  most, FILL_SAFE);
-    int rows = (canvas->rows - 1) / 2;
-    const struct box boxes[] = {{.gap = 1},
-                                {.rows = {rows, 0, 0}, .draw = amount_draw, .what = &memory},
-                                {.rows = {rows, 0, 0}, .draw = amount_draw, .what = &saved}};
-    boxes_draw(boxes, 3, canvas);
-}
-
-/* What went to the disk so far; while an fsync runs nothing more counts. */
-struct disk {
+struct scene {
     struct stage *stage;
-    const struct places *here;
+    unsigned side;
+    enum language language;
+    const struct look *look;
+    const struct look *at_fault; /* A dead process reports nothing.  `look` if none has happened. */
+    const struct part *client, *redis;
+    struct writes writes;
 };
 
-static void disk_draw(struct canvas *canvas, const void *what)
+static bool has_aof(const struct look *look, const char *name)
 {
-    const struct disk *disk = what;
-    const struct places *here = disk->here;
-    struct stage *stage = disk->stage;
-    const struct phrase label = {tr(stage->model->language, "disk", "디스크"), STYLE_PLAIN};
-    const struct wire wire = {.flows = here->saves, .beat = stage->beat};
-    const struct phrase fsync = {
-        here->fsync_ns ? stage_print(stage, tr(stage->model->language, "fsync %s s", "fsync %s초"),
-                                     stage_seconds(stage, here->fsync_ns))
-                       : "",
-        STYLE_RISK};
-    const struct phrase saved = {stage_print(stage,
-                                             tr(stage->model->language, "%s saved", "%s건 저장됨"),
-                                             stage_count(stage, here->disk)),
-                                 STYLE_SAFE};
-    const struct box boxes[] = {
-        {.across = true, .gap = 1},
-        {.columns = {LABEL_COLUMNS, 0, 0}, .draw = text_draw, .what = &label},
-        {.columns = {3, 0, 1}, .draw = wire_draw, .what = &wire},
-        {.columns = {here->fsync_ns ? 12 : 0, 0, 0}, .draw = text_draw, .what = &fsync},
-        {.columns = {WORDS_COLUMNS, 0, 0}, .rank = 1, .draw = text_draw, .what = &saved},
-    };
-    boxes_draw(boxes, 5, canvas);
+    const struct part *redis = look_part(look, name);
+    return redis && look_setting(look, redis, "appendonly");
 }
 
-/* A log: without power both places are empty, with a killed process only its own memory. */
-static void draw_logged(struct stage *stage, const struct places *here, const struct places *other,
-                        struct canvas *canvas)
+/* The scale of the dots is what the client writes in some seconds, so it stays fixed in a run. */
+static int64_t dot_capacity(const struct scene *scene, uint64_t seconds, int64_t amount)
 {
-    const int64_t all[] = {here->memory, here->cache, other->memory, other->cache};
-    int64_t most = 0;
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
-        most = all[i] > most ? all[i] : most;
-    most = scale_of(stage, REACH_LOG_NS, most);
-    const struct amount memory =
-        amount_of(stage, canvas, tr(stage->model->language, "Redis memory", "Redis 메모리"),
-                  here->memory, most, here->stopped ? FILL_GONE : FILL_WAITS);
-    const struct amount cache = amount_of(
-        stage, canvas, tr(stage->model->language, "kernel cache", "커널 캐시"), here->cache, most,
-        here->powerless ? FILL_GONE
-        : here->stopped ? FILL_SAFE
-                        : FILL_WAITS);
-    int gap = canvas->rows > 6, rows = (canvas->rows - 1 - 2 * gap) / 2;
-    const struct disk disk = {stage, here};
-    const struct box boxes[] = {{.gap = gap},
-                                {.rows = {rows, 0, 0}, .draw = amount_draw, .what = &memory},
-                                {.rows = {rows, 0, 0}, .draw = amount_draw, .what = &cache},
-                                {.rows = {1, 0, 0}, .draw = disk_draw, .what = &disk}};
-    boxes_draw(boxes, 4, canvas);
+    int64_t capacity = 10;
+    if (scene->client) {
+        uint64_t count = look_setting(scene->look, scene->client, "count");
+        uint64_t due = look_setting(scene->look, scene->client, "rate") / RATE_ONE * seconds;
+        due = count && count < due ? count : due;
+        capacity = due > 10 && due < INT32_MAX ? (int64_t)due : capacity;
+    }
+    while (capacity + capacity / 20 < amount)
+        capacity *= 2;
+    return capacity;
+}
+
+/* --- memory and disk -------------------------------------------------------------------------- */
+
+static const char *memory_line(const struct scene *scene, int columns)
+{
+    struct stage *stage = scene->stage;
+    const struct writes *writes = &scene->writes;
+    if (stage->open) {
+        const char *all = redis_amount(stage, STYLE_STRONG, writes->acked);
+        if (writes->gone > 0 || !scene->redis->up)
+            return UI_HIDDEN;
+        return UI_FIT(columns, LOCALIZED(stage, "%s so far", "지금까지 %s", all), all,
+                      redis_number(stage, STYLE_STRONG, writes->acked));
+    }
+    if (writes->gone > 0 && writes->gone == writes->acked)
+        return LOCALIZED(stage, "%s left", "남은 주문 %s", redis_amount(stage, STYLE_BAD, 0));
+    if (writes->gone > 0)
+        return UI_FIT(
+            columns,
+            LOCALIZED(stage, "%s lost", "%s 유실", redis_amount(stage, STYLE_BAD, writes->gone)),
+            LOCALIZED(stage, "%s lost", "%s 유실", redis_number(stage, STYLE_BAD, writes->gone)));
+    if (!scene->redis->up)
+        return tr(scene->language, "empty", "비어 있음");
+    if (writes->risk == 0)
+        return redis_amount(stage, STYLE_STRONG, writes->acked);
+    const char *amount = redis_amount(stage, STYLE_WARN, writes->risk);
+    const char *number = redis_number(stage, STYLE_WARN, writes->risk);
+    return UI_FIT(columns, LOCALIZED(stage, "%s, in memory only", "메모리에만 %s", amount),
+                  LOCALIZED(stage, "%s at risk", "%s 유실 위험", amount),
+                  LOCALIZED(stage, "%s at risk", "%s 위험", number), number);
+}
+
+static struct ui_node memory_node(const struct scene *scene, int columns)
+{
+    struct stage *stage = scene->stage;
+    const struct writes *writes = &scene->writes;
+    const char *title =
+        columns < 30 ? "Redis" : tr(scene->language, "Redis memory", "Redis 메모리");
+    struct ui_node node = {.wire =
+                               redis_request_wire(stage, scene->side, scene->client, scene->redis),
+                           .box = redis_server_box(stage, scene->side, scene->redis, title),
+                           .columns = columns};
+    if (!node.box.state && writes->gone > 0 && node.wire.state == WIRE_WAITING) {
+        node.box.state = tr(scene->language, "RESTARTING", "재시작 중");
+        node.box.border = STYLE_BAD;
+    }
+    node.box.lines[0] = memory_line(scene, columns - 6);
+    uint64_t seconds = stage->fault_ns ? stage->fault_ns / SECOND_NS : DEFAULT_FILL_S;
+    node.box.dots = (struct ui_dots){.capacity = dot_capacity(scene, seconds, writes->acked),
+                                     .unit = redis_dot_unit(stage)};
+    struct ui_dot_group *group = node.box.dots.groups;
+    if (stage->open) {
+        *group = (struct ui_dot_group){scene->redis->up ? writes->acked : 0, STYLE_FLOW};
+        return node;
+    }
+    /* While Redis is down, the writes that it will load again are grey. */
+    if (writes->safe > 0)
+        *group++ = (struct ui_dot_group){writes->safe, scene->redis->up ? STYLE_FLOW : STYLE_LINE};
+    *group++ = (struct ui_dot_group){writes->gone, STYLE_BAD};
+    *group = (struct ui_dot_group){writes->risk, STYLE_WARN};
+    return node;
+}
+
+static struct ui_node disk_node(const struct scene *scene, int columns)
+{
+    struct stage *stage = scene->stage;
+    const struct look *look = scene->look;
+    enum language language = scene->language;
+    bool aof = has_aof(look, scene->redis->name);
+    bool running = !stage_is_dead(stage, scene->side, scene->redis);
+    struct ui_node node = {.wire = {.beat = stage->beat},
+                           .box = {.title = tr(language, "disk", "디스크"), .lines = {UI_HIDDEN}},
+                           .columns = columns,
+                           .drop_order = 1};
+    const char **lines = node.box.lines, *empty = tr(language, "empty", "비어 있음");
+    if (stage->open)
+        return node;
+    if (look_number(look, scene->redis, "rdb_bgsave_in_progress") ||
+        (aof && running && scene->writes.risk > 0))
+        node.wire.state = WIRE_FLOWING;
+    if (aof && scene->writes.gone > 0 && !has_aof(scene->at_fault, scene->redis->name)) {
+        /* The AOF was turned on while Redis was down, so it does not load its snapshot. */
+        lines[0] =
+            UI_FIT(columns - 4, tr(language, UI_WARN("RDB ignored"), UI_WARN("RDB 읽지 않음")),
+                   UI_WARN("RDB"));
+        lines[1] = tr(language, "AOF empty", "AOF 없음");
+    } else if (scene->writes.safe > 0) {
+        lines[0] = UI_FIT(columns - 4, redis_amount(stage, STYLE_GOOD, scene->writes.safe),
+                          redis_number(stage, STYLE_GOOD, scene->writes.safe));
+        node.box.legend = look_number(look, scene->redis, "connected_replicas")
+                              ? tr(language, "or replica", "또는 레플리카")
+                          : aof ? "AOF"
+                                : "RDB";
+    } else if (aof || look_setting(look, scene->redis, "save") == 0 || scene->stage->sides > 1) {
+        lines[0] = empty;
+    } else {
+        node.wire.state = WIRE_UNUSED;
+        lines[0] =
+            UI_FIT(columns - 6, tr(language, UI_TEXT("no RDB, no AOF"), UI_TEXT("RDB, AOF 없음")),
+                   empty, tr(language, "empty", "없음"));
+    }
+    return node;
+}
+
+static void draw_memory(const struct scene *scene, struct canvas *canvas)
+{
+    bool wide = canvas->columns >= WIDE_COLUMNS;
+    bool has_client = scene->client && scene->stage->sides == 1 && canvas->columns >= 70;
+    struct ui_node client = redis_client_node(scene->stage, scene->side, scene->client, canvas);
+    int disk = wide ? 21 : canvas->columns >= 50 && !has_client ? 19 : 11;
+    int rest = canvas->columns - disk - (has_client ? client.columns + 14 : 3);
+    struct ui_node nodes[] = {client,
+                              memory_node(scene, rest < 16 ? canvas->columns : ui_min(rest, 45)),
+                              disk_node(scene, disk)};
+    if (wide) { /* The padding keeps the wire as long as it is with both labels. */
+        int64_t waiting = look_number(scene->look, scene->client, "in_flight");
+        nodes[1].wire.above = "    SET    ";
+        if (nodes[1].wire.state == WIRE_WAITING)
+            nodes[1].wire.below =
+                LOCALIZED(scene->stage, UI_WARN("%s") " wait", UI_WARN("%s") " 대기",
+                          stage_count(scene->stage, waiting));
+    }
+    ui_chain(canvas, ui_whole(canvas), nodes + !has_client, rest < 16 ? 1 : 2 + has_client);
+}
+
+/* --- the way of a write through the AOF ------------------------------------------------------- */
+
+enum { BUFFER, PAGE_CACHE, DISK, LAYERS };
+
+struct layer {
+    const char *name, *owner, *verdict;
+    int64_t writes;
+    enum style style;
+};
+
+/* After a fault that lost writes, the layers keep showing what they held at that moment. */
+static void layers_take(const struct scene *scene, struct layer layers[LAYERS])
+{
+    enum language language = scene->language;
+    int64_t lost = scene->writes.gone;
+    const struct look *look = lost ? scene->at_fault : scene->look;
+    const struct part *redis = look_part(look, scene->redis->name);
+    bool power_cut = lost && stage_lost_power(scene->stage, scene->side, scene->redis);
+    int64_t unflushed = power_cut ? lost : look_number(look, redis, "at_risk_power");
+    int64_t buffered = lost && !power_cut ? lost : look_number(look, redis, "at_risk_kill");
+    int64_t acked = redis && scene->redis->up ? (int64_t)redis->kept.acked : scene->writes.acked;
+    unflushed = unflushed > buffered ? unflushed : buffered;
+    layers[BUFFER] = (struct layer){.name = tr(language, "AOF buffer", "AOF 버퍼"),
+                                    .owner = tr(language, "in Redis", "Redis 안"),
+                                    .writes = buffered};
+    layers[PAGE_CACHE] = (struct layer){.name = tr(language, "page cache", "페이지 캐시"),
+                                        .owner = tr(language, "in the OS", "OS 안"),
+                                        .writes = unflushed - buffered};
+    layers[DISK] =
+        (struct layer){.name = tr(language, "disk", "디스크"), .writes = acked - unflushed};
+    for (int i = 0; i < LAYERS; i++) {
+        bool wiped = lost && (i == BUFFER || (i == PAGE_CACHE && power_cut));
+        layers[i].style = wiped ? STYLE_BAD : lost || i == DISK ? STYLE_GOOD : STYLE_WARN;
+        layers[i].verdict = wiped       ? tr(language, UI_BAD("× lost"), UI_BAD("× 유실"))
+                            : lost      ? tr(language, UI_GOOD("✓ kept"), UI_GOOD("✓ 보존"))
+                            : i == DISK ? tr(language, "safe", "안전")
+                                        : tr(language, "not on disk", "기록 전");
+    }
+}
+
+static void draw_layer_rows(const struct scene *scene, const struct layer *layers,
+                            struct canvas *canvas)
+{
+    enum { NAME = 11, NUMBER = 8, VERDICT = 11 };
+    bool has_both = canvas->columns >= NAME + NUMBER + 2 + VERDICT;
+    int top = ui_max(0, canvas->rows - LAYERS) / 2, end = ui_min(NAME + NUMBER, canvas->columns);
+    for (int i = 0; i < LAYERS; i++) {
+        const char *value = redis_number(scene->stage, STYLE_STRONG, layers[i].writes);
+        if (scene->stage->open)
+            value = UI_HIDDEN;
+        else if (has_both)
+            ui_text(canvas, top + i, end + 2, 0, STYLE_MUTED, layers[i].verdict);
+        else if (scene->writes.gone > 0)
+            value = layers[i].verdict;
+        int start = ui_right(canvas, top + i, end, STYLE_MUTED, value);
+        ui_text(canvas, top + i, 0, 0, STYLE_TEXT, UI_FIT(start - 1, layers[i].name));
+    }
+}
+
+static struct ui_node layer_node(const struct scene *scene, const struct layer *layers, int index,
+                                 const struct canvas *canvas)
+{
+    struct stage *stage = scene->stage;
+    const struct layer *layer = &layers[index];
+    struct ui_node node = {.wire =
+                               redis_request_wire(stage, scene->side, scene->client, scene->redis),
+                           .box = {.title = layer->name, .lines = {UI_HIDDEN}},
+                           .columns = canvas->columns >= WIDE_COLUMNS ? 21 : 16};
+    int64_t fsync_ns = look_number(scene->look, scene->redis, "aof_fsync_time");
+    bool slow_fsync = fsync_ns >= (int64_t)SECOND_NS / 10 && scene->redis->up;
+    if (index != BUFFER && (node.wire.state != WIRE_FLOWING || scene->writes.gone > 0))
+        node.wire.state = WIRE_STILL;
+    node.box.legend = canvas->rows > 4 ? layer->owner : NULL;
+    if (stage->open)
+        return node;
+    node.box.border = layer->style == STYLE_BAD ? STYLE_BAD : STYLE_TEXT;
+    node.box.lines[0] = redis_number(stage, STYLE_STRONG, layer->writes);
+    node.box.lines[1] = layer->verdict;
+    if (index != BUFFER && slow_fsync)
+        node.wire.state = WIRE_WAITING;
+    if (index == DISK && slow_fsync)
+        node.box.legend = LOCALIZED(stage, UI_WARN("fsync %s s"), UI_WARN("fsync %s초"),
+                                    stage_seconds(stage, fsync_ns));
+    if (index != DISK && canvas->rows > 5) {
+        int64_t max = layers[layers[BUFFER].writes < layers[PAGE_CACHE].writes].writes;
+        node.box.dots = (struct ui_dots){.groups = {{layer->writes, layer->style}},
+                                         .capacity = dot_capacity(scene, AOF_FILL_S, max)};
+    }
+    return node;
+}
+
+static void draw_layers(const struct scene *scene, struct canvas *canvas)
+{
+    struct layer layers[LAYERS];
+    layers_take(scene, layers);
+    if (canvas->rows < 4 || canvas->columns < MIN_AOF_BOXES_COLUMNS) {
+        draw_layer_rows(scene, layers, canvas);
+        return;
+    }
+    struct ui_node nodes[1 + LAYERS] = {
+        redis_client_node(scene->stage, scene->side, scene->client, canvas)};
+    bool has_client = scene->client && canvas->columns >= 90;
+    for (int i = 0; i < LAYERS; i++)
+        nodes[1 + i] = layer_node(scene, layers, i, canvas);
+    ui_chain(canvas, ui_whole(canvas), nodes + !has_client, LAYERS + has_client);
+}
+
+static const struct look *look_at_fault(const struct stage *stage, unsigned side)
+{
+    return stage->before[side] ? stage->before[side] : stage->looks[side];
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    if (stage->sides == 1) {
-        draw_alone(stage, canvas);
+    const struct scene scene = {.stage = stage,
+                                .side = side,
+                                .language = stage->model->language,
+                                .look = stage->looks[side],
+                                .at_fault = look_at_fault(stage, side),
+                                .client = stage_user(stage, side),
+                                .redis = stage_store(stage, side),
+                                .writes = stage_writes(stage, side)};
+    if (!scene.redis) {
+        picture_map.draw(stage, side, canvas);
         return;
     }
-    struct places here = places_of(stage, side), other = places_of(stage, !side);
-    if (here.log && other.log)
-        draw_logged(stage, &here, &other, canvas);
-    else
-        draw_saved(stage, &here, &other, canvas);
+    /* Compared cases get the same drawing, and a restart with other settings does not change it. */
+    bool all_have_aof = true;
+    for (unsigned i = 0; i < stage->sides; i++)
+        all_have_aof = all_have_aof && has_aof(look_at_fault(stage, i), scene.redis->name);
+    (all_have_aof ? draw_layers : draw_memory)(&scene, canvas);
 }
 
 const struct picture picture_disk = {.name = "disk", .draw = draw};

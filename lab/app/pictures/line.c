@@ -1,218 +1,186 @@
-/* `view: line`: writes on their way from a master to its replica.  What is on the line when both
- * it and the master go is in neither of them; a FLUSHALL crosses it like any write. */
-#include "lab/session/snapshot/writes.h"
-#include "lab/tui/widgets/boxes.h"
-#include "lab/app/pictures/picture.h"
-
+/* `view: line`: a master, its replica, and the writes that are in flight between them. */
 #include <string.h>
 
-struct way {
-    const struct part *master, *copy; /* as the world's file has them */
-    bool dead, cut, follows;          /* the copy still follows the master */
-    bool syncs;     /* it waits for its first snapshot: no single write is on the line yet */
-    int64_t behind; /* writes with an OK that the copy does not have yet */
-    int64_t gone;   /* that it never gets */
-    uint64_t flushed_ns, arrived_ns; /* FLUSHALL at the master, at the copy; 0: no */
+#include "lab/app/pictures/map.h"
+#include "lab/app/pictures/redis.h"
+
+struct replication {
+    const struct part *master, *replica; /* Their roles at the start. */
+    bool promoted, broken;               /* broken: the writes in flight will never arrive. */
+    bool syncing;                        /* The replica is waiting for its first snapshot. */
+    bool master_flushed, replica_flushed;
+    int64_t in_flight, lost, replica_keys;
 };
 
-/* When all keys of this store were deleted. */
-static uint64_t flushed_at(const struct stage *stage, const struct part *store)
+static bool was_flushed(const struct stage *stage, unsigned side, const struct part *server)
 {
     const struct model *model = stage->model;
-    for (uint32_t i = 0; i < model->news_count; i++)
-        if (model->news[i].what == TRACE_FLUSHED && strcmp(model->news[i].who, store->name) == 0 &&
-            model->news[i].time_ns <= stage->looks[0]->now_ns)
-            return model->news[i].time_ns;
-    return 0;
+    for (const struct news *news = model->news; news < model->news + model->news_count; news++)
+        if (news->what == TRACE_FLUSHED && strcmp(news->who, server->name) == 0 &&
+            stage_has_news(stage, side, news))
+            return true;
+    return false;
 }
 
-static bool way_take(const struct stage *stage, struct way *way)
+static bool replication_take(const struct stage *stage, unsigned side, struct replication *pair)
 {
-    const struct look *look = stage->looks[0];
-    *way = (struct way){0};
-    for (uint32_t i = 0; i < look->part_count; i++) {
-        const struct part *part = &look->parts[i];
-        if (part_keeps(part) && part->family == part->id && !way->master)
-            way->master = part;
-        else if (part_keeps(part) && !way->copy)
-            way->copy = part;
-    }
-    if (!way->master || !way->copy)
+    const struct look *look = stage->looks[side];
+    *pair = (struct replication){.master = redis_first_master(look)};
+    for (uint32_t i = 0; i < look->part_count && !pair->replica; i++)
+        if (part_keeps(&look->parts[i]) && &look->parts[i] != pair->master)
+            pair->replica = &look->parts[i];
+    if (!pair->master || !pair->replica)
         return false;
-    const struct figure *behind = look_figure_of(look, way->copy, "writes_behind");
-    way->dead = stage_is_dead(stage, 0, way->master);
-    way->cut = stage_is_cut(stage, 0, way->master, way->copy);
-    way->follows = behind && behind->known;
-    way->behind = look_number(look, way->copy, "writes_behind");
-    way->syncs = way->follows && !way->dead && !way->cut && way->master->kept.acked > 0 &&
-                 look_number(look, way->copy, "keys") == 0 && !flushed_at(stage, way->master);
-    way->behind = way->syncs ? 0 : way->behind;
-    way->gone = writes_of_all(look).gone;
-    way->flushed_ns = flushed_at(stage, way->master);
-    way->arrived_ns = way->flushed_ns ? flushed_at(stage, way->copy) : 0;
+    pair->promoted = redis_has_role(look, pair->replica, "master");
+    pair->broken = stage_is_dead(stage, side, pair->master) &&
+                   (pair->promoted || stage_is_cut(stage, side, pair->master, pair->replica));
+    pair->master_flushed = was_flushed(stage, side, pair->master);
+    pair->replica_flushed = pair->master_flushed && was_flushed(stage, side, pair->replica);
+    pair->in_flight = look_number(look, pair->replica, "writes_behind");
+    pair->lost = look->status.values[STATUS_LOST];
+    pair->replica_keys = look_number(look, pair->replica, "keys");
+    pair->syncing = !stage->open && !pair->master_flushed && pair->replica_keys == 0;
     return true;
 }
 
-/* Nothing comes any more of what was under way. */
-static bool is_lost(const struct way *way)
+static void add_deleted(struct stage *stage, struct ui_box *box, int64_t deleted, int64_t keys)
 {
-    return way->dead && (way->cut || !way->follows);
+    const char *number = redis_number(stage, STYLE_BAD, deleted);
+    box->border = STYLE_BAD;
+    box->lines[0] = LOCALIZED(stage, "%s deleted", "%s건 삭제", number);
+    box->lines[1] =
+        LOCALIZED(stage, "%s new", "새로 %s건", redis_number(stage, STYLE_STRONG, keys));
 }
 
-static struct tank master_of(struct stage *stage, const struct way *way)
+static struct ui_box master_box(struct stage *stage, unsigned side, const struct replication *pair)
 {
-    const char *state = stage_state(stage, 0, way->master);
-    struct tank tank = {.title = tr(stage->model->language, "master", "마스터"),
-                        .state = state             ? state
-                                 : way->flushed_ns ? "FLUSHALL"
-                                                   : NULL,
-                        .frame = state || way->flushed_ns ? STYLE_GONE : STYLE_PLAIN};
-    int64_t acked = (int64_t)way->master->kept.acked;
-    if (way->flushed_ns) {
-        tank.lines[0] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "%s deleted", "%s건 삭제됨"),
-                        stage_count(stage, way->gone)),
-            STYLE_GONE};
-        tank.fill = FILL_GONE;
-        tank.amount = tank.most = 1;
-    } else if (way->follows) {
-        tank.lines[0] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "said OK to %s", "%s건에 OK"),
-                        stage_count(stage, acked)),
-            STYLE_PLAIN};
-        tank.fill = way->dead ? FILL_OVER : FILL_MOVES;
-        tank.amount = acked > 0;
-        tank.most = 1;
+    enum language language = stage->model->language;
+    struct ui_box box = redis_server_box(stage, side, pair->master,
+                                         pair->promoted ? tr(language, "old master", "이전 마스터")
+                                                        : tr(language, "master", "마스터"));
+    const char *acked = redis_number(stage, STYLE_STRONG, (int64_t)pair->master->kept.acked);
+    if (pair->master_flushed) {
+        add_deleted(stage, &box, pair->lost, look_number(stage->looks[side], pair->master, "keys"));
+    } else if (!pair->promoted) {
+        box.lines[0] = LOCALIZED(stage, "%s acknowledged", "성공 응답 %s건", acked);
+        box.short_lines[0] = acked;
     }
-    return tank;
+    return box;
 }
 
-static struct tank copy_of(struct stage *stage, const struct way *way)
+static struct ui_box replica_box(struct stage *stage, unsigned side, const struct replication *pair)
 {
-    int64_t keys = look_number(stage->looks[0], way->copy, "keys");
-    const char *number = stage_count(stage, keys);
-    struct tank tank = {
-        .title = tr(stage->model->language, "replica", "레플리카"), .amount = 1, .most = 1};
+    enum language language = stage->model->language;
+    struct ui_box box = redis_server_box(stage, side, pair->replica,
+                                         pair->promoted ? tr(language, "new master", "새 마스터")
+                                                        : tr(language, "replica", "레플리카"));
     if (stage->open) {
-        tank.lines[0] = (struct phrase){stage_say(stage, WORD_SHOWN_AFTER_GUESS), STYLE_GUESS};
-        tank.fill = FILL_HIDDEN;
-        return tank;
+        box.lines[0] = UI_HIDDEN;
+    } else if (pair->replica_flushed) {
+        add_deleted(stage, &box, pair->lost, pair->replica_keys);
+    } else {
+        /* A new master also has keys that were never acknowledged, which would hide the loss. */
+        int64_t acked = look_number(stage->looks[side], stage_user(stage, side), "acked");
+        int64_t held = pair->promoted         ? acked - pair->lost
+                       : pair->master_flushed ? pair->replica_keys
+                                              : (int64_t)pair->master->kept.acked - pair->in_flight;
+        box.lines[0] = LOCALIZED(stage, "%s received", "%s건 수신",
+                                 redis_number(stage, STYLE_STRONG, pair->syncing ? 0 : held));
+        box.short_lines[0] = redis_number(stage, STYLE_STRONG, pair->syncing ? 0 : held);
     }
-    if (way->arrived_ns) {
-        tank.lines[0] = (struct phrase){
-            tr(stage->model->language, "all deleted, too", "여기도 모두 삭제됨"), STYLE_GONE};
-        tank.lines[1] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "%s new since", "그 뒤 새로 %s건"),
-                        number),
-            STYLE_PLAIN};
-        tank.fill = FILL_GONE;
-        return tank;
-    }
-    tank.lines[0] = (struct phrase){
-        stage_print(stage, tr(stage->model->language, "has %s", "%s건 있음"), number), STYLE_SAFE};
-    if (!way->follows)
-        tank.lines[1] = (struct phrase){
-            tr(stage->model->language, "is the master now", "이제 마스터"), STYLE_PLAIN};
-    const struct part *user = stage_user(stage, 0);
-    if (!way->follows && user && !stage_is_answered(stage, 0, user))
-        tank.lines[2] = (struct phrase){
-            tr(stage->model->language, "app gets no OK", "앱에 OK 없음"), STYLE_GONE};
-    tank.fill = FILL_SAFE;
-    tank.amount = keys > 0;
-    return tank;
+    return box;
 }
 
-/* --- between them ----------------------------------------------------------------------------- */
-
-static struct line line_of(struct stage *stage, const struct way *way)
+static struct ui_box link_box(struct stage *stage, unsigned side, const struct replication *pair)
 {
-    bool lost = is_lost(way);
-    int64_t cells = lost ? way->gone : way->behind;
-    const char *number = stage_count(stage, cells);
+    enum language language = stage->model->language;
+    struct ui_box box = {.title = tr(language, "network", "네트워크"), .lines = {UI_HIDDEN}};
+    int64_t writes = pair->broken ? pair->lost : pair->in_flight;
+    enum style style = pair->broken ? STYLE_BAD : STYLE_WARN;
+    const char *number = redis_number(stage, style, writes);
     if (stage->open)
-        return (struct line){.fill = FILL_HIDDEN,
-                             .above = tr(stage->model->language, "? on the line", "전송 중 ?건")};
-    return (struct line){
-        .cells = cells,
-        .fill = lost ? FILL_GONE : FILL_WAITS,
-        .above =
-            way->syncs ? tr(stage->model->language, "the first sync", "첫 동기화 중")
-            : !cells   ? NULL
-            : lost
-                ? stage_print(stage,
-                              tr(stage->model->language, "%s never arrive", "%s건은 도착하지 못함"),
-                              number)
-                : stage_print(stage, tr(stage->model->language, "%s on the line", "전송 중 %s건"),
-                              number),
-        .beat = lost ? 0 : stage->beat};
+        return box;
+    if (stage_is_cut(stage, side, pair->master, pair->replica) || pair->broken)
+        box.border = STYLE_BAD;
+    if (pair->master_flushed && !pair->replica_flushed) {
+        box.lines[0] = UI_BAD_BOLD("FLUSHALL");
+        return box;
+    }
+    box.lines[0] = pair->syncing ? tr(language, "initial sync", "최초 동기화 중")
+                   : pair->broken
+                       ? LOCALIZED(stage, "%s lost in flight", "전송 중 %s건 유실", number)
+                       : LOCALIZED(stage, "%s in flight", "전송 중 %s건", number);
+    box.short_lines[0] = pair->syncing  ? tr(language, "sync", "동기화")
+                         : pair->broken ? LOCALIZED(stage, "%s lost", "%s건 유실", number)
+                                        : number;
+    box.dots = (struct ui_dots){.groups = {{pair->syncing ? 0 : writes, style}},
+                                .capacity = writes > 75 && !pair->syncing ? writes : 75,
+                                .unit = redis_dot_unit(stage)};
+    return box;
 }
 
-/* FLUSHALL stands between the writes before it, which still arrive, and those after it. */
-static struct crossing flush_of(struct stage *stage, const struct way *way)
+/* FLUSHALL travels behind the older writes and ahead of the newer ones. */
+static void draw_flush(const struct replication *pair, struct canvas *canvas, struct rect free)
 {
-    int64_t before = way->gone - look_number(stage->looks[0], way->copy, "keys");
-    int64_t after = way->behind, all = after + (before > 0 ? before : 0);
-    unsigned ms = (unsigned)((way->arrived_ns - way->flushed_ns) / MS_NS);
-    return (struct crossing){
-        .words = way->arrived_ns ? stage_print(stage,
-                                               tr(stage->model->language, "FLUSHALL took %u ms",
-                                                  "FLUSHALL, %u ms 걸림"),
-                                               ms)
-                                 : "FLUSHALL",
-        .thousandth = way->arrived_ns ? 1000
-                      : all           ? (int)(after * 1000 / all)
-                                      : 0,
-        .style = STYLE_GONE};
+    int64_t ahead = pair->lost > pair->replica_keys ? pair->lost - pair->replica_keys : 0;
+    int64_t all = ahead + pair->in_flight;
+    if (free.rows < 1 || free.columns < 2)
+        return;
+    int done = all ? (int)(pair->in_flight * (free.columns - 1) / all) : 0;
+    ui_repeat(canvas, free.row, free.column, free.columns, STYLE_LINE, "─");
+    ui_repeat(canvas, free.row, free.column, done, STYLE_BAD, "━");
+    ui_text(canvas, free.row, free.column + done, 0, STYLE_BAD, "▶");
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct way way;
-    (void)side;
-    if (!way_take(stage, &way))
+    struct replication pair;
+    if (!replication_take(stage, side, &pair)) {
+        picture_map.draw(stage, side, canvas);
         return;
-    const struct tank master = master_of(stage, &way), copy = copy_of(stage, &way);
-    const struct line line = line_of(stage, &way);
-    const struct crossing flush = flush_of(stage, &way);
-    const struct crossings crossings = {&flush, 1};
-    bool flushed = way.flushed_ns != 0;
-    enum { ALL, MASTER, LINE, ABOVE, FLUSH, BELOW, COPY, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.across = true},
-        [MASTER] = {.columns = {20, 26, 0}, .draw = tank_draw, .what = &master},
-        [LINE] = {.columns = {20, 0, 1}, .draw = flushed ? NULL : line_draw, .what = &line},
-        [ABOVE] = {LINE, .rows = {0, 0, 1}},
-        [FLUSH] = {LINE, .rows = {1, 0, 0}, .draw = flushed ? crossings_draw : NULL,
-                   .what = &crossings},
-        [BELOW] = {LINE, .rows = {0, 0, 1}},
-        [COPY] = {.columns = {20, 26, 0}, .draw = tank_draw, .what = &copy},
-    };
-    boxes_draw(boxes, BOXES, canvas);
+    }
+    bool flushing = pair.master_flushed && !pair.replica_flushed, wide = canvas->columns >= 100;
+    struct ui_wire wire = {.state = pair.broken                               ? WIRE_FAILING
+                                    : stage_is_dead(stage, side, pair.master) ? WIRE_STILL
+                                                                              : WIRE_FLOWING,
+                           .beat = stage->beat};
+    struct ui_node nodes[] = {
+        {.box = master_box(stage, side, &pair), .columns = wide ? 26 : 23, .drop_order = 1},
+        {.wire = wire,
+         .box = link_box(stage, side, &pair),
+         .columns = wide ? 35 : 22,
+         .extra_rows = flushing},
+        {.wire = wire, .box = replica_box(stage, side, &pair), .columns = wide ? 26 : 19}};
+    ui_chain(canvas, ui_whole(canvas), nodes, 3);
+    if (flushing)
+        draw_flush(&pair, canvas, nodes[1].free);
 }
-
-/* --- the number ------------------------------------------------------------------------------- */
 
 static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
-    struct way way;
-    (void)side;
-    if (!way_take(stage, &way))
+    struct replication pair;
+    enum language language = stage->model->language;
+    const struct question *question = stage->now.question;
+    if (!question || !replication_take(stage, side, &pair))
         return false;
-    bool lost = is_lost(&way);
-    if (stage->now.question->form == QUESTION_NUMBER)
-        *tally = (struct tally){true, lost ? way.gone : way.behind, lost ? FILL_GONE : FILL_WAITS,
-                                lost ? tr(stage->model->language, "gone", "사라짐")
-                                     : tr(stage->model->language, "on the line", "전송 중")};
-    else if (way.arrived_ns)
-        *tally = (struct tally){
-            true, 0, FILL_GONE,
-            stage_print(stage,
-                        tr(stage->model->language, "of the %s are left in the replica",
-                           "남음 (지우기 전의 %s건 중)"),
-                        stage_count(stage, way.gone))};
-    else
-        *tally = (struct tally){true, look_number(stage->looks[0], way.copy, "keys"), FILL_SAFE,
-                                tr(stage->model->language, "in the replica", "레플리카에 있음")};
+    if (question->form != QUESTION_NUMBER && !pair.broken) {
+        bool emptied = pair.replica_flushed;
+        *tally =
+            (struct tally){.known = true,
+                           .number = emptied ? pair.lost : pair.replica_keys,
+                           .words = emptied ? tr(language, "deleted on both", "건 양쪽에서 삭제")
+                                            : tr(language, "on the replica", "건 복제됨"),
+                           .style = emptied ? STYLE_BAD : STYLE_FLOW};
+        return true;
+    }
+    if (pair.broken || pair.lost > 0 || stage->ended || !strstr(question->answer, "acked_lost"))
+        return false;
+    *tally = (struct tally){
+        .known = true,
+        .number = pair.syncing ? 0 : pair.in_flight,
+        .words = LOCALIZED(stage, "%s in flight", "%s 전송 중", word_unit(language, stage->unit)),
+        .style = STYLE_WARN,
+        .provisional = true};
     return true;
 }
 

@@ -1,261 +1,226 @@
-/* `view: sentinels`: they wait before they act, and meanwhile nobody is served.  `view: masters`:
- * an old master that wakes up goes on saying OK. */
-#include "lab/tui/widgets/boxes.h"
-#include "lab/app/pictures/picture.h"
+/* `view: sentinels` shows a failover, and `view: masters` an old master that resumes after one. */
+#include "lab/app/pictures/map.h"
+#include "lab/app/pictures/redis.h"
 
-#include <string.h>
-
-/* What the Sentinels of one world see. */
-struct watch {
-    int64_t silence_ns, limit_ns, votes; /* of the one that has waited longest */
-    uint32_t dead;
-    uint32_t count, down; /* of them; that call the master dead */
-    const char *master;   /* that most of them know */
+struct group {
+    const struct part *first_master;
+    const struct part *new_master; /* NULL until the Sentinels have announced one. */
+    int sentinels, running, suspecting;
+    int64_t silence_ns, timeout_ns; /* The longest that a Sentinel has waited, and its limit. */
 };
 
-static struct watch watch_of(const struct stage *stage, unsigned side)
+static struct group group_of(const struct stage *stage, unsigned side)
 {
     const struct look *look = stage->looks[side];
-    struct watch watch = {0};
-    for (uint32_t i = 0; i < look->part_count; i++) {
-        const struct part *part = &look->parts[i];
-        const struct figure *master = look_figure_of(look, part, "master");
-        watch.dead += look_figure_of(look, part, "sdown") && !part->up;
-        if (!look_figure_of(look, part, "sdown") || !part->up)
+    struct group group = {.first_master = redis_first_master(look)};
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        group.sentinels += part->kind == KIND_SENTINEL;
+        if (part->kind != KIND_SENTINEL || stage_is_dead(stage, side, part))
             continue;
+        const struct figure *name = look_figure_of(look, part, "master");
+        const struct part *master =
+            name->known && !name->hidden ? look_part(look, name->value.words) : NULL;
         int64_t silence_ns = look_number(look, part, "silence");
-        int64_t votes = look_number(look, part, "votes");
-        watch.silence_ns = silence_ns > watch.silence_ns ? silence_ns : watch.silence_ns;
-        watch.votes = votes > watch.votes ? votes : watch.votes;
-        watch.down += look_number(look, part, "sdown") != 0;
-        watch.count++;
-        watch.limit_ns = stage_setting(stage, side, part, "down-after-milliseconds");
-        watch.master = master && master->known ? master->value.words : watch.master;
+        group.running++;
+        group.suspecting += look_number(look, part, "sdown") != 0;
+        group.silence_ns = silence_ns > group.silence_ns ? silence_ns : group.silence_ns;
+        group.timeout_ns = stage_setting(stage, side, part, "down-after-milliseconds");
+        if (master && master != group.first_master)
+            group.new_master = master;
     }
-    return watch;
+    return group;
 }
 
-/* The master as the world's file has it, and the rest of its family. */
-static const struct part *old_master(const struct stage *stage, unsigned side)
+static struct ui_node sentinels_node(struct stage *stage, unsigned side, const struct group *group)
+{
+    enum language language = stage->model->language;
+    struct ui_node node = {
+        .wire = {.state = WIRE_NONE},
+        .box = {.title = LOCALIZED(stage, "%d Sentinels", "Sentinel %d대", group->sentinels)}};
+    struct ui_box *box = &node.box;
+    if (group->running < group->sentinels)
+        box->legend = LOCALIZED(stage, UI_BAD("%d down"), UI_BAD("%d대 다운"),
+                                group->sentinels - group->running);
+    if (group->new_master) {
+        box->lines[0] = tr(language, UI_GOOD("✓ failover done"), UI_GOOD("✓ 페일오버 완료"));
+        return node;
+    }
+    if (!stage_is_dead(stage, side, group->first_master) && !group->suspecting) {
+        box->lines[0] = tr(language, "master responds", "마스터 응답 정상");
+        return node;
+    }
+    int64_t waited_ns = group->suspecting ? group->timeout_ns : group->silence_ns;
+    box->border = STYLE_WARN;
+    box->lines[0] = !group->suspecting ? tr(language, "waiting for a reply", "응답을 기다리는 중")
+                    : 2 * group->running > group->sentinels
+                        ? tr(language, UI_WARN("failing over"), UI_WARN("페일오버 진행 중"))
+                        : tr(language, UI_BAD("no majority"), UI_BAD("과반 미달"));
+    box->short_lines[0] = group->suspecting ? NULL : tr(language, "waiting", "대기 중");
+    box->meter = (struct ui_meter){.value = LOCALIZED(stage, "%s/%s s", "%s/%s초",
+                                                      stage_seconds(stage, waited_ns),
+                                                      stage_seconds(stage, group->timeout_ns)),
+                                   .used = waited_ns,
+                                   .total = group->timeout_ns,
+                                   .style = STYLE_WARN};
+    return node;
+}
+
+/* Lists every server except the current master. */
+static struct ui_box replicas_box(struct stage *stage, unsigned side, const struct part *master)
 {
     const struct look *look = stage->looks[side];
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (part_keeps(&look->parts[i]) && look->parts[i].family == look->parts[i].id)
-            return &look->parts[i];
-    return stage_store(stage, side);
-}
-
-static const struct part *new_master(const struct stage *stage, unsigned side)
-{
-    const struct look *look = stage->looks[side];
-    const struct part *old = old_master(stage, side);
-    struct watch watch = watch_of(stage, side);
-    const struct part *now = watch.master ? look_part(look, watch.master) : NULL;
-    return now != old ? now : NULL;
-}
-
-static struct tank sentinels_tank(struct stage *stage, unsigned side)
-{
-    struct watch watch = watch_of(stage, side);
-    const struct part *next = new_master(stage, side);
-    struct tank tank = {
-        .title = stage_print(stage, tr(stage->model->language, "%u Sentinels", "Sentinel %u대"),
-                             watch.count + watch.dead)};
-    if (watch.dead)
-        tank.lines[2] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "%u of them dead", "그중 %u대 죽음"),
-                        watch.dead),
-            STYLE_GONE};
-    if (next) {
-        tank.lines[0] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "made %s the master", "%s 서버를 승격함"),
-                        stage_machine(stage, side, next)),
-            STYLE_SAFE};
-        return tank;
+    enum language language = stage->model->language;
+    struct ui_box box = {.title = tr(language, "replicas", "레플리카")};
+    int count = 0;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        if (!part_keeps(part) || part == master || count == UI_BOX_LINES)
+            continue;
+        const char *state = stage_state(stage, side, part);
+        const char *note = state ? stage_print(stage, UI_BAD("%s"), state)
+                           : redis_has_role(look, part, "master")
+                               ? tr(language, UI_WARN("master"), UI_WARN("마스터"))
+                               : "";
+        box.lines[count++] =
+            stage_print(stage, UI_TEXT("%s") " %s", stage_machine(stage, side, part), note);
     }
-    if (watch.silence_ns < (int64_t)SECOND_NS) {
-        tank.lines[0] = (struct phrase){
-            tr(stage->model->language, "the master answers", "마스터가 응답함"), STYLE_SAFE};
-        return tank;
+    return box;
+}
+
+static void draw_failover(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    enum language language = stage->model->language;
+    struct group group = group_of(stage, side);
+    const struct part *master = group.new_master ? group.new_master : group.first_master;
+    const struct part *client = stage_user(stage, side);
+    if (!master) {
+        picture_map.draw(stage, side, canvas);
+        return;
     }
-    bool over = watch.silence_ns >= watch.limit_ns;
-    tank.lines[0] = (struct phrase){
-        watch.down
-            ? stage_print(stage,
-                          tr(stage->model->language, "%u call it dead, %u votes",
-                             "%u대가 죽음으로 판단, 찬성 %u"),
-                          watch.down, (unsigned)watch.votes)
-            : tr(stage->model->language, "dead or slow? they wait", "죽었나, 느린가? 기다리는 중"),
-        STYLE_RISK};
-    tank.lines[1] = (struct phrase){
-        over ? tr(stage->model->language, "choosing a new master", "이제 새 마스터를 고르는 중")
-             : stage_print(
-                   stage, tr(stage->model->language, "waited %s of %s seconds", "%s초 / %s초 지남"),
-                   stage_seconds(stage, watch.silence_ns), stage_seconds(stage, watch.limit_ns)),
-        STYLE_RISK};
-    tank.fill = FILL_WAITS;
-    tank.amount = watch.silence_ns;
-    tank.most = watch.limit_ns;
-    return tank;
-}
-
-/* A store by its role, and its machine below: what froze is not gone. */
-static struct tank store_tank(struct stage *stage, unsigned side, const struct part *part,
-                              const char *role)
-{
-    const char *state = stage_state(stage, side, part);
-    struct tank tank = {.title = role,
-                        .state = state,
-                        .frame = state ? STYLE_GONE : STYLE_PLAIN,
-                        .lines = {{stage_machine(stage, side, part), STYLE_DIM}}};
-    if (state) {
-        tank.fill = part->up ? FILL_OVER : FILL_GONE;
-        tank.amount = tank.most = 1;
-    }
-    return tank;
-}
-
-static struct tank old_tank(struct stage *stage, unsigned side)
-{
-    return store_tank(stage, side, old_master(stage, side),
-                      new_master(stage, side)
-                          ? tr(stage->model->language, "old master", "옛 마스터")
-                          : tr(stage->model->language, "master", "마스터"));
-}
-
-/* Who takes over; until then all who could. */
-static struct tank next_tank(struct stage *stage, unsigned side)
-{
-    const struct look *look = stage->looks[side];
-    const struct part *next = new_master(stage, side), *old = old_master(stage, side);
-    unsigned count = 0;
-    if (next)
-        return store_tank(stage, side, next, tr(stage->model->language, "new master", "새 마스터"));
-    for (uint32_t i = 0; i < look->part_count; i++)
-        count += &look->parts[i] != old && part_keeps(&look->parts[i]);
-    return (struct tank){
-        .title =
-            stage_print(stage, tr(stage->model->language, "%u replicas", "레플리카 %u대"), count),
-        .lines = {{tr(stage->model->language, "not used yet", "아직 안 씀"), STYLE_DIM}}};
-}
-
-static void draw_wait(struct stage *stage, unsigned side, struct canvas *canvas)
-{
-    const struct part *next = new_master(stage, side);
-    struct tank user = stage_user_tank(stage, side), sentinels = sentinels_tank(stage, side);
-    struct tank master = old_tank(stage, side), copies = next_tank(stage, side);
-    struct wire wire = stage_user_wire(stage, side), none = {0};
-    enum { ALL, USER, WIRES, UPPER, LOWER, STORES, MASTER, COPIES, GAP, SENTINELS, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.across = true},
-        [USER] = {.columns = {14, 20, 0}, .draw = tank_draw, .what = &user},
-        [WIRES] = {.columns = {4, 9, 0}},
-        [UPPER] = {WIRES, .rows = {3, 0, 1}, .draw = wire_draw, .what = next ? &none : &wire},
-        [LOWER] = {WIRES, .rows = {3, 0, 1}, .draw = wire_draw, .what = next ? &wire : &none},
-        [STORES] = {.columns = {22, 30, 0}},
-        [MASTER] = {STORES, .rows = {3, 0, 1}, .draw = tank_draw, .what = &master},
-        [COPIES] = {STORES, .rows = {3, 0, 1}, .draw = tank_draw, .what = &copies},
-        [GAP] = {.columns = {1, 5, 0}},
-        [SENTINELS] = {.columns = {30, 0, 1}, .draw = tank_draw, .what = &sentinels},
-    };
-    boxes_draw(boxes, BOXES, canvas);
+    bool down = stage_is_dead(stage, side, master), wide = canvas->columns >= 100;
+    struct ui_node nodes[] = {
+        redis_client_node(stage, side, client, canvas),
+        {.wire = redis_request_wire(stage, side, client, master),
+         .box = redis_server_box(stage, side, master,
+                                 group.new_master ? tr(language, "new master", "새 마스터")
+                                                  : tr(language, "master", "마스터")),
+         .columns = wide ? 20 : 16,
+         .drop_order = 1},
+        {.wire = {.state = down ? WIRE_UNUSED : WIRE_FLOWING, .beat = stage->beat},
+         .box = replicas_box(stage, side, master),
+         .columns = 20},
+        sentinels_node(stage, side, &group)};
+    nodes[1].box.tag = NULL;
+    nodes[1].box.lines[0] = stage_print(stage, UI_TEXT("%s"), stage_machine(stage, side, master));
+    nodes[3].columns = 26;
+    if (!wide)
+        nodes[2] = nodes[3];
+    ui_chain(canvas, ui_whole(canvas), nodes, 3 + wide);
 }
 
 /* --- two masters ------------------------------------------------------------------------------ */
 
-/* Writes that only the old master has. */
-struct alone {
-    int64_t number;
-    bool over;    /* it copies the new one now: what it had alone is gone */
-    bool refuses; /* it has fewer replicas than it needs to say OK */
-};
+/* Returns the writes that only the old master has, or that it discarded when it was demoted. */
+static int64_t diverged_writes(const struct look *look, const struct group *group, bool *demoted)
+{
+    *demoted = group->new_master && redis_has_role(look, group->first_master, "replica");
+    return *demoted            ? look->status.values[STATUS_LOST]
+           : group->new_master ? look_number(look, group->first_master, "at_risk_disk")
+                               : 0;
+}
 
-static struct alone alone_of(const struct stage *stage, unsigned side)
+static const struct part *fixed_address_client(const struct look *look, const struct part *master)
+{
+    const struct part *client = NULL;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part_is_user(part) && part->to == master->id)
+            client = part;
+    return client;
+}
+
+static struct ui_node old_master_node(struct stage *stage, unsigned side, const struct group *group)
 {
     const struct look *look = stage->looks[side];
-    const struct part *old = old_master(stage, side);
-    const struct figure *role = look_figure_of(look, old, "role");
-    struct alone alone = {0};
-    if (!new_master(stage, side))
-        return alone;
-    alone.over = role && role->known && strcmp(role->value.words, "replica") == 0;
-    alone.number = alone.over ? 0 : look_number(look, old, "at_risk_disk");
-    alone.refuses = stage_setting(stage, side, old, "min-replicas-to-write") >
-                    look_number(look, old, "min_slaves_good_slaves");
-    for (uint32_t i = 0; alone.over && i < look->part_count; i++)
-        if (part_is_user(&look->parts[i]))
-            alone.number += look_number(look, &look->parts[i], "acked_lost");
-    return alone;
-}
-
-/* The last user that has the master's own address: "batch writes". */
-static struct phrase fixed_writer(struct stage *stage, unsigned side)
-{
-    const struct look *look = stage->looks[side];
-    const struct part *old = old_master(stage, side), *writer = NULL;
-    for (uint32_t i = 0; old && i < look->part_count; i++)
-        if (part_is_user(&look->parts[i]) && look->parts[i].to == old->id)
-            writer = &look->parts[i];
-    return (struct phrase){
-        writer ? stage_print(stage, tr(stage->model->language, "%s writes", "%s 쓰는 중"),
-                             writer->name)
-               : NULL,
-        STYLE_MOVES};
-}
-
-static void draw_two(struct stage *stage, unsigned side, struct canvas *canvas)
-{
-    const struct part *next = new_master(stage, side);
-    struct alone alone = alone_of(stage, side);
-    struct alone other = alone_of(stage, stage->sides > 1 ? !side : side);
-    struct tank first = old_tank(stage, side), second = next_tank(stage, side);
-    enum style style = alone.over ? STYLE_GONE : STYLE_RISK;
-    if (!next && !first.state)
-        first.lines[1] = fixed_writer(stage, side);
-    if (next && !first.state) {
-        first.lines[1] = first.lines[0];
-        second.lines[1] = second.lines[0];
+    enum language language = stage->model->language;
+    const struct part *master = group->first_master, *client = fixed_address_client(look, master);
+    bool demoted;
+    int64_t writes = diverged_writes(look, group, &demoted);
+    struct ui_node node = {.wire = redis_request_wire(stage, side, client, master),
+                           .box = redis_server_box(stage, side, master,
+                                                   group->new_master
+                                                       ? tr(language, "old master", "이전 마스터")
+                                                       : tr(language, "master", "마스터")),
+                           .columns = 20};
+    const char **lines = node.box.lines;
+    bool rejects = demoted || stage_setting(stage, side, master, "min-replicas-to-write") >
+                                  look_number(look, master, "min_slaves_good_slaves");
+    if (node.box.state) {
+        lines[0] = tr(language, "no response", "응답 없음");
+    } else if (writes > 0) {
+        const char *number = redis_number(stage, demoted ? STYLE_BAD : STYLE_WARN, writes);
+        node.box.border = demoted ? STYLE_BAD : STYLE_WARN;
+        lines[0] = demoted ? LOCALIZED(stage, "%s lost", "%s건 유실", number)
+                           : LOCALIZED(stage, "%s only here", "여기만 %s건", number);
+        node.box.short_lines[0] = number;
+    } else {
+        lines[0] = rejects && group->new_master ? tr(language, "rejects writes", "쓰기 거절")
+                                                : tr(language, "accepts writes", "쓰기 처리 중");
     }
-    if (next && alone.number) {
-        first.lines[0] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "%s times OK", "%s건에 OK"),
-                        stage_count(stage, alone.number)),
-            style};
-        first.fill = alone.over ? FILL_GONE : FILL_WAITS;
-        first.amount = alone.number;
-        first.most = alone.number > other.number ? alone.number : other.number;
-        second.lines[0] = (struct phrase){
-            alone.over ? tr(stage->model->language, "never got them", "받은 적 없음")
-                       : tr(stage->model->language, "lacks them", "여기에는 없음"),
-            style};
-    } else if (next && !first.state) {
-        first.lines[0] = (struct phrase){
-            alone.over      ? tr(stage->model->language, "a replica now", "이제 레플리카")
-            : alone.refuses ? tr(stage->model->language, "refuses writes", "쓰기를 거절함")
-                            : tr(stage->model->language, "acts as master", "아직 마스터로 동작"),
-            STYLE_PLAIN};
-        second.lines[0] = (struct phrase){
-            tr(stage->model->language, "misses nothing", "빠진 쓰기 없음"), STYLE_SAFE};
-    }
-    const struct box boxes[] = {{.across = true, .gap = 1},
-                                {.columns = {18, 0, 3}, .draw = tank_draw, .what = &first},
-                                {.columns = {18, 0, 2}, .draw = tank_draw, .what = &second}};
-    boxes_draw(boxes, 3, canvas);
+    if (demoted)
+        lines[1] = tr(language, "now a replica", "이제 레플리카");
+    if (rejects && group->new_master && !node.box.state)
+        node.wire.state = WIRE_FAILING;
+    return node;
 }
 
-static bool count_two(struct stage *stage, unsigned side, struct tally *tally)
+static void draw_masters(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct alone alone = alone_of(stage, side);
-    *tally = (struct tally){
-        true, alone.number,
-        !alone.number ? FILL_SAFE
-        : alone.over  ? FILL_GONE
-                      : FILL_WAITS,
-        alone.over ? tr(stage->model->language, "gone", "사라짐")
-                   : tr(stage->model->language, "only at the old master", "옛 마스터에만 있음")};
+    enum language language = stage->model->language;
+    struct group group = group_of(stage, side);
+    if (!group.first_master) {
+        picture_map.draw(stage, side, canvas);
+        return;
+    }
+    const struct part *client = fixed_address_client(stage->looks[side], group.first_master);
+    bool demoted, replicates = !group.new_master && !stage_is_dead(stage, side, group.first_master);
+    diverged_writes(stage->looks[side], &group, &demoted);
+    struct ui_node nodes[] = {
+        {.box = {.title = client ? client->name : NULL,
+                 .lines = {tr(language, "fixed", "고정"), tr(language, "address", "주소")}},
+         .drop_order = 2},
+        old_master_node(stage, side, &group),
+        {.wire = {.state = replicates || demoted ? WIRE_FLOWING
+                           : group.new_master    ? WIRE_NONE
+                                                 : WIRE_UNUSED,
+                  .leftward = demoted,
+                  .beat = stage->beat},
+         .box = replicas_box(stage, side, group.first_master),
+         .columns = 15,
+         .drop_order = 1}};
+    if (group.new_master)
+        nodes[2].box = (struct ui_box){.title = tr(language, "new master", "새 마스터"),
+                                       .lines = {stage_machine(stage, side, group.new_master)}};
+    ui_chain(canvas, ui_whole(canvas), nodes + !client, 3 - !client);
+}
+
+static bool count_diverged(struct stage *stage, unsigned side, struct tally *tally)
+{
+    struct group group = group_of(stage, side);
+    bool demoted;
+    int64_t writes = diverged_writes(stage->looks[side], &group, &demoted);
+    enum language language = stage->model->language;
+    const char *unit = word_counted(language, stage->unit, writes);
+    *tally = (struct tally){.known = true,
+                            .number = writes,
+                            .words = demoted ? LOCALIZED(stage, "%s lost", "%s 유실", unit)
+                                             : LOCALIZED(stage, "%s at risk", "%s 유실 위험", unit),
+                            .style = writes == 0 ? STYLE_FLOW
+                                     : demoted   ? STYLE_BAD
+                                                 : STYLE_WARN,
+                            .provisional = !demoted};
     return true;
 }
 
-const struct picture picture_sentinels = {.name = "sentinels", .draw = draw_wait, .machines = true};
+const struct picture picture_sentinels = {
+    .name = "sentinels", .draw = draw_failover, .machines = true};
 const struct picture picture_masters = {
-    .name = "masters", .draw = draw_two, .count = count_two, .machines = true};
+    .name = "masters", .draw = draw_masters, .count = count_diverged, .machines = true};

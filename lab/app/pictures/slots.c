@@ -1,128 +1,127 @@
-/* `view: slots`: the masters of a cluster share the keys.  One that is dead takes its part along;
- * by default the others then refuse, too. */
-#include "lab/tui/widgets/boxes.h"
-#include "lab/app/pictures/picture.h"
+/* `view: slots`: the masters of a Redis Cluster, and which of them serve their share of the keys.
+ */
+#include "lab/app/pictures/map.h"
+#include "lab/app/pictures/redis.h"
 
-#include <string.h>
+enum { MAX_SHARDS = 6, MIN_BOX_COLUMNS = 16, MAX_BOX_COLUMNS = 28, BOX_ROWS = 4 };
 
-#define MASTERS_MOST 5
-
-struct node {
-    const struct part *part;   /* that answers for these slots, or did */
-    const struct part *before; /* whose place it took; NULL: nobody's */
-    bool dead, alone;          /* alone: it has no replica that runs */
-    bool refuses, hidden;
+struct shard {
+    const char *name, *status, *note;
+    bool down, rejects;
 };
 
-static bool leads(const struct look *look, const struct part *part)
-{
-    const struct figure *role = look_figure_of(look, part, "role");
-    return role && role->known && strcmp(role->value.words, "master") == 0;
-}
-
-/* The first of each family, or who took over from it. */
-static int nodes_of(const struct stage *stage, unsigned side, struct node nodes[MASTERS_MOST])
+/* Describes the shard that started with this master.  A promoted replica takes its place. */
+static struct shard shard_of(struct stage *stage, unsigned side, const struct part *first)
 {
     const struct look *look = stage->looks[side];
-    int count = 0;
-    for (uint32_t i = 0; i < look->part_count && count < MASTERS_MOST; i++) {
-        const struct part *first = &look->parts[i];
-        struct node node = {.part = first, .alone = true};
-        if (!part_keeps(first) || first->family != first->id)
+    enum language language = stage->model->language;
+    const struct part *master = first, *replica = NULL;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        if (part->family != first->family || !part->up)
             continue;
-        for (uint32_t k = 0; k < look->part_count; k++) {
-            const struct part *other = &look->parts[k];
-            if (other == first || other->family != first->family || !other->up)
-                continue;
-            if (leads(look, other) && !first->up) {
-                node.part = other;
-                node.before = first;
-            } else {
-                node.alone = false;
-            }
-        }
-        const struct figure *state = look_figure_of(look, node.part, "cluster_state");
-        node.dead = stage_is_dead(stage, side, node.part);
-        node.hidden = state && state->hidden;
-        node.refuses = state && state->known && !state->hidden && state->value.number == 0;
-        nodes[count++] = node;
+        if (redis_has_role(look, part, "master") && !redis_has_role(look, first, "master"))
+            master = part;
+        else if (part != first || redis_has_role(look, part, "replica"))
+            replica = part;
     }
-    return count;
+    const struct figure *state = look_figure_of(look, master, "cluster_state");
+    const char *down = stage_state(stage, side, master);
+    struct shard shard = {.name = master->name,
+                          .down = down != NULL,
+                          .rejects = !down && state && state->known && !state->hidden &&
+                                     state->value.number == 0};
+    shard.status = down            ? stage_print(stage, UI_BAD_BOLD("%s"), down)
+                   : shard.rejects ? UI_WARN_BOLD("CLUSTERDOWN")
+                                   : tr(language, UI_TEXT("serving"), UI_TEXT("처리 중"));
+    if (master != first && !replica)
+        shard.note = LOCALIZED(stage, UI_GOOD("replaced %s"), UI_GOOD("%s 대체"), first->name);
+    else if (replica)
+        shard.note = LOCALIZED(stage, "replica %s", "레플리카 %s", replica->name);
+    else
+        shard.note = tr(language, UI_WARN("no replica"), UI_WARN("레플리카 없음"));
+    return shard;
 }
 
-/* What it does now, and what that is. */
-static const char *node_words(struct stage *stage, unsigned side, const struct node *node,
-                              enum fill *fill)
+static void draw_rows(const struct stage *stage, const struct shard *shards, int count,
+                      struct canvas *canvas)
 {
-    const struct look *look = stage->looks[side];
-    *fill = node->dead                                      ? FILL_GONE
-            : node->refuses                                 ? FILL_OVER
-            : node->alone && !node->before && !node->hidden ? FILL_WAITS
-                                                            : FILL_SAFE;
-    if (node->dead)
-        return stage_print(stage, tr(stage->model->language, "dead for %s s", "%s초째 죽음"),
-                           stage_seconds(stage, (int64_t)(look->now_ns - node->part->stopped_ns)));
-    if (node->refuses)
-        return tr(stage->model->language, "alive, refuses too", "살아 있지만 거절");
-    if (node->before)
-        return stage_print(stage,
-                           tr(stage->model->language, "answers, %s is dead", "응답, %s는 죽음"),
-                           node->before->name);
-    return node->alone && !node->hidden
-               ? tr(stage->model->language, "answers, no replica", "응답, 레플리카 없음")
-               : tr(stage->model->language, "answers", "응답");
+    int wire = canvas->columns >= 36 ? 5 : 2, top = ui_max(0, canvas->rows - count) / 2;
+    for (int i = 0; i < count && i < canvas->rows; i++) {
+        const struct shard *shard = &shards[i];
+        ui_wire(
+            canvas, top + i, 0, wire,
+            &(struct ui_wire){.state = shard->down || shard->rejects ? WIRE_FAILING : WIRE_FLOWING,
+                              .beat = stage->beat});
+        int column = ui_text_ellipsis(canvas, top + i, wire + 1, 0, STYLE_STRONG, shard->name) + 1;
+        ui_text(canvas, top + i, column, 0, STYLE_TEXT,
+                UI_FIT(canvas->columns - column, shard->status));
+        column += ui_width("CLUSTERDOWN ");
+        ui_text(canvas, top + i, column, 0, STYLE_MUTED,
+                UI_FIT(canvas->columns - column, shard->note));
+    }
 }
 
-struct node_row {
-    struct level level;
-    struct phrase words;
-    struct wire wire;
-};
-
-static void node_take(struct stage *stage, unsigned side, const struct node *node,
-                      struct node_row *row)
+/* The client is a label above a bus that leads to every box. */
+static void draw_client(struct stage *stage, unsigned side, struct canvas *canvas, int row,
+                        int left, int right)
 {
-    enum fill fill;
-    const char *words = node_words(stage, side, node, &fill);
-    *row = (struct node_row){
-        .wire = stage_user_wire(stage, side),
-        .words = {words, node->refuses ? STYLE_GONE : fill_style(fill)},
-        .level = {
-            .label = node->part->name, .label_columns = 2, .fill = fill, .amount = 1, .most = 1}};
-    row->wire.fails = node->dead || node->refuses;
+    const struct system_status *status = &stage->looks[side]->status;
+    struct ui_node client = redis_client_node(stage, side, stage_user(stage, side), canvas);
+    const char *rate = status->hidden[STATUS_THROUGHPUT]
+                           ? UI_HIDDEN
+                           : redis_number(stage, STYLE_STRONG, status->values[STATUS_THROUGHPUT]);
+    if (client.box.title)
+        ui_center(canvas, row, 0, left + right + 1, STYLE_MUTED,
+                  LOCALIZED(stage, UI_STRONG("%s") "  %s/s succeed",
+                            UI_STRONG("%s") "  초당 %s건 성공", client.box.title, rate));
+    ui_repeat(canvas, row + 1, left, right - left, STYLE_LINE, "─");
 }
 
-/* A bar for each node, and beside it what the node does; of one world also who asks. */
+static void draw_boxes(struct stage *stage, unsigned side, const struct shard *shards, int count,
+                       struct canvas *canvas)
+{
+    int pitch = ui_min((canvas->columns + 1) / count, MAX_BOX_COLUMNS + 4);
+    int columns = ui_min(pitch - 1, MAX_BOX_COLUMNS);
+    int left = (canvas->columns - pitch * (count - 1) - columns) / 2, middle = left + columns / 2;
+    bool has_bus = canvas->rows >= BOX_ROWS + 3;
+    int top = (canvas->rows - BOX_ROWS + 3 * has_bus) / 2;
+    if (has_bus)
+        draw_client(stage, side, canvas, top - 3, middle, middle + pitch * (count - 1));
+    for (int i = 0; i < count; i++) {
+        const struct shard *shard = &shards[i];
+        bool fails = shard->down || shard->rejects;
+        ui_box(canvas, (struct rect){top, left + i * pitch, BOX_ROWS, columns},
+               &(struct ui_box){.title = shard->name,
+                                .tag = tr(stage->model->language, "master", "마스터"),
+                                .border = shard->down      ? STYLE_BAD
+                                          : shard->rejects ? STYLE_WARN
+                                                           : STYLE_TEXT,
+                                .lines = {shard->status, shard->note}});
+        if (!has_bus)
+            continue;
+        ui_text(canvas, top - 2, middle + i * pitch, 0, STYLE_LINE,
+                count == 1       ? "│"
+                : i == 0         ? "╭"
+                : i == count - 1 ? "╮"
+                                 : "┬");
+        ui_text(canvas, top - 1, middle + i * pitch, 0, STYLE_FLOW, fails ? UI_BAD_BOLD("×") : "▼");
+    }
+}
+
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct node nodes[MASTERS_MOST];
-    struct node_row rows[MASTERS_MOST];
-    int count = nodes_of(stage, side, nodes), used = 3, width = 0;
-    struct tank user = stage_user_tank(stage, side);
-    bool whole = stage->sides == 1;
-    for (int i = 0; i < count; i++) {
-        node_take(stage, side, &nodes[i], &rows[i]);
-        int words = canvas_width(rows[i].words.words);
-        width = words > width ? words : width;
-    }
-    int high = count && canvas->rows >= 3 * count ? canvas->rows * 2 / (3 * count) : 1;
-    struct box boxes[3 + 4 * MASTERS_MOST] = {
-        {.across = true, .gap = whole},
-        {.columns = {whole ? 14 : 0, whole ? 20 : 0, 0},
-         .draw = whole ? tank_draw : NULL,
-         .what = &user},
-        {.gap = count ? (canvas->rows - high * count) / count : 0, .columns = {20, 0, 1}}};
-    for (int i = 0; i < count; i++) {
-        int row = used++;
-        boxes[row] = (struct box){2, .across = true, .gap = 1, .rows = {high, 0, 0}};
-        boxes[used++] =
-            (struct box){row, .columns = {4, 10, 0}, .draw = wire_draw, .what = &rows[i].wire};
-        boxes[used++] =
-            (struct box){row, .columns = {5, 0, 1}, .draw = level_draw, .what = &rows[i].level};
-        boxes[used++] =
-            (struct box){row, .columns = {width, 0, 0}, .draw = text_draw, .what = &rows[i].words};
-    }
-    boxes_draw(boxes, used, canvas);
+    const struct look *look = stage->looks[side];
+    struct shard shards[MAX_SHARDS];
+    int count = 0;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part_keeps(part) && part->family == part->id && count < MAX_SHARDS)
+            shards[count++] = shard_of(stage, side, part);
+    if (count == 0)
+        picture_map.draw(stage, side, canvas);
+    else if (canvas->rows >= BOX_ROWS && canvas->columns > count * (MIN_BOX_COLUMNS + 1))
+        draw_boxes(stage, side, shards, count, canvas);
+    else
+        draw_rows(stage, shards, count, canvas);
 }
 
 const struct picture picture_slots = {.name = "slots", .draw = draw};

@@ -1,0 +1,121 @@
+/* What the pictures of Redis share, and `view: copies`, which picks one of them. */
+#include "lab/app/pictures/redis.h"
+
+#include <string.h>
+
+#include "lab/app/pictures/map.h"
+
+const char *redis_number(struct stage *stage, enum style style, int64_t number)
+{
+    return stage_print(stage, UI_STYLED("%s"), UI_LETTER(style | STYLE_BOLD),
+                       stage_count(stage, number));
+}
+
+const char *redis_amount(struct stage *stage, enum style style, int64_t number)
+{
+    return LOCALIZED(stage, "%s %s", "%s%s", redis_number(stage, style, number),
+                     word_counted(stage->model->language, stage->unit, number));
+}
+
+const char *redis_dot_unit(struct stage *stage)
+{
+    return LOCALIZED(stage, " %s", "%s", word_unit(stage->model->language, stage->unit));
+}
+
+const struct part *redis_first_master(const struct look *look)
+{
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part_keeps(part) && part->family == part->id)
+            return part;
+    return NULL;
+}
+
+bool redis_has_role(const struct look *look, const struct part *server, const char *role)
+{
+    const struct figure *figure = look_figure_of(look, server, "role");
+    return server->up && figure && figure->known && !figure->hidden &&
+           strcmp(figure->value.words, role) == 0;
+}
+
+struct ui_box redis_server_box(struct stage *stage, unsigned side, const struct part *server,
+                               const char *title)
+{
+    const char *state = stage_state(stage, side, server);
+    return (struct ui_box){.title = title,
+                           .tag = stage_machine(stage, side, server),
+                           .state = state,
+                           .border = state ? STYLE_BAD : STYLE_TEXT};
+}
+
+static const char *client_number(struct stage *stage, const struct look *look,
+                                 const struct part *client, const char *metric, enum style style)
+{
+    const struct figure *figure = look_figure_of(look, client, metric);
+    if (figure && figure->hidden)
+        return UI_HIDDEN;
+    return stage_print(stage, UI_STYLED("%s"), UI_LETTER(style),
+                       stage_count(stage, look_number(look, client, metric)));
+}
+
+/* The rate, or the failures while no request succeeds. */
+static const char *client_note(struct stage *stage, unsigned side, const struct part *client)
+{
+    const struct look *look = stage->looks[side];
+    int64_t failed = look_number(look, client, "failed");
+    if (stage->open || failed == 0 || stage_is_answered(stage, side, client))
+        return LOCALIZED(stage, "%s/s", "초당 %s건",
+                         client_number(stage, look, client, "throughput", STYLE_MUTED));
+    const char *number = client_number(stage, look, client, "failed", STYLE_BAD);
+    return failed == look_number(look, client, "timed_out")
+               ? LOCALIZED(stage, "%s timed out", "타임아웃 %s건", number)
+               : LOCALIZED(stage, "%s failed", "실패 %s건", number);
+}
+
+struct ui_node redis_client_node(struct stage *stage, unsigned side, const struct part *client,
+                                 const struct canvas *canvas)
+{
+    struct ui_node node = {.columns = canvas->large ? 26 : 23, .drop_order = UI_MAX_NODES};
+    if (!client)
+        return node;
+    const char *acked = client_number(stage, stage->looks[side], client, "acked", STYLE_STRONG);
+    node.box =
+        (struct ui_box){.title = strcmp(client->name, "orders") == 0
+                                     ? tr(stage->model->language, "order app", "주문 앱")
+                                     : client->name,
+                        .tag = canvas->large ? stage_machine(stage, side, client) : NULL,
+                        .lines = {LOCALIZED(stage, "%s acknowledged", "성공 응답 %s건", acked)}};
+    *(canvas->rows > 4 ? &node.box.legend : &node.box.lines[1]) = client_note(stage, side, client);
+    return node;
+}
+
+struct ui_wire redis_request_wire(struct stage *stage, unsigned side, const struct part *client,
+                                  const struct part *server)
+{
+    struct ui_wire wire = {.beat = stage->beat};
+    if (!client || !stage_asks(stage, side, client))
+        return wire;
+    /* A running host refuses connections to a dead process, but a dead host sends no reply. */
+    const struct part *host = look_part_id(stage->looks[side], server->machine);
+    if (!server->up && host && host->up)
+        wire.state = WIRE_FAILING;
+    else if (!stage_is_dead(stage, side, server) && stage_is_answered(stage, side, client))
+        wire.state = WIRE_FLOWING;
+    else
+        wire.state =
+            look_number(stage->looks[side], client, "in_flight") > 1 ? WIRE_WAITING : WIRE_FAILING;
+    return wire;
+}
+
+static void draw_copies(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    const struct look *look = stage->looks[side];
+    const struct picture *picture = &picture_map;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part->kind == KIND_SENTINEL)
+            picture = &picture_sentinels;
+        else if (part->kind == KIND_STORE && look_setting(look, part, "cluster-enabled"))
+            picture = &picture_slots;
+    picture->draw(stage, side, canvas);
+}
+
+const struct picture picture_copies = {.name = "copies", .draw = draw_copies};

@@ -1,0 +1,31 @@
+/* What the pictures of Redis share: the client's box, the servers' roles, and styled numbers. */
+#ifndef LAB_APP_PICTURES_REDIS_H
+#define LAB_APP_PICTURES_REDIS_H
+
+#include "lab/app/pictures/picture.h"
+#include "lab/tui/ui/diagram.h"
+
+/* Formats a string in the stage's language.  It lasts as long as the stage. */
+#define LOCALIZED(stage, en, ko, ...)                                                              \
+    stage_print(stage, tr((stage)->model->language, en, ko), __VA_ARGS__)
+
+const char *redis_number(struct stage *stage, enum style style, int64_t number);
+/* "1,480 orders" or "1,480건", with only the number in the style. */
+const char *redis_amount(struct stage *stage, enum style style, int64_t number);
+/* The unit for the legend of a box's dots. */
+const char *redis_dot_unit(struct stage *stage);
+
+/* The first master of the scenario, even if it has since been replaced.  NULL if there is none. */
+const struct part *redis_first_master(const struct look *look);
+bool redis_has_role(const struct look *look, const struct part *server, const char *role);
+/* A box that is red and names the server's state while it is down. */
+struct ui_box redis_server_box(struct stage *stage, unsigned side, const struct part *server,
+                               const char *title);
+
+/* The client may be NULL.  Its box is the first that a narrow picture leaves out. */
+struct ui_node redis_client_node(struct stage *stage, unsigned side, const struct part *client,
+                                 const struct canvas *canvas);
+struct ui_wire redis_request_wire(struct stage *stage, unsigned side, const struct part *client,
+                                  const struct part *server);
+
+#endif
