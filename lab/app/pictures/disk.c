@@ -127,7 +127,7 @@ static struct ui_node disk_node(const struct scene *scene, int columns)
                               ? tr(language, "or replica", "또는 레플리카")
                           : aof ? "AOF"
                                 : "RDB";
-    } else if (aof || look_setting(look, scene->redis, "save") == 0 || scene->stage->sides > 1) {
+    } else if (aof) {
         lines[0] = empty;
     } else {
         node.wire.state = WIRE_UNUSED;

@@ -28,12 +28,6 @@ void picture_draw_stage(struct stage *stage, struct canvas *canvas)
         form_halves(stage, canvas, true, stage->picture->draw);
 }
 
-static void copies(struct stage *stage, unsigned side, struct canvas *canvas)
-{
-    (void)side;
-    screen_named(stage->model, "copies")->draw_inside(stage->model, canvas);
-}
-
 static void server(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     (void)side;
@@ -46,6 +40,5 @@ static void queue(struct stage *stage, unsigned side, struct canvas *canvas)
     screen_named(stage->model, "queue")->draw_inside(stage->model, canvas);
 }
 
-const struct picture picture_copies = {.name = "copies", .draw = copies, .whole = true};
 const struct picture picture_server = {.name = "server", .draw = server, .whole = true};
 const struct picture picture_queue = {.name = "queue", .draw = queue, .whole = true};

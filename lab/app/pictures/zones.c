@@ -5,7 +5,7 @@
 #include "lab/app/pictures/redis.h"
 
 enum { MAX_ZONES = 6, MIN_BOX_COLUMNS = 17 };
-enum role { MASTERS, SENTINELS, REPLICAS, OTHERS, ROLES };
+enum member_role { MASTERS, SENTINELS, REPLICAS, OTHERS, ROLES };
 
 struct zone {
     const char *name, *members[ROLES];
@@ -34,7 +34,7 @@ static struct zone *zone_named(struct layout *layout, const char *name)
 }
 
 /* A server that is down keeps the role that it had at the fault. */
-static enum role role_of(const struct stage *stage, unsigned side, const struct part *part)
+static enum member_role role_of(const struct stage *stage, unsigned side, const struct part *part)
 {
     const struct look *look = stage->looks[side];
     if (!part_keeps(part))
@@ -50,8 +50,10 @@ static enum role role_of(const struct stage *stage, unsigned side, const struct 
 
 static void layout_take(struct stage *stage, unsigned side, struct layout *layout)
 {
-    static const struct words names[ROLES] = {
-        {"master ", "마스터 "}, {"Sentinel ", "Sentinel "}, {"replica ", "레플리카 "}, {"", ""}};
+    static const struct words names[ROLES] = {{{"master ", "마스터 "}},
+                                              {{"Sentinel ", "Sentinel "}},
+                                              {{"replica ", "레플리카 "}},
+                                              {{"", ""}}};
     const struct look *look = stage->looks[side];
     *layout = (struct layout){0};
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
@@ -60,7 +62,7 @@ static void layout_take(struct stage *stage, unsigned side, struct layout *layou
             host && host != part && host->zone[0] ? zone_named(layout, host->zone) : NULL;
         if (!zone)
             continue;
-        enum role role = role_of(stage, side, part);
+        enum member_role role = role_of(stage, side, part);
         bool down = stage_is_dead(stage, side, part);
         const char **members = &zone->members[role];
         zone->powered = zone->powered || host->up;

@@ -19,8 +19,9 @@ static void slots_draw(struct canvas *canvas, const void *what)
     }
 }
 
-static void draw_all(const struct copies_seen *seen, bool number, struct canvas *canvas)
+static void picture_draw(struct canvas *canvas, const void *what)
 {
+    const struct copies_seen *seen = what;
     const struct section sentinels[] = {
         section_of_table(&seen->beliefs_head, &seen->beliefs, 6),
         section_of_table(&seen->stores_head, &seen->stores, 4),
@@ -29,17 +30,11 @@ static void draw_all(const struct copies_seen *seen, bool number, struct canvas 
         {&seen->stores_head, slots_draw, seen, .rows = {1, 2 + canvas->large, 0}},
         section_of_table(NULL, &seen->stores, 3),
         section_of_table(&seen->beliefs_head, &seen->beliefs, 2),
-        number ? inside_answer_section(&seen->answered, canvas) : (struct section){0},
     };
     if (seen->seat_count)
         sections_draw(cluster, sizeof cluster / sizeof *cluster, canvas);
     else
         sections_draw(sentinels, sizeof sentinels / sizeof *sentinels, canvas);
-}
-
-static void picture_draw(struct canvas *canvas, const void *what)
-{
-    draw_all(what, false, canvas);
 }
 
 static bool has_log(const struct model *model)
@@ -48,17 +43,6 @@ static bool has_log(const struct model *model)
         if (model->look.parts[i].kind == KIND_KAFKA)
             return true;
     return false;
-}
-
-void draw_copies(const struct model *model, struct canvas *canvas)
-{
-    struct copies_seen seen;
-    if (has_log(model)) {
-        screen_named(model, "partitions")->draw_inside(model, canvas);
-        return;
-    }
-    copies_look(model, &seen);
-    draw_all(&seen, true, canvas);
 }
 
 void view_copies(const struct model *model, struct canvas *canvas)

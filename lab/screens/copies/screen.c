@@ -103,7 +103,6 @@ const struct screen copies_screen = {
     .shows = SHOWS_CLOCK | SHOWS_DETAIL | SHOWS_WORK,
     .back = TO_BELOW,
     .draw = view_copies,
-    .draw_inside = draw_copies,
     .keys = keys,
     .offers = offers,
     .step = copies_step,

@@ -8,6 +8,5 @@ extern const struct screen copies_screen;
 #define PLACE_COPIES (&copies_screen)
 
 void view_copies(const struct model *model, struct canvas *canvas);
-void draw_copies(const struct model *model, struct canvas *canvas); /* in a box of a lesson */
 
 #endif
