@@ -50,9 +50,9 @@ static void cells_styles_and_the_cursor(void **state)
     assert_string_equal(vt_cell(vt, 0, 1).text, "");
     assert_string_equal(vt_cell(vt, 0, 2).text, "애");
     assert_true(vt_cell(vt, 0, 0).bold);
-    assert_int_equal(vt_cell(vt, 0, 0).color, -1);
-    assert_int_equal(vt_cell(vt, 5, 3).color, 64);  /* on: green of 256 */
-    assert_int_equal(vt_cell(vt, 5, 8).color, 160); /* off: red */
+    assert_int_equal(vt_cell(vt, 0, 0).color, 231);
+    assert_int_equal(vt_cell(vt, 5, 3).color, 114); /* on: green of 256 */
+    assert_int_equal(vt_cell(vt, 5, 8).color, 203); /* off: red */
     assert_false(vt_cursor_is_visible(vt));
     vt_golden(vt, "terminal-demo");
     vt_send(vt, "tab가");
@@ -365,7 +365,8 @@ static int color_of_on(const char *term, const char *variable)
     struct vt *vt = start(&(struct vt_options){.term = term, .environment = environment});
     int color = vt_cell(vt, 5, 3).color;
     assert_true(vt_cell(vt, 0, 0).bold);
-    assert_true(color >= 0 || vt_cell(vt, 5, 8).underline); /* off is told from on */
+    assert_true(color >= 0 ||
+                (vt_cell(vt, 5, 8).bold && !vt_cell(vt, 5, 3).bold)); /* off is told from on */
     quit(vt);
     return color;
 }
@@ -373,11 +374,12 @@ static int color_of_on(const char *term, const char *variable)
 static void colors_as_many_as_there_are_and_wanted(void **state)
 {
     (void)state;
-    assert_int_equal(color_of_on("xterm-256color", NULL), 64);
+    assert_int_equal(color_of_on("xterm-256color", NULL), 114);
+    assert_int_equal(color_of_on("xterm-256color", "COLORFGBG=0;15"), 22);
     assert_int_equal(color_of_on("xterm", NULL), 2);
     assert_int_equal(color_of_on("linux", NULL), 2);
     assert_int_equal(color_of_on("xterm-256color", "NO_COLOR=1"), -1);
-    assert_int_equal(color_of_on("xterm-256color", "NO_COLOR="), 64);
+    assert_int_equal(color_of_on("xterm-256color", "NO_COLOR="), 114);
     assert_int_equal(color_of_on("vt100", NULL), -1);
 }
 

@@ -131,6 +131,7 @@ static _Noreturn void become(const char *program, const struct vt_options *optio
     unsetenv("LINES");
     unsetenv("COLUMNS");
     unsetenv("NO_COLOR");
+    unsetenv("COLORFGBG");
     for (size_t i = 0; options->environment && options->environment[i]; i++) {
         char *variable = strdup(options->environment[i]);
         if (strchr(variable, '='))
@@ -216,7 +217,7 @@ static size_t encode(char *to, uint32_t point)
 
 struct vt_cell vt_cell(struct vt *vt, int row, int column)
 {
-    struct vt_cell cell = {.color = -1};
+    struct vt_cell cell = {.color = -1, .background = -1};
     VTermScreenCell seen;
     assert_true(vterm_screen_get_cell(vt->screen, (VTermPos){.row = row, .col = column}, &seen));
     cell.bold = seen.attrs.bold;
@@ -224,6 +225,8 @@ struct vt_cell vt_cell(struct vt *vt, int row, int column)
     cell.reverse = seen.attrs.reverse;
     if (VTERM_COLOR_IS_INDEXED(&seen.fg) && !VTERM_COLOR_IS_DEFAULT_FG(&seen.fg))
         cell.color = seen.fg.indexed.idx;
+    if (VTERM_COLOR_IS_INDEXED(&seen.bg) && !VTERM_COLOR_IS_DEFAULT_BG(&seen.bg))
+        cell.background = seen.bg.indexed.idx;
     if (seen.chars[0] == (uint32_t)-1)
         return cell;
     cell.width = seen.width;

@@ -32,7 +32,7 @@ struct vt_cell {
     char text[32]; /* UTF-8; "" for the second half of a wide sign; " " when blank */
     int width;
     bool bold, underline, reverse;
-    int color; /* of 256; -1: the terminal's own */
+    int color, background; /* of 256; -1: the terminal's own */
 };
 
 struct vt *vt_start(const char *program, const struct vt_options *options);

@@ -117,19 +117,43 @@ static void home_shows_them_apart(void **state)
     where("OUTAGE_LESSONS", "a/lessons");
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home *home = &lab->model.home;
-    assert_shows(lab, "Your own");
-    assert_shows(lab, "1 The plug");
+    assert_shows(lab, "Durability");
     assert_string_equal(home->lessons[0]->id, "01-plug");
     for (uint32_t i = 1; i < home->lesson_count; i++)
         assert_string_not_equal(home->lessons[i]->id, "01-plug");
-    char number[12];
-    snprintf(number, sizeof number, "%u", home->lessons[home->lesson_count - 1]->number);
-    type(lab, number);
-    assert_shows(lab, "01-mine");
+    press(lab, KEY_CODE_END);
+    assert_shows(lab, "Your lessons");
     press(lab, KEY_CODE_ENTER);
     assert_string_equal(flow_of(&lab->model)->lesson->id, "01-mine@outage");
     close_lab(lab);
     unsetenv("OUTAGE_LESSONS");
+}
+
+static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
+{
+    (void)state;
+    struct topics topics;
+    uint32_t count;
+    assert_shell(0,
+                 "mkdir -p data/lessons && cd data/lessons && "
+                 "for n in 01-a 02-b 03-c 04-d; do cp -r $s/lessons/skeleton $n; echo \"# $n\" >> "
+                 "$n/world.lab; done && "
+                 "printf 'Empty | 빈 주제: x\\nOne | 하나: c gone # d\\nb\\nTwo: a c\\n' > order",
+                 "");
+    where("OUTAGE_DATA", "data");
+    struct content *list = places_list(SHELF_LESSONS, &count);
+    places_order(SHELF_LESSONS, list, count, &topics);
+    unsetenv("OUTAGE_DATA");
+    static const uint32_t numbers[] = {3, 2, 1, 4}, topic_of[] = {1, 1, 2, 0};
+    for (int i = 0; i < 4; i++) {
+        assert_int_equal(list[i].number, numbers[i]);
+        assert_int_equal(list[i].topic, topic_of[i]);
+    }
+    assert_int_equal(topics.count, 2);
+    assert_string_equal(topics.names[0][LANGUAGE_EN], "One");
+    assert_string_equal(topics.names[0][LANGUAGE_KO], "하나");
+    assert_string_equal(topics.names[1][LANGUAGE_KO], "Two");
+    places_free(list, count);
 }
 
 static void a_name_is_enough(void **state)
@@ -174,6 +198,7 @@ int main(void)
         cmocka_unit_test(the_users_own_stand_behind_the_programs),
         cmocka_unit_test(an_id_tells_two_of_one_name_apart),
         cmocka_unit_test(home_shows_them_apart),
+        cmocka_unit_test(the_order_file_names_topics_and_skips_what_is_missing),
         cmocka_unit_test(a_name_is_enough),
         cmocka_unit_test(a_new_lesson_is_in_this_folder),
     };

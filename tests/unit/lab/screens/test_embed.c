@@ -35,6 +35,8 @@ static void test_each_lesson_plays_in_a_small_frame(void **state)
         struct lab *lab = embedded(word);
         frames(lab, 2 * FRAME_NS);
         assert_true(now_ns(lab) > 0);
+        assert_shows(lab, "▶ ");
+        resize(lab, 12, 80);
         assert_shows(lab, "LOST");
         assert_hides(lab, "Enter");
         assert_false(lab->model.home.begun[lesson_numbered(lab, number)]);

@@ -1,77 +1,62 @@
-/* Home: orders that really run, and the plug that opens the first lesson. */
-#include "tests/unit/fixtures/lab_fixture.h"
+/* Home: lessons by topic, their progress, and the card in which the selected one runs. */
+#include "tests/unit/fixtures/page_fixture.h"
 
-#include "lab/app/mouse.h"
-#include "lab/screens/home/cursor.h"
-#include "lab/screens/home/orders.h"
-#include "lab/screens/home/words.h"
+#include "lab/app/guide.h"
+#include "lab/screens/home/preview.h"
 
-static void wait_for(struct lab *lab, uint64_t wall_ns)
+static const char *title_of(struct lab *lab, uint32_t number)
 {
-    for (uint64_t at = 0; at < wall_ns && update_wants_frames(&lab->model); at += FRAME_NS) {
-        update_time(&lab->model, FRAME_NS);
-        while (update_work(&lab->model))
-            ;
-    }
+    return lab->model.home.lessons[lesson_numbered(lab, number)]->text[lab->model.language].title;
 }
 
-static int64_t figure(const struct lab *lab, const char *name)
+static const struct model *previewed(struct lab *lab)
 {
-    return look_figure(&lab->model.home.orders->look, name)->value.number;
+    return preview_of(&lab->model)->model;
 }
 
-static void the_orders_are_those_of_the_first_lesson(void **state)
+static int64_t previewed_figure(struct lab *lab, const char *name)
+{
+    return look_figure(&previewed(lab)->look, name)->value.number;
+}
+
+static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
 {
     (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    assert_null(lab->model.home.orders); /* the first picture does not wait for them */
-    wait_for(lab, 5 * SECOND_NS);
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    assert_shows(lab, "Enter  Make your guess");
+    assert_null(previewed(lab)); /* The first frame does not wait for it. */
+    page_wait(lab, 3 * SECOND_NS);
     type(lab, " ");
     assert_false(update_wants_frames(&lab->model));
     assert_null(lab->model.session);
-    assert_shows(lab, "paused");
-    assert_shows(lab, "LATENCY  1 ms");
-    assert_hides(lab, "risk");
-    assert_hides(lab, "disk");
-    uint64_t now_ns = lab->model.home.orders->look.now_ns;
-    int64_t acked = figure(lab, "orders.acked");
-    struct value lessons;
-    assert_in_range(acked, 5500, 6500);
+    assert_true(guide_asks(previewed(lab)));
+    assert_true(previewed_figure(lab, "orders.acked") > 2000);
+    assert_shows(lab, GROUPED((uint64_t)previewed_figure(lab, "orders.acked")));
+    assert_false(lab->model.home.begun[0]);
+    press(lab, KEY_CODE_DOWN);
+    page_wait(lab, SECOND_NS);
+    assert_int_equal(flow_of(previewed(lab))->lesson->number, 2);
+    assert_non_null(strstr(page_row(lab, 3), title_of(lab, 2)));
     press(lab, KEY_CODE_ENTER);
-    assert_null(lab->model.home.orders);
-    session_advance(lab->model.session, now_ns, 0);
-    assert_true(session_figure(lab->model.session, "orders.acked", &lessons));
-    assert_int_equal(lessons.number, acked);
+    assert_int_equal(flow_of(&lab->model)->lesson->number, 2);
+    assert_null(previewed(lab));
     close_lab(lab);
 }
 
-static void left_alone_no_plug_is_pulled_and_the_run_begins_anew(void **state)
+static void the_preview_starts_over_before_the_fault(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    wait_for(lab, 55 * SECOND_NS);
-    assert_in_range(figure(lab, "cache.keys"), 55000, 57000);
-    assert_shows(lab, "LOST  0 orders");
-    wait_for(lab, 6 * SECOND_NS);
-    assert_in_range(figure(lab, "cache.keys"), 1000, 4000);
-    close_lab(lab);
-}
-
-static void lessons_follow_each_other_as_the_file_order_says(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    struct model *model = &lab->model;
-    assert_int_equal(lesson_numbered(lab, 1), 0);
-    assert_int_equal(lesson_numbered(lab, 17), lesson_numbered(lab, 4) + 1);
-    assert_int_equal(lesson_numbered(lab, 11), lesson_numbered(lab, 9) + 1);
-    assert_int_equal(lesson_numbered(lab, 10), model->home.lesson_count - 1);
-    for (uint32_t i = 1; i < model->home.lesson_count; i++)
-        assert_shows(lab, model->home.lessons[i]->text[LANGUAGE_EN].title);
-    flow_open(model, lesson_numbered(lab, 14));
-    flow_step(model, STEP_WORK);
-    flow_next(model);
-    assert_int_equal(model->home.cursor, lesson_numbered(lab, 5));
+    uint64_t latest_ns = 0;
+    for (int second = 0; second < 50; second++) {
+        page_wait(lab, SECOND_NS);
+        assert_true(look_part(&previewed(lab)->look, "cache")->up);
+        if (previewed(lab)->look.now_ns < latest_ns)
+            break;
+        latest_ns = previewed(lab)->look.now_ns;
+    }
+    assert_in_range(latest_ns, previewed(lab)->look.now_ns + 1, 42300 * MS_NS);
+    assert_true(update_wants_frames(&lab->model));
     close_lab(lab);
 }
 
@@ -79,7 +64,7 @@ static void nothing_runs_behind_another_screen(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    wait_for(lab, SECOND_NS);
+    page_wait(lab, SECOND_NS);
     type(lab, "?");
     assert_false(update_wants_frames(&lab->model));
     type(lab, "xs");
@@ -89,103 +74,144 @@ static void nothing_runs_behind_another_screen(void **state)
     close_lab(lab);
 }
 
-static void one_key_pulls_the_plug(void **state)
+static void lessons_stand_under_their_topics(void **state)
 {
     (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    type(lab, " 1"); /* paused, too */
-    assert_shows(lab, "Pulling the plug");
-    wait_for(lab, 2 * SECOND_NS);
-    assert_ptr_equal(lab->model.asking, FIELD_GUESS);
-    assert_true(flow_of(&lab->model)->by_hand);
-    assert_shows(lab, "42,274 orders");
-    assert_shows(lab, "LOST  ?");
-    type(lab, "40000");
-    press(lab, KEY_CODE_ENTER);
-    pass_all(lab);
-    assert_ptr_equal(lab->model.screen, PLACE_WATCH);
-    assert_shows(lab, "LOST  42,274 orders");
+    struct lab *lab = page_open(LANGUAGE_EN, 200, 60);
+    assert_int_equal(lesson_numbered(lab, 1), 0);
+    assert_int_equal(lesson_numbered(lab, 17), lesson_numbered(lab, 4) + 1);
+    for (uint32_t i = 0; i < lab->model.home.lesson_count; i++) {
+        assert_shows(lab, lab->model.home.lessons[i]->text[LANGUAGE_EN].title);
+        assert_shows(lab, lab->model.home.lessons[i]->text[LANGUAGE_EN].asks);
+    }
+    assert_int_equal(page_find(lab, "Overload").row, page_find(lab, title_of(lab, 16)).row);
+    assert_hides(lab, "Your lessons");
+    type(lab, "L");
+    assert_int_equal(page_find(lab, "과부하").row, page_find(lab, title_of(lab, 16)).row);
     close_lab(lab);
 }
 
-static void a_number_and_enter_open_a_lesson_at_its_beginning(void **state)
+static void progress_has_marks_words_and_its_own_button(void **state)
 {
     (void)state;
-    static const struct {
-        const char *first, *second;
-        uint64_t between_ns;
-        uint32_t lesson;
-    } ways[] = {{"1", "", 0, 1}, {"1", "", 3 * SECOND_NS, 1}, {"1", "2", SECOND_NS / 2, 12}};
-    for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
-        struct lab *lab = open_lab(LANGUAGE_EN);
-        type(lab, ways[i].first);
-        wait_for(lab, ways[i].between_ns);
-        type(lab, ways[i].second);
-        wait_for(lab, ways[i].second[0] ? 2 * SECOND_NS : 0);
-        press(lab, KEY_CODE_ENTER);
-        assert_ptr_equal(lab->model.screen, PLACE_BRIEF);
-        assert_int_equal(flow_of(&lab->model)->lesson->number, ways[i].lesson);
-        assert_int_equal(now_ns(lab), 0);
-        assert_true(drive_moving(&lab->model.drive));
-        close_lab(lab);
-    }
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    struct home *home = &lab->model.home;
+    home->done[0] = home->done[1] = home->due[1] = home->begun[2] = true;
+    home->step[2] = 4;
+    assert_shows(lab, "✓ 1 done   ● 1 started   ! 1 review due");
+    assert_shows(lab, "Enter  Play it again");
+    page_resize(lab, 80, 24);
+    assert_shows(lab, "step 4 of 5");
+    assert_shows(lab, "review due");
+    type(lab, "jj");
+    assert_shows(lab, "Enter  Continue");
+    type(lab, "k");
+    assert_shows(lab, "Enter  Review");
+    type(lab, "R");
+    const struct question *asked = flow_of(&lab->model)->lesson->text[LANGUAGE_EN].questions;
+    assert_string_equal(flow_question(&lab->model)->name, asked->name);
+    close_lab(lab);
 }
 
-static void another_key_lets_go_of_the_plug(void **state)
+static void an_unfinished_meeting_is_the_first_row(void **state)
 {
     (void)state;
-    for (const char *key = "j?os\033"; *key; key++) {
-        struct lab *lab = open_lab(LANGUAGE_EN);
-        type(lab, "1");
-        if (*key == '\033')
-            press(lab, KEY_CODE_ESCAPE);
-        else
-            type(lab, (char[]){*key, 0});
-        wait_for(lab, 2 * SECOND_NS);
-        assert_false(flow_active(&lab->model));
-        close_lab(lab);
-    }
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_hides(lab, "Unfinished meeting");
+    lab->model.home.half_done = true;
+    lab->model.home.meeting_at = 2;
+    lab->model.home.meeting_questions = 3;
+    press(lab, KEY_CODE_UP);
+    assert_shows(lab, "You stopped at question 2 of 3.");
+    page_click_on(lab, "Open the meeting");
+    assert_ptr_not_equal(lab->model.screen, PLACE_HOME);
+    assert_null(lab->model.guide);
+    close_lab(lab);
 }
 
-static int rows_highlighted(struct lab *lab)
+static int selection_bars(struct lab *lab)
 {
-    int rows = 0;
+    int bars = 0;
     view_render(&lab->model, &lab->canvas);
-    for (int row = 0; row < lab->canvas.rows; row++) {
-        bool any = false;
-        for (int i = 0; i < lab->canvas.columns; i++)
-            any = any || lab->canvas.cells[row * lab->canvas.columns + i].style == STYLE_SELECTED;
-        rows += any;
-    }
-    return rows;
+    for (int i = lab->canvas.columns; i < lab->canvas.rows * lab->canvas.columns; i++)
+        bars += strcmp(lab->canvas.cells[i].bytes, "▌") == 0 &&
+                strcmp(lab->canvas.cells[i - lab->canvas.columns].bytes, "▌") != 0;
+    return bars;
 }
 
-/* With all that can be due, and with more lessons than have room. */
-static void one_place_is_highlighted_wherever_the_cursor_is(void **state)
+static void the_selected_row_is_visible_in_the_longest_list(void **state)
 {
     (void)state;
-    static const int sizes[][2] = {{23, 80}, {40, 120}, {60, 200}};
-    for (unsigned i = 0; i < 6; i++) {
-        struct lab *lab = open_lab(i % 2 ? LANGUAGE_KO : LANGUAGE_EN);
-        struct home *home = &lab->model.home;
-        uint32_t real = home->lesson_count;
-        assert_true(canvas_resize(&lab->canvas, sizes[i / 2][0], sizes[i / 2][1]));
-        update_size(&lab->model, sizes[i / 2][0], sizes[i / 2][1]);
-        for (; home->lesson_count < HOME_LESSONS; home->lesson_count++) {
-            home->lessons[home->lesson_count] = home->lessons[1];
-            home->own[home->lesson_count] = true;
+    static const int sizes[][2] = {{40, 33}, {80, 23}, {120, 23}, {120, 40}};
+    struct lab *lab = open_lab(LANGUAGE_KO);
+    struct home *home = &lab->model.home;
+    uint32_t real = home->lesson_count;
+    while (home->lesson_count < HOME_LESSONS)
+        home->lessons[home->lesson_count++] = home->lessons[1];
+    home->half_done = true;
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        page_resize(lab, sizes[i][0], sizes[i][1]);
+        press(lab, KEY_CODE_HOME);
+        for (int step = 0; step <= HOME_LESSONS; step++) {
+            assert_int_equal(selection_bars(lab), 1);
+            update_key(&lab->model, &(struct key){.code = KEY_CODE_DOWN});
         }
-        home->go_on = home->review = 7;
-        home->half_done = true;
-        for (int step = 0; step < HOME_LESSONS + 3 + HOME_ENTRIES; step++) {
-            assert_int_equal(rows_highlighted(lab), 1);
-            assert_shows(lab, model_say(&lab->model, WORD_SEARCH));
-            home_step(&lab->model, 1);
-        }
-        assert_int_equal(home->cursor, HOME_LESSONS + HOME_SEARCH);
-        home->lesson_count = real;
-        close_lab(lab);
+        assert_int_equal(home->cursor, HOME_LESSONS - 1);
+        assert_shows(lab, "내 강의");
+        assert_shows(lab, "↑ 강의");
     }
+    home->lesson_count = real;
+    close_lab(lab);
+}
+
+static void no_card_is_cut_at_any_size(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (int i = 0; i < (int)lab->model.home.lesson_count; i++) {
+        const int sizes[][2] = {
+            {40, 33}, {80, 23}, {120, 40}, {41 + i * 2, 33 + i}, {81 + i * 7, 23 + i * 11 % 38}};
+        page_wait(lab, 4 * FRAME_NS);
+        assert_non_null(previewed(lab)->guide);
+        lab->model.home.due[i] = i % 3 == 1;
+        for (size_t k = 0; k < 2 * sizeof sizes / sizeof *sizes; k++) {
+            page_resize(lab, sizes[k / 2][0], sizes[k / 2][1]);
+            page_assert_nothing_cut(lab);
+            type(lab, "L");
+        }
+        press(lab, KEY_CODE_DOWN);
+    }
+    close_lab(lab);
+}
+
+static void one_click_opens_a_row_or_a_tab(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    type(lab, "3"); /* Digits no longer choose a lesson. */
+    assert_int_equal(lab->model.home.cursor, 0);
+    page_click_on(lab, title_of(lab, 16));
+    assert_int_equal(flow_of(&lab->model)->lesson->number, 16);
+    model_home(&lab->model);
+    page_click_on(lab, "Sandbox");
+    assert_ptr_equal(lab->model.screen, PLACE_SANDBOX);
+    close_lab(lab);
+}
+
+static void a_phone_has_a_menu_and_a_way_back_from_wide_screens(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_KO, 40, 33);
+    page_click_on(lab, "English");
+    assert_hides(lab, "help");
+    page_click_on(lab, "Menu");
+    page_click_on(lab, "Sandbox");
+    assert_ptr_equal(lab->model.screen, PLACE_SANDBOX);
+    assert_shows(lab, "80x23");
+    page_click_on(lab, "Back");
+    page_click_on(lab, "Make your guess");
+    assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
+    close_lab(lab);
 }
 
 static uint64_t clock_ns;
@@ -193,13 +219,6 @@ static uint64_t clock_ns;
 static uint64_t told_clock(void)
 {
     return clock_ns;
-}
-
-static void click(struct lab *lab, int row, int column)
-{
-    view_render(&lab->model, &lab->canvas);
-    mouse_or_key(&lab->model, &lab->canvas,
-                 &(struct key){.code = KEY_CODE_CLICK, .row = row, .column = column});
 }
 
 static void a_double_click_opens_the_row_also_where_the_list_moved(void **state)
@@ -211,11 +230,11 @@ static void a_double_click_opens_the_row_also_where_the_list_moved(void **state)
         clock_ns = SECOND_NS;
         type(lab, "/redis");
         press(lab, KEY_CODE_ENTER);
-        click(lab, 18, 8);
+        page_click(lab, 18, 8);
         uint32_t chosen = found_of(&lab->model)->cursor;
         assert_true(chosen > 10);
         clock_ns += quick ? 200 * MS_NS : SECOND_NS;
-        click(lab, 18, 8);
+        page_click(lab, 18, 8);
         assert_int_equal(found_of(&lab->model)->cursor == chosen, quick);
         assert_int_equal(lab->model.screen != PLACE_FOUND || lab->model.overlay, quick);
         close_lab(lab);
@@ -225,15 +244,17 @@ static void a_double_click_opens_the_row_also_where_the_list_moved(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_orders_are_those_of_the_first_lesson),
-        cmocka_unit_test(left_alone_no_plug_is_pulled_and_the_run_begins_anew),
-        cmocka_unit_test(lessons_follow_each_other_as_the_file_order_says),
+        cmocka_unit_test(the_card_runs_the_selected_lesson_with_its_guess_open),
+        cmocka_unit_test(the_preview_starts_over_before_the_fault),
         cmocka_unit_test(nothing_runs_behind_another_screen),
-        cmocka_unit_test(one_key_pulls_the_plug),
-        cmocka_unit_test(a_number_and_enter_open_a_lesson_at_its_beginning),
-        cmocka_unit_test(another_key_lets_go_of_the_plug),
+        cmocka_unit_test(lessons_stand_under_their_topics),
+        cmocka_unit_test(progress_has_marks_words_and_its_own_button),
+        cmocka_unit_test(an_unfinished_meeting_is_the_first_row),
+        cmocka_unit_test(the_selected_row_is_visible_in_the_longest_list),
+        cmocka_unit_test(no_card_is_cut_at_any_size),
+        cmocka_unit_test(one_click_opens_a_row_or_a_tab),
+        cmocka_unit_test(a_phone_has_a_menu_and_a_way_back_from_wide_screens),
         cmocka_unit_test(a_double_click_opens_the_row_also_where_the_list_moved),
-        cmocka_unit_test(one_place_is_highlighted_wherever_the_cursor_is),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,199 @@
+/* What every screen with the new look shares: the key line, messages, help, answers and clicks. */
+#include "tests/unit/fixtures/page_fixture.h"
+
+#include "lab/tui/term/screen.h"
+#include "lab/tui/ui/chart.h"
+
+static char pressed;
+static uint64_t sought_ns;
+
+static bool record_key(struct model *model, const struct key *key)
+{
+    (void)model;
+    pressed = (char)key->letter;
+    return true;
+}
+
+static bool never(const struct model *model)
+{
+    (void)model;
+    return false;
+}
+
+static void record_seek(struct model *model, uint64_t time_ns)
+{
+    (void)model;
+    sought_ns = time_ns;
+}
+
+static void draw(const struct model *model, struct canvas *canvas)
+{
+    (void)model;
+    ui_text(canvas, 0, 0, 0, STYLE_STRONG, "title");
+    ui_timeline(canvas, (struct rect){1, 0, 2, 31},
+                &(struct ui_timeline){.end_ns = 30 * SECOND_NS});
+}
+
+#define KEY(label, words, ...)                                                                     \
+    {                                                                                              \
+        label, ON_LINE, {words, words}, .act = record_key, __VA_ARGS__                             \
+    }
+
+static const struct action keys[] = {KEY("<-", "back, forward", .shown = "←→", .group = KEYS_TIME),
+                                     {"->", UNLISTED, .act = record_key},
+                                     KEY("a", "alpha", .on = 0),
+                                     KEY("b", "beta", .on = 0),
+                                     KEY("c", "gamma", .on = 0),
+                                     KEY("d", "delta", .on = 0),
+                                     KEY("e", "epsilon", .on = 0),
+                                     KEY("f", "zeta", .on = 0),
+                                     KEY("R", "restart", .group = KEYS_TIME),
+                                     KEY("z", "absent", .here = never),
+                                     KEY("Esc", "home", .group = KEYS_GENERAL),
+                                     {0}};
+
+static const struct screen page = {.name = "page",
+                                   .shows = SHOWS_NEW_LOOK,
+                                   .back = TO_HOME,
+                                   .draw = draw,
+                                   .keys = keys,
+                                   .seek = record_seek};
+
+static struct lab *open_page(int columns, int rows)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    open_sandbox(lab);
+    model_show(&lab->model, &page);
+    page_resize(lab, columns, rows);
+    return lab;
+}
+
+static void run_line(struct lab *lab, const char *line)
+{
+    type(lab, line);
+    press(lab, KEY_CODE_ENTER);
+}
+
+static void the_key_line_has_eight_keys_and_ends_with_help(void **state)
+{
+    (void)state;
+    struct lab *lab = open_page(120, 40);
+    assert_non_null(
+        strstr(page_row(lab, -1),
+               "←→ back, forward   a alpha   b beta   c gamma   d delta   e epsilon   Esc home "));
+    assert_int_equal(page_find(lab, "? help").column, 111);
+    page_click_on(lab, "gamma");
+    assert_int_equal(pressed, 'c');
+    page_resize(lab, 200, 60);
+    assert_shows(lab, "R restart");
+    page_resize(lab, 40, 33);
+    assert_string_equal(page_row(lab, -1), "");
+    close_lab(lab);
+}
+
+static void help_groups_the_keys_that_work_over_the_dimmed_screen(void **state)
+{
+    (void)state;
+    struct lab *lab = open_page(120, 40);
+    type(lab, "?");
+    assert_int_equal(page_find(lab, "Shift-R").column, page_find(lab, "Time ─").column);
+    assert_shows(lab, "zeta");
+    assert_shows(lab, "Utilization of the busiest resource");
+    assert_hides(lab, "absent");
+    assert_string_equal(page_row(lab, 0), "title");
+    assert_int_equal(lab->canvas.cells[0].style, STYLE_GRID);
+    page_click_on(lab, "zeta");
+    assert_int_equal(pressed, 'f');
+    assert_int_equal(lab->model.overlay, OVERLAY_NONE);
+    type(lab, "?/");
+    assert_ptr_equal(lab->model.asking, FIELD_SEARCH);
+    close_lab(lab);
+}
+
+static void help_scrolls_to_its_end_on_small_screens(void **state)
+{
+    (void)state;
+    struct lab *lab = open_page(80, 23);
+    for (int i = 0; i < 4; i++) {
+        page_resize(lab, i / 2 ? 40 : 80, i / 2 ? 33 : 23);
+        type(lab, "?");
+        press(lab, KEY_CODE_END);
+        assert_shows(lab, i % 2 ? "용량 사용률" : "CAPACITY");
+        page_assert_nothing_cut(lab);
+        page_click(lab, 0, 0);
+        type(lab, "L");
+    }
+    close_lab(lab);
+}
+
+static void an_error_stands_above_the_prompt_and_the_keys(void **state)
+{
+    (void)state;
+    struct lab *lab = open_page(40, 33);
+    type(lab, "u");
+    assert_string_equal(lab->model.message, "");
+    run_line(lab, ":kill nobody");
+    assert_non_null(strstr(page_row(lab, -2), ": kill nobody"));
+    assert_shows(lab, "`nobody`");
+    page_assert_nothing_cut(lab);
+    page_click_on(lab, "Esc ");
+    assert_hides(lab, "nobody");
+    close_lab(lab);
+}
+
+static void a_long_answer_is_an_overlay_that_scrolls(void **state)
+{
+    (void)state;
+    struct lab *lab = open_page(120, 40);
+    run_line(lab, ":show cache");
+    assert_shows(lab, "╭─ show cache ─");
+    press(lab, KEY_CODE_END);
+    assert_true(lab->model.scroll > 0);
+    page_click_on(lab, "Esc close");
+    assert_int_equal(lab->model.overlay, OVERLAY_NONE);
+    close_lab(lab);
+}
+
+static void a_click_on_the_timeline_seeks(void **state)
+{
+    (void)state;
+    struct lab *lab = open_page(80, 24);
+    page_click(lab, 2, 12);
+    assert_int_equal(sought_ns, 12 * SECOND_NS);
+    close_lab(lab);
+}
+
+static void the_prompt_at_home_switches_the_theme(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    run_line(lab, ":theme");
+    assert_int_equal(screen_theme(), THEME_LIGHT);
+    type(lab, ":th");
+    press(lab, KEY_CODE_TAB);
+    run_line(lab, "dark");
+    assert_int_equal(screen_theme(), THEME_DARK);
+    run_line(lab, ":theme pink");
+    assert_shows(lab, "The themes are dark and light.");
+    press(lab, KEY_CODE_ESCAPE);
+    run_line(lab, ":kill cache");
+    assert_shows(lab, "No system is running.");
+    press(lab, KEY_CODE_ESCAPE);
+    run_line(lab, ":quit");
+    assert_true(lab->model.quit);
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_key_line_has_eight_keys_and_ends_with_help),
+        cmocka_unit_test(help_groups_the_keys_that_work_over_the_dimmed_screen),
+        cmocka_unit_test(help_scrolls_to_its_end_on_small_screens),
+        cmocka_unit_test(an_error_stands_above_the_prompt_and_the_keys),
+        cmocka_unit_test(a_long_answer_is_an_overlay_that_scrolls),
+        cmocka_unit_test(a_click_on_the_timeline_seeks),
+        cmocka_unit_test(the_prompt_at_home_switches_the_theme),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
