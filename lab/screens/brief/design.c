@@ -29,7 +29,6 @@ static void release(struct model *model)
     free(design->saved);
     brief_close(design->brief);
     memset(design, 0, sizeof *design);
-    briefs_of(model)->read = false;
 }
 
 bool design_show(struct model *model, const char *script)

@@ -32,7 +32,6 @@ static void briefs_read(struct model *model, struct text *why)
     struct content *places = places_list(SHELF_BRIEFS, &count);
     places_order(SHELF_BRIEFS, places, count, NULL);
     briefs->count = 0;
-    briefs->read = true;
     for (uint32_t i = 0; i < count && briefs->count < BRIEFS_LISTED; i++) {
         struct brief *brief = brief_open(places[i].path, model->language, why);
         if (!brief)
@@ -42,30 +41,6 @@ static void briefs_read(struct model *model, struct text *why)
     }
     places_free(places, count);
     briefs->cursor = briefs->cursor < briefs->count ? briefs->cursor : 0;
-}
-
-/* Home says what was passed. */
-static void tick(struct model *model)
-{
-    char why[LINE_BYTES];
-    if (!model->progress || briefs_of(model)->read || model->screen != model->screens[0])
-        return;
-    briefs_read(model, &TEXT(why));
-    model->redraw = true;
-}
-
-static void tell(const struct model *model, struct text *to)
-{
-    const struct briefs *briefs = briefs_of(model);
-    for (uint32_t i = 0; i < briefs->count; i++) {
-        const struct listed_brief *listed = &briefs->at[i];
-        if (!listed->passed)
-            continue;
-        text_add(to, to->used ? "; " : tr(model->language, "Designs passed: ", "통과한 설계: "));
-        text_add(to, listed->title[model->language]);
-        text_add(to, ", ");
-        amount_add(to, listed->currency, listed->best, model->language);
-    }
 }
 
 /* --- drawing ---------------------------------------------------------------------------------- */
@@ -209,7 +184,6 @@ static const struct action keys[] = {
     {0}};
 static const struct action offers[] = {
     {"d", IN_HELP, {"system design", "시스템 설계"}, .call = show, .on = SHOWS_LESSONS}, {0}};
-static const struct listener listener = {.tick = tick};
 
 const struct screen briefs_screen = {
     .name = "briefs",
@@ -224,6 +198,4 @@ const struct screen briefs_screen = {
     .step = step,
     .cursor = cursor,
     .open = open_list,
-    .listener = &listener,
-    .lines = lines,
-    .tell = tell};
+    .lines = lines};

@@ -47,7 +47,6 @@ struct listed_brief {
 struct briefs {
     struct listed_brief at[BRIEFS_LISTED];
     uint32_t count, cursor;
-    bool read;
 };
 
 static inline struct design *design_of(const struct model *model)
