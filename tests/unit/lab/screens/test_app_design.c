@@ -100,7 +100,7 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_int_equal(setenv("XDG_DATA_HOME", place.folder, 1), 0);
     save_open(&lab->model, progress, clock_ms);
-    assert_shows(lab, "d design");
+    assert_shows(lab, "d System design");
     open_brief(lab, "shop-sessions");
     assert_true(lab->model.drive.playing);
     assert_shows(lab, "A deploy logs nobody out");
