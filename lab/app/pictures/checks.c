@@ -1,218 +1,171 @@
-/* `view: checks`: a balancer's checks of a server that is dead, and the requests that wait for it.
- */
-#include <string.h>
+/* `view: checks`: a load balancer's health checks of a dead server, and the requests sent to it. */
+#include "lab/app/pictures/endpoints.h"
 
-#include "lab/app/pictures/lineup.h"
-
-#define SERVERS_MOST 4
-
-struct checked {
+struct backends {
+    const struct look *look;
     const struct part *balancer;
-    const struct backend_view *servers; /* of the balancer */
-    int count;
-    const struct backend_view *dead; /* the first that does not run, or is out; NULL none */
+    /* The first backend that is down or removed, or else the first; and another one, or NULL. */
+    const struct backend_view *target, *other;
 };
 
-/* False: there is no balancer, or it has more servers than can be drawn. */
-static bool checked_take(const struct stage *stage, unsigned side, struct checked *checked)
+static bool backends_find(const struct stage *stage, unsigned side, struct backends *backends)
 {
     const struct look *look = stage->looks[side];
-    const struct look_waits *waits = &look->waits;
-    *checked = (struct checked){.servers = waits->backends};
-    if (waits->backend_count == 0)
-        return false;
-    checked->balancer = look_part_id(look, waits->backends[0].balancer);
-    for (uint32_t i = 0; i < waits->backend_count; i++) {
-        const struct backend_view *view = &waits->backends[i];
-        const struct part *server = look_part_id(look, view->server);
-        if (view->balancer != waits->backends[0].balancer)
-            break;
-        if (!server)
-            return false;
-        checked->count++;
-        if (!checked->dead && (!view->up || stage_is_dead(stage, side, server)))
-            checked->dead = view;
+    const struct backend_view *views = look->waits.backends;
+    uint32_t count = 0, target = 0;
+    while (count < look->waits.backend_count && views[count].balancer == views[0].balancer &&
+           look_part_id(look, views[count].server))
+        count++;
+    for (uint32_t i = count; i-- > 0;)
+        if (!views[i].up || stage_is_dead(stage, side, look_part_id(look, views[i].server)))
+            target = i;
+    *backends = (struct backends){look, look_part_id(look, views[0].balancer), &views[target],
+                                  count > 1 ? &views[!target] : NULL};
+    return count > 0 && backends->balancer;
+}
+
+static void describe_checks(struct stage *stage, unsigned side, const struct backends *backends,
+                            struct ui_box *box)
+{
+    const struct backend_view *target = backends->target;
+    int64_t interval_ns = stage_setting(stage, side, backends->balancer, "inter");
+    int64_t fall = stage_setting(stage, side, backends->balancer, "fall");
+    int64_t failed = target->up ? target->against : fall;
+    bool unanswered = target->up && target->checks_ns > 10 * MS_NS;
+    const char *count = styled_count(stage, failed, STYLE_BAD);
+    box->lines[0] = PRINT("%s of %d checks failed", "체크 실패 %s / %d", count, (int)fall);
+    box->short_lines[0] = PRINT("%s of %d failed", "실패 %s / %d", count, (int)fall);
+    box->lines[1] =
+        unanswered ? PRINT(UI_WARN("no response for %s s"), UI_WARN("%s초째 응답 없음"),
+                           stage_seconds(stage, (int64_t)target->checks_ns))
+        : !failed ? PRINT("one every %s s", "%s초마다 체크", stage_seconds(stage, interval_ns))
+        : target->silent ? SAY("each timed out", "모두 타임아웃")
+                         : SAY("refused at once", "즉시 거절됨");
+    box->short_lines[1] = unanswered ? SAY(UI_WARN("no response"), UI_WARN("응답 없음")) : "";
+    box->meter = (struct ui_meter){.used = unanswered ? (int64_t)target->checks_ns : 0,
+                                   .total = interval_ns,
+                                   .style = STYLE_WARN};
+}
+
+/* The meter is the oldest connection attempt on its way to the connect timeout. */
+static void describe_requests(struct stage *stage, unsigned side, const struct backends *backends,
+                              struct ui_box *box)
+{
+    const struct backend_view *target = backends->target;
+    bool waiting = target->connects_ns > 10 * MS_NS;
+    const char *count = styled_count(stage, waiting ? target->connecting : 0, STYLE_WARN);
+    const char *retried =
+        metric_text(stage, backends->look, backends->balancer, "redispatched", STYLE_STRONG);
+    box->lines[0] = PRINT("%s waiting to connect", "연결 대기 %s건", count);
+    box->short_lines[0] = PRINT("%s waiting", "대기 %s건", count);
+    box->lines[1] = PRINT("%s redispatched", "다른 서버로 %s건", retried);
+    box->short_lines[1] = PRINT("%s retried", "재시도 %s건", retried);
+    box->meter = (struct ui_meter){
+        .used = waiting ? (int64_t)target->connects_ns : 0,
+        .total = stage_setting(stage, side, backends->balancer, "timeout_connect"),
+        .style = STYLE_WARN};
+}
+
+static struct ui_node backend_node(struct stage *stage, unsigned side,
+                                   const struct backend_view *view)
+{
+    const struct part *server = look_part_id(stage->looks[side], view->server);
+    struct ui_node node = {.box = endpoint_box(stage, side, server, server->name)};
+    bool dead = node.box.state, powerless = dead && stage_lost_power(stage, side, server);
+    node.box.tag = NULL;
+    node.box.lines[0] = !view->up ? SAY(UI_GOOD("removed"), UI_GOOD("제외됨"))
+                        : dead    ? SAY(UI_WARN("in rotation"), UI_WARN("배정 중"))
+                                  : SAY("in rotation", "배정 중");
+    node.wire = (struct ui_wire){!view->up   ? WIRE_UNUSED
+                                 : powerless ? WIRE_WAITING
+                                 : dead      ? WIRE_FAILING
+                                             : WIRE_FLOWING,
+                                 .beat = stage->beat};
+    return node;
+}
+
+/* The load balancer is at the left, with a wire to each of two servers. */
+static void fan_out_draw(struct canvas *canvas, const struct ui_box *balancer,
+                         const struct ui_node *servers)
+{
+    int width = ui_min(canvas->columns, 76), left = (canvas->columns - width) / 2;
+    int top = (canvas->rows - 7) / 2, first = width / 2, last = 18;
+    ui_box(canvas, (struct rect){top, left, 7, first},
+           &(struct ui_box){.title = balancer->title,
+                            .state = balancer->state,
+                            .border = balancer->border,
+                            .lines = {"", balancer->lines[0], balancer->lines[1]},
+                            .meter = balancer->meter});
+    for (int i = 0; i < 2; i++) {
+        ui_wire(canvas, top + 1 + 4 * i, left + first, width - first - last, &servers[i].wire);
+        ui_box(canvas, (struct rect){top + 4 * i, left + width - last, 3, last}, &servers[i].box);
     }
-    return checked->balancer && checked->count <= SERVERS_MOST;
-}
-
-/* The question is about the slowest answer, not about the checks. */
-static bool asks_latency(const struct stage *stage)
-{
-    return stage->now.question && strstr(stage->now.question->answer, ".latency_max") != NULL;
-}
-
-/* What the balancer's frame holds. */
-struct inside {
-    struct piece pieces[2];
-    struct band band;
-    struct framed frame;
-};
-
-/* A step for each check that has to fail; one that gets no answer fills until its timeout. */
-static void checks_take(struct stage *stage, unsigned side, const struct checked *checked,
-                        struct inside *inside)
-{
-    const struct backend_view *dead = checked->dead;
-    struct phrase *lines = inside->frame.tank.lines;
-    int64_t inter_ns = stage_setting(stage, side, checked->balancer, "inter");
-    int64_t fall = stage_setting(stage, side, checked->balancer, "fall");
-    int64_t failed = !dead ? 0 : dead->up ? dead->against : fall;
-    int64_t waits_ns = dead && dead->up ? (int64_t)dead->checks_ns : 0;
-    inside->pieces[0] = (struct piece){failed * inter_ns, FILL_GONE, NULL};
-    inside->pieces[1] = (struct piece){waits_ns, FILL_WAITS, NULL};
-    inside->band = (struct band){inside->pieces, 2, fall * inter_ns, inter_ns};
-    lines[0] = (struct phrase){
-        stage_print(stage, tr(stage->model->language, "%d of %d checks fail", "체크 실패 %d / %d"),
-                    (int)failed, (int)fall),
-        failed ? STYLE_GONE : STYLE_PLAIN};
-    if (waits_ns > 10 * (int64_t)MS_NS)
-        lines[1] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "no answer, %s s", "응답 없이 %s초"),
-                        stage_seconds(stage, waits_ns)),
-            STYLE_RISK};
-    else if (failed)
-        lines[1] = (struct phrase){
-            dead->silent ? tr(stage->model->language, "each timed out", "모두 타임아웃")
-                         : tr(stage->model->language, "refused at once", "곧바로 거절됨"),
-            STYLE_PLAIN};
-    else
-        lines[1] = (struct phrase){
-            stage_print(stage, tr(stage->model->language, "one every %s s", "%s초마다 체크"),
-                        stage_seconds(stage, inter_ns)),
-            STYLE_DIM};
-}
-
-/* The request that has waited longest for a connection, until it goes to another server. */
-static void requests_take(struct stage *stage, unsigned side, const struct checked *checked,
-                          struct inside *inside)
-{
-    const struct backend_view *dead = checked->dead;
-    struct phrase *lines = inside->frame.tank.lines;
-    int64_t waiting = dead ? dead->connecting : 0, waits_ns = dead ? (int64_t)dead->connects_ns : 0;
-    inside->pieces[0] = (struct piece){waits_ns, FILL_WAITS, NULL};
-    inside->band = (struct band){
-        inside->pieces, 1, stage_setting(stage, side, checked->balancer, "timeout_connect"), 0};
-    lines[0] = lineup_says(stage, waiting ? STYLE_RISK : STYLE_PLAIN, "%s try to connect",
-                           "%s건 연결 대기", waiting);
-    lines[1] = lineup_says(stage, STYLE_PLAIN, "%s sent on", "%s건 다른 서버로",
-                           look_number(stage->looks[side], checked->balancer, "redispatched"));
-    if (waiting)
-        lines[2] = lineup_says(stage, STYLE_RISK, "one for %s ms", "최장 %s ms",
-                               waits_ns / (int64_t)MS_NS);
-}
-
-static void balancer_take(struct stage *stage, unsigned side, const struct checked *checked,
-                          struct inside *inside)
-{
-    inside->frame =
-        (struct framed){lineup_tank(stage, side, checked->balancer), NULL, &inside->band};
-    if (lineup_is_dead(&inside->frame.tank))
-        return;
-    inside->frame.draw = band_draw;
-    if (asks_latency(stage))
-        requests_take(stage, side, checked, inside);
-    else
-        checks_take(stage, side, checked, inside);
-    if (!stage->open)
-        return;
-    inside->pieces[0] = (struct piece){1, FILL_HIDDEN, NULL};
-    inside->band.count = 1;
-    inside->pieces[0].amount = inside->band.most;
-    if (checked->dead)
-        memset(inside->frame.tank.lines, 0, sizeof inside->frame.tank.lines);
-}
-
-static struct tank server_tank(struct stage *stage, unsigned side, const struct backend_view *view,
-                               struct wire *wire)
-{
-    struct tank tank = lineup_tank(stage, side, look_part_id(stage->looks[side], view->server));
-    bool in = view->up || stage->open;
-    *wire = (struct wire){.flows = in, .fails = in && lineup_is_dead(&tank), .beat = stage->beat};
-    if (!in) {
-        tank.fill = FILL_OVER;
-        tank.lines[0] =
-            (struct phrase){tr(stage->model->language, "taken out", "제외됨"), STYLE_SAFE};
-    } else if (!lineup_is_dead(&tank)) {
-        tank.lines[0] =
-            (struct phrase){tr(stage->model->language, "answers", "응답함"), STYLE_SAFE};
-    }
-    tank.most = in ? tank.most : 0;
-    return tank;
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct checked checked;
-    struct inside inside;
-    struct tank servers[SERVERS_MOST];
-    struct wire wires[SERVERS_MOST];
-    if (!checked_take(stage, side, &checked) || canvas->rows < 3 * checked.count) {
+    struct backends backends;
+    if (!backends_find(stage, side, &backends)) {
         picture_parts.draw(stage, side, canvas);
         return;
     }
-    balancer_take(stage, side, &checked, &inside);
-    const struct tank user = stage_user_tank(stage, side);
-    const struct wire asks = stage_user_wire(stage, side);
-    enum { ALL, FRONT, USER, ASKS, BALANCER, SERVERS, FIRST };
-    struct box boxes[FIRST + 3 * SERVERS_MOST] = {
-        [ALL] = {.across = true},
-        [FRONT] = {.across = true, .rank = 1, .columns = {20, 0, 1}},
-        [USER] = {FRONT, .columns = {14, 0, 1}, .draw = tank_draw, .what = &user},
-        [ASKS] = {FRONT, .columns = {6, 0, 1}, .draw = wire_draw, .what = &asks},
-        [BALANCER] = {.columns = {22, 0, 2}, .draw = lineup_frame_draw, .what = &inside.frame},
-        [SERVERS] = {.columns = {15, 30, 1}}};
-    for (int i = 0; i < checked.count; i++) {
-        int at = FIRST + 3 * i;
-        servers[i] = server_tank(stage, side, &checked.servers[i], &wires[i]);
-        boxes[at] = (struct box){SERVERS, .across = true, .rows = {3, 0, 1}};
-        boxes[at + 1] =
-            (struct box){at, .columns = {3, 0, 1}, .draw = wire_draw, .what = &wires[i]};
-        boxes[at + 2] =
-            (struct box){at, .columns = {12, 0, 3}, .draw = tank_draw, .what = &servers[i]};
-    }
-    boxes_draw(boxes, FIRST + 3 * checked.count, canvas);
-}
-
-/* A request that still waits will take at least as long as it has so far. */
-static void count_slowest(struct stage *stage, unsigned side, const struct checked *checked,
-                          struct tally *tally)
-{
-    int64_t slowest_ns = look_number(stage->looks[side], stage_user(stage, side), "latency_max");
-    int64_t waits_ns = checked->dead ? (int64_t)checked->dead->connects_ns : 0, scale;
-    bool late = slowest_ns >= stage_setting(stage, side, checked->balancer, "timeout_connect");
-    lesson_unit(stage->now.question, &scale);
-    if (waits_ns > slowest_ns)
-        *tally =
-            (struct tally){true, waits_ns / scale, FILL_WAITS,
-                           tr(stage->model->language, "and still waiting", "동안 아직 대기 중")};
+    struct ui_node nodes[3] = {
+        {.box = endpoint_box(stage, side, backends.balancer, SAY("load balancer", "로드 밸런서"))},
+        backend_node(stage, side, backends.target)};
+    struct ui_box *balancer = &nodes[0].box;
+    if (question_counts(stage, "latency_max"))
+        describe_requests(stage, side, &backends, balancer);
     else
-        *tally = (struct tally){true, slowest_ns / scale, late ? FILL_WAITS : FILL_SAFE,
-                                tr(stage->model->language, "for the slowest", "걸린 응답이 최장")};
+        describe_checks(stage, side, &backends, balancer);
+    if (canvas->columns < ENDPOINTS_MIN_COLUMNS) {
+        labelled_row_draw(canvas, 0, "lb", balancer->short_lines[0]);
+        labelled_row_draw(canvas, 1, nodes[1].box.title, nodes[1].box.lines[0]);
+        labelled_row_draw(
+            canvas, 2, "",
+            stage_print(stage, UI_BAD_BOLD("%s"), nodes[1].box.state ? nodes[1].box.state : ""));
+    } else if (backends.other && canvas->rows >= 7 && canvas->columns >= 52) {
+        nodes[2] = backend_node(stage, side, backends.other);
+        fan_out_draw(canvas, balancer, nodes + 1);
+    } else {
+        ui_chain(canvas, ui_whole(canvas), nodes, 2);
+    }
 }
 
-/* The second of the run at which the server is out; or the slowest answer so far. */
+/* A request that is still waiting will take at least as long as it has waited. */
+static struct tally slowest_request(struct stage *stage, unsigned side,
+                                    const struct backends *backends)
+{
+    int64_t slowest_ns = look_number(backends->look, stage_user(stage, side), "latency_max");
+    int64_t waiting_ns = (int64_t)backends->target->connects_ns;
+    bool waiting = waiting_ns > slowest_ns;
+    bool slow = slowest_ns >= stage_setting(stage, side, backends->balancer, "timeout_connect");
+    return (struct tally){.known = true,
+                          .number = question_time(stage, waiting ? waiting_ns : slowest_ns),
+                          .words = waiting ? SAY("ms, still waiting", "ms째 대기") : "",
+                          .style = waiting || slow ? STYLE_WARN : STYLE_FLOW,
+                          .provisional = waiting};
+}
+
+/* The number is the slowest request, or the clock until the server is removed. */
 static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
-    const struct look *look = stage->looks[side];
-    struct checked checked;
-    if (!checked_take(stage, side, &checked))
+    struct backends backends;
+    if (!backends_find(stage, side, &backends))
         return false;
-    if (asks_latency(stage)) {
-        count_slowest(stage, side, &checked, tally);
+    if (question_counts(stage, "latency_max")) {
+        *tally = slowest_request(stage, side, &backends);
         return true;
     }
-    if (!strstr(stage->now.question->answer, "world.time"))
-        return false;
-    bool out = checked.dead && !checked.dead->up;
-    uint64_t at_ns = out ? checked.dead->changed_ns + SECOND_NS / 2 : look->now_ns;
-    *tally = (struct tally){
-        true, (int64_t)(at_ns / SECOND_NS), checked.dead && !out ? FILL_WAITS : FILL_MOVES,
-        out ? tr(stage->model->language, "on the clock: taken out", "시점에 제외됨")
-        : checked.dead
-            ? tr(stage->model->language, "on the clock: dead, but still in", "현재, 아직 안 빠짐")
-            : tr(stage->model->language, "on the clock: all is well", "현재, 모두 정상")};
-    return true;
+    const struct backend_view *target = backends.target;
+    bool dead = stage_is_dead(stage, side, look_part_id(backends.look, target->server));
+    uint64_t time_ns = target->up ? backends.look->now_ns : target->changed_ns + SECOND_NS / 2;
+    *tally = (struct tally){.known = true,
+                            .number = (int64_t)(time_ns / SECOND_NS),
+                            .words = target->up ? SAY("s, not removed yet", "초, 아직 제외 전")
+                                                : SAY("s, removed", "초에 제외됨"),
+                            .style = dead && target->up ? STYLE_WARN : STYLE_FLOW,
+                            .provisional = target->up};
+    return question_counts(stage, "time");
 }
 
 const struct picture picture_checks = {.name = "checks", .draw = draw, .count = count};

@@ -1,310 +1,211 @@
-/* `view: ports`, `view: time-wait`, `view: connections`: what the two ends of a connection keep of
- * it. */
-#include "lab/tui/widgets/boxes.h"
-#include "lab/app/pictures/packets.h"
-#include "lab/app/pictures/picture.h"
-
+/* `view: ports`, `view: time-wait` and `view: connections`: the sockets at both ends of TCP. */
 #include <string.h>
 
-/* The user, its machine, its server and the server's machine. */
-struct ends {
-    const struct look *look;
-    const struct part *user, *server, *here, *there;
-};
+#include "lab/app/pictures/endpoints.h"
+#include "lab/course/lesson/lesson.h"
 
-static struct ends ends_of(const struct stage *stage, unsigned side)
+/* --- Ports ------------------------------------------------------------------------------------ */
+
+static struct ui_box ports_box(struct stage *stage, const struct endpoints *ends)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *user = NULL;
-    for (uint32_t i = 0; i < look->part_count;
-         i++) /* the last one: a lesson adds it to its world */
-        if (part_is_user(&look->parts[i]) && look->parts[i].to)
-            user = &look->parts[i];
-    const struct part *server = user ? look_part_id(look, user->to) : NULL;
-    return (struct ends){look, user, server, user ? look_part_id(look, user->machine) : NULL,
-                         server ? look_part_id(look, server->machine) : NULL};
-}
-
-static struct tank server_tank(struct stage *stage, unsigned side, const struct ends *ends)
-{
-    const char *state = stage_state(stage, side, ends->server);
-    return (struct tank){.title = tr(stage->model->language, "server", "서버"),
-                         .state = state,
-                         .frame = state ? STYLE_GONE : STYLE_PLAIN,
-                         .fill = FILL_GONE,
-                         .amount = state ? 1 : 0,
-                         .most = state ? 1 : 0};
-}
-
-/* --- ports ------------------------------------------------------------------------------------ */
-
-static struct phrase app_does(struct stage *stage, unsigned side, const struct ends *ends,
-                              bool blocked)
-{
-    if (blocked)
-        return (struct phrase){tr(stage->model->language, "cannot connect", "연결 못 함"),
-                               STYLE_GONE};
-    if (ends->user && !stage_is_answered(stage, side, ends->user))
-        return (struct phrase){tr(stage->model->language, "gets no OK", "OK 없음"), STYLE_GONE};
-    if (ends->user && stage_setting(stage, side, ends->user, "keepalive"))
-        return (struct phrase){
-            stage_print(stage, tr(stage->model->language, "keeps %s open", "연결 %s개 유지"),
-                        stage_count(stage, look_number(ends->look, ends->user, "connections"))),
-            STYLE_PLAIN};
-    return (struct phrase){tr(stage->model->language, "connects anew", "매번 새로 연결"),
-                           STYLE_PLAIN};
+    const struct look *look = ends->look;
+    int64_t free = look_number(look, ends->client, "free_ports");
+    int64_t waiting = look_number(look, ends->client_host, "tcp_time_wait");
+    int64_t open = look_number(look, ends->client, "connections");
+    const char *count = metric_text(stage, look, ends->client_host, "tcp_time_wait", STYLE_WARN);
+    struct ui_box box = {.title = SAY("local ports", "로컬 포트"),
+                         .lines = {PRINT("%s in TIME_WAIT", "TIME_WAIT %s개", count)}};
+    if (stage->open)
+        return box;
+    box.tag = PRINT("%s free", "%s개 남음", stage_count(stage, free));
+    box.dots = (struct ui_dots){
+        {{waiting, STYLE_WARN}, {open, STYLE_FLOW}}, waiting + open + free, SAY(" ports", "개")};
+    if (free == 0) {
+        box.state = SAY("EXHAUSTED", "고갈");
+        box.border = STYLE_BAD;
+    }
+    return box;
 }
 
 static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct ends ends = ends_of(stage, side);
-    int64_t free = look_number(ends.look, ends.user, "free_ports");
-    int64_t locked = look_number(ends.look, ends.here, "tcp_time_wait");
-    int64_t failed = look_number(ends.look, ends.user, "connect_failures");
-    bool full = !stage->open && free == 0, idle = look_number(ends.look, ends.server, "busy") == 0;
-    const struct tank app = {.title = tr(stage->model->language, "app", "앱"),
-                             .lines = {app_does(stage, side, &ends, full && failed)}};
-    const struct tank ports = {
-        .title = tr(stage->model->language, "app's ports", "앱의 포트"),
-        .state = full ? tr(stage->model->language, "ALL TAKEN", "모두 사용 중") : NULL,
-        .lines = {{stage->open
-                       ? stage_say(stage, WORD_SHOWN_AFTER_GUESS)
-                       : stage_print(stage,
-                                     tr(stage->model->language, "%s closed ones", "닫은 포트 %s개"),
-                                     stage_count(stage, locked)),
-                   stage->open ? STYLE_GUESS : STYLE_RISK},
-                  {stage->open
-                       ? NULL
-                       : tr(stage->model->language, "stay locked for 60 s", "60초 동안 잠김"),
-                   STYLE_RISK}},
-        .fill = stage->open ? FILL_HIDDEN : FILL_WAITS,
-        .amount = stage->open ? 1 : locked,
-        .most = stage->open ? 1 : locked + free};
-    struct tank web = server_tank(stage, side, &ends);
-    int64_t there = look_number(ends.look, ends.there, "tcp_time_wait");
-    if (!web.state && full && idle)
-        web.lines[0] =
-            (struct phrase){tr(stage->model->language, "has no work", "놀고 있음"), STYLE_DIM};
-    if (!web.state && there && !stage->open) {
-        web.lines[1] = (struct phrase){"TIME_WAIT", STYLE_RISK};
-        web.lines[2] = (struct phrase){stage_count(stage, there), STYLE_RISK};
-    }
-    struct wire connects = stage_user_wire(stage, side), on = connects;
-    connects.fails = full || (connects.fails && !stage->open);
-    connects.flows = look_number(ends.look, ends.user, "sent") > 0;
-    on.flows = connects.flows && !full;
-    on.fails = false; /* nothing that fails here comes so far */
-    enum { ALL, APP, CONNECTS, PORTS, ON, SERVER, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.across = true},
-        [APP] = {.columns = {16, 20, 0}, .draw = tank_draw, .what = &app},
-        [CONNECTS] = {.columns = {3, 9, 0}, .draw = wire_draw, .what = &connects},
-        [PORTS] = {.columns = {30, 0, 1}, .draw = tank_draw, .what = &ports},
-        [ON] = {.columns = {3, 9, 0}, .draw = wire_draw, .what = &on},
-        [SERVER] = {.columns = {14, 18, 0}, .draw = tank_draw, .what = &web},
-    };
-    boxes_draw(boxes, BOXES, canvas);
+    struct endpoints ends;
+    if (!endpoints_or_default(stage, side, canvas, &ends))
+        return;
+    const struct look *look = ends.look;
+    struct ui_node nodes[] = {{.box = endpoint_box(stage, side, ends.client, SAY("app", "앱")),
+                               .columns = 24,
+                               .drop_order = 1},
+                              {.box = ports_box(stage, &ends), .columns = 43},
+                              {.box = endpoint_box(stage, side, ends.server, SAY("server", "서버")),
+                               .columns = 24,
+                               .drop_order = 2}};
+    bool exhausted = nodes[1].box.state, sending = look_number(look, ends.client, "sent") > 0;
+    enum ui_wire_state healthy = sending ? WIRE_FLOWING : WIRE_STILL;
+    nodes[0].box.lines[0] = PRINT("%s succeeded", "성공 %s번",
+                                  metric_text(stage, look, ends.client, "connects", STYLE_STRONG));
+    nodes[0].box.lines[1] =
+        PRINT("%s failed", "실패 %s번",
+              metric_text(stage, look, ends.client, "connect_failures", STYLE_BAD));
+    nodes[1].wire = (struct ui_wire){exhausted ? WIRE_FAILING : healthy, .beat = stage->beat,
+                                     .above = "connect"};
+    nodes[2].wire = (struct ui_wire){nodes[2].box.state ? WIRE_FAILING
+                                     : exhausted        ? WIRE_UNUSED
+                                                        : healthy,
+                                     .beat = stage->beat};
+    if (!nodes[2].box.state)
+        nodes[2].box.lines[0] =
+            look_number(look, ends.server_host, "tcp_time_wait")
+                ? PRINT("%s in TIME_WAIT", "TIME_WAIT %s개",
+                        metric_text(stage, look, ends.server_host, "tcp_time_wait", STYLE_WARN))
+            : exhausted ? SAY("healthy, idle", "정상, 유휴")
+                        : SAY("healthy", "정상");
+    ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
-static bool count_ports(struct stage *stage, unsigned side, struct tally *tally)
+const struct picture picture_ports = {.name = "ports", .draw = draw_ports};
+
+/* --- TIME_WAIT -------------------------------------------------------------------------------- */
+
+/* Returns how long one end of the newest connection stays in TIME_WAIT; the app's end is 0. */
+static int64_t time_wait_left_ns(const struct stage *stage, unsigned side, unsigned end)
 {
-    const struct ends ends = ends_of(stage, side);
-    if (!strstr(stage->now.question->answer, ".connects"))
-        return false;
-    *tally = (struct tally){true, look_number(ends.look, ends.user, "connects"), FILL_MOVES,
-                            tr(stage->model->language, "succeeded", "연결 성공")};
-    return true;
-}
-
-const struct picture picture_ports = {.name = "ports", .draw = draw_ports, .count = count_ports};
-
-/* --- who remembers ---------------------------------------------------------------------------- */
-
-/* "" before there is a connection: nobody has forgotten anything yet. */
-static const char *end_words(struct stage *stage, unsigned side, unsigned end)
-{
-    const struct ladder_side *heard = packets_heard(stage, side);
-    if (stage->open)
-        return tr(stage->model->language, "remembers?", "기억할까요?");
-    if (!heard)
-        return "";
-    const char *state = wire_state_name(heard->scene.states[end]);
-    if (!state[0])
-        return heard->scene.closed_ns ? tr(stage->model->language, "forgot it", "잊음") : "";
-    return strcmp(state, "ESTAB") == 0       ? tr(stage->model->language, "connected", "연결됨")
-           : strcmp(state, "TIME-WAIT") == 0 ? tr(stage->model->language, "remembers", "기억함")
-           : strncmp(state, "SYN", 3) == 0   ? tr(stage->model->language, "connects", "연결 중")
-                                             : tr(stage->model->language, "closes", "닫는 중");
-}
-
-/* How long the end that closed first still keeps it; 0: it does not. */
-static int64_t kept_ns(const struct stage *stage, unsigned side)
-{
-    const struct ladder_side *heard = packets_heard(stage, side);
-    if (!heard || !heard->scene.closed_ns)
+    const struct ladder_side *capture = endpoints_capture(stage, side);
+    if (!capture || !(end ? capture->scene.right_waits : capture->scene.left_waits))
         return 0;
-    uint64_t end_ns = heard->scene.closed_ns + LADDER_TIME_WAIT_NS;
+    uint64_t until_ns = capture->scene.closed_ns + LADDER_TIME_WAIT_NS;
     uint64_t now_ns = stage->looks[side]->now_ns;
-    return now_ns < end_ns ? (int64_t)(end_ns - now_ns) : 0;
+    return now_ns < until_ns ? (int64_t)(until_ns - now_ns) : 0;
 }
 
-static struct tank memory_tank(struct stage *stage, unsigned side, unsigned end, const char *title)
+static struct ui_box socket_box(struct stage *stage, unsigned side, unsigned end)
 {
-    const struct ladder_side *heard = packets_heard(stage, side);
-    bool waits = heard && (end ? heard->scene.right_waits : heard->scene.left_waits);
-    int64_t left_ns = waits ? kept_ns(stage, side) : 0;
-    const char *left = stage_print(stage, tr(stage->model->language, "%d s left", "%d초 남음"),
-                                   (int)((left_ns + (int64_t)SECOND_NS / 2) / (int64_t)SECOND_NS));
-    return (struct tank){.title = title,
-                         .lines = {{end_words(stage, side, end), stage->open ? STYLE_GUESS
-                                                                 : waits     ? STYLE_RISK
-                                                                             : STYLE_DIM},
-                                   {left_ns && !stage->open ? left : NULL, STYLE_RISK}},
-                         .fill = stage->open ? FILL_HIDDEN : FILL_WAITS,
-                         .amount = stage->open ? 1 : left_ns,
-                         .most = stage->open ? 1
-                                 : waits     ? (int64_t)LADDER_TIME_WAIT_NS
-                                             : 0};
+    const struct ladder_side *capture = endpoints_capture(stage, side);
+    const char *state = capture ? wire_state_name(capture->scene.states[end]) : "";
+    int64_t left_ns = time_wait_left_ns(stage, side, end);
+    struct ui_box box = {.title = end ? SAY("server", "서버") : SAY("app", "앱")};
+    if (stage->open) {
+        box.lines[0] = UI_HIDDEN;
+    } else if (left_ns) {
+        box.lines[0] = UI_WARN_BOLD("TIME_WAIT");
+        box.border = STYLE_WARN;
+        box.legend = PRINT("%d s left", "%d초 남음", (int)((double)left_ns / SECOND_NS + 0.5));
+        box.meter = (struct ui_meter){
+            .used = left_ns, .total = (int64_t)LADDER_TIME_WAIT_NS, .style = STYLE_WARN};
+    } else if (state[0] && strcmp(state, "TIME-WAIT") != 0) {
+        box.lines[0] = stage_print(stage, UI_CODE("%s"), state);
+    } else {
+        box.lines[0] = SAY("no socket", "소켓 없음");
+    }
+    return box;
 }
 
 static void draw_time_wait(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    const struct tank app = memory_tank(stage, side, 0, tr(stage->model->language, "app", "앱"));
-    const struct tank web =
-        memory_tank(stage, side, 1, tr(stage->model->language, "server", "서버"));
-    const struct box boxes[] = {{.across = true, .gap = 1},
-                                {.columns = {12, 0, 1}, .draw = tank_draw, .what = &app},
-                                {.columns = {12, 0, 1}, .draw = tank_draw, .what = &web}};
-    boxes_draw(boxes, 3, canvas);
+    struct ui_node nodes[] = {{.box = socket_box(stage, side, 0), .columns = 21},
+                              {.box = socket_box(stage, side, 1), .columns = 21}};
+    const struct ladder_side *capture = endpoints_capture(stage, side);
+    bool open = capture && !capture->scene.closed_ns;
+    nodes[1].wire = (struct ui_wire){open ? WIRE_FLOWING : WIRE_UNUSED, .beat = stage->beat,
+                                     .above = capture && !open ? SAY("closed", "닫힘") : NULL};
+    if (canvas->columns >= ENDPOINTS_MIN_COLUMNS)
+        ui_chain(canvas, ui_whole(canvas), nodes, 2);
+    for (int i = 0; i < 2 && canvas->columns < ENDPOINTS_MIN_COLUMNS; i++)
+        labelled_row_draw(canvas, i, nodes[i].box.title, nodes[i].box.lines[0]);
 }
 
-/* How many of the two ends remember it, and which. */
 static bool count_time_wait(struct stage *stage, unsigned side, struct tally *tally)
 {
-    const struct ladder_side *heard = packets_heard(stage, side);
-    int64_t left_ns = kept_ns(stage, side);
-    int ends = left_ns ? heard->scene.left_waits + heard->scene.right_waits : 0;
-    *tally = ends ? (struct tally){true, ends, FILL_WAITS, ""}
-                  : tally_none(tr(stage->model->language, "no side is in TIME_WAIT",
-                                  "TIME_WAIT인 쪽 없음"));
-    if (ends)
-        tally->words =
-            ends > 1 ? tr(stage->model->language, "sides remember it", "곳이 기억함")
-            : heard->scene.left_waits
-                ? tr(stage->model->language, "side remembers: THE APP", "곳만 기억함: 앱")
-                : tr(stage->model->language, "side remembers: THE SERVER", "곳만 기억함: 서버");
+    bool app = time_wait_left_ns(stage, side, 0), server = time_wait_left_ns(stage, side, 1);
+    *tally = (struct tally){.known = true,
+                            .number = app + server,
+                            .words = app == server ? SAY("in TIME_WAIT", "개 TIME_WAIT")
+                                     : app ? SAY("in TIME_WAIT (app)", "개 TIME_WAIT (앱)")
+                                           : SAY("in TIME_WAIT (server)", "개 TIME_WAIT (서버)"),
+                            .style = app || server ? STYLE_WARN : STYLE_FLOW};
     return true;
 }
 
 const struct picture picture_time_wait = {
     .name = "time-wait", .draw = draw_time_wait, .count = count_time_wait};
 
-/* --- who still believes ----------------------------------------------------------------------- */
+/* --- Connections ------------------------------------------------------------------------------ */
 
-/* What the app can know of its connections. */
-static const char *app_thinks(struct stage *stage, const struct ends *ends, bool gone, bool knows)
+static struct ui_wire connections_wire(struct stage *stage, const struct endpoints *ends, bool down)
 {
-    int64_t answers = look_number(ends->look, ends->user, "acked");
-    int64_t open = look_number(ends->look, ends->user, "connections");
-    if (stage->open)
-        return gone ? "?" : "";
-    if (gone)
-        return knows ? tr(stage->model->language, "closed", "닫힘 확인")
-                     : tr(stage->model->language, "seem alive", "정상으로 봄");
-    return open > 1  ? stage_print(stage, tr(stage->model->language, "%s open", "연결 %s개"),
-                                   stage_count(stage, open))
-           : answers ? stage_print(stage,
-                                   tr(stage->model->language,
-                                      answers == 1 ? "%s answer" : "%s answers", "응답 %s건"),
-                                   stage_count(stage, answers))
-                     : "";
-}
-
-/* The last packet of a connection, from the server's kernel. */
-static void goodbye_draw(struct canvas *canvas, const void *what)
-{
-    const struct phrase *words = what;
-    int row = (canvas->rows - 1) / 2, column = (canvas->columns - canvas_width(words->words)) / 2;
-    for (int i = 0; i < canvas->columns; i++)
-        canvas_write(canvas, row, i, 0, words->style, i ? "─" : "<");
-    if (row > 0)
-        canvas_write(canvas, row - 1, column > 0 ? column : 0, 0, words->style, words->words);
+    int64_t open = look_number(ends->look, ends->client, "connections");
+    bool sending = look_number(ends->look, ends->client, "in_flight") > 0;
+    if (down && (open || stage->open))
+        return (struct ui_wire){WIRE_UNUSED, .above = SAY("no packet", "패킷 없음")};
+    if (down)
+        return (struct ui_wire){WIRE_STILL, .leftward = true, .above = "FIN"};
+    return (struct ui_wire){sending ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat,
+                            .above = sending ? "GET /" : SAY("idle", "유휴")};
 }
 
 static void draw_connections(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct ends ends = ends_of(stage, side);
-    int64_t open = look_number(ends.look, ends.user, "connections");
-    const struct part *then = stage->before[side]
-                                  ? look_part(stage->before[side], ends.user ? ends.user->name : "")
-                                  : NULL;
-    int64_t most = then ? look_number(stage->before[side], then, "connections") : open;
-    const char *state = stage_state(stage, side, ends.server);
-    bool gone = state != NULL, knows = gone && open < most;
-    bool asks = look_number(ends.look, ends.user, "throughput") > 0;
-    int64_t connects = look_number(ends.look, ends.user, "connects");
-    bool begins = !asks && look_number(ends.look, ends.user, "in_flight") > 0;
-    const struct tank app = {.title = tr(stage->model->language, "app", "앱"),
-                             .lines = {{app_thinks(stage, &ends, gone, knows),
-                                        gone && !knows ? STYLE_RISK : STYLE_PLAIN}},
-                             .fill = stage->open ? FILL_HIDDEN
-                                     : gone      ? FILL_WAITS
-                                                 : FILL_MOVES,
-                             .amount = stage->open ? 1 : open,
-                             .most = stage->open   ? 1
-                                     : most > open ? most
-                                                   : open};
-    const struct tank web = {.title = tr(stage->model->language, "server", "서버"),
-                             .frame = gone ? STYLE_GONE : STYLE_PLAIN,
-                             .lines = {{state, STYLE_GONE}},
-                             .fill = FILL_GONE,
-                             .amount = gone,
-                             .most = gone};
-    const struct wire wire = {.flows = !gone && asks,
-                              .beat = stage->beat,
-                              .above =
-                                  gone ? tr(stage->model->language, "no packet", "패킷 없음")
-                                  : stage->open ? NULL
-                                  : begins ? tr(stage->model->language, "connects", "연결 중")
-                                  : !asks  ? tr(stage->model->language, "quiet", "유휴")
-                                  : connects == 1 ? tr(stage->model->language, "reused", "재사용")
-                                  : open <= 1 ? tr(stage->model->language, "new ones", "매번 새로")
-                                              : NULL,
-                              .words = gone ? STYLE_RISK : STYLE_DIM};
-    const struct phrase goodbye = {tr(stage->model->language, "FIN: closed", "FIN: 닫힘"),
-                                   STYLE_MOVES};
-    enum { ALL, APP, WIRE, SERVER, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.across = true},
-        [APP] = {.columns = {14, 0, 2}, .draw = tank_draw, .what = &app},
-        [WIRE] = {.columns = {8, 14, 1},
-                  .draw = knows ? goodbye_draw : wire_draw,
-                  .what = knows ? (const void *)&goodbye : &wire},
-        [SERVER] = {.columns = {12, 0, 1}, .draw = tank_draw, .what = &web},
-    };
-    boxes_draw(boxes, BOXES, canvas);
+    struct endpoints ends;
+    if (!endpoints_or_default(stage, side, canvas, &ends))
+        return;
+    const struct look *look = ends.look;
+    struct ui_node nodes[] = {
+        {.box = endpoint_box(stage, side, ends.client, SAY("app", "앱")), .columns = 25},
+        {.box = endpoint_box(stage, side, ends.server, SAY("server", "서버")),
+         .columns = 18,
+         .drop_order = 1}};
+    struct ui_box *app = &nodes[0].box, *server = &nodes[1].box;
+    int64_t pool = (int64_t)look_setting(look, ends.client, "connections");
+    enum style style = server->state ? STYLE_WARN : STYLE_FLOW;
+    nodes[1].wire = connections_wire(stage, &ends, server->state);
+    if (pool > 1) {
+        const char *open = metric_text(stage, look, ends.client, "connections",
+                                       server->state ? STYLE_WARN : STYLE_STRONG);
+        app->lines[0] = PRINT("%s connections open", "열린 연결 %s개", open);
+        app->short_lines[0] = PRINT("%s open", "연결 %s개", open);
+        if (!stage->open)
+            app->dots = (struct ui_dots){{{look_number(look, ends.client, "connections"), style}},
+                                         pool,
+                                         SAY(" sockets", "개")};
+    } else {
+        const char *opened = metric_text(stage, look, ends.client, "connects", STYLE_STRONG);
+        const char *responses = metric_text(stage, look, ends.client, "acked", STYLE_STRONG);
+        app->lines[0] = look_number(look, ends.client, "connects") == 1
+                            ? PRINT("%s connection", "연결 %s번", opened)
+                            : PRINT("%s connections", "연결 %s번", opened);
+        server->lines[0] = look_number(look, ends.client, "acked") == 1
+                               ? PRINT("%s response", "응답 %s건", responses)
+                               : PRINT("%s responses", "응답 %s건", responses);
+    }
+    if (server->state)
+        server->lines[0] =
+            ends.server_host->up ? SAY("kernel up", "커널 정상") : SAY("host off", "호스트 꺼짐");
+    else if (!server->lines[0])
+        server->lines[0] = SAY("healthy", "정상");
+    ui_chain(canvas, ui_whole(canvas), nodes, 2);
 }
 
-/* How often it connected, where the guesses are words; else how many connections it believes in. */
+/* A choice is about how often the app connected.  Connections to a dead server are half-open. */
 static bool count_connections(struct stage *stage, unsigned side, struct tally *tally)
 {
-    const struct ends ends = ends_of(stage, side);
-    int64_t connects = look_number(ends.look, ends.user, "connects");
-    if (stage->now.question->form != QUESTION_CHOICE) {
-        int64_t open = look_number(ends.look, ends.user, "connections");
-        bool gone = stage_is_dead(stage, side, ends.server);
-        *tally = (struct tally){true, open,
-                                !gone  ? FILL_MOVES
-                                : open ? FILL_WAITS
-                                       : FILL_SAFE,
-                                tr(stage->model->language, "seem alive", "정상으로 봄")};
+    struct endpoints ends;
+    if (!endpoints_find(stage->looks[side], &ends))
+        return false;
+    if (stage->now.question->form == QUESTION_CHOICE) {
+        int64_t opened = look_number(ends.look, ends.client, "connects");
+        *tally = (struct tally){
+            .known = true,
+            .number = opened,
+            .words = SAY(opened == 1 ? "connection opened" : "connections opened", "번 연결")};
         return true;
     }
-    *tally = (struct tally){true, connects, FILL_MOVES,
-                            connects == 1
-                                ? tr(stage->model->language, "connection opened", "번 연결함")
-                                : tr(stage->model->language, "connections opened", "번 연결함")};
-    return true;
+    int64_t open = look_number(ends.look, ends.client, "connections");
+    *tally = (struct tally){.known = true,
+                            .number = open,
+                            .words = "",
+                            .style = open && stage_is_dead(stage, side, ends.server) ? STYLE_WARN
+                                                                                     : STYLE_FLOW};
+    return question_counts(stage, "connections");
 }
 
 const struct picture picture_connections = {

@@ -1,167 +1,165 @@
-/* `view: phones`: the people of one room at their servers, and who got its last message. */
-#include "lab/app/pictures/crowd.h"
+/* `view: phones`: the members of one chat room on their servers, and who got its last message. */
+#include "lab/app/pictures/endpoints.h"
 
-/* Those of the room who are at one server. */
-struct seated {
-    struct phone all[SIGHT_SEATS];
-    struct phones phones;
-    int has[SEAT_GOT + 1];
+enum phone_state {
+    PHONE_IDLE,
+    PHONE_HIDDEN,
+    PHONE_SENT,
+    PHONE_RECEIVED,
+    PHONE_WAITING,
+    PHONE_MISSED,
+    PHONE_STATES
 };
 
-static struct phone phone_of(const struct room_sight *room, uint32_t seat, bool hidden)
-{
-    if (hidden)
-        return (struct phone){NULL, FILL_HIDDEN};
-    if (!room->said_ns)
-        return (struct phone){NULL, FILL_OVER};
-    if (room->has[seat] == SEAT_GOT)
-        return (struct phone){"hi!", seat == room->sender ? FILL_MOVES : FILL_SAFE};
-    return room->has[seat] == SEAT_WAITS ? (struct phone){NULL, FILL_WAITS}
-                                         : (struct phone){"x", FILL_GONE};
-}
+static const struct {
+    const char *screen, *dot;
+    enum style style;
+} phone_looks[PHONE_STATES] = {
+    [PHONE_IDLE] = {"", "·", STYLE_LINE},       [PHONE_HIDDEN] = {UI_HIDDEN, UI_HIDDEN, STYLE_LINE},
+    [PHONE_SENT] = {"hi!", "●", STYLE_FLOW},    [PHONE_RECEIVED] = {"hi!", "✓", STYLE_GOOD},
+    [PHONE_WAITING] = {"...", "▒", STYLE_WARN}, [PHONE_MISSED] = {"×", "×", STYLE_BAD},
+};
 
-static struct phrase seated_words(struct stage *stage, const struct seated *seated, bool said)
-{
-    int got = seated->has[SEAT_GOT], nothing = seated->has[SEAT_NOTHING];
-    if (!said || !seated->phones.count)
-        return (struct phrase){
-            crowd_words(stage, "%s of the room", "이 방의 %s명", seated->phones.count), STYLE_DIM};
-    if (nothing)
-        return (struct phrase){crowd_words(stage, "%s got nothing", "%s명은 못 받음", nothing),
-                               STYLE_GONE};
-    if (seated->has[SEAT_WAITS])
-        return (struct phrase){
-            crowd_words(stage, "%s waiting for it", "%s명이 기다림", seated->has[SEAT_WAITS]),
-            STYLE_RISK};
-    return (struct phrase){crowd_words(stage, "%s got it", "%s명이 받음", got), STYLE_SAFE};
-}
+/* The members of the room who are connected to one server. */
+struct members {
+    enum phone_state phones[SIGHT_SEATS];
+    int count, in_state[PHONE_STATES];
+};
 
-static void seated_take(struct stage *stage, const struct room_sight *room, uint32_t server,
-                        bool hidden, struct seated *seated, struct framed *frame)
+static struct members members_on(const struct room_sight *room, const struct part *server,
+                                 bool hidden)
 {
-    *seated = (struct seated){.phones = {seated->all, 0}};
+    struct members members = {.count = 0};
     for (uint32_t seat = 0; seat < room->seats; seat++) {
-        if (room->servers[seat] != server)
+        if (room->servers[seat] != server->id)
             continue;
-        seated->all[seated->phones.count++] = phone_of(room, seat, hidden);
-        seated->has[room->has[seat]]++;
+        enum phone_state state = hidden                          ? PHONE_HIDDEN
+                                 : !room->said_ns                ? PHONE_IDLE
+                                 : room->has[seat] == SEAT_WAITS ? PHONE_WAITING
+                                 : room->has[seat] != SEAT_GOT   ? PHONE_MISSED
+                                 : seat == room->sender          ? PHONE_SENT
+                                                                 : PHONE_RECEIVED;
+        members.phones[members.count++] = state;
+        members.in_state[state]++;
     }
-    if (frame->tank.most)
-        return;
-    frame->tank.lines[0] = seated_words(stage, seated, room->said_ns && !hidden);
-    frame->draw = phones_draw;
-    frame->what = &seated->phones;
+    return members;
 }
 
-/* --- between the servers ---------------------------------------------------------------------- */
-
-static const struct part *bus_of(const struct look *look, const struct hall *hall)
+/* Each phone is a small box if there is room, and otherwise a single glyph. */
+static void phones_draw(struct canvas *canvas, struct rect area, const struct members *members)
 {
-    for (int i = 0; i < hall->count; i++)
-        for (uint32_t k = 0; k < look->call_count; k++) {
-            const struct part *to = look_part_id(look, look->calls[k].to);
-            if (look->calls[k].from == hall->servers[i]->id && to && to->kind == KIND_STORE &&
-                look_setting(look, hall->servers[i], "bus"))
-                return to;
+    bool boxes = area.rows >= 3 && members->count * 5 <= area.columns;
+    int width = boxes ? 5 : 1, step = width + (members->count * (width + 1) - 1 <= area.columns);
+    for (int i = 0; area.rows > 0 && i < members->count && i * step + width <= area.columns; i++) {
+        enum style style = phone_looks[members->phones[i]].style;
+        struct rect phone = {area.row, area.column + i * step, area.rows >= 5 ? 5 : 3, width};
+        if (!boxes) {
+            ui_text(canvas, phone.row, phone.column, 0, style, phone_looks[members->phones[i]].dot);
+            continue;
         }
+        ui_frame(canvas, phone, 0, &(struct ui_frame){.border = style});
+        ui_center(canvas, phone.row + phone.rows / 2, phone.column + 1, 3, style | STYLE_BOLD,
+                  phone_looks[members->phones[i]].screen);
+    }
+}
+
+static struct ui_node server_node(struct stage *stage, unsigned side, const struct part *server,
+                                  const struct members *members)
+{
+    const int *in_state = members->in_state;
+    int received = in_state[PHONE_SENT] + in_state[PHONE_RECEIVED];
+    struct ui_node node = {
+        .box = endpoint_box(stage, side, server, PRINT("server %s", "서버 %s", server->name)),
+        .columns = 35,
+        .extra_rows = 5};
+    const char *count = in_state[PHONE_HIDDEN]   ? UI_HIDDEN
+                        : in_state[PHONE_MISSED] ? stage_print(stage, UI_BAD_BOLD("%d"), received)
+                                                 : stage_print(stage, UI_STRONG("%d"), received);
+    if (in_state[PHONE_IDLE] || !members->count) {
+        node.box.lines[0] = PRINT("%d room members", "이 방의 %d명", members->count);
+        node.box.short_lines[0] = PRINT("%d users", "%d명", members->count);
+    } else {
+        node.box.lines[0] = PRINT("%s of %d received it", "%s / %d명 수신", count, members->count);
+        node.box.short_lines[0] = PRINT("%s of %d", "%s / %d", count, members->count);
+    }
+    node.box.legend = in_state[PHONE_SENT] ? SAY("sent here", "여기서 보냄") : NULL;
+    return node;
+}
+
+static const struct part *broker_of(const struct look *look, const struct part *server)
+{
+    for (uint32_t i = 0; look_setting(look, server, "bus") && i < look->call_count; i++) {
+        const struct part *callee = look_part_id(look, look->calls[i].to);
+        if (look->calls[i].from == server->id && callee && callee->kind == KIND_STORE)
+            return callee;
+    }
     return NULL;
 }
 
-/* Dots run from the sender's side to the other one. */
-static void bus_take(struct stage *stage, unsigned side, const struct part *bus, bool from_right,
-                     struct hall *hall)
+/* Puts Redis between two servers.  Messages flow away from the sender's server. */
+static void broker_insert(struct stage *stage, unsigned side, const struct part *broker,
+                          bool leftward, struct ui_node *nodes)
 {
-    bool dead = stage_is_dead(stage, side, bus), said = stage->looks[side]->crowd.room.said_ns;
-    struct tank *tank = &hall->middle.tank;
-    *tank = crowd_tank(stage, side, bus, "Redis");
-    tank->lines[0] =
-        dead ? (struct phrase){tank->state, STYLE_GONE} : (struct phrase){"Pub/Sub", STYLE_PLAIN};
-    tank->state = NULL;
-    tank->fill = FILL_GONE;
-    tank->amount = tank->most = !bus->up;
-    for (int i = 0; i < 2; i++) {
-        hall->wires[i].flows = said;
-        hall->wires[i].fails = dead && said;
-        hall->wires[i].back = dead ? i == 1 : from_right;
+    bool sending = stage->looks[side]->crowd.room.said_ns;
+    nodes[2] = nodes[1];
+    nodes[1] = (struct ui_node){.box = endpoint_box(stage, side, broker, "Redis"), .columns = 20};
+    nodes[1].box.lines[0] = "Pub/Sub";
+    nodes[1].box.short_lines[0] = "";
+    nodes[1].wire = nodes[2].wire =
+        (struct ui_wire){sending ? WIRE_FLOWING : WIRE_STILL, leftward, stage->beat};
+    if (nodes[1].box.state) {
+        nodes[1].wire = (struct ui_wire){.state = WIRE_FAILING};
+        nodes[2].wire = (struct ui_wire){.state = WIRE_FAILING, .leftward = true};
     }
-}
-
-/* Without a bus: the way that a message would have to take to those who got nothing. */
-static void way_take(struct stage *stage, const struct seated *seated, bool from_right,
-                     struct hall *hall)
-{
-    for (int i = 0; i < hall->count; i++)
-        if (seated[i].has[SEAT_NOTHING] && (i > (hall->count - 1) / 2) != from_right)
-            hall->wires[0] = (struct wire){.flows = true,
-                                           .back = from_right,
-                                           .fails = true,
-                                           .beat = stage->beat,
-                                           .below = tr(stage->model->language, "no way", "길 없음"),
-                                           .words = STYLE_GONE};
-}
-
-static struct phrase room_words(struct stage *stage, const struct room_sight *room)
-{
-    int away = 0;
-    for (uint32_t seat = 0; seat < room->seats; seat++)
-        away += room->servers[seat] == 0;
-    if (away && (room->said_ns || away < (int)room->seats))
-        return (struct phrase){
-            crowd_words(stage, "%s of the room: not connected", "이 방의 %s명은 연결 없음", away),
-            STYLE_RISK};
-    return (struct phrase){crowd_words(stage, "one room of %s, and its last message",
-                                       "방 %s개 중 하나와 그 방의 마지막 메시지", room->rooms),
-                           STYLE_DIM};
-}
-
-static void hall_of(struct canvas *canvas, const void *what)
-{
-    hall_draw(what, canvas);
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
     const struct room_sight *room = &look->crowd.room;
-    const struct part *crowd = crowd_of(stage, side);
-    struct hall hall;
-    struct seated seated[HALL_SERVERS];
-    if (!crowd || !room->seats || !hall_take(stage, side, &hall)) {
+    const struct part *servers[MAX_CHAT_SERVERS], *users = look_part_id(look, look->crowd.client);
+    struct members members[MAX_CHAT_SERVERS];
+    struct ui_node nodes[MAX_CHAT_SERVERS];
+    int count = chat_servers_find(look, servers), origin = -1;
+    const struct part *broker = count ? broker_of(look, servers[0]) : NULL;
+    if (!count || !room->seats || (broker && count != 2)) {
         picture_parts.draw(stage, side, canvas);
         return;
     }
-    bool hidden = crowd_hides(look, crowd, "availability") || crowd_hides(look, crowd, "missed");
-    bool from_right = false, reached = false;
-    for (int i = 0; i < hall.count; i++) {
-        seated_take(stage, room, hall.servers[i]->id, hidden, &seated[i], &hall.frames[i]);
-        reached = reached || seated[i].has[SEAT_GOT];
-        if (room->sender < room->seats && room->servers[room->sender] == hall.servers[i]->id)
-            from_right = i > (hall.count - 1) / 2;
+    /* A question about a fault still shows the messages that arrive before it. */
+    bool hidden = metric_is_hidden(look, users, "availability") && !broker;
+    for (int i = 0; i < count; i++) {
+        members[i] = members_on(room, servers[i], hidden);
+        nodes[i] = server_node(stage, side, servers[i], &members[i]);
+        nodes[i].wire.state = WIRE_NONE;
+        origin = members[i].in_state[PHONE_SENT] ? i : origin;
     }
-    const struct part *bus = bus_of(look, &hall);
-    if (bus)
-        bus_take(stage, side, bus, from_right, &hall);
-    else if (reached && !hidden)
-        way_take(stage, seated, from_right, &hall);
-    const struct phrase words = room_words(stage, room);
-    const struct box boxes[] = {{0},
-                                {.rows = {6, 0, 1}, .draw = hall_of, .what = &hall},
-                                {.rank = 1, .rows = {1, 0, 0}, .draw = text_draw, .what = &words}};
-    boxes_draw(boxes, 3, canvas);
+    for (int i = 1; i < count && origin >= 0; i++)
+        if (members[i <= origin ? i - 1 : i].in_state[PHONE_MISSED])
+            nodes[i].wire = (struct ui_wire){WIRE_FAILING, i <= origin,
+                                             .above = SAY("not forwarded", "전달 안 됨")};
+    if (broker)
+        broker_insert(stage, side, broker, origin == 1, nodes);
+    int footer = canvas->rows >= 9;
+    ui_chain(canvas, (struct rect){0, 0, canvas->rows - footer, canvas->columns}, nodes,
+             broker ? 3 : count);
+    for (int i = 0; i < count; i++)
+        phones_draw(canvas, nodes[broker ? 2 * i : i].free, &members[i]);
+    if (footer)
+        ui_center(canvas, canvas->rows - 1, 0, canvas->columns, STYLE_MUTED,
+                  UI_FIT(canvas->columns, PRINT("One of %s rooms and its latest message",
+                                                "방 %s개 중 하나와 그 방의 최근 메시지",
+                                                stage_count(stage, room->rooms))));
 }
 
 static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
-    if (crowd_count(stage, side, "availability", tally)) {
-        tally->fill = FILL_SAFE;
-        tally->words = tr(stage->model->language, "get a message, in all rooms", "도착 (모든 방)");
-        return true;
-    }
-    if (!crowd_count(stage, side, "missed", tally))
+    const struct look *look = stage->looks[side];
+    if (!look->crowd.client || !question_counts(stage, "missed"))
         return false;
-    tally->fill = tally->number ? FILL_GONE : FILL_MOVES;
-    tally->words =
-        tr(stage->model->language, "never arrived, in all rooms", "도착 못 함 (모든 방)");
+    int64_t missed = look_number(look, look_part_id(look, look->crowd.client), "missed");
+    *tally = (struct tally){
+        .known = true, .number = missed, .words = "", .style = missed ? STYLE_BAD : STYLE_FLOW};
     return true;
 }
 

@@ -28,17 +28,10 @@ void picture_draw_stage(struct stage *stage, struct canvas *canvas)
         form_halves(stage, canvas, true, stage->picture->draw);
 }
 
-static void server(struct stage *stage, unsigned side, struct canvas *canvas)
-{
-    (void)side;
-    screen_named(stage->model, "server")->draw_inside(stage->model, canvas);
-}
-
 static void queue(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     (void)side;
     screen_named(stage->model, "queue")->draw_inside(stage->model, canvas);
 }
 
-const struct picture picture_server = {.name = "server", .draw = server, .whole = true};
 const struct picture picture_queue = {.name = "queue", .draw = queue, .whole = true};

@@ -1,138 +1,107 @@
-/* `view: stairs`: the first requests of an app as bars, one below the other: how much of
- * its time each connects, and how much it asks. */
-#include "lab/tui/widgets/boxes.h"
-#include "lab/app/pictures/packets.h"
-#include "lab/app/pictures/picture.h"
+/* `view: stairs`: the latest requests of an app as bars, split into handshake and request. */
+#include "lab/app/pictures/endpoints.h"
 
-#define STEPS_MOST    24
-#define STEPS_ROWS    8 /* more say nothing new */
-#define STEPS_LEAST   3 /* with a blank row between them */
-#define LABEL_COLUMNS 6
-#define TIME_COLUMNS  7
+#define MAX_REQUESTS  7
+#define LABEL_COLUMNS 8
+#define VALUE_COLUMNS 7
 
-struct step {
+struct request {
     handle connection;
-    uint64_t from_ns, asks_ns, to_ns; /* 0: not yet */
+    uint64_t start_ns, sent_ns, end_ns; /* A time that has not come yet is 0. */
 };
 
-struct stairs {
-    struct step steps[STEPS_MOST];
+/* A ring of the latest requests. */
+struct requests {
+    struct request ring[MAX_REQUESTS];
     int count;
-    uint64_t now_ns, trip_ns; /* trip: there and back */
-    const char *connects, *asks, *answers;
+    uint64_t round_trip_ns;
 };
 
-static struct step *step_add(struct stairs *stairs, const struct wire_segment *wire)
+static struct request *request_add(struct requests *requests, const struct wire_segment *wire)
 {
-    if (stairs->count == STEPS_MOST)
-        return NULL;
-    struct step *step = &stairs->steps[stairs->count++];
-    *step = (struct step){.connection = wire->connection, .from_ns = wire->time_ns};
-    return step;
+    struct request *request = &requests->ring[requests->count++ % MAX_REQUESTS];
+    *request = (struct request){.connection = wire->connection, .start_ns = wire->time_ns};
+    return request;
 }
 
-/* Of a connection: its newest request that is not answered. */
-static struct step *step_open(struct stairs *stairs, handle connection)
+static struct request *request_pending(struct requests *requests, handle connection)
 {
-    for (int i = stairs->count; i-- > 0;)
-        if (stairs->steps[i].connection == connection && !stairs->steps[i].to_ns)
-            return &stairs->steps[i];
+    for (int i = 0; i < ui_min(requests->count, MAX_REQUESTS); i++)
+        if (requests->ring[i].connection == connection && !requests->ring[i].end_ns)
+            return &requests->ring[i];
     return NULL;
 }
 
-static void stairs_take(const struct ladder_side *heard, struct stairs *stairs)
+static struct requests requests_read(const struct ladder_side *capture)
 {
-    for (uint32_t i = 0; i < heard->record.count; i++) {
-        const struct ladder_segment *segment = ladder_at(&heard->record, i);
+    struct requests requests = {.count = 0};
+    for (uint32_t i = 0; capture && i < capture->record.count; i++) {
+        const struct ladder_segment *segment = ladder_at(&capture->record, i);
         const struct wire_segment *wire = &segment->wire;
-        struct step *step = step_open(stairs, wire->connection);
+        struct request *request = request_pending(&requests, wire->connection);
+        if (!requests.round_trip_ns && wire->arrival_ns > wire->time_ns)
+            requests.round_trip_ns = 2 * (wire->arrival_ns - wire->time_ns);
         if (wire->opener && !wire->again && (wire->flags & WIRE_SYN)) {
-            step_add(stairs, wire);
-            if (!stairs->trip_ns)
-                stairs->trip_ns = 2 * (wire->arrival_ns - wire->time_ns);
+            request_add(&requests, wire);
         } else if (wire->opener && segment->begins) {
-            step = step ? step : step_add(stairs, wire);
-            if (step && !step->asks_ns)
-                step->asks_ns = wire->time_ns;
-        } else if (!wire->opener && segment->ends && step && segment->fate == WIRE_ARRIVED) {
-            step->to_ns = segment->settled_ns;
+            request = request ? request : request_add(&requests, wire);
+            request->sent_ns = request->sent_ns ? request->sent_ns : wire->time_ns;
+        } else if (!wire->opener && segment->ends && request && segment->fate == WIRE_ARRIVED) {
+            request->end_ns = segment->settled_ns;
         }
     }
+    return requests;
 }
 
-/* All begin at the left, on one scale: a request that connects first takes the whole of it. */
-static int cells_of(const struct stairs *stairs, int columns, uint64_t time_ns)
+/* The whole track stands for two round trips, in every case that is compared. */
+static int track_cells(const struct requests *requests, int track, uint64_t time_ns)
 {
-    uint64_t span_ns = 2 * stairs->trip_ns;
-    uint64_t cells = span_ns ? (time_ns * (uint64_t)columns + span_ns / 2) / span_ns : 0;
-    return cells < (uint64_t)columns ? (int)cells : columns;
+    uint64_t span_ns = 2 * requests->round_trip_ns;
+    uint64_t cells = span_ns ? (time_ns * (uint64_t)track + span_ns / 2) / span_ns : 0;
+    return cells < (uint64_t)track ? (int)cells : track;
 }
 
-static void step_draw(struct canvas *canvas, const struct stairs *stairs, int at, int row)
+static void request_draw(struct canvas *canvas, int row, const struct requests *requests, int index,
+                         uint64_t now_ns)
 {
-    const struct step *step = &stairs->steps[at];
-    uint64_t to_ns = step->to_ns ? step->to_ns : stairs->now_ns;
-    int columns = canvas->columns - LABEL_COLUMNS - TIME_COLUMNS;
-    if (columns < 1)
-        return;
-    int asks = cells_of(stairs, columns, (step->asks_ns ? step->asks_ns : to_ns) - step->from_ns);
-    int end = cells_of(stairs, columns, to_ns - step->from_ns);
-    canvas_print(canvas, row, 0, 0, STYLE_DIM, "GET %d", at + 1);
-    for (int i = 0; i < end; i++) {
-        enum fill fill = i < asks ? FILL_WAITS : FILL_MOVES;
-        canvas_write(canvas, row, LABEL_COLUMNS + i, 0, fill_style(fill), fill_sign(fill));
-    }
-    canvas_print(canvas, row, LABEL_COLUMNS + end + 1, 0, STYLE_PLAIN, "%u ms",
-                 (unsigned)((to_ns - step->from_ns) / MS_NS));
-}
-
-/* What the two colours mean stands above them, each where the first request has it. */
-static void stairs_draw(struct canvas *canvas, const void *what)
-{
-    const struct stairs *stairs = what;
-    int half = (canvas->columns - LABEL_COLUMNS - TIME_COLUMNS + 1) / 2;
-    int apart = canvas->rows >= 2 + 2 * STEPS_LEAST ? 2 : 1;
-    canvas_write(canvas, 0, LABEL_COLUMNS, 0, STYLE_RISK, stairs->connects);
-    if (half > canvas_width(stairs->connects))
-        canvas_write(canvas, 0, LABEL_COLUMNS + half, 0, STYLE_MOVES, stairs->asks);
-    for (int i = 0; i < stairs->count && i < STEPS_ROWS && 2 + i * apart < canvas->rows; i++)
-        step_draw(canvas, stairs, i, 1 + i * apart);
-    canvas_write(canvas, canvas->rows - 1, 0, 0, STYLE_DIM, stairs->answers);
+    const struct request *request = &requests->ring[index % MAX_REQUESTS];
+    uint64_t end_ns = request->end_ns ? request->end_ns : now_ns;
+    int column = canvas->columns < ENDPOINTS_MIN_COLUMNS ? 0 : LABEL_COLUMNS;
+    int track = ui_max(0, canvas->columns - column - VALUE_COLUMNS);
+    int handshake = track_cells(requests, track,
+                                (request->sent_ns ? request->sent_ns : end_ns) - request->start_ns);
+    int total = track_cells(requests, track, end_ns - request->start_ns);
+    if (column)
+        ui_printf(canvas, row, 0, 0, STYLE_MUTED, "GET %d", index + 1);
+    ui_repeat(canvas, row, column, handshake, STYLE_WARN, canvas->flat ? "▒" : "━");
+    ui_repeat(canvas, row, column + handshake, total - handshake, STYLE_FLOW, "━");
+    ui_printf(canvas, row, column + total + 1, 0, request->end_ns ? STYLE_TEXT : STYLE_MUTED,
+              "%u ms", (unsigned)((end_ns - request->start_ns) / MS_NS));
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    const struct ladder_side *heard = packets_heard(stage, side);
-    const struct part *user = stage_user(stage, side);
-    struct stairs stairs = {.now_ns = stage->looks[side]->now_ns,
-                            .connects = tr(stage->model->language, "connecting", "연결하기"),
-                            .asks = tr(stage->model->language, "the request", "요청과 응답")};
-    int64_t answers = user ? look_number(stage->looks[side], user, "acked") : 0;
-    stairs.answers = answers
-                         ? stage_print(stage,
-                                       tr(stage->model->language,
-                                          answers == 1 ? "%s answer" : "%s answers", "응답 %s건"),
-                                       stage_count(stage, answers))
-                         : "";
+    struct endpoints ends;
+    if (!endpoints_or_default(stage, side, canvas, &ends))
+        return;
     if (stage->open) {
-        picture_connections.draw(stage, side, canvas);
+        endpoints_draw_question(stage, side, canvas, &ends,
+                                SAY(UI_HIDDEN " ms per request", "요청당 " UI_HIDDEN " ms"));
         return;
     }
-    if (heard)
-        stairs_take(heard, &stairs);
-    stairs_draw(canvas, &stairs);
+    struct requests requests = requests_read(endpoints_capture(stage, side));
+    int rows = ui_min(ui_min(requests.count, MAX_REQUESTS), canvas->rows - 1);
+    const char *legend =
+        PRINT(UI_WARN("%s") " handshake   " UI_FLOW("━━") " request",
+              UI_WARN("%s") " 핸드셰이크   " UI_FLOW("━━") " 요청", canvas->flat ? "▒▒" : "━━");
+    if (canvas->columns >= LABEL_COLUMNS + ui_width(legend))
+        ui_text(canvas, 0, LABEL_COLUMNS, 0, STYLE_MUTED, legend);
+    else
+        ui_text(canvas, 0, 0, 0, STYLE_MUTED,
+                UI_FIT(canvas->columns, SAY(UI_WARN("handshake") " " UI_FLOW("request"),
+                                            UI_WARN("핸드셰이크") " " UI_FLOW("요청"))));
+    for (int i = 0; i < rows; i++)
+        request_draw(canvas, 1 + i, &requests, requests.count - rows + i, ends.look->now_ns);
 }
 
-/* The mean of all that were answered. */
-static bool count(struct stage *stage, unsigned side, struct tally *tally)
-{
-    const struct part *user = stage_user(stage, side);
-    int64_t scale, mean_ns = user ? look_number(stage->looks[side], user, "latency_mean") : 0;
-    if (lesson_unit(stage->now.question, &scale) != UNIT_DURATION)
-        return false;
-    *tally = (struct tally){mean_ns > 0, mean_ns / scale, FILL_MOVES,
-                            tr(stage->model->language, "on average", "(평균)")};
-    return true;
-}
-
-const struct picture picture_stairs = {.name = "stairs", .draw = draw, .count = count};
+const struct picture picture_stairs = {.name = "stairs", .draw = draw};

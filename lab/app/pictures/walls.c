@@ -1,306 +1,298 @@
-/* `view: walls`: who comes to a server, what waits in front of it, and a bar for each of its
- * limits. */
+/* `view: walls` and `view: server`: a server's users, its queue, and a meter for each resource. */
+#include "lab/app/pictures/endpoints.h"
 #include "lab/course/lesson/lesson.h"
-#include "lab/app/pictures/crowd.h"
 
-/* In the order in which they are drawn.  The last two only where they are nearly full. */
-static const struct {
+static const struct resource {
     enum server_wall wall;
-    const char *metric; /* that hides it */
-    bool of_machine;
-    const char *en, *ko;
-} rows[WALLS] = {{WALL_CONNECTIONS, "connections", false, "connections", "연결"},
-                 {WALL_HEAP, "heap_live", false, "heap", "힙 메모리"},
-                 {WALL_THREADS, "threads_busy", false, "threads", "스레드"},
-                 {WALL_CPU, "cpu", true, "CPU", "CPU"},
-                 {WALL_GC, "gc_share", false, "GC", "GC"},
-                 {WALL_FILES, "connections", false, "open files", "열린 파일"},
-                 {WALL_RAM, "ram_used", true, "RAM", "RAM"}};
+    const char *metric; /* A question that hides this metric hides the resource. */
+    bool of_host, rare; /* A rare one is shown only when it is nearly used up. */
+    struct words label;
+} resources[WALLS] = {
+    {WALL_CONNECTIONS, "connections", false, false, {{"connections", "연결"}}},
+    {WALL_HEAP, "heap_live", false, false, {{"heap", "힙"}}},
+    {WALL_GC, "gc_share", false, false, {{"GC", "GC"}}},
+    {WALL_CPU, "cpu", true, false, {{"CPU", "CPU"}}},
+    {WALL_THREADS, "threads_busy", false, false, {{"threads", "스레드"}}},
+    {WALL_FILES, "connections", false, true, {{"open files", "열린 파일"}}},
+    {WALL_RAM, "ram_used", true, true, {{"RAM", "RAM"}}},
+};
 
-struct door {
+struct system {
     const struct look *look;
-    const struct part *user, *server;
-    bool talks; /* its people send something, or a database is there for it */
+    const struct part *users, *server;
+    bool has_requests; /* Otherwise the users only hold their connections. */
 };
 
-static bool door_take(const struct stage *stage, unsigned side, struct door *door)
+static bool system_find(const struct look *look, struct system *system)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *crowd = crowd_of(stage, side);
-    *door =
-        (struct door){look, crowd ? crowd : look_user(look),
-                      look->walls.server ? look_part_id(look, look->walls.server) : NULL, false};
-    door->talks =
-        !crowd || look_setting(look, crowd, "send") || look_setting(look, door->server, "external");
-    return door->user && door->server;
+    const struct part *users =
+        look->crowd.client ? look_part_id(look, look->crowd.client) : look_user(look);
+    const struct part *server = look->walls.server ? look_part_id(look, look->walls.server) : NULL;
+    if (!users || !server)
+        return false;
+    *system = (struct system){look, users, server,
+                              !users->stays || look_setting(look, users, "send") ||
+                                  look_setting(look, server, "external")};
+    return true;
 }
 
-static bool is_hidden(const struct door *door, int row)
+static bool is_out_of_memory(const struct system *system)
 {
-    return crowd_hides(door->look,
-                       rows[row].of_machine ? look_part_id(door->look, door->server->machine)
-                                            : door->server,
-                       rows[row].metric);
+    return look_number(system->look, system->server, "oom") > 0 &&
+           system->look->walls.of[WALL_HEAP].full;
 }
 
-/* --- the bars --------------------------------------------------------------------------------- */
+/* --- The meters ------------------------------------------------------------------------------- */
 
-#define WORDS_SHORT 10 /* the number, or FULL */
-#define WORDS_BOTH  16 /* the number and its limit, or the number and FULL */
-#define WORDS_ALL   24
-
-/* Memory in the unit of its limit, as -Xmx has it: "0.6" of "3 GiB". */
-static const char *size_words(struct stage *stage, uint64_t bytes, uint64_t limit, bool unit)
+/* Memory is in the unit of its limit, as in -Xmx. */
+static const char *usage_text(struct stage *stage, const struct wall_use *use, bool with_limit)
 {
-    unsigned shift = limit >> 30 ? 30 : 20;
-    int64_t tenths = (int64_t)((bytes * 10 + ((uint64_t)1 << (shift - 1))) >> shift);
-    const char *name = !unit ? "" : shift == 30 ? " GiB" : " MiB";
-    if (shift == 20 || (bytes == limit && tenths % 10 == 0))
-        return stage_print(stage, "%s%s", stage_count(stage, tenths / 10), name);
-    return stage_print(stage, "%s.%d%s", stage_count(stage, tenths / 10), (int)(tenths % 10), name);
-}
-
-static const char *amount_words(struct stage *stage, const struct wall_use *use, uint64_t amount,
-                                bool unit)
-{
-    return use->unit == UNIT_SIZE      ? size_words(stage, amount, use->limit, unit)
-           : use->unit == UNIT_PERCENT ? stage_print(stage, "%d %%", (int)(amount / PERCENT_ONE))
-                                       : stage_count(stage, (int64_t)amount);
-}
-
-static const char *use_words(struct stage *stage, const struct wall_use *use, int columns)
-{
-    const char *used = amount_words(stage, use, use->used, true), *both = used;
-    const char *full = tr(stage->model->language, "FULL", "가득 참");
-    if (use->unit != UNIT_PERCENT && use->limit != UINT64_MAX)
-        both = stage_print(stage, tr(stage->model->language, "%s of %s", "%s / %s"),
-                           amount_words(stage, use, use->used, false),
-                           amount_words(stage, use, use->limit, true));
-    const char *all = use->full ? stage_print(stage, "%s %s", both, full) : both;
-    const char *less = use->full ? stage_print(stage, "%s %s", used, full) : used;
-    return canvas_width(all) <= columns                  ? all
-           : canvas_width(less) <= columns || !use->full ? less
-                                                         : full;
-}
-
-static struct gauge gauge_of(struct stage *stage, const struct door *door, int row, int columns)
-{
-    enum server_wall wall = rows[row].wall;
-    const struct wall_use *use = &door->look->walls.of[wall];
-    struct gauge gauge = {
-        tr(stage->model->language, rows[row].en, rows[row].ko),           "?", 1, 1, FILL_HIDDEN,
-        .rank = wall == WALL_CONNECTIONS && door->talks ? WALLS : 1 + row};
-    if (wall == WALL_THREADS && door->look->walls.loops)
-        gauge.label = tr(stage->model->language, "event loops", "이벤트 루프");
-    if (is_hidden(door, row))
-        return gauge;
-    gauge.endless = use->limit == UINT64_MAX;
-    gauge.amount = (int64_t)use->used;
-    gauge.most =
-        (int64_t)(gauge.endless ? look_setting(door->look, door->user, "connections") : use->limit);
-    gauge.fill = FILL_MOVES;
-    gauge.full = use->full;
-    gauge.rank = use->full ? 0 : gauge.rank;
-    gauge.words = use_words(stage, use, columns);
-    return gauge;
-}
-
-struct bars {
-    struct stage *stage;
-    const struct door *door;
-};
-
-static void bars_draw(struct canvas *canvas, const void *what)
-{
-    const struct bars *bars = what;
-    struct gauge all[WALLS];
-    struct gauges gauges = {all, 0,
-                            canvas->columns < 42   ? WORDS_SHORT
-                            : canvas->columns < 66 ? WORDS_BOTH
-                                                   : WORDS_ALL};
-    for (int row = 0; row < WALLS; row++) {
-        const struct wall_use *use = &bars->door->look->walls.of[rows[row].wall];
-        bool rare = rows[row].wall == WALL_FILES || rows[row].wall == WALL_RAM;
-        if (!rare || (use->used > use->limit / 20 * 19 && !is_hidden(bars->door, row)))
-            all[gauges.count++] = gauge_of(bars->stage, bars->door, row, gauges.words_columns);
+    if (use->unit == UNIT_PERCENT)
+        return stage_print(stage, "%d%%", (int)((use->used + PERCENT_ONE / 2) / PERCENT_ONE));
+    const char *used = stage_count(stage, (int64_t)use->used), *unit = "";
+    const char *limit = stage_count(stage, (int64_t)use->limit);
+    if (use->unit == UNIT_SIZE) {
+        bool gibibytes = use->limit >> 30;
+        double size = gibibytes ? 1 << 30 : 1 << 20;
+        used = stage_print(stage, "%.*f", gibibytes, (double)use->used / size);
+        limit = stage_print(stage, "%.4g", (double)use->limit / size);
+        unit = gibibytes ? " GiB" : " MiB";
     }
-    gauges_draw(canvas, &gauges);
+    return with_limit ? PRINT("%s of %s%s", "%s / %s%s", used, limit, unit)
+                      : stage_print(stage, "%s%s", used, unit);
 }
 
-static bool is_out_of_memory(const struct door *door)
+static int meters_collect(struct stage *stage, const struct system *system, bool wide,
+                          struct ui_meter *meters)
 {
-    return look_number(door->look, door->server, "oom") > 0 && door->look->walls.of[WALL_HEAP].full;
-}
-
-static struct tank server_tank(struct stage *stage, unsigned side, const struct door *door)
-{
-    struct tank tank =
-        crowd_tank(stage, side, door->server, tr(stage->model->language, "server", "서버"));
-    tank.fill = FILL_GONE;
-    tank.amount = tank.most = !door->server->up;
-    if (!tank.state && is_out_of_memory(door)) {
-        tank.state = "OutOfMemoryError";
-        tank.frame = STYLE_GONE;
+    const struct look *look = system->look;
+    int count = 0;
+    for (const struct resource *resource = resources; resource < resources + WALLS; resource++) {
+        struct wall_use use = look->walls.of[resource->wall];
+        bool hidden = metric_is_hidden(
+            look, resource->of_host ? look_part_id(look, system->server->machine) : system->server,
+            resource->metric);
+        bool connections = resource->wall == WALL_CONNECTIONS;
+        if (use.limit == UINT64_MAX ||
+            (resource->rare && (hidden || use.used < use.limit / 20 * 19)))
+            continue;
+        if (connections && system->has_requests && use.used < use.limit / 5 * 4)
+            continue;
+        /* The server is half a round trip ahead of its users, and both counts are on the screen. */
+        if (connections && system->users->stays && !use.full &&
+            system->users->to == system->server->id)
+            use.used = (uint64_t)look_number(look, system->users, "connections");
+        meters[count++] =
+            (struct ui_meter){.label = resource->wall == WALL_THREADS && look->walls.loops
+                                           ? SAY("event loops", "이벤트 루프")
+                                           : stage_say(stage, &resource->label),
+                              .value = hidden ? UI_HIDDEN : usage_text(stage, &use, wide),
+                              .used = hidden ? 0 : (int64_t)use.used,
+                              .total = (int64_t)use.limit,
+                              .hidden = hidden};
     }
-    return tank;
+    return count;
 }
 
-/* --- in front of it --------------------------------------------------------------------------- */
-
-/* Silent people: how many came, and what became of them. */
-static struct tank comers_tank(struct stage *stage, const struct door *door, struct throng *throng)
+static double share_of(const struct ui_meter *meter)
 {
-    const struct look *look = door->look;
-    int64_t came = look->crowd.came, waiting = look_number(look, door->user, "connecting");
-    int64_t gone = look_number(look, door->user, "gave_up");
-    struct tank tank = {.title = tr(stage->model->language, "people", "사람들"),
-                        .lines = {{crowd_words(stage, "%s came", "%s명 도착", came), STYLE_PLAIN}}};
-    *throng = (struct throng){
-        {.spans = {meter_span(FILL_MOVES, look_number(look, door->user, "connections")),
-                   meter_span(FILL_GONE, gone), meter_span(FILL_WAITS, waiting)},
-         .most = (int64_t)look_setting(look, door->user, "connections")},
-        false};
-    if (crowd_hides(look, door->user, "connections")) {
-        tank.lines[1] =
-            (struct phrase){tr(stage->model->language, "? are in", "접속 ?명"), STYLE_GUESS};
-        throng->meter.spans[0] = meter_span(FILL_HIDDEN, came);
-        throng->meter.spans[1].amount = throng->meter.spans[2].amount = 0;
-        return tank;
+    return meter->hidden ? 2 : meter->total ? (double)meter->used / (double)meter->total : 0;
+}
+
+/* Lists the hidden resources as text, because showing only some would point at the answer. */
+static void hidden_list_draw(struct canvas *canvas, struct rect area, const struct ui_meter *meters,
+                             int count)
+{
+    int row = area.row, column = area.column;
+    for (int i = 0; i < count && meters[i].hidden; i++) {
+        if (column + ui_width(meters[i].label) + 2 > area.column + area.columns)
+            row++, column = area.column;
+        if (row < area.row + area.rows && ui_width(meters[i].label) + 2 <= area.columns)
+            column =
+                ui_printf(canvas, row, column, 0, STYLE_MUTED, "%s " UI_HIDDEN, meters[i].label) +
+                2;
     }
-    tank.lines[1] = (struct phrase){
-        crowd_words(stage, "%s wait outside", "%s명 밖에서 대기", waiting),
-        look_number(look, door->user, "waits") > (int64_t)SECOND_NS / 10 ? STYLE_RISK : STYLE_DIM};
-    tank.lines[2] = (struct phrase){crowd_words(stage, "%s gave up", "%s명 포기", gone),
-                                    gone ? STYLE_GONE : STYLE_DIM};
-    return tank;
 }
 
-/* What its people send each second. */
-static int64_t sent_each_second(const struct door *door)
+/* The meters keep their order if all fit, and otherwise the busiest come first.  While requests
+ * arrive the threads lead, so that two compared servers show the same resource. */
+static void meters_draw(struct stage *stage, const struct system *system, struct canvas *canvas,
+                        struct rect area)
 {
-    if (!door->user->stays)
-        return stage_due(door->look, door->user);
-    return look_number(door->look, door->user, "connections") *
-           (int64_t)(look_setting(door->look, door->user, "send") / 1000) /
-           (int64_t)(RATE_ONE / 1000);
+    struct ui_meter meters[WALLS];
+    bool wide = area.columns >= 28;
+    int count = meters_collect(stage, system, wide, meters), labels = 0, values = 0, first = 0;
+    if (count > area.rows && system->has_requests && !stage->open) {
+        struct ui_meter threads = meters[count - 1];
+        meters[count - 1] = meters[0];
+        meters[first++] = threads;
+    }
+    for (int i = first + 1; i < count && count > area.rows; i++)
+        for (int k = i; k > first && share_of(&meters[k]) > share_of(&meters[k - 1]); k--) {
+            struct ui_meter busier = meters[k];
+            meters[k] = meters[k - 1];
+            meters[k - 1] = busier;
+        }
+    if (count > area.rows && area.rows > 0 && meters[area.rows].hidden) {
+        hidden_list_draw(canvas, area, meters, count);
+        return;
+    }
+    count = ui_min(count, area.rows);
+    for (int i = 0; i < count; i++) {
+        labels = ui_max(labels, ui_width(meters[i].label));
+        values = ui_max(values, ui_max(ui_width(meters[i].value), area.columns >= 36 ? 14 : 0));
+    }
+    for (int i = 0; i < count; i++) {
+        meters[i].label_columns = labels;
+        meters[i].value_columns = values;
+        ui_meter(canvas, area.row + i, area.column, area.columns, &meters[i]);
+    }
 }
 
-static struct tank talkers_tank(struct stage *stage, const struct door *door)
+/* --- The boxes -------------------------------------------------------------------------------- */
+
+static struct ui_node server_node(struct stage *stage, unsigned side, const struct system *system)
 {
-    int64_t sent = sent_each_second(door);
-    struct tank tank = {.title = tr(stage->model->language, "people", "사람들")};
-    if (door->user->stays)
-        tank.lines[0] = (struct phrase){
-            crowd_words(stage, "%s came", "%s명", door->look->crowd.came), STYLE_PLAIN};
-    tank.lines[1] =
-        sent ? (struct phrase){tr(stage->model->language, "they send", "보내는 양"), STYLE_PLAIN}
-             : (struct phrase){tr(stage->model->language, "silent", "메시지 없음"), STYLE_DIM};
-    if (sent)
-        tank.lines[2] = (struct phrase){crowd_words(stage, "%s/s", "%s/s", sent), STYLE_MOVES};
-    return tank;
+    const struct look *look = system->look;
+    const struct wall_use *use = look->walls.of;
+    struct ui_node node = {.box = endpoint_box(stage, side, system->server, SAY("server", "서버")),
+                           .columns = 46,
+                           .extra_rows = system->has_requests ? 4 : 5};
+    if (!node.box.state && !stage->open)
+        node.box.state = is_out_of_memory(system)     ? "OutOfMemoryError"
+                         : use[WALL_CONNECTIONS].full ? SAY("NOT ACCEPTING", "수락 중단")
+                         : use[WALL_THREADS].full     ? SAY("SATURATED", "포화")
+                                                      : NULL;
+    node.box.border = node.box.state ? STYLE_BAD : STYLE_TEXT;
+    return node;
 }
 
-/* On a scale of what comes in a second. */
-static struct tank line_tank(struct stage *stage, const struct door *door, struct throng *throng)
+/* The users of a server that gets no requests: connected, still trying, or timed out. */
+static struct ui_node connecting_users(struct stage *stage, const struct system *system, bool tall)
 {
-    int64_t queued = look_number(door->look, door->server, "queued"), sent = sent_each_second(door);
-    bool hidden = crowd_hides(door->look, door->server, "queued");
-    *throng = (struct throng){
-        {.spans = {hidden ? meter_span(FILL_HIDDEN, 1) : meter_span(FILL_WAITS, queued)},
-         .most = hidden          ? 1
-                 : queued > sent ? queued
-                                 : sent},
-        false};
-    return (struct tank){
-        .title = tr(stage->model->language, "in line", "대기 줄"),
-        .lines = {hidden ? (struct phrase){"?", STYLE_GUESS}
-                         : (struct phrase){crowd_words(stage, "%s wait", "%s건", queued),
-                                           queued ? STYLE_RISK : STYLE_DIM}}};
+    const struct look *look = system->look;
+    const struct part *users = system->users;
+    const char *connected = metric_text(stage, look, users, "connections", STYLE_STRONG);
+    const char *waiting = metric_text(stage, look, users, "connecting", STYLE_WARN);
+    const char *failed = metric_text(stage, look, users, "gave_up", STYLE_BAD);
+    bool stuck = look_number(look, users, "waits") > (int64_t)SECOND_NS / 10;
+    struct ui_node node = {
+        .box = {.title = SAY("users", "사용자")}, .columns = 40, .drop_order = 1};
+    node.box.lines[0] = PRINT("%s connected", "접속 %s명", connected);
+    node.box.lines[1] = stuck ? PRINT("%s waiting", "대기 %s명", waiting) : "";
+    if (look_number(look, users, "gave_up"))
+        node.box.lines[stuck ? 2 : 1] = PRINT("%s timed out", "타임아웃 %s명", failed);
+    if (stage->open) {
+        node.box.lines[1] = PRINT("%s arrived", "도착 %s명", stage_count(stage, look->crowd.came));
+    } else if (tall) {
+        node.box.lines[2] = node.box.lines[2] ? node.box.lines[2] : "";
+        node.box.dots =
+            (struct ui_dots){{{look_number(look, users, "connections"), STYLE_FLOW},
+                              {look_number(look, users, "gave_up"), STYLE_BAD},
+                              {stuck ? look_number(look, users, "connecting") : 0, STYLE_WARN}},
+                             (int64_t)look_setting(look, users, "connections"),
+                             SAY(" users", "명")};
+    }
+    return node;
 }
 
-/* Nobody more gets in. */
-static bool is_shut(const struct stage *stage, unsigned side, const struct door *door)
+static int connections_chain(struct stage *stage, unsigned side, const struct system *system,
+                             bool tall, struct ui_node *nodes)
 {
-    const struct wall_use *of = door->look->walls.of;
-    bool full = !is_hidden(door, 0) && (of[WALL_CONNECTIONS].full || of[WALL_FILES].full);
-    return stage_is_dead(stage, side, door->server) || is_out_of_memory(door) ||
-           (full && !door->talks);
+    const struct look *look = system->look;
+    bool arriving = look->crowd.came < look_setting(look, system->users, "connections");
+    bool waiting = look_number(look, system->users, "connecting") > 0;
+    nodes[0] = connecting_users(stage, system, tall);
+    nodes[1] = server_node(stage, side, system);
+    nodes[1].wire = (struct ui_wire){nodes[1].box.state ? waiting ? WIRE_WAITING : WIRE_FAILING
+                                     : arriving         ? WIRE_FLOWING
+                                                        : WIRE_STILL,
+                                     .beat = stage->beat};
+    if (stage->sides > 1) /* Half of the screen has no room to spare for the dots. */
+        nodes[0].columns = 20, nodes[1].columns = 32;
+    return 2;
+}
+
+static int requests_chain(struct stage *stage, unsigned side, const struct system *system,
+                          struct ui_node *nodes)
+{
+    const struct look *look = system->look;
+    int64_t users = look_number(look, system->users, "connections");
+    int64_t rate = system->users->stays
+                       ? users * (int64_t)(look_setting(look, system->users, "send") / 1000) /
+                             (int64_t)(RATE_ONE / 1000)
+                       : stage_due(look, system->users);
+    int64_t queued = look_number(look, system->server, "queued");
+    int64_t query_ns = stage_setting(stage, side, system->server, "external");
+    struct ui_wire flow = {rate ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat};
+    nodes[0] =
+        (struct ui_node){.box = {.title = SAY("users", "사용자")}, .columns = 16, .drop_order = 3};
+    nodes[0].box.lines[0] = PRINT("%s users", "%s명", styled_count(stage, users, STYLE_STRONG));
+    nodes[0].box.lines[1] = stage_print(stage, "%s/s", styled_count(stage, rate, STYLE_STRONG));
+    nodes[1] =
+        (struct ui_node){flow, {.title = SAY("queue", "큐")}, .columns = 21, .drop_order = 1};
+    const char *count = metric_text(stage, look, system->server, "queued", STYLE_WARN);
+    nodes[1].box.lines[0] = PRINT("%s waiting", "대기 %s건", count);
+    nodes[1].box.short_lines[0] = count;
+    if (!metric_is_hidden(look, system->server, "queued")) /* The grid holds a second's requests. */
+        nodes[1].box.dots = (struct ui_dots){{{queued, STYLE_WARN}},
+                                             queued > rate ? queued
+                                             : rate > 1000 ? rate
+                                                           : 1000,
+                                             SAY("", "건")};
+    nodes[2] = server_node(stage, side, system);
+    nodes[2].columns = 38;
+    nodes[2].wire = queued ? (struct ui_wire){.state = WIRE_WAITING} : flow;
+    nodes[3] = (struct ui_node){flow, {.title = "DB"}, .drop_order = 4};
+    nodes[3].box.lines[0] =
+        stage_print(stage, UI_STRONG("%s"), stage_value(stage, UNIT_DURATION, query_ns));
+    nodes[3].box.lines[1] = SAY("per query", "쿼리당");
+    return query_ns ? 4 : 3;
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    struct door door;
-    struct throng comers, waiting;
-    if (!door_take(stage, side, &door)) {
+    struct system system;
+    struct ui_node nodes[4];
+    if (!system_find(stage->looks[side], &system)) {
         picture_parts.draw(stage, side, canvas);
         return;
     }
-    bool talks = door.talks, shut = is_shut(stage, side, &door);
-    int64_t external_ns = stage_setting(stage, side, door.server, "external");
-    const struct bars bars = {stage, &door};
-    const struct framed people = {talks ? talkers_tank(stage, &door)
-                                        : comers_tank(stage, &door, &comers),
-                                  talks ? NULL : throng_draw, &comers};
-    const struct framed line = {line_tank(stage, &door, &waiting), throng_draw, &waiting};
-    const struct framed server = {server_tank(stage, side, &door),
-                                  door.server->up ? bars_draw : NULL, &bars};
-    const struct tank database = {
-        .title = "DB",
-        .lines = {{stage_value(stage, UNIT_DURATION, external_ns), STYLE_PLAIN},
-                  {tr(stage->model->language, "each", "한 건에"), STYLE_DIM}}};
-    bool sends = sent_each_second(&door) > 0;
-    bool comes = door.look->crowd.came < look_setting(door.look, door.user, "connections") ||
-                 look_number(door.look, door.user, "connecting") > 0;
-    const struct wire in = {.flows = sends || comes, .fails = shut, .beat = stage->beat};
-    const struct wire on = {.flows = sends && !shut, .beat = stage->beat};
-    int wire = canvas->columns / 20, never = canvas->columns + 1;
-    enum { ALL, FRONT, PEOPLE, IN, QUEUE, LINE, ON, SERVER, BACK, ASKS, DATABASE, BOXES };
-    const struct box boxes[BOXES] = {
-        [ALL] = {.across = true},
-        [FRONT] = {.across = true, .rank = 2, .columns = {0, 0, !talks}},
-        [PEOPLE] = {FRONT, .columns = {talks ? 14 : 24, 0, 1}, .draw = framed_draw,
-                    .what = &people},
-        [IN] = {FRONT, .columns = {3, wire, 0}, .draw = wire_draw, .what = &in},
-        [QUEUE] = {.across = true, .rank = 1, .columns = {talks ? 0 : never, 0, 2}},
-        [LINE] = {QUEUE, .columns = {14, 0, 1}, .draw = framed_draw, .what = &line},
-        [ON] = {QUEUE, .columns = {3, wire, 0}, .draw = wire_draw, .what = &on},
-        [SERVER] = {.columns = {37, 48, 3}, .draw = framed_draw, .what = &server},
-        [BACK] = {.across = true, .rank = 3, .columns = {external_ns ? 0 : never, 0, 0}},
-        [ASKS] = {BACK, .columns = {3, wire, 0}, .draw = wire_draw, .what = &on},
-        [DATABASE] = {BACK, .columns = {11, 0, 0}, .draw = tank_draw, .what = &database},
-    };
-    boxes_draw(boxes, BOXES, canvas);
+    if (canvas->columns < ENDPOINTS_MIN_COLUMNS) {
+        meters_draw(stage, &system, canvas, ui_whole(canvas));
+        return;
+    }
+    int count = system.has_requests
+                    ? requests_chain(stage, side, &system, nodes)
+                    : connections_chain(stage, side, &system, canvas->rows >= 7, nodes);
+    struct ui_node *server = &nodes[system.has_requests ? 2 : 1];
+    /* A blank line reserves the width of the meters, which are drawn over it. */
+    server->box.lines[0] = "                            ";
+    server->extra_rows--;
+    ui_chain(canvas, ui_whole(canvas), nodes, count);
+    struct rect inside = {server->area.row + 1, server->free.column, server->area.rows - 2,
+                          server->free.columns};
+    if (!stage_is_dead(stage, side, system.server))
+        meters_draw(stage, &system, canvas, inside);
 }
 
-/* --- the number ------------------------------------------------------------------------------- */
-
-/* Where the guesses are words: the people who are in, or the threads that their messages hold. */
+/* A choice is about the users who are connected, or about the threads that their requests hold. */
 static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
-    struct door door;
-    if (!door_take(stage, side, &door))
+    struct system system;
+    if (!system_find(stage->looks[side], &system) || stage->now.question->form != QUESTION_CHOICE)
         return false;
-    const struct wall_use *of = door.look->walls.of;
-    if (crowd_count(stage, side, "last_latency_p50", tally)) {
-        tally->fill = of[WALL_THREADS].full ? FILL_WAITS : FILL_MOVES;
-        tally->words = tr(stage->model->language, "for a message (median)", "걸림 (중앙값)");
-        return true;
-    }
-    if (crowd_count(stage, side, "connections", tally)) {
-        tally->fill = is_shut(stage, side, &door) ? FILL_WAITS : FILL_MOVES;
-        tally->words = tr(stage->model->language, "", "연결됨");
-        return true;
-    }
-    if (stage->now.question->form != QUESTION_CHOICE)
-        return false;
-    const struct wall_use *use = &of[door.talks ? WALL_THREADS : WALL_CONNECTIONS];
-    *tally = (struct tally){
-        true, (int64_t)use->used, use->full ? FILL_WAITS : FILL_MOVES,
-        !door.talks ? tr(stage->model->language, "people are in", "명 접속")
-        : use->full ? tr(stage->model->language, "threads are busy, and none is free",
-                         "개 스레드가 모두 사용 중")
-                    : tr(stage->model->language, "threads are busy", "개 스레드 사용 중")};
+    const struct wall_use *use =
+        &system.look->walls.of[system.has_requests ? WALL_THREADS : WALL_CONNECTIONS];
+    *tally = (struct tally){.known = true,
+                            .number = system.has_requests
+                                          ? (int64_t)use->used
+                                          : look_number(system.look, system.users, "connections"),
+                            .words = system.has_requests ? SAY("threads busy", "개 스레드 사용 중")
+                                                         : SAY("users connected", "명 접속"),
+                            .style = use->full ? STYLE_BAD : STYLE_FLOW};
     return true;
 }
 
 const struct picture picture_walls = {.name = "walls", .draw = draw, .count = count};
+const struct picture picture_server = {.name = "server", .draw = draw};

@@ -1,4 +1,4 @@
-/* Widgets for many people at a server: its limits, the people themselves, their phones, a taxi. */
+/* Widgets for many people at a server: its limits, and the people themselves. */
 #ifndef LAB_TUI_WIDGETS_CROWD_H
 #define LAB_TUI_WIDGETS_CROWD_H
 
@@ -32,28 +32,5 @@ struct throng {
     bool apart; /* a blank between two signs */
 };
 void throng_draw(struct canvas *canvas, const void *what);
-
-/* Phones side by side, as large as there is room. */
-struct phone {
-    const char *word; /* three cells at most */
-    enum fill fill;   /* FILL_OVER: it is dark */
-};
-struct phones {
-    const struct phone *all;
-    int count;
-};
-void phones_draw(struct canvas *canvas, const void *what);
-
-/* A taxi drives to the right, a step for each move.  Roads with the same `lead` show the same
- * stretch. */
-struct road {
-    uint64_t lead;   /* the newest move */
-    uint64_t first;  /* the oldest one that leaves a mark */
-    uint64_t at;     /* where this taxi stands */
-    uint64_t passed; /* bit i: it stood at `at` - i; the other moves it jumped over */
-    enum fill fill;  /* FILL_HIDDEN: a ? for each move; FILL_OVER: there is no taxi */
-    const char *word;
-};
-void road_draw(struct canvas *canvas, const void *what);
 
 #endif

@@ -1,0 +1,118 @@
+/* What the pictures of clients, servers and their connections have in common. */
+#include "lab/app/pictures/endpoints.h"
+
+#include <string.h>
+
+#include "lab/course/lesson/lesson.h"
+
+bool endpoints_find(const struct look *look, struct endpoints *ends)
+{
+    *ends = (struct endpoints){.look = look};
+    for (uint32_t i = 0; i < look->part_count; i++)
+        if (part_is_user(&look->parts[i]) && look->parts[i].to)
+            ends->client = &look->parts[i];
+    ends->server = ends->client ? look_part_id(look, ends->client->to) : NULL;
+    if (!ends->server)
+        return false;
+    ends->client_host = look_part_id(look, ends->client->machine);
+    ends->server_host = look_part_id(look, ends->server->machine);
+    return true;
+}
+
+bool endpoints_or_default(struct stage *stage, unsigned side, struct canvas *canvas,
+                          struct endpoints *ends)
+{
+    bool found = endpoints_find(stage->looks[side], ends);
+    if (!found)
+        picture_parts.draw(stage, side, canvas);
+    return found;
+}
+
+const struct ladder_side *endpoints_capture(const struct stage *stage, unsigned side)
+{
+    const struct ladders *ladders = &stage->model->ladders;
+    bool known = ladders->sides && side < ladders->count && ladders->sides[side].known;
+    return known ? &ladders->sides[side] : NULL;
+}
+
+struct ui_box endpoint_box(const struct stage *stage, unsigned side, const struct part *part,
+                           const char *title)
+{
+    const char *state = stage_state(stage, side, part);
+    return (struct ui_box){.title = title,
+                           .tag = stage_machine(stage, side, part),
+                           .state = state,
+                           .border = state ? STYLE_BAD : STYLE_TEXT};
+}
+
+void endpoints_draw_question(struct stage *stage, unsigned side, struct canvas *canvas,
+                             const struct endpoints *ends, const char *unknown)
+{
+    struct ui_node nodes[] = {
+        {.box = endpoint_box(stage, side, ends->client, SAY("app", "앱")), .columns = 30},
+        {.box = endpoint_box(stage, side, ends->server, SAY("server", "서버")),
+         .columns = 30,
+         .drop_order = 1}};
+    bool sending = look_number(ends->look, ends->client, "in_flight") > 0;
+    nodes[0].box.lines[0] = unknown;
+    nodes[0].box.short_lines[0] = UI_HIDDEN;
+    nodes[1].box.lines[0] = nodes[1].box.state ? NULL : SAY("listening", "리스닝 중");
+    nodes[1].wire = (struct ui_wire){sending ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat,
+                                     .above = "GET /"};
+    ui_chain(canvas, ui_whole(canvas), nodes, 2);
+}
+
+void labelled_row_draw(struct canvas *canvas, int row, const char *label, const char *value)
+{
+    value = UI_FIT(canvas->columns, value);
+    ui_text(canvas, row, 0, 0, STYLE_MUTED, UI_FIT(canvas->columns - ui_width(value) - 1, label));
+    ui_right(canvas, row, canvas->columns, STYLE_MUTED, value);
+}
+
+bool metric_is_hidden(const struct look *look, const struct part *part, const char *metric)
+{
+    const struct figure *figure = look_figure_of(look, part, metric);
+    return figure && figure->hidden;
+}
+
+const char *styled_count(struct stage *stage, int64_t count, enum style style)
+{
+    return stage_print(stage, UI_STYLED("%s"),
+                       UI_LETTER((count ? style : STYLE_STRONG) | STYLE_BOLD),
+                       stage_count(stage, count));
+}
+
+const char *metric_text(struct stage *stage, const struct look *look, const struct part *part,
+                        const char *metric, enum style style)
+{
+    return metric_is_hidden(look, part, metric)
+               ? UI_HIDDEN
+               : styled_count(stage, look_number(look, part, metric), style);
+}
+
+bool question_counts(const struct stage *stage, const char *metric)
+{
+    const char *dot = stage->now.question ? strchr(stage->now.question->answer, '.') : NULL;
+    return dot && strcmp(dot + 1, metric) == 0;
+}
+
+int64_t question_time(const struct stage *stage, int64_t time_ns)
+{
+    int64_t scale;
+    lesson_unit(stage->now.question, &scale);
+    return time_ns / scale;
+}
+
+int chat_servers_find(const struct look *look, const struct part *servers[MAX_CHAT_SERVERS])
+{
+    int count = 0;
+    for (uint32_t i = 0; i < look->part_count; i++) {
+        const struct part *part = &look->parts[i];
+        if (part->kind != KIND_SERVER || !look_setting(look, part, "websocket"))
+            continue;
+        if (count == MAX_CHAT_SERVERS)
+            return 0;
+        servers[count++] = part;
+    }
+    return count;
+}

@@ -1,0 +1,54 @@
+/* What the pictures of clients, servers and their connections have in common. */
+#ifndef LAB_APP_PICTURES_ENDPOINTS_H
+#define LAB_APP_PICTURES_ENDPOINTS_H
+
+#include "lab/app/pictures/picture.h"
+#include "lab/tui/ui/diagram.h"
+
+/* These need a variable named `stage`.  PRINT is stage_print() with a format in each language. */
+#define SAY(en, ko)        tr(stage->model->language, en, ko)
+#define PRINT(en, ko, ...) stage_print(stage, SAY(en, ko), __VA_ARGS__)
+
+/* Two boxes and a wire need this width.  A narrower picture is a list of rows. */
+#define ENDPOINTS_MIN_COLUMNS 30
+
+/* A client, the component that it calls, and their hosts. */
+struct endpoints {
+    const struct look *look;
+    const struct part *client, *server, *client_host, *server_host;
+};
+/* Takes the last client, because a question adds its own to those of the lesson.  Returns false if
+ * no client calls anything. */
+bool endpoints_find(const struct look *look, struct endpoints *ends);
+/* The same, but draws the default picture if there are none. */
+bool endpoints_or_default(struct stage *stage, unsigned side, struct canvas *canvas,
+                          struct endpoints *ends);
+
+/* Returns the packets that were captured in a case, or NULL before the first one. */
+const struct ladder_side *endpoints_capture(const struct stage *stage, unsigned side);
+
+/* A box with its host as the tag.  It is red and names its state while the process is down. */
+struct ui_box endpoint_box(const struct stage *stage, unsigned side, const struct part *part,
+                           const char *title);
+/* The app and the server before a guess, with `unknown` as the app's line. */
+void endpoints_draw_question(struct stage *stage, unsigned side, struct canvas *canvas,
+                             const struct endpoints *ends, const char *unknown);
+/* Writes a label and, at the right end, its value.  The value stays if only one of them fits. */
+void labelled_row_draw(struct canvas *canvas, int row, const char *label, const char *value);
+
+bool metric_is_hidden(const struct look *look, const struct part *part, const char *metric);
+/* Returns a count in bold, or `?` while it is hidden.  Zero is never amber or red. */
+const char *metric_text(struct stage *stage, const struct look *look, const struct part *part,
+                        const char *metric, enum style style);
+const char *styled_count(struct stage *stage, int64_t count, enum style style);
+
+/* Whether the question's answer is a metric of this name, of any component and variant. */
+bool question_counts(const struct stage *stage, const char *metric);
+/* Converts nanoseconds to the unit of the question. */
+int64_t question_time(const struct stage *stage, int64_t time_ns);
+
+#define MAX_CHAT_SERVERS 4
+/* Finds the servers that accept WebSockets.  Returns 0 if there are more than MAX_CHAT_SERVERS. */
+int chat_servers_find(const struct look *look, const struct part *servers[MAX_CHAT_SERVERS]);
+
+#endif

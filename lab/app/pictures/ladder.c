@@ -1,0 +1,263 @@
+/* `view: ladder`: the packets of one exchange between an app and a server, one row each. */
+#include <string.h>
+
+#include "lab/app/pictures/endpoints.h"
+#include "lab/course/lesson/lesson.h"
+
+#define MAX_PACKETS 32
+
+/* Packets are left out from the first kind on, until the rest fit. */
+enum packet_kind { PACKET_LAST_ACK, PACKET_HANDSHAKE_ACK, PACKET_CLOSE, PACKET_ESSENTIAL };
+
+struct packet {
+    const struct ladder_segment *segment;
+    const char *name;
+    enum packet_kind kind;
+};
+
+struct exchange {
+    struct packet packets[MAX_PACKETS];
+    int count;
+    const struct ladder_segment *request, *response;
+    uint64_t start_ns;
+};
+
+/* An ACK for data explains nothing, so only those that open or close a connection are kept. */
+static struct exchange exchange_read(const struct ladder_side *capture)
+{
+    struct exchange exchange = {.start_ns = capture ? capture->scene.start_ns : 0};
+    unsigned previous = 0;
+    for (uint32_t i = 0; capture && i < capture->scene.count && exchange.count < MAX_PACKETS; i++) {
+        const struct ladder_row *row = &capture->scene.rows[i];
+        const struct ladder_segment *segment = ladder_at(&capture->record, row->segment);
+        bool ack = strcmp(row->words, "ACK") == 0;
+        if (!row->number || (ack && !(previous & (WIRE_SYN | WIRE_FIN))))
+            continue;
+        bool closes = exchange.response && (segment->wire.flags & WIRE_FIN) && !segment->begins;
+        enum packet_kind kind = !ack                  ? closes ? PACKET_CLOSE : PACKET_ESSENTIAL
+                                : previous & WIRE_SYN ? PACKET_HANDSHAKE_ACK
+                                                      : PACKET_LAST_ACK;
+        const char *name = strncmp(row->words, "200", 3) == 0 ? "200 OK" : row->words;
+        exchange.packets[exchange.count++] = (struct packet){segment, name, kind};
+        previous = segment->wire.flags;
+        if (segment->wire.opener && segment->begins)
+            exchange.request = segment;
+        if (!segment->wire.opener && segment->ends)
+            exchange.response = segment;
+    }
+    return exchange;
+}
+
+/* Leaves out minor packets first, and then the oldest. */
+static void exchange_fit(struct exchange *exchange, int rows)
+{
+    for (enum packet_kind kind = 0; kind <= PACKET_ESSENTIAL && exchange->count > rows; kind++) {
+        int kept = 0;
+        for (int i = 0; i < exchange->count; i++)
+            if (kind == PACKET_ESSENTIAL ? i >= exchange->count - rows
+                                         : exchange->packets[i].kind != kind)
+                exchange->packets[kept++] = exchange->packets[i];
+        exchange->count = kept;
+    }
+}
+
+static bool has_arrived(const struct ladder_segment *segment)
+{
+    return segment && segment->fate == WIRE_ARRIVED;
+}
+
+/* Whether the request reached a socket that the server had already closed. */
+static bool is_too_late(const struct exchange *exchange)
+{
+    for (int i = 0; has_arrived(exchange->request) && i < exchange->count; i++) {
+        const struct wire_segment *wire = &exchange->packets[i].segment->wire;
+        if (!wire->opener && (wire->flags & WIRE_FIN) &&
+            wire->time_ns < exchange->request->settled_ns)
+            return true;
+    }
+    return false;
+}
+
+/* A packet in transit ends in a dot, and the rest of its path is dashed. */
+static void packet_draw(struct canvas *canvas, struct rect line, const struct packet *packet,
+                        uint64_t now_ns, bool rejected)
+{
+    const struct wire_segment *wire = &packet->segment->wire;
+    bool lost = packet->segment->fate != WIRE_LEFT && !has_arrived(packet->segment);
+    int last = line.columns - 1, head = lost ? last * 3 / 4 : last;
+    if (packet->segment->fate == WIRE_LEFT && now_ns < wire->arrival_ns)
+        head = now_ns <= wire->time_ns ? 0
+                                       : (int)((now_ns - wire->time_ns) * (uint64_t)last /
+                                               (wire->arrival_ns - wire->time_ns));
+    enum style style = wire->flags & WIRE_RST ? STYLE_BAD : wire->length ? STYLE_FLOW : STYLE_LINE;
+    for (int i = 0; i <= last; i++) {
+        int column = line.column + (wire->opener ? i : last - i);
+        if (i != head)
+            ui_text(canvas, line.row, column, 0, i < head ? style : STYLE_RAISED,
+                    i < head ? "─" : "╌");
+        else if (lost || rejected)
+            ui_text(canvas, line.row, column, 0, STYLE_BAD | STYLE_BOLD, "×");
+        else if (head < last)
+            ui_text(canvas, line.row, column, 0, STYLE_FLOW, "●");
+        else
+            ui_text(canvas, line.row, column, 0, style, wire->opener ? "▶" : "◀");
+    }
+    int width = ui_width(packet->name) + 2;
+    if (width + 2 <= line.columns)
+        ui_printf(canvas, line.row, line.column + (line.columns - width) / 2, 0,
+                  wire->length ? STYLE_STRONG : STYLE_TEXT, " %s ", packet->name);
+}
+
+/* Returns the note beside a packet on the app's side: when the app sent or received it. */
+static const char *app_note(struct stage *stage, const struct exchange *exchange,
+                            const struct packet *packet, int columns)
+{
+    const struct ladder_segment *segment = packet->segment;
+    if (!segment->wire.opener && !has_arrived(segment))
+        return "";
+    uint64_t at_ns = segment->wire.opener ? segment->wire.time_ns : segment->settled_ns;
+    const char *time = stage_print(
+        stage, "%s ms", stage_count(stage, (int64_t)((at_ns - exchange->start_ns) / MS_NS)));
+    if (segment == exchange->response)
+        return UI_FIT(columns, PRINT(UI_GOOD("response at %s"), UI_GOOD("응답 도착 %s"), time),
+                      stage_print(stage, UI_GOOD("%s"), time));
+    if ((segment->wire.flags & WIRE_SYN) && !segment->wire.opener)
+        return UI_FIT(columns, PRINT("connected at %s", "연결 완료 %s", time), time);
+    return UI_FIT(columns, time);
+}
+
+static const char *server_note(struct stage *stage, const struct exchange *exchange,
+                               const struct packet *packet, int columns)
+{
+    const struct wire_segment *wire = &packet->segment->wire;
+    if (packet->segment == exchange->request && is_too_late(exchange))
+        return UI_FIT(columns, SAY(UI_BAD("already closed"), UI_BAD("이미 닫힌 소켓")),
+                      SAY(UI_BAD("closed"), UI_BAD("닫힘")));
+    if (!wire->opener && (wire->flags & WIRE_FIN) && !exchange->response)
+        return UI_FIT(columns, SAY(UI_WARN("idle timeout"), UI_WARN("유휴 타임아웃")));
+    if (wire->opener && (wire->flags & WIRE_SYN))
+        return UI_FIT(columns, SAY("handshake", "핸드셰이크"));
+    if (packet->segment == exchange->request)
+        return UI_FIT(columns, SAY("request", "요청"));
+    if (packet->kind == PACKET_CLOSE && wire->opener)
+        return UI_FIT(columns, SAY("close", "연결 종료"));
+    return "";
+}
+
+static void idle_timer_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+                            const char *label, int64_t idle_ns, int64_t limit_ns)
+{
+    idle_ns = idle_ns < limit_ns ? idle_ns : limit_ns;
+    double idle = (double)idle_ns / SECOND_NS, limit = (double)limit_ns / SECOND_NS;
+    const char *value = UI_FIT(area.columns - ui_width(label) - 1,
+                               PRINT("%.2f of %.2f s", "%.2f / %.2f초", idle, limit),
+                               PRINT("%.2f s", "%.2f초", idle));
+    ui_meter(canvas, area.row, area.column, area.columns,
+             &(struct ui_meter){label, value, idle_ns, limit_ns, STYLE_FLOW});
+}
+
+/* The server's timer starts when the response leaves, and the app's when it arrives. */
+static void idle_timers_draw(struct stage *stage, unsigned side, struct canvas *canvas,
+                             const struct endpoints *ends, const struct ladder_segment *response)
+{
+    uint64_t now_ns = ends->look->now_ns;
+    int half = (canvas->columns - (canvas->columns < 60 ? 2 : 6)) / 2, row = canvas->rows - 1;
+    bool wide = half >= 34;
+    idle_timer_draw(stage, canvas, (struct rect){row, 0, 1, half},
+                    wide ? SAY("app waits", "앱 대기") : SAY("app", "앱"),
+                    has_arrived(response) ? (int64_t)(now_ns - response->settled_ns) : 0,
+                    stage_setting(stage, side, ends->client, "think"));
+    idle_timer_draw(stage, canvas, (struct rect){row, canvas->columns - half, 1, half},
+                    wide ? SAY("server idle", "서버 유휴") : SAY("server", "서버"),
+                    (int64_t)(now_ns - response->wire.time_ns),
+                    stage_setting(stage, side, ends->server, "keepalive_timeout"));
+}
+
+/* With few rows the two names move from above the lifelines to the canvas's edges. */
+static void lifelines_draw(struct stage *stage, unsigned side, struct canvas *canvas,
+                           const struct endpoints *ends, struct rect area)
+{
+    int left = area.column - 1, right = area.column + area.columns;
+    const char *app = SAY("app", "앱"), *state = stage_state(stage, side, ends->server);
+    const char *server = SAY("server", "서버");
+    server = UI_FIT(canvas->columns - right - 1,
+                    state ? stage_print(stage, "%s " UI_BAD_BOLD("%s"), server, state) : server,
+                    stage_print(stage, UI_BAD_BOLD("%s"), server));
+    for (int row = area.row; row < area.row + area.rows; row++) {
+        ui_text(canvas, row, left, 0, STYLE_LINE, "│");
+        ui_text(canvas, row, right, 0, state ? STYLE_BAD : STYLE_LINE, "│");
+    }
+    ui_text(canvas, 0, area.row ? left - 1 : 0, 0, STYLE_STRONG, app);
+    if (area.row)
+        ui_text(canvas, 0, right - 2, 0, STYLE_STRONG, server);
+    else
+        ui_right(canvas, 0, canvas->columns, STYLE_STRONG, server);
+}
+
+static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct endpoints ends;
+    if (!endpoints_or_default(stage, side, canvas, &ends))
+        return;
+    if (stage->open) {
+        endpoints_draw_question(
+            stage, side, canvas, &ends,
+            stage->now.question && stage->now.question->form == QUESTION_NUMBER
+                ? SAY("response after " UI_HIDDEN " ms", "응답까지 " UI_HIDDEN " ms")
+                : UI_HIDDEN);
+        return;
+    }
+    struct exchange exchange = exchange_read(endpoints_capture(stage, side));
+    bool idles = exchange.response && look_setting(ends.look, ends.client, "think") > 0;
+    int margin = ui_max(canvas->columns / 4 + 2, 9), top = canvas->rows >= 6;
+    struct rect area = {top, margin, canvas->rows - top - (idles ? 1 + top : 0),
+                        canvas->columns - 2 * margin};
+    if (area.columns < 8 || area.rows < 1) {
+        area = (struct rect){0, 0, canvas->rows, canvas->columns};
+    } else {
+        lifelines_draw(stage, side, canvas, &ends, area);
+        if (idles)
+            idle_timers_draw(stage, side, canvas, &ends, exchange.response);
+    }
+    struct exchange shown = exchange;
+    exchange_fit(&shown, area.rows);
+    for (int i = 0; i < shown.count; i++) {
+        const struct packet *packet = &shown.packets[i];
+        int row = area.row + i, room = area.column - 2;
+        packet_draw(canvas, (struct rect){row, area.column, 1, area.columns}, packet,
+                    ends.look->now_ns,
+                    packet->segment == exchange.request && is_too_late(&exchange));
+        ui_right(canvas, row, area.column - 2, STYLE_MUTED,
+                 app_note(stage, &exchange, packet, row ? room : room - 4));
+        ui_text(canvas, row, area.column + area.columns + 2, 0, STYLE_MUTED,
+                server_note(stage, &exchange, packet, row ? room : room - 7));
+    }
+}
+
+/* A latency counts up while the first request waits.  A choice is about requests that fail. */
+static bool count(struct stage *stage, unsigned side, struct tally *tally)
+{
+    struct endpoints ends;
+    if (!endpoints_find(stage->looks[side], &ends))
+        return false;
+    if (stage->now.question->form == QUESTION_CHOICE) {
+        int64_t failed = look_number(ends.look, ends.client, "failed");
+        *tally = (struct tally){
+            .known = true,
+            .number = failed,
+            .words = SAY(failed == 1 ? "request failed" : "requests failed", "건 실패"),
+            .style = failed ? STYLE_BAD : STYLE_FLOW};
+        return true;
+    }
+    if (!question_counts(stage, "latency_mean") || look_number(ends.look, ends.client, "acked"))
+        return false;
+    *tally =
+        (struct tally){.known = true,
+                       .number = question_time(stage, look_number(ends.look, ends.client, "waits")),
+                       .words = SAY("ms waiting", "ms째 대기"),
+                       .style = STYLE_WARN,
+                       .provisional = true};
+    return true;
+}
+
+const struct picture picture_ladder = {.name = "ladder", .draw = draw, .count = count};

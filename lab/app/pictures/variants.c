@@ -1,0 +1,174 @@
+/* `view: protocols` and `view: traffic`: one number for each of up to four variants, on one scale.
+ */
+#include "lab/app/pictures/endpoints.h"
+#include "lab/app/twins.h"
+#include "lab/course/lesson/lesson.h"
+
+#define MAX_VARIANTS 4
+#define BOX_COLUMNS  22 /* Narrower boxes become rows. */
+#define BOX_GAP      2
+
+struct variant_card {
+    struct ui_box box;
+    const char *value; /* The number of the first line, without its label. */
+    int64_t amount;
+    bool hidden;
+};
+typedef struct variant_card card_function(struct stage *stage, const struct endpoints *ends);
+
+static int cards_collect(struct stage *stage, card_function *card_of, struct variant_card *cards)
+{
+    const struct model *model = stage->model;
+    uint32_t variants = twins_exist(model) ? session_variants(model->session) : 1;
+    int count = 0;
+    for (uint32_t i = 0; i < variants && count < MAX_VARIANTS; i++) {
+        struct endpoints ends;
+        if (endpoints_find(variants > 1 ? &model->twins.looks[i] : stage->looks[0], &ends))
+            cards[count++] = card_of(stage, &ends);
+    }
+    return count;
+}
+
+/* The largest amount is amber.  The scale is `scale`, or that amount if it is larger. */
+static void cards_draw(struct stage *stage, struct canvas *canvas, card_function *card_of,
+                       int64_t scale)
+{
+    struct variant_card cards[MAX_VARIANTS];
+    int count = cards_collect(stage, card_of, cards), labels = 0, values = 0;
+    int64_t max = 0;
+    if (!count) {
+        picture_parts.draw(stage, 0, canvas);
+        return;
+    }
+    for (int i = 0; i < count; i++) {
+        max = cards[i].amount > max ? cards[i].amount : max;
+        labels = ui_max(labels, ui_width(cards[i].box.title));
+        values = ui_max(values, ui_width(cards[i].value));
+    }
+    int columns = (canvas->columns + BOX_GAP) / count - BOX_GAP, rows = ui_min(canvas->rows, 6);
+    for (int i = 0; i < count; i++) {
+        struct variant_card *card = &cards[i];
+        struct ui_meter meter = {.used = card->amount,
+                                 .total = max > scale ? max : scale,
+                                 .style =
+                                     count > 1 && card->amount == max ? STYLE_WARN : STYLE_FLOW};
+        if (columns >= BOX_COLUMNS) {
+            card->box.meter = meter;
+            ui_box(canvas,
+                   (struct rect){(canvas->rows - rows) / 2, i * (columns + BOX_GAP), rows, columns},
+                   &card->box);
+        } else if (i < canvas->rows) {
+            meter = (struct ui_meter){card->box.title, card->value, meter.used, meter.total,
+                                      meter.style,     labels,      values,     card->hidden};
+            ui_meter(canvas, ui_max(0, (canvas->rows - count) / 2) + i, 0, canvas->columns, &meter);
+        }
+    }
+}
+
+static const char *ms_text(struct stage *stage, const struct endpoints *ends, const char *metric)
+{
+    int64_t time_ns = look_number(ends->look, ends->client, metric);
+    if (metric_is_hidden(ends->look, ends->client, metric))
+        return UI_HIDDEN " ms";
+    return time_ns ? stage_print(stage, UI_STRONG("%s ms"),
+                                 stage_count(stage, time_ns / (int64_t)MS_NS))
+                   : "- ms";
+}
+
+/* --- Protocols -------------------------------------------------------------------------------- */
+
+static struct variant_card protocol_card(struct stage *stage, const struct endpoints *ends)
+{
+    static const char *const names[] = {"HTTP/1.0", "HTTP/1.1", "HTTP/2", "HTTP/3"};
+    const struct look *look = ends->look;
+    uint64_t version = look_setting(look, ends->client, "http") % 4;
+    int64_t open = look_number(look, ends->client, "connections");
+    struct variant_card card = {.value = ms_text(stage, ends, "latency_mean"),
+                                .amount = look_number(look, ends->client, "latency_mean"),
+                                .hidden = metric_is_hidden(look, ends->client, "latency_mean")};
+    card.box = (struct ui_box){
+        .title = names[version],
+        .tag = version == 3 ? "QUIC" : "TCP",
+        .lines = {PRINT("%s on average", "평균 %s", card.value),
+                  PRINT("%s connection%s", "연결 %s개%s", styled_count(stage, open, STYLE_STRONG),
+                        SAY(open == 1 ? "" : "s", "")),
+                  PRINT("%s requests in flight", "응답 대기 %s건",
+                        metric_text(stage, look, ends->client, "in_flight", STYLE_STRONG))}};
+    return card;
+}
+
+static void draw_protocols(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    (void)side;
+    cards_draw(stage, canvas, protocol_card, 200 * (int64_t)MS_NS);
+}
+
+static bool count_protocols(struct stage *stage, unsigned side, struct tally *tally)
+{
+    struct endpoints ends;
+    if (stage->now.question->form != QUESTION_CHOICE || !endpoints_find(stage->looks[side], &ends))
+        return false;
+    int64_t mean_ns = look_number(ends.look, ends.client, "latency_mean");
+    *tally = (struct tally){.known = mean_ns > 0,
+                            .number = mean_ns / (int64_t)MS_NS,
+                            .words = mean_ns ? SAY("ms on average", "ms (평균)")
+                                             : SAY("no response yet", "아직 응답 없음")};
+    return true;
+}
+
+const struct picture picture_protocols = {
+    .name = "protocols", .draw = draw_protocols, .count = count_protocols, .whole = true};
+
+/* --- Traffic ---------------------------------------------------------------------------------- */
+
+static struct variant_card traffic_card(struct stage *stage, const struct endpoints *ends)
+{
+    const struct look *look = ends->look;
+    const struct phone_sight *phone = &look->crowd.phone;
+    struct variant_card card = {.amount = look_number(look, ends->client, "bytes"),
+                                .hidden = metric_is_hidden(look, ends->client, "bytes")};
+    card.value = card.hidden ? UI_HIDDEN
+                             : stage_print(stage, UI_STRONG("%s"),
+                                           stage_value(stage, UNIT_SIZE, card.amount));
+    card.box = (struct ui_box){
+        .title = phone->polls  ? SAY("Polling", "폴링")
+                 : phone->told ? SAY("WebSocket", "웹소켓")
+                               : SAY("Long polling", "롱 폴링"),
+        .lines = {PRINT("%s of traffic", "트래픽 %s", card.value),
+                  PRINT("%s requests", "요청 %s건",
+                        metric_text(stage, look, ends->client, "requests", STYLE_STRONG)),
+                  PRINT("%s average delay", "평균 지연 %s", ms_text(stage, ends, "delay_mean"))},
+        .short_lines = {card.value}};
+    return card;
+}
+
+static void draw_traffic(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    (void)side;
+    cards_draw(stage, canvas, traffic_card, 1);
+}
+
+/* Each case's traffic is a multiple of the lighter one's. */
+static bool count_traffic(struct stage *stage, unsigned side, struct tally *tally)
+{
+    struct endpoints own, other;
+    if (stage->now.question->form != QUESTION_CHOICE || stage->sides < 2 ||
+        !endpoints_find(stage->looks[side], &own) || !endpoints_find(stage->looks[!side], &other))
+        return false;
+    int64_t bytes = look_number(own.look, own.client, "bytes");
+    int64_t base = look_number(other.look, other.client, "bytes");
+    if (!bytes || !base)
+        *tally = tally_none(SAY("no traffic yet", "아직 트래픽 없음"));
+    else if (bytes <= base)
+        *tally =
+            (struct tally){.known = true, .number = 1, .words = SAY("× (baseline)", "배 (기준)")};
+    else
+        *tally = (struct tally){.known = true,
+                                .number = (bytes + base / 2) / base,
+                                .words = SAY("× the traffic", "배의 트래픽"),
+                                .style = STYLE_WARN};
+    return true;
+}
+
+const struct picture picture_traffic = {
+    .name = "traffic", .draw = draw_traffic, .count = count_traffic, .whole = true};
