@@ -106,7 +106,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     struct backends backends;
     if (!backends_find(stage, side, &backends)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct ui_node nodes[3] = {

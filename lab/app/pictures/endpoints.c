@@ -24,7 +24,7 @@ bool endpoints_or_default(struct stage *stage, unsigned side, struct canvas *can
 {
     bool found = endpoints_find(stage->looks[side], ends);
     if (!found)
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
     return found;
 }
 

@@ -30,7 +30,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     struct endpoints ends;
     if (chat_servers_find(stage->looks[side], servers) != 2 ||
         !endpoints_find(stage->looks[side], &ends) || ends.server->kind != KIND_BALANCER) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     struct ui_node nodes[] = {

@@ -123,7 +123,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     int count = chat_servers_find(look, servers), origin = -1;
     const struct part *broker = count ? broker_of(look, servers[0]) : NULL;
     if (!count || !room->seats || (broker && count != 2)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     /* A question about a fault still shows the messages that arrive before it. */

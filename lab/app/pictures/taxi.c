@@ -103,7 +103,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     struct endpoints ends;
     if (!stage->looks[side]->crowd.location || !endpoints_find(stage->looks[side], &ends)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     const struct phone_sight *phone = &ends.look->crowd.phone;

@@ -37,7 +37,7 @@ static void cards_draw(struct stage *stage, struct canvas *canvas, card_function
     int count = cards_collect(stage, card_of, cards), labels = 0, values = 0;
     int64_t max = 0;
     if (!count) {
-        picture_parts.draw(stage, 0, canvas);
+        picture_map.draw(stage, 0, canvas);
         return;
     }
     for (int i = 0; i < count; i++) {
@@ -79,7 +79,7 @@ static const char *ms_text(struct stage *stage, const struct endpoints *ends, co
 
 static struct variant_card protocol_card(struct stage *stage, const struct endpoints *ends)
 {
-    static const char *const names[] = {"HTTP/1.0", "HTTP/1.1", "HTTP/2", "HTTP/3"};
+    static const char *const names[] = {"HTTP/1.1", "HTTP/1.0", "HTTP/2", "HTTP/3"};
     const struct look *look = ends->look;
     uint64_t version = look_setting(look, ends->client, "http") % 4;
     int64_t open = look_number(look, ends->client, "connections");

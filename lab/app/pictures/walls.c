@@ -255,7 +255,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     struct system system;
     struct ui_node nodes[4];
     if (!system_find(stage->looks[side], &system)) {
-        picture_parts.draw(stage, side, canvas);
+        picture_map.draw(stage, side, canvas);
         return;
     }
     if (canvas->columns < ENDPOINTS_MIN_COLUMNS) {
