@@ -2,7 +2,7 @@
 #include "lab/app/pictures/endpoints.h"
 #include "lab/course/lesson/lesson.h"
 
-static const struct resource {
+static const struct server_resource {
     enum server_wall wall;
     const char *metric; /* A question that hides this metric hides the resource. */
     bool of_host, rare; /* A rare one is shown only when it is nearly used up. */
@@ -67,7 +67,8 @@ static int meters_collect(struct stage *stage, const struct system *system, bool
 {
     const struct look *look = system->look;
     int count = 0;
-    for (const struct resource *resource = resources; resource < resources + WALLS; resource++) {
+    for (const struct server_resource *resource = resources; resource < resources + WALLS;
+         resource++) {
         struct wall_use use = look->walls.of[resource->wall];
         bool hidden = metric_is_hidden(
             look, resource->of_host ? look_part_id(look, system->server->machine) : system->server,
