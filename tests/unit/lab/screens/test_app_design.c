@@ -134,8 +134,9 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
 
     lab = open_lab(LANGUAGE_EN);
     save_open(&lab->model, progress, clock_ms);
-    update_time(&lab->model, 0);
-    assert_shows(lab, "Nobody is logged out, 40,000 won");
+    type(lab, "d");
+    assert_shows(lab, "passed, 40,000 won");
+    press(lab, KEY_CODE_ESCAPE);
     open_brief(lab, "shop-sessions");
     assert_non_null(
         strstr(design_of(&lab->model)->text, "add store hub on redis-1 appendonly=yes"));
