@@ -49,7 +49,7 @@ static const char *memory_line(const struct scene *scene, int columns)
                       redis_number(stage, STYLE_STRONG, writes->acked));
     }
     if (writes->gone > 0 && writes->gone == writes->acked)
-        return LOCALIZED(stage, "%s left", "남은 주문 %s", redis_amount(stage, STYLE_BAD, 0));
+        return LOCALIZED(stage, "%s left", "%s 남음", redis_amount(stage, STYLE_BAD, 0));
     if (writes->gone > 0)
         return UI_FIT(
             columns,
@@ -66,7 +66,8 @@ static const char *memory_line(const struct scene *scene, int columns)
                   LOCALIZED(stage, "%s at risk", "%s 위험", number), number);
 }
 
-static struct ui_node memory_node(const struct scene *scene, int columns)
+static struct ui_node memory_node(const struct scene *scene, int columns,
+                                  const struct canvas *canvas)
 {
     struct stage *stage = scene->stage;
     const struct writes *writes = &scene->writes;
@@ -80,7 +81,8 @@ static struct ui_node memory_node(const struct scene *scene, int columns)
         node.box.state = tr(scene->language, "RESTARTING", "재시작 중");
         node.box.border = STYLE_BAD;
     }
-    node.box.lines[0] = memory_line(scene, columns - 6);
+    node.box.lines[0] = memory_line(scene, columns - 4);
+    node.box.tag = canvas->rows > 4 ? node.box.tag : NULL;
     uint64_t seconds = stage->fault_ns ? stage->fault_ns / SECOND_NS : DEFAULT_FILL_S;
     node.box.dots = (struct ui_dots){.capacity = dot_capacity(scene, seconds, writes->acked),
                                      .unit = redis_dot_unit(stage)};
@@ -90,7 +92,7 @@ static struct ui_node memory_node(const struct scene *scene, int columns)
         return node;
     }
     /* While Redis is down, the writes that it will load again are grey. */
-    if (writes->safe > 0)
+    if (writes->safe > 0 && (scene->redis->up || writes->gone > 0))
         *group++ = (struct ui_dot_group){writes->safe, scene->redis->up ? STYLE_FLOW : STYLE_LINE};
     *group++ = (struct ui_dot_group){writes->gone, STYLE_BAD};
     *group = (struct ui_dot_group){writes->risk, STYLE_WARN};
@@ -117,8 +119,7 @@ static struct ui_node disk_node(const struct scene *scene, int columns)
     if (aof && scene->writes.gone > 0 && !has_aof(scene->at_fault, scene->redis->name)) {
         /* The AOF was turned on while Redis was down, so it does not load its snapshot. */
         lines[0] =
-            UI_FIT(columns - 4, tr(language, UI_WARN("RDB ignored"), UI_WARN("RDB 읽지 않음")),
-                   UI_WARN("RDB"));
+            UI_FIT(columns - 4, tr(language, UI_WARN("RDB ignored"), UI_WARN("RDB 무시됨")), empty);
         lines[1] = tr(language, "AOF empty", "AOF 없음");
     } else if (scene->writes.safe > 0) {
         lines[0] = UI_FIT(columns - 4, redis_amount(stage, STYLE_GOOD, scene->writes.safe),
@@ -140,23 +141,24 @@ static struct ui_node disk_node(const struct scene *scene, int columns)
 
 static void draw_memory(const struct scene *scene, struct canvas *canvas)
 {
-    bool wide = canvas->columns >= WIDE_COLUMNS;
-    bool has_client = scene->client && scene->stage->sides == 1 && canvas->columns >= 70;
-    struct ui_node client = redis_client_node(scene->stage, scene->side, scene->client, canvas);
-    int disk = wide ? 21 : canvas->columns >= 50 && !has_client ? 19 : 11;
-    int rest = canvas->columns - disk - (has_client ? client.columns + 14 : 3);
-    struct ui_node nodes[] = {client,
-                              memory_node(scene, rest < 16 ? canvas->columns : ui_min(rest, 45)),
+    struct stage *stage = scene->stage;
+    int columns = canvas->columns;
+    bool wide = columns >= WIDE_COLUMNS, alone = stage->sides == 1;
+    /* A preview with little room shows the traffic rather than a disk that is still hidden. */
+    bool has_client = scene->client && alone && columns >= (stage->open ? 56 : 70);
+    bool has_disk = columns >= (has_client ? 70 : 36);
+    struct ui_node client = redis_client_node(stage, scene->side, scene->client, canvas);
+    int disk = wide ? 21 : alone ? 11 : columns >= 50 ? 19 : 15;
+    int memory = columns - (has_disk ? disk + 3 : 0) - (has_client ? client.columns + 9 : 0);
+    struct ui_node nodes[] = {client, memory_node(scene, ui_min(memory, 45), canvas),
                               disk_node(scene, disk)};
-    if (wide) { /* The padding keeps the wire as long as it is with both labels. */
-        int64_t waiting = look_number(scene->look, scene->client, "in_flight");
-        nodes[1].wire.above = "    SET    ";
-        if (nodes[1].wire.state == WIRE_WAITING)
-            nodes[1].wire.below =
-                LOCALIZED(scene->stage, UI_WARN("%s") " wait", UI_WARN("%s") " 대기",
-                          stage_count(scene->stage, waiting));
-    }
-    ui_chain(canvas, ui_whole(canvas), nodes + !has_client, rest < 16 ? 1 : 2 + has_client);
+    if (wide)
+        nodes[1].wire.above = "SET";
+    if (wide && nodes[1].wire.state == WIRE_WAITING)
+        nodes[1].wire.below =
+            LOCALIZED(stage, UI_WARN("%s") " wait", UI_WARN("%s") " 대기",
+                      stage_count(stage, look_number(scene->look, scene->client, "in_flight")));
+    redis_draw_row(canvas, nodes + !has_client, has_client + 1 + has_disk);
 }
 
 /* --- the way of a write through the AOF ------------------------------------------------------- */
@@ -260,10 +262,10 @@ static void draw_layers(const struct scene *scene, struct canvas *canvas)
     }
     struct ui_node nodes[1 + LAYERS] = {
         redis_client_node(scene->stage, scene->side, scene->client, canvas)};
-    bool has_client = scene->client && canvas->columns >= 90;
+    bool has_client = scene->client && canvas->columns >= 84;
     for (int i = 0; i < LAYERS; i++)
         nodes[1 + i] = layer_node(scene, layers, i, canvas);
-    ui_chain(canvas, ui_whole(canvas), nodes + !has_client, LAYERS + has_client);
+    redis_draw_row(canvas, nodes + !has_client, LAYERS + has_client);
 }
 
 static const struct look *look_at_fault(const struct stage *stage, unsigned side)

@@ -50,7 +50,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     }
     bool rejected = mset.sent && mset.cross_slot;
     struct ui_node nodes[] = {
-        {.box = {.title = "MSET"}, .columns = 28},
+        {.box = {.title = "MSET"}, .columns = 32},
         {.wire = {.state = rejected ? WIRE_FAILING : WIRE_STILL},
          .box = {.title = LOCALIZED(stage, "reply of %s", "%s의 응답", mset.node),
                  .border = rejected ? STYLE_BAD : STYLE_TEXT,
@@ -71,7 +71,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
             .short_lines = {LOCALIZED(stage, "%d keys", "키 %d개", mset.count),
                             mset.cross_slot ? tr(language, "different slots", "서로 다른 슬롯")
                                             : tr(language, "one slot", "같은 슬롯")}};
-    ui_chain(canvas, ui_whole(canvas), nodes, 2);
+    redis_draw_row(canvas, nodes, 2);
 }
 
 static bool count(struct stage *stage, unsigned side, struct tally *tally)

@@ -64,6 +64,8 @@ static struct ui_box master_box(struct stage *stage, unsigned side, const struct
     } else if (!pair->promoted) {
         box.lines[0] = LOCALIZED(stage, "%s acknowledged", "성공 응답 %s건", acked);
         box.short_lines[0] = acked;
+    } else {
+        box.lines[0] = tr(language, "replaced", "교체됨");
     }
     return box;
 }
@@ -112,7 +114,7 @@ static struct ui_box link_box(struct stage *stage, unsigned side, const struct r
                        : LOCALIZED(stage, "%s in flight", "전송 중 %s건", number);
     box.short_lines[0] = pair->syncing  ? tr(language, "sync", "동기화")
                          : pair->broken ? LOCALIZED(stage, "%s lost", "%s건 유실", number)
-                                        : number;
+                                        : LOCALIZED(stage, "%s sent", "%s건", number);
     box.dots = (struct ui_dots){.groups = {{pair->syncing ? 0 : writes, style}},
                                 .capacity = writes > 75 && !pair->syncing ? writes : 75,
                                 .unit = redis_dot_unit(stage)};
@@ -148,10 +150,10 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         {.box = master_box(stage, side, &pair), .columns = wide ? 26 : 23, .drop_order = 1},
         {.wire = wire,
          .box = link_box(stage, side, &pair),
-         .columns = wide ? 35 : 22,
+         .columns = wide ? 35 : 23,
          .extra_rows = flushing},
-        {.wire = wire, .box = replica_box(stage, side, &pair), .columns = wide ? 26 : 19}};
-    ui_chain(canvas, ui_whole(canvas), nodes, 3);
+        {.wire = wire, .box = replica_box(stage, side, &pair), .columns = wide ? 26 : 20}};
+    redis_draw_row(canvas, nodes, 3);
     if (flushing)
         draw_flush(&pair, canvas, nodes[1].free);
 }

@@ -5,6 +5,8 @@
 
 #include "lab/app/pictures/map.h"
 
+enum { MIN_WIRE_COLUMNS = 3, MAX_WIRE_COLUMNS = 17 };
+
 const char *redis_number(struct stage *stage, enum style style, int64_t number)
 {
     return stage_print(stage, UI_STYLED("%s"), UI_LETTER(style | STYLE_BOLD),
@@ -74,7 +76,7 @@ static const char *client_note(struct stage *stage, unsigned side, const struct 
 struct ui_node redis_client_node(struct stage *stage, unsigned side, const struct part *client,
                                  const struct canvas *canvas)
 {
-    struct ui_node node = {.columns = canvas->large ? 26 : 23, .drop_order = UI_MAX_NODES};
+    struct ui_node node = {.columns = canvas->columns >= 100 ? 26 : 23, .drop_order = UI_MAX_NODES};
     if (!client)
         return node;
     const char *acked = client_number(stage, stage->looks[side], client, "acked", STYLE_STRONG);
@@ -82,7 +84,7 @@ struct ui_node redis_client_node(struct stage *stage, unsigned side, const struc
         (struct ui_box){.title = strcmp(client->name, "orders") == 0
                                      ? tr(stage->model->language, "order app", "주문 앱")
                                      : client->name,
-                        .tag = canvas->large ? stage_machine(stage, side, client) : NULL,
+                        .tag = canvas->columns >= 100 ? stage_machine(stage, side, client) : NULL,
                         .lines = {LOCALIZED(stage, "%s acknowledged", "성공 응답 %s건", acked)}};
     *(canvas->rows > 4 ? &node.box.legend : &node.box.lines[1]) = client_note(stage, side, client);
     return node;
@@ -104,6 +106,25 @@ struct ui_wire redis_request_wire(struct stage *stage, unsigned side, const stru
         wire.state =
             look_number(stage->looks[side], client, "in_flight") > 1 ? WIRE_WAITING : WIRE_FAILING;
     return wire;
+}
+
+void redis_draw_row(struct canvas *canvas, struct ui_node *nodes, int count)
+{
+    int spare = canvas->columns;
+    for (int i = 0; i < count; i++)
+        spare -= nodes[i].columns;
+    int wire = count > 1 ? ui_min(spare / (count - 1), MAX_WIRE_COLUMNS) : MIN_WIRE_COLUMNS;
+    if (wire < MIN_WIRE_COLUMNS || spare < 0) {
+        ui_chain(canvas, ui_whole(canvas), nodes, count);
+        return;
+    }
+    int column = (spare - wire * (count - 1)) / 2;
+    for (int i = 0; i < count; i++) {
+        if (i > 0)
+            ui_wire(canvas, (canvas->rows - 1) / 2, column - wire, wire, &nodes[i].wire);
+        ui_chain(canvas, (struct rect){0, column, canvas->rows, nodes[i].columns}, &nodes[i], 1);
+        column += nodes[i].columns + wire;
+    }
 }
 
 static void draw_copies(struct stage *stage, unsigned side, struct canvas *canvas)

@@ -28,4 +28,8 @@ struct ui_node redis_client_node(struct stage *stage, unsigned side, const struc
 struct ui_wire redis_request_wire(struct stage *stage, unsigned side, const struct part *client,
                                   const struct part *server);
 
+/* Draws a row of boxes that keep their `columns` as their numbers change.  If they do not fit that
+ * way, it is laid out by ui_chain(). */
+void redis_draw_row(struct canvas *canvas, struct ui_node *nodes, int count);
+
 #endif

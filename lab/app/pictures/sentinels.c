@@ -103,7 +103,7 @@ static void draw_failover(struct stage *stage, unsigned side, struct canvas *can
          .box = redis_server_box(stage, side, master,
                                  group.new_master ? tr(language, "new master", "새 마스터")
                                                   : tr(language, "master", "마스터")),
-         .columns = wide ? 20 : 16,
+         .columns = wide ? 20 : 18,
          .drop_order = 1},
         {.wire = {.state = down ? WIRE_UNUSED : WIRE_FLOWING, .beat = stage->beat},
          .box = replicas_box(stage, side, master),
@@ -114,7 +114,7 @@ static void draw_failover(struct stage *stage, unsigned side, struct canvas *can
     nodes[3].columns = 26;
     if (!wide)
         nodes[2] = nodes[3];
-    ui_chain(canvas, ui_whole(canvas), nodes, 3 + wide);
+    redis_draw_row(canvas, nodes, 3 + wide);
 }
 
 /* --- two masters ------------------------------------------------------------------------------ */
@@ -151,6 +151,7 @@ static struct ui_node old_master_node(struct stage *stage, unsigned side, const 
                                                        : tr(language, "master", "마스터")),
                            .columns = 20};
     const char **lines = node.box.lines;
+    node.box.tag = NULL;
     bool rejects = demoted || stage_setting(stage, side, master, "min-replicas-to-write") >
                                   look_number(look, master, "min_slaves_good_slaves");
     if (node.box.state) {
@@ -164,6 +165,8 @@ static struct ui_node old_master_node(struct stage *stage, unsigned side, const 
     } else {
         lines[0] = rejects && group->new_master ? tr(language, "rejects writes", "쓰기 거절")
                                                 : tr(language, "accepts writes", "쓰기 처리 중");
+        node.box.short_lines[0] = rejects && group->new_master ? tr(language, "rejects", "거절")
+                                                               : tr(language, "accepts", "처리 중");
     }
     if (demoted)
         lines[1] = tr(language, "now a replica", "이제 레플리카");
@@ -186,6 +189,7 @@ static void draw_masters(struct stage *stage, unsigned side, struct canvas *canv
     struct ui_node nodes[] = {
         {.box = {.title = client ? client->name : NULL,
                  .lines = {tr(language, "fixed", "고정"), tr(language, "address", "주소")}},
+         .columns = 11,
          .drop_order = 2},
         old_master_node(stage, side, &group),
         {.wire = {.state = replicates || demoted ? WIRE_FLOWING
@@ -199,7 +203,7 @@ static void draw_masters(struct stage *stage, unsigned side, struct canvas *canv
     if (group.new_master)
         nodes[2].box = (struct ui_box){.title = tr(language, "new master", "새 마스터"),
                                        .lines = {stage_machine(stage, side, group.new_master)}};
-    ui_chain(canvas, ui_whole(canvas), nodes + !client, 3 - !client);
+    redis_draw_row(canvas, nodes + !client, 3 - !client);
 }
 
 static bool count_diverged(struct stage *stage, unsigned side, struct tally *tally)
