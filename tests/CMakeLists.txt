@@ -233,6 +233,10 @@ add_test(NAME ways COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/ways/try $<TARGET_FILE:ou
          ${CMAKE_CURRENT_SOURCE_DIR}/ways/ways.tsv)
 set_tests_properties(ways PROPERTIES LABELS "lesson;large" COST 20 TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
 
+# A lesson of 0.4.0 whose text is too long for a small screen still passes the check.
+add_test(NAME released_lesson COMMAND outage check --seeds 1 ${CMAKE_CURRENT_SOURCE_DIR}/released/lessons-0.4.0/10-taxi)
+set_tests_properties(released_lesson PROPERTIES LABELS "lesson;large" TIMEOUT ${PATIENCE} ENVIRONMENT "${TEST_ENVIRONMENT}")
+
 # Every lesson, both languages at once, in release with one seed; with twenty in `./check all`.  What runs is the same to the letter
 # in both languages, which the check holds.  The sanitizers see the lessons' worlds in tests/same-bytes.
 file(GLOB LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/lessons/[0-9]*-*)
