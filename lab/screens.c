@@ -17,7 +17,7 @@ const struct screen *const screens[] = {
     /* a closer look */
     &copies_screen, &ladder_screen, &life_screen, &singles_screen, &limit_screen,
     /* a lesson */
-    &plug_screen, &brief_screen, &try_screen, &predict_screen, &watch_screen, &explain_screen,
+    &lesson_screen, &try_screen, &guess_screen, &watch_screen, &explain_screen,
     &vary_screen, &work_screen, &ours_screen, &review_screen, &meeting_screen, &sentence_screen,
     &closed_screen, &guest_screen,
     /* inside a part */

@@ -25,8 +25,6 @@ struct guide {
     void (*broken)(struct model *model);             /* a line of the file failed */
     bool (*halts)(struct model *model);              /* the clock is at the fault of a question */
     void (*halted)(struct model *model);             /* and stands: the question is asked */
-    /* Sets whether going back begins the run anew; returns what it was. */
-    bool (*restarts)(struct model *model, bool restarts);
 
     bool (*forks)(struct model *model,
                   const char *line); /* before twins are made; false: not now */
@@ -39,7 +37,6 @@ struct guide {
     /* In --plain: a line for the guide itself, at any question; `letters`: single letters are no
      * answer there.  True: it was answered. */
     bool (*answers)(struct model *model, const char *line, bool letters);
-    void (*draw_situation)(const struct model *model, struct canvas *canvas);
     void (*take_stage)(struct stage *stage, const struct model *model); /* with its own picture */
 };
 
@@ -51,11 +48,6 @@ static inline enum guided_run guided_run(const struct model *model)
 static inline bool guide_asks(const struct model *model)
 {
     return model->guide && model->guide->asks(model);
-}
-
-static inline bool guide_restarts(struct model *model, bool restarts)
-{
-    return model->guide && model->guide->restarts(model, restarts);
 }
 
 static inline void guide_changed(struct model *model, const char *line)

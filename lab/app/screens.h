@@ -52,6 +52,7 @@ struct listener {
     void (*went_back)(struct model *model);
     void (*sampled)(struct model *model); /* each half second of simulated time */
     void (*language)(struct model *model);
+    void (*restored)(struct model *model); /* The stored progress was opened. */
     /* A command: true refuses it for now; true carries it out in place of the session; it was. */
     bool (*guards)(struct model *model, const char *line);
     bool (*takes)(struct model *model, const char *line);

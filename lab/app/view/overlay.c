@@ -90,8 +90,6 @@ void view_overlay(const struct model *model, struct canvas *canvas, uint32_t scr
 {
     if (model->overlay == OVERLAY_HELP)
         draw_help(model, canvas, scroll_most);
-    else if (model->overlay == OVERLAY_SITUATION)
-        model->guide->draw_situation(model, canvas);
     else if (model->overlay == OVERLAY_CHAT)
         view_chat(model, canvas);
     else

@@ -176,7 +176,6 @@ static void press_drop(struct model *model)
         model_tell(model, "%s", model_say(model, WORD_LADDER_LOOPBACK));
         return;
     }
-    guide_restarts(model, false); /* what was watched is counted; this is another run */
     if (!drop_exactly(model, ladders_side(model), &wire))
         return;
     uint64_t until_ns = wire.time_ns + AFTER_DROP_NS;

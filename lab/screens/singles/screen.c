@@ -14,9 +14,7 @@
 /* Back to where they were taken away: what a lesson's step ran stays run. */
 static void go_back(struct model *model)
 {
-    bool restarts = guide_restarts(model, false);
     drive_rewind(model, model->singles.at_ns);
-    guide_restarts(model, restarts);
     model->singles.replay = false;
 }
 

@@ -1,6 +1,7 @@
 /* Vary: the goals and since when they fail, what was changed, what it costs and what would cost
  * less. */
 #include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/steps/screen.h"
 
 #include <stdio.h>
 #include <string.h>

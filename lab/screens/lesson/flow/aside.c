@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "lab/app/task.h"
-#include "lab/screens/lesson/words.h"
 
 struct aside {
     struct session *session;
@@ -62,6 +61,6 @@ void aside_run(struct model *model, struct session *session, const char *metric,
                             .end_ns = session_usual_end(session),
                             .searches = metric && strncmp(metric, "spof.", 5) == 0,
                             .then = then};
-    model_tell(model, "%s", model_say(model, WORD_COUNTING));
+    model_tell(model, "%s", tr(model->language, "Running...", "실행 중..."));
     task_begin(model, &task, aside);
 }

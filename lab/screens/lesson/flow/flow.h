@@ -1,160 +1,169 @@
 /*
- * A lesson's way: brief, try, predict, watch, explain, vary, work; its questions, locks and
- * scripts.
+ * The state and logic of a lesson, without any drawing.
+ *
+ * A lesson has one or more acts, which are the `### parts` of `## predict`. Each act goes through
+ * Guess (STEP_PREDICT), Watch and Why (STEP_EXPLAIN). Fix (STEP_VARY) and At work follow once.
+ * Only --plain visits STEP_BRIEF and STEP_TRY. The flow finds the screen of a step by the name of
+ * its heading ("predict", "explain", "vary", "work"), and calls its `open` on entry.
  */
 #ifndef LAB_SCREENS_LESSON_FLOW_FLOW_H
 #define LAB_SCREENS_LESSON_FLOW_FLOW_H
 
-#include "lab/screens/lesson/steps/screen.h"
+#include "lab/screens/lesson/flow/state.h"
 
-void flow_open(struct model *model, uint32_t at); /* of the list at home */
-/* Only the run of its first question, at its pace; the clock stands until it is played. */
-void flow_show(struct model *model, uint32_t at);
+#define NO_ACT UINT32_MAX
+
+/* --- Opening and navigation (flow.c) ---------------------------------------------------------- */
+
+/* Opens a lesson by its index in the home list, and resumes an unfinished attempt. */
+void flow_open(struct model *model, uint32_t index);
+/* Opens only the act that `meeting:` names. `group` must outlive the lesson. */
+void flow_open_group(struct model *model, uint32_t index, const struct flow_group *group);
+/* Plays the first act for the embedded picture. Nothing is asked or saved. */
+void flow_open_embedded(struct model *model, uint32_t index);
+/* Resets the flow to a lesson without entering a step. Returns false if it cannot be read. */
+bool flow_begin(struct model *model, uint32_t index, enum flow_mode mode);
 void flow_leave(struct model *model);
-void flow_language(
-    struct model *model); /* after a change: what was taken from the text is taken again */
-void flow_step(struct model *model, enum lesson_step step);
-void flow_resume(struct model *model, enum lesson_step step); /* at a later start of the program */
-void flow_next(struct model *model);
-/* The learner broke something in Try: what the file does within ten seconds, and later, stays out.
- */
-void flow_put_off(struct model *model);
-void flow_know(struct model *model); /* from brief straight to the guess */
-void flow_skip(struct model *model); /* the guess was right: on to vary */
-void flow_previous(struct model *model);
 bool flow_active(const struct model *model);
-/* A step of the live screen is shown, from the brief to the run; people can present it as it is. */
-bool flow_is_live(const struct model *model);
-bool flow_shows_ladder(const struct model *model); /* `view: ladder` of its front matter */
-bool flow_shows_copies(const struct model *model); /* the copies and referees, likewise */
-bool flow_shows_server(const struct model *model); /* the walls of a server */
-const char *flow_view(const struct model *model);  /* its name; NULL: none is named */
-/* What a lesson calls one of its variants: `case NAME "words"`; else the variant's name. */
-const char *flow_case(const struct model *model, const char *variant);
-const struct lesson *flow_after(const struct model *model); /* the lesson after this; NULL none */
 
-/* --- the acts of a lesson and their worlds (flow_scene.c) ------------------------------------- */
+void flow_step(struct model *model, enum lesson_step step);
+/* Goes to the next step or act. After At work, it opens the next lesson. */
+void flow_next(struct model *model);
+void flow_previous(struct model *model);
+bool flow_has_previous(const struct model *model);
+/* Enters Watch or Why with the act's run already at its end. */
+void flow_step_after_run(struct model *model, enum lesson_step step);
+/* Enters a step of an attempt whose run is not in memory. */
+void flow_resume(struct model *model, enum lesson_step step);
+uint32_t flow_lesson_index(const struct model *model);      /* In the home list. */
+const struct lesson *flow_after(const struct model *model); /* NULL after the last lesson. */
+
+/* --- The text and the system of the current act (act.c) --------------------------------------- */
+
+const struct lesson_text *flow_text(const struct model *model); /* In the current language. */
 uint32_t flow_acts(const struct model *model);
-/* Which acts are played (flow_acts.c): all of them alone, one in a meeting, the others as homework.
- */
-uint32_t flow_act_after(const struct model *model);  /* UINT32_MAX: none follows */
-uint32_t flow_act_before(const struct model *model); /* that was guessed; UINT32_MAX: none */
+uint32_t flow_acts_guessed(const struct model *model); /* One bit for each act. */
+uint32_t flow_act_after(const struct model *model);    /* Or NO_ACT. */
+uint32_t flow_act_before(const struct model *model);   /* Or NO_ACT. */
 uint32_t flow_meeting_act(const struct model *model);
-void flow_act_for(struct model *model, enum lesson_step step); /* that step is about to open */
-uint32_t flow_acts_guessed(const struct model *model);         /* a bit for each */
-/* Which part of a step is shown in the present act; UINT32_MAX: it has none for it. */
-uint32_t flow_part(const struct model *model, enum lesson_step step);
+/* Returns whether a block of this step belongs to the current act or review. */
 bool flow_shows(const struct model *model, enum lesson_step step, const struct block *block);
-/* A question that is asked in the present act; its first one. */
-bool flow_asks(const struct model *model, uint32_t question);
-uint32_t flow_first_question(const struct model *model);
-/* Opens the script that a step shows; false with the reason in the message: nothing changed. */
+/* Returns the act's next block of this kind after `after` (NULL: the first one), or NULL. */
+const struct block *flow_block(const struct model *model, enum lesson_step step,
+                               enum block_kind kind, const struct block *after);
+const char *flow_view(const struct model *model); /* The picture's name; NULL for the default. */
+/* Returns the label that a `case` line gives to a variant, or else the variant's name. */
+const char *flow_case(const struct model *model, const char *variant);
+/* Returns the step and the part that hold the captions and events of the current run. */
+enum lesson_step flow_run_step(const struct model *model);
+uint32_t flow_part(const struct model *model, enum lesson_step step); /* UINT32_MAX: it has none. */
+/* Opens the script of a step unless it is open already. On failure, the message says why. */
 bool flow_scene(struct model *model, enum lesson_step step);
-/* The script that is open, built anew without a screen and with some lines more: for aside_run.
- * NULL: one of them is refused. */
+char *flow_scene_script(const struct model *model); /* The caller frees it. */
+/* Builds the open script again without a screen, plus `changes` (NULL-terminated, or NULL).
+ * Returns NULL if a change is refused. */
 struct session *flow_built(const struct model *model, const char *const *changes);
-/* The question of this act that asks which parts take everything down; -1 none. */
-int singles_question(const struct model *model);
-/* What everybody guessed in this act is what that run has counted. */
-bool flow_guessed_right(const struct model *model, struct session *session);
 
-/* In the present language. */
-const struct lesson_text *flow_text(const struct model *model);
-const struct question *flow_question(const struct model *model); /* that is asked now, NULL none */
+/* --- Questions and guesses (guess.c) ---------------------------------------------------------- */
 
-/* --- what its prose speaks of (flow_figure.c) ---------------------------------------------------
- */
-const char *metric_words(const struct model *model, const char *name); /* of the watched run */
-void flow_take_end(struct model *model); /* the watched run is over: what its explanation needs */
-/* A figure that no part has by itself: "rdb:cache.keys", "cache.at_risk_power.peak",
- * "world.machines"; as the watched run ended, or as it is now. */
-bool flow_figure(const struct model *model, const char *name, struct value *value);
-/* As it is now, also when the lesson's run has ended once. */
-bool flow_figure_now(const struct model *model, const char *name, struct value *value);
+enum verdict { VERDICT_NONE, VERDICT_RIGHT, VERDICT_LOW, VERDICT_HIGH, VERDICT_WRONG };
 
-/* --- questions (flow_guess.c) ---------------------------------------------------------------- */
-const char *person_name(const struct model *model, uint32_t person);
-bool flow_open_question(const struct model *model); /* one is not locked */
-/* The line is the fault of an open question: the guess is asked for, the line is not carried out.
- */
-bool flow_guards(struct model *model, const char *line);
-bool flow_halts(struct model *model);  /* the clock is at that fault */
-void flow_halted(struct model *model); /* and the question is asked */
-void flow_hide(struct model *model); /* tells the session what an open question hides, and where the
-                                        clock halts */
-void flow_ask(struct model *model);  /* opens the field of the first open question */
-void flow_lock(struct model *model); /* Enter */
-void flow_person(struct model *model); /* Tab */
-/* The question that is asked now wants marks on the map: what may be marked, how many; a mark is
- * set or taken away. */
-bool flow_on_map(const struct model *model);
-unsigned flow_marks(const struct model *model, uint32_t question, const char *names[LESSON_MARKS]);
-void flow_mark(struct model *model, uint32_t mark);
-void flow_stay(struct model *model); /* no second guess: the question is locked */
-/* What was typed, as a person reads it: "40,000 orders" or "b snapshot"; false when it is no guess
- * yet. */
-bool flow_understood(const struct model *model, uint32_t question, uint32_t person,
-                     struct text *to);
-bool flow_guess_read(const struct model *model, uint32_t question, const char *words,
-                     int64_t *number);
-bool flow_guess_words(const struct model *model, uint32_t question, const char *words,
+uint32_t flow_question_count(const struct model *model);
+const struct question *flow_question_at(const struct model *model, uint32_t index);
+const struct question *flow_question(const struct model *model); /* The current one, or NULL. */
+bool flow_asks(const struct model *model, uint32_t index);       /* It belongs to this act. */
+uint32_t flow_first_question(const struct model *model);
+bool flow_open_question(const struct model *model); /* This act has an unsubmitted question. */
+/* Hides the metrics that would give an open question away, and halts the clock before its fault. */
+void flow_hide(struct model *model);
+
+/* Makes the act's first open question the current one, and opens the screen that asks it. */
+void flow_ask(struct model *model);
+
+/* Parses `words` as a guess: a number, a choice's letter, or a list of components. */
+bool flow_guess_read(const struct model *model, uint32_t index, const char *words, int64_t *number);
+/* Appends a guess or an answer: "40,000 orders", the text of a choice, or "lb, cache". */
+void flow_value_add(struct text *to, const struct model *model, uint32_t index, int64_t number);
+bool flow_guess_words(const struct model *model, uint32_t index, const char *words,
                       struct text *to);
-/* The hints for what is done now: of the question that is asked, or of vary. */
-uint32_t flow_hints(const struct model *model);
-const char *flow_hint(const struct model *model, uint32_t at);
-bool flow_takes_letter(const struct model *model); /* a choice is open: letters are its answers */
-/* How a guess is written, without a number: any example may be the answer of some lesson. */
-const struct words *flow_how_to_write(const struct question *question);
-/* How far a number is from what was counted; of a map: so many marks are otherwise. */
-uint64_t flow_apart(const struct model *model, uint32_t question, int64_t number);
-/* The nearest guess of a counted number: a person, or -1. */
-int flow_nearest(const struct model *model, uint32_t question);
-const struct belief *flow_belief(const struct model *model, uint32_t question, uint32_t person);
+/* Parses, locks and saves this person's field for the current question. On failure, the message
+ * says how to write a guess. */
+bool flow_lock_guess(struct model *model, uint32_t person);
+/* Closes the current question, in which anybody without a locked guess has skipped it. Then asks
+ * the act's next question, or starts Watch. */
+void flow_submit(struct model *model);
+const char *flow_guess_format(const struct model *model, const struct question *question);
+unsigned flow_marks(const struct model *model, uint32_t index, const char *names[LESSON_MARKS]);
+const char *person_name(const struct model *model, uint32_t person); /* A name, or a letter. */
 
-/* --- the second round (flow_rounds.c) -------------------------------------------------------- */
-bool flow_differ(const struct model *model, uint32_t question);
-bool flow_offer_second(struct model *model); /* all have guessed; false: nothing to argue about */
-void flow_second(struct model *model);       /* everybody is asked again */
-bool flow_keeps_first(struct model *model);  /* an empty second guess is the first one */
-/* Arguing turned the guess toward what was counted. */
-bool flow_toward(const struct model *model, uint32_t question, uint32_t person);
+/* Returns VERDICT_NONE while the answer is unknown. */
+enum verdict flow_judge(const struct model *model, uint32_t index, int64_t number);
+const char *flow_verdict_name(enum verdict verdict, enum language language);      /* "Too low" */
+const char *flow_miss(const struct model *model, uint32_t index, int64_t number); /* Or NULL. */
+uint64_t flow_apart(const struct model *model, uint32_t index, int64_t number);
+/* Counts the first person's right guesses, and in `guessed` those that were judged. */
+uint32_t flow_score(const struct model *model, uint32_t *guessed);
+const char *flow_question_hint(const struct model *model, uint32_t nth); /* NULL after the last. */
 
-/* --- the run of a step (flow_script.c) -------------------------------------------------------- */
-void flow_script_start(struct model *model, uint64_t fault_ns);
-uint64_t
-flow_script_time(const struct model *model); /* where it has to be looked at; TIME_NEVER nowhere */
-bool flow_script_runs(const struct model *model);
-void flow_script_end_here(struct model *model); /* nothing will ever happen again */
-bool flow_script_turn(struct model *model);     /* what is due; true when something was */
-/* A store that took writes cannot answer yet, in any variant: what is lost is not counted. */
-bool flow_losses_unknown(const struct model *model);
-void flow_finish(struct model *model); /* Enter: the rest, as fast as it goes */
-/* After a run with the learner's changes: runs the lesson as its file says, then opens the
- * explanation.  False: the learner changed nothing. */
-bool flow_own_run(struct model *model);
-/* The learner's result for this question, from a run with their changes; NULL: no number. */
-const struct value *flow_tried(const struct model *model, uint32_t question);
-/* True: this Enter was meant to end the run, but the run has just ended.  A message says so. */
-bool flow_over_meanwhile(struct model *model);
-void flow_went_back(struct model *model);
-void flow_act(struct model *model, const char *line); /* a line of the flow's own */
-/* A line that a person gave before; false with the error. */
+/* --- Scripted runs (run.c) -------------------------------------------------------------------- */
+
+/* Returns the clock to 0 s, stops it, and undoes every typed command. */
+void flow_rewind(struct model *model);
+/* Follows the open script from here on, and calls hooks->ended at its end, with the clock stopped.
+ * The caller starts the clock with drive_play() or flow_finish(). */
+void flow_run_start(struct model *model, const struct run_hooks *hooks);
+void flow_finish(struct model *model); /* Runs the rest as fast as possible. */
+/* Sets the speeds of a step's `pace` line. Returns false if it has none. */
+bool flow_pace(struct model *model, enum lesson_step step);
+/* Runs a command on behalf of the lesson, past the guards of typed commands. */
 bool flow_redo(struct model *model, const char *line, struct error *error);
+/* Returns whether a store with acknowledged writes is down, so that losses are not known yet. */
+bool flow_losses_unknown(const struct model *model);
 
-/* --- vary: goals, changes, prices (flow_vary.c) ----------------------------------------------- */
-void flow_check_goals(struct model *model);         /* a run of vary is over */
-const char *flow_reason(const struct model *model); /* why a goal is not met, or NULL */
-bool flow_failure(const struct model *model, uint64_t *time_ns); /* where a goal failed first */
-void flow_see_failure(struct model *model);                      /* the clock goes there */
-void flow_goals(struct model *model);                            /* looks at them now */
-bool flow_goal_of_many(const char *condition);           /* in several variants: "a,b:METRIC ..." */
-void flow_again(struct model *model, bool keep_changes); /* vary from the beginning */
-void flow_pace_vary(struct model *model);                /* fast, and slow around its fault */
-void flow_undo(struct model *model);                     /* without the last change */
-/* A run of vary is under way, or something was changed and not run: Enter goes to its end. */
-bool flow_waits_for_run(const struct model *model);
-void flow_begin_for(struct model *model, const char *line); /* a line that needs the beginning */
-void flow_changed(struct model *model, const char *line);
-void flow_reveal(struct model *model);
+/* --- Watch (watch.c) -------------------------------------------------------------------------- */
+
+void flow_find_fault(struct model *model);  /* Sets flow.fault_ns and flow.fault. */
+void flow_watch(struct model *model);       /* Prepares the act's run at 0 s. */
+void flow_play(struct model *model);        /* Starts that run. */
+void flow_show_result(struct model *model); /* Pauses a run that has ended at its worst moment. */
+/* Returns the length of the timeline. It grows if an open-ended run goes beyond its plan. */
+uint64_t flow_timeline_end(const struct model *model);
+/* Moves the clock within Watch. It stops at the end of the run. */
+void flow_seek(struct model *model, uint64_t time_ns);
+void flow_replay_fault(struct model *model); /* Slowly, from one second before it. */
+/* Returns whether the clock is paused at the worst moment of a run that has ended. */
+bool flow_at_result(const struct model *model);
+/* Returns the end of a question's guess bar, or 0 while it has none. */
+int64_t flow_scale(const struct model *model, uint32_t index);
+
+/* --- The sandbox (sandbox.c) ------------------------------------------------------------------ */
+
+/* Suspends the lesson and opens its system in the sandbox, from which Esc returns. */
+void flow_to_sandbox(struct model *model);
+/* Appends the commands of a step as rows for the digit keys, and returns the new count. */
+unsigned flow_suggestions(const struct flow *flow, enum language language, enum lesson_step step,
+                          struct panel_row rows[PANEL_MAX], unsigned count);
+
+/* --- The measurements that Why refers to (figures.c) ------------------------------------------ */
+
+void flow_take_end(struct model *model);
+/* Reads a metric such as "rdb:cache.keys" or "cache.at_risk.peak" as it was when the watched run
+ * ended. Before that, and in Fix, it reads the current value. */
+bool flow_figure(const struct model *model, const char *name, struct value *value);
+
+/* --- The stage (stage.c) ---------------------------------------------------------------------- */
+
+struct stage;
+struct tally;
+/* Fills a stage with the lesson's picture, cases and questions. */
+void flow_stage(struct stage *stage, const struct model *model);
+/* Returns the case that a question is about, which is 0 if it names none. */
+unsigned flow_side(const struct stage *stage, const struct question *question);
+/* Returns the large number of a question as it is now (tally.c). */
+struct tally flow_tally(struct stage *stage, uint32_t index);
+
+extern const struct guide lesson_guide;
+extern const struct listener lesson_listener;
+unsigned lesson_records(const struct model *model); /* For struct screen: pictures need packets. */
 
 #endif

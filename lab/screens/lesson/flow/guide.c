@@ -1,53 +1,54 @@
-/* What the app asks of a lesson that is open: about its run, its questions and its world. */
-#include "lab/screens/lesson/steps/screen.h"
+/* Connects the open lesson to the clock and to the rest of the app. */
+#include "lab/screens/lesson/flow/run.h"
 
 #include <string.h>
 
-#include "lab/app/guide.h"
-#include "lab/screens/lesson/flow/flow.h"
-#include "lab/screens/lesson/plain/lines.h"
-#include "lab/screens/lesson/meeting/meeting.h"
-#include "lab/app/pictures/picture.h"
+#include "lab/app/drive.h"
 
-static enum guided_run run(const struct model *model)
-{
-    return !flow_script_runs(model)       ? GUIDED_NOT
-           : flow_of(model)->script.begun ? GUIDED_BEGUN
-                                          : GUIDED_AHEAD;
-}
+#define SHORTEST_LOOP_NS (3 * SECOND_NS)
 
-static uint64_t fault_ns(const struct model *model)
+static uint64_t watched_fault(const struct model *model)
 {
     return flow_of(model)->step == STEP_WATCH ? flow_of(model)->script.fault_ns : 0;
 }
 
-static void broken(struct model *model)
+static void mark_broken(struct model *model)
 {
-    flow_of(model)->script.broken = true; /* goals are about the lesson's own faults */
+    flow_of(model)->script.broken = true;
 }
 
-static bool restarts(struct model *model, bool now)
+static bool is_at_halt(struct model *model)
 {
-    bool before = flow_of(model)->script.begun;
-    flow_of(model)->script.begun = now;
-    return before;
+    return session_now(model->session) >= model->drive.halt_ns;
 }
 
-static bool forks(struct model *model, const char *line)
+/* A preview that is too short to loop without flickering stays at its end. */
+static void loop_preview(struct model *model)
 {
-    if (flow_guards(model, line))
-        return false;
-    if (model->screen == PLACE_VARY && flow_of(model)->tried)
-        flow_again(model, true);
-    return true;
+    if (flow_of(model)->step != STEP_PREDICT || model->drive.halt_ns < SHORTEST_LOOP_NS)
+        return;
+    drive_begin(model, 0);
+    drive_play(model, true);
 }
 
-/* The world's own metrics, its time above all, are no number of a part. */
-static const char *metric(const struct model *model)
+static bool allows_fork(struct model *model, const char *line)
 {
-    const struct lesson_text *text = flow_text(model);
-    for (uint32_t i = 0; i < text->question_count; i++) {
-        const char *name = text->questions[i].answer, *colon = strchr(name, ':');
+    (void)line;
+    return flow_of(model)->step == STEP_VARY;
+}
+
+static void command_ran(struct model *model, const char *line)
+{
+    const struct run_hooks *hooks = flow_of(model)->script.hooks;
+    if (hooks && hooks->changed)
+        hooks->changed(model, line);
+}
+
+/* The world's own metrics, such as its time, belong to no component. */
+static const char *asked_metric(const struct model *model)
+{
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        const char *name = flow_question_at(model, i)->answer, *colon = strchr(name, ':');
         name = colon ? colon + 1 : name;
         if (name[0] && flow_asks(model, i) && strncmp(name, "world.", 6) != 0)
             return name;
@@ -55,72 +56,107 @@ static const char *metric(const struct model *model)
     return NULL;
 }
 
-static const char *explains(const struct model *model)
+static const char *explained_metric(const struct model *model)
 {
-    const struct lesson_text *text = flow_text(model);
-    bool explained = flow_of(model)->step == STEP_EXPLAIN && text->question_count;
-    return explained ? text->questions[flow_first_question(model)].answer : NULL;
+    bool explains = flow_of(model)->step == STEP_EXPLAIN && flow_question_count(model);
+    return explains ? flow_question_at(model, flow_first_question(model))->answer : NULL;
 }
 
-static const char *unit(const struct model *model)
+static const char *unit_of_writes(const struct model *model)
 {
-    static const char *const writes[] = {"orders", "messages", "requests"};
-    const struct lesson_text *text = flow_text(model);
-    for (uint32_t i = 0; i < text->question_count; i++)
-        for (size_t k = 0; k < sizeof writes / sizeof *writes; k++)
-            if (strcmp(text->questions[i].unit, writes[k]) == 0)
-                return writes[k];
+    static const char *const units[] = {"orders", "messages", "requests"};
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        for (size_t k = 0; k < sizeof units / sizeof *units; k++)
+            if (strcmp(flow_question_at(model, i)->unit, units[k]) == 0)
+                return units[k];
     return NULL;
 }
 
-const struct guide lesson_guide = {.run = run,
-                                   .due_ns = flow_script_time,
-                                   .fault_ns = fault_ns,
-                                   .turn = flow_script_turn,
-                                   .idle = flow_script_end_here,
-                                   .broken = broken,
-                                   .halts = flow_halts,
-                                   .halted = flow_halted,
-                                   .restarts = restarts,
-                                   .forks = forks,
-                                   .changed = flow_changed,
+const struct guide lesson_guide = {.run = run_state,
+                                   .due_ns = run_due,
+                                   .fault_ns = watched_fault,
+                                   .turn = run_turn,
+                                   .idle = run_idle,
+                                   .broken = mark_broken,
+                                   .halts = is_at_halt,
+                                   .halted = loop_preview,
+                                   .forks = allows_fork,
+                                   .changed = command_ran,
                                    .asks = flow_open_question,
-                                   .metric = metric,
-                                   .explains = explains,
-                                   .unit = unit,
-                                   .answers = plain_answers,
-                                   .draw_situation = draw_situation,
-                                   .take_stage = live_stage_take};
+                                   .metric = asked_metric,
+                                   .explains = explained_metric,
+                                   .unit = unit_of_writes,
+                                   .take_stage = flow_stage};
 
-static void left(struct model *model)
-{
-    meeting_leave(model);
-    flow_leave(model);
-    review_of(model)->lesson = NULL;
-}
+/* --- The listener ----------------------------------------------------------------------------- */
 
-static void closed(struct model *model)
+static void session_closed(struct model *model)
 {
     look_release(&ended_of(model)->look);
     ended_of(model)->named_count = 0;
 }
 
-static void sampled(struct model *model)
+static void went_back(struct model *model)
 {
-    if (flow_script_runs(model) && flow_of(model)->step == STEP_VARY)
-        flow_goals(model);
+    if (flow_active(model))
+        flow_hide(model);
 }
 
+static void language_changed(struct model *model)
+{
+    went_back(model); /* The hidden names point into the text of one language. */
+    model_look(model);
+}
+
+/* A guess is judged against the lesson's own run, so no command may change that run. */
 static bool guards(struct model *model, const char *line)
 {
-    flow_begin_for(model, line);
-    model->message[0] = 0;
-    return flow_guards(model, line);
+    const struct flow *flow = flow_of(model);
+    if (!flow_active(model) || flow->plain || flow->step >= STEP_VARY ||
+        !session_would_change(line))
+        return false;
+    model_tell(
+        model, "%s",
+        tr(model->language,
+           "This run cannot be changed. After the result, press s to open it in the sandbox.",
+           "이 실행은 바꿀 수 없습니다. 결과를 본 뒤 s를 눌러 샌드박스에서 바꿔 보세요."));
+    return true;
 }
 
-const struct listener lesson_listener = {.left = left,
-                                         .closed = closed,
-                                         .went_back = flow_went_back,
-                                         .sampled = sampled,
-                                         .language = flow_language,
-                                         .guards = guards};
+static bool resume_after_seek(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    if (flow->then_play && !drive_moving(&model->drive)) {
+        flow->then_play = false;
+        drive_play(model, true);
+    }
+    return false;
+}
+
+const struct listener lesson_listener = {.left = flow_leave,
+                                         .closed = session_closed,
+                                         .went_back = went_back,
+                                         .language = language_changed,
+                                         .guards = guards,
+                                         .work = resume_after_seek};
+
+unsigned lesson_records(const struct model *model)
+{
+    static const char *const views[] = {"ladder", "stairs", "time-wait"};
+    const char *view = flow_view(model);
+    for (size_t i = 0; view && i < sizeof views / sizeof *views; i++)
+        if (strcmp(view, views[i]) == 0)
+            return RECORDS_WIRE;
+    return 0;
+}
+
+static void open_lesson(struct model *model, uint64_t index)
+{
+    flow_open(model, (uint32_t)index);
+}
+
+/* This is only the way in and the owner of the state. Each step has a screen of its own. */
+const struct screen lesson_screen = {.name = "lesson",
+                                     .bytes = sizeof(struct lessons_state),
+                                     .open = open_lesson,
+                                     .listener = &lesson_listener};

@@ -5,12 +5,19 @@
 
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/flow/flow.h"
+#include "lab/app/twins.h"
 #include "lab/tui/canvas/canvas.h"
 
-static const struct look *told(const struct model *model)
+struct filler {
+    const struct model *model;
+    bool live; /* Places get the current values, even if the run has ended. */
+};
+
+static const struct look *look_of(const struct filler *filler)
 {
-    return flow_of(model)->ended && model->screen != PLACE_VARY ? &ended_of(model)->look
-                                                                : &model->look;
+    const struct flow *flow = flow_of(filler->model);
+    bool at_end = !filler->live && flow->ended && flow->step != STEP_VARY;
+    return at_end ? &ended_of(filler->model)->look : &filler->model->look;
 }
 
 /* That of the variant which stands before the colon, else the one that is looked at. */
@@ -47,10 +54,11 @@ static void add_told(struct text *to, const struct model *model, const struct va
 /* A metric, as the run said it, or a parameter. */
 static bool fill(void *user, const char *metric, struct text *to)
 {
-    const struct model *model = *(const struct model **)user;
+    const struct filler *filler = user;
+    const struct model *model = filler->model;
     const char *colon = strchr(metric, ':');
     const char *name = colon ? colon + 1 : metric, *point = strchr(name, '.');
-    const struct figure *figure = colon ? NULL : look_figure(told(model), name);
+    const struct figure *figure = colon ? NULL : look_figure(look_of(filler), name);
     if (figure) {
         if (figure->hidden || !figure->known)
             figures_add(to, model, figure);
@@ -59,7 +67,14 @@ static bool fill(void *user, const char *metric, struct text *to)
         return true;
     }
     struct value value;
-    if (flow_figure(model, metric, &value)) {
+    char qualified[LINE_BYTES];
+    if (session_hidden(model->session, metric)) {
+        text_add(to, "?");
+        return true;
+    }
+    if (filler->live
+            ? session_figure(model->session, twins_figure_name(model, metric, qualified), &value)
+            : flow_figure(model, metric, &value)) {
         add_told(to, model, &value);
         return true;
     }
@@ -68,7 +83,7 @@ static bool fill(void *user, const char *metric, struct text *to)
     text_add_bytes(&part, name, point ? (size_t)(point - name) : 0);
     const struct world *world = world_of(model, metric, colon);
     uint32_t id = component_find(world, owner);
-    int row = id ? parameter_find(component_kind(world, id), point + 1) : -1;
+    int row = id && point ? parameter_find(component_kind(world, id), point + 1) : -1;
     if (row < 0)
         return false;
     const struct parameter *parameter = &component_kind(world, id)->parameters[row];
@@ -106,13 +121,50 @@ void prose_mark(const struct model *model, struct marked *to, const char *words)
     char filled[PROSE_BYTES];
     struct text text = TEXT(filled);
     text_clear(&text);
-    lesson_prose(&text, words, fill, &model);
+    lesson_prose(&text, words, fill, &(struct filler){model, false});
     unmark(to, filled);
+}
+
+/* Quoted sentences are stored as they were written, so their `code` is marked only here. */
+static void format(struct text *to, struct filler filler, const char *words)
+{
+    size_t start = to->used;
+    bool in_code = false;
+    text_add(to, "");
+    lesson_prose(to, words, fill, &filler);
+    for (char *at = to->at + start; at < to->at + to->used; at++) {
+        if (*at != '`')
+            continue;
+        *at = in_code ? '\x04' : '\x03';
+        in_code = !in_code;
+    }
+}
+
+void prose_format(struct text *to, const struct model *model, const char *words)
+{
+    format(to, (struct filler){model, false}, words);
+}
+
+void prose_format_live(struct text *to, const struct model *model, const char *words)
+{
+    format(to, (struct filler){model, true}, words);
+}
+
+/* Older lessons state the misconception as a fragment, which alone would read like a fact. */
+void prose_add_miss(struct text *to, const struct model *model, const char *miss)
+{
+    bool is_fragment = miss[0] && !strchr(".?!", miss[strlen(miss) - 1]);
+    if (is_fragment)
+        text_add(to, tr(model->language, "You may have assumed: ", "이렇게 생각하셨나요? "));
+    prose_format(to, model, miss);
+    text_add(to, is_fragment ? "." : "");
 }
 
 void prose_add(struct text *to, const struct model *model, const char *words)
 {
-    struct marked marked;
-    prose_mark(model, &marked, words);
-    text_add(to, marked.text);
+    char marked[PROSE_BYTES];
+    struct text text = TEXT(marked);
+    prose_format(&text, model, words);
+    text_add(to, "");
+    lesson_plain(to, marked, marked + text.used);
 }

@@ -16,7 +16,13 @@ struct marked {
 };
 
 void prose_mark(const struct model *model, struct marked *to, const char *words);
-void prose_add(struct text *to, const struct model *model, const char *words); /* as plain text */
+/* Appends prose with its marks, for the widgets. After the watched run has ended, {places} get
+ * the values at its end, except in prose_format_live(). */
+void prose_format(struct text *to, const struct model *model, const char *words);
+void prose_format_live(struct text *to, const struct model *model, const char *words);
+/* Appends the text of a `miss`, with its marks, as a sentence that addresses the reader. */
+void prose_add_miss(struct text *to, const struct model *model, const char *miss);
+void prose_add(struct text *to, const struct model *model, const char *words); /* Without marks. */
 
 /* "Passed. Price: disk 7 MB": of a run of vary that passed. */
 void price_add(struct text *to, const struct model *model);

@@ -6,9 +6,8 @@
 #include <string.h>
 
 #include "lab/screens/lesson/flow/flow.h"
-#include "lab/screens/lesson/flow/review_run.h"
+#include "lab/screens/lesson/flow/review.h"
 #include "lab/course/lesson/run.h"
-#include "lab/screens/lesson/words.h"
 
 static const char *const files[] = {"world.lab", "en.md", "ko.md"};
 #define FILES (sizeof files / sizeof files[0])
@@ -61,45 +60,29 @@ static bool same_script(const struct model *model, const struct lesson *a, const
     return same;
 }
 
-/* Another script: its world is opened at the step where one was.  What was guessed stays. */
-static void open_anew(struct model *model)
+/* Guesses stay as long as the questions do. A run is repeated, since its text may name new
+ * metrics. */
+static void show_reloaded(struct model *model, uint32_t index, const struct lesson *old)
 {
     struct flow *flow = flow_of(model);
-    enum lesson_step step = flow->step;
-    char *script = lesson_script(flow->lesson, flow->scene, flow->scene_part, 0);
-    bool opened =
-        script && model_open_script(model, flow->lesson->world_path, script, strlen(script));
-    free(script);
-    flow->ended = flow->tried = flow->passed = false;
-    flow->fault_ns = TIME_NEVER;
-    flow->fault[0] = 0;
-    flow_hide(model);
-    if (opened)
-        flow_resume(model, step == STEP_EXPLAIN ? STEP_WATCH : step);
-}
-
-static void show_anew(struct model *model, struct lesson *was, struct lesson *now)
-{
-    struct flow *flow = flow_of(model);
+    struct lesson *lesson = model->home.lessons[index];
     uint32_t scroll = model->scroll;
-    bool same = same_script(model, was, now);
-    flow->lesson = now;
-    if (!asks_the_same(was, now)) {
-        for (uint32_t i = 0; i < model->home.lesson_count; i++)
-            if (model->home.lessons[i] == now)
-                flow_open(model, i);
+    if (flow->mode == FLOW_REVIEW) { /* A review that was answered counts only once. */
+        if (flow->locked[0] || !review_open(model, index))
+            model_home(model);
         return;
     }
-    flow_hide(model); /* its names were the old lesson's */
-    if (!same) {
-        open_anew(model);
+    if (!asks_the_same(old, lesson)) {
+        flow_open_group(model, index, flow->group);
         return;
     }
-    flow_goals(model);
-    if (flow->ended && flow->step == STEP_EXPLAIN && flow->scene != STEP_VARY)
-        flow_take_end(model);
-    else
-        flow->ended = flow->ended && flow->step < STEP_EXPLAIN;
+    flow->scene_open = same_script(model, old, lesson);
+    flow->lesson = lesson;
+    flow_hide(model); /* The hidden names pointed into the old lesson. */
+    if (flow->step == STEP_EXPLAIN || (flow->step == STEP_WATCH && flow->ended))
+        flow_step_after_run(model, flow->step);
+    else if (!flow->scene_open || flow->step > STEP_EXPLAIN)
+        flow_resume(model, flow->step);
     model->scroll = scroll;
 }
 
@@ -157,13 +140,17 @@ static void read_again(struct model *model, uint32_t at, const char *path)
     model->stale[0] = 0;
     now->number = was->number;
     model->home.lessons[at] = now;
-    if (flow_active(model) && flow_of(model)->lesson == was)
-        show_anew(model, was, now);
-    if (review_of(model)->lesson == was)
-        review_anew(model, now);
+    struct flow *suspended = &lessons_of(model)->sandbox.flow;
+    if (flow_of(model)->lesson == was)
+        show_reloaded(model, at, was);
+    if (suspended->lesson == was && asks_the_same(was, now) && suspended->mode == FLOW_LESSON)
+        suspended->lesson = now;
+    else if (suspended->lesson == was)
+        model_home(model);
     lesson_close(was);
     if (!model->message[0])
-        model_tell(model, "%s: %s", strrchr(path, '/') + 1, model_say(model, WORD_READ_ANEW));
+        model_tell(model, "%s: %s", strrchr(path, '/') + 1,
+                   tr(model->language, "reloaded", "다시 읽었습니다"));
 }
 
 void reload_file(struct model *model, const char *path)

@@ -8,10 +8,7 @@
 
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/home.h"
-#include "lab/screens/lesson/meeting/save_meeting.h"
-#include "lab/screens/lesson/meeting/meeting.h"
 
-#define DAY_MS      UINT64_C(86400000)
 #define GUESSES_MAX (QUESTIONS_MAX * PEOPLE_MAX * 2)
 
 static uint64_t wall_ms(const struct model *model)
@@ -31,31 +28,38 @@ void save_trouble(struct model *model)
 
 /* --- home ------------------------------------------------------------------------------------- */
 
-/* It belongs to the meeting that is to be gone on with: nobody goes on with it alone meanwhile. */
+/* Nobody continues the attempt of an unfinished meeting alone. */
 static bool is_of_meeting(const struct model *model, const struct standing *standing)
 {
-    return standing->under_way && meeting_of(model)->started_ms &&
-           standing->attempt.meeting_ms == meeting_of(model)->started_ms;
+    uint64_t meeting_ms = lessons_of(model)->meeting_ms;
+    return standing->under_way && meeting_ms && standing->attempt.meeting_ms == meeting_ms;
+}
+
+/* Returns 1 for Guess to 5 for At work. After a meeting, everybody has seen Why already. */
+static uint8_t shown_step(const struct saved_attempt *attempt)
+{
+    uint32_t step = attempt->step < STEP_PREDICT ? STEP_PREDICT
+                    : attempt->step > STEP_WORK  ? STEP_WORK
+                                                 : attempt->step;
+    if (attempt->meeting_ms && step == STEP_EXPLAIN)
+        step = STEP_VARY;
+    return (uint8_t)(step - STEP_PREDICT + 1);
 }
 
 static void take_standing(struct home *home, uint32_t at, const struct standing *standing,
                           uint64_t now_ms, uint64_t *newest_ms)
 {
     home->done[at] = home->done[at] || standing->done_ms != 0;
-    home->begun[at] = home->begun[at] || standing->under_way;
+    home->begun[at] = standing->under_way;
+    home->step[at] = standing->under_way ? shown_step(&standing->attempt) : 0;
+    home->due[at] = standing->review_due_ms && standing->review_due_ms <= now_ms;
     if (standing->under_way && standing->touched_ms >= *newest_ms) {
         *newest_ms = standing->touched_ms;
         home->go_on = at + 1;
-        home->go_on_step =
-            standing->attempt.step < STEP_REVIEW ? standing->attempt.step : STEP_WORK;
-        if (standing->attempt.meeting_ms && home->go_on_step == STEP_EXPLAIN)
-            home->go_on_step = STEP_VARY; /* the homework: all have seen the explanation */
     }
-    bool due = standing->review_due_ms && standing->review_due_ms <= now_ms;
-    if (due && (!home->review || standing->review_due_ms < home->review_due_ms)) {
+    if (home->due[at] && (!home->review || standing->review_due_ms < home->review_due_ms)) {
         home->review = at + 1;
         home->review_due_ms = standing->review_due_ms;
-        home->review_days = (uint32_t)((now_ms - standing->done_ms + DAY_MS / 2) / DAY_MS);
     }
 }
 
@@ -75,32 +79,6 @@ static bool find_standing(const struct model *model, const char *id, struct stan
            progress_standing(model->progress, id, standing);
 }
 
-/* Never of the plug: home asks that question. */
-static void take_last_guess(struct model *model)
-{
-    struct home *home = &model->home;
-    struct saved_counted counted;
-    home->guessed = 0;
-    if (!model->progress ||
-        !progress_last_guess(model->progress, HOME_PLUG, &counted, &home->guess))
-        return;
-    home->counted = counted.number;
-    memcpy(home->unit, counted.unit, sizeof home->unit);
-    for (uint32_t i = 0; i < home->lesson_count; i++)
-        if (strcmp(home->lessons[i]->id, counted.lesson) == 0)
-            home->guessed = i + 1;
-}
-
-static void take_meeting(struct model *model)
-{
-    struct home *home = &model->home;
-    const struct meeting *meeting = meeting_of(model);
-    home->half_done = meeting_is_half_done(model);
-    home->meeting_questions = meeting->lesson_count;
-    home->meeting_at =
-        meeting->at < meeting->lesson_count ? meeting->at + 1 : meeting->lesson_count;
-}
-
 void save_home(struct model *model)
 {
     struct home *home = &model->home;
@@ -111,27 +89,19 @@ void save_home(struct model *model)
         if (find_standing(model, home->lessons[i]->id, &standing) &&
             !is_of_meeting(model, &standing))
             take_standing(home, i, &standing, now_ms, &newest_ms);
-    take_last_guess(model);
-    take_meeting(model);
-    bool due = home->cursor == HOME_GO_ON || home->cursor == HOME_REVIEW;
-    if (due && !home_has(model, home->cursor)) /* what stood there is done */
-        home->cursor = home_next(model);
 }
 
 void save_open(struct model *model, struct progress *progress, uint64_t (*clock_ms)(void))
 {
+    struct home *home = &model->home;
     model->progress = progress;
     model->wall_ms = clock_ms;
-    save_meeting_find(model);
+    TELL_LISTENERS(model, restored, model);
     save_home(model);
-    if (meeting_is_half_done(model))
-        model->home.cursor = HOME_MEETING;
-    else if (model->home.go_on)
-        model->home.cursor = HOME_GO_ON;
-    else if (model->home.review)
-        model->home.cursor = HOME_REVIEW;
-    else
-        model->home.cursor = home_next(model);
+    home->cursor = home->half_done ? HOME_MEETING
+                   : home->go_on   ? home->go_on - 1
+                   : home->review  ? home->review - 1
+                                   : home_next(model);
     if (!model->message[0])
         save_trouble(model);
 }
@@ -157,21 +127,35 @@ static void add_lines(const struct model *model, struct text *to)
     }
 }
 
+/* Reviews have records of their own, and a meeting's guest has none. */
+static bool is_attempt(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    return flow_active(model) && flow->mode == FLOW_LESSON && !flow->completed &&
+           (!flow->group || flow->group->find_attempt);
+}
+
+/* Looking at the first question does not begin an attempt. */
+static bool has_begun(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    return flow->attempt.meeting_ms || flow_acts_guessed(model) ||
+           flow->furthest > (flow->plain ? STEP_BRIEF : STEP_PREDICT);
+}
+
 void save_step(struct model *model)
 {
-    struct saved_attempt *attempt = &flow_of(model)->attempt;
+    struct flow *flow = flow_of(model);
+    struct saved_attempt *attempt = &flow->attempt;
     char lines[SAVED_LINES_BYTES];
-    struct text text = TEXT(lines);
-    if (!model->progress || !flow_active(model) || flow_of(model)->shown ||
-        (flow_of(model)->furthest == STEP_BRIEF &&
-         !attempt->meeting_ms)) /* a meeting's clock runs */
+    if (!is_attempt(model) || !has_begun(model))
         return;
-    add_lines(model, &text);
-    bool begun = flow_of(model)->furthest == STEP_BRIEF;
-    if (attempt->step == (uint32_t)flow_of(model)->furthest && strcmp(attempt->lines, lines) == 0 &&
-        !begun)
+    model->home.begun[flow_lesson_index(model)] = true;
+    add_lines(model, &TEXT(lines));
+    if (!model->progress ||
+        (attempt->step == (uint32_t)flow->furthest && strcmp(attempt->lines, lines) == 0))
         return;
-    attempt->step = (uint32_t)flow_of(model)->furthest;
+    attempt->step = (uint32_t)flow->furthest;
     memcpy(attempt->lines, lines, sizeof lines);
     progress_save(model->progress, attempt, wall_ms(model));
     save_trouble(model);
@@ -220,8 +204,8 @@ static void take_guess(struct model *model, const struct saved_guess *kept)
     }
 }
 
-/* A question is locked when everybody has guessed, and guessed again where they differed: unless
- * they went on without that. */
+/* A meeting that had not started the run may still want a second round, so its question stays
+ * open. */
 static void read_guesses(struct model *model)
 {
     struct flow *flow = flow_of(model);
@@ -232,77 +216,70 @@ static void read_guesses(struct model *model)
     for (uint32_t i = 0; i < count && i < GUESSES_MAX; i++)
         take_guess(model, &kept[i]);
     free(kept);
-    for (uint32_t i = 0; i < flow_text(model)->question_count && i < QUESTIONS_MAX; i++) {
-        flow->locked[i] = true;
+    for (uint32_t act = 0; act < flow_acts(model); act++)
+        if (flow_acts_guessed(model) >> act & 1)
+            flow->act = act;
+    bool may_discuss = flow->group && flow->attempt.step < STEP_WATCH;
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        bool all_guessed = !may_discuss;
         for (uint32_t person = 0; person < flow->people; person++)
-            flow->locked[i] = flow->locked[i] && flow->guesses[i][person].locked;
-        if (flow->attempt.step < STEP_WATCH && flow->people > 1 && !flow->second[i])
-            flow->locked[i] = flow->locked[i] && !flow_differ(model, i);
+            all_guessed = all_guessed && flow->guesses[i][person].locked;
+        /* A skipped question has no record, but the attempt has gone past it. */
+        bool passed = flow->attempt.step >
+                      (flow_acts(model) > 1 && !flow->group ? STEP_EXPLAIN : STEP_PREDICT);
+        flow->locked[i] = all_guessed || (passed && flow_asks(model, i));
     }
-    for (uint32_t i = 0; i < flow_text(model)->question_count && i < QUESTIONS_MAX; i++)
-        if (flow->guesses[i][0].locked && flow_text(model)->questions[i].part > flow->act)
-            flow->act = flow_text(model)->questions[i].part;
-    flow_hide(model);
 }
 
-/* The explanation speaks of a run that is gone: it is watched again first.  Without all guesses
- * nothing after them is shown. */
-static enum lesson_step step_of(const struct model *model)
+/* Brief and Try have become part of Guess. Why needs the run, so that is watched again. */
+static enum lesson_step step_to_resume(const struct model *model)
 {
     uint32_t step = flow_of(model)->attempt.step;
-    if (flow_open_question(model))
-        return step < STEP_PREDICT ? (enum lesson_step)step : STEP_PREDICT;
-    if (step <= STEP_EXPLAIN)
-        return step < STEP_PREDICT ? (enum lesson_step)step : STEP_WATCH;
-    return step < STEP_REVIEW ? (enum lesson_step)step : STEP_WORK;
+    if (flow_open_question(model) || step < STEP_PREDICT)
+        return STEP_PREDICT;
+    return step <= STEP_EXPLAIN ? STEP_WATCH : step == STEP_VARY ? STEP_VARY : STEP_WORK;
 }
 
-/* The acts that a meeting left out are an attempt of one person; the meeting's stays as it is.
- * False: there are none. */
+/* The acts that a meeting left out become a new attempt of one person. Returns false if there are
+ * none. */
 static bool begin_homework(struct model *model, const struct saved_attempt *fresh)
 {
     struct flow *flow = flow_of(model);
     uint32_t played = flow_acts_guessed(model), act = 0;
     while (act < flow_acts(model) && played >> act & 1)
         act++;
-    if (meeting_of(model)->on || !flow->attempt.meeting_ms || flow->attempt.step > STEP_EXPLAIN ||
+    if (flow->group || !flow->attempt.meeting_ms || flow->attempt.step > STEP_EXPLAIN ||
         act == flow_acts(model) || flow_acts(model) == 1)
         return false;
-    *flow = (struct flow){.lesson = flow->lesson,
-                          .people = 1,
-                          .act = act,
-                          .played = played,
-                          .fault_ns = TIME_NEVER,
-                          .attempt = *fresh};
-    flow_hide(model);
-    flow_step(model, STEP_PREDICT);
+    flow_begin(model, flow_lesson_index(model), FLOW_LESSON);
+    flow->act = act;
+    flow->played = played;
+    flow->attempt = *fresh;
+    flow->resumed = STEP_PREDICT;
     return true;
 }
 
-void save_begin(struct model *model)
+enum lesson_step save_begin(struct model *model)
 {
     struct flow *flow = flow_of(model);
     struct standing standing;
-    memset(&flow->attempt, 0, sizeof flow->attempt);
     snprintf(flow->attempt.lesson, sizeof flow->attempt.lesson, "%s", flow->lesson->id);
     flow->attempt.started_ms = wall_ms(model);
     flow->attempt.seed = model->look.seed;
     const struct saved_attempt fresh = flow->attempt;
-    if (meeting_of(model)->on) {
-        if (!save_meeting_attempt(model)) {
-            save_step(model);
-            return;
-        }
+    if (flow->group) {
+        if (!flow->group->find_attempt || !flow->group->find_attempt(model))
+            return STEP_PREDICT;
     } else if (find_standing(model, flow->lesson->id, &standing) && standing.under_way &&
                !is_of_meeting(model, &standing)) {
         flow->attempt = standing.attempt;
     } else {
-        return;
+        return STEP_PREDICT;
     }
+    flow->resumed = flow->attempt.step < STEP_WORK ? flow->attempt.step : STEP_WORK;
     read_lines(flow);
     read_guesses(model);
-    if (!begin_homework(model, &fresh))
-        flow_resume(model, step_of(model));
+    return begin_homework(model, &fresh) ? STEP_PREDICT : step_to_resume(model);
 }
 
 /* --- what is said in it ----------------------------------------------------------------------- */
@@ -316,9 +293,9 @@ void save_guess(struct model *model, uint32_t person)
                                .person = person,
                                .number = guess->number,
                                .seed = model->look.seed};
-    if (!model->progress)
-        return;
     save_step(model);
+    if (!model->progress || !is_attempt(model))
+        return;
     kept.locked_ms = wall_ms(model);
     snprintf(kept.lesson, sizeof kept.lesson, "%s", flow->attempt.lesson);
     snprintf(kept.question, sizeof kept.question, "%s", flow_question(model)->name);
@@ -348,14 +325,14 @@ void save_counted(struct model *model)
     save_trouble(model);
 }
 
-void save_saw(struct model *model)
+void save_reflection(struct model *model, const char *words)
 {
     struct saved_sentence sentence = {.started_ms = flow_of(model)->attempt.started_ms};
     /* What was seen at a meeting stays what was seen there. */
-    if (!model->progress || !flow_of(model)->saw[0] || flow_of(model)->attempt.meeting_ms)
+    if (!model->progress || !words[0] || flow_of(model)->attempt.meeting_ms)
         return;
     snprintf(sentence.lesson, sizeof sentence.lesson, "%s", flow_of(model)->attempt.lesson);
-    snprintf(sentence.words, sizeof sentence.words, "%s", flow_of(model)->saw);
+    snprintf(sentence.words, sizeof sentence.words, "%s", words);
     progress_sentence(model->progress, &sentence, wall_ms(model));
     save_trouble(model);
 }
@@ -366,6 +343,10 @@ void save_done(struct model *model)
     const struct saved_attempt *attempt = &flow_of(model)->attempt;
     struct standing standing;
     uint64_t now_ms = wall_ms(model);
+    if (!is_attempt(model))
+        return;
+    flow_of(model)->completed = true;
+    model->home.done[flow_lesson_index(model)] = true;
     if (!model->progress)
         return;
     progress_standing(model->progress, attempt->lesson, &standing);

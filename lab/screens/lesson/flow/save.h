@@ -14,12 +14,13 @@ void save_open(struct model *model, struct progress *progress, uint64_t (*wall_m
 
 void save_trouble(struct model *model); /* says what is wrong with the file, once */
 void save_home(struct model *model);    /* done, under way, due */
-void save_begin(struct model *model);   /* a lesson was opened: one that is under way goes on */
-void save_step(struct model *model);    /* a step or a change further */
+/* Begins an attempt or restores the unfinished one, and returns the step to enter. */
+enum lesson_step save_begin(struct model *model);
+void save_step(struct model *model); /* a step or a change further */
 void save_guess(struct model *model,
                 uint32_t person); /* of the question that is asked, locked now */
 void save_counted(struct model *model);
-void save_saw(struct model *model);
+void save_reflection(struct model *model, const char *words); /* Only --plain asks for one. */
 void save_done(struct model *model);
 
 #endif

@@ -1,105 +1,89 @@
-/* The number that runs towards the guesses: by default the metric that answers the question. */
-#include <stdlib.h>
+/* The large number that runs towards the guesses. By default it is the answer's metric. */
 #include <string.h>
 
-#include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/pictures/picture.h"
+#include "lab/screens/lesson/flow/flow.h"
 
-static const char *metric_of(const struct question *question)
+static const char *without_variant(const char *metric)
 {
-    const char *colon = strchr(question->answer, ':');
-    return colon ? colon + 1 : question->answer;
+    const char *colon = strchr(metric, ':');
+    return colon ? colon + 1 : metric;
 }
 
-static bool is_of(const char *metric, const char *what)
+static bool metric_is(const char *metric, const char *name)
 {
-    const char *point = strchr(metric, '.');
-    return point && strcmp(point + 1, what) == 0;
+    const char *dot = strchr(metric, '.');
+    return dot && strcmp(dot + 1, name) == 0;
 }
 
-/* Writes that got an OK: at risk until the fault, gone after it. */
-static void count_writes(struct stage *stage, unsigned side, struct tally *tally)
+static bool measures_harm(const char *metric)
 {
-    struct writes all = stage_writes(stage, side);
-    bool gone = all.gone > 0;
-    tally->number = gone ? all.gone : all.risk;
-    tally->fill = gone ? FILL_GONE : FILL_WAITS;
-    tally->words = gone ? tr(stage->model->language, "gone", "사라짐")
-                        : tr(stage->model->language, "at risk", "위험");
-    tally->known = !all.hidden;
+    static const char *const harms[] = {"lost", "refused", "timed_out", "fail",
+                                        "dark", "twice",   "missed"};
+    for (size_t i = 0; i < sizeof harms / sizeof *harms; i++)
+        if (strstr(metric, harms[i]))
+            return true;
+    return false;
 }
 
-/* Of the world as a whole there is no part: the lesson reads it as its text does. */
-static bool figure_read(const struct stage *stage, unsigned side, const char *answer,
-                        struct value *value)
+/* Acknowledged writes are at risk until the fault, and lost after it. */
+static struct tally count_writes(struct stage *stage, unsigned side, bool is_final)
 {
-    const char *colon = strchr(answer, ':'), *metric = colon ? colon + 1 : answer;
+    enum language language = stage->model->language;
+    struct writes writes = stage_writes(stage, side);
+    bool lost = writes.gone > 0 || is_final;
+    int64_t number = lost ? writes.gone : writes.risk;
+    const char *unit = word_counted(language, stage->unit, number);
+    return (struct tally){.known = !writes.hidden,
+                          .number = number,
+                          .words = stage_print(stage,
+                                               lost ? tr(language, "%s lost", "%s 유실")
+                                                    : tr(language, "%s at risk", "%s 유실 위험"),
+                                               unit),
+                          .style = number == 0 ? STYLE_GOOD
+                                   : lost      ? STYLE_BAD
+                                               : STYLE_WARN,
+                          .provisional = !lost};
+}
+
+static struct tally count_metric(struct stage *stage, unsigned side,
+                                 const struct question *question)
+{
+    const char *metric = without_variant(question->answer);
     const struct figure *figure = look_figure(stage->looks[side], metric);
-    if (!figure)
-        return flow_figure(stage->model, answer, value);
-    *value = figure->value;
-    return figure->known && !figure->hidden;
-}
-
-/* Nothing left is a loss; keys that only a memory holds are at risk. */
-static enum fill fill_of_keys(const struct stage *stage, unsigned side, int64_t keys)
-{
-    struct writes all = writes_of_all(stage->looks[side]);
-    return keys == 0 && all.acked > 0 ? FILL_GONE : all.risk >= all.safe ? FILL_WAITS : FILL_SAFE;
-}
-
-static void count_metric(struct stage *stage, unsigned side, const struct question *question,
-                         struct tally *tally)
-{
-    const char *metric = metric_of(question);
-    bool failed = is_of(metric, "refused") || is_of(metric, "timed_out");
-    bool keys = is_of(metric, "keys"), answered = is_of(metric, "throughput");
-    struct value value;
+    struct value value = figure ? figure->value : (struct value){0};
     int64_t scale;
-    if (!question->answer[0] || !figure_read(stage, side, question->answer, &value))
-        return;
-    lesson_unit(question, &scale); /* a time is guessed in ms, and kept in ns */
-    tally->known = true;
-    tally->number = value.number / scale;
-    tally->fill = (failed && value.number) || (answered && !value.number) ? FILL_GONE
-                  : keys     ? fill_of_keys(stage, side, value.number)
-                  : answered ? FILL_SAFE
-                             : FILL_MOVES;
-    tally->words = failed     ? tr(stage->model->language, "failed", "실패")
-                   : answered ? tr(stage->model->language, "get an OK each second", "매초 OK 받음")
-                   : !keys    ? ""
-                   : stage->before[side] ? tr(stage->model->language, "left", "남음")
-                                         : tr(stage->model->language, "there now", "있음");
+    bool known = figure ? figure->known && !figure->hidden
+                        : metric[0] && strncmp(metric, "spof.", 5) != 0 &&
+                              stage_figure(stage, question->answer, &value);
+    lesson_unit(question, &scale);
+    if (value.unit == UNIT_RATE)
+        scale = (int64_t)RATE_ONE;
+    /* This rounds as lesson_count() does, so that the number ends exactly at the answer. */
+    int64_t number = (value.number + (value.number / scale < 100 ? scale / 2 : 0)) / scale;
+    bool harmful = measures_harm(metric);
+    return (struct tally){.known = known,
+                          .number = number,
+                          .words = "",
+                          .style = harmful && number ? STYLE_BAD : STYLE_FLOW};
 }
 
-bool tally_is_final(const struct stage *stage, uint32_t question)
+struct tally flow_tally(struct stage *stage, uint32_t index)
 {
-    const struct flow *flow = flow_of(stage->model);
-    return flow->counted_known[question] &&
-           (flow->step != STEP_WATCH || (flow->script.done && !flow->watched_with[0]));
-}
-
-void tally_take(struct stage *stage, unsigned side, struct tally *tally)
-{
-    const struct picture *picture = stage->picture;
-    const struct asked *asked = &stage->asks[side];
-    const struct question *question = asked->question ? asked->question : stage->now.question;
-    *tally = (struct tally){.words = ""};
-    if (!question || stage->open)
-        return;
-    if (!picture->count || !picture->count(stage, side, tally)) {
-        /* A case that nobody asked about is counted like the other one. */
-        const struct question *counted = question->answer[0] ? question : stage->now.question;
-        const char *metric = metric_of(counted);
-        if (is_of(metric, "acked_lost") || is_of(metric, "unreachable"))
-            count_writes(stage, side, tally);
-        else
-            count_metric(stage, side, counted, tally);
-    }
-    /* What was counted stays while the clock goes on behind the end. */
-    if (asked->question && asked->question->form == QUESTION_NUMBER &&
-        tally_is_final(stage, asked->at)) {
-        tally->known = true;
-        tally->number = flow_of(stage->model)->counted[asked->at].number;
-    }
+    const struct question *question = flow_question_at(stage->model, index);
+    unsigned side = flow_side(stage, question);
+    struct tally tally = {.words = ""};
+    if (stage->open)
+        return tally;
+    /* A choice about the second case is counted like the number that was asked of the first. */
+    const struct question *counted =
+        question->answer[0] || stage->sides == 1 ? question : stage->now.question;
+    const char *metric = without_variant(counted->answer);
+    if (!stage->picture->count || !stage->picture->count(stage, side, &tally))
+        tally = metric_is(metric, "acked_lost") || metric_is(metric, "unreachable")
+                    ? count_writes(stage, side, flow_at_result(stage->model))
+                    : count_metric(stage, side, counted);
+    tally.style = tally.style ? tally.style : STYLE_FLOW;
+    tally.words = tally.words ? tally.words : "";
+    return tally;
 }

@@ -1,5 +1,6 @@
 /* The second round of a question: offered where the guesses differ, after a minute of arguing. */
 #include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/steps/screen.h"
 
 #include <stdlib.h>
 

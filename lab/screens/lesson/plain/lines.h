@@ -1,13 +1,29 @@
-/* What the files share that tell a lesson as lines. */
+/* What the files share that play a lesson in --plain. */
 #ifndef LAB_SCREENS_LESSON_PLAIN_LINES_H
 #define LAB_SCREENS_LESSON_PLAIN_LINES_H
 
 #include "lab/app/plain/plain_say.h"
 
+/* --- Printing (print.c) ----------------------------------------------------------------------- */
+
 void plain_prose(const struct model *model, const char *words);
-void plain_question(const struct model *model, const struct question *question);
-void plain_blocks(const struct model *model, enum lesson_step step);
-bool plain_answers(struct model *model, const char *line, bool letters); /* see struct guide */
+void plain_heading(const struct model *model, enum lesson_step step);
+void plain_blocks(const struct model *model, enum lesson_step step); /* The act's text of a step. */
+void plain_news(const struct model *model);
+void plain_question(const struct model *model); /* The current one, with its choices. */
+void plain_verdict(const struct model *model, uint32_t question);
+bool plain_is_hint(const char *line);
+
+/* --- Commands (try.c) ------------------------------------------------------------------------- */
+
+/* Lets --plain lead the open lesson: it may be changed by commands before the guess. */
+void plain_take_over(struct model *model);
+/* For struct screen: the commands of the current step, which digits run. */
+unsigned plain_panel(const struct model *model, struct panel_row rows[PANEL_MAX]);
+enum plain_way plain_try(struct model *model);
+
+/* Plays Fix, which has been entered already. PLAIN_LINE leads on to At work (fix.c). */
+enum plain_way plain_fix(struct model *model);
 
 /* The learner's own settings (lines_ours.c): offers them after an explanation; true: the line was
  * one with such settings, and was counted. */

@@ -1,7 +1,8 @@
-/* What a lesson's prose speaks of: figures of the run, one lost write's life. */
+/* Keeps the measurements that a lesson's text refers to, as they were at the end of the run. */
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/twins.h"
+#include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/run.h"
 #include "lab/output/report/life.h"
 
@@ -17,17 +18,12 @@ static bool read_now(const struct model *model, const char *name, struct value *
     return session_figure(model->session, twins_figure_name(model, name, words), value);
 }
 
-bool flow_figure_now(const struct model *model, const char *name, struct value *value)
-{
-    return !session_hidden(model->session, name) && read_now(model, name, value);
-}
-
 bool flow_figure(const struct model *model, const char *name, struct value *value)
 {
     const struct ended *ended = ended_of(model);
     if (session_hidden(model->session, name))
         return false;
-    if (!flow_of(model)->ended || model->screen == PLACE_VARY)
+    if (!flow_of(model)->ended || flow_of(model)->step == STEP_VARY)
         return read_now(model, name, value);
     for (uint32_t i = 0; i < ended->named_count; i++) {
         if (strcmp(ended->named[i].name, name) == 0) {
@@ -42,13 +38,15 @@ bool flow_figure(const struct model *model, const char *name, struct value *valu
 static void take_named(struct model *model, const char *words)
 {
     struct ended *ended = ended_of(model);
-    while ((words = strchr(words, '{')) != NULL && ended->named_count < NAMED_MAX) {
+    while (words && (words = strchr(words, '{')) != NULL && ended->named_count < NAMED_MAX) {
         struct named_figure *named = &ended->named[ended->named_count];
         size_t length = strcspn(++words, "}");
         if (length == 0 || length >= sizeof named->name)
             continue;
         snprintf(named->name, sizeof named->name, "%.*s", (int)length, words);
-        if (!look_figure(&ended->look, named->name) && read_now(model, named->name, &named->value))
+        struct value known;
+        if (!flow_figure(model, named->name, &known) && !look_figure(&ended->look, named->name) &&
+            read_now(model, named->name, &named->value))
             ended->named_count++;
     }
 }
@@ -149,19 +147,25 @@ void flow_take_end(struct model *model)
     struct world *world = session_variant(model->session, 0)->world;
     look_take(&ended->look, world, NULL, NULL);
     model->life_write = first_lost(world, &ledger);
-    for (uint32_t i = 0; i < flow_text(model)->question_count && i < QUESTIONS_MAX; i++)
-        ended->wholes[i] = whole_of(model, &flow_text(model)->questions[i]);
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        ended->wholes[i] = whole_of(model, flow_question_at(model, i));
+    enum lesson_step step = flow_of(model)->mode == FLOW_REVIEW ? STEP_REVIEW : STEP_EXPLAIN;
     ended->named_count = 0;
     for (int language = 0; language < LANGUAGES; language++) {
         const struct lesson_text *text = &flow_of(model)->lesson->text[language];
-        for (uint32_t i = 0; i < text->block_count[STEP_EXPLAIN]; i++)
-            if (text->blocks[STEP_EXPLAIN][i].words)
-                take_named(model, text->blocks[STEP_EXPLAIN][i].words);
+        for (uint32_t i = 0; i < text->block_count[step]; i++)
+            if (flow_shows(model, step, &text->blocks[step][i]))
+                take_named(model, text->blocks[step][i].words);
+        for (uint32_t i = 0; i < text->annotation_count; i++) {
+            const struct annotation *annotation = &text->annotations[i];
+            if (annotation->kind != ANNOTATION_RESULT)
+                continue;
+            take_named(model, annotation->text);
+            take_named(model, annotation->detail);
+        }
+        for (uint32_t i = 0; i < flow_question_count(model); i++)
+            for (uint32_t k = 0; k < flow_question_at(model, i)->belief_count; k++)
+                take_named(model, flow_question_at(model, i)->beliefs[k].words);
     }
     take_life(model, ledger.lost_at_ns);
-}
-
-const char *metric_words(const struct model *model, const char *name)
-{
-    return metric_words_in(model, &ended_of(model)->look, name);
 }

@@ -1,0 +1,309 @@
+/* The questions of a lesson: what they hide, and how guesses are read, submitted and judged. */
+#include "lab/screens/lesson/flow/flow.h"
+
+#include <string.h>
+
+#include "lab/course/lesson/annotations.h"
+#include "lab/course/lesson/run.h"
+#include "lab/screens/lesson/flow/save.h"
+
+#define PREVIEW_WITHOUT_EVENT_NS (10 * SECOND_NS)
+
+uint32_t flow_question_count(const struct model *model)
+{
+    uint32_t count = flow_of(model)->mode == FLOW_REVIEW ? 1 : flow_text(model)->question_count;
+    return count < QUESTIONS_MAX ? count : QUESTIONS_MAX;
+}
+
+const struct question *flow_question_at(const struct model *model, uint32_t index)
+{
+    const struct flow *flow = flow_of(model);
+    return flow->mode == FLOW_REVIEW ? &flow_text(model)->reviews[flow->review.index]
+                                     : &flow_text(model)->questions[index];
+}
+
+const struct question *flow_question(const struct model *model)
+{
+    uint32_t index = flow_of(model)->question;
+    return flow_active(model) && index < flow_question_count(model) ? flow_question_at(model, index)
+                                                                    : NULL;
+}
+
+bool flow_asks(const struct model *model, uint32_t index)
+{
+    return flow_of(model)->mode == FLOW_REVIEW ||
+           flow_question_at(model, index)->part == flow_of(model)->act;
+}
+
+uint32_t flow_first_question(const struct model *model)
+{
+    uint32_t index = 0;
+    while (index + 1 < flow_question_count(model) && !flow_asks(model, index))
+        index++;
+    return index;
+}
+
+static uint32_t first_open_question(const struct model *model)
+{
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        if (!flow_of(model)->locked[i] && flow_asks(model, i))
+            return i;
+    return QUESTIONS_MAX;
+}
+
+bool flow_open_question(const struct model *model)
+{
+    return flow_active(model) && first_open_question(model) != QUESTIONS_MAX;
+}
+
+/* --- Hiding the answer ------------------------------------------------------------------------ */
+
+/* A later act that plays the same script would have its answer shown by this one. */
+static bool shares_this_run(const struct model *model, const struct question *question)
+{
+    const struct lesson_text *text = flow_text(model);
+    const struct block *now = lesson_script_fence(text, STEP_PREDICT, flow_of(model)->act);
+    const struct block *later = lesson_script_fence(text, STEP_PREDICT, question->part);
+    return question->part > flow_of(model)->act && now && later &&
+           strcmp(now->words, later->words) == 0;
+}
+
+/* A review has no `hides=` of its own, so its system does not run before the guess. */
+static uint64_t preview_end(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    uint64_t end_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        if (flow_asks(model, i) && flow->schedule.question_ns[i] < end_ns)
+            end_ns = flow->schedule.question_ns[i];
+    for (uint32_t i = 0; i < flow->schedule.count; i++) {
+        uint64_t time_ns = flow->schedule.events[i].time_ns;
+        const char *label =
+            lesson_event_label(flow_text(model), STEP_WATCH, flow_part(model, STEP_WATCH), time_ns);
+        if (time_ns < end_ns && (!label || label[0]))
+            end_ns = time_ns;
+    }
+    if (flow->mode == FLOW_REVIEW || end_ns == 0)
+        return 0;
+    return (end_ns == TIME_NEVER ? PREVIEW_WITHOUT_EVENT_NS : end_ns) - 1;
+}
+
+void flow_hide(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    uint64_t halt_ns = TIME_NEVER;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        const struct question *question = flow_question_at(model, i);
+        if (flow->locked[i] || (!flow_asks(model, i) && !shares_this_run(model, question)))
+            continue;
+        for (unsigned h = 0; question->hides[h]; h++)
+            flow->hidden[count++] = question->hides[h];
+        uint64_t fault_ns = session_first(model->session, &question->fault);
+        if (flow_asks(model, i) && fault_ns != TIME_NEVER && fault_ns && fault_ns - 1 < halt_ns)
+            halt_ns = fault_ns - 1;
+    }
+    flow->hidden[count] = NULL;
+    session_hide(model->session, count ? flow->hidden : NULL);
+    model->drive.halt_ns = flow->step == STEP_PREDICT ? preview_end(model) : halt_ns;
+}
+
+/* --- Guessing --------------------------------------------------------------------------------- */
+
+void flow_ask(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    flow->question =
+        flow_open_question(model) ? first_open_question(model) : flow_first_question(model);
+    flow->hints_shown = flow->mark = flow->person = 0;
+    while (flow->person + 1 < flow->people && flow->guesses[flow->question][flow->person].locked)
+        flow->person++;
+    model->scroll = 0;
+    model->redraw = true;
+    if (model->screen->open)
+        model->screen->open(model, 0);
+}
+
+unsigned flow_marks(const struct model *model, uint32_t index, const char *names[LESSON_MARKS])
+{
+    return lesson_marks(flow_question_at(model, index), model_world(model), names);
+}
+
+bool flow_guess_read(const struct model *model, uint32_t index, const char *words, int64_t *number)
+{
+    const struct question *question = flow_question_at(model, index);
+    const char *names[LESSON_MARKS];
+    if (question->form != QUESTION_MAP)
+        return lesson_guess_read(question, words, number);
+    return lesson_marks_read(words, names, flow_marks(model, index, names), number) && *number;
+}
+
+void flow_value_add(struct text *to, const struct model *model, uint32_t index, int64_t number)
+{
+    const struct question *question = flow_question_at(model, index);
+    const char *names[LESSON_MARKS];
+    if (question->form == QUESTION_NUMBER)
+        word_amount(to, model->language, number, question->unit);
+    else if (question->form == QUESTION_MAP)
+        lesson_marks_add(to, names, flow_marks(model, index, names), number);
+    else if (number >= 0 && number < LESSON_CHOICES && question->choices[number])
+        text_add(to, question->choices[number]);
+}
+
+bool flow_guess_words(const struct model *model, uint32_t index, const char *words, struct text *to)
+{
+    int64_t number;
+    if (!flow_guess_read(model, index, words, &number))
+        return false;
+    flow_value_add(to, model, index, number);
+    return true;
+}
+
+/* It gives no example, because any number may be the answer to some question. */
+const char *flow_guess_format(const struct model *model, const struct question *question)
+{
+    enum language language = model->language;
+    int64_t scale;
+    if (question->form == QUESTION_CHOICE)
+        return tr(language, "Type the letter of an answer.", "답의 글자 하나를 입력하세요.");
+    if (question->form == QUESTION_MAP)
+        return tr(language, "Type numbers or names, separated by commas.",
+                  "번호나 이름을 쉼표로 구분해 입력하세요.");
+    switch (lesson_unit(question, &scale)) {
+    case UNIT_DURATION:
+        return strcmp(question->unit, "s") == 0
+                   ? tr(language, "Type a number of seconds.", "몇 초인지 숫자로 입력하세요.")
+                   : tr(language, "Type a number, optionally with ms, s or min.",
+                        "숫자를 입력하세요. ms, 초, 분을 붙여도 됩니다.");
+    case UNIT_SIZE:
+        return tr(language, "Type a number, optionally with KB, MB or GB.",
+                  "숫자를 입력하세요. KB, MB, GB를 붙여도 됩니다.");
+    case UNIT_PERCENT:
+        return tr(language, "Type a percentage.", "몇 %인지 숫자로 입력하세요.");
+    default:
+        return tr(language, "Type a number.", "숫자를 입력하세요.");
+    }
+}
+
+bool flow_lock_guess(struct model *model, uint32_t person)
+{
+    struct flow *flow = flow_of(model);
+    struct guess *guess = &flow->guesses[flow->question][person];
+    if (!flow_guess_read(model, flow->question, guess->field.text, &guess->number)) {
+        model_tell(model, "%s %s",
+                   tr(model->language, "That is not a valid guess.", "예측으로 읽을 수 없습니다."),
+                   flow_guess_format(model, flow_question(model)));
+        return false;
+    }
+    model->message[0] = 0;
+    guess->locked = true;
+    save_guess(model, person);
+    return true;
+}
+
+void flow_submit(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    flow->locked[flow->question] = true;
+    flow_hide(model);
+    if (flow_open_question(model))
+        flow_ask(model);
+    else if (flow->mode == FLOW_REVIEW)
+        flow_step_after_run(model, STEP_WATCH);
+    else
+        flow_step(model, STEP_WATCH);
+}
+
+const char *person_name(const struct model *model, uint32_t person)
+{
+    static const struct words letters[PEOPLE_MAX] = {
+        {{"A", "가"}}, {{"B", "나"}}, {{"C", "다"}}, {{"D", "라"}}};
+    const char *name = flow_of(model)->names[person];
+    return name[0] ? name : letters[person].in[model->language];
+}
+
+/* A question without hints of its own shares those after the next question of its part. */
+const char *flow_question_hint(const struct model *model, uint32_t nth)
+{
+    const struct flow *flow = flow_of(model);
+    bool is_review = flow->mode == FLOW_REVIEW;
+    enum lesson_step step = is_review ? STEP_REVIEW : STEP_PREDICT;
+    const struct block *block = flow_block(model, step, BLOCK_QUESTION, NULL);
+    while (block && !is_review && block->index != flow->question)
+        block = flow_block(model, step, BLOCK_QUESTION, block);
+    block = block ? flow_block(model, step, BLOCK_HINT, block) : NULL;
+    for (; block && nth > 0; nth--)
+        block = flow_block(model, step, BLOCK_HINT, block) == block + 1 ? block + 1 : NULL;
+    return block ? block->words : NULL;
+}
+
+/* --- Judging ---------------------------------------------------------------------------------- */
+
+enum verdict flow_judge(const struct model *model, uint32_t index, int64_t number)
+{
+    const struct question *question = flow_question_at(model, index);
+    const struct value *answer = &flow_of(model)->counted[index];
+    if (!flow_of(model)->counted_known[index])
+        return VERDICT_NONE;
+    if (lesson_right(question, answer, number))
+        return VERDICT_RIGHT;
+    if (question->form != QUESTION_NUMBER)
+        return VERDICT_WRONG;
+    return number < answer->number ? VERDICT_LOW : VERDICT_HIGH;
+}
+
+const char *flow_verdict_name(enum verdict verdict, enum language language)
+{
+    static const struct words names[] = {[VERDICT_NONE] = {{"", ""}},
+                                         [VERDICT_RIGHT] = {{"Right", "정답"}},
+                                         [VERDICT_LOW] = {{"Too low", "너무 낮음"}},
+                                         [VERDICT_HIGH] = {{"Too high", "너무 높음"}},
+                                         [VERDICT_WRONG] = {{"Not quite", "아쉽네요"}}};
+    return names[verdict].in[language];
+}
+
+/* A `miss` of a map applies to whoever marked its component, or with `-` to whoever did not. */
+static bool miss_applies(const struct model *model, uint32_t index, int64_t number,
+                         const struct belief *miss)
+{
+    const char *names[LESSON_MARKS];
+    int64_t bits = 0;
+    if (!miss->mark)
+        return number >= miss->from && number <= miss->to;
+    bool unmarked = miss->mark[0] == '-';
+    lesson_marks_read(miss->mark + unmarked, names, flow_marks(model, index, names), &bits);
+    return bits && (number & bits) == (unmarked ? 0 : bits);
+}
+
+const char *flow_miss(const struct model *model, uint32_t index, int64_t number)
+{
+    const struct question *question = flow_question_at(model, index);
+    if (flow_judge(model, index, number) == VERDICT_RIGHT)
+        return NULL;
+    for (uint32_t i = 0; i < question->belief_count; i++)
+        if (miss_applies(model, index, number, &question->beliefs[i]))
+            return question->beliefs[i].words;
+    return NULL;
+}
+
+uint64_t flow_apart(const struct model *model, uint32_t index, int64_t number)
+{
+    int64_t answer = flow_of(model)->counted[index].number;
+    if (flow_question_at(model, index)->form == QUESTION_MAP)
+        return (uint64_t)__builtin_popcountll((uint64_t)(number ^ answer));
+    return number > answer ? (uint64_t)number - (uint64_t)answer
+                           : (uint64_t)answer - (uint64_t)number;
+}
+
+uint32_t flow_score(const struct model *model, uint32_t *guessed)
+{
+    uint32_t right = 0;
+    *guessed = 0;
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        const struct guess *guess = &flow_of(model)->guesses[i][0];
+        enum verdict verdict = guess->locked ? flow_judge(model, i, guess->number) : VERDICT_NONE;
+        *guessed += verdict != VERDICT_NONE;
+        right += verdict == VERDICT_RIGHT;
+    }
+    return right;
+}

@@ -1,0 +1,83 @@
+/* Chooses the question of a review, and stores its outcome. */
+#include "lab/screens/lesson/flow/review.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/home.h"
+#include "lab/screens/lesson/flow/flow.h"
+
+#define SEED_COUNT 100000u
+#define FIRST_SEED 1001u /* Lessons use the seeds below it. */
+#define DAY_MS     UINT64_C(86400000)
+
+static uint64_t wall_ms(const struct model *model)
+{
+    return model->wall_ms ? model->wall_ms() : 0;
+}
+
+bool review_open(struct model *model, uint32_t lesson_index)
+{
+    const struct lesson *lesson = home_open(model, lesson_index);
+    struct flow *flow = flow_of(model);
+    struct standing standing;
+    uint32_t count = lesson ? lesson->text[LANGUAGE_EN].review_count : 0;
+    if (lesson && count == 0)
+        model_tell(model, "%s",
+                   tr(model->language, "This lesson has no review questions.",
+                      "이 강의에는 복습 질문이 없습니다."));
+    if (count == 0 || !flow_begin(model, lesson_index, FLOW_REVIEW))
+        return false;
+    if (progress_standing(model->progress, lesson->id, &standing))
+        flow->review.index = standing.reviews % count;
+    flow->review.seed = FIRST_SEED + wall_ms(model) / 1000 % SEED_COUNT;
+    flow_step(model, STEP_PREDICT);
+    if (!flow->scene_open)
+        flow_leave(model);
+    return flow_active(model);
+}
+
+/* Replaces the script's `seed` line, or puts one before it. */
+static char *with_seed(const char *script, uint64_t seed)
+{
+    size_t bytes = strlen(script) + 32;
+    struct text result = {malloc(bytes), bytes, 0, false};
+    const char *line = script;
+    if (!result.at)
+        return NULL;
+    while (*line && strncmp(line, "seed ", 5) != 0)
+        line += strcspn(line, "\n") + (line[strcspn(line, "\n")] == '\n');
+    if (*line)
+        text_printf(&result, "%.*sseed %" PRIu64 "%s", (int)(line - script), script, seed,
+                    line + strcspn(line, "\n"));
+    else
+        text_printf(&result, "seed %" PRIu64 "\n%s", seed, script);
+    return result.at;
+}
+
+char *review_script(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    uint32_t part = flow_part(model, STEP_REVIEW);
+    uint32_t picks = lesson_script_picks(flow->lesson, STEP_REVIEW, part);
+    char *picked =
+        lesson_script(flow->lesson, STEP_REVIEW, part, (uint32_t)(flow->review.seed % picks));
+    char *script = picked ? with_seed(picked, flow->review.seed) : NULL;
+    free(picked);
+    return script;
+}
+
+void review_record(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    struct standing standing;
+    uint64_t now_ms = wall_ms(model);
+    uint32_t guessed;
+    if (flow->review.saved)
+        return;
+    flow->review.saved = true;
+    progress_review(model->progress, flow->lesson->id, flow_score(model, &guessed) > 0, now_ms);
+    if (progress_standing(model->progress, flow->lesson->id, &standing) &&
+        standing.review_due_ms > now_ms)
+        flow->review.days = (uint32_t)((standing.review_due_ms - now_ms + DAY_MS - 1) / DAY_MS);
+}

@@ -1,0 +1,172 @@
+/* Follows a lesson's script to its end on behalf of the clock, for Watch and for Fix. */
+#include "lab/screens/lesson/flow/run.h"
+
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/singles.h"
+#include "lab/app/slow.h"
+#include "lab/app/twins.h"
+#include "lab/course/lesson/run.h"
+
+/* A script without `run` ends so long after its fault, and Fix waits so long for losses. */
+#define GRACE_NS (10 * SECOND_NS)
+
+void flow_rewind(struct model *model)
+{
+    flow_of(model)->script.running = false;
+    drive_play(model, false);
+    twins_undo(model);
+    model->message[0] = 0;
+    if (session_tip(model->session) > 0 || session_touched(model->session) != TIME_NEVER)
+        drive_begin(model, 0);
+}
+
+void flow_run_start(struct model *model, const struct run_hooks *hooks)
+{
+    struct flow *flow = flow_of(model);
+    uint64_t fault_ns = flow->fault_ns == TIME_NEVER ? 0 : flow->fault_ns, end_ns = TIME_NEVER;
+    if (session_state(model->session) == SESSION_WAITING)
+        end_ns =
+            flow->mode == FLOW_REVIEW ? session_usual_end(model->session) : fault_ns + GRACE_NS;
+    flow->script = (struct script){.hooks = hooks,
+                                   .fault_ns = fault_ns,
+                                   .end_ns = end_ns,
+                                   .fault_pending = flow->fault[0] != 0,
+                                   .running = true};
+}
+
+void flow_finish(struct model *model)
+{
+    if (flow_of(model)->script.running)
+        drive_rush(model, TIME_NEVER);
+}
+
+bool flow_pace(struct model *model, enum lesson_step step)
+{
+    const struct block *block = flow_block(model, step, BLOCK_PACE, NULL);
+    struct pace pace;
+    unsigned wrong_word;
+    if (!block || !pace_read(block->words, &pace, &wrong_word))
+        return false;
+    slow_pace(&model->drive, &pace, session_now(model->session));
+    return true;
+}
+
+bool flow_redo(struct model *model, const char *line, struct error *error)
+{
+    model->drive.typing = true;
+    bool done = lesson_apply(model->session, line, error);
+    model->drive.typing = false;
+    return done;
+}
+
+static bool has_unreachable_writes(struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
+        int row = metric_find(component_kind(world, id), "unreachable");
+        struct value value = {0};
+        if (row >= 0 && metric_read(world, id, (unsigned)row, &value) && value.number > 0)
+            return true;
+    }
+    return false;
+}
+
+bool flow_losses_unknown(const struct model *model)
+{
+    for (uint32_t i = 0; i < session_variants(model->session); i++)
+        if (has_unreachable_writes(session_variant(model->session, i)->world))
+            return true;
+    return false;
+}
+
+/* --- What the clock asks ---------------------------------------------------------------------- */
+
+/* The clock goes event by event only while the exact end of a run is still to be found. */
+enum guided_run run_state(const struct model *model)
+{
+    const struct script *script = &flow_of(model)->script;
+    if (!script->running)
+        return GUIDED_NOT;
+    return script->begun && !script->done ? GUIDED_BEGUN : GUIDED_AHEAD;
+}
+
+uint64_t run_due(const struct model *model)
+{
+    const struct script *script = &flow_of(model)->script;
+    if (!script->running)
+        return TIME_NEVER;
+    if (script->searches)
+        return session_now(model->session);
+    if (script->deadline_ns)
+        return script->deadline_ns;
+    return script->fault_pending || !script->begun ? script->fault_ns : script->end_ns;
+}
+
+void run_idle(struct model *model)
+{
+    struct script *script = &flow_of(model)->script;
+    if (script->running && !script->fault_pending)
+        script->end_ns = session_now(model->session);
+}
+
+static void inject_fault(struct model *model)
+{
+    struct error error = {0};
+    flow_of(model)->script.fault_pending = false;
+    if (!session_behind(model->session) && !flow_redo(model, flow_of(model)->fault, &error))
+        language_error(&TEXT(model->message), flow_text(model)->path, NULL, &error,
+                       model->language);
+}
+
+static bool still_waits_for_losses(struct model *model)
+{
+    struct script *script = &flow_of(model)->script;
+    uint64_t now_ns = session_now(model->session);
+    if (!script->hooks->waits_for_losses || !flow_losses_unknown(model))
+        return false;
+    if (script->deadline_ns == 0)
+        script->deadline_ns = now_ns + GRACE_NS;
+    if (now_ns < script->deadline_ns)
+        return true;
+    script->broken = true;
+    model_tell(model, "%s",
+               tr(model->language, "The service did not come back, so its losses are unknown.",
+                  "서비스가 복구되지 않아 유실 건수를 알 수 없습니다."));
+    return false;
+}
+
+static void end_run(struct model *model)
+{
+    struct script *script = &flow_of(model)->script;
+    script->running = script->searches = false;
+    script->done = true;
+    drive_play(model, false);
+    script->hooks->ended(model);
+}
+
+bool run_turn(struct model *model)
+{
+    struct script *script = &flow_of(model)->script;
+    if (!script->running)
+        return false;
+    uint64_t now_ns = session_now(model->session);
+    script->begun = script->begun || now_ns >= script->fault_ns;
+    if (script->fault_pending) {
+        if (script->begun)
+            inject_fault(model);
+        return script->begun;
+    }
+    bool at_end =
+        script->end_ns != TIME_NEVER
+            ? now_ns >= script->end_ns
+            : now_ns > script->fault_ns && session_state(model->session) == SESSION_WAITING;
+    if ((!at_end && !script->deadline_ns) || still_waits_for_losses(model))
+        return false;
+    /* If Esc stops the search, the next turn starts it again at the same instant. */
+    script->searches = script->hooks->needs_search && script->hooks->needs_search(model) &&
+                       singles_search(model, end_run);
+    if (!script->searches)
+        end_run(model);
+    return true;
+}

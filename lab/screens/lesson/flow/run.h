@@ -1,0 +1,13 @@
+/* The parts of run.c that only the flow itself uses. The members of struct guide describe them. */
+#ifndef LAB_SCREENS_LESSON_FLOW_RUN_H
+#define LAB_SCREENS_LESSON_FLOW_RUN_H
+
+#include "lab/app/guide.h"
+#include "lab/screens/lesson/flow/flow.h"
+
+enum guided_run run_state(const struct model *model);
+uint64_t run_due(const struct model *model);
+bool run_turn(struct model *model);
+void run_idle(struct model *model);
+
+#endif

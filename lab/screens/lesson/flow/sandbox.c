@@ -1,0 +1,116 @@
+/* Opens a lesson's system in the sandbox, and returns to the lesson. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/flow/flow.h"
+
+unsigned flow_suggestions(const struct flow *flow, enum language language, enum lesson_step step,
+                          struct panel_row rows[PANEL_MAX], unsigned count)
+{
+    const struct lesson_text *text = &flow->lesson->text[language];
+    uint32_t part = step == STEP_WATCH ? lesson_act_part(text, step, flow->act) : 0;
+    for (uint32_t i = 0; i < text->block_count[step] && count < PANEL_MAX; i++) {
+        const struct block *block = &text->blocks[step][i];
+        struct panel_row *row = &rows[count];
+        struct command command;
+        if (block->kind != BLOCK_COMMAND || block->part != part ||
+            !language_split(&command, block->words, 0, &(struct error){0}))
+            continue;
+        const char *comment = strstr(block->words, "# ");
+        const char *label = comment ? comment + 2 : word_verb(language, command_word(&command, 0));
+        *row = (struct panel_row){0};
+        language_join(&TEXT(row->line), &command);
+        text_add(&TEXT(row->words), label ? label : "");
+        count++;
+    }
+    return count;
+}
+
+/* Returns whether the components that a command names exist in the open system. */
+static bool applies_here(const struct model *model, const char *line)
+{
+    struct command command;
+    if (!language_split(&command, line, 0, &(struct error){0}))
+        return false;
+    for (unsigned i = 1; i < command.count; i++)
+        if (look_part(&model->look, command_word(&command, i)))
+            return true;
+    return false;
+}
+
+static unsigned suggestions(const struct model *model, struct panel_row rows[PANEL_MAX])
+{
+    const struct flow *flow = &lessons_of(model)->sandbox.flow;
+    unsigned count = flow_suggestions(flow, model->language, STEP_TRY, rows, 0), kept = 0;
+    count = flow_suggestions(flow, model->language, STEP_WATCH, rows, count);
+    for (unsigned i = 0; i < count; i++) {
+        bool is_new = applies_here(model, rows[i].line);
+        for (unsigned k = 0; k < kept; k++)
+            is_new = is_new && strcmp(rows[k].line, rows[i].line) != 0;
+        if (is_new)
+            rows[kept++] = rows[i];
+    }
+    return kept;
+}
+
+static void return_to_lesson(struct model *model)
+{
+    struct flow *flow = flow_of(model), *suspended = &lessons_of(model)->sandbox.flow;
+    enum lesson_step step = suspended->step;
+    *flow = *suspended;
+    flow->scene_open = false;
+    suspended->lesson = NULL;
+    model->guide = &lesson_guide;
+    if (step == STEP_WATCH || step == STEP_EXPLAIN)
+        flow_step_after_run(model, step);
+    else
+        flow_resume(model, step);
+}
+
+/* Keeps the system and its scheduled settings, such as the load, but no fault and no variant. */
+static void keep_healthy_system(char *script)
+{
+    char *end = script + lesson_script_built(script);
+    for (const char *line = end; *line;) {
+        size_t length = strcspn(line, "\n") + (line[strcspn(line, "\n")] == '\n');
+        const char *after_time = strncmp(line, "at ", 3) == 0 ? strchr(line + 3, ' ') : NULL;
+        if (after_time && strncmp(after_time, " set ", 5) == 0) {
+            memmove(end, line, length);
+            end += length;
+        }
+        line += length;
+    }
+    *end = 0;
+}
+
+void flow_to_sandbox(struct model *model)
+{
+    struct lessons_state *state = lessons_of(model);
+    const struct screen *world = screen_that_shows(model, SHOWS_WORLD);
+    char *script = flow_scene_script(model);
+    if (!script)
+        return;
+    keep_healthy_system(script);
+    state->sandbox.flow = state->flow;
+    memset(&state->flow, 0, sizeof state->flow);
+    model->guide = NULL;
+    bool opened =
+        model_open_script(model, state->sandbox.flow.lesson->world_path, script, strlen(script));
+    free(script);
+    if (!opened) {
+        return_to_lesson(model);
+        return;
+    }
+    state->sandbox.keys[0] = (struct action){
+        "Esc", ON_LINE, {"back to the lesson", "강의로 돌아가기"}, .call = return_to_lesson};
+    state->sandbox.keys[1] = (struct action){.also = world->keys};
+    state->sandbox.screen = *world;
+    state->sandbox.screen.keys = state->sandbox.keys;
+    if (suggestions(model, (struct panel_row[PANEL_MAX]){0}))
+        state->sandbox.screen.panel = suggestions;
+    model_show_first(model, &state->sandbox.screen);
+    model->asking = FIELD_NONE;
+    drive_play(model, true);
+}

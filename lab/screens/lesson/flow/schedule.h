@@ -1,0 +1,43 @@
+/* The events that a lesson's script schedules, and their default names. */
+#ifndef LAB_SCREENS_LESSON_FLOW_SCHEDULE_H
+#define LAB_SCREENS_LESSON_FLOW_SCHEDULE_H
+
+#include "lab/course/lesson/lesson.h"
+#include "lab/session/session.h"
+
+#define SCHEDULE_EVENTS    16
+#define SCHEDULE_QUESTIONS 8
+
+enum event_kind { EVENT_CHANGE, EVENT_FAULT, EVENT_RECOVERY };
+
+struct scheduled_event {
+    uint64_t time_ns;
+    uint64_t duration_ns; /* From `for 12s` or `after 2s`; 0 if the command has neither. */
+    char verb[24], target[NAME_BYTES];
+    char rest[64]; /* The words after the target. */
+};
+
+struct schedule {
+    struct scheduled_event events[SCHEDULE_EVENTS]; /* In order, and one for each instant. */
+    uint32_t count;
+    uint64_t planned_ns; /* The sum of the `run` lines, with a margin if one is `run until`. */
+    uint64_t question_ns[SCHEDULE_QUESTIONS]; /* Each question's fault, or TIME_NEVER. */
+};
+
+/* Reads the schedule of a session that is built and still at 0 s. */
+void schedule_read(struct schedule *schedule, struct session *session,
+                   const struct question *questions, uint32_t question_count);
+struct scheduled_event event_of_command(const struct command *command, uint64_t time_ns);
+
+enum event_kind event_kind(const struct scheduled_event *event);
+/* These append "Power cut" and "redis-1 lost power". */
+void event_label_add(struct text *to, const struct scheduled_event *event, enum language language);
+void event_past_add(struct text *to, const struct scheduled_event *event, enum language language);
+const char *event_button(const struct scheduled_event *event, enum language language);
+
+/* Finds the period in which a fault lasts around the time `fault_ns`. Returns false if no fault
+ * has happened by then. The end is TIME_NEVER if nothing recovers from it. */
+bool schedule_outage(const struct schedule *schedule, uint64_t fault_ns, uint64_t *start_ns,
+                     uint64_t *end_ns);
+
+#endif

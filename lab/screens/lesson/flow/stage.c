@@ -1,0 +1,85 @@
+/* Adds a lesson's picture, questions and compared cases to the stage. */
+#include <string.h>
+
+#include "lab/app/pictures/picture.h"
+#include "lab/app/twins.h"
+#include "lab/app/view/compare.h"
+#include "lab/screens/lesson/flow/flow.h"
+
+static struct asked asked_at(const struct model *model, uint32_t index)
+{
+    const struct flow *flow = flow_of(model);
+    return (struct asked){.question = flow_question_at(model, index),
+                          .at = index,
+                          .open = !flow->locked[index],
+                          .answered = flow->ended && flow->counted_known[index],
+                          .answer = flow->counted[index].number};
+}
+
+/* Returns the case that "rdb:orders.acked_lost" names, or -1. */
+static int named_side(const struct stage *stage, const struct question *question)
+{
+    size_t length = strcspn(question->answer, ":");
+    for (unsigned side = 0; question->answer[length] && side < stage->sides; side++) {
+        const char *name = session_variant(stage->model->session, stage->variants[side])->name;
+        if (strlen(name) == length && strncmp(name, question->answer, length) == 0)
+            return (int)side;
+    }
+    return -1;
+}
+
+unsigned flow_side(const struct stage *stage, const struct question *question)
+{
+    return stage->sides > 1 && stage->asks[1].question == question;
+}
+
+/* The act's first question is about the case that it names, and its second about the other. */
+static void assign_questions(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    uint32_t first = flow_first_question(model);
+    bool on_right = named_side(stage, flow_question_at(model, first)) == 1;
+    stage->asks[!on_right] = (struct asked){0};
+    stage->asks[on_right] = asked_at(model, first);
+    for (uint32_t i = flow_question_count(model); i-- > first + 1;)
+        if (flow_asks(model, i))
+            stage->asks[!on_right] = asked_at(model, i);
+}
+
+/* Fix has a column for each of more than two cases, so its picture shows only one. */
+static bool compares_cases(const struct model *model)
+{
+    return flow_of(model)->step != STEP_VARY || session_variants(model->session) == STAGE_SIDES;
+}
+
+void flow_stage(struct stage *stage, const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    const struct question *question = flow_question(model);
+    int64_t scale;
+    stage_take(stage, model);
+    stage->picture = picture_named(flow_view(model));
+    stage->open = flow_open_question(model);
+    stage->ended = flow->step == STEP_VARY ? flow->script.done : flow->ended;
+    stage->planned_ns = flow->schedule.planned_ns;
+    if (question) {
+        uint64_t fault_ns =
+            flow->fault[0] ? flow->fault_ns : flow->schedule.question_ns[flow->question];
+        stage->now = stage->asks[0] = asked_at(model, flow->question);
+        stage->fault_ns = fault_ns == TIME_NEVER ? 0 : fault_ns;
+    }
+    if (question && question->unit[0] && lesson_unit(question, &scale) == UNIT_COUNT)
+        stage->unit = question->unit;
+    if (stage->picture->unit)
+        stage->unit = stage->picture->unit;
+    if (compares_cases(model))
+        stage_take_twins(stage);
+    if (stage->sides == 1)
+        return;
+    for (unsigned side = 0; side < stage->sides; side++) {
+        const char *label = flow_case(model, stage->cases[side]);
+        stage->cases[side] = label != stage->cases[side] ? label : compare_case(stage, side);
+    }
+    if (question)
+        assign_questions(stage);
+}

@@ -1,0 +1,265 @@
+/* Watch: the act's run, its answers, its worst moment, and moving the clock within it. */
+#include "lab/screens/lesson/flow/flow.h"
+
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/singles.h"
+#include "lab/app/slow.h"
+#include "lab/app/twins.h"
+#include "lab/course/lesson/annotations.h"
+#include "lab/course/lesson/run.h"
+#include "lab/screens/lesson/flow/aside.h"
+#include "lab/screens/lesson/flow/review.h"
+#include "lab/screens/lesson/flow/save.h"
+#include "lab/tui/ui/chart.h"
+
+#define INJECTED_FAULT_NS (10 * SECOND_NS)
+#define LEAD_IN_MS        5000 /* The default pace takes this long to reach the fault. */
+
+void flow_find_fault(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    uint32_t first = flow_first_question(model);
+    uint64_t scheduled_ns = flow->schedule.question_ns[first];
+    struct text fault = TEXT(flow->fault);
+    text_clear(&fault);
+    if (scheduled_ns != TIME_NEVER) {
+        flow->fault_ns = scheduled_ns;
+        return;
+    }
+    if (flow_question_count(model) && flow->mode != FLOW_REVIEW)
+        language_join(&fault, &flow_question_at(model, first)->fault);
+    if (flow->fault_ns == TIME_NEVER)
+        flow->fault_ns = flow->fault[0] ? INJECTED_FAULT_NS : 0;
+}
+
+/* --- The worst moment ------------------------------------------------------------------------- */
+
+/* With two cases, the worst moment is that of the case which the question is about. */
+static const struct look *asked_look(const struct model *model)
+{
+    const char *metric = flow_question_count(model)
+                             ? flow_question_at(model, flow_first_question(model))->answer
+                             : "";
+    const struct world *world = lesson_world_of(model->session, &metric);
+    uint32_t second = twins_variant(model, 1);
+    return twins_exist(model) && world == session_variant(model->session, second)->world
+               ? &model->twins.looks[second]
+               : &model->look;
+}
+
+static uint64_t worst_moment(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    enum lesson_step step = flow_run_step(model);
+    uint64_t time_ns = lesson_worst_moment(flow_text(model), step, flow_part(model, step));
+    /* A review stays at the end of its run, because its explanation quotes those numbers. */
+    if (time_ns == TIME_NEVER && step != STEP_REVIEW)
+        time_ns = status_worst_moment(&asked_look(model)->tracks.status, flow->fault_ns);
+    return time_ns && time_ns < flow->end_ns ? time_ns : flow->end_ns;
+}
+
+/* --- The scale of the guess bar --------------------------------------------------------------- */
+
+static bool lacks_scale(const struct model *model, uint32_t index)
+{
+    return flow_asks(model, index) && flow_question_at(model, index)->form == QUESTION_NUMBER &&
+           flow_scale(model, index) == 0;
+}
+
+/* An answer of zero has no magnitude, so the guess provides one. */
+static void set_scale(struct model *model, uint32_t index, int64_t answer)
+{
+    const struct guess *guess = &flow_of(model)->guesses[index][0];
+    int64_t reach = answer > 0 || !guess->locked ? answer : guess->number;
+    reach = reach < INT32_MAX * INT64_C(1000) ? reach : INT32_MAX * INT64_C(1000);
+    flow_of(model)->scales[index] = ui_round_up(reach < 4 ? 5 : reach + 1);
+}
+
+int64_t flow_scale(const struct model *model, uint32_t index)
+{
+    const struct question *question = flow_question_at(model, index);
+    const struct flow *flow = flow_of(model);
+    if (question->scale)
+        return question->scale;
+    if (strcmp(question->unit, "%") == 0)
+        return 100;
+    return flow->locked[index] ? flow->scales[index] : 0;
+}
+
+static void play_with_scales(struct model *model, struct session *finished)
+{
+    for (uint32_t i = 0; aside_has_ended(finished) && i < flow_question_count(model); i++) {
+        struct value answer;
+        if (lacks_scale(model, i) && lesson_count(finished, flow_question_at(model, i), &answer))
+            set_scale(model, i, answer.number);
+    }
+    drive_play(model, true);
+}
+
+/* The scale must not change during the run, so a default one needs the answer in advance. */
+void flow_play(struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    bool needs_answer = false;
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        needs_answer = needs_answer || lacks_scale(model, i);
+    if (needs_answer && flow->mode == FLOW_LESSON && !flow->plain && !flow->fault[0])
+        aside_run(model, flow_built(model, NULL), NULL, play_with_scales);
+    else
+        drive_play(model, true);
+}
+
+/* --- The run ---------------------------------------------------------------------------------- */
+
+static bool asks_for_single_points(const struct model *model)
+{
+    for (uint32_t i = 0; flow_of(model)->mode != FLOW_EMBEDDED && i < flow_question_count(model);
+         i++)
+        if (flow_asks(model, i) && strncmp(flow_question_at(model, i)->answer, "spof.", 5) == 0)
+            return true;
+    return false;
+}
+
+/* Returns true if the answers were not known before. */
+static bool count_answers(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    bool is_new = !flow->counted_known[flow_first_question(model)];
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        if (!flow_asks(model, i))
+            continue;
+        flow->counted_known[i] =
+            lesson_count(model->session, flow_question_at(model, i), &flow->counted[i]);
+        if (flow->counted_known[i] && lacks_scale(model, i))
+            set_scale(model, i, flow->counted[i].number);
+    }
+    return is_new;
+}
+
+static void run_ended(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    if (flow->mode == FLOW_EMBEDDED)
+        return;
+    flow->ended = true;
+    flow->end_ns = session_now(model->session);
+    flow->worst_ns = worst_moment(model);
+    bool is_new = count_answers(model);
+    flow_take_end(model);
+    if (asks_for_single_points(model))
+        singles_find(model);
+    if (flow->mode == FLOW_REVIEW)
+        review_record(model);
+    else if (is_new)
+        save_counted(model);
+    if (is_new && flow->group && flow->group->run_ended)
+        flow->group->run_ended(model);
+    if (!flow->plain)
+        flow_show_result(model);
+    if (flow->then_why)
+        flow_step(model, STEP_EXPLAIN);
+}
+
+/* The default pace is fast until one second before the fault, and slow through it. */
+static void set_pace(struct model *model)
+{
+    uint64_t fault_ns = flow_of(model)->fault_ns;
+    uint64_t near_ns = fault_ns > SECOND_NS ? fault_ns - SECOND_NS : 0;
+    uint64_t fast = near_ns / (LEAD_IN_MS * MS_NS / 1000);
+    struct pace pace = {.count = 0};
+    if (flow_pace(model, flow_run_step(model)))
+        return;
+    if (near_ns)
+        pace.parts[pace.count++] = (struct pace_part){near_ns, fast > 1000 ? fast : 1000};
+    pace.parts[pace.count++] = (struct pace_part){fault_ns + SECOND_NS, 300};
+    pace.parts[pace.count++] = (struct pace_part){TIME_NEVER, 1000};
+    slow_pace(&model->drive, &pace, session_now(model->session));
+}
+
+void flow_watch(struct model *model)
+{
+    static const struct run_hooks hooks = {.ended = run_ended,
+                                           .needs_search = asks_for_single_points};
+    struct flow *flow = flow_of(model);
+    flow->ended = false;
+    flow_rewind(model);
+    flow_find_fault(model);
+    flow_run_start(model, &hooks);
+    set_pace(model);
+}
+
+void flow_show_result(struct model *model)
+{
+    static const struct run_hooks replay = {.ended = flow_show_result};
+    struct flow *flow = flow_of(model);
+    flow->then_play = false;
+    drive_play(model, false);
+    if (session_now(model->session) != flow->worst_ns)
+        drive_rewind(model, flow->worst_ns);
+    flow->script = (struct script){.hooks = &replay,
+                                   .fault_ns = flow->fault_ns,
+                                   .end_ns = flow->end_ns,
+                                   .running = true,
+                                   .begun = true,
+                                   .done = true};
+    set_pace(model);
+}
+
+bool flow_at_result(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    return flow->ended && !drive_moving(&model->drive) && model->look.now_ns == flow->worst_ns;
+}
+
+/* Going forward runs through the events, because pictures keep the state from before a fault. */
+void flow_seek(struct model *model, uint64_t time_ns)
+{
+    struct flow *flow = flow_of(model);
+    bool playing = model->drive.playing || (model->drive.rushing && flow->then_play);
+    uint64_t now_ns = session_now(model->session);
+    flow->then_play = playing && time_ns > now_ns;
+    if (time_ns > now_ns) {
+        drive_rush(model, time_ns);
+    } else if (time_ns < now_ns) {
+        drive_rewind(model, time_ns);
+        drive_play(model, playing);
+        set_pace(model);
+    }
+}
+
+/* After the slow part it hurries on, so that the result is back within a few seconds. */
+void flow_replay_fault(struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    uint64_t fault_ns = flow->fault_ns, slow_until_ns = fault_ns + 3 * SECOND_NS;
+    uint64_t rest_ns =
+        flow->ended && flow->end_ns > slow_until_ns ? flow->end_ns - slow_until_ns : 0;
+    uint64_t fast = rest_ns / (LEAD_IN_MS * MS_NS / 1000);
+    const struct pace pace = {{{fault_ns - (fault_ns > 100 * MS_NS ? 100 * MS_NS : fault_ns), 500},
+                               {fault_ns + 300 * MS_NS, 100},
+                               {slow_until_ns, 500},
+                               {TIME_NEVER, fast > 1000 ? fast : 1000}},
+                              4};
+    flow_seek(model, fault_ns > SECOND_NS ? fault_ns - SECOND_NS : 0);
+    slow_pace(&model->drive, &pace, session_now(model->session));
+    if (model->drive.rushing)
+        flow_of(model)->then_play = true;
+    else
+        drive_play(model, true);
+}
+
+uint64_t flow_timeline_end(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    uint64_t end_ns = flow->schedule.planned_ns, reached_ns = session_tip(model->session);
+    if (flow->fault[0] && flow->script.end_ns != TIME_NEVER)
+        reached_ns = flow->script.end_ns > reached_ns ? flow->script.end_ns : reached_ns;
+    for (end_ns = end_ns ? end_ns : 10 * SECOND_NS;; end_ns += end_ns / 2) {
+        uint64_t step_ns = end_ns > 30 * SECOND_NS ? 10 * SECOND_NS : SECOND_NS;
+        end_ns = (end_ns + step_ns - 1) / step_ns * step_ns;
+        if (end_ns >= reached_ns)
+            return end_ns;
+    }
+}

@@ -1,0 +1,109 @@
+/* Prints a lesson's text, its questions and their results. */
+#include "lab/screens/lesson/plain/lines.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/twins.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+
+void plain_prose(const struct model *model, const char *words)
+{
+    char text[PROSE_BYTES];
+    prose_add(&TEXT(text), model, words);
+    printf("%s\n", text);
+}
+
+void plain_heading(const struct model *model, enum lesson_step step)
+{
+    printf("\n%d/7 %s\n\n", (int)step + 1, model_say(model, WORDS_OF_STEP + step));
+}
+
+void plain_blocks(const struct model *model, enum lesson_step step)
+{
+    const struct lesson_text *text = flow_text(model);
+    for (uint32_t i = 0; i < text->block_count[step]; i++) {
+        const struct block *block = &text->blocks[step][i];
+        if (!flow_shows(model, step, block))
+            continue;
+        if (block->kind == BLOCK_ITEM)
+            printf("- ");
+        if (block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_CODE ||
+            block->kind == BLOCK_ITEM)
+            plain_prose(model, block->words);
+    }
+}
+
+void plain_news(const struct model *model)
+{
+    for (uint32_t i = 0; i < model->news_count; i++) {
+        const struct news *news = &model->news[i];
+        char time[32], event[160];
+        clock_add(&TEXT(time), news->time_ns, 2);
+        drive_news_add(&TEXT(event), model, news, news->whom);
+        const char *variant = news->variant < 0 || !twins_exist(model)
+                                  ? ""
+                                  : session_variant(model->session, (uint32_t)news->variant)->name;
+        printf("%s  %s%s%s  %s\n", time, variant, *variant ? ": " : "", news->who, event);
+    }
+}
+
+void plain_question(const struct model *model)
+{
+    const struct question *question = flow_question(model);
+    const char *names[LESSON_MARKS];
+    unsigned marks =
+        question->form == QUESTION_MAP ? flow_marks(model, flow_of(model)->question, names) : 0;
+    plain_prose(model, question->words);
+    for (int i = 0; i < LESSON_CHOICES && question->choices[i]; i++) {
+        printf("%c  ", 'a' + i);
+        plain_prose(model, question->choices[i]);
+    }
+    for (unsigned i = 0; i < marks; i++)
+        printf("%u  %s\n", i + 1, names[i]);
+    printf("(%s)\n", flow_guess_format(model, question));
+}
+
+static void print_value(const struct model *model, const char *label, uint32_t index,
+                        int64_t number)
+{
+    char value[512] = "";
+    flow_value_add(&TEXT(value), model, index, number);
+    printf("%s: ", label);
+    plain_prose(model, value);
+}
+
+void plain_verdict(const struct model *model, uint32_t index)
+{
+    const struct flow *flow = flow_of(model);
+    enum language language = model->language;
+    int64_t guess = flow->guesses[index][0].number, answer = flow->counted[index].number;
+    enum verdict verdict = flow_judge(model, index, guess);
+    const char *names[LESSON_MARKS], *miss = flow_miss(model, index, guess);
+    bool guessed = flow->guesses[index][0].locked;
+    if (guessed)
+        print_value(model, tr(language, "Your guess", "예측"), index, guess);
+    if (verdict == VERDICT_NONE)
+        return;
+    print_value(model, tr(language, "Answer", "실제"), index, answer);
+    if (!guessed)
+        return;
+    printf("%s\n", flow_verdict_name(verdict, language));
+    if (miss) {
+        char sentence[PROSE_BYTES];
+        prose_add_miss(&TEXT(sentence), model, miss);
+        plain_prose(model, sentence);
+    }
+    bool is_map = flow_question_at(model, index)->form == QUESTION_MAP;
+    for (unsigned i = 0, count = is_map ? flow_marks(model, index, names) : 0; i < count; i++)
+        if (answer >> i & 1)
+            printf("%s: %s\n", names[i],
+                   guess >> i & 1 ? tr(language, "found", "맞힘") : tr(language, "missed", "놓침"));
+}
+
+bool plain_is_hint(const char *line)
+{
+    return strcmp(line, "h") == 0 || strcmp(line, "hint") == 0 || strcmp(line, "힌트") == 0;
+}

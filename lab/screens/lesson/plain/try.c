@@ -1,0 +1,178 @@
+/* The Try step, which only --plain has: any command may run, except the fault of a question. */
+#include "lab/screens/lesson/plain/lines.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/guide.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/steps/screen.h"
+#include "lab/session/language/commands.h"
+
+/* After a fault of the learner's own, the lesson's fault stays away for this long. */
+#define OWN_FAULT_NS (10 * SECOND_NS)
+
+/* A field that is open ends plain_commands(). */
+static const struct screen guess_prompt = {.stands = FIELD_WITHOUT_TEXT};
+
+/* Strips `at 30s`, `after 1s`, `every 1s`, `variant b` and `b:` from the front of a command. */
+static const char *inner_command(const char *line)
+{
+    static const char *const prefixes[] = {"at ", "after ", "every ", "variant "};
+    const char *word = line + strspn(line, " ");
+    size_t length = strcspn(word, " ");
+    if (length > 1 && word[length - 1] == ':')
+        return inner_command(word + length);
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
+        if (strncmp(word, prefixes[i], strlen(prefixes[i])) != 0)
+            continue;
+        const char *argument = word + length + strspn(word + length, " ");
+        return inner_command(argument + strcspn(argument, " "));
+    }
+    return line;
+}
+
+/* If the script does not schedule the fault, it happens at the time at which Try ends. */
+static void leave_try(struct model *model)
+{
+    if (flow_of(model)->fault_ns == TIME_NEVER)
+        flow_of(model)->fault_ns = session_now(model->session);
+    flow_step(model, STEP_PREDICT);
+}
+
+static bool guards_fault(struct model *model, const char *line)
+{
+    struct flow *flow = flow_of(model);
+    for (uint32_t i = 0; flow->plain && i < flow_question_count(model); i++) {
+        const struct command *fault = &flow_question_at(model, i)->fault;
+        char fault_line[COMMAND_BYTES] = "";
+        language_join(&TEXT(fault_line), fault);
+        if (flow->locked[i] || fault->count == 0 || !lab_same_line(inner_command(line), fault_line))
+            continue;
+        if (flow_asks(model, i)) {
+            flow->fault_ns = session_now(model->session);
+            model->asking = &guess_prompt;
+        } else {
+            model_tell(model, "%s",
+                       tr(model->language,
+                          "You can use this fault after a later guess in this lesson.",
+                          "이 장애는 뒤에 나올 예측을 한 다음에 쓸 수 있습니다."));
+        }
+        return true;
+    }
+    return false;
+}
+
+static bool allows_fork(struct model *model, const char *line)
+{
+    return !guards_fault(model, line);
+}
+
+/* Commands and rewinds change which of the lesson's faults are still ahead. */
+static bool is_at_halt(struct model *model)
+{
+    if (flow_of(model)->step == STEP_TRY && session_touched(model->session) != TIME_NEVER)
+        flow_hide(model);
+    return lesson_guide.halts(model);
+}
+
+static void explain_halt(struct model *model)
+{
+    model_tell(model, "%s",
+               tr(model->language,
+                  "From here on your guess comes first. Enter: guess. 9: try once more.",
+                  "여기서부터는 예측이 먼저입니다. Enter로 예측하거나 9로 더 해 보세요."));
+}
+
+static void command_ran(struct model *model, const char *line)
+{
+    char unschedule[64];
+    struct text text = TEXT(unschedule);
+    uint64_t halt_ns = model->drive.halt_ns;
+    lesson_guide.changed(model, line);
+    if (flow_of(model)->step != STEP_TRY || !session_would_change(line) || halt_ns == TIME_NEVER ||
+        halt_ns >= session_now(model->session) + OWN_FAULT_NS)
+        return;
+    text_add(&text, "unschedule ");
+    value_add_exact(&text, halt_ns, UNIT_DURATION, NULL);
+    session_line(model->session, unschedule, &(struct error){0});
+    flow_hide(model);
+}
+
+static void print_situation(const struct model *model, bool guessing)
+{
+    const struct lesson_text *text = flow_text(model);
+    plain_blocks(model, STEP_BRIEF);
+    if (guessing) {
+        plain_blocks(model, STEP_PREDICT);
+        plain_prose(model, flow_question(model)->words);
+    }
+    for (uint32_t i = 0; flow_of(model)->step == STEP_VARY && i < text->goal_count; i++)
+        printf("%s: %s\n", model_say(model, WORD_GOALS), text->goals[i].words);
+}
+
+/* `b` asks for the situation again, except where it is the letter of a choice. */
+static bool answers_line(struct model *model, const char *line, bool letters)
+{
+    bool guessing = flow_of(model)->step == STEP_PREDICT && flow_open_question(model);
+    bool b_is_free = letters && !(guessing && flow_question(model)->form == QUESTION_CHOICE);
+    if (flow_of(model)->mode == FLOW_REVIEW)
+        return false;
+    if (strcmp(line, "brief") != 0 && strcmp(line, "상황") != 0 &&
+        !(b_is_free && strcmp(line, "b") == 0))
+        return plain_ours(model, line);
+    print_situation(model, guessing);
+    return true;
+}
+
+void plain_take_over(struct model *model)
+{
+    static struct guide guide;
+    guide = lesson_guide;
+    guide.halts = is_at_halt;
+    guide.halted = explain_halt;
+    guide.forks = allows_fork;
+    guide.changed = command_ran;
+    guide.answers = answers_line;
+    model->guide = &guide;
+    model->asking = FIELD_NONE;
+    flow_of(model)->plain = true;
+    drive_play(model, false);
+}
+
+unsigned plain_panel(const struct model *model, struct panel_row rows[PANEL_MAX])
+{
+    return flow_suggestions(flow_of(model), model->language, flow_of(model)->step, rows, 0);
+}
+
+enum plain_way plain_try(struct model *model)
+{
+    if (flow_of(model)->step == STEP_BRIEF) {
+        plain_heading(model, STEP_BRIEF);
+        plain_blocks(model, STEP_BRIEF);
+    }
+    flow_step(model, STEP_TRY);
+    plain_heading(model, STEP_TRY);
+    plain_blocks(model, STEP_TRY);
+    enum plain_way way = plain_commands(model, PLAIN_IN_LESSON, NULL);
+    if (way == PLAIN_LINE)
+        leave_try(model);
+    return way;
+}
+
+static bool compares(const struct model *model)
+{
+    return !session_fork_of_file(model->session);
+}
+
+static const struct listener listener = {.guards = guards_fault};
+
+const struct screen try_screen = {.name = "try",
+                                  .shows = SHOWS_PARTS | SHOWS_CLOCK | SHOWS_WORK,
+                                  .back = TO_HOME,
+                                  .panel = plain_panel,
+                                  .records = lesson_records,
+                                  .compares = compares,
+                                  .listener = &listener,
+                                  .lines = plain_lesson};

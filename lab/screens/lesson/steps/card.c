@@ -1,0 +1,179 @@
+/* Lays out the card of Guess and Watch for a large screen, a small one and a phone. */
+#include "lab/screens/lesson/steps/card.h"
+
+#include "lab/screens/lesson/flow/flow.h"
+
+#define BAR_ROWS        3
+#define SIDE_COLUMN     36 /* Whatever stands beside the control begins here at the earliest. */
+#define MIN_BAR_COLUMNS 30
+
+/* Each row is relative to the top of the card, and -1 if that part is left out. */
+struct card_layout {
+    int rows;
+    int control_row, bar_row, button_row;
+    int bar_column, button_column;
+    bool padded;
+};
+
+void card_add_line(struct card *card, struct card_line line)
+{
+    if (card->line_count < CARD_LINES && line.text && line.text[0])
+        card->lines[card->line_count++] = line;
+}
+
+static int line_indent(const struct card_line *line)
+{
+    return line->badge ? ui_width(line->badge) + 4 : 0;
+}
+
+/* On a phone, a long verdict continues below its badge, where it has the full width. */
+static bool wraps_below_badge(const struct card_line *line, int columns)
+{
+    return line->badge && columns < CANVAS_PHONE_COLUMNS - 2 &&
+           ui_paragraph_rows(columns - line_indent(line), line->text) >
+               1 + ui_paragraph_rows(columns, line->text);
+}
+
+static int line_rows(const struct card_line *line, int columns)
+{
+    return wraps_below_badge(line, columns)
+               ? 1 + ui_paragraph_rows(columns, line->text)
+               : ui_paragraph_rows(columns - line_indent(line), line->text);
+}
+
+static int text_rows(const struct card *card, int columns)
+{
+    int rows = 0;
+    for (int i = 0; i < card->line_count; i++)
+        rows += line_rows(&card->lines[i], columns);
+    return rows;
+}
+
+static int buttons_width(const struct canvas *canvas, const struct card *card)
+{
+    int width = ui_button_width(canvas, &card->buttons[0]);
+    return card->buttons[1].label ? width + 2 + ui_button_width(canvas, &card->buttons[1]) : width;
+}
+
+/* A compact card has no blank rows, and keeps its bar only where that takes no row. */
+static struct card_layout lay_out(const struct canvas *canvas, const struct card *card,
+                                  bool compact)
+{
+    int columns = frame_card_columns(canvas), row = text_rows(card, columns);
+    int side = ui_max(SIDE_COLUMN, card->control_columns + 3);
+    bool is_field = card->control == CONTROL_FIELD, is_number = card->control == CONTROL_NUMBER;
+    bool roomy = !compact && (canvas->large || canvas->phone), has_bar = card->bar.max > 0;
+    bool bar_beside = has_bar && is_number && !canvas->large && columns - side >= MIN_BAR_COLUMNS;
+    bool buttons_beside = (is_field || is_number) && !bar_beside && !canvas->phone &&
+                          side + ui_button_width(canvas, &card->buttons[0]) <= columns;
+    struct card_layout layout = {.bar_row = -1, .padded = roomy};
+    if (canvas->large && !compact && card->control != CONTROL_LIST)
+        row = ui_max(row, 2);
+    row += is_field || roomy || (!compact && card->control == CONTROL_LIST);
+    layout.control_row = row;
+    row += card->control_rows + (is_field || (roomy && is_number));
+    if (bar_beside) {
+        layout.bar_row = layout.control_row;
+        layout.bar_column = side;
+    } else if (has_bar && !compact) {
+        layout.bar_row = row;
+        row += BAR_ROWS;
+    }
+    if (buttons_beside) {
+        layout.button_row = layout.control_row + card->control_rows / 2;
+        layout.button_column = side;
+        layout.padded = canvas->large;
+    } else {
+        layout.button_row = row + !compact;
+        row = layout.button_row + 1 + layout.padded;
+    }
+    layout.rows = row;
+    return layout;
+}
+
+static void draw_lines(struct canvas *canvas, struct rect area, const struct card *card)
+{
+    for (int i = 0; i < card->line_count; i++) {
+        const struct card_line *line = &card->lines[i];
+        bool below = wraps_below_badge(line, area.columns);
+        int rows = line_rows(line, area.columns), indent = below ? 0 : line_indent(line);
+        if (line->badge)
+            ui_badge(canvas, area.row, area.column, line->good ? STYLE_GOOD : STYLE_LINE,
+                     line->badge);
+        ui_paragraph(canvas,
+                     (struct rect){area.row + below, area.column + indent, rows - below,
+                                   area.columns - indent},
+                     0, STYLE_TEXT, line->text);
+        area.row += rows;
+    }
+}
+
+/* A card without a border has its tag after the text, if the last row has room for it. */
+static void draw_tag(struct canvas *canvas, struct rect area, const struct card *card)
+{
+    int row = area.row + text_rows(card, area.columns) - 1, end = area.column + area.columns;
+    int start = end - ui_width(card->frame.tag) - 2;
+    if (!canvas->large && card->line_count && start >= 0 && canvas_is_blank(canvas, row, start))
+        ui_right(canvas, row, end, STYLE_MUTED, card->frame.tag);
+}
+
+/* On a phone the buttons share the whole width. Elsewhere, a second one must have room. */
+static void draw_buttons(struct canvas *canvas, struct rect area, const struct card *card,
+                         bool padded)
+{
+    struct ui_button primary = card->buttons[0], secondary = card->buttons[1];
+    int gap = canvas->phone ? 1 : 2;
+    bool both = secondary.label && buttons_width(canvas, card) + 2 * canvas->phone <= area.columns;
+    primary.primary = true;
+    primary.padded = secondary.padded = padded;
+    if (canvas->phone) {
+        secondary.columns = ui_button_width(canvas, &secondary) + 2;
+        primary.columns = area.columns - (both ? secondary.columns + gap : 0);
+    }
+    primary.columns = ui_min(ui_button_width(canvas, &primary), area.columns);
+    int column = ui_button(canvas, area.row, area.column, &primary);
+    if (both)
+        ui_button(canvas, area.row, column + gap, &secondary);
+}
+
+static void move_last_line_to_caption(struct stage *stage, struct card *card, const char **overflow)
+{
+    const struct card_line *line = &card->lines[--card->line_count];
+    *overflow = stage_print(stage, "\n%s%s%s%s", line->badge ? line->badge : "",
+                            line->badge ? ": " : "", line->text, *overflow);
+}
+
+void card_draw(struct stage *stage, struct canvas *canvas, struct card *card)
+{
+    const char *overflow = "";
+    while (card->line_count &&
+           lay_out(canvas, card, true).rows > frame_max_card_rows(stage->model, canvas))
+        move_last_line_to_caption(stage, card, &overflow);
+    if (overflow[0]) {
+        card->frame.caption = stage_print(stage, "%s%s", card->frame.caption, overflow);
+        card->frame.optional_caption = false;
+    }
+    card->frame.card_rows = lay_out(canvas, card, false).rows;
+    card->frame.min_card_rows = lay_out(canvas, card, true).rows;
+    struct rect area = frame_draw(stage, canvas, &card->frame);
+    struct card_layout layout = lay_out(canvas, card, area.rows < card->frame.card_rows);
+    draw_lines(canvas, area, card);
+    draw_tag(canvas, area, card);
+    if (card->draw_control)
+        card->draw_control(stage, canvas,
+                           (struct rect){area.row + layout.control_row, area.column,
+                                         card->control_rows,
+                                         ui_min(card->control_columns, area.columns)},
+                           card->user);
+    if (layout.bar_row >= 0) {
+        int row = area.row + layout.bar_row, column = area.column + layout.bar_column;
+        int columns = area.columns - layout.bar_column;
+        ui_guess_bar(canvas, row, column, columns, &card->bar);
+        if (!card->bar.guess_count)
+            ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(columns, card->bar_placeholder));
+    }
+    draw_buttons(canvas,
+                 (struct rect){area.row + layout.button_row, area.column + layout.button_column, 1,
+                               area.columns - layout.button_column},
+                 card, layout.padded);
+}

@@ -1,0 +1,64 @@
+/* The card of Guess and Watch: lines of text, a control, the guess bar and two buttons. */
+#ifndef LAB_SCREENS_LESSON_STEPS_CARD_H
+#define LAB_SCREENS_LESSON_STEPS_CARD_H
+
+#include "lab/screens/lesson/flow/state.h"
+#include "lab/screens/lesson/steps/frame.h"
+#include "lab/tui/ui/controls.h"
+
+#define CARD_LINES 12
+
+enum card_control {
+    CONTROL_NONE,
+    CONTROL_FIELD,  /* Three padded rows, with the buttons beside them if there is room. */
+    CONTROL_NUMBER, /* Three rows, with the buttons or the bar beside them. */
+    CONTROL_LIST    /* The buttons are below it. */
+};
+
+struct card {
+    struct frame frame; /* card_draw() fills in the rows. */
+    struct card_line {
+        const char *text;
+        const char *badge; /* A verdict before the text. May be NULL. */
+        bool good;
+    } lines[CARD_LINES];
+    int line_count;
+
+    enum card_control control;
+    int control_rows, control_columns;
+    void (*draw_control)(struct stage *stage, struct canvas *canvas, struct rect area,
+                         const void *user);
+    const void *user;
+
+    struct ui_guess_bar bar; /* The card has none if its `max` is 0. */
+    struct ui_marker markers[2 * PEOPLE_MAX];
+    const char *bar_placeholder; /* Shown above a bar without guesses. May be NULL. */
+    struct ui_button buttons[2]; /* A button without a label is left out. */
+};
+
+void card_add_line(struct card *card, struct card_line line);
+/* Draws the whole screen. Lines that do not fit into the card continue the scrolling caption. */
+void card_draw(struct stage *stage, struct canvas *canvas, struct card *card);
+
+/* --- The parts of a question (question.c) ----------------------------------------------------- */
+
+/* Returns the question with its last sentence in bold, on a line of its own if that is free. */
+const char *question_text(struct stage *stage, uint32_t index, int columns);
+const char *question_tolerance(struct stage *stage, uint32_t index);  /* "10%", "2 s", or NULL. */
+const char *question_unit(const struct model *model, uint32_t index); /* "orders", "건" */
+const char *question_value(struct stage *stage, uint32_t index, int64_t number);
+/* Prepares the card of the current question on Guess: the facts, the title, the tolerance, the
+ * question, its hints, the bar and the buttons. The caller adds a field for a number. */
+void question_card(struct stage *stage, const struct canvas *canvas, struct card *card);
+/* Gives the card the question's bar, if it has one, with a marker for every guess. */
+void question_bar(struct stage *stage, uint32_t index, struct card *card);
+/* Makes the card's control the choices or components of a question, with everybody's guesses and,
+ * once it is known, the answer. */
+void question_list(struct stage *stage, const struct canvas *canvas, uint32_t index,
+                   struct card *card);
+/* Reads a person's locked guess or, while the question is open, what they have typed. */
+bool question_guess(const struct model *model, uint32_t index, uint32_t person, int64_t *number);
+/* Returns a field's text as it is echoed: "40k" and "40000" become "40,000". */
+const char *question_echo(struct stage *stage, uint32_t index, const struct field *field);
+
+#endif

@@ -1,0 +1,218 @@
+/* Divides the screen of Guess and Watch into its parts, and draws all but the card. */
+#include "lab/screens/lesson/steps/frame.h"
+
+#include <string.h>
+
+#include "lab/app/pictures/map.h"
+#include "lab/app/pictures/picture.h"
+#include "lab/app/view/status_bar.h"
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+#define CAPTION_ROWS     2
+#define MIN_PICTURE_ROWS 3
+#define MAX_PICTURE_ROWS 10
+#define LARGE_CARD_ROWS  10 /* The content of a card whose border and margins make it 14 rows. */
+#define CARD_PADDING     3
+
+/* The parts from top to bottom. */
+enum part_index {
+    CAPTION,
+    CAPTION_GAP,
+    PICTURE,
+    PICTURE_GAP,
+    TIMELINE,
+    TIMELINE_GAP,
+    CARD_BORDER,
+    CARD_MARGIN,
+    CARD,
+    CARD_GAP,
+    STATUS,
+    PART_COUNT
+};
+
+const char *frame_prose(struct stage *stage, const char *words)
+{
+    char filled[PROSE_BYTES];
+    prose_format(&TEXT(filled), stage->model, words);
+    return stage_print(stage, "%s", filled);
+}
+
+const char *frame_facts(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    enum lesson_step step = flow_of(model)->mode == FLOW_REVIEW ? STEP_REVIEW : STEP_PREDICT;
+    char facts[PROSE_BYTES] = "", filled[PROSE_BYTES];
+    lesson_facts(&TEXT(facts), flow_text(model), step, flow_part(model, step));
+    prose_format_live(&TEXT(filled), model, facts);
+    return stage_print(stage, "%s", filled);
+}
+
+int frame_card_columns(const struct canvas *canvas)
+{
+    int columns = ui_min(page_body(canvas, true).columns, PAGE_TEXT_COLUMNS);
+    return canvas->large ? columns - 2 - 2 * CARD_PADDING : columns;
+}
+
+int frame_max_card_rows(const struct model *model, const struct canvas *canvas)
+{
+    bool has_steps = flow_of(model)->mode != FLOW_REVIEW;
+    return page_body(canvas, has_steps).rows - CAPTION_ROWS - 2 * canvas->large;
+}
+
+/* --- Layout ----------------------------------------------------------------------------------- */
+
+static int total_rows(const int rows[PART_COUNT])
+{
+    int total = 0;
+    for (int i = 0; i < PART_COUNT; i++)
+        total += rows[i];
+    return total;
+}
+
+/* The picture's height depends only on the screen, so that it stays the same from step to step. */
+static int picture_rows(const struct canvas *canvas)
+{
+    int rows = canvas->large   ? canvas->rows - 31
+               : canvas->phone ? (canvas->rows - 25) / 2
+                               : canvas->rows - 21;
+    return ui_min(ui_max(rows, 4), MAX_PICTURE_ROWS);
+}
+
+static void want_rows(int rows[PART_COUNT], const struct stage *stage, const struct canvas *canvas,
+                      const struct frame *frame, int columns)
+{
+    const struct lessons_state *state = lessons_of(stage->model);
+    bool large = canvas->large, guessing = state->flow.step == STEP_PREDICT;
+    bool has_status = (large || !guessing) && !state->present;
+    int caption = ui_paragraph_rows(columns, frame->caption);
+    rows[CAPTION] = canvas->phone ? caption : ui_max(CAPTION_ROWS, caption);
+    rows[CAPTION_GAP] = rows[CAPTION] > 0;
+    rows[PICTURE] = picture_rows(canvas) + (stage->sides > 1 && !large);
+    rows[PICTURE_GAP] = large;
+    rows[TIMELINE] = 2 + large;
+    rows[TIMELINE_GAP] = 1;
+    rows[CARD_BORDER] = rows[CARD_MARGIN] = 2 * large;
+    rows[CARD] = large ? ui_max(frame->card_rows, LARGE_CARD_ROWS) : frame->card_rows;
+    rows[CARD_GAP] = has_status && !large;
+    rows[STATUS] = has_status ? status_bar_rows(canvas) : 0;
+}
+
+/* Takes rows from the parts in this order until all fit: decoration, then the picture's detail,
+ * then the caption, which scrolls. The question and its controls are the last to give way. */
+static void fit_rows(int rows[PART_COUNT], int available, const struct stage *stage,
+                     const struct canvas *canvas, const struct frame *frame)
+{
+    int picture = MIN_PICTURE_ROWS + (stage->sides > 1);
+    int wanted[PART_COUNT];
+    memcpy(wanted, rows, sizeof wanted);
+    bool optional = frame->optional_caption && canvas->phone;
+    const struct {
+        enum part_index part;
+        int min;
+        bool all_or_nothing;
+    } cuts[] = {{STATUS, 5, false},
+                {CAPTION, optional ? 0 : rows[CAPTION], true},
+                {CARD_MARGIN, 0, false},
+                {CARD_GAP, 0, false},
+                {CAPTION_GAP, 0, false},
+                {PICTURE_GAP, 0, false},
+                {PICTURE, picture + 1, false},
+                {TIMELINE_GAP, 0, false},
+                {CARD, frame->min_card_rows, true},
+                {PICTURE, picture, false},
+                {STATUS, 2, true},
+                {CAPTION, 2 * CAPTION_ROWS, false},
+                {TIMELINE, 0, true},
+                {CAPTION, CAPTION_ROWS, false},
+                {PICTURE, 0, true},
+                {STATUS, 0, true},
+                {CARD, 1, false}};
+    for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
+        int excess = total_rows(rows) - available, *part = &rows[cuts[i].part];
+        if (excess > 0 && *part > cuts[i].min)
+            *part = cuts[i].all_or_nothing ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
+    }
+    /* A part that went as a whole may have freed more than was needed. */
+    static const enum part_index refills[] = {CAPTION, TIMELINE_GAP, PICTURE, CAPTION_GAP};
+    for (size_t i = 0; i < sizeof refills / sizeof *refills; i++) {
+        enum part_index part = refills[i], owner = part == CAPTION_GAP ? CAPTION : part;
+        if (rows[owner] > 0 || part == TIMELINE_GAP)
+            rows[part] = ui_min(wanted[part], rows[part] + available - total_rows(rows));
+    }
+    rows[CARD_GAP] += available - total_rows(rows);
+}
+
+/* --- Drawing ---------------------------------------------------------------------------------- */
+
+/* A caption that scrolls gives its last row to the notice that there is more. */
+static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect area,
+                         const char *caption)
+{
+    enum language language = stage->model->language;
+    int total = ui_paragraph_rows(area.columns, caption);
+    if (total <= area.rows || area.rows < 2) {
+        if (area.rows > 0)
+            ui_paragraph(canvas, area, 0, STYLE_TEXT, caption);
+        return;
+    }
+    area.rows--;
+    int first = ui_min((int)stage->model->scroll, total - area.rows), row = area.row + area.rows;
+    bool at_end = first == total - area.rows;
+    ui_paragraph(canvas, area, first, STYLE_TEXT, caption);
+    canvas_scrolls(canvas, total, area.rows);
+    int end = ui_printf(canvas, row, area.column, 0, STYLE_MUTED, UI_YOU("%s") " %s",
+                        at_end ? "↑ PgUp" : "↓ PgDn",
+                        at_end ? tr(language, "back to the start", "처음으로")
+                               : tr(language, "read more", "더 읽기"));
+    canvas_spot(canvas, row, area.column, 1, end - area.column, spot_key(at_end ? "PgUp" : "PgDn"));
+}
+
+static void draw_picture(struct stage *stage, struct canvas *canvas, struct rect area,
+                         const struct map_marks *marks)
+{
+    struct canvas part;
+    if (!ui_part_begin(&part, canvas, area))
+        return;
+    if (marks && stage->picture == &picture_map && stage->sides == 1)
+        map_draw(stage, 0, &part, marks);
+    else
+        picture_draw_stage(stage, &part);
+    ui_part_end(&part, canvas, area);
+}
+
+static void draw_status_bar(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    struct ui_marker events[UI_MAX_MARKERS];
+    struct status_bar bar = status_bar_of(stage);
+    if (area.rows == 0)
+        return;
+    bar.end_ns = flow_timeline_end(stage->model);
+    bar.event_count = timeline_markers(stage, events);
+    bar.events = events;
+    status_bar_draw(canvas, area, &bar);
+}
+
+struct rect frame_draw(struct stage *stage, struct canvas *canvas, const struct frame *frame)
+{
+    struct rect body = lesson_header(stage->model, canvas), areas[PART_COUNT];
+    int rows[PART_COUNT];
+    want_rows(rows, stage, canvas, frame, body.columns);
+    fit_rows(rows, body.rows, stage, canvas, frame);
+    for (int i = 0, row = body.row; i < PART_COUNT; row += rows[i++])
+        areas[i] = (struct rect){row, body.column, rows[i], body.columns};
+    draw_caption(stage, canvas, areas[CAPTION], frame->caption);
+    draw_picture(stage, canvas, areas[PICTURE], frame->marks);
+    timeline_draw(stage, canvas, areas[TIMELINE]);
+    draw_status_bar(stage, canvas, areas[STATUS]);
+    if (!canvas->large)
+        return areas[CARD];
+    struct rect card = areas[CARD_BORDER];
+    card.rows += rows[CARD_MARGIN] + rows[CARD];
+    card = ui_frame(canvas, card, CARD_PADDING,
+                    &(struct ui_frame){frame->title, frame->tag, NULL, STYLE_YOU});
+    return (struct rect){card.row + (rows[CARD_MARGIN] + 1) / 2, card.column, rows[CARD],
+                         card.columns};
+}

@@ -1,0 +1,37 @@
+/* The frame of Guess, Watch and the result: header, caption, picture, timeline, a card and the
+ * status bar. */
+#ifndef LAB_SCREENS_LESSON_STEPS_FRAME_H
+#define LAB_SCREENS_LESSON_STEPS_FRAME_H
+
+#include "lab/app/view/stage.h"
+#include "lab/tui/ui/chart.h"
+
+struct map_marks;
+
+struct frame {
+    const char *caption;           /* Styled text. It scrolls by model->scroll if it must. */
+    bool optional_caption;         /* A phone shows it only if rows are left over. */
+    const char *title, *tag;       /* Of the card's border, which only a large screen has. */
+    int card_rows, min_card_rows;  /* Of the card's content. */
+    const struct map_marks *marks; /* Checkboxes in the default picture. May be NULL. */
+};
+
+/* Draws everything but the card's content, and returns the area for that. It has at least
+ * min_card_rows rows, unless that exceeds frame_max_card_rows(). */
+struct rect frame_draw(struct stage *stage, struct canvas *canvas, const struct frame *frame);
+int frame_card_columns(const struct canvas *canvas);
+int frame_max_card_rows(const struct model *model, const struct canvas *canvas);
+
+/* Return lesson prose with its {places} filled in. The strings last as long as the stage. */
+const char *frame_prose(struct stage *stage, const char *words);
+const char *frame_facts(struct stage *stage); /* The caption of Guess. */
+
+/* --- timeline.c ------------------------------------------------------------------------------- */
+
+/* Fills `markers` with the labelled events of the open script, and returns their number. */
+int timeline_markers(struct stage *stage, struct ui_marker markers[UI_MAX_MARKERS]);
+void timeline_draw(struct stage *stage, struct canvas *canvas, struct rect area);
+/* Returns the caption of Watch at the current time, or that of the result. */
+const char *timeline_caption(struct stage *stage);
+
+#endif

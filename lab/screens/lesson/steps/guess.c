@@ -1,0 +1,335 @@
+/* Guess: the facts, the healthy system, and the question. */
+#include <string.h>
+
+#include "lab/app/keys.h"
+#include "lab/app/pictures/map.h"
+#include "lab/course/lesson/run.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/review.h"
+#include "lab/screens/lesson/steps/card.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+#define FIELD_COLUMNS 32
+
+static struct guess *current_guess(const struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    return &flow->guesses[flow->question][flow->person];
+}
+
+static bool is_open(const struct model *model, enum question_form form)
+{
+    return flow_open_question(model) && flow_question(model)->form == form;
+}
+
+static bool asks_number(const struct model *model)
+{
+    return is_open(model, QUESTION_NUMBER);
+}
+
+static bool asks_choice(const struct model *model)
+{
+    return is_open(model, QUESTION_CHOICE);
+}
+
+static bool asks_map(const struct model *model)
+{
+    return is_open(model, QUESTION_MAP);
+}
+
+static bool has_next_person(const struct model *model)
+{
+    return flow_open_question(model) && flow_of(model)->person + 1 < flow_of(model)->people;
+}
+
+/* --- Drawing ---------------------------------------------------------------------------------- */
+
+static void draw_field(struct stage *stage, struct canvas *canvas, struct rect area,
+                       const void *user)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    bool open = flow_open_question(model);
+    (void)user;
+    ui_field(canvas, area,
+             &(struct ui_field){
+                 .text = question_echo(stage, flow->question, &current_guess(model)->field),
+                 .placeholder = open ? tr(model->language, "Type a number", "숫자를 입력하세요")
+                                     : tr(model->language, "Skipped", "건너뜀"),
+                 .unit = question_unit(model, flow->question),
+                 .name = flow->people > 1 ? person_name(model, flow->person) : NULL,
+                 .focused = open && model->asking == &guess_field,
+                 .padded = true});
+}
+
+static int64_t marked_components(const struct model *model)
+{
+    int64_t bits = 0;
+    return question_guess(model, flow_of(model)->question, flow_of(model)->person, &bits) ? bits
+                                                                                          : 0;
+}
+
+static void draw(const struct model *model, struct canvas *canvas)
+{
+    static struct stage stage; /* It is too large for the stack. */
+    const struct flow *flow = flow_of(model);
+    const char *names[LESSON_MARKS];
+    struct map_marks marks = {.names = names, .cursor = (int)flow->mark};
+    struct card card = {.buttons = {{"Enter", tr(model->language, "Run", "실행")}}};
+    flow_stage(&stage, model);
+    card.frame.caption = frame_facts(&stage);
+    if (flow_question(model))
+        question_card(&stage, canvas, &card);
+    if (flow_question(model) && flow_question(model)->form == QUESTION_NUMBER) {
+        card.control = CONTROL_FIELD;
+        card.control_rows = UI_DIGIT_ROWS;
+        card.control_columns = canvas->phone ? frame_card_columns(canvas) : FIELD_COLUMNS;
+        card.draw_control = draw_field;
+    }
+    if (asks_map(model)) {
+        marks.count = flow_marks(model, flow->question, names);
+        marks.marked = (uint64_t)marked_components(model);
+        card.frame.marks = &marks;
+    }
+    if (flow->people > 1 && flow_open_question(model))
+        card.frame.tag = stage_print(&stage, tr(model->language, "%s is guessing", "%s 님 차례"),
+                                     person_name(model, flow->person));
+    if (has_next_person(model))
+        card.buttons[0].label = tr(model->language, "Next person", "다음 사람");
+    card_draw(&stage, canvas, &card);
+}
+
+/* --- Input ------------------------------------------------------------------------------------ */
+
+static struct field *open_field(struct model *model)
+{
+    return &current_guess(model)->field;
+}
+
+/* A number begins with a digit. Only after that can letters be its suffix or unit. */
+static void type_number(struct model *model, struct field *field, const struct key *key)
+{
+    bool is_digit = key->letter >= '0' && key->letter <= '9';
+    bool is_text = key->code == KEY_CODE_TEXT;
+    if (!asks_number(model)) {
+        if (key->code == KEY_CODE_BACKSPACE || key->code == KEY_CODE_DELETE)
+            field_clear(field);
+    } else if (!is_text || is_digit || field->used || key->syllable) {
+        field->cursor = field->used; /* The echo is formatted, so it can only change at its end. */
+        field_key(field, key);
+    }
+}
+
+static unsigned choice_count(const struct model *model)
+{
+    unsigned count = 0;
+    while (count < LESSON_CHOICES && flow_question(model)->choices[count])
+        count++;
+    return count;
+}
+
+/* A choice is stored as its letter, as in the lesson file. */
+static void choose(struct model *model, unsigned choice)
+{
+    if (choice < choice_count(model))
+        field_set(open_field(model), (const char[]){(char)('a' + choice), 0});
+}
+
+static void toggle_mark(struct model *model, unsigned mark)
+{
+    const char *names[LESSON_MARKS];
+    char list[FIELD_BYTES] = "";
+    unsigned count = flow_marks(model, flow_of(model)->question, names);
+    if (mark >= count)
+        return;
+    flow_of(model)->mark = mark;
+    lesson_marks_add(&TEXT(list), names, count, marked_components(model) ^ INT64_C(1) << mark);
+    field_set(open_field(model), list);
+}
+
+static bool press_digit(struct model *model, const struct key *key)
+{
+    if (asks_number(model))
+        return false;
+    if (asks_choice(model))
+        choose(model, key->letter - '1');
+    else
+        toggle_mark(model, key->letter - '1');
+    return true;
+}
+
+static void mark_selected(struct model *model)
+{
+    toggle_mark(model, flow_of(model)->mark);
+}
+
+static void click_component(struct model *model, const struct part *part)
+{
+    const char *names[LESSON_MARKS];
+    unsigned count = asks_map(model) ? flow_marks(model, flow_of(model)->question, names) : 0;
+    for (unsigned i = 0; i < count; i++)
+        if (strcmp(names[i], part->name) == 0)
+            toggle_mark(model, i);
+}
+
+static void move_selection(struct model *model, int by)
+{
+    struct flow *flow = flow_of(model);
+    const char *names[LESSON_MARKS];
+    int64_t choice;
+    if (asks_map(model))
+        flow->mark = step_within(flow->mark, by, flow_marks(model, flow->question, names) - 1);
+    else if (!asks_choice(model))
+        scroll_step(model, by);
+    else if (question_guess(model, flow->question, flow->person, &choice))
+        choose(model, step_within((uint32_t)choice, by, choice_count(model) - 1));
+    else
+        choose(model, by > 0 ? 0 : choice_count(model) - 1);
+}
+
+static bool has_list(const struct model *model)
+{
+    return asks_choice(model) || asks_map(model);
+}
+
+/* A page is small here, so paging down goes line by line and paging up returns to the start. */
+static void scroll_caption(struct model *model, int by)
+{
+    scroll_step(model, by > 0 ? 1 : -(int)model->scroll);
+}
+
+/* An empty field skips the guess. Somebody who was just added and typed nothing leaves again. */
+static void submit(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    if (!flow_open_question(model)) {
+        flow_next(model);
+        return;
+    }
+    if (open_field(model)->used && !flow_lock_guess(model, flow->person))
+        return;
+    if (has_next_person(model)) {
+        flow->person++;
+        return;
+    }
+    bool has_guessed = flow->person == 0;
+    for (uint32_t i = 0; i < QUESTIONS_MAX; i++)
+        has_guessed = has_guessed || flow->guesses[i][flow->person].locked;
+    flow->people -= !has_guessed;
+    flow->person = 0;
+    flow_submit(model);
+}
+
+static bool can_add_person(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    return flow_open_question(model) && flow->mode == FLOW_LESSON && !flow->group &&
+           (has_next_person(model) ||
+            (flow->people < PEOPLE_MAX && current_guess(model)->field.used));
+}
+
+static void next_person(struct model *model)
+{
+    struct flow *flow = flow_of(model);
+    if (open_field(model)->used && !flow_lock_guess(model, flow->person))
+        return;
+    flow->people += !has_next_person(model);
+    flow->person++;
+}
+
+static const char *choice_keys_label(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    return asks_map(model) ? tr(model->language, "mark, or mark nothing to skip",
+                                "표시 (비워 두면 예측 없이 진행)")
+                           : NULL;
+}
+
+static const struct action guess_keys[] = {
+    {"Enter", IN_HELP, {"submit the guess and run", "예측을 제출하고 실행"}, .call = submit},
+    {"0-9",
+     ON_LINE,
+     {"type a number, or leave it empty to skip", "숫자 입력 (비워 두면 예측 없이 진행)"},
+     .act = press_digit,
+     .here = asks_number},
+    {"1-9",
+     ON_LINE,
+     {"choose, or choose nothing to skip", "선택 (비워 두면 예측 없이 진행)"},
+     .act = press_digit,
+     .here = has_list,
+     .says = choice_keys_label},
+    {"Space",
+     IN_HELP,
+     {"mark the selected component", "선택한 구성 요소 표시"},
+     .call = mark_selected,
+     .here = asks_map},
+    {"Up",
+     ON_LINE,
+     {"select", "이동"},
+     .step = move_selection,
+     .by = -1,
+     .shown = "↑↓",
+     .useful = has_list},
+    {"Down", UNLISTED, {"select", "이동"}, .step = move_selection, .by = 1},
+    {"PgDn", UNLISTED, {"read more", "더 읽기"}, .step = scroll_caption, .by = 1},
+    {"PgUp", UNLISTED, {"back to the start", "처음으로"}, .step = scroll_caption, .by = -1},
+    {.also = hint_keys},
+    {"Tab",
+     IN_HELP,
+     {"add another person's guess", "다른 사람의 예측 추가"},
+     .call = next_person,
+     .here = can_add_person},
+    {.also = lesson_keys},
+    {0}};
+
+static const struct action field_keys[] = {{.also = guess_keys}, {.also = global_keys}, {0}};
+
+const struct screen guess_field = {
+    .keys = field_keys, .field = open_field, .type = type_number, .clicks = click_component};
+
+/* --- The screens ------------------------------------------------------------------------------ */
+
+/* This also runs before every key, because closing the `:` prompt leaves no field open. */
+static void focus_field(struct model *model)
+{
+    if (model->screen != &guess_screen || flow_of(model)->plain)
+        return;
+    if (model->asking == FIELD_NONE || model->asking == &guess_field)
+        model->asking = flow_open_question(model) ? &guess_field : FIELD_NONE;
+}
+
+static void open_guess(struct model *model, uint64_t unused)
+{
+    (void)unused;
+    focus_field(model);
+}
+
+static bool always(const struct model *model)
+{
+    (void)model;
+    return true;
+}
+
+static const struct listener listener = {.tick = focus_field};
+
+const struct screen guess_screen = {
+    .name = "predict",
+    .help = {"Guess what will happen, and then run it", "결과를 예측한 뒤 실행합니다"},
+    .shows = SHOWS_WORK | SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = draw,
+    .keys = guess_keys,
+    .step = scroll_step,
+    .open = open_guess,
+    .records = lesson_records,
+    .compares = always,
+    .listener = &listener,
+    .lines = plain_lesson};
+
+static void open_review(struct model *model, uint64_t index)
+{
+    review_open(model, (uint32_t)index);
+}
+
+/* This is only the way in. A review is shown by the screens of Guess and Watch. */
+const struct screen review_screen = {.name = "review", .open = open_review};

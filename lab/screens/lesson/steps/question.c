@@ -1,0 +1,308 @@
+/* The parts of a card that show a question: its text, its bar and its list of choices. */
+#include "lab/screens/lesson/steps/card.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/course/lesson/annotations.h"
+#include "lab/course/lesson/run.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+#define LIST_INDENT      5
+#define MARKS_PER_COLUMN 6
+
+const char *question_text(struct stage *stage, uint32_t index, int columns)
+{
+    char text[PROSE_BYTES];
+    prose_format_live(&TEXT(text), stage->model, flow_question_at(stage->model, index)->words);
+    /* The sentence that asks is the last one with a question mark, and a remark may follow it. */
+    const char *mark = strrchr(text, '?'), *asks = text;
+    for (size_t length; (length = lesson_sentence_length(asks)) > 0 && asks[length] &&
+                        (!mark || asks + length <= mark);)
+        asks += length + strspn(asks + length, " ");
+    int facts = ui_max(0, (int)(asks - text) - 1);
+    const char *joined = stage_print(stage, "%.*s" UI_STRONG("%s"), (int)(asks - text), text, asks);
+    const char *split = stage_print(stage, "%.*s\n" UI_STRONG("%s"), facts, text, asks);
+    int rows = ui_max(2, ui_paragraph_rows(columns, joined));
+    return facts && ui_paragraph_rows(columns, split) <= rows ? split : joined;
+}
+
+const char *question_unit(const struct model *model, uint32_t index)
+{
+    const char *unit = flow_question_at(model, index)->unit;
+    return strcmp(unit, "s") == 0 ? tr(model->language, "s", "초")
+                                  : word_counted(model->language, unit, 2);
+}
+
+/* Returns the unit as it follows a number: " orders", "건", "%". */
+static const char *unit_suffix(struct stage *stage, uint32_t index)
+{
+    const char *unit = question_unit(stage->model, index);
+    bool attached = !unit[0] || unit[0] == '%' || (unit[0] & 0x80);
+    return attached ? unit : stage_print(stage, " %s", unit);
+}
+
+const char *question_value(struct stage *stage, uint32_t index, int64_t number)
+{
+    const struct question *question = flow_question_at(stage->model, index);
+    const char *unit = question->unit;
+    char value[512] = "";
+    if (question->form == QUESTION_NUMBER && (!unit[0] || unit[0] == '%' || strcmp(unit, "s") == 0))
+        return stage_print(stage, "%s%s", stage_count(stage, number), unit_suffix(stage, index));
+    flow_value_add(&TEXT(value), stage->model, index, number);
+    return frame_prose(stage, value);
+}
+
+const char *question_tolerance(struct stage *stage, uint32_t index)
+{
+    const struct question *question = flow_question_at(stage->model, index);
+    const char *within = question->within;
+    int64_t amount;
+    if (question->form != QUESTION_NUMBER || !within[0] || strcmp(within, "0") == 0)
+        return NULL;
+    if (within[strspn(within, "0123456789")] ||
+        !lesson_within(question, &(struct value){0}, &amount))
+        return within;
+    return question->unit[0] == '%'
+               ? stage_print(stage, tr(stage->model->language, "%s points", "%s%%p"), within)
+               : question_value(stage, index, amount);
+}
+
+bool question_guess(const struct model *model, uint32_t index, uint32_t person, int64_t *number)
+{
+    const struct guess *guess = &flow_of(model)->guesses[index][person];
+    *number = guess->number;
+    return guess->locked || (!flow_of(model)->locked[index] && guess->field.used &&
+                             flow_guess_read(model, index, guess->field.text, number));
+}
+
+const char *question_echo(struct stage *stage, uint32_t index, const struct field *field)
+{
+    const char *text = field->text;
+    int64_t number;
+    /* A fraction is rounded, which would hide the digits that are still being typed. */
+    bool is_fraction = strchr(text, '.') && !text[strspn(text, "0123456789,.")];
+    if (!field->used || is_fraction || !flow_guess_read(stage->model, index, text, &number))
+        return text;
+    return stage_print(stage, "%s", GROUPED((uint64_t)number));
+}
+
+/* --- The bar ---------------------------------------------------------------------------------- */
+
+static void add_marker(struct card *card, struct ui_marker marker)
+{
+    card->markers[card->bar.guess_count++] = marker;
+}
+
+void question_bar(struct stage *stage, uint32_t index, struct card *card)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    if (flow_question_at(model, index)->form != QUESTION_NUMBER)
+        return;
+    card->bar = (struct ui_guess_bar){.value = UI_NO_VALUE,
+                                      .max = flow_scale(model, index),
+                                      .unit = unit_suffix(stage, index),
+                                      .guesses = card->markers};
+    for (uint32_t person = 0; person < flow->people; person++) {
+        const struct guess *first = &flow->first[index][person];
+        const char *name = flow->people > 1 ? person_name(model, person)
+                                            : tr(model->language, "your guess", "내 예측");
+        int64_t number;
+        if (!question_guess(model, index, person, &number))
+            continue;
+        const char *value = stage_count(stage, number);
+        add_marker(card,
+                   (struct ui_marker){number, stage_print(stage, "%s %s", name, value),
+                                      flow->people > 1 ? name : value, STYLE_YOU | STYLE_BOLD});
+        if (flow->second[index] && first->locked && first->number != number)
+            add_marker(
+                card,
+                (struct ui_marker){
+                    first->number,
+                    stage_print(stage, tr(model->language, "%s at first", "%s 처음 예측"), name),
+                    NULL, STYLE_MUTED});
+    }
+}
+
+/* --- The list --------------------------------------------------------------------------------- */
+
+static unsigned list_items(const struct model *model, uint32_t index,
+                           const char *items[LESSON_MARKS])
+{
+    const struct question *question = flow_question_at(model, index);
+    unsigned count = 0;
+    if (question->form == QUESTION_MAP)
+        return flow_marks(model, index, items);
+    for (; count < LESSON_CHOICES && question->choices[count]; count++)
+        items[count] = question->choices[count];
+    return count;
+}
+
+static bool includes(const struct question *question, int64_t number, unsigned item)
+{
+    return question->form == QUESTION_MAP ? number >> item & 1 : number == item;
+}
+
+static bool is_chosen_by(const struct model *model, uint32_t index, uint32_t person, unsigned item)
+{
+    int64_t number;
+    return question_guess(model, index, person, &number) &&
+           includes(flow_question_at(model, index), number, item);
+}
+
+/* Returns an item with its checkbox, whether it is the answer, and who chose it. */
+static const char *item_text(struct stage *stage, uint32_t index, unsigned item, const char *name)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    const struct question *question = flow_question_at(model, index);
+    bool open = !flow->locked[index], is_map = question->form == QUESTION_MAP;
+    bool is_answer = flow->step == STEP_WATCH && flow->ended && flow->counted_known[index] &&
+                     includes(question, flow->counted[index].number, item);
+    const char *text = frame_prose(stage, name), *gap = "  ";
+    if (is_answer)
+        text = stage_print(stage, UI_GOOD_BOLD("%s ✓"), text);
+    if (is_map && open)
+        text = stage_print(
+            stage, "%s %s",
+            is_chosen_by(model, index, flow->person, item) ? UI_YOU("[x]") : UI_MUTED("[ ]"), text);
+    for (uint32_t person = 0; person < flow->people && (!open || flow->people > 1); person++) {
+        if (!is_chosen_by(model, index, person, item))
+            continue;
+        text = stage_print(stage, "%s" UI_YOU("%s%s"), text, gap,
+                           flow->people > 1 ? person_name(model, person)
+                                            : tr(model->language, "◀ your guess", "◀ 내 예측"));
+        gap = ", ";
+    }
+    return text;
+}
+
+/* Draws the list if `canvas` is not NULL, and returns its rows. Many components form columns. */
+static int lay_out_list(struct stage *stage, struct canvas *canvas, struct rect area,
+                        uint32_t index)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    const char *items[LESSON_MARKS];
+    unsigned count = list_items(model, index, items);
+    bool is_map = flow_question_at(model, index)->form == QUESTION_MAP, open = !flow->locked[index];
+    unsigned per_column = count > MARKS_PER_COLUMN && area.columns > 60 ? (count + 1) / 2 : count;
+    int columns = per_column < count ? area.columns / 2 : area.columns, row = 0, rows = 0;
+    for (unsigned i = 0; i < count; i++) {
+        const char *text = item_text(stage, index, i, items[i]);
+        row = i == per_column ? 0 : row;
+        struct rect item = {area.row + row, area.column + (i < per_column ? 0 : columns),
+                            ui_paragraph_rows(columns - LIST_INDENT, text), columns};
+        row += item.rows;
+        rows = ui_max(rows, row);
+        if (!canvas)
+            continue;
+        bool selected =
+            open && (is_map ? flow->mark == i : is_chosen_by(model, index, flow->person, i));
+        const char *digit = i < 9 ? stage_print(stage, "%u", i + 1) : "";
+        if (selected)
+            ui_selection(canvas, item);
+        ui_text(canvas, item.row, item.column + 2, 0, open ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED,
+                digit);
+        ui_paragraph(
+            canvas,
+            (struct rect){item.row, item.column + LIST_INDENT, item.rows, columns - LIST_INDENT}, 0,
+            selected ? STYLE_STRONG : STYLE_TEXT, text);
+        if (open && digit[0])
+            canvas_spot(canvas, item.row, item.column, item.rows, columns, spot_key(digit));
+    }
+    return rows;
+}
+
+static void draw_list(struct stage *stage, struct canvas *canvas, struct rect area,
+                      const void *user)
+{
+    const struct question *question = user;
+    lay_out_list(stage, canvas, area, (uint32_t)(question - flow_question_at(stage->model, 0)));
+}
+
+void question_list(struct stage *stage, const struct canvas *canvas, uint32_t index,
+                   struct card *card)
+{
+    card->control = CONTROL_LIST;
+    card->control_columns = frame_card_columns(canvas);
+    card->control_rows =
+        lay_out_list(stage, NULL, (struct rect){.columns = card->control_columns}, index);
+    card->draw_control = draw_list;
+    card->user = flow_question_at(stage->model, index);
+}
+
+/* --- The card of Guess ------------------------------------------------------------------------ */
+
+static const char *button_label(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    const struct question *question = flow_question(model);
+    for (uint32_t i = flow->question + 1; i < flow_question_count(model); i++)
+        if (flow_asks(model, i) && !flow->locked[i])
+            return tr(model->language, "Next question", "다음 질문");
+    if (question->button)
+        return question->button;
+    const struct scheduled_event fault = event_of_command(&question->fault, 0);
+    return event_button(&fault, model->language);
+}
+
+static uint32_t hint_count(const struct model *model)
+{
+    uint32_t count = 0;
+    while (flow_question_hint(model, count))
+        count++;
+    return count;
+}
+
+void question_card(struct stage *stage, const struct canvas *canvas, struct card *card)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    enum language language = model->language;
+    const char *tolerance = question_tolerance(stage, flow->question);
+    *card = (struct card){
+        .frame = {.caption = frame_facts(stage),
+                  .title = flow->people > 1 ? tr(language, "Your guesses", "우리의 예측")
+                                            : tr(language, "Your guess", "내 예측"),
+                  .tag = tolerance ? stage_print(stage,
+                                                 tr(language, "within %s counts as right",
+                                                    "오차 %s 이내면 정답"),
+                                                 tolerance)
+                                   : NULL},
+        .bar_placeholder = tr(language, "Your guess will be marked on this scale.",
+                              "예측은 이 눈금 위에 표시됩니다."),
+        .buttons = {{"Enter", button_label(model)}}};
+    card_add_line(card, (struct card_line){.text = question_text(stage, flow->question,
+                                                                 frame_card_columns(canvas))});
+    if (flow->hints_shown)
+        card_add_line(
+            card, (struct card_line){
+                      .text = stage_print(
+                          stage, UI_YOU("%s") " %s", tr(language, "Hint:", "힌트:"),
+                          frame_prose(stage, flow_question_hint(model, flow->hints_shown - 1)))});
+    if (hint_count(model))
+        card->buttons[1] = (struct ui_button){.key = "h",
+                                              .label = flow->hints_shown == hint_count(model)
+                                                           ? tr(language, "Hide hint", "힌트 닫기")
+                                                           : tr(language, "Hint", "힌트")};
+    question_bar(stage, flow->question, card);
+    if (flow_question(model)->form != QUESTION_NUMBER)
+        question_list(stage, canvas, flow->question, card);
+}
+
+static bool has_hints(const struct model *model)
+{
+    return flow_of(model)->step == STEP_PREDICT && hint_count(model) > 0;
+}
+
+static void next_hint(struct model *model)
+{
+    flow_of(model)->hints_shown = (flow_of(model)->hints_shown + 1) % (hint_count(model) + 1);
+}
+
+const struct action hint_keys[] = {
+    {"h", IN_HELP, {"hint", "힌트"}, .call = next_hint, .here = has_hints}, {0}};

@@ -1,0 +1,198 @@
+/* The timeline of a lesson's run, and the caption that says what is happening on it. */
+#include "lab/screens/lesson/steps/frame.h"
+
+#include "lab/app/drive.h"
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+
+struct labelled_event {
+    struct scheduled_event event;
+    const char *label;
+    bool authored; /* An `event` line gives the label. */
+};
+
+static enum lesson_step annotated_step(const struct model *model)
+{
+    return flow_of(model)->step == STEP_VARY ? STEP_VARY : flow_run_step(model);
+}
+
+/* Where compared cases have different faults at one instant, the current question names it. */
+static int list_events(struct stage *stage, struct labelled_event events[SCHEDULE_EVENTS])
+{
+    const struct model *model = stage->model;
+    const struct schedule *schedule = &flow_of(model)->schedule;
+    const struct question *question = stage->now.question;
+    enum lesson_step step = annotated_step(model);
+    bool has_fault = question && question->fault.count && stage->fault_ns;
+    uint32_t total = schedule->count ? schedule->count : has_fault;
+    int count = 0;
+    for (uint32_t i = 0; i < total; i++) {
+        struct scheduled_event event = schedule->events[i];
+        char label[96];
+        if (has_fault && (!schedule->count || event.time_ns == stage->fault_ns))
+            event = event_of_command(&question->fault, stage->fault_ns);
+        const char *authored =
+            lesson_event_label(flow_text(model), step, flow_part(model, step), event.time_ns);
+        event_label_add(&TEXT(label), &event, model->language);
+        if (!authored || authored[0])
+            events[count++] = (struct labelled_event){
+                event, authored ? authored : stage_print(stage, "%s", label), authored != NULL};
+    }
+    return count;
+}
+
+static const char *format_time(struct stage *stage, uint64_t time_ns)
+{
+    char time[32];
+    ui_format_time(time, sizeof time, time_ns, stage->model->language);
+    return stage_print(stage, "%s", time);
+}
+
+int timeline_markers(struct stage *stage, struct ui_marker markers[UI_MAX_MARKERS])
+{
+    struct labelled_event events[SCHEDULE_EVENTS];
+    int count = ui_min(list_events(stage, events), UI_MAX_MARKERS);
+    for (int i = 0; i < count; i++) {
+        enum event_kind kind = event_kind(&events[i].event);
+        enum style style = kind == EVENT_FAULT      ? STYLE_BAD | STYLE_BOLD
+                           : kind == EVENT_RECOVERY ? STYLE_GOOD
+                                                    : STYLE_WARN;
+        const char *time = format_time(stage, events[i].event.time_ns), *name = events[i].label;
+        markers[i] = (struct ui_marker){
+            .at = (int64_t)events[i].event.time_ns,
+            .label = stage->model->language == LANGUAGE_KO
+                         ? stage_print(stage, UI_TEXT("%s ") "%s", time, name)
+                         : stage_print(stage, "%s" UI_TEXT(" at %s"), name, time),
+            .short_label = name,
+            .style = style};
+    }
+    return count;
+}
+
+static const char *clock_label(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    uint64_t now_ns = model->look.now_ns;
+    bool moving = drive_moving(&model->drive);
+    bool precise = moving && drive_speed(&model->drive) < 200 && now_ns < 100 * SECOND_NS;
+    char seconds[24];
+    uint64_t step_ns = precise ? 10 * MS_NS : 100 * MS_NS;
+    text_add_fixed(&TEXT(seconds), (int64_t)(now_ns / step_ns), precise ? 2 : 1);
+    return stage_print(stage, UI_MUTED("%s") " %s%s", moving ? "▶" : "■", seconds,
+                       tr(model->language, " s", "초"));
+}
+
+static const char *speed_label(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    char speed[24];
+    if (flow_of(model)->step == STEP_PREDICT)
+        return tr(model->language, "preview", "미리 보기");
+    if (!drive_moving(&model->drive))
+        return tr(model->language, "paused", "일시 정지");
+    if (!model->drive.playing)
+        return tr(model->language, "skipping", "건너뛰기");
+    uint64_t thousandths = drive_speed(&model->drive);
+    text_add_decimal(
+        &TEXT(speed),
+        (int64_t)(thousandths < 2000 ? thousandths : (thousandths + 500) / 1000 * 1000), 3);
+    return UI_FIT(10, stage_print(stage, tr(model->language, "%s× speed", "%s배속"), speed),
+                  stage_print(stage, "%s×", speed));
+}
+
+void timeline_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    const struct model *model = stage->model;
+    struct ui_marker markers[UI_MAX_MARKERS];
+    struct ui_timeline timeline = {.now_ns = model->look.now_ns,
+                                   .end_ns = flow_timeline_end(model),
+                                   .clock = canvas->phone ? NULL : clock_label(stage),
+                                   .speed = speed_label(stage),
+                                   .events = markers,
+                                   .event_count = timeline_markers(stage, markers),
+                                   .language = model->language};
+    uint64_t reference_ns = timeline.now_ns > stage->fault_ns ? timeline.now_ns : stage->fault_ns;
+    schedule_outage(&flow_of(model)->schedule, reference_ns, &timeline.fault_start_ns,
+                    &timeline.fault_end_ns);
+    ui_timeline(canvas, area, &timeline);
+}
+
+/* --- Captions --------------------------------------------------------------------------------- */
+
+static const char *whole_seconds(struct stage *stage, uint64_t time_ns)
+{
+    return stage_print(stage, tr(stage->model->language, "%u s", "%u초"),
+                       (unsigned)(time_ns / SECOND_NS));
+}
+
+static const char *past_headline(struct stage *stage, const struct labelled_event *latest)
+{
+    enum language language = stage->model->language;
+    uint64_t age_ns = stage->model->look.now_ns - latest->event.time_ns;
+    char past[200];
+    if (latest->authored)
+        text_printf(&TEXT(past), tr(language, "%s:", "%s"), latest->label);
+    else
+        event_past_add(&TEXT(past), &latest->event, language);
+    const char *what = frame_prose(stage, past), *age = whole_seconds(stage, age_ns);
+    if (age_ns < SECOND_NS)
+        return stage_print(stage, tr(language, "%s just now.", "방금 %s."), what);
+    return language == LANGUAGE_KO ? stage_print(stage, "%s 전 %s.", age, what)
+                                   : stage_print(stage, "%s %s ago.", what, age);
+}
+
+/* It announces the next event until the question's fault, and then reports the latest one. */
+static const char *default_headline(struct stage *stage)
+{
+    struct labelled_event events[SCHEDULE_EVENTS];
+    uint64_t now_ns = stage->model->look.now_ns;
+    int count = list_events(stage, events), next = 0;
+    while (next < count && events[next].event.time_ns <= now_ns)
+        next++;
+    if (next > 0 && (next == count || now_ns >= stage->fault_ns))
+        return past_headline(stage, &events[next - 1]);
+    if (next == count)
+        return flow_of(stage->model)->ended
+                   ? tr(stage->model->language, "The run has ended.", "실행이 끝났습니다.")
+                   : tr(stage->model->language, "The system is running.",
+                        "시스템이 실행 중입니다.");
+    const char *wait = whole_seconds(stage, events[next].event.time_ns - now_ns + SECOND_NS - 1);
+    return stage->model->language == LANGUAGE_KO
+               ? stage_print(stage, "%s 뒤 %s.", wait, events[next].label)
+               : stage_print(stage, "%s in %s.", events[next].label, wait);
+}
+
+static const char *live_prose(struct stage *stage, const char *words)
+{
+    char filled[PROSE_BYTES];
+    prose_format_live(&TEXT(filled), stage->model, words ? words : "");
+    return stage_print(stage, "%s", filled);
+}
+
+const char *timeline_caption(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    enum lesson_step step = flow_run_step(model);
+    uint32_t part = flow_part(model, step);
+    const struct annotation *result =
+        flow_at_result(model) ? lesson_result_caption(flow_text(model), step, part) : NULL;
+    const struct annotation *caption =
+        lesson_caption(flow_text(model), step, part, model->look.now_ns);
+    const struct block *paragraph = flow_block(model, STEP_WATCH, BLOCK_PARAGRAPH, NULL);
+    const char *headline, *detail = "";
+    if (result) {
+        headline = frame_prose(stage, result->text);
+        detail = frame_prose(stage, result->detail ? result->detail : "");
+    } else if (caption) {
+        headline = live_prose(stage, caption->text);
+        detail = live_prose(stage, caption->detail);
+    } else {
+        headline = default_headline(stage);
+        if (paragraph)
+            detail = live_prose(stage, stage_print(stage, "%.*s",
+                                                   (int)lesson_sentence_length(paragraph->words),
+                                                   paragraph->words));
+    }
+    return stage_print(stage, UI_STRONG("%s") "%s%s", headline, detail[0] ? "\n" : "", detail);
+}

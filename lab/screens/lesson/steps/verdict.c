@@ -1,0 +1,185 @@
+/* The lines of the result that judge the guesses. */
+#include "lab/screens/lesson/steps/verdict.h"
+
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+
+static struct card_line verdict_line(struct stage *stage, enum verdict verdict, const char *text)
+{
+    const char *name = flow_verdict_name(verdict, stage->model->language);
+    bool right = verdict == VERDICT_RIGHT;
+    return (struct card_line){text, right ? stage_print(stage, "✓ %s", name) : name, right};
+}
+
+static const char *miss_sentence(struct stage *stage, uint32_t index, int64_t number)
+{
+    const char *miss = flow_miss(stage->model, index, number);
+    char sentence[PROSE_BYTES];
+    if (!miss || !miss[0])
+        return NULL;
+    prose_add_miss(&TEXT(sentence), stage->model, miss);
+    return stage_print(stage, "%s", sentence);
+}
+
+static const char *finding(struct stage *stage)
+{
+    const struct block *first = flow_block(stage->model, STEP_EXPLAIN, BLOCK_PARAGRAPH, NULL);
+    if (!first)
+        return NULL;
+    return frame_prose(
+        stage, stage_print(stage, "%.*s", (int)lesson_sentence_length(first->words), first->words));
+}
+
+static const char *answer_sentence(struct stage *stage, uint32_t index)
+{
+    const struct model *model = stage->model;
+    const char *answer = question_value(stage, index, flow_of(model)->counted[index].number);
+    if (!answer[0])
+        answer = tr(model->language, "none of them", "없음");
+    if (flow_question_at(model, index)->form == QUESTION_NUMBER)
+        return stage_print(stage, tr(model->language, "The answer is %s.", "실제는 %s입니다."),
+                           answer);
+    return stage_print(stage, tr(model->language, "Answer: %s", "정답: %s"), answer);
+}
+
+static const char *own_sentence(struct stage *stage, uint32_t index, enum verdict verdict)
+{
+    const struct model *model = stage->model;
+    enum language language = model->language;
+    int64_t number = flow_of(model)->guesses[index][0].number;
+    int64_t answer = flow_of(model)->counted[index].number;
+    const char *guess = question_value(stage, index, number);
+    const char *tolerance = question_tolerance(stage, index);
+    if (flow_question_at(model, index)->form != QUESTION_NUMBER)
+        return answer_sentence(stage, index);
+    if (verdict != VERDICT_RIGHT)
+        return stage_print(
+            stage,
+            tr(language, "You guessed %s, but the answer is %s.", "예측은 %s, 실제는 %s입니다."),
+            guess, question_value(stage, index, answer));
+    if (number == answer || !tolerance)
+        return stage_print(
+            stage, tr(language, "You guessed %s, which is exact.", "예측한 %s 그대로입니다."),
+            guess);
+    return stage_print(
+        stage,
+        tr(language, "You guessed %s, which is within %s.", "예측은 %s, 오차 %s 이내입니다."),
+        guess, tolerance);
+}
+
+/* `prefix` tells two questions of one act apart. */
+static void judge_one_person(struct stage *stage, uint32_t index, const char *prefix,
+                             struct card *card)
+{
+    const struct model *model = stage->model;
+    const struct guess *guess = &flow_of(model)->guesses[index][0];
+    enum verdict verdict = flow_judge(model, index, guess->number);
+    const char *miss = miss_sentence(stage, index, guess->number);
+    const char *sentence = own_sentence(stage, index, verdict);
+    card_add_line(card, verdict_line(stage, verdict,
+                                     stage_print(stage, "%s" UI_STRONG("%s"), prefix, sentence)));
+    card_add_line(card, (struct card_line){.text = miss        ? miss
+                                                   : prefix[0] ? NULL
+                                                               : finding(stage)});
+}
+
+/* Returns "A", or "A, B and C", for the people in a bit set. */
+static const char *names_of(struct stage *stage, unsigned people)
+{
+    const char *names = "";
+    for (uint32_t person = 0; people >> person; person++) {
+        bool last = people >> person == 1;
+        if (people >> person & 1)
+            names = stage_print(stage, "%s%s%s", names,
+                                !names[0] ? ""
+                                : last    ? tr(stage->model->language, " and ", ", ")
+                                          : ", ",
+                                person_name(stage->model, person));
+    }
+    return names;
+}
+
+static const char *right_sentence(struct stage *stage, uint32_t index, unsigned people)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    const char *sentence = stage_print(stage, UI_STRONG("%s") "%s", names_of(stage, people),
+                                       tr(model->language, " got it right.", " 님이 맞혔습니다."));
+    unsigned convinced = 0;
+    for (uint32_t person = 0; flow->second[index] && person < flow->people; person++) {
+        const struct guess *first = &flow->first[index][person];
+        if (people >> person & 1 && first->locked &&
+            flow_judge(model, index, first->number) != VERDICT_RIGHT)
+            convinced |= 1u << person;
+    }
+    if (!convinced)
+        return sentence;
+    return stage_print(stage,
+                       tr(model->language, "%s %s got there after the discussion.",
+                          "%s %s 님은 토론 뒤에 예측을 바꿨습니다."),
+                       sentence, names_of(stage, convinced));
+}
+
+/* People with the same verdict and the same misconception share a line. The right ones lead. */
+static void judge_group(struct stage *stage, uint32_t index, const char *prefix, struct card *card)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    const struct guess *guesses = flow->guesses[index];
+    unsigned left = 0, right = 0;
+    for (uint32_t person = 0; person < flow->people; person++) {
+        bool is_right = flow_judge(model, index, guesses[person].number) == VERDICT_RIGHT;
+        *(is_right ? &right : &left) |= (unsigned)guesses[person].locked << person;
+    }
+    if (right)
+        card_add_line(card, verdict_line(stage, VERDICT_RIGHT,
+                                         stage_print(stage, "%s%s", prefix,
+                                                     right_sentence(stage, index, right))));
+    if (prefix[0] || !right)
+        card_add_line(card,
+                      (struct card_line){.text = stage_print(stage, "%s" UI_STRONG("%s"), prefix,
+                                                             answer_sentence(stage, index))});
+    while (left) {
+        int64_t number = guesses[__builtin_ctz(left)].number;
+        enum verdict verdict = flow_judge(model, index, number);
+        const char *miss = miss_sentence(stage, index, number);
+        unsigned same = 0;
+        for (uint32_t person = 0; person < flow->people; person++)
+            if (flow_judge(model, index, guesses[person].number) == verdict &&
+                flow_miss(model, index, guesses[person].number) == flow_miss(model, index, number))
+                same |= left & 1u << person;
+        left &= ~same;
+        const char *text = stage_print(stage, UI_STRONG("%s") "%s%s", names_of(stage, same),
+                                       miss ? ": " : "", miss ? miss : "");
+        card_add_line(card, verdict_line(stage, verdict, text));
+    }
+}
+
+void verdict_lines(struct stage *stage, int columns, struct card *card)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    uint32_t asked = 0;
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        asked += flow_asks(model, i);
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        if (!flow_asks(model, i))
+            continue;
+        const char *prefix = asked > 1 ? stage_print(stage, UI_MUTED("%s %u:") " ",
+                                                     tr(model->language, "Question", "질문"), i + 1)
+                                       : "";
+        if (!flow->counted_known[i]) {
+            card_add_line(card, (struct card_line){.text = question_text(stage, i, columns)});
+        } else if (flow->people > 1) {
+            judge_group(stage, i, prefix, card);
+        } else if (flow->guesses[i][0].locked) {
+            judge_one_person(stage, i, prefix, card);
+        } else {
+            card_add_line(
+                card, (struct card_line){.text = stage_print(stage, "%s" UI_STRONG("%s"), prefix,
+                                                             answer_sentence(stage, i))});
+            card_add_line(card, (struct card_line){.text = asked > 1 ? NULL : finding(stage)});
+        }
+    }
+}

@@ -1,0 +1,10 @@
+/* The lines of the result that judge the guesses. */
+#ifndef LAB_SCREENS_LESSON_STEPS_VERDICT_H
+#define LAB_SCREENS_LESSON_STEPS_VERDICT_H
+
+#include "lab/screens/lesson/steps/card.h"
+
+/* Adds the verdicts on every question of the current act, whose run has ended. */
+void verdict_lines(struct stage *stage, int columns, struct card *card);
+
+#endif

@@ -1,0 +1,389 @@
+/* Watch: the run with its counter, and then the result. */
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/keys.h"
+#include "lab/app/slow.h"
+#include "lab/app/view/picture.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/steps/screen.h"
+#include "lab/screens/lesson/steps/verdict.h"
+
+#define SEEK_NS       (5 * SECOND_NS)
+#define LABEL_COLUMNS 14 /* A longer label may wrap. */
+
+/* The large number, with up to three lines beside it. */
+struct counter {
+    const char *digits;
+    enum style style;
+    const char *case_name, *label, *note;
+};
+
+/* --- The counter ------------------------------------------------------------------------------ */
+
+/* Of two questions in one act, the one that asks for a number gets the counter. */
+static uint32_t counted_question(const struct model *model)
+{
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        if (flow_asks(model, i) && flow_question_at(model, i)->form == QUESTION_NUMBER)
+            return i;
+    return flow_first_question(model);
+}
+
+static const char *unit_label(const struct model *model, uint32_t index, int64_t number)
+{
+    const char *unit = flow_question_at(model, index)->unit;
+    if (strcmp(unit, "s") == 0)
+        return tr(model->language, number == 1 ? "second" : "seconds", "초");
+    return word_counted(model->language, unit, number);
+}
+
+/* The result's clock is at the worst moment, where the count may not be complete yet. */
+static const char *result_note(struct stage *stage, uint32_t index, const struct tally *now)
+{
+    const struct model *model = stage->model;
+    const struct whole *whole = &ended_of(model)->wholes[index];
+    int64_t answer = flow_of(model)->counted[index].number;
+    if (flow_of(model)->worst_ns != flow_of(model)->end_ns &&
+        (!now->known || now->provisional || now->number != answer))
+        return tr(model->language, "when the run ends", "실행 종료 시점");
+    return whole->what != WHOLE_NONE && answer > 0 && answer == whole->number
+               ? tr(model->language, "all of them", "전부")
+               : NULL;
+}
+
+/* Returns false if the question has nothing to count. */
+static bool take_counter(struct stage *stage, uint32_t index, struct counter *counter,
+                         struct card *card)
+{
+    const struct model *model = stage->model;
+    const struct question *question = flow_question_at(model, index);
+    struct tally now = flow_tally(stage, index);
+    bool is_number = question->form == QUESTION_NUMBER;
+    bool is_final = is_number && flow_at_result(model) && flow_of(model)->counted_known[index];
+    bool known = is_final || now.known;
+    int64_t number = is_final ? flow_of(model)->counted[index].number : now.number;
+    if (!is_number && !(now.known && (now.words[0] || question->label)))
+        return false;
+    const char *words = now.known && !(is_final && now.provisional) ? now.words : "";
+    *counter = (struct counter){
+        .digits = known ? stage_count(stage, number) : "",
+        .style = is_final && (now.provisional || !now.known) ? STYLE_FLOW : now.style,
+        .case_name = stage->sides > 1 ? stage->cases[flow_side(stage, question)] : NULL,
+        .label = question->label && (is_final || !now.provisional) ? question->label
+                 : words[0]                                        ? words
+                            : unit_label(model, index, number)};
+    if (is_final)
+        counter->note = result_note(stage, index, &now);
+    else if (!flow_at_result(model))
+        counter->note = tr(model->language, "so far", "현재까지");
+    if (!known) {
+        counter->label =
+            now.words[0] ? now.words : tr(model->language, "not measured yet", "아직 측정 전");
+        counter->style = STYLE_MUTED;
+        counter->note = NULL;
+    }
+    question_bar(stage, index, card);
+    card->bar.value = known ? number : UI_NO_VALUE;
+    card->bar.style = counter->style;
+    return true;
+}
+
+static bool enlarges(const struct model *model, const struct canvas *canvas)
+{
+    return lessons_of(model)->present && canvas->large;
+}
+
+static int digits_width(const struct model *model, const struct canvas *canvas, const char *digits)
+{
+    int width = ui_digits_width(digits) * (1 + enlarges(model, canvas));
+    return width ? width + 2 + 2 * canvas->large : 0;
+}
+
+/* The label always shows. The case and the note take the rows that it leaves. */
+static void draw_counter(struct stage *stage, struct canvas *canvas, struct rect area,
+                         const void *user)
+{
+    const struct counter *counter = user;
+    int indent = digits_width(stage->model, canvas, counter->digits),
+        columns = area.columns - indent;
+    int column = area.column + indent, rows = ui_paragraph_rows(columns, counter->label);
+    if (enlarges(stage->model, canvas))
+        canvas_digits(canvas, area.row, area.column + 2, counter->style, counter->digits);
+    else
+        ui_digits(canvas, area.row, area.column + 2 * canvas->large, counter->style,
+                  counter->digits);
+    const char *note = rows < area.rows ? UI_FIT(columns, counter->note) : "";
+    int row = area.row + ui_max(0, area.rows - rows - (rows == 1 || note[0]));
+    ui_paragraph(canvas, (struct rect){row, column, ui_min(rows, area.rows), columns}, 0,
+                 counter->style | STYLE_BOLD, counter->label);
+    ui_text(canvas, row + rows, column, 0, STYLE_MUTED, note);
+    if (row > area.row && counter->case_name)
+        ui_text_ellipsis(canvas, row - 1, column, column + columns, STYLE_TEXT, counter->case_name);
+}
+
+static void add_counter(const struct model *model, const struct canvas *canvas,
+                        const struct counter *counter, struct card *card)
+{
+    int text = ui_max(ui_width(counter->label), ui_width(counter->note));
+    int digits = digits_width(model, canvas, counter->digits), columns = frame_card_columns(canvas);
+    int limit = canvas->phone || enlarges(model, canvas) ? columns : columns / 2 + 6;
+    text = ui_max(text, ui_width(counter->case_name));
+    card->control = CONTROL_NUMBER;
+    card->control_rows = enlarges(model, canvas) ? canvas_digits_rows(canvas) : UI_DIGIT_ROWS;
+    card->control_columns = ui_min(digits + text, ui_max(limit, digits + LABEL_COLUMNS));
+    card->draw_control = draw_counter;
+    card->user = counter;
+}
+
+/* --- The card --------------------------------------------------------------------------------- */
+
+/* A review explains its answer in the paragraphs after its question. */
+static const char *review_caption(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    const struct block *block = flow_block(model, STEP_REVIEW, BLOCK_QUESTION, NULL);
+    const char *caption = "";
+    while ((block = flow_block(model, STEP_REVIEW, BLOCK_PARAGRAPH, block)) != NULL)
+        caption = stage_print(stage, "%s%s%s", caption, caption[0] ? " " : "",
+                              frame_prose(stage, block->words));
+    return caption;
+}
+
+static const char *next_review(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    uint32_t days = flow_of(model)->review.days;
+    if (!progress_takes(model->progress))
+        return NULL;
+    if (days == 0)
+        return tr(model->language, "This was the last review of this lesson.",
+                  "이 강의의 마지막 복습이었습니다.");
+    return stage_print(
+        stage,
+        tr(model->language,
+           days == 1 ? "The next review is in %u day." : "The next review is in %u days.",
+           "다음 복습은 %u일 뒤입니다."),
+        days);
+}
+
+static void take_result(struct stage *stage, const struct canvas *canvas, struct card *card)
+{
+    enum language language = stage->model->language;
+    card->frame.title = tr(language, "Result", "결과");
+    card->buttons[0] =
+        (struct ui_button){.key = "Enter", .label = tr(language, "See why", "해설 보기")};
+    card->buttons[1] = (struct ui_button){
+        .key = "v",
+        .label = canvas->phone ? tr(language, "Replay", "다시 보기")
+                               : tr(language, "Replay slowly", "느리게 다시 보기")};
+    verdict_lines(stage, frame_card_columns(canvas), card);
+    if (flow_of(stage->model)->mode != FLOW_REVIEW)
+        return;
+    card->frame.caption = review_caption(stage);
+    card->frame.optional_caption = false;
+    card_add_line(card, (struct card_line){.text = next_review(stage)});
+    card->buttons[0].label = tr(language, "Done", "완료");
+    card->buttons[1] =
+        (struct ui_button){.key = "o", .label = tr(language, "Open the lesson", "강의 열기")};
+}
+
+static void take_running(struct stage *stage, const struct canvas *canvas, uint32_t index,
+                         struct card *card)
+{
+    const struct model *model = stage->model;
+    enum language language = model->language;
+    bool moving = drive_moving(&model->drive);
+    card->frame.title =
+        moving ? tr(language, "Running", "실행 중") : tr(language, "Paused", "일시 정지");
+    card->buttons[0] = (struct ui_button){
+        .key = "Enter", .label = tr(language, "Skip to the result", "결과로 건너뛰기")};
+    card->buttons[1] = (struct ui_button){.key = "Space",
+                                          .label = moving ? tr(language, "Pause", "일시 정지")
+                                                          : tr(language, "Resume", "계속")};
+    if (flow_question_count(model))
+        card_add_line(card, (struct card_line){
+                                .text = question_text(stage, index, frame_card_columns(canvas))});
+}
+
+static void draw(const struct model *model, struct canvas *canvas)
+{
+    static struct stage stage; /* It is too large for the stack. */
+    const struct flow *flow = flow_of(model);
+    struct card card = {.frame.optional_caption = flow->ended};
+    struct counter counter;
+    uint32_t index = counted_question(model);
+    flow_stage(&stage, model);
+    card.frame.caption = timeline_caption(&stage);
+    if (flow->ended)
+        take_result(&stage, canvas, &card);
+    else
+        take_running(&stage, canvas, index, &card);
+    if (flow_question_count(model) && take_counter(&stage, index, &counter, &card)) {
+        const struct guess *guess = &flow->guesses[index][0];
+        add_counter(model, canvas, &counter, &card);
+        if (!flow->ended && !card.bar.max && flow->people == 1 && guess->locked)
+            card_add_line(&card,
+                          (struct card_line){
+                              .text = stage_print(&stage, UI_YOU("%s") " %s",
+                                                  tr(model->language, "Your guess:", "내 예측:"),
+                                                  question_value(&stage, index, guess->number))});
+    } else if (flow_question_count(model)) {
+        question_list(&stage, canvas, index, &card);
+    }
+    card_draw(&stage, canvas, &card);
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static bool has_ended(const struct model *model)
+{
+    return flow_of(model)->ended;
+}
+
+static bool is_running(const struct model *model)
+{
+    return !has_ended(model);
+}
+
+static bool is_finished_review(const struct model *model)
+{
+    return has_ended(model) && flow_of(model)->mode == FLOW_REVIEW;
+}
+
+static void restart(struct model *model)
+{
+    flow_seek(model, 0);
+    drive_play(model, true);
+}
+
+/* At the end of the run there is nothing left to play, so it plays from the start. */
+static void play_or_pause(struct model *model)
+{
+    flow_of(model)->then_play = false;
+    if (has_ended(model) && session_now(model->session) >= flow_of(model)->end_ns)
+        restart(model);
+    else
+        keys_play(model);
+}
+
+static void seek_by(struct model *model, int direction)
+{
+    uint64_t now_ns = session_now(model->session);
+    flow_seek(model, direction > 0 ? now_ns + SEEK_NS : now_ns > SEEK_NS ? now_ns - SEEK_NS : 0);
+}
+
+static void seek_next_event(struct model *model)
+{
+    const struct schedule *schedule = &flow_of(model)->schedule;
+    uint32_t next = 0;
+    while (next < schedule->count && schedule->events[next].time_ns <= session_now(model->session))
+        next++;
+    flow_seek(model, next < schedule->count ? schedule->events[next].time_ns : TIME_NEVER);
+}
+
+/* The table of speeds continues from the lesson's pace, not from where it was before. */
+static void change_speed(struct model *model, int by)
+{
+    struct drive *drive = &model->drive;
+    uint64_t speed = drive_speed(drive);
+    slow_end_fault(drive);
+    for (int previous = -1; previous != drive->speed &&
+                            (by > 0 ? drive_speed(drive) > speed : drive_speed(drive) < speed);) {
+        previous = drive->speed;
+        drive_faster(model, -by);
+    }
+    for (int previous = -1; previous != drive->speed &&
+                            (by > 0 ? drive_speed(drive) <= speed : drive_speed(drive) >= speed);) {
+        previous = drive->speed;
+        drive_faster(model, by);
+    }
+}
+
+static void open_reviewed_lesson(struct model *model)
+{
+    flow_open(model, flow_lesson_index(model));
+}
+
+static void scroll_caption(struct model *model, int by)
+{
+    scroll_step(model, by > 0 ? 1 : -(int)model->scroll);
+}
+
+static enum listing speed_listing(const struct model *model)
+{
+    return drive_moving(&model->drive) || !has_ended(model) ? ON_LINE : IN_HELP;
+}
+
+static const struct action time_keys[] = {
+    {"<-",
+     ON_LINE,
+     {"5 s back, forward", "5초 뒤로, 앞으로"},
+     .step = seek_by,
+     .by = -1,
+     .shown = "←→"},
+    {"->", UNLISTED, {"5 s forward", "5초 앞으로"}, .step = seek_by, .by = 1},
+    {"Space", IN_HELP, {"run or pause", "실행, 일시 정지"}, .call = play_or_pause},
+    {"+",
+     ON_LINE,
+     {"speed", "속도"},
+     .step = change_speed,
+     .by = 1,
+     .second = '=',
+     .shown = "+ -",
+     .listed = speed_listing},
+    {"-", UNLISTED, {"slower", "느리게"}, .step = change_speed, .by = -1, .second = '_'},
+    {"v",
+     IN_HELP,
+     {"replay the fault slowly", "장애 순간 느리게 다시 보기"},
+     .call = flow_replay_fault,
+     .second = ','},
+    {".", IN_HELP, {"next event", "다음 이벤트"}, .call = seek_next_event},
+    {"R", IN_HELP, {"restart the run", "처음부터 다시 실행"}, .call = restart},
+    {0}};
+
+static const struct action keys[] = {
+    {"Enter",
+     IN_HELP,
+     {"skip to the result", "결과로 건너뛰기"},
+     .call = flow_next,
+     .here = is_running},
+    {"Enter", IN_HELP, {"continue", "계속"}, .call = flow_next, .here = has_ended},
+    {"o",
+     IN_HELP,
+     {"open the lesson", "강의 열기"},
+     .call = open_reviewed_lesson,
+     .here = is_finished_review},
+    {.also = time_keys, .group = KEYS_TIME},
+    {"PgDn", UNLISTED, {"read more", "더 읽기"}, .step = scroll_caption, .by = 1},
+    {"PgUp", UNLISTED, {"back to the start", "처음으로"}, .step = scroll_caption, .by = -1},
+    {"Down", UNLISTED, {"read more", "더 읽기"}, .step = scroll_step, .by = 1, .second = 'j'},
+    {"Up", UNLISTED, {"scroll up", "위로"}, .step = scroll_step, .by = -1, .second = 'k'},
+    {.also = explore_keys},
+    {.also = lesson_keys},
+    {0}};
+
+static void open_embedded(struct model *model, uint64_t index)
+{
+    flow_open_embedded(model, (uint32_t)index);
+}
+
+static bool always(const struct model *model)
+{
+    (void)model;
+    return true;
+}
+
+const struct screen watch_screen = {
+    .name = "watch",
+    .help = {"The run, and how it compares with your guess", "실행 과정을 보고 예측과 비교합니다"},
+    .shows = SHOWS_WORK | SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = draw,
+    .keys = keys,
+    .step = scroll_step,
+    .seek = flow_seek,
+    .open = open_embedded,
+    .records = lesson_records,
+    .compares = always,
+    .lines = plain_lesson};
