@@ -1,4 +1,5 @@
 /* The curve of the explanation, taken from what the lesson's world watches. */
+#include "lab/screens/lesson/steps/guesses.h"
 #include "lab/screens/lesson/steps/over_time.h"
 
 #include <string.h>
