@@ -1,0 +1,262 @@
+/* The pictures of lessons 1 to 6 before, during and after each fault, at several sizes. */
+#include "tests/unit/fixtures/lab_fixture.h"
+
+#include "lab/app/pictures/picture.h"
+
+static struct lab *lab;
+static struct stage stage;
+static char text[32768];
+
+static int close_lesson(void **state)
+{
+    (void)state;
+    close_lab(lab);
+    return 0;
+}
+
+/* Leaves the picture in `text`, and fails if anything in it is cut. */
+static void draw(int columns, int rows)
+{
+    struct canvas canvas;
+    bool cut = false;
+    assert_true(canvas_init(&canvas, rows, columns));
+    canvas.large = columns >= 114;
+    flow_stage(&stage, &lab->model);
+    picture_draw_stage(&stage, &canvas);
+    struct text all = TEXT(text);
+    text_clear(&all);
+    for (int row = 0; row < rows; row++) {
+        char line[2048];
+        canvas_row(&canvas, row, line, sizeof line);
+        text_printf(&all, "%s\n", line);
+    }
+    for (int i = 0; i < rows * columns; i++)
+        cut = cut || canvas.cells[i].flaw;
+    canvas_release(&canvas);
+    if (cut)
+        fail_msg("cut at %dx%d:\n%s", columns, rows, text);
+}
+
+/* Ends with the English picture of a 120x40 screen. */
+static void draw_every_size(void)
+{
+    static const int sizes[][2] = {{32, 4}, {38, 4}, {51, 4}, {65, 6}, {78, 4}, {93, 6}, {114, 9}};
+    for (int language = LANGUAGES - 1; language >= 0; language--) {
+        lab->model.language = (enum language)language;
+        for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++)
+            draw(sizes[i][0], sizes[i][1]);
+    }
+}
+
+static void open_guess(uint32_t lesson, uint32_t act)
+{
+    lab = open_lab(LANGUAGE_EN);
+    flow_open(&lab->model, lesson_numbered(lab, lesson));
+    const struct flow *flow = flow_of(&lab->model);
+    for (int i = 0; i < 40 && (flow->act != act || flow->step != STEP_PREDICT); i++) {
+        press(lab, KEY_CODE_ENTER);
+        if (flow->step == STEP_WATCH)
+            pass_all(lab);
+    }
+    assert_int_equal(flow->act, act);
+    draw_every_size();
+}
+
+/* Skips the guesses that are still open. */
+static void run_to(uint64_t ms)
+{
+    for (int i = 0; i < 4 && flow_of(&lab->model)->step == STEP_PREDICT; i++)
+        press(lab, KEY_CODE_ENTER);
+    drive_play(&lab->model, false);
+    drive_rush(&lab->model, ms * MS_NS);
+    pass_all(lab);
+    draw_every_size();
+}
+
+static int occurrences(const char *words)
+{
+    int count = 0;
+    for (const char *at = text; (at = strstr(at, words)) != NULL; at += strlen(words))
+        count++;
+    return count;
+}
+
+static void expect(int count, const char *words)
+{
+    if (occurrences(words) != count)
+        fail_msg("expected %d times: %s\n%s", count, words, text);
+}
+
+static void memory_fills_until_the_power_cut(void **state)
+{
+    (void)state;
+    open_guess(1, 0);
+    expect(1, "?");
+    expect(0, "no RDB");
+    run_to(31000);
+    expect(1, "30,999 acknowledged");
+    expect(1, "30,999 orders, in memory only");
+    expect(1, "no RDB, no AOF");
+    expect(0, "○");
+    run_to(43000);
+    expect(1, stage_state(&stage, 0, stage_store(&stage, 0)));
+    expect(1, "0 orders left");
+    expect(85 + 1, "○"); /* 42,274 orders at 500 a dot, and the legend. */
+    run_to(44300);
+    expect(1, "RESTARTING");
+    expect(1, "42,274 acknowledged");
+    expect(1, "1,004 timed out");
+}
+
+static void a_snapshot_saves_only_the_older_orders(void **state)
+{
+    (void)state;
+    open_guess(2, 0);
+    expect(2, "?");
+    run_to(60000);
+    expect(0, "60,847");
+    run_to(62000);
+    expect(2, "60,847 orders");
+    run_to(103400);
+    expect(1, "39,370 orders lost");
+    expect(1, "60,847 orders");
+    expect(1, "500 orders lost");
+    expect(1, "99,717 orders");
+}
+
+static void a_restart_with_a_new_aof_ignores_the_snapshot(void **state)
+{
+    (void)state;
+    open_guess(2, 1);
+    run_to(25500);
+    expect(2, "20,000 orders");
+    run_to(29000);
+    expect(1, "0 orders left");
+    expect(1, "RDB ignored");
+}
+
+static void only_a_power_cut_wipes_the_page_cache(void **state)
+{
+    (void)state;
+    open_guess(3, 0);
+    expect(6, "?");
+    run_to(19000);
+    expect(0, "fsync");
+    run_to(30000);
+    expect(2, "fsync 0.9 s");
+    run_to(33400);
+    expect(2, "1,480");
+    expect(2, "2,461");
+    expect(3, "× lost");
+    expect(3, "✓ kept");
+}
+
+static void orders_in_flight_reach_neither_server(void **state)
+{
+    (void)state;
+    open_guess(4, 0);
+    expect(2, "?");
+    run_to(33400);
+    expect(1, "30,500 acknowledged");
+    expect(1, "50 lost in flight");
+    expect(50, "○");
+    expect(1, "30,450 received");
+    run_to(35000);
+    expect(1, "new master");
+    expect(1, "50 lost in flight");
+}
+
+static void flushall_is_replicated_like_a_write(void **state)
+{
+    (void)state;
+    open_guess(4, 1);
+    run_to(25525);
+    expect(1, "FLUSHALL");
+    expect(1, "25,500 deleted");
+    run_to(25560);
+    expect(2, "25,500 deleted");
+}
+
+static void sentinels_wait_before_they_fail_over(void **state)
+{
+    (void)state;
+    open_guess(5, 0);
+    run_to(29000);
+    expect(1, "master responds");
+    run_to(33500);
+    expect(1, "waiting for a reply");
+    expect(1, "600 failed");
+    run_to(36200);
+    expect(1, "failing over");
+    run_to(36700);
+    expect(1, "failover done");
+    expect(1, "new master");
+}
+
+static void an_old_master_keeps_accepting_writes(void **state)
+{
+    (void)state;
+    open_guess(5, 1);
+    run_to(58000);
+    expect(1, "787 only here");
+    expect(1, "rejects writes");
+    run_to(64000);
+    expect(1, "1,213 lost");
+}
+
+static void the_reply_to_mset_is_the_one_that_the_node_gives(void **state)
+{
+    (void)state;
+    open_guess(6, 0);
+    expect(1, "slot 4,440");
+    expect(1, "slot 3,747");
+    expect(0, "CROSSSLOT");
+    run_to(20000);
+    expect(0, "CROSSSLOT");
+    run_to(21000);
+    expect(1, "CROSSSLOT");
+    assert_non_null(strstr(lab->model.answer, "CROSSSLOT"));
+}
+
+static void healthy_masters_reject_requests_without_full_coverage(void **state)
+{
+    (void)state;
+    open_guess(6, 1);
+    run_to(29000);
+    expect(2, "no replica");
+    run_to(33000);
+    expect(4, "serving");
+    run_to(40000);
+    expect(2, "CLUSTERDOWN");
+    expect(2, "serving");
+}
+
+static void a_replica_takes_its_masters_box(void **state)
+{
+    (void)state;
+    open_guess(6, 2);
+    run_to(36400);
+    expect(2, "CLUSTERDOWN");
+    run_to(37000);
+    expect(3, "serving");
+    expect(1, "replaced n2");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(memory_fills_until_the_power_cut, close_lesson),
+        cmocka_unit_test_teardown(a_snapshot_saves_only_the_older_orders, close_lesson),
+        cmocka_unit_test_teardown(a_restart_with_a_new_aof_ignores_the_snapshot, close_lesson),
+        cmocka_unit_test_teardown(only_a_power_cut_wipes_the_page_cache, close_lesson),
+        cmocka_unit_test_teardown(orders_in_flight_reach_neither_server, close_lesson),
+        cmocka_unit_test_teardown(flushall_is_replicated_like_a_write, close_lesson),
+        cmocka_unit_test_teardown(sentinels_wait_before_they_fail_over, close_lesson),
+        cmocka_unit_test_teardown(an_old_master_keeps_accepting_writes, close_lesson),
+        cmocka_unit_test_teardown(the_reply_to_mset_is_the_one_that_the_node_gives, close_lesson),
+        cmocka_unit_test_teardown(healthy_masters_reject_requests_without_full_coverage,
+                                  close_lesson),
+        cmocka_unit_test_teardown(a_replica_takes_its_masters_box, close_lesson),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
