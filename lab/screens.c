@@ -18,7 +18,7 @@ const struct screen *const screens[] = {
     &copies_screen, &ladder_screen, &life_screen, &singles_screen, &limit_screen,
     /* a lesson */
     &lesson_screen, &try_screen, &guess_screen, &watch_screen, &explain_screen,
-    &vary_screen, &work_screen, &ours_screen, &review_screen, &meeting_screen, &sentence_screen,
+    &vary_screen, &work_screen, &values_screen, &review_screen, &meeting_screen, &sentence_screen,
     &closed_screen, &guest_screen,
     /* inside a part */
     &room_screen, &queue_screen, &partitions_screen, &served_screen, &server_screen, &part_screen,

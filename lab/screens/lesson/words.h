@@ -70,14 +70,6 @@ OWN_WORD(OWN_RUN, "Now the lesson's own run, without your change.",
 OWN_WORD(TRIED, "tried", "바꾼 뒤");
 OWN_WORD(NEAREST, "Nearest guess: %s", "가장 가까운 예측: %s");
 OWN_WORD(APART, "(%s apart)", "(%s 차이)");
-OWN_WORD(OURS_HOW, "And with your numbers? Change the values; Enter counts the same run again.",
-         "우리 회사라면? 아래 값을 바꾸고 Enter를 누르면 같은 상황을 다시 돌립니다.");
-OWN_WORD(OURS_TRY, "ours %u", "우리 %u");
-OWN_WORD(OURS_SAME, "the lesson's values", "강의 값 그대로");
-OWN_WORD(OURS_LESSONS, "These are the lesson's own numbers.", "강의에서 쓴 숫자입니다.");
-OWN_WORD(OURS_PLAIN,
-         "With your numbers? At any prompt from here on, change the values in this line:",
-         "우리 회사라면? 이제 어느 입력 줄에서나 이 줄의 값을 바꿔 쓰면 됩니다.");
 OWN_WORD(COUNTING, "Counting with these values ...", "이 값으로 돌려 보는 중입니다 ...");
 OWN_WORD(NOW, "now", "지금");
 OWN_WORD(MET, "met", "달성");

@@ -49,28 +49,6 @@ void flow_act(struct model *model, const char *line);
 uint32_t flow_hints(const struct model *model);
 const char *flow_hint(const struct model *model, uint32_t at);
 
-/* --- Why -------------------------------------------------------------------------------------- */
-
-#define OURS_MAX 5
-/* The learner's own settings in the run that was explained (lesson/ours.h). */
-struct ours_try {
-    char line[LINE_BYTES];
-    struct value value;
-};
-
-struct ours {
-    uint32_t act;          /* whose run it is */
-    uint32_t page;         /* of the explanation that was left for it */
-    char line[LINE_BYTES]; /* with the lesson's values; "" not open yet */
-    bool known;            /* what the lesson itself counted */
-    struct value value;
-    struct ours_try tries[OURS_MAX]; /* the newest last */
-    uint32_t count, total;           /* kept, and ever made */
-    char counting[LINE_BYTES];       /* the line whose run is under way */
-};
-
-#define LEGACY_WHY struct ours ours;
-
 /* --- Meetings --------------------------------------------------------------------------------- */
 
 #define MEETING_LESSONS 3
@@ -129,7 +107,7 @@ bool flow_toward(const struct model *model, uint32_t question, uint32_t person);
 /* --- Shared by the old screens ---------------------------------------------------------------- */
 
 #define LEGACY_FLOW                                                                                \
-    LEGACY_FIX LEGACY_WHY bool shown;                                                              \
+    LEGACY_FIX bool shown;                                                              \
     char saw[LINE_BYTES];
 #define flow_lock(model)                                                                           \
     (flow_lock_guess(model, flow_of(model)->person) ? flow_submit(model) : (void)0)

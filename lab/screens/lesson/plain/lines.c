@@ -143,7 +143,7 @@ static enum plain_way explain(struct model *model)
             plain_verdict(model, i);
     printf("%s%s\n", lost_write[0] ? "\n" : "", lost_write);
     plain_blocks(model, STEP_EXPLAIN);
-    plain_offer_ours(model);
+    plain_offer_values(model);
     flow_next(model);
     return PLAIN_LINE;
 }

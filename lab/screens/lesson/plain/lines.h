@@ -25,9 +25,9 @@ enum plain_way plain_try(struct model *model);
 /* Plays Fix, which has been entered already. PLAIN_LINE leads on to At work (fix.c). */
 enum plain_way plain_fix(struct model *model);
 
-/* The learner's own settings (lines_ours.c): offers them after an explanation; true: the line was
+/* The learner's own settings (values.c): offers them after an explanation; true: the line was
  * one with such settings, and was counted. */
-void plain_offer_ours(struct model *model);
-bool plain_ours(struct model *model, const char *line);
+void plain_offer_values(struct model *model);
+bool plain_values(struct model *model, const char *line);
 
 #endif

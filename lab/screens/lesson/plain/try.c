@@ -121,7 +121,7 @@ static bool answers_line(struct model *model, const char *line, bool letters)
         return false;
     if (strcmp(line, "brief") != 0 && strcmp(line, "상황") != 0 &&
         !(b_is_free && strcmp(line, "b") == 0))
-        return plain_ours(model, line);
+        return plain_values(model, line);
     print_situation(model, guessing);
     return true;
 }

@@ -11,17 +11,6 @@ const struct action legacy_keys[] = {{"Enter", ON_LINE, {"next", "다음"}, .cal
                                      {.also = lesson_keys},
                                      {0}};
 
-/* --- Why -------------------------------------------------------------------------------------- */
-
-const struct screen explain_screen = {.name = "explain",
-                                      .shows = SHOWS_WORK | SHOWS_PAGES,
-                                      .back = TO_HOME,
-                                      .draw = view_explain,
-                                      .keys = legacy_keys,
-                                      .step = scroll_step,
-                                      .records = lesson_records,
-                                      .lines = plain_lesson};
-
 /* --- Fix -------------------------------------------------------------------------------------- */
 
 void flow_script_start(struct model *model, uint64_t fault_ns)

@@ -2,13 +2,6 @@
 #ifndef LAB_SCREENS_LESSON_STEPS_LEGACY_SCREENS_H
 #define LAB_SCREENS_LESSON_STEPS_LEGACY_SCREENS_H
 
-extern const struct screen explain_screen, ours_screen, ours_field;
-#define PLACE_EXPLAIN (&explain_screen)
-#define PLACE_OURS    (&ours_screen)
-#define FIELD_OURS    (&ours_field)
-void view_explain(const struct model *model, struct canvas *canvas);
-void view_ours(const struct model *model, struct canvas *canvas);
-
 /* Fix. */
 extern const struct screen vary_screen;
 #define PLACE_VARY (&vary_screen)

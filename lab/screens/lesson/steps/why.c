@@ -1,0 +1,398 @@
+/*
+ * The Why step.  Its first page has the headline, the evidence, the cause and the concept.  What
+ * does not fit there, and the rest of the explanation, follows on further pages.
+ */
+#include "lab/screens/lesson/steps/why.h"
+
+#include <string.h>
+
+#include "lab/app/pictures/picture.h"
+#include "lab/app/keys.h"
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/frame.h"
+#include "lab/screens/lesson/steps/screen.h"
+#include "lab/screens/lesson/steps/why_values.h"
+
+#define MIN_PICTURE_ROWS 4
+#define MAX_PICTURE_ROWS 9
+#define MIN_CHART_ROWS   7
+#define MAX_CHART_ROWS   12
+#define NUMBER_COLUMNS   44 /* of the result, where the picture is beside it */
+
+/* --- pages ------------------------------------------------------------------------------------ */
+
+/* Lays blocks out over pages, and draws those of one page. */
+struct pager {
+    struct stage *stage;
+    struct canvas *canvas;
+    struct rect area;
+    int shown;     /* the page that is drawn, or -1 to count the pages */
+    int page, row; /* where the next block goes */
+};
+
+static void page_break(struct pager *pager)
+{
+    pager->page += pager->row > 0;
+    pager->row = 0;
+}
+
+/* Takes rows after a gap, on a new page if necessary.  Returns whether they are to be drawn. */
+static bool place(struct pager *pager, int gap, int rows, struct rect *area)
+{
+    if (pager->row + gap + rows > pager->area.rows)
+        page_break(pager);
+    pager->row += pager->row ? gap : 0;
+    *area =
+        (struct rect){pager->area.row + pager->row, pager->area.column, rows, pager->area.columns};
+    pager->row += rows;
+    return pager->page == pager->shown;
+}
+
+static int text_rows(const struct pager *pager, int indent, const char *text)
+{
+    return text && *text ? ui_paragraph_rows(pager->area.columns - indent, text) : 0;
+}
+
+struct paragraph_style {
+    enum style style;
+    const char *prefix; /* before the first line, or before each if `repeats` */
+    bool repeats;
+    bool close; /* No blank line goes before it. */
+};
+
+/* A paragraph is split only if it is longer than a page. */
+static void place_text(struct pager *pager, const char *text, struct paragraph_style how)
+{
+    int indent = ui_width(how.prefix), rows = text_rows(pager, indent, text);
+    for (int first = 0; first < rows; first += pager->area.rows) {
+        struct rect area;
+        if (!place(pager, !how.close, ui_min(rows - first, pager->area.rows), &area))
+            continue;
+        for (int i = 0; i < (how.repeats ? area.rows : first == 0); i++)
+            ui_text(pager->canvas, area.row + i, area.column, 0, STYLE_MUTED, how.prefix);
+        ui_paragraph(
+            pager->canvas,
+            (struct rect){area.row, area.column + indent, area.rows, area.columns - indent}, first,
+            how.style, text);
+    }
+}
+
+/* --- evidence --------------------------------------------------------------------------------- */
+
+static void picture_part(struct stage *stage, unsigned side, struct canvas *canvas,
+                         struct rect area)
+{
+    struct canvas part;
+    if (!ui_part_begin(&part, canvas, area))
+        return;
+    stage->picture->draw(stage, side, &part);
+    ui_part_end(&part, canvas, area);
+}
+
+static void headings_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    enum language language = stage->model->language;
+    char time[32];
+    for (unsigned side = 0; side < stage->sides; side++) {
+        struct rect half = why_case_area(stage, area, side);
+        ui_format_time(time, sizeof time, stage->looks[side]->now_ns, language);
+        ui_heading(canvas, half.row, half.column, half.columns,
+                   stage->sides > 1 ? stage->cases[side] : tr(language, "Result", "결과"),
+                   area.rows > 1
+                       ? stage_print(stage, tr(language, "picture at %s", "%s 시점의 그림"), time)
+                       : NULL);
+    }
+}
+
+/* The heights of the evidence on the first page; 0 moves a part below the fold. */
+struct evidence {
+    int result_rows, picture_rows, chart_rows;
+    bool beside; /* The picture is at the right of the result. */
+};
+
+static int result_block_rows(const struct evidence *evidence)
+{
+    return 1 + (evidence->beside ? ui_max(evidence->result_rows, evidence->picture_rows)
+                                 : evidence->result_rows + evidence->picture_rows);
+}
+
+/* Shares out the rows that the text leaves. */
+static struct evidence evidence_plan(const struct pager *pager, int rows)
+{
+    struct stage *stage = pager->stage;
+    bool chart = why_has_chart(stage), wide = pager->area.columns >= 110;
+    struct evidence plan = {.beside = wide && chart && stage->sides == 1 && why_has_number(stage)};
+    plan.result_rows =
+        why_result_rows(stage, plan.beside ? NUMBER_COLUMNS - 2 : pager->area.columns);
+    int spare = rows - 1 - (plan.beside ? 0 : plan.result_rows),
+        picture_rows = MIN_PICTURE_ROWS + 2 * plan.beside;
+    if (chart && spare >= picture_rows + 1 + MIN_CHART_ROWS) {
+        plan.chart_rows =
+            ui_min(MAX_CHART_ROWS, MIN_CHART_ROWS + (spare - picture_rows - MIN_CHART_ROWS) / 2);
+        plan.chart_rows = ui_min(plan.chart_rows, spare - picture_rows - 1);
+        spare -= plan.chart_rows + 1;
+    }
+    plan.picture_rows = spare >= MIN_PICTURE_ROWS ? ui_min(spare, MAX_PICTURE_ROWS) : 0;
+    return plan;
+}
+
+static void pictures_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    if (stage->picture->whole)
+        picture_part(stage, 0, canvas, area);
+    for (unsigned side = 0; !stage->picture->whole && side < stage->sides; side++)
+        picture_part(stage, side, canvas, why_case_area(stage, area, side));
+}
+
+/* A choice is about all cases, so it stands above their headings. */
+static void place_result(struct pager *pager, const struct evidence *plan)
+{
+    struct stage *stage = pager->stage;
+    struct rect area;
+    if (!place(pager, 1, ui_min(result_block_rows(plan), pager->area.rows), &area))
+        return;
+    struct rect heading = {area.row, area.column, 1 + plan->picture_rows, area.columns};
+    struct rect result = {area.row + 1, area.column, ui_min(plan->result_rows, area.rows - 1),
+                          area.columns};
+    struct rect picture = {area.row + area.rows - plan->picture_rows, area.column,
+                           plan->picture_rows, area.columns};
+    if (plan->beside) {
+        result.row += (area.rows - 1 - result.rows) / 2;
+        result.columns = NUMBER_COLUMNS - 2;
+        picture.column += NUMBER_COLUMNS;
+        picture.columns -= NUMBER_COLUMNS;
+    } else if (!why_has_number(stage) && stage->sides > 1) {
+        result.row = area.row;
+        heading.row += result.rows;
+    }
+    if (plan->picture_rows || result.row > area.row)
+        headings_draw(stage, pager->canvas, heading);
+    why_result_draw(stage, pager->canvas, result);
+    pictures_draw(stage, pager->canvas, picture);
+}
+
+static void place_chart(struct pager *pager, int rows)
+{
+    struct rect area;
+    if (place(pager, 1, rows, &area))
+        why_chart_draw(pager->stage, pager->canvas, area);
+}
+
+static void place_picture(struct pager *pager)
+{
+    struct rect area;
+    if (!place(pager, 1, 1 + (pager->canvas->large ? MAX_PICTURE_ROWS : MIN_PICTURE_ROWS), &area))
+        return;
+    headings_draw(pager->stage, pager->canvas, area);
+    area.row++;
+    area.rows--;
+    pictures_draw(pager->stage, pager->canvas, area);
+}
+
+/* --- text ------------------------------------------------------------------------------------- */
+
+static bool fill_place(void *user, const char *metric, struct text *to)
+{
+    struct stage *stage = user;
+    prose_add(to, stage->model, stage_print(stage, "{%s}", metric));
+    return true;
+}
+
+static struct explanation explanation_of(const struct pager *pager, int cause_rows)
+{
+    const struct model *model = pager->stage->model;
+    uint32_t part = lesson_act_part(flow_text(model), STEP_EXPLAIN, flow_of(model)->act);
+    return lesson_explanation(flow_text(model), part, pager->area.columns, cause_rows, fill_place,
+                              pager->stage);
+}
+
+static void place_detail(struct pager *pager, const struct explanation *text)
+{
+    for (uint32_t i = 0; i < text->detail_count; i++) {
+        enum block_kind kind = text->detail[i].kind;
+        bool in_list = kind == BLOCK_ITEM && i > 0 && text->detail[i - 1].kind == BLOCK_ITEM;
+        place_text(pager, text->detail[i].words,
+                   (struct paragraph_style){.style = kind == BLOCK_CODE ? STYLE_CODE : STYLE_TEXT,
+                                            .prefix = kind == BLOCK_ITEM ? "- " : NULL,
+                                            .close = in_list});
+    }
+}
+
+/* The act's other questions, and the trace of one lost write. */
+static void place_extras(struct pager *pager)
+{
+    struct stage *stage = pager->stage;
+    const struct model *model = stage->model;
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        if (!flow_asks(model, i) || why_result_shows(stage, i))
+            continue;
+        place_text(pager, flow_question_at(model, i)->words,
+                   (struct paragraph_style){.style = STYLE_STRONG});
+        place_text(pager, why_answer_text(stage, i), (struct paragraph_style){.close = true});
+    }
+    place_text(pager, ended_of(model)->life[model->language],
+               (struct paragraph_style){.style = STYLE_MUTED});
+}
+
+static const char *ask_text(struct stage *stage)
+{
+    const struct block *ask = flow_block(stage->model, STEP_WATCH, BLOCK_ASK, NULL);
+    return ask ? stage_print(stage, UI_MUTED("%s") " %s",
+                             tr(stage->model->language, "Think about it:", "생각해 보기:"),
+                             ask->words)
+               : "";
+}
+
+static int with_gap(int rows)
+{
+    return rows ? rows + 1 : 0;
+}
+
+/* Returns the number of pages. */
+static int lay_out(struct pager pager)
+{
+    struct stage *stage = pager.stage;
+    int cause_rows = pager.canvas->phone ? 8 : pager.area.columns < 100 ? 4 : 3;
+    struct explanation text = explanation_of(&pager, cause_rows);
+    const char *concept = stage_print(stage, "%s%s%s", text.concept,
+                                      *text.concept_detail ? "\n" : "", text.concept_detail);
+    const char *ask = ask_text(stage);
+    int rows = pager.area.rows - with_gap(text_rows(&pager, 0, text.headline)) -
+               with_gap(text_rows(&pager, 2, concept));
+    /* On a small screen, the picture is worth more than the cause's last lines. */
+    int room = rows - 2 - why_result_rows(stage, pager.area.columns) - MIN_PICTURE_ROWS;
+    if (room >= cause_rows / 2 && room < text_rows(&pager, 0, text.cause)) {
+        struct explanation shorter = explanation_of(&pager, room);
+        explanation_free(*shorter.cause ? &text : &shorter);
+        text = shorter.cause ? shorter : text;
+    }
+    rows -= with_gap(text_rows(&pager, 0, text.cause));
+    struct evidence plan = evidence_plan(&pager, rows),
+                    tighter = evidence_plan(&pager, rows - with_gap(text_rows(&pager, 0, ask)));
+    bool asks_first = tighter.picture_rows && !tighter.chart_rows == !plan.chart_rows;
+    plan = asks_first ? tighter : plan;
+
+    place_text(&pager, text.headline, (struct paragraph_style){.style = STYLE_STRONG});
+    place_result(&pager, &plan);
+    if (plan.chart_rows)
+        place_chart(&pager, plan.chart_rows);
+    place_text(&pager, text.cause, (struct paragraph_style){0});
+    place_text(&pager, concept,
+               (struct paragraph_style){.prefix = UI_FLOW("┃") " ", .repeats = true});
+    place_text(&pager, asks_first ? ask : "", (struct paragraph_style){0});
+    if (pager.page == 0)
+        page_break(&pager);
+    place_detail(&pager, &text);
+    if (!plan.picture_rows)
+        place_picture(&pager);
+    if (!plan.chart_rows && why_has_chart(stage))
+        place_chart(&pager, ui_min(9, pager.area.rows));
+    place_extras(&pager);
+    place_text(&pager, asks_first ? "" : ask, (struct paragraph_style){0});
+    explanation_free(&text);
+    return pager.page + (pager.row > 0);
+}
+
+/* --- the screen ------------------------------------------------------------------------------- */
+
+static void buttons_draw(struct stage *stage, struct canvas *canvas, struct rect row, int page,
+                         int pages)
+{
+    enum language language = stage->model->language;
+    bool padded = canvas->large || canvas->phone, last = page + 1 == pages;
+    struct ui_button next = {"Enter", lesson_next_label(stage->model), .primary = true,
+                             .padded = padded};
+    struct ui_button more = {last ? "↑" : "↓",
+                             last ? tr(language, "Back up", "위로")
+                                  : tr(language, "More detail", "자세히"),
+                             .padded = padded};
+    if (canvas->phone) {
+        more.label = last ? tr(language, "↑ Up", "↑ 위로") : tr(language, "↓ More", "↓ 더 보기");
+        more.columns = 11;
+        next.columns = row.columns - (pages > 1 ? more.columns + 1 : 0);
+    }
+    int column = ui_button(canvas, row.row, row.column, &next) + (canvas->phone ? 1 : 2);
+    if (pages == 1)
+        return;
+    int end = ui_button(canvas, row.row, column, &more);
+    canvas_spot(canvas, row.row - padded, column, 1 + 2 * padded, end - column,
+                spot_key(last ? "Up" : "Down"));
+    if (!canvas->phone && page > 0)
+        ui_printf(canvas, row.row, end + 2, 0, STYLE_MUTED,
+                  tr(language, "page %d of %d", "%d / %d쪽"), page + 1, pages);
+}
+
+static void why_draw(const struct model *model, struct canvas *canvas)
+{
+    static struct stage stage;
+    struct rect body = lesson_header(model, canvas);
+    int button_rows = canvas->large ? 5 : canvas->phone ? 4 : 3;
+    struct pager pager = {
+        &stage,
+        canvas,
+        {body.row, body.column, body.rows - button_rows + !canvas->phone, body.columns},
+        .shown = -1};
+    if (pager.area.rows < MIN_CHART_ROWS)
+        return;
+    flow_stage(&stage, model);
+    int pages = lay_out(pager);
+    pager.shown = ui_min((int)model->scroll, pages - 1);
+    flow_stage(&stage, model); /* This frees the words of the first pass. */
+    lay_out(pager);
+    canvas_scrolls(canvas, pages, 1);
+    body.row += body.rows - (canvas->large ? 3 : 2) + !(canvas->large || canvas->phone);
+    buttons_draw(&stage, canvas, body, pager.shown, pages);
+}
+
+static void why_open(struct model *model, uint64_t unused)
+{
+    (void)unused;
+    model->scroll = 0;
+}
+
+static void turn_page(struct model *model, int by)
+{
+    scroll_step(model, by < 0 ? -1 : 1);
+}
+
+static bool turns_pages(int by)
+{
+    (void)by;
+    return true;
+}
+
+static const char *next_words(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    return lesson_next_label(model);
+}
+
+static void replay(struct model *model)
+{
+    flow_previous(model);
+    flow_replay_fault(model);
+}
+
+static const struct action keys[] = {
+    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = flow_next, .says = next_words},
+    {"v", ON_LINE, {"replay slowly", "느리게 다시 보기"}, .call = replay, .second = ','},
+    {.also = scroll_keys, .line = IN_HELP},
+    {"e", ON_LINE, {"edit values", "값 바꿔 보기"}, .call = values_show, .here = values_offered},
+    {.also = explore_keys},
+    {.also = lesson_keys},
+    {0}};
+
+const struct screen explain_screen = {
+    .name = "explain",
+    .help = {"The result beside your guess, and its explanation", "예측과 실제 결과, 그리고 해설"},
+    .shows = SHOWS_NEW_LOOK | SHOWS_WORK | SHOWS_PAGES,
+    .back = TO_HOME,
+    .draw = why_draw,
+    .keys = keys,
+    .step = turn_page,
+    .scrolls = turns_pages,
+    .open = why_open,
+    .records = lesson_records,
+    .lines = plain_lesson};

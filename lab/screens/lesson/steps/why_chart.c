@@ -1,0 +1,164 @@
+/* The chart of the Why step: one watched metric over the whole run, with the scheduled events. */
+#include "lab/screens/lesson/steps/why.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/figures.h"
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/steps/frame.h"
+
+#define MIN_SAMPLES 8
+
+static const char *metric_name(const char *name)
+{
+    const char *point = strrchr(name, '.');
+    return point ? point + 1 : "";
+}
+
+static bool is_at_risk(const struct chart *chart)
+{
+    return strncmp(metric_name(chart->name), "at_risk", strlen("at_risk")) == 0;
+}
+
+static const struct annotation *annotation_of(const struct model *model)
+{
+    uint32_t part = lesson_act_part(flow_text(model), STEP_EXPLAIN, flow_of(model)->act);
+    return lesson_annotation(flow_text(model), ANNOTATION_CHART, STEP_EXPLAIN, part, 0);
+}
+
+/* How well a watched metric explains the answer, in a lesson without a `chart` line. */
+static int relevance(const struct question *question, const struct chart *chart)
+{
+    const char *colon = strchr(question->answer, ':'), *asked = metric_name(question->answer);
+    if (is_at_risk(chart) && (strcmp(asked, "acked_lost") == 0 || strcmp(asked, "keys") == 0))
+        return 3;
+    if (strcmp(chart->name, colon ? colon + 1 : question->answer) == 0)
+        return 2;
+    for (unsigned i = 0; question->hides[i]; i++)
+        if (strcmp(question->hides[i], chart->name) == 0)
+            return 1;
+    return 0;
+}
+
+static const struct chart *chart_of(const struct stage *stage, unsigned side)
+{
+    const struct annotation *annotation = annotation_of(stage->model);
+    const struct look *look = stage->looks[side];
+    const struct chart *best = NULL;
+    int best_score = 0;
+    for (const struct chart *chart = look->charts; chart < look->charts + look->chart_count;
+         chart++) {
+        int score = annotation            ? strcmp(annotation->text, chart->name) == 0
+                    : stage->now.question ? relevance(stage->now.question, chart)
+                                          : 0;
+        if (score > best_score && chart->count >= MIN_SAMPLES &&
+            !session_hidden(stage->model->session, chart->name)) {
+            best = chart;
+            best_score = score;
+        }
+    }
+    return best;
+}
+
+bool why_has_chart(const struct stage *stage)
+{
+    return chart_of(stage, 0) && chart_of(stage, stage->sides - 1);
+}
+
+static const char *heading_of(struct stage *stage, const struct chart *chart)
+{
+    const struct annotation *annotation = annotation_of(stage->model);
+    if (annotation && annotation->detail)
+        return annotation->detail;
+    if (is_at_risk(chart))
+        return tr(stage->model->language, "Acknowledged writes at risk", "유실 위험이 있는 쓰기");
+    const char *words = metric_words_in(stage->model, stage->looks[0], chart->name);
+    return stage_print(stage, UI_CODE("%s") "  %.*s", chart->name, metric_words_short(words),
+                       words);
+}
+
+struct gridline_format {
+    enum unit unit;
+    enum language language;
+};
+
+static void format_gridline(char *to, size_t bytes, int64_t value, const void *user)
+{
+    const struct gridline_format *format = user;
+    if (format->unit == UNIT_DURATION && value >= (int64_t)MS_NS)
+        ui_format_time(to, bytes, (uint64_t)value, format->language);
+    else if (format->unit == UNIT_PERCENT)
+        snprintf(to, bytes, "%g%%", (double)value / PERCENT_ONE);
+    else
+        value_add_screen(&(struct text){to, bytes, 0, false},
+                         &(struct value){.unit = format->unit, .number = value});
+}
+
+/* The first second, in which connections open, does not widen the scale. */
+static int64_t max_until(const struct chart *chart, uint64_t end_ns)
+{
+    int64_t max = 0;
+    for (uint32_t i = look_sample_at(chart, SECOND_NS) + 1;
+         i < chart->count && i < look_sample_at(chart, end_ns); i++)
+        max = i >= chart->first && chart->samples[i] > max ? chart->samples[i] : max;
+    return max;
+}
+
+/* Data at risk is amber, and so is a value that the fault has moved far from its usual range. */
+static void samples_take(const struct chart *chart, uint64_t fault_ns, bool low_is_worse,
+                         int64_t *values, uint8_t *styles)
+{
+    int64_t usual = max_until(chart, fault_ns);
+    for (uint32_t i = 0; i < chart->count; i++) {
+        values[i] = i < chart->first ? UI_NO_VALUE : chart->samples[i];
+        bool unusual =
+            i >= look_sample_at(chart, fault_ns) && fault_ns > 2 * SECOND_NS &&
+            (low_is_worse ? 2 * chart->samples[i] < usual : chart->samples[i] > 3 * usual);
+        styles[i] = is_at_risk(chart) || unusual ? STYLE_WARN : STYLE_FLOW;
+    }
+}
+
+void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    struct ui_marker markers[UI_MAX_MARKERS];
+    int64_t values[LOOK_SAMPLES], max = 1;
+    uint8_t styles[LOOK_SAMPLES];
+    int marker_count = timeline_markers(stage, markers);
+    const char *heading = heading_of(stage, chart_of(stage, 0));
+    ui_text_ellipsis(canvas, area.row, area.column, area.column + area.columns, STYLE_MUTED,
+                     heading);
+    for (unsigned side = 0; side < stage->sides; side++) {
+        int64_t own = max_until(chart_of(stage, side), TIME_NEVER);
+        max = own > max ? own : max;
+    }
+    for (unsigned side = 0; side < stage->sides; side++) {
+        const struct chart *chart = chart_of(stage, side);
+        const char *metric = metric_name(chart->name);
+        struct rect half = why_case_area(
+            stage, (struct rect){area.row + 1, area.column, area.rows - 1, area.columns}, side);
+        struct gridline_format format = {(enum unit)chart->unit, stage->model->language};
+        bool low_is_worse =
+            strcmp(metric, "throughput") == 0 || strcmp(metric, "availability") == 0;
+        uint64_t end_ns = chart->count * chart->step_ns;
+        samples_take(chart, stage->fault_ns, low_is_worse, values, styles);
+        if (stage->sides > 1) {
+            ui_text_ellipsis(canvas, half.row++, half.column, half.column + half.columns,
+                             STYLE_TEXT, stage->cases[side]);
+            half.rows--;
+        }
+        ui_chart(canvas, half,
+                 &(struct ui_chart){.series = {.values = values,
+                                               .count = (int)chart->count,
+                                               .max = max,
+                                               .styles = styles,
+                                               .low_is_worse = low_is_worse},
+                                    .end_ns = end_ns,
+                                    .markers = markers,
+                                    .marker_count = marker_count,
+                                    .format = format_gridline,
+                                    .user = &format,
+                                    .language = format.language});
+    }
+}
