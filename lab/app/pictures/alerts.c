@@ -23,7 +23,7 @@ static bool read_monitoring(const struct stage *stage, unsigned side, struct mon
     const struct part *client = look_user(look), *named = look_part_of(look, alert->expression);
     *monitoring =
         (struct monitoring){.look = look,
-                            .monitor = chain_find(look, KIND_MONITOR),
+                            .monitor = chain_first(look, KIND_MONITOR),
                             .target = named || !client ? named : look_part_id(look, client->to),
                             .alert = alert};
     for (uint32_t i = 0; i < look->part_count && !monitoring->down; i++) {

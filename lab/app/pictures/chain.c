@@ -6,7 +6,7 @@
 #include "lab/course/lesson/lesson.h"
 #include "lab/session/snapshot/tracks.h"
 
-const struct part *chain_find(const struct look *look, enum kind_id kind)
+const struct part *chain_first(const struct look *look, enum kind_id kind)
 {
     for (uint32_t i = 0; i < look->part_count; i++)
         if (look->parts[i].kind == kind)

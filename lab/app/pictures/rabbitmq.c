@@ -21,8 +21,8 @@ static bool read_broker(const struct stage *stage, unsigned side, struct broker 
     const struct look *look = stage->looks[side];
     *broker = (struct broker){.look = look,
                               .client = stage_user(stage, side),
-                              .queue = chain_find(look, KIND_RABBITMQ),
-                              .worker = chain_find(look, KIND_WORKER)};
+                              .queue = chain_first(look, KIND_RABBITMQ),
+                              .worker = chain_first(look, KIND_WORKER)};
     if (!broker->client || !broker->queue)
         return false;
     const struct figure *oldest = look_figure_of(look, broker->worker, "oldest");

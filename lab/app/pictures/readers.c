@@ -28,7 +28,7 @@ static struct look_share share_of(const struct look *look, const struct part *wo
 static bool read_group(const struct stage *stage, unsigned side, struct group *group)
 {
     const struct look *look = stage->looks[side];
-    const struct part *first = chain_find(look, KIND_WORKER);
+    const struct part *first = chain_first(look, KIND_WORKER);
     *group = (struct group){0};
     for (uint32_t i = 0; first && i < look->part_count; i++) {
         const struct part *part = &look->parts[i];
@@ -43,7 +43,7 @@ static bool read_group(const struct stage *stage, unsigned side, struct group *g
             (!group->down || part->stopped_ns > group->down->stopped_ns))
             group->down = part;
     }
-    return first && chain_find(look, KIND_KAFKA);
+    return first && chain_first(look, KIND_KAFKA);
 }
 
 static enum style lag_style(const struct look *look, const struct look_share *share)

@@ -15,12 +15,12 @@ struct shop {
 static bool read_shop(const struct stage *stage, unsigned side, struct shop *shop)
 {
     const struct look *look = stage->looks[side];
-    const struct part *server = chain_find(look, KIND_SERVER);
+    const struct part *server = chain_first(look, KIND_SERVER);
     *shop = (struct shop){.look = look,
                           .client = stage_user(stage, side),
                           .server = server,
                           .database = database_next(look, NULL),
-                          .cache = chain_find(look, KIND_STORE)};
+                          .cache = chain_first(look, KIND_STORE)};
     if (!shop->client || !server || !shop->database)
         return false;
     shop->pool_size = (int64_t)look_setting(look, server, "maximumPoolSize");
@@ -177,7 +177,7 @@ static bool count_pool(struct stage *stage, unsigned side, struct tally *tally)
     const struct look *look = stage->looks[side];
     if (!chain_asks_for(stage, ".pool_active_mean"))
         return chain_count_since(stage, side, tally);
-    int64_t mean = look_number(look, chain_find(look, KIND_SERVER), "pool_active_mean");
+    int64_t mean = look_number(look, chain_first(look, KIND_SERVER), "pool_active_mean");
     *tally = (struct tally){.known = true,
                             .number = (mean + (int64_t)FACTOR_ONE / 2) / (int64_t)FACTOR_ONE,
                             .words = ""};

@@ -76,7 +76,7 @@ static void mark_limit(struct stage *stage, struct ui_box *box, int second, cons
 static void draw_lanes(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
-    const struct part *server = chain_find(look, KIND_SERVER);
+    const struct part *server = chain_first(look, KIND_SERVER);
     if (!server || !stage_user(stage, side)) {
         picture_map.draw(stage, side, canvas);
         return;
@@ -159,7 +159,7 @@ static void show_abandoned(struct stage *stage, struct ui_box *box, int64_t aban
 static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
-    const struct part *client = stage_user(stage, side), *server = chain_find(look, KIND_SERVER);
+    const struct part *client = stage_user(stage, side), *server = chain_first(look, KIND_SERVER);
     if (!client || !server || look->walls.loops) {
         picture_map.draw(stage, side, canvas);
         return;
