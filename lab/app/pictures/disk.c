@@ -244,6 +244,9 @@ static struct ui_node layer_node(const struct scene *scene, const struct layer *
     if (index == DISK && slow_fsync)
         node.box.legend = LOCALIZED(stage, UI_WARN("fsync %s s"), UI_WARN("fsync %s초"),
                                     stage_seconds(stage, fsync_ns));
+    if (index == DISK &&
+        canvas->rows > 5) /* It has no dots, because they would need another scale. */
+        node.extra_rows = UI_MAX_DOT_ROWS + 1;
     if (index != DISK && canvas->rows > 5) {
         int64_t max = layers[layers[BUFFER].writes < layers[PAGE_CACHE].writes].writes;
         node.box.dots = (struct ui_dots){.groups = {{layer->writes, layer->style}},
