@@ -1,26 +1,21 @@
-/* Writes four moments of each question of a lesson as text with colours, at three sizes and in both
- * languages: FOLDER/LESSON.QUESTION-COLUMNSxROWS-LANGUAGE.film.  tests/shots/films draws them. */
+/* Writes four moments of each question of a lesson as colored text: Guess, mid-run, the result and
+ * Why. There is one file for each size and language,
+ * FOLDER/LESSON.QUESTION-COLUMNSxROWS-LANGUAGE.film, which tests/shots/films draws. */
 #include "tests/unit/fixtures/lesson_film.h"
 
-enum { SIZES = 3, TAKES = SIZES * LANGUAGES, KEPT_MOST = 12 };
+#include "lab/tui/term/palette.h"
 
-static const int sizes[SIZES][2] = {{24, 80}, {40, 120}, {60, 200}};
-/* Those of lab/tui/term/screen.c. */
-static const char *const colours[STYLE_COUNT] = {
-    [STYLE_PLAIN] = "0",          [STYLE_DIM] = "2",
-    [STYLE_TITLE] = "1",          [STYLE_STRONG] = "1",
-    [STYLE_SELECTED] = "7",       [STYLE_SAFE] = "38;5;64",
-    [STYLE_RISK] = "38;5;136",    [STYLE_GONE] = "1;38;5;160",
-    [STYLE_ACTION] = "38;5;31",   [STYLE_A] = "1;38;5;68",
-    [STYLE_B] = "1;38;5;133",     [STYLE_MOVES] = "38;5;33",
-    [STYLE_GUESS] = "1;38;5;135", [STYLE_GUESS_DIM] = "38;5;97"};
+enum { SIZES = 4, TAKES = SIZES * LANGUAGES, KEPT_MOST = 12 };
+
+static const int sizes[SIZES][2] = {{24, 80}, {40, 120}, {60, 200}, {33, 40}};
 
 struct frame {
     char *takes[TAKES];
 };
 
 static const char *folder;
-static struct frame asked, kept[KEPT_MOST]; /* of the run each `stride`th frame is kept */
+static struct frame asked[QUESTIONS_MAX], result;
+static struct frame kept[KEPT_MOST]; /* of the run each `stride`th frame is kept */
 static unsigned count, frames, stride = 1;
 
 /* What is cut or covered gets a violet background. */
@@ -32,8 +27,10 @@ static char *text_of(const struct canvas *canvas)
     assert_non_null(to);
     for (int i = 0; i < canvas->rows * canvas->columns; i++) {
         const struct cell *cell = &canvas->cells[i];
-        if (!i || cell->style != cell[-1].style || cell->flaw != cell[-1].flaw)
-            fprintf(to, "\033[0;%s%sm", colours[cell->style], cell->flaw ? ";48;5;201" : "");
+        struct pen pen = palette_pen((struct palette){THEME_DARK, 256}, cell);
+        if (cell->width)
+            fprintf(to, "\033[0;%s38;5;%d;48;5;%dm", pen.bold ? "1;" : "", pen.foreground,
+                    cell->flaw ? 201 : pen.background);
         fprintf(to, "%s%s", cell->bytes, (i + 1) % canvas->columns ? "" : "\n");
     }
     fclose(to);
@@ -65,33 +62,38 @@ static void keep(struct lab *lab)
     stride *= 2;
 }
 
-static void write_films(struct lab *lab)
+static void write_film(struct lab *lab, uint32_t question, const struct frame *why)
 {
-    static struct frame over;
-    take(lab, &over);
-    for (int i = 0; i < TAKES && count; i++) {
+    for (int i = 0; i < TAKES; i++) {
         char path[1024];
         snprintf(path, sizeof path, "%s/%02u.%u-%dx%d-%s.film", folder,
-                 flow_of(&lab->model)->lesson->number, flow_first_question(&lab->model) + 1,
-                 sizes[i % SIZES][1], sizes[i % SIZES][0], i / SIZES == LANGUAGE_KO ? "ko" : "en");
+                 flow_of(&lab->model)->lesson->number, question + 1, sizes[i % SIZES][1],
+                 sizes[i % SIZES][0], i / SIZES == LANGUAGE_KO ? "ko" : "en");
         FILE *to = fopen(path, "w");
         assert_non_null(to);
-        fprintf(to, "%s\f%s\f%s\f%s", asked.takes[i], kept[count / 3].takes[i],
-                kept[count * 2 / 3].takes[i], over.takes[i]);
+        fprintf(to, "%s\f%s\f%s\f%s", asked[question].takes[i],
+                (count ? &kept[count * 2 / 3] : &result)->takes[i], result.takes[i], why->takes[i]);
         fclose(to);
     }
-    count = frames = 0;
-    stride = 1;
 }
 
 static void look(struct lab *lab, enum moment moment)
 {
+    static struct frame why;
     if (moment == MOMENT_ASKED)
-        take(lab, &asked);
+        take(lab, &asked[flow_of(&lab->model)->question]);
     else if (moment == MOMENT_RUNS)
         keep(lab);
     else if (moment == MOMENT_OVER)
-        write_films(lab);
+        take(lab, &result);
+    if (moment != MOMENT_PAGE || flow_of(&lab->model)->step != STEP_EXPLAIN)
+        return;
+    take(lab, &why);
+    for (uint32_t i = 0; i < flow_question_count(&lab->model); i++)
+        if (flow_asks(&lab->model, i))
+            write_film(lab, i, &why);
+    count = frames = 0;
+    stride = 1;
 }
 
 int main(int count_of_words, char **words)
