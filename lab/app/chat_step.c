@@ -99,6 +99,16 @@ static int person_alike(const struct chat_step *step, const char *name, int how)
     return NOBODY;
 }
 
+/* A person without a name may write as the letter that the screen shows. */
+static int person_lettered(const struct chat_step *step, const char *name)
+{
+    for (uint32_t i = 0; i < step->people_count; i++)
+        if (!step->people[i][0] && (strcmp(name, chat_default_name(LANGUAGE_EN, i)) == 0 ||
+                                    strcmp(name, chat_default_name(LANGUAGE_KO, i)) == 0))
+            return (int)i;
+    return NOBODY;
+}
+
 static bool has_room(const struct model *model, const struct chat_step *step)
 {
     const struct chat_reader *reader = step->reader;
@@ -115,6 +125,8 @@ static int person_of(const struct model *model, const char *name)
     struct chat_step *step = &chats->step;
     const struct alias *alias = alias_of(chats, name);
     int person = person_alike(step, name, 2);
+    if (person == NOBODY)
+        person = person_lettered(step, name);
     if (person == NOBODY && alias && !alias->forgotten)
         person = alias->person[0] ? person_alike(step, alias->person, 2) : IGNORED;
     if (person != NOBODY)

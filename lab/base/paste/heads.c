@@ -221,7 +221,8 @@ struct head head_read(const char *line, const char *const *names, uint32_t name_
         return addressed(head, line, colon, colon + 1);
     if (known)
         return named(head, line, line + known, line + known + strspn(line + known, " :"));
-    if (colon && colon[1] == ' ' && head_may_be_name(line, colon))
+    bool is_letter_name = colon == line + 1 && *line >= 'A' && *line <= 'D';
+    if (colon && colon[1] == ' ' && (is_letter_name || head_may_be_name(line, colon)))
         return named(head, line, colon, colon + 1);
     return head;
 }
