@@ -1,7 +1,8 @@
 /* The table of screens. */
 #include "lab/screens.h"
 
-#include "lab/screens/lesson/meeting/guest.h"
+#include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/screens/lesson/steps/work.h"
 
 /* Home is the first.  Enter on a part opens the first screen that is made for it, so `part`, which
  * takes any, comes after the others.  Keys that screens offer elsewhere are listed in this order.
@@ -17,9 +18,9 @@ const struct screen *const screens[] = {
     /* a closer look */
     &copies_screen, &ladder_screen, &life_screen, &singles_screen, &limit_screen,
     /* a lesson */
-    &lesson_screen, &try_screen, &guess_screen, &watch_screen, &explain_screen,
-    &vary_screen, &work_screen, &values_screen, &review_screen, &meeting_screen, &sentence_screen,
-    &closed_screen, &guest_screen,
+    &lesson_screen, &try_screen, &guess_screen, &watch_screen, &explain_screen, &vary_screen,
+    &work_screen, &values_screen, &review_screen, &meeting_screen, &takeaway_screen,
+    &summary_screen, &guest_screen,
     /* inside a part */
     &room_screen, &queue_screen, &partitions_screen, &served_screen, &server_screen, &part_screen,
     /* in a frame of another page */

@@ -58,7 +58,6 @@ struct script {
     bool begun;    /* The clock has reached the fault. */
     bool broken;   /* A line of the script failed, or the service never came back. */
     bool searches; /* Only the search for single points of failure is left. */
-    LEGACY_SCRIPT
 };
 
 struct flow {
@@ -144,7 +143,6 @@ struct lessons_state {
     } sandbox;
     uint64_t meeting_ms; /* When the unfinished meeting began, or 0. The meeting sets it. */
     bool present;        /* Presentation mode is on. */
-    LEGACY_LESSONS
 };
 
 extern const struct screen lesson_screen;

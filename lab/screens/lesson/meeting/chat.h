@@ -1,11 +1,18 @@
-/*
- * What the fields of a lesson and a meeting make of a pasted chat.
- */
+/* What a meeting reads from a pasted chat. */
 #ifndef LAB_SCREENS_LESSON_MEETING_CHAT_H
 #define LAB_SCREENS_LESSON_MEETING_CHAT_H
 
+#include "lab/app/actions.h"
 #include "lab/app/chat_step.h"
 
-extern const struct chat_reader guesses_reader, sentences_reader, names_reader;
+extern const struct chat_reader guesses_reader, takeaways_reader, names_reader;
+extern const struct action paste_keys[];
+
+/* Replaces a guest's line with the guest's name and guess. Returns false, with the reason, if the
+ * line is damaged or answers something else (link.c). */
+bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct text *why);
+
+/* Shows the first takeaway that is still missing, if any (takeaway.c). */
+void takeaways_pasted(struct model *model);
 
 #endif

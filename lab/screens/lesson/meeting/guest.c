@@ -1,5 +1,5 @@
-/* A guest of a meeting gives a name, guesses, and gets a line.  No question is ever locked here, so
- * no answer is shown. */
+/* A guest gives a name, guesses, and gets a line for the chat. No question is ever submitted to the
+ * flow here, so no answer is shown. */
 #include "lab/screens/lesson/meeting/guest.h"
 
 #include <stdio.h>
@@ -7,175 +7,338 @@
 
 #include "lab/app/drive.h"
 #include "lab/app/for_chat.h"
-#include "lab/app/home.h"
-#include "lab/screens/lesson/flow/flow.h"
-#include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/app/keys.h"
+#include "lab/app/view/page.h"
+#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/text_field.h"
+#include "lab/screens/lesson/steps/screen.h"
 #include "lab/tui/term/host.h"
-#include "lab/app/view/draw.h"
-#include "lab/app/view/sheet.h"
 
-struct visit {
-    uint32_t places[MEETING_LESSONS], count, at; /* count 0: this is no guest's lab */
+struct guest {
+    uint32_t lessons[MEETING_LESSONS], count, at; /* Indexes into the home list. */
     char name[LINE_NAME_BYTES];
     uint32_t round;
-    char line[LINE_FOR_CHAT_BYTES]; /* "": no guess yet */
+    char line[LINE_FOR_CHAT_BYTES]; /* "" until the current question has a guess. */
+    char note[80];
 };
 
-static struct visit *guest_of(const struct model *model)
+static const struct screen guest_guess_screen, guest_field, name_field;
+
+static struct guest *guest_of(const struct model *model)
 {
     return screen_state(model, &guest_screen);
 }
 
-static void ask(struct model *model, uint32_t question, uint32_t round)
+static void header(const struct model *model, struct page_header *to)
 {
-    struct flow *flow = flow_of(model);
-    if (round == 1 || flow->question != question)
-        guest_of(model)->line[0] = 0;
+    struct guest *guest = guest_of(model);
+    text_printf(&TEXT(guest->note), tr(model->language, "question %u of %u", "질문 %u/%u"),
+                guest->at + 1, guest->count);
+    *to = (struct page_header){.title = to->title, .right = guest->note};
+}
+
+static const struct flow_group group = {.guess_screen = &guest_guess_screen, .header = header};
+
+/* --- Guessing --------------------------------------------------------------------------------- */
+
+static void ask(struct model *model, uint32_t round)
+{
     guest_of(model)->round = round;
-    memset(flow->guesses, 0, sizeof flow->guesses);
-    model_show_first(model, PLACE_PREDICT);
-    flow_step(model, STEP_PREDICT);
-    flow->question = question;
+    model_show_first(model, &guest_guess_screen);
+    model->asking = &guest_field;
+    meeting_of(model)->overtype = true;
+    drive_play(model, true);
 }
 
-static void question_open(struct model *model, uint32_t at)
+static void open_guess(struct model *model, uint64_t which)
 {
-    const struct visit guest = *guest_of(model);
-    struct flow *flow = flow_of(model);
-    struct lesson *lesson = home_open(model, guest.places[at]);
-    if (!lesson ||
-        !model_open_script(model, lesson->world_path, lesson->world, strlen(lesson->world)))
-        return;
-    *guest_of(model) = guest;
+    (void)which;
+    guest_of(model)->line[0] = 0;
+    ask(model, 1);
+}
+
+static void open_lesson(struct model *model, uint32_t at)
+{
     guest_of(model)->at = at;
-    memset(flow, 0, sizeof *flow);
-    flow->lesson = lesson;
-    flow->shown = true;
-    flow->people = 1;
-    flow->fault_ns = TIME_NEVER;
-    flow->act = flow_meeting_act(model);
-    model->guide = &lesson_guide;
-    flow_hide(model);
-    model_look(model);
-    ask(model, flow_first_question(model), 1);
+    flow_open_group(model, guest_of(model)->lessons[at], &group);
 }
 
-bool invited_locked(struct model *model)
+static void show_line(struct model *model)
 {
-    struct visit *guest = guest_of(model);
-    const struct flow *flow = flow_of(model);
-    struct link_line line = {.kind = LINE_GUESS, .seed = model->look.seed};
-    struct text text = TEXT(guest->line);
-    if (!guest->count || !flow->shown)
-        return false;
-    memcpy(line.name, guest->name, sizeof line.name);
-    snprintf(line.subject, sizeof line.subject, "%.47s", flow->lesson->id);
-    snprintf(line.cells[0], LINE_CELL_BYTES, "%s", flow_question(model)->name);
-    snprintf(line.cells[1], LINE_CELL_BYTES, model->language == LANGUAGE_KO ? "%u차" : "round %u",
-             guest->round);
-    snprintf(line.cells[2], LINE_CELL_BYTES, "%s", flow->guesses[flow->question][0].field.text);
-    text_clear(&text);
-    link_line_add(&text, &line, model->language);
-    return invited_left(model);
-}
-
-bool invited_left(struct model *model)
-{
-    if (!guest_of(model)->count || !flow_of(model)->shown)
-        return false;
     drive_play(model, false);
-    model->asking = FIELD_NONE;
-    model->scroll = 0;
     model_show_first(model, &guest_screen);
-    return true;
+    model->asking = FIELD_NONE;
 }
 
-/* --- keys ------------------------------------------------------------------------------------- */
+static void make_line(struct model *model)
+{
+    struct guest *guest = guest_of(model);
+    struct link_line line = {.kind = LINE_GUESS, .seed = model->look.seed};
+    int64_t number;
+    if (!rounds_read(model, 0, &number)) {
+        model_tell(
+            model, "%s",
+            flow_question(model)->form == QUESTION_NUMBER
+                ? flow_guess_format(model, flow_question(model))
+                : tr(model->language, "Choose from the list first.", "먼저 목록에서 선택하세요."));
+        return;
+    }
+    memcpy(line.name, guest->name, sizeof line.name);
+    text_add(&TEXT(line.subject), flow_of(model)->lesson->id);
+    text_add(&TEXT(line.cells[0]), flow_question(model)->name);
+    text_printf(&TEXT(line.cells[1]), tr(model->language, "round %u", "%u차"), guest->round);
+    if (flow_question(model)->form == QUESTION_CHOICE)
+        text_add_i64(&TEXT(line.cells[2]), number + 1);
+    else
+        text_add(&TEXT(line.cells[2]), rounds_field(model)->text);
+    guest->line[0] = 0;
+    link_line_add(&TEXT(guest->line), &line, model->language);
+    model->message[0] = 0;
+    show_line(model);
+}
+
+static void draw_guess(const struct model *model, struct canvas *canvas)
+{
+    const char *instruction =
+        tr(model->language, UI_STRONG("Second guess:") " change it or keep it.",
+           UI_STRONG("2차 예측:") " 바꾸거나 그대로 두세요.");
+    group_guess_draw(model, canvas, guest_of(model)->round == 2 ? instruction : "",
+                     tr(model->language, "Get my line for the chat", "채팅에 보낼 줄 만들기"));
+}
+
+static const struct action guess_keys[] = {
+    {"Enter", IN_HELP, {"get my line for the chat", "채팅에 보낼 줄 만들기"}, .call = make_line},
+    {.also = guess_entry_keys},
+    {.also = hint_keys},
+    {"Esc", ON_LINE, {"back", "뒤로"}, .call = show_line},
+    {.also = field_global_keys},
+    {0}};
+static const struct screen guest_field = {
+    .keys = guess_keys, .field = rounds_field, .type = rounds_type};
+static const struct screen guest_guess_screen = {
+    .name = "guest-guess",
+    .help = {"Your guess for the meeting", "모임에 보낼 예측"},
+    .shows = SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = draw_guess,
+    .keys = guess_keys,
+    .open = open_guess,
+    .compares = group_guess_compares,
+    .records = lesson_records};
+
+/* --- The name and the line -------------------------------------------------------------------- */
 
 static bool has_line(const struct model *model)
 {
     return guest_of(model)->line[0];
 }
 
-static void press_copy(struct model *model)
+static void copy_line(struct model *model)
 {
     host_copy(guest_of(model)->line);
     model_tell(model, "%s", for_chat_copied(model));
 }
 
-static void press_first(struct model *model)
+static void guess_first(struct model *model)
 {
-    ask(model, flow_of(model)->question, 1);
+    ask(model, 1);
 }
 
-static void press_second(struct model *model)
+static void guess_second(struct model *model)
 {
-    ask(model, flow_of(model)->question, 2);
+    ask(model, 2);
 }
 
-static void press_next(struct model *model)
+/* Returns the act's next question, or QUESTIONS_MAX. */
+static uint32_t next_question(const struct model *model)
 {
-    const struct visit *guest = guest_of(model);
-    for (uint32_t i = flow_of(model)->question + 1;
-         i < flow_text(model)->question_count && i < QUESTIONS_MAX; i++)
-        if (flow_asks(model, i)) {
-            ask(model, i, 1);
-            return;
-        }
-    if (guest->at + 1 < guest->count)
-        question_open(model, guest->at + 1);
-    else
+    for (uint32_t i = flow_of(model)->question + 1; i < flow_question_count(model); i++)
+        if (flow_asks(model, i))
+            return i;
+    return QUESTIONS_MAX;
+}
+
+static bool has_next(const struct model *model)
+{
+    return next_question(model) < QUESTIONS_MAX || guest_of(model)->at + 1 < guest_of(model)->count;
+}
+
+static void go_on(struct model *model)
+{
+    if (next_question(model) < QUESTIONS_MAX) {
+        flow_of(model)->question = next_question(model);
+        flow_of(model)->hints_shown = 0;
+        open_guess(model, 0);
+    } else if (has_next(model)) {
+        open_lesson(model, guest_of(model)->at + 1);
+    } else {
         model_tell(model, "%s",
                    tr(model->language, "That was the last question.", "마지막 질문이었습니다."));
+    }
 }
 
-static void press_previous(struct model *model)
+static void go_back(struct model *model)
 {
-    question_open(model, guest_of(model)->at - (guest_of(model)->at > 0));
+    bool first = flow_of(model)->question == flow_first_question(model);
+    open_lesson(model, guest_of(model)->at - (first && guest_of(model)->at > 0));
 }
 
-static void press_named(struct model *model)
+static void accept_name(struct model *model)
 {
     if (for_chat_name_take(model, guest_of(model)->name))
-        question_open(model, 0);
+        open_lesson(model, 0);
 }
 
-static const struct action naming_keys[] = {
-    {"Enter", ON_LINE, {"to the question", "질문으로"}, .call = press_named},
-    {"Esc", ON_LINE, {"leave it", "그만두기"}, .call = model_home},
+static int add_text(struct canvas *canvas, struct rect area, int row, enum style style,
+                    const char *text)
+{
+    return row +
+           ui_paragraph(canvas, (struct rect){row, area.column, 12, area.columns}, 0, style, text);
+}
+
+/* On a phone the buttons are stacked. Returns where the next one goes. */
+static struct rect add_button(struct canvas *canvas, struct rect at, struct ui_button button)
+{
+    button.padded = canvas->large || canvas->phone;
+    button.columns = canvas->phone ? at.columns : 0;
+    int end = ui_button(canvas, at.row, at.column, &button);
+    at.row += canvas->phone ? 3 : 0;
+    at.column = canvas->phone ? at.column : end + 2;
+    return at;
+}
+
+static void draw_name(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct guest *guest = guest_of(model);
+    int row =
+        1 +
+        add_text(
+            canvas, area, area.row, STYLE_TEXT,
+            tr(model->language,
+               UI_STRONG(
+                   "You are invited to a meeting.") "\nFor each question you "
+                                                    "guess here, and send one line to the chat.",
+               UI_STRONG("스터디 모임에 초대받았습니다.") "\n질문마다 여기서 "
+                                                          "예측하고 채팅창에 한 줄을 보냅니다."));
+    row = add_text(canvas, area, row, STYLE_STRONG,
+                   tr(model->language, "What is your name?", "이름이 무엇인가요?"));
+    struct rect field = {row + 1, area.column, 1, ui_min(area.columns, 38)};
+    ui_slab(canvas, field, STYLE_SURFACE, true);
+    text_field_draw(canvas, field, &model->field);
+    add_button(
+        canvas, (struct rect){row + 4, area.column, 1, area.columns},
+        (struct ui_button){.key = "Enter",
+                           .label = tr(model->language, "See the first question", "첫 질문 보기"),
+                           .primary = true});
+    row += 7;
+    ui_heading(canvas, row++, area.column, area.columns,
+               tr(model->language, "Today's questions", "오늘의 질문"), NULL);
+    for (uint32_t i = 0; i < guest->count; i++) {
+        char line[300];
+        snprintf(line, sizeof line, UI_YOU("%u") " %s", i + 1,
+                 model->home.lessons[guest->lessons[i]]->text[model->language].title);
+        row = add_text(canvas, area, row, STYLE_TEXT, line);
+    }
+}
+
+/* The line has no border, so that it can be selected with the mouse. */
+static void draw_line(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    enum language language = model->language;
+    const struct guest *guest = guest_of(model);
+    const char *caption =
+        has_line(model)
+            ? tr(language,
+                 UI_STRONG(
+                     "Copy this line.") "\nCount to three, and all send it to the chat "
+                                        "together. You will see the result on the shared screen.",
+                 UI_STRONG("이 줄을 복사하세요.") "\n셋을 세고 채팅창에 동시에 보냅니다. 결과는 "
+                                                  "공유 화면에서 함께 봅니다.")
+            : tr(language, UI_STRONG("You have not guessed yet."),
+                 UI_STRONG("아직 예측하지 않았습니다."));
+    int row = 1 + add_text(canvas, area, area.row, STYLE_TEXT, caption);
+    struct rect at = {2 + add_text(canvas, area, row, STYLE_YOU, guest->line), area.column, 1,
+                      area.columns};
+    if (has_line(model)) {
+        at = add_button(
+            canvas, at,
+            (struct ui_button){.key = "y", .label = tr(language, "Copy the line", "줄 복사")});
+        at = add_button(
+            canvas, at,
+            (struct ui_button){.key = "2", .label = tr(language, "Second guess", "2차 예측")});
+    } else {
+        at = add_button(canvas, at,
+                        (struct ui_button){.key = "1", .label = tr(language, "Guess", "예측하기")});
+    }
+    if (has_next(model))
+        add_button(canvas, at,
+                   (struct ui_button){.key = "Enter",
+                                      .label = tr(language, "Next question", "다음 질문"),
+                                      .primary = true});
+}
+
+static void draw(const struct model *model, struct canvas *canvas)
+{
+    struct page_header top = {.title = tr(model->language, "Study group", "스터디 모임")};
+    bool named = flow_of(model)->group == &group;
+    if (named) {
+        top.title = flow_text(model)->title;
+        header(model, &top);
+    }
+    struct rect area = page_header(canvas, &top);
+    area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
+    (named ? draw_line : draw_name)(model, canvas, area);
+}
+
+static const struct action name_keys[] = {
+    {"Enter", ON_LINE, {"see the first question", "첫 질문 보기"}, .call = accept_name},
+    {"Esc", ON_LINE, {"home", "홈"}, .call = model_home},
     {0}};
-static const struct screen naming_field = {
-    .keys = naming_keys, .stands = FIELD_IN_PROMPT, .label = {"your name", "이름"}};
+static const struct screen name_field = {.keys = name_keys};
 
 static const struct action line_keys[] = {
-    {"c", ON_LINE, {"copy", "복사"}, .call = press_copy, .here = has_line},
-    {"2", ON_LINE, {"second guess", "두 번째 예측"}, .call = press_second, .here = flow_active},
-    {"Enter", ON_LINE, {"next question", "다음 질문"}, .call = press_next, .here = flow_active},
-    {"1", IF_ROOM, {"first guess", "첫 번째 예측"}, .call = press_first, .here = flow_active},
-    {"<-", IF_ROOM, {"question before", "이전 질문"}, .call = press_previous, .here = flow_active},
+    {"y",
+     IN_HELP,
+     {"copy the line", "줄 복사"},
+     .call = copy_line,
+     .second = 'c',
+     .here = has_line},
+    {"1", ON_LINE, {"change the first guess", "1차 예측 고치기"}, .call = guess_first},
+    {"2", IN_HELP, {"second guess", "2차 예측"}, .call = guess_second},
+    {"Enter", IN_HELP, {"next question", "다음 질문"}, .call = go_on, .second = ']'},
+    {"[", ON_LINE, {"previous question", "이전 질문"}, .call = go_back},
+    {"<-", UNLISTED, {"previous question", "이전 질문"}, .call = go_back},
     {0}};
+static const struct action keys[] = {{.also = line_keys, .here = flow_active}, {0}};
+
+const struct screen guest_screen = {
+    .name = FOR_CHAT_SCREEN,
+    .help = {"Your guess as a line for the chat", "채팅창에 보낼 예측 한 줄"},
+    .bytes = sizeof(struct guest),
+    .shows = SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = draw,
+    .keys = keys};
 
 bool invited_open(struct model *model, const char *lessons)
 {
-    struct visit guest = {0};
+    struct guest guest = {0};
     char id[SAVED_LESSON_BYTES];
     while (guest.count < MEETING_LESSONS && text_list_next(&lessons, id, sizeof id)) {
-        uint32_t place = 0;
-        while (place < model->home.lesson_count &&
-               !text_same_key(model->home.lessons[place]->id, id))
-            place++;
-        if (place == model->home.lesson_count) {
+        uint32_t index = 0;
+        while (index < model->home.lesson_count &&
+               !text_same_key(model->home.lessons[index]->id, id))
+            index++;
+        if (index == model->home.lesson_count) {
             struct text why = TEXT(model->message);
-            text_clear(&why);
-            text_add_template(&why,
-                              tr(model->language,
-                                 "This lab has no lesson {0}. Is the link cut off?",
-                                 "여기에는 {0} 강의가 없습니다. 링크가 잘렸나요?"),
-                              (const char *const[4]){id});
+            text_printf(&why,
+                        tr(model->language, "This lab has no lesson %s. Is the link cut off?",
+                           "%s 강의가 없습니다. 링크가 잘리지 않았는지 확인하세요."),
+                        id);
             language_clean(&why, 0);
             return false;
         }
-        guest.places[guest.count++] = place;
+        guest.lessons[guest.count++] = index;
     }
     if (!guest.count || !model->slices) {
         model_tell(model, "%s",
@@ -188,63 +351,10 @@ bool invited_open(struct model *model, const char *lessons)
                                     "링크에 강의가 없습니다."));
         return false;
     }
+    model_home(model);
     *guest_of(model) = guest;
     model_show_first(model, &guest_screen);
     for_chat_name_offer(model);
-    model->asking = &naming_field;
+    model->asking = &name_field;
     return true;
 }
-
-/* --- the screen ------------------------------------------------------------------------------- */
-
-static void words_write(struct sheet *sheet, const struct model *model)
-{
-    const struct visit *guest = guest_of(model);
-    for (uint32_t i = 0; i < guest->count; i++)
-        sheet_pair(sheet, 0, STYLE_ACTION, guest->name[0] && i == guest->at ? ">" : "", 2,
-                   model->home.lessons[guest->places[i]]->text[model->language].title);
-    sheet_blank(sheet);
-    sheet_write(
-        sheet, 0, STYLE_STRONG,
-        !guest->name[0]  ? tr(model->language,
-                              "You guess here, and send one line to the chat. What is your name?",
-                              "여기서 예측하고 채팅창에 한 줄을 보냅니다. 이름이 무엇인가요?")
-        : guest->line[0] ? tr(model->language,
-                              "Copy this line with c. Count to three, and all send it together.",
-                              "c를 눌러 이 줄을 복사하세요. 셋을 세고 채팅창에 함께 보냅니다.")
-                         : tr(model->language, "No guess yet. Press 1 to guess.",
-                              "아직 예측하지 않았습니다. 1을 누르면 예측합니다."));
-    if (!guest->line[0])
-        return;
-    sheet_blank(sheet);
-    sheet_write(sheet, 0, STYLE_ACTION, guest->line);
-    sheet_blank(sheet);
-    sheet_write(sheet, 0, STYLE_PLAIN,
-                tr(model->language, "You see the answer on the shared screen.",
-                   "답은 공유 화면에서 함께 봅니다."));
-}
-
-static void draw(const struct model *model, struct canvas *canvas)
-{
-    const struct scrolled words = {.write = words_write, .model = model};
-    draw_frame(model, canvas, tr(model->language, "Meeting", "모임"), guest_of(model)->name);
-    sheet_body(canvas, false, scrolled_draw, &words);
-}
-
-static void forget(struct model *model)
-{
-    guest_of(model)->count = 0;
-}
-
-static const struct listener listener = {.left = forget};
-
-const struct screen guest_screen = {
-    .name = FOR_CHAT_SCREEN,
-    .help = {"Your guess as a line for the chat", "채팅창에 보낼 예측 한 줄"},
-    .bytes = sizeof(struct visit),
-    .back = TO_HOME,
-    .draw = draw,
-    .keys = line_keys,
-    .offers = meeting_link_offers,
-    .step = scroll_step,
-    .listener = &listener};

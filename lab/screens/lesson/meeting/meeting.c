@@ -1,142 +1,213 @@
-/* A meeting goes from question to question; left half done, it can be gone on with. */
+/* Leads a meeting from lesson to lesson. A meeting that is left early can be resumed. */
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/screens/lesson/flow/flow.h"
+#include "lab/app/chat_step.h"
 #include "lab/app/home.h"
-#include "lab/screens/lesson/meeting/save_meeting.h"
+#include "lab/screens/lesson/meeting/records.h"
+#include "lab/screens/lesson/meeting/storage.h"
+#include "lab/tui/ui/text.h"
 
-static uint32_t place_of(const struct model *model, const char *id)
+uint32_t meeting_find_lesson(const struct model *model, const char *id)
 {
-    uint32_t i = 0;
-    while (i < model->home.lesson_count && strcmp(model->home.lessons[i]->id, id) != 0)
-        i++;
-    return i;
+    uint32_t index = 0;
+    while (index < model->home.lesson_count && strcmp(model->home.lessons[index]->id, id) != 0)
+        index++;
+    return index;
 }
 
-const struct lesson *meeting_lesson(const struct model *model, uint32_t at)
+const struct lesson *meeting_lesson(const struct model *model, const char *id)
 {
-    uint32_t place = at < meeting_of(model)->lesson_count
-                         ? place_of(model, meeting_of(model)->lessons[at])
-                         : model->home.lesson_count;
-    return place < model->home.lesson_count ? model->home.lessons[place] : NULL;
+    uint32_t index = meeting_find_lesson(model, id);
+    return index < model->home.lesson_count ? model->home.lessons[index] : NULL;
 }
 
-/* Its lesson is here and whole; else `why` says where it is wrong. */
-static bool can_be_asked(struct model *model, uint32_t at, char why[LINE_BYTES])
+const char *agenda_name(const struct model *model, const struct agenda *agenda, uint32_t person)
 {
-    uint32_t place = place_of(model, meeting_of(model)->lessons[at]);
-    if (place == model->home.lesson_count)
-        return false;
-    if (home_open(model, place))
-        return true;
-    memcpy(why, model->message, LINE_BYTES);
-    return false;
+    const char *name = agenda->names[person];
+    return name[0] ? name : chat_default_name(model->language, person);
 }
 
-bool meeting_read(struct model *model, uint32_t at)
+void agenda_add_names(struct text *to, const struct model *model, const struct agenda *agenda,
+                      uint32_t people, bool strong)
 {
-    char why[LINE_BYTES];
-    return can_be_asked(model, at, why);
-}
-
-/* The question that is under way; one whose lesson is not here any more, or cannot be read, is
- * passed over. */
-static void open_question(struct model *model)
-{
-    struct meeting *meeting = meeting_of(model);
-    char why[LINE_BYTES] = "";
-    memset(meeting->sentences, 0, sizeof meeting->sentences);
-    while (meeting->at < meeting->lesson_count && !can_be_asked(model, meeting->at, why))
-        meeting->at++;
-    meeting->on = true;
-    if (meeting->at < meeting->lesson_count) {
-        uint32_t place = place_of(model, meeting->lessons[meeting->at]);
-        model->home.cursor = place;
-        flow_open(model, place);
-        meeting->on = flow_active(model);
-        if (why[0])
-            model_tell(model, "%s", why);
+    for (uint32_t i = 0; i < agenda->people; i++) {
+        uint32_t later = people >> (i + 1);
+        if (!(people >> i & 1))
+            continue;
+        text_printf(to, strong ? UI_STRONG("%s") : "%s", agenda_name(model, agenda, i));
+        if (later)
+            text_add(to, (later & (later - 1)) ? ", " : tr(model->language, " and ", ", "));
     }
-    save_meeting(model);
-    model->redraw = true;
 }
 
-void meeting_begin(struct model *model)
+void meeting_fit_name(const char *name, char to[SAVED_NAME_BYTES])
+{
+    struct field field;
+    field_set(&field, name);
+    if (ui_width(field.text) > NAME_COLUMNS)
+        field.text[field.used = field.cursor = (uint32_t)strcspn(field.text, " ")] = 0;
+    while (ui_width(field.text) > NAME_COLUMNS || field.used >= SAVED_NAME_BYTES)
+        field_key(&field, &(struct key){.code = KEY_CODE_BACKSPACE});
+    memcpy(to, field.text, field.used + 1);
+}
+
+/* --- The hooks of the lesson flow ------------------------------------------------------------- */
+
+static void joined(struct model *model)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    flow_of(model)->people = agenda->people;
+    memcpy(flow_of(model)->names, agenda->names, sizeof agenda->names);
+}
+
+/* If an update has replaced the question that the group answered, the new one is asked. */
+static bool resume_attempt(struct model *model)
+{
+    const struct lesson_record *record = &meeting_of(model)->records[meeting_of(model)->at];
+    bool found = load_attempt(model), replaced = record->question_count > 0;
+    for (uint32_t i = 0; i < record->question_count; i++)
+        replaced = replaced && !record_question(model, &record->questions[i]);
+    if (found && replaced)
+        flow_of(model)->attempt.step = STEP_PREDICT;
+    return found;
+}
+
+static void run_ended(struct model *model)
+{
+    records_from_flow(model);
+    store_run(model);
+}
+
+static void after_why(struct model *model)
+{
+    takeaway_screen.open(model, 0);
+}
+
+static const struct flow_group group = {.joined = joined,
+                                        .find_attempt = resume_attempt,
+                                        .guess_screen = &group_guess_screen,
+                                        .run_ended = run_ended,
+                                        .after_why = after_why,
+                                        .header = meeting_header,
+                                        .next_label = {"Write takeaways", "한 줄 정리 쓰기"}};
+
+bool meeting_is_on(const struct model *model)
+{
+    return flow_of(model)->group == &group;
+}
+
+bool meeting_is_unfinished(const struct model *model)
+{
+    return meeting_of(model)->started_ms != 0;
+}
+
+/* --- From lesson to lesson -------------------------------------------------------------------- */
+
+/* Home and the flow cannot see the meeting, so they get a copy of where it stands. */
+static void publish(struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    uint32_t count = meeting->agenda.lesson_count;
+    lessons_of(model)->meeting_ms = meeting->started_ms;
+    model->home.half_done = meeting->started_ms != 0;
+    model->home.meeting_questions = count;
+    model->home.meeting_at = meeting->at < count ? meeting->at + 1 : count;
+}
+
+static void show_summary(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
-    const struct choosing choosing = meeting->choosing;
-    if (meeting_is_half_done(model)) /* a new one: that is over */
-        save_meeting_end(model);
-    memset(meeting, 0, sizeof *meeting);
-    meeting->choosing = choosing;
     meeting_tick(model);
+    store_agenda(model);
+    store_finish(model);
+    meeting->took_ms = meeting_elapsed_ms(model);
+    meeting->started_ms = 0;
+    meeting->plan.lesson_count = 0;
+    publish(model);
+    summary_screen.open(model, 0);
+}
+
+/* A lesson that has been removed or cannot be read is skipped, and the message says why. */
+static void open_current(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    char error[LINE_BYTES] = "";
+    for (; meeting->at < meeting->agenda.lesson_count; meeting->at++) {
+        uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[meeting->at]);
+        if (index == model->home.lesson_count)
+            continue;
+        if (home_open(model, index)) {
+            model->home.cursor = index;
+            store_agenda(model);
+            publish(model);
+            flow_open_group(model, index, &group);
+            break;
+        }
+        memcpy(error, model->message, sizeof error);
+    }
+    if (meeting->at == meeting->agenda.lesson_count)
+        show_summary(model);
+    if (error[0])
+        model_tell(model, "%s", error);
+}
+
+void meeting_start(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    meeting_tick(model);
+    meeting->agenda = meeting->plan;
     meeting->started_ms = meeting->now_ms ? meeting->now_ms : 1;
     meeting->language = model->language;
-    meeting->people = choosing.people;
-    memcpy(meeting->names, choosing.names, sizeof meeting->names);
-    meeting->lesson_count = choosing.lesson_count;
-    for (uint32_t i = 0; i < choosing.lesson_count; i++)
-        snprintf(meeting->lessons[i], sizeof meeting->lessons[i], "%s",
-                 model->home.lessons[choosing.lessons[i]]->id);
-    save_meeting_begin(model);
-    open_question(model);
-    if (meeting->at >= meeting->lesson_count)
-        meeting_next(model);
+    meeting->at = meeting->pause_count = 0;
+    meeting->saved_as[0] = 0;
+    memset(meeting->records, 0, sizeof meeting->records);
+    store_start(model);
+    open_current(model);
 }
 
-void meeting_go_on(struct model *model)
+void meeting_resume(struct model *model)
 {
     meeting_tick(model);
-    save_meeting_pause(model);
-    open_question(model);
-    if (meeting_of(model)->at >= meeting_of(model)->lesson_count)
-        meeting_next(model);
-}
-
-void meeting_leave(struct model *model)
-{
-    if (meeting_of(model)->on && meeting_is_half_done(model)) /* what to go on with */
-        model->home.cursor = HOME_MEETING;
-    meeting_of(model)->on = false;
+    store_pause(model);
+    records_from_progress(model);
+    open_current(model);
 }
 
 void meeting_next(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
-    if (meeting_lesson(model, meeting->at))
-        meeting->choosing.played[place_of(model, meeting->lessons[meeting->at])] = true;
-    if (meeting->at < meeting->lesson_count)
-        meeting->at++;
-    open_question(model);
-    if (meeting->at < meeting->lesson_count)
+    uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[meeting->at++]);
+    if (index < HOME_LESSONS)
+        meeting->played[index] = true;
+    open_current(model);
+}
+
+void meeting_finish(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    if (meeting->at < meeting->agenda.lesson_count)
+        meeting->agenda.lesson_count = meeting->at + 1;
+    if (meeting_is_on(model)) {
+        meeting_next(model);
         return;
+    }
     meeting_tick(model);
-    save_meeting_end(model);
-    meeting_take_results(model);
-    struct meeting_clock clock;
-    meeting_clock(model, &clock);
-    meeting->took_ms = clock.meeting_ms;
-    meeting->started_ms = 0;
-    model_home(model);
-    model_show(model, PLACE_CLOSED);
+    store_pause(model);
+    records_from_progress(model);
+    show_summary(model);
 }
 
-void meeting_end_here(struct model *model)
+static void restored(struct model *model)
 {
-    meeting_of(model)->lesson_count = meeting_of(model)->at + 1;
-    meeting_next(model);
+    load_unfinished(model);
+    publish(model);
 }
 
-void meeting_join(struct model *model)
-{
-    const struct meeting *meeting = meeting_of(model);
-    struct flow *flow = flow_of(model);
-    flow->people = 1;
-    if (!meeting->on)
-        return;
-    flow->people = meeting->people;
-    memcpy(flow->names, meeting->names, sizeof flow->names);
-}
+/* Esc in a replay returns to the summary, which could not be reached from home. */
+const struct listener meeting_listener = {.restored = restored,
+                                          .holds = summary_leave_replay,
+                                          .ticks = meeting_is_on,
+                                          .tick = meeting_tick};

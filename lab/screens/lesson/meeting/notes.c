@@ -1,99 +1,98 @@
-/* What `n` puts into the notes: the screen's numbers, with a line of one's own. */
+/* `n` stores the numbers on the screen for the meeting's summary, with an optional remark. */
 #include "lab/screens/lesson/meeting/meeting.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "lab/app/drive.h"
-#include "lab/screens/lesson/flow/flow.h"
-#include "lab/app/pictures/picture.h"
-#include "lab/screens/lesson/meeting/save_meeting.h"
 #include "lab/app/figures.h"
-#include "lab/screens/lesson/words.h"
-#include "lab/app/view/vitals.h"
+#include "lab/app/view/stage.h"
+#include "lab/app/view/status_bar.h"
+#include "lab/screens/lesson/meeting/storage.h"
 
-static void add_part(struct text *to, const char *words)
-{
-    text_add(to, to->used ? "; " : "");
-    text_add(to, words);
-}
+#define VALUE_COLUMNS 40
 
-/* LOST, LATENCY and CAPACITY, as the screen says them. */
-static void add_vitals(const struct model *model, struct text *to)
+/* The values are drawn and read back, so that a note says exactly what the status bar does. */
+static void add_status(struct text *to, const struct model *model)
 {
-    static struct stage stage; /* large */
-    struct fact facts[FACTS_MOST];
+    static struct stage stage; /* It is too large for the stack. */
+    struct canvas canvas;
+    char value[4 * VALUE_COLUMNS];
     if (flow_active(model))
-        live_stage_take(&stage, model);
+        flow_stage(&stage, model);
     else
         stage_take(&stage, model);
-    vitals_take(&stage, facts);
-    for (int i = 0; i < FACTS_MOST; i++)
-        add_part(to, stage_print(&stage, "%s %s", facts[i].label, facts[i].value.words));
+    const struct status_bar bar = status_bar_of(&stage);
+    if (!canvas_init(&canvas, 1, VALUE_COLUMNS))
+        return;
+    for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
+        text_printf(to, "; %s", status_label(field, model->language));
+        for (unsigned side = 0; side < bar.case_count; side++) {
+            canvas_clear(&canvas);
+            status_value_draw(&canvas, 0, 0, VALUE_COLUMNS, &bar, bar.cases[side].status, field);
+            canvas_row(&canvas, 0, value, sizeof value);
+            text_printf(to, side ? " | %s" : " %s", value);
+        }
+    }
+    canvas_release(&canvas);
 }
 
-static void add_watched(const struct model *model, struct text *to)
+static void add_watched(struct text *to, const struct model *model)
 {
     for (uint32_t i = 0; i < model->look.chart_count; i++) {
         const struct chart *chart = &model->look.charts[i];
         const struct figure *figure = look_figure(&model->look, chart->name);
-        char words[160];
-        struct text text = TEXT(words);
         if (chart->hidden || !figure || figure->hidden || !figure->known)
             continue;
-        text_clear(&text);
-        text_add(&text, chart->name);
-        text_add_char(&text, ' ');
-        figures_add_value(&text, model, &figure->value);
-        add_part(to, words);
+        text_printf(to, "; %s ", chart->name);
+        figures_add_value(to, model, &figure->value);
     }
 }
 
-void notes_figures(const struct model *model, struct text *to)
-{
-    text_clear(to);
-    if (!model->session)
-        return;
-    clock_add(to, model->look.now_ns, 1);
-    add_vitals(model, to);
-    add_watched(model, to);
-    if (model->last_command[0])
-        add_part(to, model->last_command);
-}
-
-/* The numbers are those of now: the world stands while the line is written. */
-void notes_open(struct model *model)
-{
-    struct text text = TEXT(model->message);
-    drive_play(model, false);
-    meeting_of(model)->noting_from = model->asking;
-    meeting_of(model)->noting_over = model->field;
-    model->asking = FIELD_NOTE;
-    field_clear(&model->field);
-    notes_figures(model, &text);
-}
-
-void notes_leave(struct model *model)
+static void close_note(struct model *model)
 {
     model->asking = meeting_of(model)->noting_from;
-    model->field = meeting_of(model)->noting_over;
     model->message[0] = 0;
 }
 
-void notes_take(struct model *model)
+static void save_note(struct model *model)
 {
-    char figures[SAVED_WORDS_BYTES], words[SAVED_WORDS_BYTES];
-    struct text shown = TEXT(figures), text = TEXT(words);
-    const char *line = model->field.text + strspn(model->field.text, " ");
-    notes_figures(model, &shown);
-    text_clear(&text);
-    text_add(&text, line);
-    if (figures[0])
-        text_add(&text, *line ? " (" : "");
-    text_add(&text, figures);
-    if (figures[0])
-        text_add(&text, *line ? ")" : "");
-    notes_leave(model);
-    if (words[0] && save_note(model, words))
-        model_tell(model, "%s", model_say(model, WORD_NOTED));
+    char words[SAVED_WORDS_BYTES] = "";
+    struct text text = TEXT(words);
+    const char *remark = model->field.text + strspn(model->field.text, " ");
+    text_add(&text, remark);
+    if (model->session) {
+        text_add(&text, *remark ? " (" : "");
+        clock_add(&text, model->look.now_ns, 1);
+        add_status(&text, model);
+        if (!flow_active(model)) /* A lesson does not show these metrics. */
+            add_watched(&text, model);
+        if (model->last_command[0])
+            text_printf(&text, "; %s", model->last_command);
+        text_add(&text, *remark ? ")" : "");
+    }
+    close_note(model);
+    if (words[0] && store_note(model, words))
+        model_tell(model, "%s",
+                   tr(model->language, "Noted. It will be in the meeting's Markdown file.",
+                      "메모했습니다. 모임의 Markdown 파일에 들어갑니다."));
+    else if (!model->message[0])
+        model_tell(
+            model, "%s",
+            tr(model->language, "The note could not be stored.", "메모를 저장하지 못했습니다."));
+}
+
+static const struct action keys[] = {
+    {"Enter", ON_LINE, {"save with the numbers", "숫자와 함께 저장"}, .call = save_note},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = close_note},
+    {0}};
+static const struct screen note_field = {
+    .keys = keys, .stands = FIELD_IN_PROMPT, .label = {"note", "메모"}};
+
+/* The clock stops, so that the note has the numbers that the group is looking at. */
+void note_open(struct model *model)
+{
+    drive_play(model, false);
+    meeting_of(model)->noting_from = model->asking;
+    model->asking = &note_field;
+    field_clear(&model->field);
 }

@@ -74,14 +74,3 @@ const struct screen vary_screen = {.name = "vary",
                                    .panel = plain_panel,
                                    .records = lesson_records,
                                    .lines = plain_lesson};
-
-/* --- At work and meetings --------------------------------------------------------------------- */
-
-const struct screen work_screen = {.name = "work",
-                                   .shows = SHOWS_WORK,
-                                   .back = TO_HOME,
-                                   .draw = view_work,
-                                   .keys = legacy_keys,
-                                   .step = scroll_step,
-                                   .lines = plain_lesson};
-const struct screen differ_field = {.keys = legacy_keys}, saw_field = {.keys = legacy_keys};

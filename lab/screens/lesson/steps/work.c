@@ -1,37 +1,154 @@
-/* Work: what to type at one's own service today, and what comes next. */
+/* The keys of At work: selecting and copying a block, and saving the page as Markdown. */
+#include "lab/screens/lesson/steps/work.h"
+
+#include "lab/app/keys.h"
 #include "lab/screens/lesson/flow/flow.h"
-#include "lab/screens/lesson/steps/page.h"
-#include "lab/screens/lesson/words.h"
-#include "lab/app/view/draw.h"
-#include "lab/screens/lesson/steps/screen.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/markdown_file.h"
+#include "lab/screens/lesson/steps/work_code.h"
+#include "lab/tui/term/host.h"
 
-/* Presented, only the lines to type are left. */
-static void body_draw(struct stage *stage, struct canvas *canvas)
+static struct work_state *work_of(const struct model *model)
 {
-    struct prose all = {.model = stage->model}, shown = {.model = stage->model, .scrolls = true};
-    prose_put_step(&all, STEP_WORK);
-    for (int i = 0; i < all.count; i++)
-        if (!lessons_of(stage->model)->present || all.rows[i].kind == PARAGRAPH_LINES)
-            prose_put(&shown, all.rows[i]);
-    int rows = prose_rows(&shown, canvas->columns);
-    const struct box boxes[] = {
-        {0},
-        {.rows = {rows + 2 <= canvas->rows, 0, 0}},
-        {.rows = {1, 0, 1}, .draw = prose_draw, .what = shown.count ? &shown : &all},
-        {.rows = {rows > canvas->rows, 0, 0}}}; /* there the foot says that more is below */
-    boxes_draw(boxes, 4, canvas);
+    return screen_state(model, &work_screen);
 }
 
-void view_work(const struct model *model, struct canvas *canvas)
+const struct block *work_block(const struct model *model, uint32_t index)
 {
-    static struct stage stage;
-    const struct lesson *after = flow_after(model);
-    stage_take(&stage, model);
-    page_draw(&stage,
-              (struct form){.step = stage_say(&stage, WORDS_OF_STEP + STEP_WORK), .clock = ""},
-              body_draw, canvas);
-    if (after)
-        draw_status(model, canvas, STYLE_PLAIN,
-                    stage_print(&stage, stage_say(&stage, WORD_NEXT_LESSON), after->number,
-                                after->text[model->language].title));
+    const struct lesson_text *text = flow_text(model);
+    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++)
+        if (text->blocks[STEP_WORK][i].kind == BLOCK_CODE && index-- == 0)
+            return &text->blocks[STEP_WORK][i];
+    return NULL;
 }
+
+const struct annotation *work_term(const struct model *model, uint32_t index)
+{
+    return lesson_annotation(flow_text(model), ANNOTATION_TERM, STEP_WORK, 0, index);
+}
+
+static bool has_selection(const struct model *model)
+{
+    return work_block(model, work_of(model)->selected) != NULL;
+}
+
+static bool has_two_blocks(const struct model *model)
+{
+    return work_block(model, 1) != NULL;
+}
+
+static bool select_block(struct model *model, const struct key *key)
+{
+    if (!work_block(model, key->letter - '1'))
+        return false;
+    work_of(model)->selected = key->letter - '1';
+    model->scroll = work_scroll_to_selection(model);
+    return true;
+}
+
+static void select_next(struct model *model)
+{
+    uint32_t next = work_of(model)->selected + 1;
+    work_of(model)->selected = work_block(model, next) ? next : 0;
+    model->scroll = work_scroll_to_selection(model);
+}
+
+static void copy_block(struct model *model)
+{
+    host_copy(work_block(model, work_of(model)->selected)->words);
+    model_tell(model,
+               host_is_page() ? tr(model->language, "Copied block %u.", "%u번 블록을 복사했습니다.")
+                              : tr(model->language,
+                                   "Copied block %u. If your terminal blocks that, w saves a file.",
+                                   "%u번 블록을 복사했습니다. 터미널이 막으면 w로 저장하세요."),
+               work_of(model)->selected + 1);
+}
+
+/* Turns the marks of parsed prose back into Markdown. */
+static void write_prose(FILE *file, const struct model *model, const char *words)
+{
+    char prose[PROSE_BYTES] = "";
+    prose_format(&TEXT(prose), model, words ? words : "");
+    for (const char *at = prose; *at; at++) {
+        if (*at >= 1 && *at <= 4)
+            fputs(*at <= 2 ? "**" : "`", file);
+        else
+            putc(*at, file);
+    }
+}
+
+static void write_page(FILE *file, const struct model *model)
+{
+    const struct lesson_text *text = flow_text(model);
+    const struct annotation *term;
+    bool in_list = false;
+    fprintf(file, "# %s: %s\n", text->title, tr(model->language, "At work", "실무"));
+    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
+        const struct block *block = &text->blocks[STEP_WORK][i];
+        if (block->kind == BLOCK_CODE) {
+            struct code_heading heading = code_heading_of(block, model->language);
+            fprintf(file, "\n## %s%s%s%s\n\n```%s\n%s\n```\n", heading.title,
+                    heading.tag[0] ? " (" : "", heading.tag, heading.tag[0] ? ")" : "",
+                    heading.language, block->words);
+        } else if (block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_ITEM) {
+            fputs(block->kind == BLOCK_PARAGRAPH ? "\n" : in_list ? "- " : "\n- ", file);
+            write_prose(file, model, block->words);
+            putc('\n', file);
+        }
+        in_list = block->kind == BLOCK_ITEM;
+    }
+    for (uint32_t i = 0; (term = work_term(model, i)) != NULL; i++) {
+        if (i == 0)
+            fprintf(file, "\n## %s\n\n",
+                    tr(model->language, "Terms from this lesson", "이 강의의 용어"));
+        fputs("- ", file);
+        write_prose(file, model, term->text);
+        fputs(": ", file);
+        write_prose(file, model, term->detail);
+        putc('\n', file);
+    }
+}
+
+static void save_page(struct model *model)
+{
+    char stem[SAVED_LESSON_BYTES + 16], name[MARKDOWN_NAME_BYTES];
+    struct error error;
+    snprintf(stem, sizeof stem, "%s-at-work", flow_of(model)->lesson->id);
+    struct output_file *output = markdown_open(stem, name, &error);
+    if (output)
+        write_page(output->stream, model);
+    if (output && output_file_keep(output, &error))
+        markdown_saved(model, name);
+    else
+        markdown_failed(model, &error);
+}
+
+static void open_work(struct model *model, uint64_t which)
+{
+    (void)which;
+    work_of(model)->selected = 0;
+}
+
+static const struct action keys[] = {
+    {"Enter", IN_HELP, {"next lesson", "다음 강의"}, .call = flow_next},
+    {"1-9", ON_LINE, {"select a block", "블록 선택"}, .act = select_block, .here = has_two_blocks},
+    {"Tab", IN_HELP, {"next block", "다음 블록"}, .call = select_next, .here = has_two_blocks},
+    {"y", ON_LINE, {"copy", "복사"}, .call = copy_block, .here = has_selection},
+    {"w", ON_LINE, {"save as Markdown", "Markdown으로 저장"}, .call = save_page},
+    {.also = scroll_keys},
+    {.also = explore_keys, .line = IN_HELP},
+    {.also = lesson_keys},
+    {0}};
+
+const struct screen work_screen = {
+    .name = "work",
+    .help = {"What to check in your own service", "우리 서비스에서 확인할 것"},
+    .bytes = sizeof(struct work_state),
+    .shows = SHOWS_WORK | SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = work_draw,
+    .keys = keys,
+    .step = scroll_step,
+    .open = open_work,
+    .records = lesson_records,
+    .lines = plain_lesson};

@@ -1,11 +1,12 @@
 /* Links of meetings and nights, and the lines that come back through a chat. */
-#include "tests/unit/fixtures/chat_fixture.h"
+#include "tests/unit/fixtures/host_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/for_chat.h"
 #include "lab/base/paste/chat.h"
 #include "lab/course/incident/play/nights.h"
 #include "lab/open.h"
-#include "lab/screens/lesson/meeting/guest.h"
+#include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/version.h"
 
@@ -19,13 +20,6 @@ static struct lab *open_link(const char *link)
     address_read(link, &address);
     open_address(&lab->model, &address);
     return lab;
-}
-
-static void row_with(struct lab *lab, const char *words, char row[1024])
-{
-    assert_shows(lab, words);
-    for (int i = 0; i == 0 || !strstr(row, words); i++)
-        canvas_row(&lab->canvas, i, row, 1024);
 }
 
 static void a_line_is_found_in_any_chat_and_held_against_the_run(void **state)
@@ -58,59 +52,71 @@ static void a_line_is_found_in_any_chat_and_held_against_the_run(void **state)
     }
 }
 
+/* Returns the line that the guest copies. */
+static const char *guest_line(struct lab *guest, const char *guess)
+{
+    assert_fits_everywhere(guest);
+    submit_words(guest, guess);
+    assert_true(flow_open_question(&guest->model));
+    assert_shows(guest, "outage guess | Minsu");
+    assert_fits_everywhere(guest);
+    type(guest, "y");
+    return host.copied;
+}
+
 static void a_guest_answers_the_question_of_the_meeting(void **state)
 {
-    char row[1024];
+    static const char *const rows[][3] = {{"01-plug,03-log", "40000", "40000"},
+                                          {"09-connections,01-plug", "2", "b"}};
     (void)state;
-    for (const char *lesson = "19"; *lesson; lesson++) {
-        struct lab *host = open_link("#");
-        type(host, "g");
-        meeting_of(&host->model)->choosing.lessons[0] =
-            lesson_numbered(host, (uint32_t)(*lesson - '0'));
-        strcpy(meeting_of(&host->model)->choosing.names[0], "Minsu");
-        type(host, "u");
-        row_with(host, "#meeting=", row);
-        struct lab *guest = open_link(row);
-        press(host, KEY_CODE_ESCAPE);
-        press(host, KEY_CODE_ENTER);
-        flow_step(&host->model, STEP_PREDICT);
-        type(guest, "Minsu");
-        press(guest, KEY_CODE_ENTER);
-        const char *guess = flow_takes_letter(&guest->model) ? "b" : "40000";
-        type(guest, guess);
-        press(guest, KEY_CODE_ENTER);
-        assert_true(flow_open_question(&guest->model));
-        row_with(guest, "outage guess | Minsu", row);
-        struct chat_line line = {.name = "iPhone"};
-        char why[400] = "";
-        snprintf(line.text, sizeof line.text, "%.399s", row);
-        assert_true(invited_unwrap(&host->model, &line, &TEXT(why)));
-        assert_string_equal(line.name, "Minsu");
-        assert_string_equal(line.text, guess);
-        for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
-            paste_three(host, form, "ㅋㅋ", row + strspn(row, " "), "ok");
-            assert_shows(host, "1 to take");
-            assert_hides(host, "Who is");
-            press(host, KEY_CODE_ESCAPE);
-        }
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct lab *shared = open_link("#");
         char chat[1100];
-        snprintf(chat, sizeof chat, "[Phone] [3:25 PM] %s", row);
+        plan_lessons(shared, rows[i][0]);
+        strcpy(meeting_of(&shared->model)->plan.names[0], "Minsu");
+        type(shared, "y");
+        struct lab *guest = open_link(host.copied);
+        press(shared, KEY_CODE_ESCAPE);
+        press(shared, KEY_CODE_ENTER);
+        assert_fits_everywhere(guest);
+        submit_words(guest, "Minsu");
+        const char *line = guest_line(guest, rows[i][1]);
+        for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
+            paste_three(shared, form, "ㅋㅋ", line, "ok");
+            assert_shows(shared, "1 used");
+            assert_hides(shared, "Who is");
+            press(shared, KEY_CODE_ESCAPE);
+        }
+        snprintf(chat, sizeof chat, "[Phone] [3:25 PM] %.400s", line);
         strstr(chat, " seed")[0] = '\n';
-        paste(host, chat);
-        press(host, KEY_CODE_ENTER);
-        assert_string_equal(
-            flow_of(&host->model)->guesses[flow_of(&host->model)->question][0].field.text, guess);
+        paste(shared, chat);
+        press(shared, KEY_CODE_ENTER);
+        assert_string_equal(rounds_guess(&shared->model, 0)->field.text, rows[i][2]);
         type(guest, "2");
-        type(guest, guess);
+        paste(shared, guest_line(guest, ""));
+        assert_shows(shared, "a second guess, not a first");
         press(guest, KEY_CODE_ENTER);
-        row_with(guest, "round 2", row);
-        snprintf(line.text, sizeof line.text, "%.399s", row);
-        assert_false(invited_unwrap(&host->model, &line, &TEXT(why)));
-        press(guest, KEY_CODE_ENTER);
-        assert_ptr_equal(guest->model.asking, FIELD_GUESS);
+        assert_int_equal(rounds_field(&guest->model)->used, 0);
+        assert_non_null(guest->model.asking);
         close_lab(guest);
-        close_lab(host);
+        close_lab(shared);
     }
+}
+
+static void a_line_for_a_replaced_question_is_skipped(void **state)
+{
+    struct lab *lab = begin_meeting(NULL, "01-plug");
+    struct link_line old = {.name = "Minsu",
+                            .subject = "01-plug",
+                            .cells = {"kept", "round 1", "0"},
+                            .seed = lab->model.look.seed};
+    char line[200] = "";
+    (void)state;
+    link_line_add(&TEXT(line), &old, LANGUAGE_EN);
+    paste(lab, line);
+    assert_shows(lab, "0 used");
+    assert_shows(lab, "\"kept\"");
+    close_lab(lab);
 }
 
 static void a_link_says_what_is_wrong_with_it(void **state)
@@ -156,7 +162,7 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_take(oncall, &night));
     for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
         paste_three(lab, form, "ㅋㅋ", other, "s");
-        assert_shows(lab, "1 to take");
+        assert_shows(lab, "1 used");
         press(lab, KEY_CODE_ESCAPE);
     }
     paste(lab, other);
@@ -175,6 +181,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_line_is_found_in_any_chat_and_held_against_the_run),
         cmocka_unit_test(a_guest_answers_the_question_of_the_meeting),
+        cmocka_unit_test(a_line_for_a_replaced_question_is_skipped),
         cmocka_unit_test(a_link_says_what_is_wrong_with_it),
         cmocka_unit_test(pasted_nights_stand_beside_the_known_ways)};
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -188,13 +188,13 @@ static void the_names_of_the_meeting_go_on_call(void **state)
 {
     (void)state;
     struct where place = place_make();
-    struct lab *lab = meeting_start(&place, LANGUAGE_EN);
+    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
     type(lab, "g");
     CHAT(lab, KAKAO, "민수", "hi", "지연", "hi", "Hyunwoo Park", "hi");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
-    meeting_stop(lab);
-    lab = ringing_in(meeting_start(&place, LANGUAGE_EN));
+    kill_lab(lab);
+    lab = ringing_in(start_with_progress(&place, LANGUAGE_EN));
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "민수: reads the page aloud");
     CHAT(lab, ZOOM, "Hyunwoo Park", "the balancer looks odd", "iPhone", "show lb-1");
@@ -204,7 +204,7 @@ static void the_names_of_the_meeting_go_on_call(void **state)
     assert_shows(lab, "Hyunwoo # the balancer looks odd");
     assert_shows(lab, "지연 > show lb-1");
     assert_int_equal(oncall_group(night(lab))->count, 3);
-    meeting_stop(lab);
+    kill_lab(lab);
     place_remove(&place);
 }
 

@@ -1,27 +1,32 @@
 /* A meeting that is killed at any moment, on a full disk, in two labs at once: nothing is lost. */
-#include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/progress_disk.h"
 
-#include "lab/screens/lesson/flow/flow.h"
-
-/* A meeting with one question, as keys; each line is a moment at which it may end. */
-static const char *const lines[] = {
-    "key g",        "key 2",        "key 3",        "key Enter", "key Space",   "key Enter",
-    "key Enter",    "type 40000",   "key Enter",    "type 0",    "key Enter",   "type 500",
-    "key Enter",    "key Enter",    "type 7",       "key Enter", "key Enter",   "key Enter",
-    "key Enter",    "wait How did", "type silence", "key Enter", "key Enter",   "key n",
-    "type gone",    "key Enter",    "key Enter",    "key ]",     "type memory", "key Enter",
-    "type no file", "key Enter"};
+/* A meeting with one question as keys, in which \n is Enter and \b is Del. It may be killed after
+ * any of these lines. */
+static const char *const lines[] = {"g",   "j\b", "j\b",   "\n", "40000",  "\n", "0",       "\n",
+                                    "500", "\n",  "7",     "\t", "\n",     "n",  "gone",    "\n",
+                                    "\n",  "]",   "quiet", "\n", "memory", "\n", "no file", "\n"};
 #define LINES ((int)(sizeof lines / sizeof *lines))
 
-/* The last one is not waited for: a run that it began is left in its middle. */
+static void play_line(struct lab *lab, const char *line)
+{
+    for (; *line; line++) {
+        if (*line < ' ')
+            press(lab, *line == '\n'   ? KEY_CODE_ENTER
+                       : *line == '\t' ? KEY_CODE_TAB
+                                       : KEY_CODE_DELETE);
+        else
+            type(lab, (const char[]){*line, 0});
+    }
+}
+
+/* A run that the last line has started is left unfinished. */
 static void play_lines(struct lab *lab, int count)
 {
     for (int i = 0; i < count; i++) {
-        play_line(lab, lines[i], NULL);
-        if (flow_of(&lab->model)->step > STEP_TRY && i + 1 < count)
-            pass_all(lab);
+        finish_run(lab);
+        play_line(lab, lines[i]);
     }
 }
 
@@ -41,34 +46,25 @@ static struct said said_in(struct progress *progress)
     return said;
 }
 
-/* Whatever is asked is answered until the meeting is over. */
 static void to_the_end(struct lab *lab)
 {
-    for (int i = 0; i < 60 && lab->model.screen != PLACE_CLOSED; i++) {
-        if (lab->model.drive.playing)
-            type(lab, " ");
-        if (lab->model.asking == FIELD_GUESS && !flow_of(&lab->model)->second[0])
-            type(lab, "900");
-        press(lab, lab->model.asking == FIELD_DIFFER ? KEY_CODE_ESCAPE : KEY_CODE_ENTER);
-        pass_all(lab);
-    }
-    assert_int_equal(lab->model.screen, PLACE_CLOSED);
+    go_on_to(lab, &summary_screen);
 }
 
 /* The next start of the program: it goes on with all that was said; `whole`: to its end. */
 static void goes_on(const struct where *place, struct said before, bool whole)
 {
-    struct lab *lab = meeting_start(place, LANGUAGE_EN);
+    struct lab *lab = start_with_progress(place, LANGUAGE_EN);
     struct said found = said_in(lab->model.progress);
     assert_string_equal(lab->model.message, "");
-    assert_true(found.guesses >= before.guesses && found.guesses <= before.guesses + 1);
+    assert_true(found.guesses >= before.guesses && found.guesses <= before.guesses + 3);
     assert_true(found.sentences >= before.sentences && found.sentences <= before.sentences + 1);
     assert_true(found.notes >= before.notes && found.notes <= before.notes + 1);
     if (found.begun) {
-        assert_shows(lab, "left half done: go on");
+        assert_true(lab->model.home.half_done);
+        type(lab, "g");
         press(lab, KEY_CODE_ENTER);
-        press(lab, KEY_CODE_ENTER);
-        assert_true(meeting_of(&lab->model)->on);
+        assert_true(meeting_is_on(&lab->model));
         assert_int_equal(flow_of(&lab->model)->people, 3);
         for (uint32_t i = 0; i < 3; i++)
             assert_int_equal(flow_of(&lab->model)->guesses[0][i].locked ||
@@ -78,9 +74,9 @@ static void goes_on(const struct where *place, struct said before, bool whole)
     if (found.begun && whole) {
         to_the_end(lab);
         found = said_in(lab->model.progress);
-        assert_true(!found.begun && found.guesses >= 3 && found.notes >= before.notes);
+        assert_true(!found.begun && found.guesses >= before.guesses && found.notes >= before.notes);
     }
-    meeting_stop(lab);
+    kill_lab(lab);
 }
 
 static void a_meeting_left_at_every_second_key_goes_on(void **state)
@@ -89,11 +85,11 @@ static void a_meeting_left_at_every_second_key_goes_on(void **state)
     for (int count = 4; count <= LINES; count += 2) {
         struct where place = place_make();
         meeting_clock_ms = NOW;
-        struct lab *lab = meeting_start(&place, LANGUAGE_EN);
+        struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
         play_lines(lab, count);
         struct said said = said_in(lab->model.progress);
         assert_true(said.begun);
-        meeting_stop(lab);
+        kill_lab(lab);
         goes_on(&place, said, count % 5 == 0);
         place_remove(&place);
     }
@@ -111,19 +107,18 @@ static int child_on_failing_disk(const struct where *place, int change, bool wit
     if (child == 0) {
         setenv("CMOCKA_TEST_ABORT", "1", 1); /* else a child that fails runs the other tests */
         meeting_clock_ms = NOW;
-        struct lab *lab = meeting_start(place, LANGUAGE_EN);
+        struct lab *lab = start_with_progress(place, LANGUAGE_EN);
         bool told = false;
         disk_fails_at(change, with_a_kill);
         for (int i = 0; i < LINES; i++) {
-            play_line(lab, lines[i], NULL);
+            play_line(lab, lines[i]);
             told = told || strstr(lab->model.message, "could not be written");
-            if (flow_of(&lab->model)->step > STEP_TRY)
-                pass_all(lab);
+            finish_run(lab);
             said = said_in(lab->model.progress);
             if (!is_full && write(ends[1], &said, sizeof said) != sizeof said)
                 _exit(9);
         }
-        bool at_its_end = lab->model.screen == PLACE_SENTENCE && meeting_of(&lab->model)->on;
+        bool at_its_end = lab->model.screen == &takeaway_screen && meeting_is_on(&lab->model);
         _exit(!at_its_end ? 8 : !is_full ? 0 : told ? 1 : 7);
     }
     close(ends[1]);
@@ -176,17 +171,16 @@ static void two_labs_hold_one_meeting(void **state)
     (void)state;
     struct where place = place_make();
     meeting_clock_ms = NOW;
-    struct lab *one = meeting_start(&place, LANGUAGE_EN);
-    play_lines(one, 9); /* the first guess is locked */
-    struct lab *other = meeting_start(&place, LANGUAGE_EN);
-    assert_shows(other, "left half done: go on");
+    struct lab *one = start_with_progress(&place, LANGUAGE_EN);
+    play_lines(one, 6); /* the first guess is locked */
+    struct lab *other = start_with_progress(&place, LANGUAGE_EN);
+    assert_true(other->model.home.half_done);
+    type(other, "g");
     press(other, KEY_CODE_ENTER);
-    press(other, KEY_CODE_ENTER);
-    assert_shows(other, "A  locked");
-    for (int i = 9; i < LINES; i++) {
-        play_line(one, lines[i], NULL);
-        if (flow_of(&one->model)->step > STEP_TRY)
-            pass_all(one);
+    assert_true(rounds_guess(&other->model, 0)->locked);
+    for (int i = 6; i < LINES; i++) {
+        play_line(one, lines[i]);
+        finish_run(one);
     }
     struct said said = said_in(one->model.progress);
     to_the_end(other);
@@ -195,8 +189,8 @@ static void two_labs_hold_one_meeting(void **state)
     struct said found = said_in(other->model.progress);
     assert_true(!found.begun && found.guesses == said.guesses && found.notes == said.notes &&
                 found.sentences == said.sentences);
-    meeting_stop(one);
-    meeting_stop(other);
+    kill_lab(one);
+    kill_lab(other);
     place_remove(&place);
 }
 
@@ -205,20 +199,19 @@ static void one_lab_ends_it_and_the_other_does_not_open_it_again(void **state)
     (void)state;
     struct where place = place_make();
     meeting_clock_ms = NOW;
-    struct lab *one = meeting_start(&place, LANGUAGE_EN);
+    struct lab *one = start_with_progress(&place, LANGUAGE_EN);
     play_lines(one, LINES);
-    struct lab *other = meeting_start(&place, LANGUAGE_EN);
-    press(other, KEY_CODE_ENTER);
-    press(other, KEY_CODE_ENTER);
+    struct lab *other = start_with_progress(&place, LANGUAGE_EN);
+    play_line(other, "g\n");
     to_the_end(one);
-    play_line(other, "key Enter", NULL);
+    play_line(other, "\n");
     type(other, "q");
     assert_false(said_in(other->model.progress).begun);
-    meeting_stop(other);
-    other = meeting_start(&place, LANGUAGE_EN);
-    assert_hides(other, "left half done");
-    meeting_stop(other);
-    meeting_stop(one);
+    kill_lab(other);
+    other = start_with_progress(&place, LANGUAGE_EN);
+    assert_false(other->model.home.half_done);
+    kill_lab(other);
+    kill_lab(one);
     place_remove(&place);
 }
 
@@ -226,7 +219,7 @@ static void one_lab_ends_it_and_the_other_does_not_open_it_again(void **state)
 static void a_meeting_under_any_keys(void **state)
 {
     (void)state;
-    static const char keys[] = "0123456789gnPqbth +-.:?Lsvi[]";
+    static const char keys[] = "0123456789gnPqefayh +-.:?Lsvi[]";
     static const enum key_code codes[] = {KEY_CODE_ENTER, KEY_CODE_ENTER, KEY_CODE_ENTER,
                                           KEY_CODE_TAB,   KEY_CODE_UP,    KEY_CODE_ESCAPE,
                                           KEY_CODE_DOWN,  KEY_CODE_LEFT,  KEY_CODE_BACKSPACE};
@@ -234,7 +227,7 @@ static void a_meeting_under_any_keys(void **state)
         struct where place = place_make();
         uint64_t random = seed * UINT64_C(0x9e3779b97f4a7c15);
         meeting_clock_ms = NOW;
-        struct lab *lab = meeting_start(&place, LANGUAGE_EN);
+        struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
         play_lines(lab, 4);
         for (int i = 0; i < 500; i++) {
             uint64_t what = draw(&random);
@@ -249,29 +242,16 @@ static void a_meeting_under_any_keys(void **state)
             view_render(&lab->model, &lab->canvas);
             assert_true(flow_of(&lab->model)->people <= PEOPLE_MAX);
         }
-        meeting_stop(lab);
-        lab = meeting_start(&place, LANGUAGE_KO);
-        if (meeting_is_half_done(&lab->model)) {
-            press(lab, KEY_CODE_ENTER);
+        kill_lab(lab);
+        lab = start_with_progress(&place, LANGUAGE_KO);
+        if (meeting_is_unfinished(&lab->model)) {
+            type(lab, "g");
             press(lab, KEY_CODE_ENTER);
             to_the_end(lab);
         }
-        meeting_stop(lab);
+        kill_lab(lab);
         place_remove(&place);
     }
-}
-
-static void without_a_file_a_meeting_is_held_and_says_that_there_is_no_page(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    type(lab, "g23");
-    press(lab, KEY_CODE_ENTER);
-    to_the_end(lab);
-    assert_shows(lab, "There is no page");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_HOME);
-    close_lab(lab);
 }
 
 /* A file of a newer outage is read: people and a half-done meeting are seen, and nothing is
@@ -285,37 +265,13 @@ static void a_newer_file_is_said_and_the_meeting_is_not_kept(void **state)
     assert_int_equal(sqlite3_open(place.file, &db), SQLITE_OK);
     assert_int_equal(sqlite3_exec(db, "PRAGMA user_version=99", NULL, NULL, NULL), SQLITE_OK);
     sqlite3_close(db);
-    struct lab *lab = meeting_start(&place, LANGUAGE_EN);
-    assert_shows(lab, "newer outage");
-    type(lab, "g23");
-    press(lab, KEY_CODE_ENTER);
+    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    assert_contains(lab->model.message, "newer outage");
+    play_lines(lab, 4);
     to_the_end(lab);
-    assert_shows(lab, "There is no page");
-    meeting_stop(lab);
-    place_remove(&place);
-}
-
-static void in_a_page_a_key_downloads_the_meeting(void **state)
-{
-    struct where place = place_make();
-    char folder[] = "/tmp/outage-meeting-XXXXXX", page[4096] = "";
-    struct lab *lab = meeting_start(&place, LANGUAGE_EN);
-    (void)state;
-    type(lab, "g23");
     press(lab, KEY_CODE_ENTER);
-    to_the_end(lab);
-    assert_shows(lab, "3 saves");
-    assert_true(mkdtemp(folder) && chdir(folder) == 0);
-    host.is_page = true;
-    assert_shows(lab, "3 downloads");
-    type(lab, "w");
-    host.is_page = false;
-    assert_string_equal(host.file, "meeting-1.md");
-    FILE *file = fopen(host.file, "r");
-    assert_true(file && fread(page, 1, sizeof page - 1, file) > 0 && fclose(file) == 0);
-    assert_non_null(strstr(page, "900"));
-    assert_true(unlink(host.file) == 0 && chdir("/") == 0 && rmdir(folder) == 0);
-    meeting_stop(lab);
+    assert_shows(lab, "not in a progress file");
+    kill_lab(lab);
     place_remove(&place);
 }
 
@@ -328,9 +284,7 @@ int main(void)
         cmocka_unit_test(two_labs_hold_one_meeting),
         cmocka_unit_test(one_lab_ends_it_and_the_other_does_not_open_it_again),
         cmocka_unit_test(a_meeting_under_any_keys),
-        cmocka_unit_test(without_a_file_a_meeting_is_held_and_says_that_there_is_no_page),
         cmocka_unit_test(a_newer_file_is_said_and_the_meeting_is_not_kept),
-        cmocka_unit_test(in_a_page_a_key_downloads_the_meeting),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

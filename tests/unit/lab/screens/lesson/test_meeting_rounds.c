@@ -1,152 +1,161 @@
-/* The two rounds of guesses: when there is a second, what is kept of both, who changed. */
+/* The two rounds of a group's guesses: when they differ, what is stored, and what stays hidden. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/screens/lesson/flow/flow.h"
-
-static void a_second_round_comes_where_the_guesses_differ(void **state)
+static void the_group_is_told_whether_its_guesses_differ(void **state)
 {
     (void)state;
     static const struct {
         const char *words[3];
         bool differ;
-    } rows[] = {
-        {{"40000", "40k", "4만"}, false},
-        {{"40000", "38000", "39000"}, false}, /* 5 % of the largest */
-        {{"40000", "37999", "39000"}, true},
-        {{"0", "0", "1"}, true},
-        {{"0", "0", "0"}, false},
-    };
+    } rows[] = {{{"40000", "40k", "4만"}, false},
+                {{"40000", "39000", "39500"}, false},
+                {{"40000", "35000", "39000"}, true},
+                {{"0", "0", "1"}, true},
+                {{"0", "", "0"}, false}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct lab *lab = open_lab(LANGUAGE_EN);
-        type(lab, "g");
-        press(lab, KEY_CODE_ENTER);
-        type(lab, " ");
+        struct lab *lab = begin_meeting(NULL, "01-plug");
         guess_of_three(lab, rows[i].words[0], rows[i].words[1], rows[i].words[2]);
-        if ((lab->model.asking == FIELD_DIFFER) != rows[i].differ)
-            fail_msg("%s %s %s", rows[i].words[0], rows[i].words[1], rows[i].words[2]);
-        assert_int_equal(flow_open_question(&lab->model), rows[i].differ);
+        assert_shows(lab, rows[i].differ ? "Your guesses differ." : "You all agree. B, argue");
+        assert_true(flow_open_question(&lab->model));
         close_lab(lab);
     }
 }
 
-/* Looking around with Tab, or Enter in an empty field, sends nobody away. */
-static void three_people_stay_three(void **state)
+static void agreement_is_not_shown_above_the_next_question(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = meeting_begun(&place);
-    while (flow_of(&lab->model)->step < STEP_PREDICT)
-        enter(lab);
-    for (int i = 0; i < 8; i++) { /* the last person's field is open */
-        press(lab, KEY_CODE_TAB);
-        assert_int_equal(flow_of(&lab->model)->people, 3);
-    }
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->people, 3);
+    struct lab *lab = begin_meeting(NULL, "02-save-point,01-plug");
     guess_of_three(lab, "7", "7", "7");
-    assert_int_equal(flow_of(&lab->model)->people, 3);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
-    meeting_stop(lab);
-    place_remove(&place);
-}
-
-static void whoever_is_alone_is_asked_once(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_shows(lab, "You all agree.");
     press(lab, KEY_CODE_ENTER);
-    type(lab, " ");
-    while (flow_of(&lab->model)->step < STEP_PREDICT)
-        enter(lab);
-    type(lab, "7");
-    enter(lab);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
+    go_on_to(lab, &group_guess_screen);
+    assert_int_equal(rounds_field(&lab->model)->used, 0);
+    assert_hides(lab, "You all agree.");
     close_lab(lab);
 }
 
-static void both_rounds_are_kept_and_what_was_hidden_stays_so_until_the_second(void **state)
+static void both_rounds_are_stored_and_the_answer_stays_hidden_until_the_run(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = meeting_begun(&place);
-    struct saved_guess kept[8];
-    guess_of_three(lab, "40000", "30000", "0");
-    assert_shows(lab, "The guesses differ.");
-    assert_true(session_hidden(lab->model.session, "cache.keys"));
-    press(lab, KEY_CODE_ENTER);
-    type(lab, "100");
-    press(lab, KEY_CODE_ENTER);
-    assert_true(session_hidden(lab->model.session, "cache.keys"));
-    press(lab, KEY_CODE_TAB); /* C first: who says nothing keeps the first one */
-    press(lab, KEY_CODE_ENTER);
-    type(lab, "35000");
-    enter(lab);
-    assert_false(session_hidden(lab->model.session, "cache.keys"));
-    assert_int_equal(progress_guesses(lab->model.progress, "01-plug", NOW, kept, 8), 6);
     static const int64_t numbers[] = {40000, 30000, 0, 100, 35000, 0};
+    struct where place = place_make();
+    struct lab *lab = begin_meeting(&place, "01-plug");
+    struct saved_guess stored[8];
+    submit_words(lab, "4xyz");
+    assert_shows(lab, "not a valid guess");
+    for (int i = 0; i < 4; i++)
+        press(lab, KEY_CODE_BACKSPACE);
+    guess_of_three(lab, "40000", "30000", "0");
+    type(lab, "100");
+    press(lab, KEY_CODE_TAB);
+    type(lab, "35k");
+    assert_true(session_hidden(lab->model.session, "orders.acked_lost"));
+    press(lab, KEY_CODE_ENTER);
+    assert_false(session_hidden(lab->model.session, "orders.acked_lost"));
+    assert_int_equal(progress_guesses(lab->model.progress, "01-plug", NOW, stored, 8), 6);
     for (int i = 0; i < 6; i++) {
-        assert_int_equal(kept[i].round, i < 3 ? 1 : 2);
-        assert_int_equal(kept[i].person, i % 3);
-        assert_int_equal(kept[i].number, numbers[i]);
+        assert_int_equal(stored[i].round, i < 3 ? 1 : 2);
+        assert_int_equal(stored[i].person, i % 3);
+        assert_int_equal(stored[i].number, numbers[i]);
     }
-    enter(lab); /* the fault is called */
-    enter(lab);
-    if (!shows(lab, "C as before"))
-        enter(lab);
-    assert_shows(lab, "A 40,000 orders -> 100 orders (now closer)");
-    assert_shows(lab, "35,000 orders, C as before");
-    assert_true(flow_toward(&lab->model, 0, 0));
-    assert_false(flow_toward(&lab->model, 0, 1));
-    assert_false(flow_toward(&lab->model, 0, 2));
-    meeting_stop(lab);
+    type(lab, "[");
+    type(lab, "5");
+    assert_int_equal(rounds_guess(&lab->model, 0)->number, 100);
+    assert_string_equal(rounds_field(&lab->model)->text, "100");
+    kill_lab(lab);
     place_remove(&place);
 }
 
-static void a_second_round_that_was_left_half_way_goes_on_there(void **state)
+static void a_group_that_agrees_has_no_second_round_on_record(void **state)
 {
     (void)state;
     struct where place = place_make();
-    struct lab *lab = meeting_begun(&place);
-    guess_of_three(lab, "40000", "30000", "0");
-    meeting_stop(lab);
-    lab = meeting_start(&place, LANGUAGE_EN);
+    struct lab *lab = begin_meeting(&place, "01-plug");
+    guess_of_three(lab, "7", "7", "7");
     press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "The guesses differ.");
-    assert_shows(lab, "B  30,000 orders");
-    press(lab, KEY_CODE_ENTER);
-    type(lab, "100");
-    press(lab, KEY_CODE_ENTER);
-    meeting_stop(lab);
-    lab = meeting_start(&place, LANGUAGE_EN);
-    press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "A  locked");
-    assert_shows(lab, "First guess");
-    assert_shows(lab, "B  30,000 orders");
-    press(lab, KEY_CODE_ENTER);
-    enter(lab);
     assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
-    assert_int_equal(flow_of(&lab->model)->guesses[0][1].number, 30000);
-    meeting_stop(lab);
-    lab = meeting_start(&place, LANGUAGE_EN); /* and is not offered once more */
+    assert_int_equal(progress_guesses(lab->model.progress, "01-plug", NOW, NULL, 0), 3);
+    kill_lab(lab);
+    place_remove(&place);
+}
+
+static void a_second_round_resumes_with_its_changes(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = begin_meeting(&place, "01-plug");
+    guess_of_three(lab, "40000", "30000", "0");
+    kill_lab(lab);
+    lab = resume_meeting(&place);
+    assert_shows(lab, "Your guesses differ.");
+    type(lab, "100");
+    press(lab, KEY_CODE_TAB);
+    kill_lab(lab);
+    lab = resume_meeting(&place);
+    assert_string_equal(rounds_guess(&lab->model, 0)->field.text, "100");
+    assert_string_equal(rounds_guess(&lab->model, 1)->field.text, "30000");
     press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
-    pass_all(lab);
+    kill_lab(lab);
+    lab = resume_meeting(&place);
     assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
     assert_int_equal(flow_of(&lab->model)->first[0][0].number, 40000);
-    meeting_stop(lab);
+    assert_int_equal(flow_of(&lab->model)->guesses[0][0].number, 100);
+    kill_lab(lab);
     place_remove(&place);
+}
+
+static void choices_and_components_are_chosen_by_number(void **state)
+{
+    (void)state;
+    struct lab *lab = begin_meeting(NULL, "09-connections");
+    submit_words(lab, "2");
+    submit_words(lab, "9c");
+    type_hangul(lab, "ㅠ", 'b');
+    press(lab, KEY_CODE_ENTER);
+    for (uint32_t i = 0; i < 3; i++)
+        assert_int_equal(rounds_guess(&lab->model, i)->field.text[0], "bcb"[i]);
+    assert_shows(lab, "A, C");
+    close_lab(lab);
+    lab = begin_meeting(NULL, "12-spof");
+    guess_of_three(lab, "14", "1212", "41");
+    assert_int_equal(flow_of(&lab->model)->first[flow_of(&lab->model)->question][0].number, 9);
+    assert_shows(lab, "You all agree.");
+    close_lab(lab);
+}
+
+/* A meeting plays one act, which must not show the facts of the lesson's opening. */
+static void every_lesson_asks_its_meeting_question_with_its_own_facts(void **state)
+{
+    (void)state;
+    struct lab *list = open_lab(LANGUAGE_EN);
+    for (uint32_t i = 0; i < list->model.home.lesson_count; i++) {
+        struct lab *lab = begin_meeting(NULL, list->model.home.lessons[i]->id);
+        const struct lesson_text *text = flow_text(&lab->model);
+        const char *name = text->front[FRONT_MEETING].words;
+        uint32_t act = flow_question(&lab->model)->part, paragraphs = 0;
+        assert_int_equal(act, name ? lesson_part_of(text, STEP_PREDICT, name) : 0);
+        for (uint32_t k = 0; k < text->block_count[STEP_PREDICT]; k++)
+            paragraphs += text->blocks[STEP_PREDICT][k].kind == BLOCK_PARAGRAPH &&
+                          text->blocks[STEP_PREDICT][k].part == act;
+        if (act && !paragraphs)
+            fail_msg("%s has no facts for its meeting", flow_of(&lab->model)->lesson->id);
+        guess_of_three(lab, "1", "2", "3");
+        assert_fits_everywhere(lab);
+        close_lab(lab);
+    }
+    close_lab(list);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_second_round_comes_where_the_guesses_differ),
-        cmocka_unit_test(three_people_stay_three),
-        cmocka_unit_test(whoever_is_alone_is_asked_once),
-        cmocka_unit_test(both_rounds_are_kept_and_what_was_hidden_stays_so_until_the_second),
-        cmocka_unit_test(a_second_round_that_was_left_half_way_goes_on_there),
+        cmocka_unit_test(the_group_is_told_whether_its_guesses_differ),
+        cmocka_unit_test(agreement_is_not_shown_above_the_next_question),
+        cmocka_unit_test(both_rounds_are_stored_and_the_answer_stays_hidden_until_the_run),
+        cmocka_unit_test(a_group_that_agrees_has_no_second_round_on_record),
+        cmocka_unit_test(a_second_round_resumes_with_its_changes),
+        cmocka_unit_test(choices_and_components_are_chosen_by_number),
+        cmocka_unit_test(every_lesson_asks_its_meeting_question_with_its_own_facts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,230 @@
+/* Planning a meeting: who takes part, and which lessons they play. */
+#include "lab/screens/lesson/meeting/agenda.h"
+
+#include <string.h>
+
+#include "lab/app/keys.h"
+#include "lab/screens/lesson/meeting/chat.h"
+#include "lab/screens/lesson/meeting/storage.h"
+
+#define USUAL_PEOPLE 3
+
+uint32_t agenda_position(const struct agenda *agenda, const char *id)
+{
+    uint32_t position = 0;
+    while (position < agenda->lesson_count && strcmp(agenda->lessons[position], id) != 0)
+        position++;
+    return position;
+}
+
+static void append_lesson(struct agenda *plan, const struct lesson *lesson)
+{
+    memcpy(plan->lessons[plan->lesson_count++], lesson->id, SAVED_LESSON_BYTES);
+}
+
+/* Proposes the first lessons that the group has not played, and then those that it has. */
+static void propose(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    for (int played = 0; played < 2; played++)
+        for (uint32_t i = 0; i < model->home.lesson_count; i++)
+            if (meeting->played[i] == (played == 1) && meeting->plan.lesson_count < MEETING_LESSONS)
+                append_lesson(&meeting->plan, model->home.lessons[i]);
+}
+
+static void open_agenda(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    if (!meeting->plan.people) {
+        meeting->plan.people = USUAL_PEOPLE;
+        load_history(model);
+    }
+    if (!meeting->plan.lesson_count)
+        propose(model);
+    uint32_t first = meeting_find_lesson(model, meeting->plan.lessons[0]);
+    meeting->cursor = first < model->home.lesson_count ? first : 0;
+    model->message[0] = 0;
+    model_show(model, &meeting_screen);
+}
+
+static void enter_agenda(struct model *model, uint64_t which)
+{
+    (void)which;
+    open_agenda(model);
+}
+
+static bool is_planning(const struct model *model)
+{
+    return !meeting_is_unfinished(model) && model->home.lesson_count > 0;
+}
+
+static uint32_t selected_position(const struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    return agenda_position(&meeting->plan, model->home.lessons[meeting->cursor]->id);
+}
+
+static bool is_selected_planned(const struct model *model)
+{
+    return selected_position(model) < meeting_of(model)->plan.lesson_count;
+}
+
+static void add_selected(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    if (is_selected_planned(model))
+        model_tell(model, "%s",
+                   tr(model->language, "This lesson is already on the agenda.",
+                      "이미 모임에 넣은 강의입니다."));
+    else if (meeting->plan.lesson_count == MEETING_LESSONS)
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "Three questions fill 30 minutes. Remove one with Del first.",
+                      "질문 3개면 30분이 찹니다. Del로 하나를 먼저 빼세요."));
+    else
+        append_lesson(&meeting->plan, model->home.lessons[meeting->cursor]);
+}
+
+static void remove_selected(struct model *model)
+{
+    struct agenda *plan = &meeting_of(model)->plan;
+    uint32_t position = selected_position(model);
+    if (position == plan->lesson_count) {
+        model_tell(model, "%s",
+                   tr(model->language, "This lesson is not on the agenda. Select a numbered one.",
+                      "모임에 없는 강의입니다. 번호가 붙은 강의를 선택하세요."));
+        return;
+    }
+    memmove(plan->lessons[position], plan->lessons + position + 1,
+            (--plan->lesson_count - position) * sizeof *plan->lessons);
+}
+
+static void toggle_selected(struct model *model)
+{
+    if (is_planning(model))
+        (is_selected_planned(model) ? remove_selected : add_selected)(model);
+}
+
+static void start(struct model *model)
+{
+    if (meeting_of(model)->plan.lesson_count)
+        meeting_start(model);
+    else
+        model_tell(model, "%s",
+                   tr(model->language, "Select a lesson and press a to add it first.",
+                      "먼저 강의를 선택하고 a로 추가하세요."));
+}
+
+static void move_cursor(struct model *model, int by)
+{
+    if (model->home.lesson_count)
+        meeting_of(model)->cursor =
+            step_within(meeting_of(model)->cursor, by, model->home.lesson_count - 1);
+}
+
+static uint64_t cursor(const struct model *model)
+{
+    return meeting_of(model)->cursor;
+}
+
+/* --- Names ------------------------------------------------------------------------------------ */
+
+/* Commas separate the names, or else spaces. An empty field restores the letters. */
+static void accept_names(struct model *model)
+{
+    struct agenda plan = meeting_of(model)->plan;
+    char line[FIELD_BYTES], *rest = line, *name;
+    const char *separator = strchr(model->field.text, ',') ? "," : " ";
+    uint32_t count = 0;
+    memcpy(line, model->field.text, sizeof line);
+    memset(plan.names, 0, sizeof plan.names);
+    while ((name = strsep(&rest, separator)) != NULL) {
+        name += strspn(name, " ");
+        for (size_t end = strlen(name); end && name[end - 1] == ' ';)
+            name[--end] = 0;
+        if (name[0] && count++ < PEOPLE_MAX)
+            meeting_fit_name(name, plan.names[count - 1]);
+    }
+    if (count == 1 || count > PEOPLE_MAX) {
+        model_tell(model, "%s",
+                   tr(model->language, "Type two to four names, separated by commas.",
+                      "이름 2~4개를 쉼표로 구분해 입력하세요."));
+        return;
+    }
+    plan.people = count ? count : USUAL_PEOPLE;
+    meeting_of(model)->plan = plan;
+    keys_leave_field(model);
+}
+
+static const struct action names_keys[] = {
+    {"Enter", ON_LINE, {"use these names", "이름 적용"}, .call = accept_names},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+    {0}};
+const struct screen names_field = {.keys = names_keys, .chat = &names_reader};
+
+static void edit_names(struct model *model)
+{
+    const struct agenda *plan = &meeting_of(model)->plan;
+    field_clear(&model->field);
+    for (uint32_t i = 0; plan->names[0][0] && i < plan->people; i++) {
+        field_insert(&model->field, i ? ", " : "");
+        field_insert(&model->field, agenda_name(model, plan, i));
+    }
+    model->asking = &names_field;
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static const struct action planning_keys[] = {
+    {"Enter", IN_HELP, {"start the meeting", "모임 시작"}, .call = start},
+    {.also = select_keys},
+    {"a", ON_LINE, {"add to the meeting", "모임에 추가"}, .call = add_selected},
+    {"Delete", ON_LINE, {"remove", "빼기"}, .call = remove_selected},
+    {"Backspace", UNLISTED, {"remove", "빼기"}, .call = remove_selected},
+    {"Space", IN_HELP, {"add or remove", "추가하거나 빼기"}, .call = toggle_selected},
+    {"e", ON_LINE, {"edit names", "이름 편집"}, .call = edit_names},
+    {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = meeting_share_link},
+    {0}};
+static const struct action unfinished_keys[] = {
+    {"Enter", ON_LINE, {"resume", "이어서 하기"}, .call = meeting_resume},
+    {"f", ON_LINE, {"finish and see the summary", "마치고 요약 보기"}, .call = meeting_finish},
+    {"y", ON_LINE, {"copy a link", "링크 복사"}, .call = meeting_share_link},
+    {0}};
+static const struct action keys[] = {{.also = planning_keys, .here = is_planning},
+                                     {.also = unfinished_keys, .here = meeting_is_unfinished},
+                                     {"Esc", ON_LINE, {"lessons", "강의 목록"}, .call = model_home},
+                                     {0}};
+
+static const struct action offers[] = {
+    {"g", IN_HELP, {"Study group", "스터디 모임"}, .call = open_agenda, .on = SHOWS_LESSONS},
+    {"n",
+     IF_ROOM,
+     {"take a note", "메모"},
+     .call = note_open,
+     .on = SHOWS_WORK,
+     .group = KEYS_MEETING,
+     .here = meeting_is_unfinished},
+    {"y",
+     IN_HELP,
+     {"copy a link", "링크 복사"},
+     .call = meeting_share_link,
+     .on = SHOWS_WORK,
+     .group = KEYS_MEETING,
+     .here = meeting_is_on},
+    {0}};
+
+const struct screen meeting_screen = {
+    .name = "meeting",
+    .help = {"Plan a meeting of your study group", "스터디 모임을 준비합니다"},
+    .bytes = sizeof(struct meeting),
+    .shows = SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = agenda_draw,
+    .keys = keys,
+    .offers = offers,
+    .step = move_cursor,
+    .cursor = cursor,
+    .row_clicked = toggle_selected,
+    .open = enter_agenda,
+    .listener = &meeting_listener,
+    .chat = &names_reader};

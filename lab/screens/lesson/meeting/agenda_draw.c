@@ -1,0 +1,167 @@
+/* Draws the card with the people and the agenda, above home's list of lessons. */
+#include "lab/screens/lesson/meeting/agenda.h"
+
+#include <stdio.h>
+
+#include "lab/app/view/lesson_list.h"
+#include "lab/app/view/page.h"
+#include "lab/screens/lesson/meeting/text_field.h"
+
+static const struct agenda *shown_agenda(const struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    return meeting->started_ms ? &meeting->agenda : &meeting->plan;
+}
+
+/* Takes two rows. */
+static void draw_people(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct agenda *agenda = shown_agenda(model);
+    const char *edit = tr(model->language, UI_YOU("e") " edit names", UI_YOU("e") " 이름 편집");
+    int end = area.column + area.columns;
+    int column = 2 + ui_text(canvas, area.row, area.column, end, STYLE_MUTED,
+                             tr(model->language, "People", "참석자"));
+    if (model->asking == &names_field) {
+        text_field_draw(canvas, (struct rect){area.row, column, 1, end - column}, &model->field);
+        ui_text(canvas, area.row + 1, area.column, end, STYLE_TEXT,
+                tr(model->language, "2 to 4 names, separated by commas",
+                   "이름 2~4개를 쉼표로 구분하세요"));
+        return;
+    }
+    char names[PEOPLE_MAX * (SAVED_NAME_BYTES + 10)] = "";
+    agenda_add_names(&TEXT(names), model, agenda, (1u << agenda->people) - 1, true);
+    if (ui_paragraph(canvas, (struct rect){area.row, column, 2, end - column}, 0, STYLE_TEXT,
+                     names) == 1)
+        ui_text(canvas, area.row + 1, area.column, end, STYLE_TEXT,
+                UI_FIT(area.columns,
+                       tr(model->language, "Everyone guesses in the call's chat.",
+                          "예측은 각자 채팅창에 보냅니다."),
+                       tr(model->language, "Everyone guesses in the chat.", "")));
+    if (meeting_is_unfinished(model))
+        return;
+    column += ui_width(names) + 3;
+    ui_text(canvas, area.row, column, end, STYLE_MUTED, UI_FIT(end - column, edit));
+    canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("e"));
+}
+
+/* Takes a row for each of the three lessons. */
+static void draw_lessons(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct agenda *agenda = shown_agenda(model);
+    int end = area.column + area.columns;
+    for (uint32_t i = 0; i < agenda->lesson_count; i++) {
+        const struct lesson *lesson = meeting_lesson(model, agenda->lessons[i]);
+        const char *title = lesson ? lesson->text[model->language].title : agenda->lessons[i];
+        int row = area.row + (int)i;
+        char minutes[24];
+        snprintf(minutes, sizeof minutes, tr(model->language, "%d min", "%d분"), QUESTION_MINUTES);
+        ui_printf(canvas, row, area.column, end, STYLE_YOU | STYLE_BOLD, "%u", i + 1);
+        int column =
+            ui_text_ellipsis(canvas, row, area.column + 2 + canvas->large, end, STYLE_TEXT, title);
+        bool done = meeting_is_unfinished(model) && i < meeting_of(model)->at;
+        ui_right(canvas, row, end, STYLE_MUTED,
+                 UI_FIT(end - column - 1, done ? UI_GOOD("✓") : minutes));
+    }
+    if (!agenda->lesson_count)
+        ui_paragraph(canvas, area, 0, STYLE_MUTED,
+                     tr(model->language,
+                        "Select a lesson below and press " UI_YOU("a") " to add it.",
+                        "아래에서 강의를 선택하고 " UI_YOU("a") "로 추가하세요."));
+}
+
+static void draw_buttons(const struct model *model, struct canvas *canvas, int row, int column)
+{
+    struct ui_button go = {.key = "Enter",
+                           .label = tr(model->language, "Start the meeting", "모임 시작"),
+                           .primary = true,
+                           .disabled = !shown_agenda(model)->lesson_count,
+                           .padded = canvas->large};
+    struct ui_button other = {.key = "y",
+                              .label = tr(model->language, "Copy a link", "링크 복사"),
+                              .disabled = go.disabled,
+                              .padded = canvas->large};
+    if (model->asking == &names_field) {
+        go.label = tr(model->language, "Use these names", "이름 적용");
+        other.key = "Esc";
+        other.label = tr(model->language, "Cancel", "취소");
+        go.disabled = other.disabled = false;
+    } else if (meeting_is_unfinished(model)) {
+        go.label = tr(model->language, "Resume the meeting", "이어서 하기");
+        other.key = "f";
+        other.label = tr(model->language, "Finish it", "모임 마치기");
+    }
+    ui_button(canvas, row, ui_button(canvas, row, column, &go) + 2, &other);
+}
+
+/* Returns the row below the card. */
+static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    uint32_t count = shown_agenda(model)->lesson_count;
+    bool unfinished = meeting_is_unfinished(model);
+    char tag[80];
+    if (unfinished)
+        snprintf(tag, sizeof tag,
+                 tr(model->language, "at question %u of %u", "질문 %u/%u에서 멈춤"),
+                 model->home.meeting_at, count);
+    else
+        snprintf(tag, sizeof tag,
+                 tr(model->language,
+                    count == 1 ? "%u question in %u min" : "%u questions in %u min",
+                    "질문 %u개, %u분"),
+                 count, count * MEETING_MINUTES / MEETING_LESSONS);
+    area.rows = canvas->large ? 10 : canvas->phone ? 9 : 6;
+    struct rect in = ui_frame(
+        canvas, area, canvas->large ? 3 : 1,
+        &(struct ui_frame){
+            .title = unfinished ? tr(model->language, "Unfinished meeting", "진행 중인 모임")
+                                : tr(model->language, "Today's meeting", "오늘의 모임"),
+            .tag = count ? tag : NULL,
+            .border = STYLE_YOU});
+    int top = in.row + canvas->large, left = canvas->large ? in.columns / 2 + 4 : in.columns / 2;
+    struct rect people = {top, in.column, 2, canvas->phone ? in.columns : left - 2};
+    struct rect lessons = {top, in.column + left, MEETING_LESSONS, in.columns - left};
+    if (canvas->phone)
+        lessons = (struct rect){top + 2, in.column, MEETING_LESSONS, in.columns};
+    draw_people(model, canvas, people);
+    draw_lessons(model, canvas, lessons);
+    draw_buttons(model, canvas, canvas->large ? top + 4 : in.row + in.rows - 1, in.column);
+    if (canvas->large)
+        ui_paragraph(canvas, (struct rect){top + 4, lessons.column, 2, lessons.columns}, 0,
+                     STYLE_MUTED,
+                     tr(model->language,
+                        "For each lesson you guess, discuss, watch and write one takeaway. The "
+                        "rest is homework.",
+                        "강의마다 예측하고, 토론하고, 관찰한 뒤 한 줄로 정리합니다. 나머지는 "
+                        "숙제입니다."));
+    return area.row + area.rows;
+}
+
+void agenda_draw(const struct model *model, struct canvas *canvas)
+{
+    static const char *const numbers[MEETING_LESSONS] = {UI_YOU("1"), UI_YOU("2"), UI_YOU("3")};
+    const struct meeting *meeting = meeting_of(model);
+    const struct agenda *agenda = shown_agenda(model);
+    struct rect body = page_body(canvas, false);
+    char legend[200];
+    unsigned played = 0;
+    struct lesson_list list = {.selected = meeting->started_ms ? UINT32_MAX : meeting->cursor,
+                               .legend = legend};
+    for (uint32_t i = 0; i < model->home.lesson_count; i++) {
+        uint32_t position = agenda_position(agenda, model->home.lessons[i]->id);
+        played += meeting->played[i];
+        if (position < agenda->lesson_count) {
+            list.marks[i] = numbers[position];
+            list.notes[i] = tr(model->language, "today", "오늘");
+        } else if (meeting->played[i]) {
+            list.marks[i] = UI_GOOD("✓");
+            list.notes[i] = tr(model->language, "played", "지난 모임");
+        }
+    }
+    snprintf(legend, sizeof legend,
+             tr(model->language, UI_YOU("1-3") " today   " UI_GOOD("✓") " %u played by this group",
+                UI_YOU("1-3") " 오늘   " UI_GOOD("✓") " 지난 모임에서 한 강의 %u개"),
+             played);
+    home_header(model, canvas, TAB_STUDY_GROUP);
+    int top = draw_card(model, canvas, body) + canvas->large;
+    lesson_list_draw(model, canvas, top, body.row + body.rows - canvas->large, &list);
+}

@@ -1,0 +1,137 @@
+/* Draws Guess for a group: the lesson's card, with one field for each person. */
+#include "lab/screens/lesson/meeting/rounds.h"
+
+#include "lab/app/pictures/map.h"
+#include "lab/screens/lesson/steps/card.h"
+
+#define BUTTON_COLUMNS     27 /* The fields keep their width when the button's label changes. */
+#define TALL_FIELD_COLUMNS 26
+#define DIGITS_COLUMNS     16 /* Five large digits and a comma. */
+
+struct fields {
+    int per_row, columns; /* The columns include the gap to the next field. */
+    int rows;             /* Of one field. */
+    int name_columns;
+    struct card list; /* Its control is the list of choices above the fields, if there is one. */
+};
+
+/* A choice is shown as its number, and marked components as theirs. */
+static const char *field_text(struct stage *stage, uint32_t person)
+{
+    const struct model *model = stage->model;
+    enum question_form form = flow_question(model)->form;
+    const char *text = "";
+    int64_t number;
+    if (form == QUESTION_NUMBER)
+        return question_echo(stage, flow_of(model)->question, &rounds_guess(model, person)->field);
+    if (!rounds_read(model, person, &number))
+        return text;
+    for (unsigned i = 0; i < LESSON_MARKS; i++)
+        if (form == QUESTION_MAP ? number >> i & 1 : number == i)
+            text = stage_print(stage, "%s%s%u", text, text[0] ? "," : "", i + 1);
+    return text;
+}
+
+/* A name that would leave no room for large digits goes above its field. */
+static void draw_field(struct stage *stage, struct canvas *canvas, struct rect area,
+                       const struct fields *fields, uint32_t person)
+{
+    const struct model *model = stage->model;
+    const struct flow *flow = flow_of(model);
+    bool focused = person == flow->person && !rounds_are_over(model), tall = area.rows > 1;
+    bool name_above = tall && fields->name_columns + DIGITS_COLUMNS + 6 > area.columns;
+    bool is_number = flow_question(model)->form == QUESTION_NUMBER;
+    struct ui_field field = {
+        .text = field_text(stage, person),
+        .name = flow->people > 1 && !name_above ? person_name(model, person) : NULL,
+        .placeholder = !focused    ? NULL
+                       : is_number ? tr(model->language, "Type a number", "숫자 입력")
+                                   : tr(model->language, "Choose", "번호 선택"),
+        .unit = flow->people == 1 ? question_unit(model, flow->question) : NULL,
+        .focused = focused && !model_asks_line(model),
+        .padded = tall};
+    ui_field(canvas, area, &field);
+    if (flow->people == 1)
+        return;
+    if (name_above) {
+        canvas_fill(canvas, area.row - 1, area.column, 1, area.columns, STYLE_SURFACE);
+        ui_text(canvas, area.row - 1, area.column + 2, 0,
+                focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG, person_name(model, person));
+    }
+    canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
+                spot_row((int)person - (int)flow->person));
+}
+
+static void draw_fields(struct stage *stage, struct canvas *canvas, struct rect area,
+                        const void *user)
+{
+    const struct fields *fields = user;
+    const struct card *list = &fields->list;
+    int people = (int)flow_of(stage->model)->people;
+    if (list->draw_control)
+        list->draw_control(stage, canvas, area, list->user);
+    for (int i = 0; i < people; i++)
+        draw_field(stage, canvas,
+                   (struct rect){area.row + list->control_rows + i / fields->per_row,
+                                 area.column + i % fields->per_row * fields->columns, fields->rows,
+                                 fields->columns - 1},
+                   fields, (uint32_t)i);
+}
+
+static void add_fields(const struct model *model, const struct canvas *canvas, struct card *card,
+                       struct fields *fields)
+{
+    int people = (int)flow_of(model)->people, columns = frame_card_columns(canvas) + 1;
+    bool is_list = card->control == CONTROL_LIST;
+    if (is_list && people == 1)
+        return;
+    *fields = (struct fields){.list = *card, .per_row = canvas->phone ? ui_min(people, 2) : people};
+    for (int i = 0; i < people; i++)
+        fields->name_columns =
+            ui_max(fields->name_columns, ui_width(person_name(model, (uint32_t)i)));
+    fields->rows = !is_list && (canvas->large || people == 1) ? UI_DIGIT_ROWS : 1;
+    int min = fields->rows > 1 ? DIGITS_COLUMNS + 6 : ui_max(2 * fields->name_columns + 3, 14);
+    int beside = (columns - 3 - BUTTON_COLUMNS) / people;
+    fields->columns = beside >= min && !is_list ? beside : columns / fields->per_row;
+    if (!canvas->phone)
+        fields->columns = ui_min(fields->columns, people > 1 ? TALL_FIELD_COLUMNS : 33);
+    card->control = is_list ? CONTROL_LIST : CONTROL_FIELD;
+    card->control_rows += fields->rows * ((people + fields->per_row - 1) / fields->per_row);
+    card->control_columns = is_list ? columns - 1 : fields->columns * fields->per_row - 1;
+    card->draw_control = draw_fields;
+    card->user = fields;
+}
+
+void group_guess_draw(const struct model *model, struct canvas *canvas, const char *instruction,
+                      const char *button)
+{
+    static struct stage stage; /* It is too large for the stack. */
+    const struct flow *flow = flow_of(model);
+    const char *names[LESSON_MARKS];
+    struct map_marks marks = {.names = names, .cursor = (int)flow->mark};
+    struct fields fields;
+    struct card card;
+    int64_t marked = 0;
+    flow_stage(&stage, model);
+    question_card(&stage, canvas, &card);
+    card_add_line(&card, (struct card_line){.text = instruction});
+    add_fields(model, canvas, &card, &fields);
+    if (button)
+        card.buttons[0].label = button;
+    if (flow->people > 1) {
+        card.buttons[1].label = NULL;
+        card.bar_placeholder = NULL;
+    }
+    if (flow_question(model)->form == QUESTION_MAP && !rounds_are_over(model)) {
+        marks.count = flow_marks(model, flow->question, names);
+        marks.marked = rounds_read(model, flow->person, &marked) ? (uint64_t)marked : 0;
+        card.frame.marks = &marks;
+    }
+    card_draw(&stage, canvas, &card);
+}
+
+bool group_guess_compares(const struct model *model)
+{
+    (void)model;
+    return true;
+}

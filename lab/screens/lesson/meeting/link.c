@@ -1,0 +1,76 @@
+/* The host's side of a meeting's link: it shows the link, and checks the guests' lines. */
+#include "lab/screens/lesson/meeting/chat.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/for_chat.h"
+#include "lab/screens/lesson/meeting/rounds.h"
+
+/* The link names only the lessons that are still to come. */
+void meeting_share_link(struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct agenda *agenda = meeting->started_ms ? &meeting->agenda : &meeting->plan;
+    uint32_t first = meeting->started_ms ? meeting->at : 0;
+    char address[16 + MEETING_LESSONS * SAVED_LESSON_BYTES] = "";
+    struct text text = TEXT(address);
+    for (uint32_t i = first; i < agenda->lesson_count; i++)
+        text_printf(&text, "%s%s", i == first ? "meeting=" : ",", agenda->lessons[i]);
+    if (!address[0]) {
+        model_tell(
+            model, "%s",
+            tr(model->language, "The agenda has no question to share.", "공유할 질문이 없습니다."));
+        return;
+    }
+    for_chat_link(model,
+                  tr(model->language,
+                     "Everyone who opens this link sees the same questions, guesses, and gets one "
+                     "line for the chat. Paste those lines into the Guess step.",
+                     "링크를 연 사람은 같은 질문을 보고 예측한 뒤 채팅창에 보낼 한 줄을 받습니다. "
+                     "그 줄들을 예측 단계에 붙여 넣으세요."),
+                  address);
+}
+
+/* A guest may use the other language, and so its unit: "4만 건". */
+static void copy_guess(const struct model *model, const char *words, struct chat_line *line)
+{
+    const struct flow *flow = flow_of(model);
+    const struct lesson_text *other = &flow->lesson->text[model->language == LANGUAGE_EN];
+    const char *unit = other->questions[flow->question].unit;
+    int64_t number;
+    size_t bytes = strlen(words);
+    if (!lesson_guess_read(flow_question(model), words, &number) && bytes > strlen(unit) &&
+        strcmp(words + bytes - strlen(unit), unit) == 0)
+        bytes -= strlen(unit);
+    snprintf(line->text, sizeof line->text, "%.*s", (int)bytes, words);
+}
+
+bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct text *why)
+{
+    const char *at = line->text, *asked = flow_question(model)->name;
+    bool second = rounds_in_second(model);
+    struct link_line read;
+    if (!link_line_next(&at, &read))
+        return true;
+    if (!link_line_fits(&read, LINE_GUESS, flow_of(model)->lesson->id, model->look.seed,
+                        model->language, why))
+        return false;
+    if (strcmp(read.cells[0], asked) != 0) {
+        text_printf(why,
+                    tr(model->language, "answers the question \"%s\", not \"%s\"",
+                       "다른 질문(%s)의 답임. 지금 질문은 %s"),
+                    read.cells[0], asked);
+        return false;
+    }
+    if (!strchr(read.cells[1], second ? '2' : '1')) {
+        text_add(why,
+                 second
+                     ? tr(model->language, "a first guess, not a second", "2차가 아닌 1차 예측")
+                     : tr(model->language, "a second guess, not a first", "1차가 아닌 2차 예측"));
+        return false;
+    }
+    snprintf(line->name, sizeof line->name, "%s", read.name);
+    copy_guess(model, read.cells[2], line);
+    return true;
+}

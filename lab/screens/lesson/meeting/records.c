@@ -1,0 +1,179 @@
+/* Collects the guesses, answers and takeaways of a meeting. Questions are matched by name only,
+ * so a question that a later version has replaced is never judged by its successor. */
+#include "lab/screens/lesson/meeting/records.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/home.h"
+#include "lab/course/lesson/run.h"
+#include "lab/course/progress/retro.h"
+#include "lab/screens/lesson/meeting/storage.h"
+
+/* Returns NULL if there is no room for another question. */
+static struct question_record *find_or_add(struct lesson_record *lesson, const char *id,
+                                           const char *name)
+{
+    for (uint32_t i = 0; i < lesson->question_count; i++)
+        if (strcmp(lesson->questions[i].answer.question, name) == 0)
+            return &lesson->questions[i];
+    if (lesson->question_count == QUESTIONS_MAX)
+        return NULL;
+    struct question_record *record = &lesson->questions[lesson->question_count++];
+    text_add(&TEXT(record->answer.lesson), id);
+    text_add(&TEXT(record->answer.question), name);
+    return record;
+}
+
+static void add_guess(struct guess_record *record, int64_t number)
+{
+    record->first = record->guessed ? record->first : number;
+    record->last = number;
+    record->guessed = true;
+}
+
+void records_from_flow(struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
+    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+        struct question_record *record =
+            flow_asks(model, i)
+                ? find_or_add(lesson, flow->lesson->id, flow_question_at(model, i)->name)
+                : NULL;
+        if (!record)
+            continue;
+        record->answered = flow->counted_known[i];
+        record->answer.number = flow->counted[i].number;
+        memset(record->guesses, 0, sizeof record->guesses);
+        for (uint32_t person = 0; person < flow->people; person++) {
+            if (flow->second[i] && flow->first[i][person].locked)
+                add_guess(&record->guesses[person], flow->first[i][person].number);
+            if (flow->guesses[i][person].locked)
+                add_guess(&record->guesses[person], flow->guesses[i][person].number);
+        }
+    }
+}
+
+static void read_page(struct lesson_record *lesson, const struct retro *retro,
+                      const struct retro_lesson *page)
+{
+    const char *names[PAGE_COUNTS], *id = page->attempt.lesson;
+    struct question_record *record;
+    uint32_t count = retro_lesson_questions(retro, page, names);
+    for (uint32_t i = 0; i < count; i++)
+        find_or_add(lesson, id, names[i]);
+    for (uint32_t i = 0; i < page->guess_count; i++) { /* They are sorted by round. */
+        const struct saved_guess *guess = &page->guesses[i];
+        if (guess->person < PEOPLE_MAX && (record = find_or_add(lesson, id, guess->question)))
+            add_guess(&record->guesses[guess->person], guess->number);
+    }
+    for (uint32_t i = 0; i < page->counted_count; i++) {
+        if ((record = find_or_add(lesson, id, page->counts[i].question))) {
+            record->answer = page->counts[i];
+            record->answered = true;
+        }
+    }
+    for (uint32_t i = 0; i < page->sentence_count; i++) {
+        const struct saved_sentence *sentence = &page->sentences[i];
+        if (sentence->person < PEOPLE_MAX && !sentence->question[0] &&
+            !lesson->takeaways[sentence->person][0])
+            text_add(&TEXT(lesson->takeaways[sentence->person]), sentence->words);
+    }
+}
+
+void records_from_progress(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    struct retro_lesson *page = meeting->started_ms ? malloc(sizeof *page) : NULL;
+    const struct retro retro = {.language = model->language,
+                                .progress = model->progress,
+                                .lessons = model->home.lessons,
+                                .lesson_count = model->home.lesson_count};
+    struct saved_attempt attempt;
+    for (uint32_t i = 0; page && i < meeting->agenda.lesson_count; i++) {
+        uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[i]);
+        if (!find_attempt(model, meeting->agenda.lessons[i], &attempt))
+            continue;
+        if (index < model->home.lesson_count)
+            home_open(model, index);
+        retro_lesson_read(&retro, &attempt, page);
+        read_page(&meeting->records[i], &retro, page);
+    }
+    free(page);
+}
+
+const struct question *record_question(const struct model *model,
+                                       const struct question_record *record)
+{
+    const struct lesson *lesson = meeting_lesson(model, record->answer.lesson);
+    const struct lesson_text *text = lesson ? &lesson->text[model->language] : NULL;
+    for (uint32_t i = 0; text && i < text->question_count; i++)
+        if (strcmp(text->questions[i].name, record->answer.question) == 0)
+            return &text->questions[i];
+    return NULL;
+}
+
+const char *record_text(const struct model *model, const struct question_record *record)
+{
+    const struct question *question = record_question(model, record);
+    if (question)
+        return question->words;
+    return record->answer.asked[0] ? record->answer.asked
+                                   : tr(model->language, "A question of an earlier version.",
+                                        "이전 버전의 질문입니다.");
+}
+
+void record_add_value(struct text *to, const struct model *model,
+                      const struct question_record *record, int64_t number)
+{
+    const struct question *question = record_question(model, record);
+    char marks[LINE_BYTES] = "";
+    if (question && question->form == QUESTION_MAP) {
+        retro_marks_add(meeting_lesson(model, record->answer.lesson), question, number,
+                        &TEXT(marks));
+        text_add(to, marks);
+    } else if (question ? question->form == QUESTION_NUMBER : !record->answer.choice) {
+        word_amount(to, model->language, number, question ? question->unit : record->answer.unit);
+    } else if (question && number >= 0 && number < LESSON_CHOICES && question->choices[number]) {
+        text_add(to, question->choices[number]);
+    } else {
+        text_printf(to, "(%" PRIu64 ")", (uint64_t)number + 1);
+    }
+}
+
+bool record_is_judged(const struct model *model, const struct question_record *record)
+{
+    return record->answered && record_question(model, record);
+}
+
+uint32_t record_right(const struct model *model, const struct question_record *record)
+{
+    const struct question *question = record_question(model, record);
+    uint32_t people = 0;
+    int64_t scale;
+    if (!record_is_judged(model, record))
+        return 0;
+    const struct value answer = {.unit = lesson_unit(question, &scale),
+                                 .number = record->answer.number};
+    for (uint32_t i = 0; i < PEOPLE_MAX; i++)
+        if (record->guesses[i].guessed && lesson_right(question, &answer, record->guesses[i].last))
+            people |= 1u << i;
+    return people;
+}
+
+void record_add_verdict(struct text *to, const struct model *model,
+                        const struct question_record *record)
+{
+    uint32_t right = record_right(model, record);
+    if (!record_is_judged(model, record))
+        return;
+    if (!right) {
+        text_add(to, tr(model->language, "nobody was right", "맞힌 사람 없음"));
+        return;
+    }
+    text_add(to, UI_GOOD("✓") " ");
+    agenda_add_names(to, model, &meeting_of(model)->agenda, right, false);
+    text_add(to,
+             tr(model->language, (right & (right - 1)) ? " were right" : " was right", " 정답"));
+}

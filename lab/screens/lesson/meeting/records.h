@@ -1,0 +1,34 @@
+/* What each lesson of a meeting came to, and the summary that shows it. */
+#ifndef LAB_SCREENS_LESSON_MEETING_RECORDS_H
+#define LAB_SCREENS_LESSON_MEETING_RECORDS_H
+
+#include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/tui/ui/text.h"
+
+/* Records the current lesson, so that the summary does not depend on a progress file. */
+void records_from_flow(struct model *model);
+/* Reads what an unfinished meeting has stored so far. */
+void records_from_progress(struct model *model);
+
+/* Returns the question in the current language, or NULL if the lesson no longer has its name. */
+const struct question *record_question(const struct model *model,
+                                       const struct question_record *record);
+const char *record_text(const struct model *model, const struct question_record *record);
+/* Appends a guess or the answer: "40,000 orders", the text of a choice, or "lb,cache". */
+void record_add_value(struct text *to, const struct model *model,
+                      const struct question_record *record, int64_t number);
+/* Returns whether the guesses can be judged, which needs the answer and the tolerance. */
+bool record_is_judged(const struct model *model, const struct question_record *record);
+uint32_t record_right(const struct model *model, const struct question_record *record); /* Bits. */
+/* Appends "B and C were right". */
+void record_add_verdict(struct text *to, const struct model *model,
+                        const struct question_record *record);
+
+/* The following are in summary.c and summary_draw.c. */
+bool summary_leave_replay(struct model *model);
+void summary_draw(const struct model *model, struct canvas *canvas);
+/* Draws a question with its answer and guesses from area.row on. Returns the number of rows. */
+int summary_draw_question(const struct model *model, struct canvas *canvas, struct rect area,
+                          const struct question_record *record);
+
+#endif

@@ -1,0 +1,38 @@
+/*
+ * A group guesses in two rounds. In the first, each guess is locked and stored as it is entered.
+ * After a discussion, the same fields can be edited until the group starts the run.
+ */
+#ifndef LAB_SCREENS_LESSON_MEETING_ROUNDS_H
+#define LAB_SCREENS_LESSON_MEETING_ROUNDS_H
+
+#include "lab/screens/lesson/meeting/meeting.h"
+
+bool rounds_in_second(const struct model *model);
+bool rounds_are_over(const struct model *model); /* The group has come back from Watch. */
+struct guess *rounds_guess(const struct model *model, uint32_t person);
+struct field *rounds_field(struct model *model); /* The focused person's. */
+/* Returns false if the person's field is empty or cannot be read as a guess. */
+bool rounds_read(const struct model *model, uint32_t person, int64_t *number);
+/* Returns whether the first guesses are further apart than the question's tolerance. */
+bool rounds_differ(const struct model *model);
+/* Returns the next person who has no first guess yet, or flow.people. */
+uint32_t rounds_next_missing(const struct model *model);
+
+void rounds_open(struct model *model); /* Begins or resumes the current question. */
+void rounds_type(struct model *model, struct field *field, const struct key *key);
+void rounds_focus(struct model *model, int by);
+void rounds_enter(struct model *model);
+/* Sets a pasted guess, which must be readable. rounds_pasted() follows the last one. */
+void rounds_paste(struct model *model, uint32_t person, const char *words);
+void rounds_pasted(struct model *model);
+void rounds_keep(struct model *model); /* Stores the focused field before the screen is left. */
+
+extern const struct action guess_entry_keys[], field_global_keys[]; /* In guess.c. */
+
+/* Draws Guess with one field for each person (guess_draw.c). The instruction may be styled, and a
+ * NULL button is the one that starts the run. */
+void group_guess_draw(const struct model *model, struct canvas *canvas, const char *instruction,
+                      const char *button);
+bool group_guess_compares(const struct model *model); /* For struct screen: it always does. */
+
+#endif

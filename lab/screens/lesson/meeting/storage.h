@@ -1,0 +1,27 @@
+/* Writes a meeting to the progress file as it goes on, and reads it back at the next start.
+ * Without a progress file these functions do nothing, and the meeting goes on. */
+#ifndef LAB_SCREENS_LESSON_MEETING_STORAGE_H
+#define LAB_SCREENS_LESSON_MEETING_STORAGE_H
+
+#include "lab/app/model.h"
+
+void store_start(struct model *model);
+void store_agenda(struct model *model);
+void store_finish(struct model *model);
+/* Records the time since the meeting's last change as a pause, if it was long. */
+void store_pause(struct model *model);
+void store_takeaway(struct model *model, uint32_t person);
+bool store_note(struct model *model, const char *words);
+void store_run(struct model *model);
+/* A stored guess is final, so second guesses are drafts until the group starts the run. */
+void store_draft(struct model *model, uint32_t person);
+
+void load_unfinished(struct model *model);
+void load_history(struct model *model); /* The last meeting's people, and the lessons played. */
+/* Loads this meeting's attempt of the open lesson. Returns false if there is none yet. */
+bool load_attempt(struct model *model);
+/* Finds this meeting's attempt of a lesson. */
+bool find_attempt(const struct model *model, const char *lesson, struct saved_attempt *to);
+void load_drafts(struct model *model);
+
+#endif

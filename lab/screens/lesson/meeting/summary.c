@@ -1,0 +1,219 @@
+/* The keys of a meeting's summary: saving it, copying it, and replaying a question. */
+#include "lab/screens/lesson/meeting/records.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/app/for_chat.h"
+#include "lab/app/keys.h"
+#include "lab/app/view/page.h"
+#include "lab/base/errors.h"
+#include "lab/course/progress/retro.h"
+#include "lab/screens/lesson/steps/markdown_file.h"
+#include "lab/tui/term/host.h"
+
+#define PATH_BYTES 4096
+
+static void open_summary(struct model *model, uint64_t which)
+{
+    (void)which;
+    model_home(model);
+    model_show(model, &summary_screen);
+}
+
+/* --- Saving and copying ----------------------------------------------------------------------- */
+
+static void remove_runs(const struct retro *retro, const struct agenda *agenda)
+{
+    char path[PATH_BYTES];
+    for (uint32_t i = 0; retro->path && i < agenda->lesson_count; i++) {
+        retro_run_name(retro, agenda->lessons[i], true, path, sizeof path);
+        unlink(path);
+        retro_chart_name(retro, agenda->lessons[i], true, path, sizeof path);
+        unlink(path);
+    }
+}
+
+/* Writes the page and, outside a browser, the runs to replay. After an error no file is left. */
+static bool write_retro(struct model *model, const struct saved_meeting *saved,
+                        char name[MARKDOWN_NAME_BYTES], struct error *error)
+{
+    const struct meeting *meeting = meeting_of(model);
+    char stem[40], run[PATH_BYTES];
+    snprintf(stem, sizeof stem, tr(meeting->language, "meeting-%u", "모임-%u"), meeting->number);
+    struct output_file *output = markdown_open(stem, name, error);
+    if (!output)
+        return false;
+    const struct retro retro = {.file = output->stream,
+                                .language = meeting->language,
+                                .progress = model->progress,
+                                .lessons = model->home.lessons,
+                                .lesson_count = model->home.lesson_count,
+                                .path = host_is_page() ? NULL : name};
+    if (retro.path && !retro_runs_write(&retro, saved, run, sizeof run)) {
+        error_set(error, ERROR_NO_OUTPUT_FILE, 0, run, strerror(errno), NULL, NULL);
+        output_file_drop(output);
+        return false;
+    }
+    retro_write(&retro, saved);
+    if (output_file_keep(output, error))
+        return true;
+    remove_runs(&retro, &meeting->agenda);
+    return false;
+}
+
+static void save(struct model *model)
+{
+    struct meeting *meeting = meeting_of(model);
+    char name[MARKDOWN_NAME_BYTES];
+    struct saved_meeting saved;
+    struct error error;
+    if (!host_is_page() && meeting->saved_as[0] && access(meeting->saved_as, F_OK) == 0) {
+        markdown_saved(model, meeting->saved_as);
+    } else if (!meeting->number ||
+               !progress_meeting_find(model->progress, meeting->number, &saved)) {
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "This meeting is not in a progress file. Press y to copy the summary.",
+                      "진도 파일에 기록되지 않은 모임입니다. y로 요약을 복사하세요."));
+    } else if (write_retro(model, &saved, name, &error)) {
+        text_add(&TEXT(meeting->saved_as), name);
+        markdown_saved(model, name);
+    } else {
+        markdown_failed(model, &error);
+    }
+}
+
+static void add_question(struct text *to, const struct model *model,
+                         const struct question_record *record)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    uint32_t right = record_right(model, record);
+    text_printf(to, "%s\n", record_text(model, record));
+    if (record->answered) {
+        text_add(to, tr(model->language, "Result: ", "결과: "));
+        record_add_value(to, model, record, record->answer.number);
+        text_add_char(to, '\n');
+    }
+    for (uint32_t i = 0; i < agenda->people; i++) {
+        const struct guess_record *guess = &record->guesses[i];
+        if (!guess->guessed)
+            continue;
+        text_printf(to, "- %s: ", agenda_name(model, agenda, i));
+        if (guess->first != guess->last) {
+            record_add_value(to, model, record, guess->first);
+            text_add(to, " → ");
+        }
+        record_add_value(to, model, record, guess->last);
+        text_add(to, right >> i & 1 ? " ✓\n" : "\n");
+    }
+}
+
+static void copy(struct model *model)
+{
+    static char styled[4 * ANSWER_BYTES], plain[4 * ANSWER_BYTES];
+    const struct meeting *meeting = meeting_of(model);
+    const struct agenda *agenda = &meeting->agenda;
+    struct text text = TEXT(styled);
+    text_clear(&text);
+    for (uint32_t i = 0; i < agenda->lesson_count; i++) {
+        const struct lesson *lesson = meeting_lesson(model, agenda->lessons[i]);
+        const struct lesson_record *record = &meeting->records[i];
+        text_printf(&text, "%s%u. %s\n", i ? "\n" : "", i + 1,
+                    lesson ? lesson->text[model->language].title : agenda->lessons[i]);
+        for (uint32_t k = 0; k < record->question_count; k++)
+            add_question(&text, model, &record->questions[k]);
+        for (uint32_t person = 0; person < agenda->people; person++)
+            if (record->takeaways[person][0])
+                text_printf(&text, "> %s: %s\n", agenda_name(model, agenda, person),
+                            record->takeaways[person]);
+    }
+    ui_unstyled(plain, sizeof plain, styled);
+    host_copy(plain);
+    model_tell(model, "%s", for_chat_copied(model));
+}
+
+/* --- Replay: Watch and Why again with the group's guesses. Nothing is stored. ----------------- */
+
+static void replay_joined(struct model *model)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    flow_of(model)->people = agenda->people;
+    memcpy(flow_of(model)->names, agenda->names, sizeof agenda->names);
+}
+
+static void replay_guesses(struct model *model, uint64_t which)
+{
+    const struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
+    struct flow *flow = flow_of(model);
+    (void)which;
+    for (uint32_t i = 0; i < lesson->question_count; i++) {
+        if (record_question(model, &lesson->questions[i]) != flow_question(model))
+            continue;
+        flow->second[flow->question] = true;
+        for (uint32_t person = 0; person < flow->people; person++) {
+            const struct guess_record *guess = &lesson->questions[i].guesses[person];
+            flow->first[flow->question][person] =
+                (struct guess){.number = guess->first, .locked = guess->guessed};
+            flow->guesses[flow->question][person] =
+                (struct guess){.number = guess->last, .locked = guess->guessed};
+        }
+    }
+    flow_submit(model);
+}
+
+static void replay_ended(struct model *model)
+{
+    open_summary(model, 0);
+}
+
+static void replay_header(const struct model *model, struct page_header *header)
+{
+    meeting_header(model, header);
+    header->note = tr(model->language, "replay", "다시 보기");
+}
+
+static const struct screen replay_guess_screen = {.name = "replay", .open = replay_guesses};
+static const struct flow_group replay_group = {.joined = replay_joined,
+                                               .guess_screen = &replay_guess_screen,
+                                               .after_why = replay_ended,
+                                               .header = replay_header,
+                                               .next_label = {"Back to the summary", "요약으로"}};
+
+static bool replay(struct model *model, const struct key *key)
+{
+    struct meeting *meeting = meeting_of(model);
+    uint32_t at = key->letter - '1';
+    if (at >= meeting->agenda.lesson_count || !meeting_lesson(model, meeting->agenda.lessons[at]))
+        return false;
+    meeting->at = at;
+    flow_open_group(model, meeting_find_lesson(model, meeting->agenda.lessons[at]), &replay_group);
+    return true;
+}
+
+bool summary_leave_replay(struct model *model)
+{
+    if (flow_of(model)->group != &replay_group)
+        return false;
+    replay_ended(model);
+    return true;
+}
+
+static const struct action keys[] = {
+    {"Enter", IN_HELP, {"save as Markdown", "Markdown으로 저장"}, .call = save, .second = 'w'},
+    {"y", IN_HELP, {"copy for the chat", "채팅용으로 복사"}, .call = copy},
+    {"1-3", ON_LINE, {"replay a question", "질문 다시 보기"}, .act = replay},
+    {.also = scroll_keys},
+    {"Esc", ON_LINE, {"home", "홈"}, .call = model_home},
+    {0}};
+
+const struct screen summary_screen = {
+    .name = "summary",
+    .help = {"The guesses and takeaways of the meeting", "모임의 예측과 한 줄 정리"},
+    .shows = SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = summary_draw,
+    .keys = keys,
+    .step = scroll_step,
+    .open = open_summary};

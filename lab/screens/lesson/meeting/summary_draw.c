@@ -1,0 +1,244 @@
+/* Draws a meeting's summary: each question with its answer, every guess, and the takeaways. */
+#include "lab/screens/lesson/meeting/records.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/view/page.h"
+#include "lab/screens/lesson/steps/scroll_marks.h"
+#include "lab/tui/ui/chart.h"
+
+#define NUMBER_COLUMNS 34 /* The large number and its label, to the left of the bar. */
+
+static int add_text(struct canvas *canvas, struct rect area, int row, int indent, enum style style,
+                    const char *text)
+{
+    return ui_paragraph(canvas,
+                        (struct rect){row, area.column + indent, INT16_MAX, area.columns - indent},
+                        0, style, text);
+}
+
+/* A question has its `code` and **bold** still as Markdown. */
+static void add_marked(struct text *to, const char *words)
+{
+    bool code = false;
+    for (; *words; words++) {
+        if (*words == '`')
+            text_add_char(to, (code = !code) ? '\x03' : '\x04');
+        else if (!code && words[0] == '*' && words[1] == '*')
+            words++;
+        else
+            text_add_char(to, *words);
+    }
+}
+
+static int name_columns(const struct model *model)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    int columns = 0;
+    for (uint32_t i = 0; i < agenda->people; i++)
+        columns = ui_max(columns, ui_width(agenda_name(model, agenda, i)));
+    return columns + 2;
+}
+
+static void draw_bar(const struct model *model, struct canvas *canvas, struct rect area,
+                     const struct question_record *record, int64_t max)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    struct ui_marker markers[PEOPLE_MAX];
+    char labels[PEOPLE_MAX][SAVED_NAME_BYTES + 32];
+    struct ui_guess_bar bar = {
+        .value = record->answer.number, .max = max, .style = STYLE_FLOW, .guesses = markers};
+    for (uint32_t i = 0; i < agenda->people; i++) {
+        const struct guess_record *guess = &record->guesses[i];
+        const char *name = agenda_name(model, agenda, i);
+        if (!guess->guessed)
+            continue;
+        text_printf(&TEXT(labels[i]), "%s %s", name,
+                    GROUPED((uint64_t)(guess->last > 0 ? guess->last : 0)));
+        markers[bar.guess_count++] =
+            (struct ui_marker){guess->last, labels[i], name, STYLE_YOU | STYLE_BOLD};
+    }
+    ui_guess_bar(canvas, area.row, area.column, area.columns, &bar);
+}
+
+/* The answer in large digits, and the bar beside or below it. Returns the number of rows. */
+static int draw_number(const struct model *model, struct canvas *canvas, struct rect area,
+                       const struct question_record *record, const struct question *question)
+{
+    int64_t answer = record->answer.number > 0 ? record->answer.number : 0;
+    const char *label =
+        question->label ? question->label : word_unit(model->language, question->unit);
+    int column =
+        2 + ui_digits(canvas, area.row, area.column, STYLE_STRONG, GROUPED((uint64_t)answer));
+    int number_end = ui_max(area.column + NUMBER_COLUMNS, column + 12);
+    bool beside = area.column + area.columns - number_end >= 40;
+    int columns = (beside ? number_end - 2 : area.column + area.columns) - column;
+    int rows = ui_paragraph_rows(columns, label);
+    ui_paragraph(canvas, (struct rect){area.row + (rows < 3), column, 3, columns}, 0, STYLE_TEXT,
+                 label);
+    struct rect bar = {area.row + 3, area.column, 3, area.columns};
+    if (beside)
+        bar = (struct rect){area.row, number_end, 3, area.column + area.columns - number_end};
+    draw_bar(model, canvas, bar, record,
+             question->scale ? question->scale : ui_round_up(answer + 1));
+    return beside ? 3 : 6;
+}
+
+/* Lists the guesses. A bar has no room for first guesses, and none for close labels. */
+static void add_guesses(struct text *to, const struct model *model,
+                        const struct question_record *record)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    const struct question *question = record_question(model, record);
+    bool short_values = question && question->form == QUESTION_NUMBER;
+    uint32_t right = record_right(model, record);
+    for (uint32_t i = 0; i < agenda->people; i++) {
+        const struct guess_record *guess = &record->guesses[i];
+        if (!guess->guessed)
+            continue;
+        text_add(to, !to->used ? "" : short_values ? "   " : "\n");
+        text_printf(to, UI_YOU("%s") " ", agenda_name(model, agenda, i));
+        if (guess->first != guess->last && short_values)
+            text_printf(to, "%s → ", GROUPED((uint64_t)(guess->first > 0 ? guess->first : 0)));
+        if (guess->first != guess->last && !short_values) {
+            record_add_value(to, model, record, guess->first);
+            text_add(to, " → ");
+        }
+        record_add_value(to, model, record, guess->last);
+        text_add(to, right >> i & 1 ? " " UI_GOOD("✓") : "");
+    }
+}
+
+int summary_draw_question(const struct model *model, struct canvas *canvas, struct rect area,
+                          const struct question_record *record)
+{
+    const struct question *question = record_question(model, record);
+    char line[8 * LINE_BYTES] = "";
+    struct text text = TEXT(line);
+    int row = area.row;
+    add_marked(&text, record_text(model, record));
+    row += add_text(canvas, area, row, 0, STYLE_MUTED, line);
+    text_clear(&text);
+    if (record->answered && question && question->form == QUESTION_NUMBER) {
+        row += draw_number(model, canvas, (struct rect){row, area.column, 0, area.columns}, record,
+                           question);
+    } else if (record->answered) {
+        text_add(&text, tr(model->language, "Result: ", "결과: "));
+        record_add_value(&text, model, record, record->answer.number);
+        row += add_text(canvas, area, row, 0, STYLE_STRONG, line);
+    }
+    text_clear(&text);
+    add_guesses(&text, model, record);
+    row += line[0] ? add_text(canvas, area, row, 0, STYLE_MUTED, line) : 0;
+    return row - area.row;
+}
+
+static int draw_lesson(const struct model *model, struct canvas *canvas, int top, uint32_t index)
+{
+    const struct agenda *agenda = &meeting_of(model)->agenda;
+    const struct lesson_record *record = &meeting_of(model)->records[index];
+    const struct lesson *lesson = meeting_lesson(model, agenda->lessons[index]);
+    const struct rect area = {top, 2, 0, canvas->columns - 2};
+    char number[12], title[300], verdict[300] = "";
+    int row = top + 1;
+    snprintf(number, sizeof number, "%u", index + 1);
+    snprintf(title, sizeof title, UI_YOU("%s") " %s", number,
+             lesson ? lesson->text[model->language].title : agenda->lessons[index]);
+    if (record->question_count == 1)
+        record_add_verdict(&TEXT(verdict), model, &record->questions[0]);
+    ui_heading(canvas, top, 0, canvas->columns, title, verdict);
+    canvas_spot(canvas, top, 0, 1, ui_width(title), spot_key(number));
+    for (uint32_t i = 0; i < record->question_count; i++) {
+        row += i > 0;
+        row += summary_draw_question(model, canvas, (struct rect){row, 2, 0, area.columns},
+                                     &record->questions[i]);
+    }
+    for (uint32_t i = 0; i < agenda->people; i++) {
+        if (!record->takeaways[i][0])
+            continue;
+        ui_text(canvas, row, 2, 0, STYLE_STRONG, agenda_name(model, agenda, i));
+        row += add_text(canvas, area, row, name_columns(model), STYLE_TEXT, record->takeaways[i]);
+    }
+    return row - top;
+}
+
+static void add_score(struct text *to, const struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    unsigned right = 0, all = 0;
+    for (uint32_t i = 0; i < meeting->agenda.lesson_count; i++) {
+        for (uint32_t k = 0; k < meeting->records[i].question_count; k++) {
+            const struct question_record *record = &meeting->records[i].questions[k];
+            uint32_t people = record_right(model, record);
+            for (uint32_t person = 0; record_is_judged(model, record) && person < PEOPLE_MAX;
+                 person++) {
+                all += record->guesses[person].guessed;
+                right += people >> person & 1;
+            }
+        }
+    }
+    if (all && model->language == LANGUAGE_KO)
+        text_printf(to, UI_STRONG("예측 %u개 중 %u개를 맞혔습니다.") " ", all, right);
+    else if (all)
+        text_printf(to, UI_STRONG("%u of your %u guesses %s right.") " ", right, all,
+                    right == 1 ? "was" : "were");
+    text_add(to, tr(model->language, "For homework, finish each lesson on your own.",
+                    "각 강의의 나머지는 숙제로 각자 마무리하세요."));
+}
+
+/* Draws from the row `top` on, which may be above the canvas. Returns the number of rows. */
+static int draw_page(const struct model *model, struct canvas *canvas, int top)
+{
+    char score[300] = "";
+    add_score(&TEXT(score), model);
+    int row = top + add_text(canvas, ui_whole(canvas), top, 0, STYLE_TEXT, score);
+    for (uint32_t i = 0; i < meeting_of(model)->agenda.lesson_count; i++)
+        row += 1 + draw_lesson(model, canvas, row + 1, i);
+    return row - top;
+}
+
+static void draw_buttons(const struct model *model, struct canvas *canvas, int row, int column)
+{
+    bool padded = canvas->large || canvas->phone, stored = meeting_of(model)->number != 0;
+    column = ui_button(
+        canvas, row, column,
+        &(struct ui_button){.key = "Enter",
+                            .label = tr(model->language, "Save as Markdown", "Markdown으로 저장"),
+                            .primary = true,
+                            .disabled = !stored,
+                            .padded = padded});
+    const char *copy = canvas->phone ? tr(model->language, "Copy", "복사")
+                                     : tr(model->language, "Copy for the chat", "채팅용으로 복사");
+    ui_button(canvas, row, column + 2,
+              &(struct ui_button){.key = "y", .label = copy, .padded = padded});
+}
+
+void summary_draw(const struct model *model, struct canvas *canvas)
+{
+    const struct meeting *meeting = meeting_of(model);
+    uint32_t count = meeting->agenda.lesson_count;
+    char time[24] = "", right[80];
+    meeting_add_minutes(&TEXT(time), meeting->took_ms);
+    snprintf(right, sizeof right,
+             tr(model->language,
+                count == 1 ? "%u question in " UI_STRONG("%s") : "%u questions in " UI_STRONG("%s"),
+                "질문 %u개, " UI_STRONG("%s")),
+             count, time);
+    struct rect area = page_header(
+        canvas, &(struct page_header){.title = tr(model->language, "Study group", "스터디 모임"),
+                                      .note = tr(model->language, "summary", "요약"),
+                                      .right = right});
+    int button = area.row + area.rows - (canvas->large ? 3 : canvas->phone ? 2 : 1);
+    draw_buttons(model, canvas, button, area.column);
+    area.rows = button - 1 - (canvas->large || canvas->phone) - area.row;
+    area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
+    struct canvas part;
+    if (!ui_part_begin(&part, canvas, area))
+        return;
+    int total = draw_page(model, &part, area.rows), hidden = ui_max(0, total - area.rows);
+    int first = ui_min((int)model->scroll, hidden);
+    draw_page(model, &part, -first);
+    ui_part_end(&part, canvas, area);
+    scroll_marks_draw(model, canvas, area, first, total);
+}

@@ -1,0 +1,261 @@
+/* Takeaway, the last step of a meeting's question: everybody writes one sentence. */
+#include "lab/screens/lesson/meeting/chat.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/keys.h"
+#include "lab/app/view/page.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/meeting/records.h"
+#include "lab/screens/lesson/meeting/storage.h"
+#include "lab/screens/lesson/meeting/text_field.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+static const struct screen takeaway_field;
+
+static struct lesson_record *current_record(const struct model *model)
+{
+    return &meeting_of(model)->records[meeting_of(model)->at];
+}
+
+static bool has_next_lesson(const struct model *model)
+{
+    return meeting_of(model)->at + 1 < meeting_of(model)->agenda.lesson_count;
+}
+
+/* Returns flow.people if nobody from `person` on is missing. */
+static uint32_t next_missing(const struct model *model, uint32_t person)
+{
+    while (person < flow_of(model)->people && current_record(model)->takeaways[person][0])
+        person++;
+    return person;
+}
+
+/* A person beyond the last one closes the field. */
+static void edit(struct model *model, uint32_t person)
+{
+    model->asking = person < flow_of(model)->people ? &takeaway_field : FIELD_NONE;
+    flow_of(model)->person = model->asking ? person : 0;
+    field_set(&model->field, current_record(model)->takeaways[flow_of(model)->person]);
+}
+
+static void close_field(struct model *model)
+{
+    char *takeaway = current_record(model)->takeaways[flow_of(model)->person];
+    const char *words = model->field.text + strspn(model->field.text, " ");
+    if (model->asking == &takeaway_field && strcmp(takeaway, words) != 0) {
+        snprintf(takeaway, LINE_BYTES, "%s", words);
+        store_takeaway(model, flow_of(model)->person);
+    }
+    model->asking = FIELD_NONE;
+}
+
+static void accept(struct model *model)
+{
+    close_field(model);
+    edit(model, next_missing(model, flow_of(model)->person + 1));
+}
+
+static void move(struct model *model, int by)
+{
+    uint32_t people = flow_of(model)->people;
+    close_field(model);
+    edit(model, (flow_of(model)->person + (by < 0 ? people - 1 : 1)) % people);
+}
+
+static void edit_focused(struct model *model)
+{
+    edit(model, flow_of(model)->person);
+}
+
+void takeaways_pasted(struct model *model)
+{
+    close_field(model);
+    edit(model, next_missing(model, 0));
+}
+
+static void open_takeaway(struct model *model, uint64_t which)
+{
+    (void)which;
+    drive_play(model, false);
+    model->screen = &takeaway_screen;
+    model->message[0] = 0;
+    model->scroll = 0;
+    edit(model, next_missing(model, 0));
+}
+
+static void back_to_why(struct model *model)
+{
+    flow_step(model, STEP_EXPLAIN);
+}
+
+/* --- Drawing ---------------------------------------------------------------------------------- */
+
+static void add_prompt(struct text *to, const struct model *model)
+{
+    const struct block *ask = flow_block(model, STEP_WATCH, BLOCK_ASK, NULL);
+    ask = ask ? ask : flow_block(model, STEP_EXPLAIN, BLOCK_ASK, NULL);
+    if (ask)
+        prose_format(to, model, ask->words);
+    else
+        text_add(to, tr(model->language, "What did you see, and what will you remember?",
+                        "무엇을 보았고, 무엇을 기억하고 싶나요?"));
+}
+
+static void draw_person(const struct model *model, struct canvas *canvas, struct rect area,
+                        uint32_t person)
+{
+    const struct flow *flow = flow_of(model);
+    const char *words = current_record(model)->takeaways[person];
+    bool focused = model->asking == &takeaway_field && flow->person == person;
+    int names = 0;
+    for (uint32_t i = 0; i < flow->people; i++)
+        names = ui_max(names, ui_width(person_name(model, i)) + 2);
+    struct rect well = {area.row, area.column + names, area.rows, area.columns - names};
+    ui_text(canvas, area.row, area.column, 0, focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG,
+            person_name(model, person));
+    ui_slab(canvas, well, STYLE_SURFACE, canvas->large);
+    if (focused)
+        text_field_draw(canvas, (struct rect){well.row, well.column, 1, well.columns},
+                        &model->field);
+    else if (ui_paragraph_rows(well.columns - 2, words) <= well.rows)
+        ui_paragraph(canvas, (struct rect){well.row, well.column + 1, well.rows, well.columns - 2},
+                     0, STYLE_TEXT, words);
+    else
+        ui_text_ellipsis(canvas, well.row, well.column + 1, well.column + well.columns - 1,
+                         STYLE_TEXT, words);
+    canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
+                spot_row((int)person - (int)flow->person));
+}
+
+static void draw_buttons(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct meeting *meeting = meeting_of(model);
+    const struct lesson *next =
+        has_next_lesson(model) ? meeting_lesson(model, meeting->agenda.lessons[meeting->at + 1])
+                               : NULL;
+    const char *plain = tr(model->language, "Next question", "다음 질문");
+    char titled[300];
+    snprintf(titled, sizeof titled, "%s: %s", plain, next ? next->text[model->language].title : "");
+    struct ui_button go = {.key = "Enter", .primary = true, .padded = canvas->large};
+    if (model->asking == &takeaway_field)
+        go.label = next_missing(model, flow_of(model)->person + 1) < flow_of(model)->people
+                       ? tr(model->language, "Next person", "다음 사람")
+                       : tr(model->language, "Done", "입력 완료");
+    else if (next)
+        go.label = UI_FIT(area.columns - 30, titled, plain);
+    else
+        go.label = tr(model->language, "See the summary", "요약 보기");
+    int column = ui_button(canvas, area.row, area.column, &go);
+    if (next && !model->asking)
+        ui_button(canvas, area.row, column + 2,
+                  &(struct ui_button){.key = "f",
+                                      .label = tr(model->language, "Finish here", "여기서 마치기"),
+                                      .padded = canvas->large});
+}
+
+/* The card is at the bottom of the area. Returns its first row. */
+static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    int people = (int)flow_of(model)->people, large = canvas->large;
+    int rows = canvas->phone ? 2 : 1, pitch = large ? 3 : rows + (area.rows > 19);
+    char prompt[PROSE_BYTES] = "";
+    add_prompt(&TEXT(prompt), model);
+    int prompt_rows = ui_paragraph_rows(area.columns - (large ? 8 : 4), prompt);
+    int height = 2 + prompt_rows + 1 + people * pitch + 1 + 3 * large;
+    struct rect in = ui_frame(
+        canvas, (struct rect){area.row + area.rows - height, area.column, height, area.columns},
+        large ? 3 : 1,
+        &(struct ui_frame){.title = tr(model->language, "Your takeaways", "한 줄 정리"),
+                           .tag = tr(model->language, "one sentence each", "한 사람에 한 문장"),
+                           .border = STYLE_YOU});
+    int row = in.row + large;
+    ui_paragraph(canvas, (struct rect){row, in.column, prompt_rows, in.columns}, 0, STYLE_STRONG,
+                 prompt);
+    row += prompt_rows + 1;
+    for (int i = 0; i < people; i++, row += pitch)
+        draw_person(model, canvas, (struct rect){row, in.column, rows, in.columns}, (uint32_t)i);
+    draw_buttons(model, canvas, (struct rect){row, in.column, 1, in.columns});
+    return in.row - 1;
+}
+
+static void add_caption(struct text *to, const struct model *model)
+{
+    char end[24] = "";
+    meeting_add_minutes(&TEXT(end), meeting_expected_end_ms(model));
+    if (meeting_runs_late(model) && has_next_lesson(model))
+        text_printf(to,
+                    tr(model->language,
+                       UI_WARN_BOLD("At this pace the meeting ends at %s.") " You can finish here.",
+                       UI_WARN_BOLD("이대로면 모임이 %s에 끝납니다.") " 여기서 마쳐도 됩니다."),
+                    end);
+    else
+        text_add(to, tr(model->language,
+                        UI_STRONG("Sum it up.") " Send one sentence each to the chat, and paste "
+                                                "them here.",
+                        UI_STRONG("배운 것을 정리합니다.") " 한 문장씩 채팅창에 보낸 뒤 여기에 "
+                                                           "붙여 넣으세요."));
+}
+
+/* The results are a reminder, so those that do not fit above the card are left out. */
+static void draw(const struct model *model, struct canvas *canvas)
+{
+    const struct lesson_record *record = current_record(model);
+    struct rect body = lesson_header(model, canvas);
+    char caption[300] = "";
+    struct canvas scratch;
+    body.columns = ui_min(body.columns, PAGE_TEXT_COLUMNS);
+    body.rows = ui_min(body.rows, 36) - canvas->large;
+    add_caption(&TEXT(caption), model);
+    int row = body.row + ui_paragraph(canvas, body, 0, STYLE_TEXT, caption) + 1;
+    int end = draw_card(model, canvas, body);
+    if (!ui_part_begin(&scratch, canvas, (struct rect){0, 0, 1, canvas->columns}))
+        return;
+    for (uint32_t i = 0; i < record->question_count; i++) {
+        struct rect area = {row, body.column, 0, body.columns};
+        if (row + summary_draw_question(model, &scratch, area, &record->questions[i]) <= end)
+            row += summary_draw_question(model, canvas, area, &record->questions[i]) + 1;
+    }
+    canvas_release(&scratch);
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static const struct action field_keys[] = {
+    {"Enter", IN_HELP, {"next person", "다음 사람"}, .call = accept},
+    {.also = paste_keys},
+    {"Tab", ON_LINE, {"next person", "다음 사람"}, .step = move, .by = 1},
+    {"Shift Tab", IN_HELP, {"previous person", "이전 사람"}, .step = move, .by = -1},
+    {"Down", UNLISTED, {"next person", "다음 사람"}, .step = move, .by = 1},
+    {"Up", UNLISTED, {"previous person", "이전 사람"}, .step = move, .by = -1},
+    {"Esc", ON_LINE, {"stop writing", "입력 마치기"}, .call = close_field},
+    {0}};
+static const struct screen takeaway_field = {.keys = field_keys, .chat = &takeaways_reader};
+
+static const struct action keys[] = {
+    {"Enter", IN_HELP, {"go on", "계속"}, .call = meeting_next, .second = ']'},
+    {"e", ON_LINE, {"edit the takeaways", "한 줄 정리 고치기"}, .call = edit_focused},
+    {"Tab", UNLISTED, {"edit the takeaways", "한 줄 정리 고치기"}, .call = edit_focused},
+    {"f",
+     IN_HELP,
+     {"finish here", "여기서 마치기"},
+     .call = meeting_finish,
+     .here = has_next_lesson},
+    {"[", ON_LINE, {"previous step", "이전 단계"}, .call = back_to_why},
+    {"Esc", ON_LINE, {"leave", "나가기"}, .call = model_home},
+    {0}};
+
+const struct screen takeaway_screen = {
+    .name = "takeaway",
+    .help = {"Everybody writes one sentence", "모두 한 문장씩 정리합니다"},
+    .shows = SHOWS_WORK | SHOWS_NEW_LOOK,
+    .back = TO_HOME,
+    .draw = draw,
+    .keys = keys,
+    .chat = &takeaways_reader,
+    .step = move,
+    .row_clicked = edit_focused,
+    .open = open_takeaway,
+    .records = lesson_records};

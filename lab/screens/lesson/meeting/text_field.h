@@ -1,0 +1,11 @@
+/* A field for a name or a sentence, in which the cursor can move. */
+#ifndef LAB_SCREENS_LESSON_MEETING_TEXT_FIELD_H
+#define LAB_SCREENS_LESSON_MEETING_TEXT_FIELD_H
+
+#include "lab/app/field.h"
+#include "lab/tui/ui/controls.h"
+
+/* Draws the first row of the area, scrolled sideways so that the cursor is visible. */
+void text_field_draw(struct canvas *canvas, struct rect area, const struct field *field);
+
+#endif

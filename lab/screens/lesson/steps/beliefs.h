@@ -1,1 +1,0 @@
-#include "lab/screens/lesson/steps/guesses.h"

@@ -1,0 +1,23 @@
+/* At work: what to check in one's own service, and the end of the lesson. */
+#ifndef LAB_SCREENS_LESSON_STEPS_WORK_H
+#define LAB_SCREENS_LESSON_STEPS_WORK_H
+
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+extern const struct screen work_screen;
+
+struct work_state {
+    uint32_t selected; /* The code block that `y` copies. */
+};
+
+/* Returns the code block number `index` of the open lesson, or NULL. */
+const struct block *work_block(const struct model *model, uint32_t index);
+const struct annotation *work_term(const struct model *model, uint32_t index); /* Or NULL. */
+
+/* The following are in work_draw.c. */
+void work_draw(const struct model *model, struct canvas *canvas);
+/* Returns the scroll position closest to the current one that shows the selected block. */
+uint32_t work_scroll_to_selection(const struct model *model);
+
+#endif

@@ -1,0 +1,296 @@
+/* Draws At work: a page of blocks, questions and terms that scrolls above the lesson's summary. */
+#include "lab/screens/lesson/steps/work.h"
+
+#include <string.h>
+
+#include "lab/app/view/page.h"
+#include "lab/screens/lesson/flow/flow.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/scroll_marks.h"
+#include "lab/screens/lesson/steps/work_code.h"
+
+#define SIDE_COLUMNS     37
+#define TWO_COLUMNS_FROM 108
+#define DAY_MS           UINT64_C(86400000)
+
+/* A column that is filled from the top. Its rows may lie outside the canvas. */
+struct column {
+    const struct model *model;
+    struct canvas *canvas;
+    int row, left, columns;
+    bool roomy;                     /* Blocks are padded, and list items are set apart. */
+    int selected_top, selected_end; /* The rows of the selected block. */
+};
+
+static void add_prose(struct column *to, int indent, enum style style, const char *words)
+{
+    char prose[PROSE_BYTES] = "";
+    prose_format(&TEXT(prose), to->model, words ? words : "");
+    to->row += ui_paragraph(
+        to->canvas, (struct rect){to->row, to->left + indent, INT16_MAX, to->columns - indent}, 0,
+        style, prose);
+}
+
+/* The first sentence of a leading paragraph is the headline. Returns the blocks that were used. */
+static uint32_t add_caption(struct column *to)
+{
+    const struct lesson_text *text = flow_text(to->model);
+    const struct block *first = text->blocks[STEP_WORK];
+    bool has_intro = text->block_count[STEP_WORK] && first->kind == BLOCK_PARAGRAPH;
+    const char *intro = has_intro ? first->words
+                                  : tr(to->model->language, "Check your own service.",
+                                       "우리 서비스도 확인해 보세요.");
+    char headline[PROSE_BYTES] = "";
+    size_t length = lesson_sentence_length(intro);
+    text_add_bytes(&TEXT(headline), intro, length);
+    add_prose(to, 0, STYLE_STRONG, headline);
+    if (intro[length])
+        add_prose(to, 0, STYLE_TEXT, intro + length + 1);
+    to->row += to->canvas->large;
+    return has_intro;
+}
+
+static void add_block(struct column *to, const struct block *block, uint32_t index)
+{
+    const struct work_state *state = screen_state(to->model, &work_screen);
+    struct code_heading heading = code_heading_of(block, to->model->language);
+    bool selected = index == state->selected;
+    int inset = to->canvas->large ? 3 : 2, top = to->row;
+    char number[12], title[sizeof heading.title + 20];
+    snprintf(number, sizeof number, "%u", index + 1);
+    snprintf(title, sizeof title, UI_YOU("%s") " %s", number, heading.title);
+    to->row += 1 + to->roomy;
+    if (ui_width(title) > to->columns - 6) { /* The border would cut the title. */
+        snprintf(title, sizeof title, UI_YOU("%s"), number);
+        to->row += ui_paragraph(
+            to->canvas, (struct rect){to->row, to->left + inset, 9, to->columns - 2 * inset}, 0,
+            STYLE_STRONG, heading.title);
+    }
+    to->row +=
+        code_draw(to->canvas, (struct rect){to->row, to->left + inset, 0, to->columns - inset - 2},
+                  heading.language, block->words);
+    to->row += to->roomy + 1;
+    const char *copy = to->canvas->phone
+                           ? tr(to->model->language, UI_YOU("Copy"), UI_YOU("복사"))
+                           : tr(to->model->language, UI_YOU("y") " copy", UI_YOU("y") " 복사");
+    struct rect area = {top, to->left, to->row - top, to->columns};
+    ui_frame(to->canvas, area, 0,
+             &(struct ui_frame){.title = title,
+                                .tag = heading.tag,
+                                .legend = selected ? copy : NULL,
+                                .border = selected ? STYLE_YOU : STYLE_LINE});
+    canvas_spot(to->canvas, top, area.column, area.rows, area.columns,
+                spot_key(selected ? "y" : number));
+    if (selected) {
+        to->selected_top = top;
+        to->selected_end = to->row;
+    }
+    to->row += to->canvas->large;
+}
+
+static void add_blocks(struct column *to, uint32_t first)
+{
+    const struct lesson_text *text = flow_text(to->model);
+    uint32_t index = 0;
+    for (uint32_t i = first; i < text->block_count[STEP_WORK]; i++) {
+        const struct block *block = &text->blocks[STEP_WORK][i];
+        if (block->kind == BLOCK_CODE) {
+            add_block(to, block, index++);
+        } else if (block->kind == BLOCK_PARAGRAPH) {
+            add_prose(to, 0, STYLE_TEXT, block->words);
+            to->row += to->canvas->large;
+        }
+    }
+}
+
+static void add_heading(struct column *to, const char *en, const char *ko)
+{
+    ui_heading(to->canvas, to->row, to->left, to->columns, tr(to->model->language, en, ko), NULL);
+    to->row += 1 + to->roomy;
+}
+
+/* List items with a question mark are questions for the team, and the others are advice. */
+static void add_items(struct column *to, bool questions)
+{
+    const struct lesson_text *text = flow_text(to->model);
+    int top = to->row;
+    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
+        const struct block *block = &text->blocks[STEP_WORK][i];
+        if (block->kind != BLOCK_ITEM || (strchr(block->words, '?') != NULL) != questions)
+            continue;
+        if (to->row == top && questions)
+            add_heading(to, "Ask your team", "팀에 물어볼 것");
+        else if (to->row == top)
+            add_heading(to, "Good to know", "알아 둘 것");
+        ui_text(to->canvas, to->row, to->left, 0, STYLE_LINE, questions ? "○" : "·");
+        add_prose(to, 2, STYLE_TEXT, block->words);
+        to->row += to->roomy;
+    }
+    to->row += to->row > top;
+}
+
+static void add_terms(struct column *to)
+{
+    const struct annotation *term;
+    for (uint32_t i = 0; (term = work_term(to->model, i)) != NULL; i++) {
+        if (i == 0)
+            add_heading(to, "Terms from this lesson", "이 강의의 용어");
+        if (to->columns > 2 * SIDE_COLUMNS) {
+            char line[PROSE_BYTES];
+            snprintf(line, sizeof line, UI_TEXT("%s") "  %s", term->text,
+                     term->detail ? term->detail : "");
+            add_prose(to, 0, STYLE_MUTED, line);
+        } else {
+            add_prose(to, 0, STYLE_TEXT, term->text);
+            add_prose(to, 0, STYLE_MUTED, term->detail);
+        }
+        to->row += work_term(to->model, i + 1) ? to->roomy : 1;
+    }
+}
+
+static bool has_side(const struct model *model)
+{
+    const struct lesson_text *text = flow_text(model);
+    for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++)
+        if (text->blocks[STEP_WORK][i].kind == BLOCK_ITEM)
+            return true;
+    return work_term(model, 0) != NULL;
+}
+
+/* Draws the page from the row `top` on. The returned column ends at the page's last row. */
+static struct column draw_page(const struct model *model, struct canvas *canvas, int top,
+                               bool roomy)
+{
+    struct column main = {model, canvas, top, 0, canvas->columns, roomy, top, top};
+    uint32_t first = add_caption(&main);
+    struct column side = main;
+    bool split = canvas->columns >= TWO_COLUMNS_FROM && has_side(model) && work_block(model, 0);
+    if (split) {
+        side.left = canvas->columns - SIDE_COLUMNS;
+        side.columns = SIDE_COLUMNS;
+        main.columns = side.left - 4;
+    }
+    add_blocks(&main, first);
+    if (!split)
+        side.row = main.row + !canvas->large;
+    add_items(&side, true);
+    add_items(&side, false);
+    add_terms(&side);
+    main.row = ui_max(main.row, side.row) - 1;
+    return main;
+}
+
+/* Lays the page out from row 0 without drawing it. It is padded only if it then fits. */
+static struct column measure_page(const struct model *model, const struct canvas *canvas,
+                                  struct rect area)
+{
+    struct canvas scratch;
+    struct column page = {0};
+    if (!ui_part_begin(&scratch, canvas, (struct rect){0, 0, 1, area.columns}))
+        return page;
+    page = draw_page(model, &scratch, 0, canvas->large);
+    if (page.roomy && page.row > area.rows)
+        page = draw_page(model, &scratch, 0, false);
+    canvas_release(&scratch);
+    page.canvas = NULL;
+    return page;
+}
+
+static void add_summary(struct text *to, const struct model *model, bool with_review)
+{
+    uint32_t guessed, right = flow_score(model, &guessed);
+    struct standing standing;
+    text_add(to, tr(model->language, UI_GOOD_BOLD("✓ Lesson complete."),
+                    UI_GOOD_BOLD("✓ 강의를 마쳤습니다.")));
+    if (guessed == 1 && right)
+        text_add(to, tr(model->language, " Your guess was right.", " 예측을 맞혔습니다."));
+    else if (guessed == 1)
+        text_add(to, tr(model->language, " The result differed from your guess.",
+                        " 결과가 예측과 달랐습니다."));
+    else if (guessed && model->language == LANGUAGE_KO)
+        text_printf(to, " 예측 %u개 중 %u개를 맞혔습니다.", guessed, right);
+    else if (guessed)
+        text_printf(to, " %u of your %u guesses %s right.", right, guessed,
+                    right == 1 ? "was" : "were");
+    if (!with_review || !flow_text(model)->review_count || !model->wall_ms ||
+        !progress_standing(model->progress, flow_of(model)->lesson->id, &standing) ||
+        standing.review_due_ms <= model->wall_ms())
+        return;
+    uint64_t days = (standing.review_due_ms - model->wall_ms() + DAY_MS - 1) / DAY_MS;
+    if (days == 1)
+        text_add(to, tr(model->language,
+                        "\n" UI_MUTED("A review question with different numbers will be on the "
+                                      "home screen tomorrow."),
+                        "\n" UI_MUTED("내일 홈 화면에 숫자를 바꾼 복습 문제가 나옵니다.")));
+    else
+        text_printf(to,
+                    tr(model->language, "\n" UI_MUTED("The next review is due in %u days."),
+                       "\n" UI_MUTED("다음 복습은 %u일 뒤입니다.")),
+                    (unsigned)days);
+}
+
+static void draw_buttons(const struct model *model, struct canvas *canvas, int row,
+                         struct rect body)
+{
+    const struct lesson *next = flow_after(model);
+    const char *plain = tr(model->language, "Next lesson", "다음 강의");
+    char label[300];
+    snprintf(label, sizeof label, "%s: %s", plain, next ? next->text[model->language].title : "");
+    struct ui_button go = {
+        .key = "Enter", .primary = true, .padded = canvas->large || canvas->phone};
+    struct ui_button sandbox = {.key = "s",
+                                .label = canvas->large ? tr(model->language,
+                                                            "Break it yourself in the sandbox",
+                                                            "샌드박스에서 직접 고장 내 보기")
+                                                       : tr(model->language, "Sandbox", "샌드박스"),
+                                .padded = go.padded};
+    int room = body.columns - (canvas->phone ? 2 : ui_button_width(canvas, &sandbox) + 13);
+    go.label = next ? UI_FIT(room, label, plain)
+                    : tr(model->language, "Back to the lessons", "강의 목록으로");
+    go.columns = canvas->phone ? body.columns : 0;
+    int column = ui_button(canvas, row, body.column, &go);
+    if (!canvas->phone)
+        ui_button(canvas, row, column + 2, &sandbox);
+}
+
+/* Draws the header and the footer, and returns the area between them. */
+static struct rect draw_surround(const struct model *model, struct canvas *canvas)
+{
+    struct rect body = lesson_header(model, canvas);
+    char summary[400] = "";
+    body.columns = ui_min(body.columns, PAGE_TEXT_COLUMNS);
+    add_summary(&TEXT(summary), model, canvas->large);
+    int rows = ui_paragraph_rows(body.columns, summary);
+    int button = body.row + body.rows - (canvas->large ? 3 : canvas->phone ? 2 : 1);
+    int top = button - rows - (canvas->large ? 2 : canvas->phone);
+    ui_paragraph(canvas, (struct rect){top, body.column, rows, body.columns}, 0, STYLE_TEXT,
+                 summary);
+    draw_buttons(model, canvas, button, body);
+    body.rows = top - 1 - body.row;
+    return body;
+}
+
+void work_draw(const struct model *model, struct canvas *canvas)
+{
+    struct rect area = draw_surround(model, canvas);
+    struct column page = measure_page(model, canvas, area);
+    int hidden = ui_max(0, page.row - area.rows), first = ui_min((int)model->scroll, hidden);
+    struct canvas part;
+    if (!ui_part_begin(&part, canvas, area))
+        return;
+    draw_page(model, &part, -first, page.roomy);
+    ui_part_end(&part, canvas, area);
+    scroll_marks_draw(model, canvas, area, first, page.row);
+}
+
+uint32_t work_scroll_to_selection(const struct model *model)
+{
+    struct canvas canvas;
+    if (!canvas_init(&canvas, model->rows, model->columns))
+        return model->scroll;
+    struct rect area = draw_surround(model, &canvas);
+    struct column page = measure_page(model, &canvas, area);
+    canvas_release(&canvas);
+    return (uint32_t)ui_min(ui_max((int)model->scroll, page.selected_end - area.rows),
+                            page.selected_top);
+}

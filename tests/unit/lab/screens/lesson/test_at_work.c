@@ -1,0 +1,140 @@
+/* At work: its blocks, its layout at every size, and the Markdown that it saves. */
+#include "tests/unit/fixtures/host_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <sys/resource.h>
+
+#include "lab/screens/lesson/steps/work.h"
+#include "lab/screens/lesson/steps/work_code.h"
+
+static void open_work(struct lab *lab, uint32_t index)
+{
+    flow_open(&lab->model, index);
+    flow_step(&lab->model, STEP_WORK);
+    assert_ptr_equal(lab->model.screen, &work_screen);
+}
+
+/* Appends the ASCII characters of a text that are not spaces. */
+static void add_squeezed(struct text *to, const char *text)
+{
+    for (; *text; text++)
+        if (*text > ' ' && *text < 127)
+            text_add_char(to, *text);
+}
+
+/* Reads the whole page by scrolling one row at a time, and looks for every block in it. */
+static void assert_code_is_whole(struct lab *lab)
+{
+    static char page[16384], code[4096];
+    struct text seen = TEXT(page);
+    char row[1024];
+    const struct block *block;
+    uint32_t max = view_render(&lab->model, &lab->canvas);
+    int top = 3;
+    for (lab->model.scroll = 0; lab->model.scroll <= max; lab->model.scroll++) {
+        view_render(&lab->model, &lab->canvas);
+        for (int i = top; i < (lab->model.scroll < max ? top + 1 : lab->canvas.rows); i++) {
+            canvas_row(&lab->canvas, i, row, sizeof row);
+            add_squeezed(&seen, row);
+        }
+    }
+    for (uint32_t i = 0; (block = work_block(&lab->model, i)) != NULL; i++) {
+        add_squeezed(&TEXT(code), block->words);
+        assert_contains(page, code);
+    }
+}
+
+static void no_line_of_any_lesson_is_cut(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    set_size(lab, 40, 33);
+    for (uint32_t i = 0; i < lab->model.home.lesson_count; i++) {
+        open_work(lab, i);
+        assert_fits_everywhere(lab);
+        assert_code_is_whole(lab);
+        assert_fits_everywhere(lab);
+    }
+    close_lab(lab);
+}
+
+static void comments_and_values_have_their_colors(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *language, *line, *styles; /* Code, Muted, Strong or plain text. */
+    } rows[] = {{"sql", "SET a = 2; -- b", "CCC.....S..MMMM"},
+                {"properties", "a.b=30 # c", "CCC.SS.MMM"},
+                {"sh", "ss -- x#y | wc", "CC..........CC"},
+                {"", "x = 1 // y", "....S.MMMM"}};
+    static const enum style styles[] = {
+        ['.'] = STYLE_TEXT, ['C'] = STYLE_CODE, ['M'] = STYLE_MUTED, ['S'] = STYLE_STRONG};
+    struct canvas canvas;
+    assert_true(canvas_init(&canvas, 1, 20));
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        canvas_clear(&canvas);
+        assert_int_equal(code_draw(&canvas, ui_whole(&canvas), rows[i].language, rows[i].line), 1);
+        for (int k = 0; rows[i].line[k]; k++)
+            assert_int_equal(canvas.cells[k].style, styles[(int)rows[i].styles[k]]);
+    }
+    canvas_release(&canvas);
+    const struct block bare = {.kind = BLOCK_CODE, .info = (char[]){"sh"}};
+    assert_string_equal(code_heading_of(&bare, LANGUAGE_EN).title, "Commands");
+}
+
+static void a_block_is_copied_and_enter_opens_the_next_lesson(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    uint32_t index = lesson_numbered(lab, 16);
+    open_work(lab, index);
+    type(lab, "29");
+    assert_shows(lab, "y copy ─");
+    type(lab, "y");
+    assert_string_equal(host.copied, work_block(&lab->model, 1)->words);
+    press(lab, KEY_CODE_ENTER);
+    assert_true(lab->model.home.done[index]);
+    assert_ptr_equal(flow_of(&lab->model)->lesson, lab->model.home.lessons[index + 1]);
+    close_lab(lab);
+}
+
+static void saving_overwrites_nothing_and_reports_a_full_disk(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct rlimit limit;
+    open_work(lab, 0);
+    assert_true(chdir(place.folder) == 0 && getrlimit(RLIMIT_FSIZE, &limit) == 0);
+    signal(SIGXFSZ, SIG_IGN);
+    setrlimit(RLIMIT_FSIZE, &(struct rlimit){10, limit.rlim_max});
+    type(lab, "w");
+    setrlimit(RLIMIT_FSIZE, &limit);
+    assert_contains(lab->model.message, strerror(EFBIG));
+    assert_int_equal(place_files(&place, "01-plug", false), 0);
+    assert_int_equal(fclose(fopen("01-plug-at-work.md", "w")), 0);
+    type(lab, "w");
+    char *kept = read_whole("01-plug-at-work.md"), *page = read_whole("01-plug-at-work-2.md");
+    assert_string_equal(kept, "");
+    assert_contains(page, "```sh\n");
+    assert_contains(page, work_block(&lab->model, 0)->words);
+    assert_null(strpbrk(page, "\x01\x02\x03\x04"));
+    free(kept);
+    free(page);
+    assert_int_equal(chdir("/"), 0);
+    close_lab(lab);
+    place_remove(&place);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_line_of_any_lesson_is_cut),
+        cmocka_unit_test(comments_and_values_have_their_colors),
+        cmocka_unit_test(a_block_is_copied_and_enter_opens_the_next_lesson),
+        cmocka_unit_test(saving_overwrites_nothing_and_reports_a_full_disk),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

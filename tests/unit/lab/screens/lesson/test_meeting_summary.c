@@ -1,0 +1,176 @@
+/* A meeting's summary: what it shows, saves, copies and replays, also from older records. */
+#include "tests/unit/fixtures/host_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <sys/resource.h>
+
+static struct lab *play_one_question(const struct where *place)
+{
+    struct lab *lab = begin_meeting(place, "01-plug");
+    guess_of_three(lab, "0", "20000", "42300");
+    press(lab, KEY_CODE_TAB);
+    submit_words(lab, "4만");
+    go_on_to(lab, &takeaway_screen);
+    guess_of_three(lab,
+                   "OK only means that the write is in memory, and nothing is on the disk yet.",
+                   "우리 서비스의 save 설정을 확인하겠습니다", "third");
+    assert_fits_everywhere(lab);
+    press(lab, KEY_CODE_ENTER);
+    assert_ptr_equal(lab->model.screen, &summary_screen);
+    return lab;
+}
+
+static void the_summary_needs_no_progress_file(void **state)
+{
+    (void)state;
+    struct lab *lab = play_one_question(NULL);
+    assert_shows(lab, "2 of your 3 guesses were right.");
+    assert_shows(lab, "B and C were right");
+    assert_shows(lab, "B 20,000 → 40,000 orders");
+    assert_shows(lab, "third");
+    assert_fits_everywhere(lab);
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "not in a progress file");
+    type(lab, "y");
+    assert_contains(host.copied, "Result: 42,274 orders\n- A: 0 orders\n");
+    assert_contains(host.copied, "> C: third\n");
+    type(lab, "1");
+    assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
+    assert_int_equal(flow_of(&lab->model)->guesses[0][1].number, 40000);
+    go_on_to(lab, &summary_screen);
+    type(lab, "1");
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "2 of your 3 guesses were right.");
+    close_lab(lab);
+}
+
+static void save_to_a_full_disk(struct lab *lab, const struct where *place)
+{
+    struct rlimit limit;
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &limit), 0);
+    signal(SIGXFSZ, SIG_IGN);
+    unsigned files = place_files(place, "", false);
+    for (rlim_t room = 0; room <= 2048; room += 1024) {
+        setrlimit(RLIMIT_FSIZE, &(struct rlimit){room, limit.rlim_max});
+        type(lab, "w");
+        setrlimit(RLIMIT_FSIZE, &limit);
+        assert_contains(lab->model.message, strerror(EFBIG));
+        assert_shows(lab, "Nothing was saved");
+        assert_int_equal(place_files(place, "", false), files);
+    }
+}
+
+static void saving_overwrites_nothing_and_leaves_nothing_after_an_error(void **state)
+{
+    (void)state;
+    static const char *const parts[] = {"| B | 20,000 orders | 40,000 orders (4만) |",
+                                        "Result: **42,274 orders**", "- C: third\n",
+                                        "outage meeting-1-2-01-plug.lab"};
+    struct where place = place_make();
+    struct lab *lab = play_one_question(&place);
+    char output[8192];
+    assert_int_equal(chdir(place.folder), 0);
+    save_to_a_full_disk(lab, &place);
+    assert_int_equal(fclose(fopen("meeting-1.md", "w")), 0);
+    type(lab, "ww");
+    assert_contains(lab->model.message, "/meeting-1-2.md");
+    assert_int_equal(place_files(&place, "meeting-1", false), 4);
+    char *page = read_whole("meeting-1-2.md");
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        assert_contains(page, parts[i]);
+    free(page);
+    assert_int_equal(
+        place_outage(&place, "run meeting-1-2-01-plug.lab --quiet", output, sizeof output), 0);
+    assert_int_equal(place_outage(&place, "retro page.md", output, sizeof output), 0);
+    assert_int_equal(unlink("page.md"), 0);
+    assert_int_equal(place_outage(&place, "retro page.md", output, sizeof output), 2);
+    assert_contains(output, "page-01-plug.lab");
+    assert_int_equal(place_files(&place, "page.md", false), 0);
+    host.is_page = true; /* A browser gets only the Markdown. */
+    press(lab, KEY_CODE_ENTER);
+    host.is_page = false;
+    assert_string_equal(host.file, "meeting-1.md");
+    assert_int_equal(place_files(&place, "meeting-1", false), 4);
+    assert_int_equal(chdir("/"), 0);
+    kill_lab(lab);
+    place_remove(&place);
+}
+
+static void a_meeting_moves_to_another_machine_as_text(void **state)
+{
+    (void)state;
+    struct where from = place_make(), to = place_make();
+    struct lab *lab = play_one_question(&from);
+    struct progress *other = open_good(&to);
+    char why[600] = "", *text = text_of(lab->model.progress);
+    uint32_t added;
+    if (!progress_import(other, text, strlen(text), &added, LANGUAGE_EN, &TEXT(why)))
+        fail_msg("%s", why);
+    char *again = text_of(other);
+    assert_string_equal(text, again);
+    assert_contains(text, "\nagenda ");
+    assert_contains(text, "\nrun ");
+    free(text);
+    free(again);
+    progress_close(other);
+    kill_lab(lab);
+    place_remove(&from);
+    place_remove(&to);
+}
+
+/* Lesson 1 used to ask how many orders are left, where 0 was right. */
+static void store_old_meeting(const struct where *place)
+{
+    struct progress *progress = open_good(place);
+    struct saved_attempt attempt = attempt_of(LESSON, NOW);
+    struct saved_counted left = {LESSON, NOW, "kept", "How many are left?", "orders", false, 0};
+    struct saved_agenda agenda = {
+        .meeting_ms = NOW, .people = 2, .lesson_count = 1, .lessons = {LESSON}};
+    attempt.meeting_ms = NOW;
+    attempt.step = STEP_EXPLAIN;
+    assert_true(progress_meeting(progress, &(struct saved_meeting){.started_ms = NOW}, NOW) &&
+                progress_agenda(progress, &agenda, NOW) && progress_save(progress, &attempt, NOW) &&
+                progress_counted(progress, &left, NOW));
+    for (uint32_t person = 0; person < 2; person++) {
+        struct saved_guess guess = guess_of(person, 42274);
+        assert_string_equal(guess.question, "kept");
+        assert_true(progress_guess(progress, &guess));
+    }
+    progress_close(progress);
+}
+
+static void a_replaced_question_is_not_confused_with_its_successor(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    char output[8192];
+    meeting_clock_ms = NOW;
+    store_old_meeting(&place);
+    struct lab *lab = resume_meeting(&place);
+    assert_ptr_equal(lab->model.screen, &group_guess_screen);
+    assert_int_equal(rounds_field(&lab->model)->used, 0);
+    submit_words(lab, "5");
+    go_on_to(lab, &summary_screen);
+    set_size(lab, 120, 40);
+    assert_shows(lab, "How many are left?");
+    assert_shows(lab, "Result: 0 orders");
+    assert_shows(lab, "0 of your 1 guess");
+    assert_int_equal(place_outage(&place, "retro", output, sizeof output), 0);
+    assert_contains(output, "> How many are left?\n\n| Name | First guess |");
+    assert_contains(output, "Result: **0 orders**\n\nClosest guess: A, B (42,274 orders off)");
+    kill_lab(lab);
+    place_remove(&place);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_summary_needs_no_progress_file),
+        cmocka_unit_test(saving_overwrites_nothing_and_leaves_nothing_after_an_error),
+        cmocka_unit_test(a_meeting_moves_to_another_machine_as_text),
+        cmocka_unit_test(a_replaced_question_is_not_confused_with_its_successor),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
