@@ -49,8 +49,5 @@ int draw_lines(struct canvas *canvas, int row, int top, int end, const char *wor
 /* On call: the time since the page, and the clock. */
 void draw_call_frame(const struct model *model, struct canvas *canvas);
 
-/* Of a meeting: its clock in the rule below the title; 12:40. */
-void draw_meeting_clock(const struct model *model, struct canvas *canvas);
-void draw_minutes(struct text *to, uint64_t time_ms);
 
 #endif

@@ -37,8 +37,6 @@ void page_draw(struct stage *stage, struct form form,
             stage_print(stage, "%u %s", flow_of(model)->lesson->number, flow_text(model)->title);
     form.leads = true;
     title_draw(stage, &form, canvas);
-    if (!model->past.scrubbing)
-        draw_meeting_clock(model, canvas);
 }
 
 struct box page_prose(const struct prose *prose, int columns, int rank)
