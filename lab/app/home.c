@@ -63,11 +63,6 @@ bool home_folder(struct model *model, const char *folder, uint32_t *at)
                       &why);
 }
 
-bool home_has(const struct model *model, uint32_t row)
-{
-    return row == HOME_MEETING || (row == HOME_GO_ON ? model->home.go_on : model->home.review) != 0;
-}
-
 bool home_numbered(const struct model *model, uint32_t number, uint32_t *at)
 {
     for (*at = 0; *at < model->home.lesson_count; ++*at)

@@ -4,12 +4,7 @@
 
 #include "lab/app/model.h"
 
-#define HOME_PLUG "01-plug" /* the lesson whose world runs at home */
-
-/* home.cursor of what is due; behind the lessons stand lesson_count, lesson_count + 1 ... */
-#define HOME_GO_ON   1000u
-#define HOME_REVIEW  1001u
-#define HOME_MEETING 1002u
+#define HOME_MEETING 1002u /* home.cursor of an unfinished meeting */
 
 /* Reads the list of lessons; one with an error is left out, and home.trouble says why. */
 void home_read(struct model *model);
@@ -17,7 +12,6 @@ void home_read(struct model *model);
  * the list is full, or the message line says what is wrong with it. */
 bool home_folder(struct model *model, const char *folder, uint32_t *at);
 
-bool home_has(const struct model *model, uint32_t row); /* one of those is there */
 bool home_numbered(const struct model *model, uint32_t number, uint32_t *at); /* of the list */
 uint32_t home_next(const struct model *model); /* the first lesson that was not done; 0 all were */
 /* A lesson of the list with all of its text, which is read when it is first asked for; NULL: it has

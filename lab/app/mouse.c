@@ -81,17 +81,6 @@ static void open_row(struct model *model, int steps)
         press(model, (struct key){.code = KEY_CODE_ENTER});
 }
 
-static void click_page(struct model *model, const struct actions *actions, struct spot spot)
-{
-    model->message[0] = 0;
-    if (spot.kind == SPOT_KEY)
-        click_key(model, actions, spot);
-    else if (spot.kind == SPOT_ROW)
-        open_row(model, spot.value);
-    else if (spot.kind == SPOT_TIME && model->screen->seek && !model_asks_line(model))
-        model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
-}
-
 /* A long list scrolls to the chosen row: the second click of a double click would hit another. */
 static void click_row(struct model *model, int steps, const struct key *key)
 {
@@ -147,6 +136,20 @@ static void click_part(struct model *model, const struct actions *actions, const
         press(model, action_key(opens));
 }
 
+static void click_page(struct model *model, const struct actions *actions, struct spot spot,
+                       const struct part *part)
+{
+    model->message[0] = 0;
+    if (spot.kind == SPOT_KEY)
+        click_key(model, actions, spot);
+    else if (spot.kind == SPOT_ROW)
+        open_row(model, spot.value);
+    else if (spot.kind == SPOT_TIME && model->screen->seek && !model_asks_line(model))
+        model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
+    else if (part && model_place(model)->clicks)
+        model_place(model)->clicks(model, part);
+}
+
 static void click(struct model *model, const struct actions *actions, const struct canvas *seen,
                   const struct key *key)
 {
@@ -154,7 +157,7 @@ static void click(struct model *model, const struct actions *actions, const stru
     if (model->overlay != OVERLAY_NONE)
         click_overlay(model, actions, spot);
     else if (model->screen->shows & SHOWS_NEW_LOOK)
-        click_page(model, actions, spot);
+        click_page(model, actions, spot, part_at(model, seen, key));
     else if (spot.kind == SPOT_KEY)
         click_key(model, actions, spot);
     else if (spot.kind == SPOT_ROW)

@@ -38,6 +38,13 @@ void home_header(const struct model *model, struct canvas *canvas, enum home_tab
     canvas_spot(canvas, 0, menu - 1, 2, canvas->columns, spot_key("Tab"));
 }
 
+struct rect home_body(const struct canvas *canvas)
+{
+    struct rect body = page_body(canvas, false);
+    int spare = ui_max(0, body.columns - PAGE_TEXT_COLUMNS);
+    return (struct rect){body.row, body.column + spare / 2, body.rows, body.columns - spare};
+}
+
 /* A wide screen has the topic, the title and the hook in one row. A narrow one shows the hook below
  * the selected title, and a phone below every title. */
 enum list_form { LIST_WIDE, LIST_NARROW, LIST_PHONE };
@@ -190,7 +197,7 @@ static void draw_hidden_count(struct canvas *canvas, const struct layout *layout
 void lesson_list_draw(const struct model *model, struct canvas *canvas, int top, int end,
                       const struct lesson_list *list)
 {
-    struct rect body = page_body(canvas, false);
+    struct rect body = home_body(canvas);
     bool wide = canvas->columns >= CANVAS_LARGE_COLUMNS;
     struct layout layout = {.form = wide            ? LIST_WIDE
                                     : canvas->phone ? LIST_PHONE

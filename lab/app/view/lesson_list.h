@@ -3,12 +3,15 @@
 #define LAB_APP_VIEW_LESSON_LIST_H
 
 #include "lab/app/model.h"
-#include "lab/tui/canvas/canvas.h"
+#include "lab/tui/ui/text.h"
 
 enum home_tab { TAB_LESSONS, TAB_SANDBOX, TAB_ON_CALL, TAB_DESIGN, TAB_STUDY_GROUP, HOME_TABS };
 
 /* Draws rows 0 and 1. A click on a tab presses its key, which is Esc for "Lessons". */
 void home_header(const struct model *model, struct canvas *canvas, enum home_tab current);
+
+/* Returns the page's body, which is centered on a wide screen as that of a lesson is. */
+struct rect home_body(const struct canvas *canvas);
 
 /* All strings may be styled. */
 struct lesson_list {
@@ -21,7 +24,7 @@ struct lesson_list {
     const char *meeting; /* The hook of a row above the lessons, HOME_MEETING. May be NULL. */
 };
 
-/* Draws the lessons by topic between the page's margins, from row `top` to before row `end`. The
+/* Draws the lessons by topic in the columns of home_body, from row `top` to before row `end`. The
  * last row counts the hidden lessons. A row's spot is its distance from the selected one. */
 void lesson_list_draw(const struct model *model, struct canvas *canvas, int top, int end,
                       const struct lesson_list *list);

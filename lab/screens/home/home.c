@@ -110,8 +110,7 @@ static void draw_buttons(struct canvas *canvas, struct card *card, int row, stru
 static int draw_wide_card(const struct model *model, struct canvas *canvas, struct card *card,
                           struct rect area)
 {
-    int large = canvas->large,
-        columns = large ? TEASER_COLUMNS + (area.columns > 150) * 20 : area.columns / 2;
+    int large = canvas->large, columns = large ? TEASER_COLUMNS : area.columns / 2;
     int teaser_rows = ui_min(ui_paragraph_rows(columns, card->teaser), MAX_TEASER_ROWS);
     int rows = large ? ui_max(teaser_rows + 5, canvas->rows >= TALL_ROWS ? 11 : 8)
                      : ui_max(teaser_rows + 1, canvas->rows >= 30 ? 6 : 4);
@@ -121,7 +120,7 @@ static int draw_wide_card(const struct model *model, struct canvas *canvas, stru
     ui_paragraph(canvas, (struct rect){inside.row + large, inside.column, teaser_rows, columns}, 0,
                  STYLE_TEXT, card->teaser);
     draw_buttons(canvas, card, inside.row + ui_max(teaser_rows, 3) + 2 * large, inside);
-    int width = ui_min(inside.columns - columns - 1, PAGE_TEXT_COLUMNS);
+    int width = inside.columns - columns - 1;
     draw_picture(model, canvas,
                  (struct rect){inside.row + large, inside.column + inside.columns - width,
                                rows - 2 * large, width});
@@ -190,7 +189,7 @@ static void draw_list(const struct model *model, struct canvas *canvas, int top,
 void view_home(const struct model *model, struct canvas *canvas)
 {
     const struct home *home = &model->home;
-    struct rect body = page_body(canvas, false), area = body;
+    struct rect body = home_body(canvas), area = body;
     struct card card = {0};
     home_header(model, canvas, TAB_LESSONS);
     if (!home->lesson_count) {
