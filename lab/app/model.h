@@ -28,7 +28,6 @@ struct guide;
 enum overlay {
     OVERLAY_NONE,
     OVERLAY_HELP,
-    OVERLAY_SITUATION,
     OVERLAY_ANSWER,
     OVERLAY_PACKET,
     OVERLAY_CHAT,
@@ -126,16 +125,10 @@ struct home {
     uint8_t topic[HOME_LESSONS]; /* index + 1 into `topics`; 0: "Your lessons" */
     struct topics *topics;       /* of lessons/order; may be NULL */
     uint32_t go_on, review; /* place + 1 of the lesson to go on with, and of the one due; 0 none */
-    uint32_t go_on_step, review_days;
     uint64_t review_due_ms;
     bool half_done;                         /* a meeting was left so ... */
     uint32_t meeting_at, meeting_questions; /* ... at this one, from 1, of so many */
-    uint32_t guessed;                       /* place + 1 of the lesson of the last guess; 0 none */
-    int64_t guess, counted;
-    char unit[SAVED_QUESTION_BYTES];
-    bool pulled;       /* the open lesson was entered by the plug */
-    bool asked_back;   /* ... and was told that its guess may be the number of a lesson */
-    char trouble[300]; /* a lesson that cannot be read */
+    char trouble[300];                      /* a lesson that cannot be read */
 };
 
 /* Of a world that is built by keys (building.h). */

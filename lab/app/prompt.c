@@ -173,7 +173,7 @@ static bool has_history(const struct model *model)
 
 const struct action history_keys[] = {{"Up",
                                        ON_LINE,
-                                       {"earlier lines", "이전 명령"},
+                                       {"history", "이전 명령"},
                                        .step = prompt_older,
                                        .by = 1,
                                        .moves = true,
@@ -187,11 +187,10 @@ const struct action history_keys[] = {{"Up",
                                        .useful = has_history},
                                       {0}};
 
-static const struct action keys[] = {
-    {"Enter", ON_LINE, {"do it", "실행"}, .call = prompt_commit},
-    {"Tab", ON_LINE, {"complete", "완성"}, .call = complete},
-    {.also = history_keys},
-    {"Esc", ON_LINE, {"leave it", "그만두기"}, .call = keys_leave_field},
-    {0}};
+static const struct action keys[] = {{"Enter", ON_LINE, {"run", "실행"}, .call = prompt_commit},
+                                     {"Tab", ON_LINE, {"complete", "완성"}, .call = complete},
+                                     {.also = history_keys},
+                                     {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+                                     {0}};
 
 const struct screen command_field = {.keys = keys, .stands = FIELD_IN_PROMPT};

@@ -8,7 +8,8 @@
 #include "tests/term/screen_fixture.h"
 
 /* A folder with the first lesson only: screens stay the same when lessons are added. */
-static char folder[] = "/tmp/outage-lessons-XXXXXX", shelf[60], lesson[300], lessons[300];
+static char folder[] = "/tmp/outage-lessons-XXXXXX", shelf[60], lesson[300], order[300],
+            lessons[300];
 
 static int make_lessons(void **state)
 {
@@ -18,7 +19,8 @@ static int make_lessons(void **state)
     snprintf(shelf, sizeof shelf, "%s/lessons", folder);
     snprintf(lesson, sizeof lesson, "%s/01-plug", shelf);
     snprintf(lessons, sizeof lessons, "OUTAGE_DATA=%s", folder);
-    if (mkdir(shelf, 0700) != 0)
+    snprintf(order, sizeof order, "%s/order", shelf);
+    if (mkdir(shelf, 0700) != 0 || symlink(OUTAGE_SOURCE_DIR "/lessons/order", order) != 0)
         return -1;
     return symlink(OUTAGE_SOURCE_DIR "/lessons/01-plug", lesson);
 }
@@ -26,7 +28,7 @@ static int make_lessons(void **state)
 static int remove_lessons(void **state)
 {
     (void)state;
-    return unlink(lesson) || rmdir(shelf) || rmdir(folder);
+    return unlink(order) || unlink(lesson) || rmdir(shelf) || rmdir(folder);
 }
 
 static struct vt *start_in(const char *language, const char *more, const struct vt_options *size)
@@ -52,7 +54,7 @@ static void home_in_both_languages(void **state)
     vt_wait_for(vt, "전원을 뽑으면");
     vt_golden(vt, "lab-home.ko");
     vt_send(vt, "L");
-    vt_wait_for(vt, "The plug");
+    vt_wait_for(vt, "Pull the plug");
     vt_golden(vt, "lab-home.en");
     quit_by(vt, "q");
 }
@@ -62,56 +64,35 @@ static void the_lesson_in_korean(void **state)
 {
     (void)state;
     struct vt *vt = start("ko", NULL);
+    vt_send(vt, "\r4만\r\r");
+    vt_wait_for(vt, "정답");
+    vt_golden(vt, "lab-result.ko");
     vt_send(vt, "\r");
-    vt_wait_for(vt, "아는 내용: 바로 예측으로");
-    vt_send(vt, "3");
-    vt_wait_for(vt, "예측 잠그기");
-    vt_send(vt, "4만\r");
-    vt_wait_for(vt, "앱은 전원이 나간 것을 어떻게 알았나요?");
-    vt_golden(vt, "lab-saw.ko");
-    vt_send(vt, "끝\r");
-    vt_wait_for(vt, "건 차이입니다");
-    vt_golden(vt, "lab-explain.ko");
-    vt_send(vt, "\r"); /* its second page */
-    vt_wait_for(vt, "2/3");
-    vt_send(vt, "\r"); /* and its third */
-    vt_wait_for(vt, "쓰기 #1");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "하나를 바꾸고 Space로");
-    vt_golden(vt, "lab-vary.ko");
-    vt_send(vt, "\r"); /* nothing was run: it asks once more */
-    vt_wait_for(vt, "아직 돌려 보지 않았습니다.");
-    vt_send(vt, "\r");
+    vt_wait_for(vt, "해결하기");
+    vt_golden(vt, "lab-why.ko");
+    vt_send(vt, "]");
+    vt_wait_for(vt, "실패");
+    vt_golden(vt, "lab-fix.ko");
+    vt_send(vt, "]");
     vt_wait_for(vt, "redis-cli");
     vt_golden(vt, "lab-work.ko");
     vt_send(vt, "q");
-    vt_wait_for(vt, "여기서 부숴 보세요");
+    vt_wait_for(vt, "여기서 먼저 겪어 보세요");
     quit_by(vt, "q");
 }
 
-/* Three guess, two of them alike; they see the others' guesses, and guess again. */
+/* Three people guess at one keyboard. */
 static void the_lesson_in_english_for_three(void **state)
 {
     (void)state;
-    struct vt *vt = start("ko", NULL);
-    vt_send(vt, "L");
-    vt_wait_for(vt, "The plug");
+    struct vt *vt = start("en", NULL);
+    vt_send(vt, "\r40k\t39000\t10k\r\r");
+    vt_wait_for(vt, "See why");
+    vt_golden(vt, "lab-result.en");
     vt_send(vt, "\r");
-    vt_wait_for(vt, "skip to guess");
-    vt_send(vt, "3");
-    vt_wait_for(vt, "Enter lock");
-    vt_send(vt, "40k\t39000\t0\r\r\r");
-    vt_wait_for(vt, "The guesses differ.");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "39,000");
-    vt_send(vt, "\r\r10k\r");
-    vt_wait_for(vt, "How did the app learn that the power had gone?");
-    vt_golden(vt, "lab-saw.en");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "Nearest guess: C");
-    vt_golden(vt, "lab-explain.en");
-    vt_send(vt, "q");
-    quit_by(vt, "q");
+    vt_wait_for(vt, "Fix it");
+    vt_golden(vt, "lab-why.en");
+    quit_by(vt, "qq");
 }
 
 static void a_world_its_parts_and_its_help(void **state)
@@ -146,7 +127,7 @@ static void a_world_its_parts_and_its_help(void **state)
     vt_wait_for(vt, "write #");
     vt_golden(vt, "lab-life.en");
     vt_send(vt, "\033q");
-    vt_wait_for(vt, "break what you like");
+    vt_wait_for(vt, "s Sandbox");
     quit_by(vt, "q");
 }
 
@@ -169,20 +150,15 @@ static void the_fault_in_a_large_terminal(void **state)
 {
     (void)state;
     struct vt *vt = start("ko", &(struct vt_options){.rows = 40, .columns = 120});
-    vt_wait_for(vt, "Redis에 장애가 나면");
+    vt_wait_for(vt, "전원을 뽑으면");
     vt_golden(vt, "lab-home-120x40.ko");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "아는 내용: 바로 예측으로");
-    vt_send(vt, "3");
-    vt_wait_for(vt, "예측 잠그기");
-    vt_send(vt, "4만\r");
-    vt_wait_for(vt, "앱은 전원이 나간 것을 어떻게 알았나요?");
-    vt_golden(vt, "lab-saw-120x40.ko");
-    vt_send(vt, "\033");
-    vt_wait_for_none(vt, "앱은 전원이 나간 것을 어떻게 알았나요?");
-    vt_send(vt, "q");
-    vt_wait_for(vt, "여기서 부숴 보세요");
-    quit_by(vt, "q");
+    vt_send(vt, "\r4만\r\r");
+    vt_wait_for(vt, "정답");
+    vt_golden(vt, "lab-result-120x40.ko");
+    vt_resize(vt, 33, 40);
+    vt_wait_for(vt, "‹");
+    vt_golden(vt, "lab-result-40x33.ko");
+    quit_by(vt, "qq");
 }
 
 static void larger_and_too_small(void **state)
@@ -201,7 +177,7 @@ static void larger_and_too_small(void **state)
     vt_resize(vt, 24, 80);
     vt_wait_for(vt, "처리량");
     vt_send(vt, "q");
-    vt_wait_for(vt, "마음대로 부수기");
+    vt_wait_for(vt, "s 샌드박스");
     quit_by(vt, "q");
 }
 

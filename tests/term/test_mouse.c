@@ -12,42 +12,36 @@ static void leave(struct vt *vt)
     assert_int_equal(vt_stop(vt), 130);
 }
 
-static void at_home_a_click_chooses_and_a_second_one_opens(void **state)
+static void at_home_the_wheel_selects_and_one_click_opens(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", NULL, NULL);
-    vt_click_on(vt, "Where is my taxi");
-    vt_wait_for(vt, ">10 Where is my taxi");
-    vt_wheel(vt, -15);
-    vt_wait_for(vt, "> 3 The log and fsync");
-    vt_click_on(vt, "The log and fsync");
-    vt_wait_for(vt, "3 The log and fsync   brief");
-    vt_send(vt, "q");
-    vt_wait_for(vt, "? help   q quit");
+    vt_wait_for(vt, "Durability");
+    vt_wheel(vt, 2);
+    vt_wait_for(vt, "╭─ Redis AOF and fsync");
+    vt_click_on(vt, "Redis RDB snapshots");
+    vt_wait_for(vt, "Guess › Watch");
+    assert_true(vt_has(vt, "Redis RDB snapshots"));
+    vt_click_on(vt, "Esc home");
+    vt_wait_for(vt, "q quit");
     vt_click_on(vt, "? help");
-    vt_wait_for(vt, "Shift+drag selects text");
-    vt_click(vt, 10, 10);
+    vt_wait_for(vt, "Hold Shift and drag");
+    vt_click(vt, 0, 0);
+    vt_wait_for_none(vt, "Hold Shift and drag");
     vt_click_on(vt, "q quit");
     vt_wait_for_screen(vt, false);
     assert_int_equal(vt_stop(vt), 0);
 }
 
-static void the_plug_is_pulled_and_no_click_types_a_digit(void **state)
+static void no_click_types_into_the_prompt(void **state)
 {
     (void)state;
-    struct vt *vt = lab_open("ko", NULL, NULL);
-    vt_click_on(vt, "전원 뽑기");
-    vt_wait_for(vt, "예측  >");
-    vt_send(vt, "\033");
-    vt_wait_for(vt, "프로세스 죽이기");
+    struct vt *vt = lab_open("en", LESSON("01-plug"), NULL);
     vt_send(vt, ":ab");
     vt_wait_for(vt, ": ab");
-    vt_click_on(vt, "프로세스 죽이기");
+    vt_click_on(vt, "Hint");
     vt_send(vt, "c");
     vt_wait_for(vt, ": abc");
-    vt_click_on(vt, "Esc ");
-    vt_click_on(vt, "프로세스 죽이기");
-    vt_wait_for(vt, "죽음");
     leave(vt);
 }
 
@@ -69,33 +63,26 @@ static void in_a_world_parts_actions_and_settings_are_clicked(void **state)
     leave(vt);
 }
 
-/* In Watch an action first closes the open line, as its label says. */
-static void actions_of_watch_and_vary_are_clicked(void **state)
+static void the_buttons_lead_through_a_lesson(void **state)
 {
     (void)state;
-    struct vt *vt = lab_open_at("en", LESSON("01-plug"), "The plug", "340000\r\r", "Esc 1", NULL);
-    vt_click_on(vt, "Esc 1");
-    vt_wait_for_none(vt, "Esc 1");
-    vt_send(vt, "9\r");
-    vt_wait_for(vt, "Esc 1");
-    vt_send(vt, "\r]");
-    vt_click_on(vt, "1 set cache appendonly=yes");
-    vt_wait_for(vt, "not yet");
-    vt_send(vt, " ");
-    vt_wait_for_none(vt, "not yet");
+    struct vt *vt = lab_open("en", NULL, NULL);
+    vt_click_on(vt, "Make your guess");
+    vt_wait_for(vt, "Guess › Watch");
+    vt_click_on(vt, "Enter  Pull the plug");
+    vt_send(vt, "\r");
+    vt_click_on(vt, "See why");
+    vt_click_on(vt, "Fix it");
+    vt_wait_for(vt, "No change");
     leave(vt);
 }
 
-static void a_choice_is_clicked_and_locked(void **state)
+static void a_choice_is_clicked(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", LESSON("06-slots"), NULL);
-    vt_click_on(vt, "skip to guess");
-    vt_wait_for(vt, "Enter lock");
-    vt_click_on(vt, "b  ");
-    vt_wait_for(vt, "> b");
-    vt_click_on(vt, "b  ");
-    vt_wait_for_none(vt, "Enter lock");
+    vt_click_on(vt, " 2  ");
+    vt_wait_for(vt, "▌");
     leave(vt);
 }
 
@@ -103,10 +90,10 @@ static void a_part_is_marked(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", LESSON("12-spof"), NULL);
-    vt_click_on(vt, "skip to guess");
-    vt_wait_for(vt, "Enter lock");
-    vt_click_on(vt, "lb");
-    vt_wait_for(vt, "guess  lb");
+    vt_wait_for(vt, "Guess › Watch");
+    assert_false(vt_has(vt, "✓"));
+    vt_click_on(vt, " lb ");
+    vt_wait_for(vt, "✓");
     leave(vt);
 }
 
@@ -129,7 +116,6 @@ static void rows_of_the_lists_are_clicked(void **state)
     (void)state;
     click_twice("s", "2  ", "LATENCY");
     click_twice("c", "Nobody can log in", "00:");
-    click_twice("g", "B  ", "next person");
     click_twice("/fsync\r", "store appendfsync", "any key");
 }
 
@@ -140,19 +126,19 @@ static void without_the_mouse_the_terminal_keeps_it(void **state)
     struct vt *vt = vt_start(OUTAGE_PROGRAM, &(struct vt_options){.arguments = arguments});
     vt_click_on(vt, "q quit");
     vt_send(vt, "?");
-    vt_wait_for(vt, "any key closes");
-    assert_false(vt_has(vt, "Shift+drag"));
+    vt_wait_for(vt, "Esc close");
+    assert_false(vt_has(vt, "Hold Shift"));
     quit_by(vt, "qq");
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(at_home_a_click_chooses_and_a_second_one_opens),
-        cmocka_unit_test(the_plug_is_pulled_and_no_click_types_a_digit),
+        cmocka_unit_test(at_home_the_wheel_selects_and_one_click_opens),
+        cmocka_unit_test(no_click_types_into_the_prompt),
         cmocka_unit_test(in_a_world_parts_actions_and_settings_are_clicked),
-        cmocka_unit_test(actions_of_watch_and_vary_are_clicked),
-        cmocka_unit_test(a_choice_is_clicked_and_locked),
+        cmocka_unit_test(the_buttons_lead_through_a_lesson),
+        cmocka_unit_test(a_choice_is_clicked),
         cmocka_unit_test(a_part_is_marked),
         cmocka_unit_test(rows_of_the_lists_are_clicked),
         cmocka_unit_test(without_the_mouse_the_terminal_keeps_it),

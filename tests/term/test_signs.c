@@ -53,7 +53,7 @@ static void each_sign_by_itself(void **state)
     assert_bar("▒░", "███████████████:::::::::xxxxxx", "┌");
     assert_bar("┴", "###############:::::::::xxxxxx", "+");
     struct vt *vt = lab_open("en", PLUG, &(struct vt_options){.wide = "●"});
-    vt_wait_for(vt, "o──o──");
+    vt_wait_for(vt, "─o─");
     quit_by(vt, "qq");
 }
 
@@ -63,16 +63,9 @@ static void the_live_screen_in_ascii(void **state)
     (void)state;
     struct vt *vt = lab_open(
         "en", PLUG, &(struct vt_options){.rows = 40, .columns = 120, .answers = VT_ANSWERS_WIDE});
-    vt_wait_for(vt, "skip to guess");
-    vt_send(vt, "3");
-    vt_wait_for(vt, "Enter lock");
-    vt_send(vt, "42000\r");
-    vt_wait_for(vt, "| =========");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "How did the app learn that the power had gone?");
+    vt_send(vt, "42000\r\r");
+    vt_wait_for(vt, "See why");
     vt_golden(vt, "live-ascii-120x40.en");
-    vt_send(vt, "\033");
-    vt_wait_for_none(vt, "How did the app learn that the power had gone?");
     quit_by(vt, "qq");
 }
 

@@ -205,6 +205,8 @@ void lesson_list_draw(const struct model *model, struct canvas *canvas, int top,
                             .area = {top, body.column, end - top - 1 - wide, body.columns - 2},
                             .selected = -1};
     take_items(&layout, model, list);
+    layout.area.rows += wide; /* The blank row above the legend goes if the whole list fits then. */
+    layout.area.rows -= wide && visible_end(&layout, 0) < layout.count;
     int first = first_visible(&layout), last = visible_end(&layout, first);
     for (int i = first, row = top; i < last; row += item_rows(&layout, i++, first)) {
         const struct item *item = &layout.items[i];

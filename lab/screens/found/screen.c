@@ -23,8 +23,8 @@ static uint64_t cursor(const struct model *model)
 }
 
 static const struct action search_keys[] = {
-    {"Enter", ON_LINE, {"look it up", "찾아보기"}, .call = search_run},
-    {"Esc", ON_LINE, {"leave it", "그만두기"}, .call = keys_leave_field},
+    {"Enter", ON_LINE, {"search", "검색"}, .call = search_run},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
     {0}};
 
 const struct screen search_field = {
@@ -34,7 +34,7 @@ const struct screen search_field = {
 
 static const struct action keys[] = {{"Enter", ON_LINE, {"open", "열기"}, .call = search_follow},
                                      {.also = escape_keys},
-                                     {"/", ON_LINE, {"look it up", "찾아보기"}, .call = ask},
+                                     {"/", ON_LINE, {"search", "검색"}, .call = ask},
                                      {.also = list_keys},
                                      {.also = page_keys},
                                      {0}};

@@ -42,7 +42,9 @@ struct rect ui_overlay(struct canvas *canvas, struct rect area, const struct ui_
 {
     for (int i = 0; i < canvas->rows * canvas->columns; i++) {
         struct cell *cell = &canvas->cells[i];
-        bool is_slab_edge = strcmp(cell->bytes, "▄") == 0 || strcmp(cell->bytes, "▀") == 0;
+        bool is_slab_edge = (cell->style == STYLE_YOU || cell->style == STYLE_SURFACE ||
+                             cell->style == STYLE_BAND) &&
+                            (strcmp(cell->bytes, "▄") == 0 || strcmp(cell->bytes, "▀") == 0);
         if (is_slab_edge || canvas->flat) /* Without greys, the old text would compete. */
             *cell = (struct cell){.bytes = " ", .width = 1};
         cell->style = STYLE_GRID;

@@ -8,10 +8,10 @@ static void home_lists_the_lessons_in_the_language_and_switches_it_live(void **s
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     assert_shows(lab, "전원을 뽑으면");
-    assert_shows(lab, "마음대로 부수기");
+    assert_shows(lab, "s 샌드박스");
     type(lab, "L");
-    assert_shows(lab, "The plug");
-    assert_shows(lab, "break what you like");
+    assert_shows(lab, "Redis without persistence");
+    assert_shows(lab, "s Sandbox");
     type_hangul(lab, "ㅣ", 'l');
     assert_shows(lab, "전원을 뽑으면");
     close_lab(lab);
@@ -22,10 +22,10 @@ static void an_open_lesson_changes_its_language_too(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "전원을 뽑으면   상황");
+    assert_shows(lab, "예측 › 관찰");
     type(lab, "L");
-    assert_shows(lab, "The plug   brief");
-    assert_shows(lab, "An order app writes");
+    assert_shows(lab, "Guess › Watch");
+    assert_shows(lab, "An app writes");
     close_lab(lab);
 }
 
@@ -42,23 +42,13 @@ static void a_syllable_does_nothing_but_say_so(void **state)
     close_lab(lab);
 }
 
-static void a_number_and_enter_open_the_lesson(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    type(lab, "1");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "1 The plug");
-    close_lab(lab);
-}
-
 static void a_word_is_looked_up_in_tables_errors_and_lessons(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     type(lab, "/appendonly");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "lesson 1 The plug (predict)");
+    assert_shows(lab, "lesson 1 Redis without persistence (");
     assert_shows(lab, "store appendonly: ");
     while (found_of(&lab->model)->rows[found_of(&lab->model)->cursor].kind != FOUND_HELP)
         press(lab, KEY_CODE_DOWN);
@@ -66,7 +56,7 @@ static void a_word_is_looked_up_in_tables_errors_and_lessons(void **state)
     assert_int_equal(lab->model.overlay, OVERLAY_ANSWER);
     assert_shows(lab, "store appendonly=no");
     type(lab, "x");
-    assert_shows(lab, "lesson 1 The plug");
+    assert_shows(lab, "lesson 1 Redis without persistence");
     type(lab, "/qqqq");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "no match; try a part");
@@ -106,7 +96,7 @@ static void a_small_terminal_says_what_it_needs_and_goes_on(void **state)
     assert_true(canvas_resize(&lab->canvas, 20, 72));
     update_size(&lab->model, 20, 72);
     assert_shows(lab, "72x20");
-    assert_shows(lab, "80x23");
+    assert_shows(lab, "40x33");
     type(lab, "s");
     assert_null(lab->model.session);
     assert_true(canvas_resize(&lab->canvas, 50, 200));
@@ -122,8 +112,8 @@ static void a_screen_of_23_rows_has_all_but_the_last_command(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, 23, 80));
     update_size(&lab->model, 23, 80);
-    assert_shows(lab, "What does Redis lose when it fails?");
-    assert_shows(lab, "Enter read first");
+    assert_shows(lab, "Does the order survive a power cut?");
+    assert_shows(lab, "Enter start");
     open_sandbox(lab);
     select_part(lab, "cache");
     type(lab, "1"); /* kills the process */
@@ -439,7 +429,6 @@ int main(void)
         cmocka_unit_test(home_lists_the_lessons_in_the_language_and_switches_it_live),
         cmocka_unit_test(an_open_lesson_changes_its_language_too),
         cmocka_unit_test(a_syllable_does_nothing_but_say_so),
-        cmocka_unit_test(a_number_and_enter_open_the_lesson),
         cmocka_unit_test(a_word_is_looked_up_in_tables_errors_and_lessons),
         cmocka_unit_test(what_others_say_is_looked_up_too),
         cmocka_unit_test(a_small_terminal_says_what_it_needs_and_goes_on),

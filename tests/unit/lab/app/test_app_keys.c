@@ -1,31 +1,21 @@
 /* Keys do what people expect, and say so where they have nothing to do. */
-#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/prompt.h"
+#include "lab/tui/ui/text.h"
 
-static void open_lesson(struct lab *lab, const char *number)
-{
-    type(lab, number);
-    press(lab, KEY_CODE_ENTER);
-    assert_non_null(flow_of(&lab->model)->lesson);
-    type(lab, " ");
-}
-
-/* To the first guess of an act; all others before it are any. */
+/* Skips the guesses of all earlier acts. */
 static void to_guess(struct lab *lab, uint32_t act)
 {
-    flow_step(&lab->model, STEP_PREDICT);
     while (flow_of(&lab->model)->act < act) {
-        while (lab->model.asking == FIELD_GUESS) {
-            type(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "a" : "1");
+        while (flow_open_question(&lab->model))
             press(lab, KEY_CODE_ENTER);
-        }
         flow_finish(&lab->model);
         pass_all(lab);
         flow_step(&lab->model, STEP_EXPLAIN);
         flow_next(&lab->model);
     }
-    assert_int_equal(lab->model.asking, FIELD_GUESS);
+    assert_true(flow_open_question(&lab->model));
 }
 
 static void a_report_gives_way_to_the_prompt(void **state)
@@ -71,46 +61,18 @@ static void a_key_without_a_meaning_says_so(void **state)
 static void each_question_has_its_own_hint(void **state)
 {
     (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    open_lesson(lab, "7");
-    to_guess(lab, 0);
-    type(lab, "h");
-    assert_shows(lab, "What must the app receive");
-    to_guess(lab, 1);
-    type(lab, "h");
-    assert_shows(lab, "One side sends the very last packet.");
-    to_guess(lab, 2);
-    type(lab, "h");
-    assert_shows(lab, "ip_local_port_range");
-    close_lab(lab);
-}
-
-static void in_vary_enter_runs_what_was_changed(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    open_lesson(lab, "1");
-    to_guess(lab, 0);
-    type(lab, "1");
-    press(lab, KEY_CODE_ENTER);
-    flow_step(&lab->model, STEP_VARY);
-    press(lab, KEY_CODE_BACKSPACE);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
-    assert_shows(lab, "Nothing was changed yet.");
-    type(lab, "16");
-    assert_int_equal(flow_of(&lab->model)->change_count, 2);
-    press(lab, KEY_CODE_BACKSPACE);
-    assert_int_equal(flow_of(&lab->model)->change_count, 1);
-    assert_shows(lab, "Enter run to the end");
-    press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER); /* it still runs: this is the same wish */
-    assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
-    pass_all(lab);
-    assert_shows(lab, "Passed.");
-    press(lab, KEY_CODE_ENTER); /* the third may be meant for the run, too */
-    assert_shows(lab, "The run is over now.");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    char before[32] = "", hint[sizeof before];
+    page_open_lesson(lab, 7);
+    for (uint32_t act = 0; act < 2; act++) {
+        to_guess(lab, act);
+        ui_unstyled(hint, sizeof hint, flow_question_hint(&lab->model, 0));
+        assert_string_not_equal(hint, before);
+        assert_hides(lab, hint);
+        type(lab, "h");
+        assert_shows(lab, hint);
+        memcpy(before, hint, sizeof hint);
+    }
     close_lab(lab);
 }
 
@@ -140,7 +102,7 @@ static void home_and_end_work_in_every_list(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_END);
-    assert_int_equal(lab->model.home.cursor, lab->model.home.lesson_count + HOME_ENTRIES - 1);
+    assert_int_equal(lab->model.home.cursor, lab->model.home.lesson_count - 1);
     press(lab, KEY_CODE_HOME);
     uint32_t first = lab->model.home.cursor;
     press(lab, KEY_CODE_PAGE_DOWN);
@@ -150,19 +112,6 @@ static void home_and_end_work_in_every_list(void **state)
     type(lab, "s");
     press(lab, KEY_CODE_END);
     assert_int_equal(sandbox_of(&lab->model)->cursor, sandbox_of(&lab->model)->count - 1);
-    close_lab(lab);
-}
-
-static void the_situation_is_one_key_away_in_a_lesson(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    open_lesson(lab, "1");
-    flow_step(&lab->model, STEP_VARY);
-    type(lab, "i");
-    assert_int_equal(lab->model.screen, PLACE_PART);
-    type(lab, "b");
-    assert_shows(lab, "An order app writes");
     close_lab(lab);
 }
 
@@ -182,52 +131,43 @@ static void the_next_event_may_not_come(void **state)
     close_lab(lab);
 }
 
-/* Three at one keyboard: after Tab a guess stands there as it was typed. */
+/* Three at one keyboard: after Tab the earlier guess stays visible. */
 static void what_was_typed_is_seen_after_tab(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    open_lesson(lab, "1");
-    flow_step(&lab->model, STEP_PREDICT);
+    page_open_lesson(lab, 1);
     press(lab, KEY_CODE_TAB);
-    assert_shows(lab, "Type this guess first");
+    assert_int_equal(flow_of(&lab->model)->person, 0);
     type(lab, "39k");
     press(lab, KEY_CODE_TAB);
-    assert_shows(lab, "39k");
+    assert_shows(lab, "39,000");
     assert_int_equal(flow_of(&lab->model)->person, 1);
     close_lab(lab);
 }
 
-static int rows_with(struct lab *lab, const char *text)
+static int digit_cells(struct lab *lab)
 {
-    int rows = 0;
-    char row[1024];
+    int cells = 0;
     view_render(&lab->model, &lab->canvas);
-    for (int i = 0; i < lab->canvas.rows; i++) {
-        canvas_row(&lab->canvas, i, row, sizeof row);
-        rows += strstr(row, text) != NULL;
-    }
-    return rows;
+    for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
+        cells += lab->canvas.cells[i].width == 1 && lab->canvas.cells[i].style == STYLE_BAD &&
+                 strstr("┏┓┗┛┣┫┃━█", lab->canvas.cells[i].bytes);
+    return cells;
 }
 
-/* The 0 of lesson 1: its sides are four cells wide, and it has a dot inside. */
 static void p_draws_larger_on_a_large_screen(void **state)
 {
-    static const char dot[] = "████  ████  ████";
-    struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
-    assert_true(canvas_resize(&lab->canvas, 60, 200));
-    open_lesson(lab, "1");
-    to_guess(lab, 0);
+    struct lab *lab = page_open(LANGUAGE_EN, 200, 60);
+    page_open_lesson(lab, 1);
     type(lab, "100");
-    for (int i = 0; i < 6 && lab->model.screen != PLACE_EXPLAIN; i++) {
-        press(lab, KEY_CODE_ENTER);
-        pass_all(lab);
-    }
-    assert_int_equal(lab->model.screen, PLACE_EXPLAIN);
-    assert_int_equal(rows_with(lab, dot), 0);
+    press(lab, KEY_CODE_ENTER);
+    pass_all(lab);
+    assert_true(flow_at_result(&lab->model));
+    int normal = digit_cells(lab);
     type(lab, "P");
-    assert_int_equal(rows_with(lab, dot), 2);
+    assert_true(digit_cells(lab) > normal + 30);
     close_lab(lab);
 }
 
@@ -238,10 +178,8 @@ int main(void)
         cmocka_unit_test(a_report_gives_way_to_the_prompt),
         cmocka_unit_test(a_key_without_a_meaning_says_so),
         cmocka_unit_test(each_question_has_its_own_hint),
-        cmocka_unit_test(in_vary_enter_runs_what_was_changed),
         cmocka_unit_test(the_key_line_leads_out_of_slow_motion),
         cmocka_unit_test(home_and_end_work_in_every_list),
-        cmocka_unit_test(the_situation_is_one_key_away_in_a_lesson),
         cmocka_unit_test(the_next_event_may_not_come),
         cmocka_unit_test(what_was_typed_is_seen_after_tab),
     };

@@ -1,6 +1,5 @@
-/* Letters as keys: j and k where there are arrows, L alone for the language, and one letter for a
- * choice, which no command has. */
-#include "tests/unit/fixtures/flow_steps.h"
+/* Letters as keys: j and k work as arrows, only L changes the language, and no letter guesses. */
+#include "tests/unit/fixtures/page_fixture.h"
 
 static void j_and_k_are_down_and_up(void **state)
 {
@@ -29,75 +28,30 @@ static void no_small_letter_changes_the_language_or_guesses(void **state)
     assert_int_equal(lab->model.language, LANGUAGE_EN);
     press(lab, KEY_CODE_ENTER);
     type(lab, "hjkl");
-    assert_int_equal(lab->model.screen, PLACE_BRIEF);
-    assert_int_equal(lab->model.asking, FIELD_NONE);
+    assert_true(flow_open_question(&lab->model));
+    assert_string_equal(update_open_field(&lab->model)->text, "");
     assert_int_equal(lab->model.language, LANGUAGE_EN);
     type(lab, "L");
     assert_int_equal(lab->model.language, LANGUAGE_KO);
     close_lab(lab);
 }
 
-/* To the first question that is answered by a letter. */
-static struct lab *open_choice(void)
+static void a_choice_takes_its_digit_and_no_letter(void **state)
 {
+    (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    open_first(lab);
-    type(lab, "3");
-    type(lab, "5000");
-    press(lab, KEY_CODE_ENTER);
+    page_open_lesson(lab, 6);
     assert_int_equal(flow_question(&lab->model)->form, QUESTION_CHOICE);
-    return lab;
-}
-
-static const char *typed(const struct lab *lab)
-{
-    return flow_of(&lab->model)->guesses[flow_of(&lab->model)->question][0].field.text;
-}
-
-static void a_choice_is_the_last_letter(void **state)
-{
-    (void)state;
-    struct folder folder = folder_open();
-    struct lab *lab = open_choice();
-    type(lab, "b");
-    assert_string_equal(typed(lab), "b");
-    type(lab, "xA");
-    assert_string_equal(typed(lab), "a");
-    type_hangul(lab, "ㅠ", 'b');
-    assert_string_equal(typed(lab), "b");
-    type(lab, "f"); /* there is no such answer */
-    assert_string_equal(typed(lab), "b");
-    assert_shows(lab, "the letter before an answer");
+    const struct field *field = update_open_field(&lab->model);
+    type(lab, "abch");
+    assert_string_equal(field->text, "");
+    type(lab, "12");
+    assert_string_equal(field->text, "b"); /* It is stored as in the lesson file. */
+    type(lab, "9");
+    assert_string_equal(field->text, "b");
     press(lab, KEY_CODE_BACKSPACE);
-    assert_string_equal(typed(lab), "");
+    assert_string_equal(field->text, "");
     close_lab(lab);
-    folder_close(&folder);
-}
-
-static void what_the_footer_offers_is_no_answer(void **state)
-{
-    (void)state;
-    struct folder folder = folder_open();
-    struct lab *lab = open_choice();
-    const struct question *question = flow_question(&lab->model);
-    struct actions actions;
-    actions_take(&actions, &lab->model);
-    for (unsigned i = 0; i < actions.count; i++) {
-        const struct key key = action_key(&actions.rows[i]);
-        uint32_t letter = key.letter | 0x20;
-        if (key.code == KEY_CODE_TEXT && letter >= 'a' && letter < 'a' + LESSON_CHOICES &&
-            question->choices[letter - 'a'])
-            fail_msg("%c is a command and an answer", (int)letter);
-    }
-    assert_shows(lab, "Space the situation");
-    type(lab, " ");
-    assert_int_equal(lab->model.overlay, OVERLAY_SITUATION);
-    press(lab, KEY_CODE_ESCAPE);
-    type(lab, "h");
-    assert_shows(lab, "Which file would Redis read");
-    assert_string_equal(typed(lab), "");
-    close_lab(lab);
-    folder_close(&folder);
 }
 
 int main(void)
@@ -105,8 +59,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(j_and_k_are_down_and_up),
         cmocka_unit_test(no_small_letter_changes_the_language_or_guesses),
-        cmocka_unit_test(a_choice_is_the_last_letter),
-        cmocka_unit_test(what_the_footer_offers_is_no_answer),
+        cmocka_unit_test(a_choice_takes_its_digit_and_no_letter),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -22,9 +22,9 @@ static void assert_last_row_whole(struct lab *lab)
     view_render(&lab->model, &lab->canvas);
     canvas_row(&lab->canvas, lab->canvas.rows - 1, row, sizeof row);
     assert_true(canvas_width(row) < lab->canvas.columns);
-    if (lab->model.asking == FIELD_NONE)
+    if (!model_asks_line(&lab->model))
         assert_non_null(strstr(row, lab->model.language == LANGUAGE_KO ? "도움말" : "help"));
-    assert_non_null(strstr(row, "Enter"));
+    assert_shows(lab, "Enter");
 }
 
 /* Every screen of the lesson and every field, in both languages. */
@@ -35,14 +35,17 @@ static void the_key_line_is_never_cut(void **state)
         struct lab *lab = open_lab((enum language)language);
         assert_last_row_whole(lab);
         press(lab, KEY_CODE_ENTER);
-        type(lab, " ");
-        for (int i = 0; i < 10 && lab->model.screen != PLACE_HOME; i++) {
+        for (int i = 0; i < 20 && flow_of(&lab->model)->step != STEP_WORK; i++) {
             assert_last_row_whole(lab);
-            if (lab->model.asking == FIELD_GUESS)
-                type(lab, "40000");
-            press(lab, KEY_CODE_ENTER);
+            if (flow_open_question(&lab->model))
+                press(lab, KEY_CODE_ENTER);
+            else
+                type(lab, "]");
             pass_all(lab);
         }
+        assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
+        assert_last_row_whole(lab);
+        type(lab, "q");
         type(lab, "s");
         assert_last_row_whole(lab);
         type(lab, "1:");
@@ -204,7 +207,7 @@ static void scrolling_ends_where_the_text_does(void **state)
     press(lab, KEY_CODE_ENTER);
     for (int i = 0; i < 50; i++)
         press(lab, KEY_CODE_PAGE_DOWN);
-    assert_shows(lab, "An order app writes");
+    assert_shows(lab, "An app writes");
     type(lab, "q/");
     type(lab, "er");
     press(lab, KEY_CODE_ENTER);
