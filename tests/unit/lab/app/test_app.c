@@ -138,15 +138,19 @@ static void no_two_rows_take_the_same_key_at_one_place(void **state)
     struct actions actions;
     struct lab *lab = open_lab(LANGUAGE_EN);
     flow_open(&lab->model, 3); /* it has a replica */
-    assert_true(model_command(&lab->model, "variant a") && model_command(&lab->model, "variant b"));
+    struct error error;
+    assert_true(flow_redo(&lab->model, "variant a", &error) &&
+                flow_redo(&lab->model, "variant b", &error));
+    model_look(&lab->model);
     for (const struct screen *const *screen = screens; *screen; screen++) {
         lab->model.screen = *screen;
         actions_take(&actions, &lab->model);
         assert_in_range(actions.count, (*screen)->shows & SHOWS_ALONE ? 2 : 4, ACTIONS_MOST - 1);
         for (unsigned i = 0; i < actions.count; i++) {
             const struct key key = action_key(&actions.rows[i]);
-            for (unsigned j = 0; j < i; j++)
-                if (!actions.rows[j].act && action_takes(&actions.rows[j], &key))
+            for (unsigned j = 0; j < i; j++) /* A screen may give a global key its own row. */
+                if (actions.rows[i].group != KEYS_GENERAL && !actions.rows[j].act &&
+                    action_takes(&actions.rows[j], &key))
                     fail_msg("%s, %s: %s and %s", (*screen)->name, actions.rows[i].label,
                              actions.rows[j].words[LANGUAGE_EN],
                              actions.rows[i].words[LANGUAGE_EN]);
