@@ -21,6 +21,11 @@ void card_add_line(struct card *card, struct card_line line)
         card->lines[card->line_count++] = line;
 }
 
+void card_add_text(struct card *card, const char *text)
+{
+    card_add_line(card, (struct card_line){.text = text});
+}
+
 static int line_indent(const struct card_line *line)
 {
     return line->badge ? ui_width(line->badge) + 4 : 0;
@@ -108,13 +113,18 @@ static void draw_lines(struct canvas *canvas, struct rect area, const struct car
     }
 }
 
-/* A card without a border has its tag after the text, if the last row has room for it. */
-static void draw_tag(struct canvas *canvas, struct rect area, const struct card *card)
+/* A card without a border has its tag after the text, if the last row has room for it. Returns
+ * false if it has none. */
+static bool draw_tag(struct canvas *canvas, struct rect area, const struct card *card)
 {
     int row = area.row + text_rows(card, area.columns) - 1, end = area.column + area.columns;
     int start = end - ui_width(card->frame.tag) - 2;
-    if (!canvas->large && card->line_count && start >= 0 && canvas_is_blank(canvas, row, start))
+    if (canvas->large || !card->frame.tag)
+        return true;
+    bool fits = card->line_count && start >= 0 && canvas_is_blank(canvas, row, start);
+    if (fits)
         ui_right(canvas, row, end, STYLE_MUTED, card->frame.tag);
+    return fits;
 }
 
 /* On a phone the buttons share the whole width. Elsewhere, a second one must have room. */
@@ -124,7 +134,7 @@ static void draw_buttons(struct canvas *canvas, struct rect area, const struct c
     struct ui_button primary = card->buttons[0], secondary = card->buttons[1];
     int gap = canvas->phone ? 1 : 2;
     bool both = secondary.label && buttons_width(canvas, card) + 2 * canvas->phone <= area.columns;
-    primary.primary = true;
+    primary.primary = !card->frame.passive;
     primary.padded = secondary.padded = padded;
     if (canvas->phone) {
         secondary.columns = ui_button_width(canvas, &secondary) + 2;
@@ -157,8 +167,11 @@ void card_draw(struct stage *stage, struct canvas *canvas, struct card *card)
     card->frame.min_card_rows = lay_out(canvas, card, true).rows;
     struct rect area = frame_draw(stage, canvas, &card->frame);
     struct card_layout layout = lay_out(canvas, card, area.rows < card->frame.card_rows);
+    /* Buttons that are below everything else stay at the bottom, wherever the text ends. */
+    if (!layout.button_column && (canvas->large || canvas->phone))
+        layout.button_row += ui_max(0, area.rows - layout.rows);
     draw_lines(canvas, area, card);
-    draw_tag(canvas, area, card);
+    const char *above_bar = draw_tag(canvas, area, card) ? card->bar_placeholder : card->frame.tag;
     if (card->draw_control)
         card->draw_control(stage, canvas,
                            (struct rect){area.row + layout.control_row, area.column,
@@ -170,7 +183,7 @@ void card_draw(struct stage *stage, struct canvas *canvas, struct card *card)
         int columns = area.columns - layout.bar_column;
         ui_guess_bar(canvas, row, column, columns, &card->bar);
         if (!card->bar.guess_count)
-            ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(columns, card->bar_placeholder));
+            ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(columns, above_bar));
     }
     draw_buttons(canvas,
                  (struct rect){area.row + layout.button_row, area.column + layout.button_column, 1,

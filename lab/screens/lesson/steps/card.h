@@ -36,7 +36,9 @@ struct card {
     struct ui_button buttons[2]; /* A button without a label is left out. */
 };
 
+/* Both leave out a line whose text is NULL or empty. */
 void card_add_line(struct card *card, struct card_line line);
+void card_add_text(struct card *card, const char *text);
 /* Draws the whole screen. Lines that do not fit into the card continue the scrolling caption. */
 void card_draw(struct stage *stage, struct canvas *canvas, struct card *card);
 

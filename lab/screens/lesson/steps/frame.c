@@ -115,10 +115,12 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct stage *st
         bool all_or_nothing;
     } cuts[] = {{STATUS, 5, false},
                 {CAPTION, optional ? 0 : rows[CAPTION], true},
-                {CARD_MARGIN, 0, false},
                 {CARD_GAP, 0, false},
-                {CAPTION_GAP, 0, false},
+                {CARD_MARGIN, 1, false},
                 {PICTURE_GAP, 0, false},
+                {PICTURE, 7, false},
+                {CAPTION_GAP, 0, false},
+                {CARD_MARGIN, 0, false},
                 {PICTURE, picture + 1, false},
                 {TIMELINE_GAP, 0, false},
                 {CARD, frame->min_card_rows, true},
@@ -135,6 +137,7 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct stage *st
         if (excess > 0 && *part > cuts[i].min)
             *part = cuts[i].all_or_nothing ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
     }
+    rows[CAPTION_GAP] = rows[CAPTION] ? rows[CAPTION_GAP] : 0;
     /* A part that went as a whole may have freed more than was needed. */
     static const enum part_index refills[] = {CAPTION, TIMELINE_GAP, PICTURE, CAPTION_GAP};
     for (size_t i = 0; i < sizeof refills / sizeof *refills; i++) {
@@ -142,10 +145,28 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct stage *st
         if (rows[owner] > 0 || part == TIMELINE_GAP)
             rows[part] = ui_min(wanted[part], rows[part] + available - total_rows(rows));
     }
+    if (canvas->phone && total_rows(rows) < available)
+        rows[CARD]++;
     rows[CARD_GAP] += available - total_rows(rows);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
+
+/* Breaks a two-row caption between sentences, if both halves then fit into one row each. */
+static const char *balanced(struct stage *stage, const char *caption, int columns)
+{
+    const char *best = caption;
+    if (strchr(caption, '\n') || ui_paragraph_rows(columns, caption) != 2)
+        return caption;
+    for (size_t end = 0, length;
+         (length = lesson_sentence_length(caption + end)) > 0 && caption[end + length];
+         end += length + 1) {
+        const char *split = stage_print(stage, "%.*s\n%s", (int)(end + length), caption,
+                                        caption + end + length + 1);
+        best = ui_paragraph_rows(columns, split) == 2 ? split : best;
+    }
+    return best;
+}
 
 /* A caption that scrolls gives its last row to the notice that there is more. */
 static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect area,
@@ -203,7 +224,7 @@ struct rect frame_draw(struct stage *stage, struct canvas *canvas, const struct 
     fit_rows(rows, body.rows, stage, canvas, frame);
     for (int i = 0, row = body.row; i < PART_COUNT; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
-    draw_caption(stage, canvas, areas[CAPTION], frame->caption);
+    draw_caption(stage, canvas, areas[CAPTION], balanced(stage, frame->caption, body.columns));
     draw_picture(stage, canvas, areas[PICTURE], frame->marks);
     timeline_draw(stage, canvas, areas[TIMELINE]);
     draw_status_bar(stage, canvas, areas[STATUS]);
@@ -212,7 +233,8 @@ struct rect frame_draw(struct stage *stage, struct canvas *canvas, const struct 
     struct rect card = areas[CARD_BORDER];
     card.rows += rows[CARD_MARGIN] + rows[CARD];
     card = ui_frame(canvas, card, CARD_PADDING,
-                    &(struct ui_frame){frame->title, frame->tag, NULL, STYLE_YOU});
+                    &(struct ui_frame){frame->title, frame->tag, NULL,
+                                       frame->passive ? STYLE_LINE : STYLE_YOU});
     return (struct rect){card.row + (rows[CARD_MARGIN] + 1) / 2, card.column, rows[CARD],
                          card.columns};
 }

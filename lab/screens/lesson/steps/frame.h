@@ -9,9 +9,10 @@
 struct map_marks;
 
 struct frame {
-    const char *caption;           /* Styled text. It scrolls by model->scroll if it must. */
-    bool optional_caption;         /* A phone shows it only if rows are left over. */
-    const char *title, *tag;       /* Of the card's border, which only a large screen has. */
+    const char *caption;     /* Styled text. It scrolls by model->scroll if it must. */
+    bool optional_caption;   /* A phone shows it only if rows are left over. */
+    const char *title, *tag; /* Of the card's border, which only a large screen has. */
+    bool passive;            /* No input is expected, so the border and the buttons are grey. */
     int card_rows, min_card_rows;  /* Of the card's content. */
     const struct map_marks *marks; /* Checkboxes in the default picture. May be NULL. */
 };

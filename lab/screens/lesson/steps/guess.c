@@ -245,6 +245,39 @@ static const char *choice_keys_label(const struct model *model, uint32_t scroll_
                            : NULL;
 }
 
+static unsigned row_count(const struct model *model)
+{
+    const char *names[LESSON_MARKS];
+    return asks_map(model) ? flow_marks(model, flow_of(model)->question, names)
+                           : choice_count(model);
+}
+
+/* A key's label is constant, so there is one row for each length of the list. */
+#define HAS_ROWS(name, condition)                                                                  \
+    static bool name(const struct model *model)                                                    \
+    {                                                                                              \
+        return row_count(model) condition;                                                         \
+    }
+HAS_ROWS(has_2_rows, <= 2)
+HAS_ROWS(has_3_rows, == 3)
+HAS_ROWS(has_4_rows, == 4)
+HAS_ROWS(has_5_rows, == 5)
+HAS_ROWS(has_6_rows, == 6)
+HAS_ROWS(has_more_rows, > 6)
+#define DIGITS(label, condition)                                                                   \
+    {                                                                                              \
+        label, ON_LINE, {"choose, or choose nothing to skip", "선택 (비워 두면 예측 없이 진행)"},  \
+            .act = press_digit, .here = condition, .says = choice_keys_label                       \
+    }
+
+static const struct action digit_keys[] = {DIGITS("1-2", has_2_rows),
+                                           DIGITS("1-3", has_3_rows),
+                                           DIGITS("1-4", has_4_rows),
+                                           DIGITS("1-5", has_5_rows),
+                                           DIGITS("1-6", has_6_rows),
+                                           DIGITS("1-9", has_more_rows),
+                                           {0}};
+
 static const struct action guess_keys[] = {
     {"Enter", IN_HELP, {"submit the guess and run", "예측을 제출하고 실행"}, .call = submit},
     {"0-9",
@@ -252,12 +285,7 @@ static const struct action guess_keys[] = {
      {"type a number, or leave it empty to skip", "숫자 입력 (비워 두면 예측 없이 진행)"},
      .act = press_digit,
      .here = asks_number},
-    {"1-9",
-     ON_LINE,
-     {"choose, or choose nothing to skip", "선택 (비워 두면 예측 없이 진행)"},
-     .act = press_digit,
-     .here = has_list,
-     .says = choice_keys_label},
+    {.also = digit_keys, .here = has_list},
     {"Space",
      IN_HELP,
      {"mark the selected component", "선택한 구성 요소 표시"},

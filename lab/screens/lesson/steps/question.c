@@ -276,14 +276,12 @@ void question_card(struct stage *stage, const struct canvas *canvas, struct card
         .bar_placeholder = tr(language, "Your guess will be marked on this scale.",
                               "예측은 이 눈금 위에 표시됩니다."),
         .buttons = {{"Enter", button_label(model)}}};
-    card_add_line(card, (struct card_line){.text = question_text(stage, flow->question,
-                                                                 frame_card_columns(canvas))});
+    card_add_text(card, question_text(stage, flow->question, frame_card_columns(canvas)));
     if (flow->hints_shown)
-        card_add_line(
-            card, (struct card_line){
-                      .text = stage_print(
-                          stage, UI_YOU("%s") " %s", tr(language, "Hint:", "힌트:"),
-                          frame_prose(stage, flow_question_hint(model, flow->hints_shown - 1)))});
+        card_add_text(
+            card,
+            stage_print(stage, UI_YOU("%s") " %s", tr(language, "Hint:", "힌트:"),
+                        frame_prose(stage, flow_question_hint(model, flow->hints_shown - 1))));
     if (hint_count(model))
         card->buttons[1] = (struct ui_button){.key = "h",
                                               .label = flow->hints_shown == hint_count(model)

@@ -97,7 +97,7 @@ static const char *speed_label(struct stage *stage)
     text_add_decimal(
         &TEXT(speed),
         (int64_t)(thousandths < 2000 ? thousandths : (thousandths + 500) / 1000 * 1000), 3);
-    return UI_FIT(10, stage_print(stage, tr(model->language, "%s× speed", "%s배속"), speed),
+    return UI_FIT(9, stage_print(stage, tr(model->language, "%s× speed", "%s배속"), speed),
                   stage_print(stage, "%s×", speed));
 }
 

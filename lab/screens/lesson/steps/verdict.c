@@ -40,10 +40,13 @@ static const char *answer_sentence(struct stage *stage, uint32_t index)
     if (flow_question_at(model, index)->form == QUESTION_NUMBER)
         return stage_print(stage, tr(model->language, "The answer is %s.", "실제는 %s입니다."),
                            answer);
-    return stage_print(stage, tr(model->language, "Answer: %s", "정답: %s"), answer);
+    return stage_print(stage, tr(model->language, "The answer is \"%s\".", "정답은 \"%s\"입니다."),
+                       answer);
 }
 
-static const char *own_sentence(struct stage *stage, uint32_t index, enum verdict verdict)
+/* It does not repeat what a list shows, or in a narrow card what the large number does. */
+static const char *own_sentence(struct stage *stage, uint32_t index, enum verdict verdict,
+                                const struct card *card)
 {
     const struct model *model = stage->model;
     enum language language = model->language;
@@ -51,8 +54,17 @@ static const char *own_sentence(struct stage *stage, uint32_t index, enum verdic
     int64_t answer = flow_of(model)->counted[index].number;
     const char *guess = question_value(stage, index, number);
     const char *tolerance = question_tolerance(stage, index);
+    bool in_list = card->control == CONTROL_LIST && card->user == flow_question_at(model, index);
     if (flow_question_at(model, index)->form != QUESTION_NUMBER)
-        return answer_sentence(stage, index);
+        return in_list || verdict == VERDICT_RIGHT
+                   ? answer_sentence(stage, index)
+                   : stage_print(stage,
+                                 tr(language, "You chose \"%s\", but it is \"%s\".",
+                                    "예측은 \"%s\", 정답은 \"%s\"입니다."),
+                                 guess, question_value(stage, index, answer));
+    if (verdict != VERDICT_RIGHT && model->columns < CANVAS_PHONE_COLUMNS &&
+        flow_at_result(model) && index == flow_first_question(model))
+        return stage_print(stage, tr(language, "You guessed %s.", "예측은 %s입니다."), guess);
     if (verdict != VERDICT_RIGHT)
         return stage_print(
             stage,
@@ -76,12 +88,10 @@ static void judge_one_person(struct stage *stage, uint32_t index, const char *pr
     const struct guess *guess = &flow_of(model)->guesses[index][0];
     enum verdict verdict = flow_judge(model, index, guess->number);
     const char *miss = miss_sentence(stage, index, guess->number);
-    const char *sentence = own_sentence(stage, index, verdict);
+    const char *sentence = own_sentence(stage, index, verdict, card);
     card_add_line(card, verdict_line(stage, verdict,
                                      stage_print(stage, "%s" UI_STRONG("%s"), prefix, sentence)));
-    card_add_line(card, (struct card_line){.text = miss        ? miss
-                                                   : prefix[0] ? NULL
-                                                               : finding(stage)});
+    card_add_text(card, miss ? miss : prefix[0] ? NULL : finding(stage));
 }
 
 /* Returns "A", or "A, B and C", for the people in a bit set. */
@@ -137,9 +147,8 @@ static void judge_group(struct stage *stage, uint32_t index, const char *prefix,
                                          stage_print(stage, "%s%s", prefix,
                                                      right_sentence(stage, index, right))));
     if (prefix[0] || !right)
-        card_add_line(card,
-                      (struct card_line){.text = stage_print(stage, "%s" UI_STRONG("%s"), prefix,
-                                                             answer_sentence(stage, index))});
+        card_add_text(
+            card, stage_print(stage, "%s" UI_STRONG("%s"), prefix, answer_sentence(stage, index)));
     while (left) {
         int64_t number = guesses[__builtin_ctz(left)].number;
         enum verdict verdict = flow_judge(model, index, number);
@@ -166,20 +175,19 @@ void verdict_lines(struct stage *stage, int columns, struct card *card)
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         if (!flow_asks(model, i))
             continue;
-        const char *prefix = asked > 1 ? stage_print(stage, UI_MUTED("%s %u:") " ",
-                                                     tr(model->language, "Question", "질문"), i + 1)
+        const char *prefix = asked > 1 ? stage_print(stage, UI_MUTED("%s%u") "  ",
+                                                     tr(model->language, "Q", "질문 "), i + 1)
                                        : "";
         if (!flow->counted_known[i]) {
-            card_add_line(card, (struct card_line){.text = question_text(stage, i, columns)});
+            card_add_text(card, question_text(stage, i, columns));
         } else if (flow->people > 1) {
             judge_group(stage, i, prefix, card);
         } else if (flow->guesses[i][0].locked) {
             judge_one_person(stage, i, prefix, card);
         } else {
-            card_add_line(
-                card, (struct card_line){.text = stage_print(stage, "%s" UI_STRONG("%s"), prefix,
-                                                             answer_sentence(stage, i))});
-            card_add_line(card, (struct card_line){.text = asked > 1 ? NULL : finding(stage)});
+            card_add_text(
+                card, stage_print(stage, "%s" UI_STRONG("%s"), prefix, answer_sentence(stage, i)));
+            card_add_text(card, asked > 1 ? NULL : finding(stage));
         }
     }
 }

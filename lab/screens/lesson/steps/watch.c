@@ -182,7 +182,7 @@ static void take_result(struct stage *stage, const struct canvas *canvas, struct
         return;
     card->frame.caption = review_caption(stage);
     card->frame.optional_caption = false;
-    card_add_line(card, (struct card_line){.text = next_review(stage)});
+    card_add_text(card, next_review(stage));
     card->buttons[0].label = tr(language, "Done", "완료");
     card->buttons[1] =
         (struct ui_button){.key = "o", .label = tr(language, "Open the lesson", "강의 열기")};
@@ -194,6 +194,7 @@ static void take_running(struct stage *stage, const struct canvas *canvas, uint3
     const struct model *model = stage->model;
     enum language language = model->language;
     bool moving = drive_moving(&model->drive);
+    card->frame.passive = true;
     card->frame.title =
         moving ? tr(language, "Running", "실행 중") : tr(language, "Paused", "일시 정지");
     card->buttons[0] = (struct ui_button){
@@ -201,9 +202,15 @@ static void take_running(struct stage *stage, const struct canvas *canvas, uint3
     card->buttons[1] = (struct ui_button){.key = "Space",
                                           .label = moving ? tr(language, "Pause", "일시 정지")
                                                           : tr(language, "Resume", "계속")};
-    if (flow_question_count(model))
-        card_add_line(card, (struct card_line){
-                                .text = question_text(stage, index, frame_card_columns(canvas))});
+    if (!flow_question_count(model))
+        return;
+    const struct guess *guess = &flow_of(model)->guesses[index][0];
+    card_add_text(card, question_text(stage, index, frame_card_columns(canvas)));
+    if (card->control == CONTROL_NUMBER && !card->bar.max && flow_of(model)->people == 1 &&
+        guess->locked)
+        card_add_text(card, stage_print(stage, UI_YOU("%s") " %s",
+                                        tr(language, "Your guess:", "내 예측:"),
+                                        question_value(stage, index, guess->number)));
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
@@ -215,22 +222,15 @@ static void draw(const struct model *model, struct canvas *canvas)
     uint32_t index = counted_question(model);
     flow_stage(&stage, model);
     card.frame.caption = timeline_caption(&stage);
+    bool asks = flow_question_count(model) > 0;
+    if (asks && take_counter(&stage, index, &counter, &card))
+        add_counter(model, canvas, &counter, &card);
+    else if (asks)
+        question_list(&stage, canvas, index, &card);
     if (flow->ended)
         take_result(&stage, canvas, &card);
     else
         take_running(&stage, canvas, index, &card);
-    if (flow_question_count(model) && take_counter(&stage, index, &counter, &card)) {
-        const struct guess *guess = &flow->guesses[index][0];
-        add_counter(model, canvas, &counter, &card);
-        if (!flow->ended && !card.bar.max && flow->people == 1 && guess->locked)
-            card_add_line(&card,
-                          (struct card_line){
-                              .text = stage_print(&stage, UI_YOU("%s") " %s",
-                                                  tr(model->language, "Your guess:", "내 예측:"),
-                                                  question_value(&stage, index, guess->number))});
-    } else if (flow_question_count(model)) {
-        question_list(&stage, canvas, index, &card);
-    }
     card_draw(&stage, canvas, &card);
 }
 
