@@ -2,7 +2,8 @@
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/redis.h"
 
-enum { DEFAULT_FILL_S = 60, AOF_FILL_S = 3, MIN_AOF_BOXES_COLUMNS = 50, WIDE_COLUMNS = 108 };
+enum { DEFAULT_FILL_S = 60, AOF_FILL_S = 3 };
+enum { MIN_AOF_BOXES_COLUMNS = 50, WIDE_COLUMNS = 108, MIN_DOTS_ROWS = 8 };
 
 struct scene {
     struct stage *stage;
@@ -245,9 +246,9 @@ static struct ui_node layer_node(const struct scene *scene, const struct layer *
         node.box.legend = LOCALIZED(stage, UI_WARN("fsync %s s"), UI_WARN("fsync %s초"),
                                     stage_seconds(stage, fsync_ns));
     if (index == DISK &&
-        canvas->rows > 5) /* It has no dots, because they would need another scale. */
+        canvas->rows >= MIN_DOTS_ROWS) /* It has no dots, because they would need another scale. */
         node.extra_rows = UI_MAX_DOT_ROWS + 1;
-    if (index != DISK && canvas->rows > 5) {
+    if (index != DISK && canvas->rows >= MIN_DOTS_ROWS) {
         int64_t max = layers[layers[BUFFER].writes < layers[PAGE_CACHE].writes].writes;
         node.box.dots = (struct ui_dots){.groups = {{layer->writes, layer->style}},
                                          .capacity = dot_capacity(scene, AOF_FILL_S, max)};

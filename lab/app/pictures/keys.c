@@ -52,7 +52,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     struct ui_node nodes[] = {
         {.box = {.title = "MSET"}, .columns = 32},
         {.wire = {.state = rejected ? WIRE_FAILING : WIRE_STILL},
-         .box = {.title = LOCALIZED(stage, "reply of %s", "%s의 응답", mset.node),
+         .box = {.title = LOCALIZED(stage, "%s replies", "%s의 응답", mset.node),
                  .border = rejected ? STYLE_BAD : STYLE_TEXT,
                  .lines = {reply_of(stage, &mset)}},
          .columns = 20}};

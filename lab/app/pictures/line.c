@@ -39,6 +39,8 @@ static bool replication_take(const struct stage *stage, unsigned side, struct re
     pair->in_flight = look_number(look, pair->replica, "writes_behind");
     pair->lost = look->status.values[STATUS_LOST];
     pair->replica_keys = look_number(look, pair->replica, "keys");
+    if (pair->replica_flushed) /* The boxes then show keys, which include unacknowledged writes. */
+        pair->in_flight = look_number(look, pair->master, "keys") - pair->replica_keys;
     pair->syncing = !stage->open && !pair->master_flushed && pair->replica_keys == 0;
     return true;
 }
@@ -150,9 +152,9 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         {.box = master_box(stage, side, &pair), .columns = wide ? 26 : 23, .drop_order = 1},
         {.wire = wire,
          .box = link_box(stage, side, &pair),
-         .columns = wide ? 35 : 23,
+         .columns = wide ? 35 : 21,
          .extra_rows = flushing},
-        {.wire = wire, .box = replica_box(stage, side, &pair), .columns = wide ? 26 : 20}};
+        {.wire = wire, .box = replica_box(stage, side, &pair), .columns = wide ? 26 : 19}};
     redis_draw_row(canvas, nodes, 3);
     if (flushing)
         draw_flush(&pair, canvas, nodes[1].free);
@@ -167,12 +169,11 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
         return false;
     if (question->form != QUESTION_NUMBER && !pair.broken) {
         bool emptied = pair.replica_flushed;
-        *tally =
-            (struct tally){.known = true,
-                           .number = emptied ? pair.lost : pair.replica_keys,
-                           .words = emptied ? tr(language, "deleted on both", "건 양쪽에서 삭제")
-                                            : tr(language, "on the replica", "건 복제됨"),
-                           .style = emptied ? STYLE_BAD : STYLE_FLOW};
+        *tally = (struct tally){.known = true,
+                                .number = emptied ? pair.lost : pair.replica_keys,
+                                .words = emptied ? tr(language, "orders deleted", "건 삭제됨")
+                                                 : tr(language, "orders replicated", "건 복제됨"),
+                                .style = emptied ? STYLE_BAD : STYLE_FLOW};
         return true;
     }
     if (pair.broken || pair.lost > 0 || stage->ended || !strstr(question->answer, "acked_lost"))
@@ -186,4 +187,5 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     return true;
 }
 
-const struct picture picture_line = {.name = "line", .draw = draw, .count = count};
+const struct picture picture_line = {
+    .name = "line", .draw = draw, .count = count, .machines = true};

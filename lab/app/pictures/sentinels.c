@@ -43,6 +43,8 @@ static struct ui_node sentinels_node(struct stage *stage, unsigned side, const s
                                 group->sentinels - group->running);
     if (group->new_master) {
         box->lines[0] = tr(language, UI_GOOD("✓ failover done"), UI_GOOD("✓ 페일오버 완료"));
+        box->lines[1] = LOCALIZED(stage, "replaced %s", "%s 교체",
+                                  stage_machine(stage, side, group->first_master));
         return node;
     }
     if (!stage_is_dead(stage, side, group->first_master) && !group->suspecting) {
@@ -70,7 +72,9 @@ static struct ui_box replicas_box(struct stage *stage, unsigned side, const stru
 {
     const struct look *look = stage->looks[side];
     enum language language = stage->model->language;
-    struct ui_box box = {.title = tr(language, "replicas", "레플리카")};
+    struct ui_box box = {.title = master == redis_first_master(look)
+                                      ? tr(language, "replicas", "레플리카")
+                                      : tr(language, "other nodes", "나머지 노드")};
     int count = 0;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
         if (!part_keeps(part) || part == master || count == UI_BOX_LINES)
@@ -198,7 +202,7 @@ static void draw_masters(struct stage *stage, unsigned side, struct canvas *canv
                   .leftward = demoted,
                   .beat = stage->beat},
          .box = replicas_box(stage, side, group.first_master),
-         .columns = 15,
+         .columns = 16,
          .drop_order = 1}};
     if (group.new_master)
         nodes[2].box = (struct ui_box){.title = tr(language, "new master", "새 마스터"),

@@ -72,8 +72,8 @@ static void draw_client(struct stage *stage, unsigned side, struct canvas *canva
                            : redis_number(stage, STYLE_STRONG, status->values[STATUS_THROUGHPUT]);
     if (client.box.title)
         ui_center(canvas, row, 0, left + right + 1, STYLE_MUTED,
-                  LOCALIZED(stage, UI_STRONG("%s") "  %s/s succeed",
-                            UI_STRONG("%s") "  초당 %s건 성공", client.box.title, rate));
+                  LOCALIZED(stage, UI_STRONG("%s") "  %s succeeded in the last second",
+                            UI_STRONG("%s") "  최근 1초 동안 %s건 성공", client.box.title, rate));
     ui_repeat(canvas, row + 1, left, right - left, STYLE_LINE, "─");
 }
 

@@ -198,10 +198,10 @@ static void an_old_master_keeps_accepting_writes(void **state)
     (void)state;
     open_guess(5, 1);
     run_to(58000);
-    expect(1, "787 only here");
+    expect(1, "849 only here");
     expect(1, "rejects writes");
     run_to(64000);
-    expect(1, "1,213 lost");
+    expect(1, "1,275 lost");
 }
 
 static void the_reply_to_mset_is_the_one_that_the_node_gives(void **state)
