@@ -1,224 +1,142 @@
-/* Lessons 7 and 8 played by keys: what the screen counts before the decisive moment, at it and at
- * the end. */
-#include "lab/app/pictures/picture.h"
-#include "tests/unit/fixtures/lab_fixture.h"
+/* The pictures of lessons 7 and 8: before the guess, at the decisive moment and at the result. */
+#include "tests/unit/fixtures/network_pictures.h"
 
-static struct lab *open_lesson(const char *id)
+static void a_response_takes_two_round_trips(struct lab *lab)
 {
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    lab->model.screen = PLACE_HOME;
-    for (uint32_t i = 0; i < lab->model.home.lesson_count; i++) {
-        if (strcmp(lab->model.home.lessons[i]->id, id) != 0)
-            continue;
-        flow_open(&lab->model, i);
-        assert_int_equal(lab->model.screen, PLACE_BRIEF);
-        return lab;
+    assert_draws(lab, "response after ? ms");
+    assert_omits(lab, "SYN");
+    watch_until(lab, 1080);
+    assert_int_equal(large_number(lab), 80);
+    assert_draws(lab, "SYN+ACK");
+    assert_omits(lab, "GET");
+    skip_to_result(lab);
+    assert_int_equal(large_number(lab), 200);
+    assert_draws(lab, "connected at 100 ms");
+    assert_draws(lab, "response at 200 ms");
+    assert_int_equal(times_drawn(lab, "FIN"), 2);
+}
+
+static void the_side_that_closed_first_keeps_its_socket(struct lab *lab)
+{
+    assert_int_equal(times_drawn(lab, "?"), 4);
+    watch_until(lab, 1170);
+    assert_omits(lab, "TIME_WAIT");
+    watch_until(lab, 1400);
+    assert_int_equal(times_drawn(lab, "60 s left"), 2);
+    skip_to_result(lab);
+    assert_int_equal(times_drawn(lab, "TIME_WAIT"), 2);
+    assert_int_equal(times_drawn(lab, "50 s left"), 2);
+    assert_int_equal(times_drawn(lab, "no socket"), 2);
+}
+
+static void the_ports_run_out(struct lab *lab)
+{
+    assert_draws(lab, "? in TIME_WAIT");
+    watch_until(lab, 11000);
+    assert_int_equal(large_number(lab), measured(lab, "visitor.connects"));
+    assert_draws_metric(lab, "app-1.tcp_time_wait", "in TIME_WAIT");
+    assert_omits(lab, "EXHAUSTED");
+    skip_to_result(lab);
+    assert_int_equal(large_number(lab), 28232);
+    assert_draws(lab, "EXHAUSTED");
+    assert_draws_metric(lab, "visitor.failed", "failed");
+}
+
+static void a_host_without_power_sends_nothing(struct lab *lab)
+{
+    assert_int_equal(times_drawn(lab, "? connections open"), 2);
+    watch_until(lab, 15000);
+    assert_int_equal(times_drawn(lab, "100 connections open"), 2);
+    skip_to_result(lab);
+    assert_int_equal(large_number(lab), 100);
+    assert_int_equal(times_drawn(lab, "100 connections open"), 1);
+    assert_draws(lab, " 0 connections open");
+    assert_draws(lab, "FIN");
+    assert_draws(lab, "no packet");
+}
+
+static void tcp_handshakes(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lesson_at_guess(7);
+    a_response_takes_two_round_trips(lab);
+    next_question(lab);
+    the_side_that_closed_first_keeps_its_socket(lab);
+    next_question(lab);
+    the_ports_run_out(lab);
+    next_question(lab);
+    a_host_without_power_sends_nothing(lab);
+    close_lab(lab);
+}
+
+static void the_header_makes_no_difference(struct lab *lab)
+{
+    assert_int_equal(times_drawn(lab, "? connections"), 2);
+    skip_to_result(lab);
+    assert_int_equal(large_number(lab), 1);
+    assert_int_equal(times_drawn(lab, "1 connection "), 2);
+    assert_int_equal(times_drawn(lab, "100 responses"), 2);
+}
+
+static void a_new_connection_doubles_the_latency(struct lab *lab)
+{
+    assert_draws(lab, "? ms per request");
+    watch_until(lab, 1650);
+    assert_int_equal(large_number(lab), 200);
+    assert_int_equal(times_drawn(lab, " 200 ms"), 3 + 1); /* The reused one connected once too. */
+    assert_int_equal(times_drawn(lab, " 100 ms"), 4);
+    skip_to_result(lab);
+    assert_int_equal(times_drawn(lab, "GET 100"), 2);
+}
+
+static void a_request_crosses_the_fin(struct lab *lab)
+{
+    watch_until(lab, 2200);
+    assert_draws(lab, "1.00 of 1.95 s");
+    assert_draws(lab, "1.05 of 2.00 s");
+    watch_until(lab, 3160);
+    assert_int_equal(times_drawn(lab, "●"), 2);
+    assert_omits(lab, "already closed");
+    assert_int_equal(large_number(lab), 0);
+    skip_to_result(lab);
+    assert_draws(lab, "already closed");
+    assert_int_equal(large_number(lab), 1);
+}
+
+static void all_three_protocols_are_drawn(struct lab *lab)
+{
+    static const char *const means[] = {"h1:visitor.latency_mean", "h2:visitor.latency_mean",
+                                        "h3:visitor.latency_mean"};
+    assert_int_equal(times_drawn(lab, "? ms on average"), 3);
+    skip_to_result(lab);
+    assert_int_equal(times_drawn(lab, "HTTP/"), 3);
+    for (size_t i = 0; i < 3; i++) {
+        char expected[40];
+        snprintf(expected, sizeof expected, "%d ms on average",
+                 (int)(measured(lab, means[i]) / (int64_t)MS_NS));
+        assert_draws(lab, expected);
     }
-    fail_msg("there is no lesson %s", id);
-    return NULL;
 }
 
-/* From wherever it stands to the Watch of a question, with this guess and no argument. */
-static void guess(struct lab *lab, uint32_t act, const char *words)
-{
-    while (flow_of(&lab->model)->act != act || lab->model.asking != FIELD_GUESS) {
-        if (lab->model.asking == FIELD_GUESS)
-            type(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "a" : "1");
-        press(lab, KEY_CODE_ENTER);
-        if (flow_of(&lab->model)->step == STEP_WATCH)
-            pass_all(lab);
-    }
-    type(lab, words);
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
-}
-
-static void until(struct lab *lab, uint64_t time_ns)
-{
-    while (now_ns(lab) < time_ns && drive_moving(&lab->model.drive))
-        pass(lab, FRAME_NS);
-    assert_true(now_ns(lab) >= time_ns);
-    model_look(&lab->model);
-}
-
-/* The large number of a case; -1: it is being counted. */
-static int64_t large(struct lab *lab, unsigned side)
-{
-    static struct stage stage;
-    struct tally tally;
-    model_look(&lab->model);
-    live_stage_take(&stage, &lab->model);
-    tally_take(&stage, side, &tally);
-    return tally.known ? tally.number : -1;
-}
-
-/* --- lesson 7 --------------------------------------------------------------------------------- */
-
-static void a_round_trip_is_seen_first_and_can_be_broken(void **state)
+static void http_keep_alive(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson("07-handshake");
-    until(lab, 1450 * MS_NS);
-    assert_shows(lab, "waits");
-    assert_shows(lab, "51 ms");
-    assert_shows(lab, "GET /");
-    assert_hides(lab, "SYN");
-    press(lab, KEY_CODE_ENTER);
-    type(lab, "1"); /* kill web */
-    until(lab, 1950 * MS_NS);
-    assert_shows(lab, "DEAD");
-    assert_shows(lab, "RST  refused");
-    assert_hides(lab, "LOST  0 ");
-    close_lab(lab);
-}
-
-static void an_answer_takes_two_round_trips(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("07-handshake");
-    guess(lab, 0, "100");
-    until(lab, 500 * MS_NS);
-    assert_int_equal(large(lab, 0), 0);
-    assert_shows(lab, "LATENCY  nobody asks");
-    until(lab, 1100 * MS_NS);
-    assert_in_range(large(lab, 0), 100, 102);
-    assert_shows(lab, "milliseconds so far");
-    assert_shows(lab, "SYN+ACK  yes");
-    pass_all(lab);
-    assert_int_equal(large(lab, 0), 200);
-    assert_shows(lab, "LOST  0 requests");
-    close_lab(lab);
-}
-
-static void who_closed_first_remembers_for_a_minute(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("07-handshake");
-    guess(lab, 1, "a");
-    until(lab, 1150 * MS_NS);
-    assert_int_equal(large(lab, 0), -1);
-    until(lab, 1400 * MS_NS);
-    assert_int_equal(large(lab, 0), 1);
-    assert_int_equal(large(lab, 1), 1);
-    assert_shows(lab, "60 s left");
-    pass_all(lab);
-    assert_shows(lab, "50 s left");
-    assert_hides(lab, "60 s left");
-    assert_shows(lab, "side remembers: THE APP");
-    assert_shows(lab, "side remembers: THE SERVER");
-    assert_shows(lab, "it was: Whoever closed first");
-    close_lab(lab);
-}
-
-static void ports_run_out(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("07-handshake");
-    guess(lab, 2, "48000");
-    until(lab, 11 * SECOND_NS);
-    assert_in_range(large(lab, 0), 7900, 8200);
-    assert_hides(lab, "ALL TAKEN");
-    until(lab, 37 * SECOND_NS);
-    assert_int_equal(large(lab, 0), 28232);
-    assert_shows(lab, "ALL TAKEN");
-    pass_all(lab);
-    assert_int_equal(large(lab, 0), 28232);
-    assert_shows(lab, "CAPACITY  0 of 800/s");
-    close_lab(lab);
-}
-
-static void a_server_without_power_says_nothing(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("07-handshake");
-    guess(lab, 3, "50");
-    until(lab, 15 * SECOND_NS);
-    assert_int_equal(large(lab, 0), 100);
-    assert_int_equal(large(lab, 1), 100);
-    until(lab, 21 * SECOND_NS);
-    assert_int_equal(large(lab, 0), 0);
-    assert_int_equal(large(lab, 1), 100);
-    assert_shows(lab, "FIN: closed");
-    pass_all(lab);
-    assert_int_equal(large(lab, 1), 100);
-    assert_shows(lab, "NO POWER");
-    close_lab(lab);
-}
-
-/* --- lesson 8 --------------------------------------------------------------------------------- */
-
-static void one_connection_is_enough_without_a_header(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("08-keep-alive");
-    guess(lab, 0, "a");
-    until(lab, 500 * MS_NS);
-    assert_int_equal(large(lab, 0), 0);
-    until(lab, 2 * SECOND_NS);
-    assert_int_equal(large(lab, 0), 1);
-    pass_all(lab);
-    assert_int_equal(large(lab, 0), 1);
-    assert_int_equal(large(lab, 1), 1);
-    assert_shows(lab, "100 answers");
-    assert_shows(lab, "reused");
-    press(lab, KEY_CODE_ESCAPE);
-    type(lab, "91 "); /* HTTP/1.0 on the left: there the header decides */
-    until(lab, 2 * SECOND_NS);
-    assert_true(look_number(&lab->model.twins.looks[0],
-                            look_part(&lab->model.twins.looks[0], "visitor"), "connects") > 3);
-    assert_shows(lab, "new ones");
-    close_lab(lab);
-}
-
-static void a_new_connection_each_time_takes_twice_as_long(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("08-keep-alive");
-    guess(lab, 1, "150");
-    until(lab, 1100 * MS_NS);
-    assert_int_equal(large(lab, 0), -1);
-    until(lab, 1650 * MS_NS);
-    assert_int_equal(large(lab, 0), 200);
-    assert_in_range(large(lab, 1), 120, 130); /* the first one connected, too */
-    assert_shows(lab, "3 answers");
-    assert_shows(lab, "5 answers");
-    pass_all(lab);
-    assert_int_equal(large(lab, 0), 200);
-    assert_int_equal(large(lab, 1), 101);
-    close_lab(lab);
-}
-
-static void a_request_passes_the_end_of_its_connection(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("08-keep-alive");
-    guess(lab, 2, "a");
-    until(lab, 2200 * MS_NS);
-    assert_int_equal(large(lab, 0), 1);
-    assert_shows(lab, "1.01 of 1.95 s"); /* since the answer came */
-    assert_shows(lab, "1.06 of 2.00 s"); /* since it left */
-    until(lab, 3175 * MS_NS);
-    assert_shows(lab, "asks again: GET");
-    assert_shows(lab, "closes: FIN");
-    assert_hides(lab, "too late");
-    pass_all(lab);
-    assert_int_equal(large(lab, 0), 0);
-    assert_shows(lab, "GET came too late");
-    assert_shows(lab, "LOST  1 request");
+    struct lab *lab = open_lesson_at_guess(8);
+    the_header_makes_no_difference(lab);
+    next_question(lab);
+    a_new_connection_doubles_the_latency(lab);
+    next_question(lab);
+    a_request_crosses_the_fin(lab);
+    next_question(lab);
+    all_three_protocols_are_drawn(lab);
     close_lab(lab);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_round_trip_is_seen_first_and_can_be_broken),
-        cmocka_unit_test(an_answer_takes_two_round_trips),
-        cmocka_unit_test(who_closed_first_remembers_for_a_minute),
-        cmocka_unit_test(ports_run_out),
-        cmocka_unit_test(a_server_without_power_says_nothing),
-        cmocka_unit_test(one_connection_is_enough_without_a_header),
-        cmocka_unit_test(a_new_connection_each_time_takes_twice_as_long),
-        cmocka_unit_test(a_request_passes_the_end_of_its_connection),
+        cmocka_unit_test(tcp_handshakes),
+        cmocka_unit_test(http_keep_alive),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
