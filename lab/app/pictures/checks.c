@@ -42,7 +42,8 @@ static void describe_checks(struct stage *stage, unsigned side, const struct bac
         : target->silent ? SAY("each timed out", "모두 타임아웃")
                          : SAY("refused at once", "즉시 거절됨");
     box->short_lines[1] = unanswered ? SAY(UI_WARN("no response"), UI_WARN("응답 없음")) : "";
-    box->meter = (struct ui_meter){.used = unanswered ? (int64_t)target->checks_ns : 0,
+    box->meter = (struct ui_meter){.label = SAY("timeout", "타임아웃"),
+                                   .used = unanswered ? (int64_t)target->checks_ns : 0,
                                    .total = interval_ns,
                                    .style = STYLE_WARN};
 }
@@ -61,6 +62,7 @@ static void describe_requests(struct stage *stage, unsigned side, const struct b
     box->lines[1] = PRINT("%s redispatched", "다른 서버로 %s건", retried);
     box->short_lines[1] = PRINT("%s retried", "재시도 %s건", retried);
     box->meter = (struct ui_meter){
+        .label = SAY("timeout", "타임아웃"),
         .used = waiting ? (int64_t)target->connects_ns : 0,
         .total = stage_setting(stage, side, backends->balancer, "timeout_connect"),
         .style = STYLE_WARN};

@@ -69,6 +69,29 @@ void labelled_row_draw(struct canvas *canvas, int row, const char *label, const 
     ui_right(canvas, row, canvas->columns, STYLE_MUTED, value);
 }
 
+void limit_dots_draw(struct stage *stage, struct canvas *canvas, const struct ui_node *node,
+                     struct ui_dots dots)
+{
+    struct rect area = node->free;
+    int rows = ui_min(area.rows, UI_MAX_DOT_ROWS), slots = rows * ((area.columns + 1) / 2);
+    if (rows < 1 || slots < 1 || dots.capacity < 1)
+        return;
+    int64_t per_dot = (dots.capacity + slots - 1) / slots, sum = 0, drawn = 0;
+    per_dot = rows > 1 ? ui_round_up(per_dot) : per_dot;
+    for (int i = 0; i < UI_DOT_GROUPS; i++) {
+        sum += dots.groups[i].amount;
+        dots.groups[i].amount = (sum + per_dot - 1) / per_dot - drawn;
+        drawn += dots.groups[i].amount;
+    }
+    dots.capacity = (dots.capacity + per_dot - 1) / per_dot;
+    ui_dots(canvas, area, &dots);
+    if (rows > 1 && per_dot > 1)
+        ui_right(canvas, node->area.row + node->area.rows - 1,
+                 node->area.column + node->area.columns - 2, STYLE_MUTED,
+                 UI_FIT(node->area.columns - 3,
+                        stage_print(stage, " ● = %s%s ", stage_count(stage, per_dot), dots.unit)));
+}
+
 bool metric_is_hidden(const struct look *look, const struct part *part, const char *metric)
 {
     const struct figure *figure = look_figure_of(look, part, metric);

@@ -37,6 +37,11 @@ void endpoints_draw_question(struct stage *stage, unsigned side, struct canvas *
 /* Writes a label and, at the right end, its value.  The value stays if only one of them fits. */
 void labelled_row_draw(struct canvas *canvas, int row, const char *label, const char *value);
 
+/* Draws dots into the extra rows of a box of ui_chain().  Unlike a box's own dots, the grid ends at
+ * the capacity, so that a resource that is used up has no free dots. */
+void limit_dots_draw(struct stage *stage, struct canvas *canvas, const struct ui_node *node,
+                     struct ui_dots dots);
+
 bool metric_is_hidden(const struct look *look, const struct part *part, const char *metric);
 /* Returns a count in bold, or `?` while it is hidden.  Zero is never amber or red. */
 const char *metric_text(struct stage *stage, const struct look *look, const struct part *part,

@@ -20,12 +20,14 @@ struct exchange {
     int count;
     const struct ladder_segment *request, *response;
     uint64_t start_ns;
+    bool connects; /* It begins with a handshake. */
 };
 
 /* An ACK for data explains nothing, so only those that open or close a connection are kept. */
 static struct exchange exchange_read(const struct ladder_side *capture)
 {
-    struct exchange exchange = {.start_ns = capture ? capture->scene.start_ns : 0};
+    struct exchange exchange = {.start_ns = capture ? capture->scene.start_ns : 0,
+                                .connects = capture && capture->scene.opens};
     unsigned previous = 0;
     for (uint32_t i = 0; capture && i < capture->scene.count && exchange.count < MAX_PACKETS; i++) {
         const struct ladder_row *row = &capture->scene.rows[i];
@@ -33,7 +35,8 @@ static struct exchange exchange_read(const struct ladder_side *capture)
         bool ack = strcmp(row->words, "ACK") == 0;
         if (!row->number || (ack && !(previous & (WIRE_SYN | WIRE_FIN))))
             continue;
-        bool closes = exchange.response && (segment->wire.flags & WIRE_FIN) && !segment->begins;
+        bool closes = (exchange.response || segment->wire.opener) &&
+                      (segment->wire.flags & WIRE_FIN) && !segment->begins;
         enum packet_kind kind = !ack                  ? closes ? PACKET_CLOSE : PACKET_ESSENTIAL
                                 : previous & WIRE_SYN ? PACKET_HANDSHAKE_ACK
                                                       : PACKET_LAST_ACK;
@@ -44,6 +47,9 @@ static struct exchange exchange_read(const struct ladder_side *capture)
             exchange.request = segment;
         if (!segment->wire.opener && segment->ends)
             exchange.response = segment;
+        if (segment->wire.flags &
+            WIRE_RST) /* It ends the connection, and more resets only repeat it. */
+            break;
     }
     return exchange;
 }
@@ -115,6 +121,16 @@ static const char *app_note(struct stage *stage, const struct exchange *exchange
     const struct ladder_segment *segment = packet->segment;
     if (!segment->wire.opener && !has_arrived(segment))
         return "";
+    if (exchange->request && !exchange->response && (segment->wire.flags & WIRE_FIN))
+        return segment->wire.opener
+                   ? ""
+                   : UI_FIT(columns, SAY(UI_BAD("request fails"), UI_BAD("요청 실패")),
+                            SAY(UI_BAD("fails"), UI_BAD("실패")));
+    if (!exchange->connects && segment != exchange->response)
+        return segment == exchange->request
+                   ? UI_FIT(columns, SAY("reuses the connection", "연결 재사용"),
+                            SAY("reuse", "재사용"))
+                   : "";
     uint64_t at_ns = segment->wire.opener ? segment->wire.time_ns : segment->settled_ns;
     const char *time = stage_print(
         stage, "%s ms", stage_count(stage, (int64_t)((at_ns - exchange->start_ns) / MS_NS)));
@@ -134,12 +150,13 @@ static const char *server_note(struct stage *stage, const struct exchange *excha
         return UI_FIT(columns, SAY(UI_BAD("already closed"), UI_BAD("이미 닫힌 소켓")),
                       SAY(UI_BAD("closed"), UI_BAD("닫힘")));
     if (!wire->opener && (wire->flags & WIRE_FIN) && !exchange->response)
-        return UI_FIT(columns, SAY(UI_WARN("idle timeout"), UI_WARN("유휴 타임아웃")));
+        return UI_FIT(columns, SAY(UI_WARN("idle timeout"), UI_WARN("유휴 타임아웃")),
+                      SAY(UI_WARN("timeout"), UI_WARN("타임아웃")));
     if (wire->opener && (wire->flags & WIRE_SYN))
         return UI_FIT(columns, SAY("handshake", "핸드셰이크"));
     if (packet->segment == exchange->request)
         return UI_FIT(columns, SAY("request", "요청"));
-    if (packet->kind == PACKET_CLOSE && wire->opener)
+    if (packet->kind == PACKET_CLOSE && wire->opener && exchange->response)
         return UI_FIT(columns, SAY("close", "연결 종료"));
     return "";
 }

@@ -10,16 +10,14 @@ static struct ui_box ports_box(struct stage *stage, const struct endpoints *ends
 {
     const struct look *look = ends->look;
     int64_t free = look_number(look, ends->client, "free_ports");
-    int64_t waiting = look_number(look, ends->client_host, "tcp_time_wait");
-    int64_t open = look_number(look, ends->client, "connections");
+
     const char *count = metric_text(stage, look, ends->client_host, "tcp_time_wait", STYLE_WARN);
     struct ui_box box = {.title = SAY("local ports", "로컬 포트"),
                          .lines = {PRINT("%s in TIME_WAIT", "TIME_WAIT %s개", count)}};
     if (stage->open)
         return box;
     box.tag = PRINT("%s free", "%s개 남음", stage_count(stage, free));
-    box.dots = (struct ui_dots){
-        {{waiting, STYLE_WARN}, {open, STYLE_FLOW}}, waiting + open + free, SAY(" ports", "개")};
+
     if (free == 0) {
         box.state = SAY("EXHAUSTED", "고갈");
         box.border = STYLE_BAD;
@@ -33,13 +31,14 @@ static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas
     if (!endpoints_or_default(stage, side, canvas, &ends))
         return;
     const struct look *look = ends.look;
-    struct ui_node nodes[] = {{.box = endpoint_box(stage, side, ends.client, SAY("app", "앱")),
-                               .columns = 24,
-                               .drop_order = 1},
-                              {.box = ports_box(stage, &ends), .columns = 43},
-                              {.box = endpoint_box(stage, side, ends.server, SAY("server", "서버")),
-                               .columns = 24,
-                               .drop_order = 2}};
+    struct ui_node nodes[] = {
+        {.box = endpoint_box(stage, side, ends.client, SAY("app", "앱")),
+         .columns = 24,
+         .drop_order = 1},
+        {.box = ports_box(stage, &ends), .columns = 43, .extra_rows = stage->open ? 0 : 3},
+        {.box = endpoint_box(stage, side, ends.server, SAY("server", "서버")),
+         .columns = 24,
+         .drop_order = 2}};
     bool exhausted = nodes[1].box.state, sending = look_number(look, ends.client, "sent") > 0;
     enum ui_wire_state healthy = sending ? WIRE_FLOWING : WIRE_STILL;
     nodes[0].box.lines[0] = PRINT("%s succeeded", "성공 %s번",
@@ -61,6 +60,14 @@ static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas
             : exhausted ? SAY("healthy, idle", "정상, 유휴")
                         : SAY("healthy", "정상");
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
+    int64_t waiting = look_number(look, ends.client_host, "tcp_time_wait");
+    int64_t open = look_number(look, ends.client, "connections");
+    if (!stage->open)
+        limit_dots_draw(
+            stage, canvas, &nodes[1],
+            (struct ui_dots){{{waiting, STYLE_WARN}, {open, STYLE_FLOW}},
+                             waiting + open + look_number(look, ends.client, "free_ports"),
+                             SAY(" ports", "개")});
 }
 
 const struct picture picture_ports = {.name = "ports", .draw = draw_ports};
@@ -150,9 +157,9 @@ static void draw_connections(struct stage *stage, unsigned side, struct canvas *
         return;
     const struct look *look = ends.look;
     struct ui_node nodes[] = {
-        {.box = endpoint_box(stage, side, ends.client, SAY("app", "앱")), .columns = 25},
+        {.box = endpoint_box(stage, side, ends.client, SAY("app", "앱")), .columns = 26},
         {.box = endpoint_box(stage, side, ends.server, SAY("server", "서버")),
-         .columns = 18,
+         .columns = 19,
          .drop_order = 1}};
     struct ui_box *app = &nodes[0].box, *server = &nodes[1].box;
     int64_t pool = (int64_t)look_setting(look, ends.client, "connections");
@@ -163,10 +170,7 @@ static void draw_connections(struct stage *stage, unsigned side, struct canvas *
                                        server->state ? STYLE_WARN : STYLE_STRONG);
         app->lines[0] = PRINT("%s connections open", "열린 연결 %s개", open);
         app->short_lines[0] = PRINT("%s open", "연결 %s개", open);
-        if (!stage->open)
-            app->dots = (struct ui_dots){{{look_number(look, ends.client, "connections"), style}},
-                                         pool,
-                                         SAY(" sockets", "개")};
+        nodes[0].extra_rows = stage->open ? 0 : 2;
     } else {
         const char *opened = metric_text(stage, look, ends.client, "connects", STYLE_STRONG);
         const char *responses = metric_text(stage, look, ends.client, "acked", STYLE_STRONG);
@@ -183,6 +187,11 @@ static void draw_connections(struct stage *stage, unsigned side, struct canvas *
     else if (!server->lines[0])
         server->lines[0] = SAY("healthy", "정상");
     ui_chain(canvas, ui_whole(canvas), nodes, 2);
+    if (nodes[0].extra_rows)
+        limit_dots_draw(stage, canvas, &nodes[0],
+                        (struct ui_dots){{{look_number(look, ends.client, "connections"), style}},
+                                         pool,
+                                         SAY(" sockets", "개")});
 }
 
 /* A choice is about how often the app connected.  Connections to a dead server are half-open. */

@@ -12,10 +12,7 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
     bool connecting = look_number(look, ends->client, "connecting") > 0 ||
                       look->crowd.came < look_setting(look, ends->client, "connections");
     node.box.lines[0] = PRINT("%s users", "%s명", count);
-    if (!metric_is_hidden(look, server, "connections"))
-        node.box.dots = (struct ui_dots){{{look_number(look, server, "connections"), STYLE_FLOW}},
-                                         (int64_t)look_setting(look, ends->client, "connections"),
-                                         SAY(" users", "명")};
+    node.extra_rows = metric_is_hidden(look, server, "connections") ? 0 : 3;
     node.wire = (struct ui_wire){node.box.state ? WIRE_FAILING
                                  : connecting   ? WIRE_FLOWING
                                                 : WIRE_STILL,
@@ -38,18 +35,36 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         {.box = endpoint_box(stage, side, ends.server, SAY("load balancer", "로드 밸런서")),
          .columns = 24},
         server_node(stage, side, &ends, servers[1])};
-    const char *count = metric_text(stage, ends.look, ends.client, "connecting", STYLE_WARN);
+    /* A server counts a connection before its user does, so the rest is what adds up. */
+    int64_t connecting = look_number(ends.look, ends.client, "connecting");
+    int64_t rest = ends.look->crowd.came - look_number(ends.look, servers[0], "connections") -
+                   look_number(ends.look, servers[1], "connections");
+    const char *count = styled_count(stage,
+                                     rest < 0            ? 0
+                                     : rest < connecting ? rest
+                                                         : connecting,
+                                     STYLE_WARN);
     nodes[1].box.lines[0] = PRINT("%s connecting", "접속 시도 %s명", count);
     nodes[1].wire = nodes[0].wire;
     nodes[1].wire.leftward = true;
-    if (canvas->columns < 52) {
+    int last = canvas->columns < 52 ? 1 : 2;
+    if (last == 1) {
         nodes[1] = nodes[2];
         nodes[1].wire.state = WIRE_NONE;
     }
     if (canvas->columns >= ENDPOINTS_MIN_COLUMNS)
-        ui_chain(canvas, ui_whole(canvas), nodes, canvas->columns < 52 ? 2 : 3);
-    for (int i = 0; i < 2 && canvas->columns < ENDPOINTS_MIN_COLUMNS; i++)
-        labelled_row_draw(canvas, i, servers[i]->name, nodes[i].box.lines[0]);
+        ui_chain(canvas, ui_whole(canvas), nodes, last + 1);
+    for (int i = 0; i < 2; i++) {
+        const struct ui_node *node = &nodes[i * last];
+        if (canvas->columns < ENDPOINTS_MIN_COLUMNS)
+            labelled_row_draw(canvas, i, servers[i]->name, node->box.lines[0]);
+        else if (node->extra_rows)
+            limit_dots_draw(
+                stage, canvas, node,
+                (struct ui_dots){{{look_number(ends.look, servers[i], "connections"), STYLE_FLOW}},
+                                 (int64_t)look_setting(ends.look, ends.client, "connections"),
+                                 SAY(" users", "명")});
+    }
 }
 
 const struct picture picture_people = {.name = "people", .draw = draw};

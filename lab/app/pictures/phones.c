@@ -132,6 +132,8 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         members[i] = members_on(room, servers[i], hidden);
         nodes[i] = server_node(stage, side, servers[i], &members[i]);
         nodes[i].wire.state = WIRE_NONE;
+        if (broker && canvas->columns < 44)
+            nodes[i].box.title = servers[i]->name;
         origin = members[i].in_state[PHONE_SENT] ? i : origin;
     }
     for (int i = 1; i < count && origin >= 0; i++)

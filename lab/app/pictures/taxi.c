@@ -85,8 +85,10 @@ static const char *poll_text(struct stage *stage, unsigned side, const struct en
 static void footer_draw(struct stage *stage, unsigned side, struct canvas *canvas,
                         const struct endpoints *ends, int column, bool hidden)
 {
-    const char *delay = hidden ? SAY("shown " UI_HIDDEN " ms late", UI_HIDDEN " ms 늦게 표시")
-                               : delay_text(stage, &ends->look->crowd.phone);
+    const char *delay = !hidden ? delay_text(stage, &ends->look->crowd.phone)
+                        : question_counts(stage, "delay_mean")
+                            ? SAY("shown " UI_HIDDEN " ms late", UI_HIDDEN " ms 늦게 표시")
+                            : SAY(UI_HIDDEN " updates shown", "표시된 갱신 " UI_HIDDEN);
     const char *poll = poll_text(stage, side, ends);
     const char *legend =
         SAY(UI_FLOW("●") " shown  " UI_WARN("●") " pending  " UI_BAD("○") " skipped",

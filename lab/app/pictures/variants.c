@@ -10,7 +10,7 @@
 
 struct variant_card {
     struct ui_box box;
-    const char *value; /* The number of the first line, without its label. */
+    const char *label, *value; /* Of the meter. */
     int64_t amount;
     bool hidden;
 };
@@ -45,21 +45,25 @@ static void cards_draw(struct stage *stage, struct canvas *canvas, card_function
         labels = ui_max(labels, ui_width(cards[i].box.title));
         values = ui_max(values, ui_width(cards[i].value));
     }
-    int columns = (canvas->columns + BOX_GAP) / count - BOX_GAP, rows = ui_min(canvas->rows, 6);
+    int columns = (canvas->columns + BOX_GAP) / count - BOX_GAP, rows = ui_min(canvas->rows, 5);
     for (int i = 0; i < count; i++) {
         struct variant_card *card = &cards[i];
-        struct ui_meter meter = {.used = card->amount,
+        struct ui_meter meter = {.label = card->label,
+                                 .value = card->value,
+                                 .hidden = card->hidden,
+                                 .used = card->amount,
                                  .total = max > scale ? max : scale,
                                  .style =
                                      count > 1 && card->amount == max ? STYLE_WARN : STYLE_FLOW};
-        if (columns >= BOX_COLUMNS) {
+        if (columns >= BOX_COLUMNS && rows >= 4) {
             card->box.meter = meter;
             ui_box(canvas,
                    (struct rect){(canvas->rows - rows) / 2, i * (columns + BOX_GAP), rows, columns},
                    &card->box);
         } else if (i < canvas->rows) {
-            meter = (struct ui_meter){card->box.title, card->value, meter.used, meter.total,
-                                      meter.style,     labels,      values,     card->hidden};
+            meter.label = card->box.title;
+            meter.label_columns = labels;
+            meter.value_columns = values;
             ui_meter(canvas, ui_max(0, (canvas->rows - count) / 2) + i, 0, canvas->columns, &meter);
         }
     }
@@ -83,14 +87,14 @@ static struct variant_card protocol_card(struct stage *stage, const struct endpo
     const struct look *look = ends->look;
     uint64_t version = look_setting(look, ends->client, "http") % 4;
     int64_t open = look_number(look, ends->client, "connections");
-    struct variant_card card = {.value = ms_text(stage, ends, "latency_mean"),
+    struct variant_card card = {.label = SAY("average", "평균"),
+                                .value = ms_text(stage, ends, "latency_mean"),
                                 .amount = look_number(look, ends->client, "latency_mean"),
                                 .hidden = metric_is_hidden(look, ends->client, "latency_mean")};
     card.box = (struct ui_box){
         .title = names[version],
         .tag = version == 3 ? "QUIC" : "TCP",
-        .lines = {PRINT("%s on average", "평균 %s", card.value),
-                  PRINT("%s connection%s", "연결 %s개%s", styled_count(stage, open, STYLE_STRONG),
+        .lines = {PRINT("%s connection%s", "연결 %s개%s", styled_count(stage, open, STYLE_STRONG),
                         SAY(open == 1 ? "" : "s", "")),
                   PRINT("%s requests in flight", "응답 대기 %s건",
                         metric_text(stage, look, ends->client, "in_flight", STYLE_STRONG))}};
@@ -103,16 +107,23 @@ static void draw_protocols(struct stage *stage, unsigned side, struct canvas *ca
     cards_draw(stage, canvas, protocol_card, 200 * (int64_t)MS_NS);
 }
 
+/* A choice is about the slowest protocol, whichever case that is. */
 static bool count_protocols(struct stage *stage, unsigned side, struct tally *tally)
 {
-    struct endpoints ends;
-    if (stage->now.question->form != QUESTION_CHOICE || !endpoints_find(stage->looks[side], &ends))
+    (void)side;
+    struct variant_card cards[MAX_VARIANTS];
+    int count = cards_collect(stage, protocol_card, cards), slowest = 0;
+    if (stage->now.question->form != QUESTION_CHOICE || !count)
         return false;
-    int64_t mean_ns = look_number(ends.look, ends.client, "latency_mean");
-    *tally = (struct tally){.known = mean_ns > 0,
-                            .number = mean_ns / (int64_t)MS_NS,
-                            .words = mean_ns ? SAY("ms on average", "ms (평균)")
-                                             : SAY("no response yet", "아직 응답 없음")};
+    for (int i = 1; i < count; i++)
+        slowest = cards[i].amount > cards[slowest].amount ? i : slowest;
+    *tally = cards[slowest].amount
+                 ? (struct tally){.known = true,
+                                  .number = cards[slowest].amount / (int64_t)MS_NS,
+                                  .words = PRINT("ms average (%s)", "ms (%s 평균)",
+                                                 cards[slowest].box.title),
+                                  .style = STYLE_WARN}
+                 : tally_none(SAY("no response yet", "아직 응답 없음"));
     return true;
 }
 
@@ -125,7 +136,8 @@ static struct variant_card traffic_card(struct stage *stage, const struct endpoi
 {
     const struct look *look = ends->look;
     const struct phone_sight *phone = &look->crowd.phone;
-    struct variant_card card = {.amount = look_number(look, ends->client, "bytes"),
+    struct variant_card card = {.label = SAY("traffic", "트래픽"),
+                                .amount = look_number(look, ends->client, "bytes"),
                                 .hidden = metric_is_hidden(look, ends->client, "bytes")};
     card.value = card.hidden ? UI_HIDDEN
                              : stage_print(stage, UI_STRONG("%s"),
@@ -134,11 +146,9 @@ static struct variant_card traffic_card(struct stage *stage, const struct endpoi
         .title = phone->polls  ? SAY("Polling", "폴링")
                  : phone->told ? SAY("WebSocket", "웹소켓")
                                : SAY("Long polling", "롱 폴링"),
-        .lines = {PRINT("%s of traffic", "트래픽 %s", card.value),
-                  PRINT("%s requests", "요청 %s건",
+        .lines = {PRINT("%s requests", "요청 %s건",
                         metric_text(stage, look, ends->client, "requests", STYLE_STRONG)),
-                  PRINT("%s average delay", "평균 지연 %s", ms_text(stage, ends, "delay_mean"))},
-        .short_lines = {card.value}};
+                  PRINT("%s average delay", "평균 지연 %s", ms_text(stage, ends, "delay_mean"))}};
     return card;
 }
 

@@ -54,7 +54,8 @@ static const char *usage_text(struct stage *stage, const struct wall_use *use, b
     if (use->unit == UNIT_SIZE) {
         bool gibibytes = use->limit >> 30;
         double size = gibibytes ? 1 << 30 : 1 << 20;
-        used = stage_print(stage, "%.*f", gibibytes, (double)use->used / size);
+        int decimals = !gibibytes ? 0 : (double)use->used < size / 20 ? 2 : 1;
+        used = stage_print(stage, "%.*f", decimals, (double)use->used / size);
         limit = stage_print(stage, "%.4g", (double)use->limit / size);
         unit = gibibytes ? " GiB" : " MiB";
     }
@@ -83,14 +84,14 @@ static int meters_collect(struct stage *stage, const struct system *system, bool
         if (connections && system->users->stays && !use.full &&
             system->users->to == system->server->id)
             use.used = (uint64_t)look_number(look, system->users, "connections");
-        meters[count++] =
-            (struct ui_meter){.label = resource->wall == WALL_THREADS && look->walls.loops
-                                           ? SAY("event loops", "이벤트 루프")
-                                           : stage_say(stage, &resource->label),
-                              .value = hidden ? UI_HIDDEN : usage_text(stage, &use, wide),
-                              .used = hidden ? 0 : (int64_t)use.used,
-                              .total = (int64_t)use.limit,
-                              .hidden = hidden};
+        meters[count++] = (struct ui_meter){
+            .label = resource->wall == WALL_THREADS && look->walls.loops
+                         ? wide ? SAY("event loops", "이벤트 루프") : SAY("loops", "루프")
+                         : stage_say(stage, &resource->label),
+            .value = hidden ? UI_HIDDEN : usage_text(stage, &use, wide),
+            .used = hidden ? 0 : (int64_t)use.used,
+            .total = (int64_t)use.limit,
+            .hidden = hidden};
     }
     return count;
 }
@@ -168,6 +169,13 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
     return node;
 }
 
+/* Every user is "connecting" for a moment, which is no waiting. */
+static int64_t users_waiting(const struct system *system)
+{
+    bool stuck = look_number(system->look, system->users, "waits") > (int64_t)SECOND_NS / 10;
+    return stuck ? look_number(system->look, system->users, "connecting") : 0;
+}
+
 /* The users of a server that gets no requests: connected, still trying, or timed out. */
 static struct ui_node connecting_users(struct stage *stage, const struct system *system, bool tall)
 {
@@ -176,9 +184,9 @@ static struct ui_node connecting_users(struct stage *stage, const struct system 
     const char *connected = metric_text(stage, look, users, "connections", STYLE_STRONG);
     const char *waiting = metric_text(stage, look, users, "connecting", STYLE_WARN);
     const char *failed = metric_text(stage, look, users, "gave_up", STYLE_BAD);
-    bool stuck = look_number(look, users, "waits") > (int64_t)SECOND_NS / 10;
+    bool stuck = users_waiting(system) > 0;
     struct ui_node node = {
-        .box = {.title = SAY("users", "사용자")}, .columns = 40, .drop_order = 1};
+        .box = {.title = SAY("users", "사용자")}, .columns = 35, .drop_order = 1};
     node.box.lines[0] = PRINT("%s connected", "접속 %s명", connected);
     node.box.lines[1] = stuck ? PRINT("%s waiting", "대기 %s명", waiting) : "";
     if (look_number(look, users, "gave_up"))
@@ -187,12 +195,7 @@ static struct ui_node connecting_users(struct stage *stage, const struct system 
         node.box.lines[1] = PRINT("%s arrived", "도착 %s명", stage_count(stage, look->crowd.came));
     } else if (tall) {
         node.box.lines[2] = node.box.lines[2] ? node.box.lines[2] : "";
-        node.box.dots =
-            (struct ui_dots){{{look_number(look, users, "connections"), STYLE_FLOW},
-                              {look_number(look, users, "gave_up"), STYLE_BAD},
-                              {stuck ? look_number(look, users, "connecting") : 0, STYLE_WARN}},
-                             (int64_t)look_setting(look, users, "connections"),
-                             SAY(" users", "명")};
+        node.extra_rows = 4;
     }
     return node;
 }
@@ -210,7 +213,7 @@ static int connections_chain(struct stage *stage, unsigned side, const struct sy
                                                         : WIRE_STILL,
                                      .beat = stage->beat};
     if (stage->sides > 1) /* Half of the screen has no room to spare for the dots. */
-        nodes[0].columns = 20, nodes[1].columns = 32;
+        nodes[0].columns = 20;
     return 2;
 }
 
@@ -227,8 +230,11 @@ static int requests_chain(struct stage *stage, unsigned side, const struct syste
     int64_t query_ns = stage_setting(stage, side, system->server, "external");
     struct ui_wire flow = {rate ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat};
     nodes[0] =
-        (struct ui_node){.box = {.title = SAY("users", "사용자")}, .columns = 16, .drop_order = 3};
-    nodes[0].box.lines[0] = PRINT("%s users", "%s명", styled_count(stage, users, STYLE_STRONG));
+        (struct ui_node){.box = {.title = SAY("users", "사용자")}, .columns = 21, .drop_order = 3};
+    nodes[0].box.lines[0] =
+        PRINT("%s connected", "접속 %s명", styled_count(stage, users, STYLE_STRONG));
+    nodes[0].box.short_lines[0] =
+        PRINT("%s users", "%s명", styled_count(stage, users, STYLE_STRONG));
     nodes[0].box.lines[1] = stage_print(stage, "%s/s", styled_count(stage, rate, STYLE_STRONG));
     nodes[1] =
         (struct ui_node){flow, {.title = SAY("queue", "큐")}, .columns = 21, .drop_order = 1};
@@ -275,6 +281,14 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
                           server->free.columns};
     if (!stage_is_dead(stage, side, system.server))
         meters_draw(stage, &system, canvas, inside);
+    if (!system.has_requests && nodes[0].extra_rows)
+        limit_dots_draw(
+            stage, canvas, &nodes[0],
+            (struct ui_dots){{{look_number(system.look, system.users, "connections"), STYLE_FLOW},
+                              {look_number(system.look, system.users, "gave_up"), STYLE_BAD},
+                              {users_waiting(&system), STYLE_WARN}},
+                             (int64_t)look_setting(system.look, system.users, "connections"),
+                             SAY(" users", "명")});
 }
 
 /* A choice is about the users who are connected, or about the threads that their requests hold. */

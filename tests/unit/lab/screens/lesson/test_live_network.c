@@ -107,12 +107,12 @@ static void all_three_protocols_are_drawn(struct lab *lab)
 {
     static const char *const means[] = {"h1:visitor.latency_mean", "h2:visitor.latency_mean",
                                         "h3:visitor.latency_mean"};
-    assert_int_equal(times_drawn(lab, "? ms on average"), 3);
+    assert_int_equal(times_drawn(lab, "?"), 3);
     skip_to_result(lab);
     assert_int_equal(times_drawn(lab, "HTTP/"), 3);
     for (size_t i = 0; i < 3; i++) {
         char expected[40];
-        snprintf(expected, sizeof expected, "%d ms on average",
+        snprintf(expected, sizeof expected, " %d ms  │",
                  (int)(measured(lab, means[i]) / (int64_t)MS_NS));
         assert_draws(lab, expected);
     }

@@ -130,7 +130,7 @@ static void polling_is_late_skips_and_costs_traffic(void **state)
     skip_to_result(lab);
     assert_int_equal(large_number(lab), 30);
     next_question(lab);
-    assert_int_equal(times_drawn(lab, "? of traffic"), 3);
+    assert_int_equal(times_drawn(lab, "?"), 3 + 3);
     skip_to_result(lab);
     assert_draws_metric(lab, "poll:riders.requests", "requests");
     assert_draws_metric(lab, "long:riders.requests", "requests");
@@ -175,7 +175,9 @@ static void a_deployment_empties_one_server(struct lab *lab)
     watch_until(lab, 31000);
     assert_draws_metric(lab, "b.connections", "users");
     assert_in_range(measured(lab, "users.connecting"), 300, 700);
-    assert_draws_metric(lab, "users.connecting", "connecting");
+    char rest[40];
+    snprintf(rest, sizeof rest, "%d connecting", 2000 - (int)measured(lab, "b.connections"));
+    assert_draws(lab, rest);
     watch_until(lab, 38000);
     assert_int_equal(large_number(lab), 2000);
     skip_to_result(lab);
