@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/course/lesson/lesson.h"
+#include "lab/tui/ui/chart.h"
 
 bool endpoints_find(const struct look *look, struct endpoints *ends)
 {

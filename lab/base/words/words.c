@@ -85,6 +85,7 @@ static const struct {
     {"requests", "request", "건"},
     {"messages", "message", "건"},
     {"people", "person", "명"},
+    {"users", "user", "명"},
     {"words", "word", "건"},
     {"connections", "connection", "개"},
     {"packets", "packet", "개"},

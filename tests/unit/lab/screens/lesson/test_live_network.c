@@ -33,7 +33,7 @@ static void the_ports_run_out(struct lab *lab)
 {
     assert_draws(lab, "? in TIME_WAIT");
     watch_until(lab, 11000);
-    assert_int_equal(large_number(lab), measured(lab, "visitor.connects"));
+    assert_int_equal(large_number(lab), metric(lab, "visitor.connects"));
     assert_draws_metric(lab, "app-1.tcp_time_wait", "in TIME_WAIT");
     assert_omits(lab, "EXHAUSTED");
     skip_to_result(lab);
@@ -58,7 +58,7 @@ static void a_host_without_power_sends_nothing(struct lab *lab)
 static void tcp_handshakes(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(7);
+    struct lab *lab = open_at(LANGUAGE_EN, 7);
     a_response_takes_two_round_trips(lab);
     next_question(lab);
     the_side_that_closed_first_keeps_its_socket(lab);
@@ -113,7 +113,7 @@ static void all_three_protocols_are_drawn(struct lab *lab)
     for (size_t i = 0; i < 3; i++) {
         char expected[40];
         snprintf(expected, sizeof expected, " %d ms  │",
-                 (int)(measured(lab, means[i]) / (int64_t)MS_NS));
+                 (int)(metric(lab, means[i]) / (int64_t)MS_NS));
         assert_draws(lab, expected);
     }
 }
@@ -121,7 +121,7 @@ static void all_three_protocols_are_drawn(struct lab *lab)
 static void http_keep_alive(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(8);
+    struct lab *lab = open_at(LANGUAGE_EN, 8);
     the_header_makes_no_difference(lab);
     next_question(lab);
     a_new_connection_doubles_the_latency(lab);

@@ -5,7 +5,8 @@
 
 static void command(struct lab *lab, const char *line)
 {
-    assert_true(model_command(&lab->model, line));
+    struct error error;
+    assert_true(flow_redo(&lab->model, line, &error));
     model_look(&lab->model);
 }
 
@@ -17,7 +18,7 @@ static void tomcat_stops_accepting(struct lab *lab)
     assert_draws(lab, "? connected");
     assert_omits(lab, "8,192");
     watch_until(lab, 24000);
-    assert_int_equal(large_number(lab), measured(lab, "crowd.connections"));
+    assert_int_equal(large_number(lab), metric(lab, "crowd.connections"));
     assert_draws_metric(lab, "crowd.connections", "connected");
     assert_draws_metric(lab, "crowd.connections", "of 8,192");
     assert_omits(lab, "NOT ACCEPTING");
@@ -27,11 +28,11 @@ static void tomcat_stops_accepting(struct lab *lab)
     assert_draws(lab, "0.6 of 3 GiB");
     assert_draws_metric(lab, "crowd.connecting", "waiting");
     assert_draws_metric(lab, "crowd.gave_up", "timed out");
-    assert_int_equal(measured(lab, "crowd.connections") + measured(lab, "crowd.connecting") +
-                         measured(lab, "crowd.gave_up"),
+    assert_int_equal(metric(lab, "crowd.connections") + metric(lab, "crowd.connecting") +
+                         metric(lab, "crowd.gave_up"),
                      lab->model.look.crowd.came);
-    assert_in_range(measured(lab, "crowd.waits"), 9990 * MS_NS, 10 * SECOND_NS);
-    assert_int_equal(measured(lab, "crowd.last_connects"), 0);
+    assert_in_range(metric(lab, "crowd.waits"), 9990 * MS_NS, 10 * SECOND_NS);
+    assert_int_equal(metric(lab, "crowd.last_connects"), 0);
 }
 
 static void only_tomcat_runs_out_of_memory(struct lab *lab)
@@ -39,7 +40,7 @@ static void only_tomcat_runs_out_of_memory(struct lab *lab)
     watch_until(lab, 30000);
     assert_omits(lab, "OutOfMemoryError");
     skip_to_result(lab);
-    assert_int_equal(large_number(lab), measured(lab, "tomcat:crowd.connections"));
+    assert_int_equal(large_number(lab), metric(lab, "tomcat:crowd.connections"));
     assert_in_range(large_number(lab), 43000, 45000);
     assert_draws_metric(lab, "tomcat:crowd.connections", "connected");
     assert_draws(lab, "60,000 connected");
@@ -63,7 +64,7 @@ static void the_queue_grows(struct lab *lab)
     watch_until(lab, 15000);
     assert_draws(lab, "4,400/s");
     assert_draws_metric(lab, "chat.queued", "waiting");
-    assert_int_equal(large_number(lab), measured(lab, "crowd.last_latency_p50") / (int64_t)MS_NS);
+    assert_int_equal(large_number(lab), metric(lab, "crowd.last_latency_p50") / (int64_t)MS_NS);
     skip_to_result(lab);
     assert_in_range(large_number(lab), 850, 1000);
 }
@@ -71,7 +72,7 @@ static void the_queue_grows(struct lab *lab)
 static void connection_limits(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(9);
+    struct lab *lab = open_at(LANGUAGE_EN, 9);
     tomcat_stops_accepting(lab);
     next_question(lab);
     only_tomcat_runs_out_of_memory(lab);
@@ -95,19 +96,19 @@ static void one_phone_shows_what_the_metrics_count(void **state)
     static const char *const modes[] = {"set riders interval=4s", "set riders mode=longpoll",
                                         "set riders mode=ws retry=unlimited"};
     for (size_t i = 0; i < sizeof modes / sizeof *modes; i++) {
-        struct lab *lab = open_lesson_at_guess(10);
+        struct lab *lab = open_at(LANGUAGE_EN, 10);
         const struct phone_sight *phone = &lab->model.look.crowd.phone;
         watch_until(lab, 0);
         command(lab, modes[i]);
         watch_until(lab, 18000);
-        int64_t seen = measured(lab, "riders.updates_seen");
-        int64_t missed = measured(lab, "riders.updates_missed");
+        int64_t seen = metric(lab, "riders.updates_seen");
+        int64_t missed = metric(lab, "riders.updates_missed");
         assert_true(seen > 2);
-        assert_int_equal(phone->moves - phone->first, measured(lab, "riders.updates"));
+        assert_int_equal(phone->moves - phone->first, metric(lab, "riders.updates"));
         assert_int_equal(__builtin_popcountll(phone->shown) - 1, seen);
         assert_int_equal(phone->shows - phone->first, seen + missed);
         assert_int_equal(missed > 0, i == 0);
-        assert_in_range(phone->late_ns, 25 * MS_NS, measured(lab, "riders.delay_max"));
+        assert_in_range(phone->late_ns, 25 * MS_NS, metric(lab, "riders.delay_max"));
         close_lab(lab);
     }
 }
@@ -115,13 +116,13 @@ static void one_phone_shows_what_the_metrics_count(void **state)
 static void polling_is_late_skips_and_costs_traffic(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(10);
+    struct lab *lab = open_at(LANGUAGE_EN, 10);
     pass(lab, SECOND_NS);
     assert_int_equal(times_drawn(lab, "TAXI"), 1);
     assert_draws(lab, "─ ? ─");
     watch_until(lab, 26000);
     assert_int_equal(times_drawn(lab, "TAXI"), 2);
-    assert_int_equal(large_number(lab), measured(lab, "riders.delay_mean") / (int64_t)MS_NS);
+    assert_int_equal(large_number(lab), metric(lab, "riders.delay_mean") / (int64_t)MS_NS);
     assert_omits(lab, "─○─");
     skip_to_result(lab);
     next_question(lab);
@@ -162,7 +163,7 @@ static void nobody_gets_anything_without_redis(struct lab *lab)
     assert_int_equal(large_number(lab), 0);
     watch_until(lab, 35000);
     assert_int_equal(times_drawn(lab, "│ × │"), 10);
-    assert_int_equal(large_number(lab), measured(lab, "users.missed"));
+    assert_int_equal(large_number(lab), metric(lab, "users.missed"));
     watch_until(lab, 44000);
     assert_int_equal(times_drawn(lab, "│hi!│"), 10);
     skip_to_result(lab);
@@ -174,9 +175,9 @@ static void a_deployment_empties_one_server(struct lab *lab)
     assert_int_equal(times_drawn(lab, "? users"), 2);
     watch_until(lab, 31000);
     assert_draws_metric(lab, "b.connections", "users");
-    assert_in_range(measured(lab, "users.connecting"), 300, 700);
+    assert_in_range(metric(lab, "users.connecting"), 300, 700);
     char rest[40];
-    snprintf(rest, sizeof rest, "%d connecting", 2000 - (int)measured(lab, "b.connections"));
+    snprintf(rest, sizeof rest, "%d connecting", 2000 - (int)metric(lab, "b.connections"));
     assert_draws(lab, rest);
     watch_until(lab, 38000);
     assert_int_equal(large_number(lab), 2000);
@@ -188,7 +189,7 @@ static void a_deployment_empties_one_server(struct lab *lab)
 static void scaling_out(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(11);
+    struct lab *lab = open_at(LANGUAGE_EN, 11);
     half_of_the_room_gets_nothing(lab);
     next_question(lab);
     nobody_gets_anything_without_redis(lab);
@@ -201,7 +202,7 @@ static void scaling_out(void **state)
 static void a_message_that_may_still_arrive_is_not_missed(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(11);
+    struct lab *lab = open_at(LANGUAGE_EN, 11);
     skip_to_result(lab);
     next_question(lab);
     watch_until(lab, 22000);
@@ -214,7 +215,7 @@ static void a_message_that_may_still_arrive_is_not_missed(void **state)
 static void a_third_server_and_a_larger_room_are_drawn(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(11);
+    struct lab *lab = open_at(LANGUAGE_EN, 11);
     watch_until(lab, 0);
     command(lab, "machine chat-3");
     command(lab, "add server c on chat-3 stack=netty websocket=yes");
@@ -234,14 +235,15 @@ static void a_third_server_and_a_larger_room_are_drawn(void **state)
 static void two_components_take_everything_down(struct lab *lab)
 {
     watch_until(lab, 25000);
-    assert_true(measured(lab, "users.throughput") > 0);
+    assert_true(metric(lab, "users.throughput") > 0);
     assert_shows(lab, "chat-1 goes down, but requests still succeed");
     watch_until(lab, 100000);
-    assert_int_equal(measured(lab, "users.throughput"), 0);
+    assert_int_equal(metric(lab, "users.throughput"), 0);
     assert_shows(lab, "cache is down, and every request fails");
     skip_to_result(lab);
-    assert_int_equal(measured(lab, "users.throughput"), 0);
-    assert_shows(lab, "lb, cache");
+    assert_int_equal(metric(lab, "users.throughput"), 0);
+    assert_shows(lab, "Answer: lb");
+    assert_int_equal(metric(lab, "spof.count"), 2);
 }
 
 static void checks_fail_at_once_or_by_timeout(struct lab *lab)
@@ -262,7 +264,7 @@ static void checks_fail_at_once_or_by_timeout(struct lab *lab)
 static void requests_wait_for_the_connect_timeout(struct lab *lab)
 {
     watch_until(lab, 21300);
-    assert_int_equal(measured(lab, "unplugged:lb.redispatched"), 0);
+    assert_int_equal(metric(lab, "unplugged:lb.redispatched"), 0);
     assert_in_range(large_number(lab), 1, 800);
     assert_shows(lab, "still waiting");
     watch_until(lab, 23000);
@@ -270,13 +272,13 @@ static void requests_wait_for_the_connect_timeout(struct lab *lab)
     assert_draws_metric(lab, "unplugged:lb.redispatched", "redispatched");
     skip_to_result(lab);
     assert_int_equal(large_number(lab),
-                     measured(lab, "unplugged:users.latency_max") / (int64_t)MS_NS);
+                     metric(lab, "unplugged:users.latency_max") / (int64_t)MS_NS);
 }
 
 static void single_points_of_failure(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson_at_guess(12);
+    struct lab *lab = open_at(LANGUAGE_EN, 12);
     two_components_take_everything_down(lab);
     next_question(lab);
     checks_fail_at_once_or_by_timeout(lab);
@@ -302,7 +304,7 @@ static void without_its_components_a_picture_is_the_default_one(void **state)
     static char drawn[16384], expected[16384];
     const struct picture *const pictures[] = {&picture_walls,  &picture_taxi,   &picture_phones,
                                               &picture_people, &picture_checks, NULL};
-    struct lab *lab = open_lesson_at_guess(1);
+    struct lab *lab = open_at(LANGUAGE_EN, 1);
     watch_until(lab, 2000);
     draw_as_text(lab, &picture_map, expected, sizeof expected);
     for (size_t i = 0; pictures[i]; i++) {
