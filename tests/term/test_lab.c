@@ -231,7 +231,7 @@ static void ctrl_c_and_signals_give_the_terminal_back(void **state)
     (void)state;
     struct vt *vt = start("ko", NULL);
     vt_send(vt, "s1 ");
-    vt_wait_for(vt, "진행");
+    vt_wait_for(vt, "Space 멈춤");
     vt_signal(vt, SIGTERM);
     vt_wait_for_screen(vt, false);
     assert_int_equal(vt_stop(vt), 128 + SIGTERM);

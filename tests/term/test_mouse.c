@@ -90,10 +90,11 @@ static void a_part_is_marked(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", LESSON("12-spof"), NULL);
-    vt_wait_for(vt, "Guess › Watch");
-    assert_false(vt_has(vt, "✓"));
-    vt_click_on(vt, " lb ");
-    vt_wait_for(vt, "✓");
+    vt_wait_for(vt, "[ ] lb");
+    vt_click_on(vt, "lb ─"); /* in the picture */
+    vt_wait_for_none(vt, "[ ] lb");
+    vt_click_on(vt, "] lb"); /* in the list */
+    vt_wait_for(vt, "[ ] lb");
     leave(vt);
 }
 

@@ -141,7 +141,7 @@ void agenda_draw(const struct model *model, struct canvas *canvas)
     static const char *const numbers[MEETING_LESSONS] = {UI_YOU("1"), UI_YOU("2"), UI_YOU("3")};
     const struct meeting *meeting = meeting_of(model);
     const struct agenda *agenda = shown_agenda(model);
-    struct rect body = page_body(canvas, false);
+    struct rect body = home_body(canvas);
     char legend[200];
     unsigned played = 0;
     struct lesson_list list = {.selected = meeting->started_ms ? UINT32_MAX : meeting->cursor,

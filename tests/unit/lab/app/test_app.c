@@ -142,6 +142,7 @@ static void no_two_rows_take_the_same_key_at_one_place(void **state)
     assert_true(flow_redo(&lab->model, "variant a", &error) &&
                 flow_redo(&lab->model, "variant b", &error));
     model_look(&lab->model);
+    lab->model.asking = FIELD_NONE;
     for (const struct screen *const *screen = screens; *screen; screen++) {
         lab->model.screen = *screen;
         actions_take(&actions, &lab->model);
