@@ -1,6 +1,7 @@
 /* The table of screens. */
 #include "lab/screens.h"
 
+#include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/steps/work.h"
 
@@ -19,7 +20,7 @@ const struct screen *const screens[] = {
     &copies_screen, &ladder_screen, &life_screen, &singles_screen, &limit_screen,
     /* a lesson */
     &lesson_screen, &try_screen, &guess_screen, &watch_screen, &explain_screen, &vary_screen,
-    &work_screen, &values_screen, &review_screen, &meeting_screen, &takeaway_screen,
+    &replay_screen, &work_screen, &values_screen, &review_screen, &meeting_screen, &takeaway_screen,
     &summary_screen, &guest_screen,
     /* inside a part */
     &room_screen, &queue_screen, &partitions_screen, &served_screen, &server_screen, &part_screen,

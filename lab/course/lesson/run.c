@@ -64,6 +64,25 @@ struct world *lesson_world_of(struct session *session, const char **name)
     return NULL;
 }
 
+static bool has_unreachable_writes(struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
+        int row = metric_find(component_kind(world, id), "unreachable");
+        struct value value = {0};
+        if (row >= 0 && metric_read(world, id, (unsigned)row, &value) && value.number > 0)
+            return true;
+    }
+    return false;
+}
+
+bool lesson_losses_unknown(struct session *session)
+{
+    for (uint32_t i = 0; i < session_variants(session); i++)
+        if (has_unreachable_writes(session_variant(session, i)->world))
+            return true;
+    return false;
+}
+
 static bool parameter_place(const struct world *world, const char *name, struct value *value)
 {
     const char *dot = strrchr(name, '.');

@@ -29,6 +29,9 @@ struct session *lesson_run_ended(const struct lesson_run *run);
 /* The world that "variant:" of a name means, and the name behind it; NULL: no such variant. */
 struct world *lesson_world_of(struct session *session, const char **name);
 
+/* Returns whether a store with acknowledged writes is down in any variant. */
+bool lesson_losses_unknown(struct session *session);
+
 /* What a {place} of prose, an answer or a price stands for: a metric of a variant, or a
  * parameter. */
 enum told_place { TOLD_NONE, TOLD_SILENT, TOLD_KNOWN };

@@ -24,9 +24,4 @@ void prose_format_live(struct text *to, const struct model *model, const char *w
 void prose_add_miss(struct text *to, const struct model *model, const char *miss);
 void prose_add(struct text *to, const struct model *model, const char *words); /* Without marks. */
 
-/* "Passed. Price: disk 7 MB": of a run of vary that passed. */
-void price_add(struct text *to, const struct model *model);
-/* "There is a way with disk 3 MB. See it?"; false when none is known. */
-bool price_add_cheaper(struct text *to, const struct model *model);
-
 #endif

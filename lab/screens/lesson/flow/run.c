@@ -61,23 +61,9 @@ bool flow_redo(struct model *model, const char *line, struct error *error)
     return done;
 }
 
-static bool has_unreachable_writes(struct world *world)
-{
-    for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        int row = metric_find(component_kind(world, id), "unreachable");
-        struct value value = {0};
-        if (row >= 0 && metric_read(world, id, (unsigned)row, &value) && value.number > 0)
-            return true;
-    }
-    return false;
-}
-
 bool flow_losses_unknown(const struct model *model)
 {
-    for (uint32_t i = 0; i < session_variants(model->session); i++)
-        if (has_unreachable_writes(session_variant(model->session, i)->world))
-            return true;
-    return false;
+    return lesson_losses_unknown(model->session);
 }
 
 /* --- What the clock asks ---------------------------------------------------------------------- */

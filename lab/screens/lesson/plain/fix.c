@@ -1,110 +1,275 @@
-/* Fix in --plain. */
+/*
+ * Fix in --plain.  There is no table: changes add up, an empty line runs them, and a second empty
+ * line goes on.  They run in the lesson's own system, so that commands can inspect the result.
+ */
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/screens/lesson/flow/flow.h"
-#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/app/drive.h"
+#include "lab/course/lesson/run.h"
+#include "lab/screens/lesson/fix/fix.h"
+#include "lab/screens/lesson/flow/save.h"
 #include "lab/screens/lesson/plain/lines.h"
-#include "lab/screens/lesson/words.h"
 
-static void say_hint(struct model *model)
+#define JOINED_BYTES (CHANGES_MAX * (LINE_BYTES + 4))
+
+static bool has_run(const struct model *model)
 {
-    uint32_t count = flow_hints(model), *shown = &flow_of(model)->hints;
-    if (*shown >= count)
-        plain_say(model, count ? WORD_NO_MORE_HINTS : WORD_NO_HINT);
-    else
-        plain_prose(model, flow_hint(model, (*shown)++));
+    return trial_has_result(&fix_of(model)->plain_run);
 }
 
-static void say_goals(const struct model *model)
+/* --- The list of changes ---------------------------------------------------------------------- */
+
+static unsigned join_changes(struct text *to, const struct model *model, const char *separator)
 {
+    const struct flow *flow = flow_of(model);
+    unsigned count = 0;
+    text_clear(to);
+    for (uint32_t i = 0; i < flow->change_count; i++)
+        if (!fix_is_record(flow->changes[i]))
+            text_printf(to, "%s%s", count++ ? separator : "", flow->changes[i]);
+    return count;
+}
+
+static void remove_change(struct flow *flow, uint32_t index)
+{
+    memmove(flow->changes[index], flow->changes[index + 1],
+            (--flow->change_count - index) * sizeof *flow->changes);
+}
+
+/* Removes the last command, or else returns false. */
+static bool remove_last_change(struct flow *flow)
+{
+    for (uint32_t i = flow->change_count; i-- > 0;)
+        if (!fix_is_record(flow->changes[i])) {
+            remove_change(flow, i);
+            return true;
+        }
+    return false;
+}
+
+/* The records of tried rows give way to commands. */
+static bool append_change(struct model *model, const char *command)
+{
+    struct flow *flow = flow_of(model);
+    for (uint32_t i = flow->change_count; flow->change_count == CHANGES_MAX && i-- > 0;)
+        if (fix_is_record(flow->changes[i]))
+            remove_change(flow, i);
+    if (flow->change_count == CHANGES_MAX)
+        return false;
+    text_printf(&TEXT(flow->changes[flow->change_count]), "%s", command);
+    flow->change_count++;
+    return true;
+}
+
+static void print_changes(const struct model *model)
+{
+    char changes[JOINED_BYTES];
+    bool any = join_changes(&TEXT(changes), model, ", ") > 0;
+    printf("%s: %s\n", tr(model->language, "Changes", "변경"),
+           any ? changes : tr(model->language, "none", "없음"));
+}
+
+/* --- Running ---------------------------------------------------------------------------------- */
+
+static void restart(struct model *model);
+
+static void judge(struct model *model)
+{
+    struct fix *fix = fix_of(model);
+    char commands[JOINED_BYTES];
+    join_changes(&TEXT(commands), model, " && ");
+    fix->plain_run.change = table_define(fix->table, SOURCE_STORED, commands);
+    fix->plain_run.still_down = lesson_losses_unknown(model->session);
+    trial_judge(&fix->plain_run, fix->table, model->session);
+    if (flow_of(model)->script.broken)
+        fix->plain_run.state = TRIAL_FAILED;
+}
+
+/* After a run, a command is a change for the next one, unless it only asks a component. */
+static void record_change(struct model *model, const char *line)
+{
+    bool ended = has_run(model);
+    if (!session_would_change(line) || (ended && strncmp(line, "tell ", 5) == 0) ||
+        (!ended && session_now(model->session) != 0))
+        return;
+    bool appended = append_change(model, line);
+    if (ended || !appended)
+        restart(model);
+    if (!appended)
+        model_tell(model,
+                   tr(model->language, "At most %d changes apply together. 0 undoes the last one.",
+                      "변경은 %d개까지 함께 적용할 수 있습니다. 0은 마지막 변경을 되돌립니다."),
+                   CHANGES_MAX);
+    save_step(model);
+}
+
+/* Returns to 0 s with all changes applied.  A change that is refused there is dropped. */
+static void restart(struct model *model)
+{
+    static const struct run_hooks hooks = {
+        .ended = judge, .changed = record_change, .waits_for_losses = true};
+    struct flow *flow = flow_of(model);
+    struct fix *fix = fix_of(model);
+    flow_rewind(model);
+    for (uint32_t i = 0; i < flow->change_count; i++) {
+        struct error error = {0};
+        if (flow_redo(model, flow->changes[i], &error))
+            continue;
+        struct text message = TEXT(model->message);
+        text_add(&message, tr(model->language, "This change cannot be applied at 0 s: ",
+                              "이 변경은 0초에 적용할 수 없습니다: "));
+        error_add(&message, &error, model->language);
+        remove_change(flow, i--);
+    }
+    trial_clear(&fix->plain_run);
+    trial_measure(&fix->plain_run, fix->table, model->session, false);
+    flow_run_start(model, &hooks);
+    save_step(model);
+}
+
+static void print_result(const struct model *model)
+{
+    const struct fix *fix = fix_of(model);
+    char styled[4096] = "", sentences[4096];
+    fix_commentary(&TEXT(styled), model, fix->table, &fix->plain_run);
+    ui_unstyled(sentences, sizeof sentences, styled);
+    printf("%s\n%s\n",
+           fix->plain_run.state == TRIAL_PASSED ? tr(model->language, "Passed.", "통과했습니다.")
+                                                : tr(model->language, "Failed.", "실패했습니다."),
+           sentences);
+}
+
+static void print_goals(const struct model *model)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const struct trial *run = &fix_of(model)->plain_run;
     const struct lesson_text *text = flow_text(model);
-    for (uint32_t i = 0; i < text->goal_count && i < LESSON_GOALS; i++) {
-        const struct goal_state *goal = &flow_of(model)->goals[i];
-        bool met = flow_of(model)->tried && goal->met;
-        char when[32];
-        struct text clock = TEXT(when);
-        clock_add(&clock, goal->failed_ns, 1);
-        printf("%s: %s %s, ", text->goals[i].words, model_say(model, WORD_NOW),
-               goal->known ? goal->now : "-");
-        if (!met && flow_of(model)->tried && goal->failed_ns)
-            printf(model_say(model, WORD_NOT_SINCE), when);
-        else
-            printf("%s", model_say(model, met ? WORD_MET : WORD_NOT_MET));
-        printf("\n");
+    enum language language = model->language;
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        const struct column *column = &table->columns[i];
+        struct label value = fix_cell(column, run, &run->measurements[i], language);
+        bool is_goal = column->condition && i < text->goal_count;
+        if (is_goal && !has_run(model))
+            printf("%s: %s\n", tr(language, "Goal", "목표"), text->goals[i].words);
+        else if (is_goal)
+            printf("%s: %s, %s\n", text->goals[i].words, value.text,
+                   run->measurements[i].met ? tr(language, "pass", "통과")
+                                            : tr(language, "fail", "실패"));
+        else if (has_run(model))
+            printf("%s: %s\n", fix_heading(model, column).text, value.text);
     }
 }
 
-static void say_passed(const struct model *model)
+/* --- Input ------------------------------------------------------------------------------------ */
+
+static void print_hint(struct model *model)
 {
-    char words[400];
-    struct text to = TEXT(words);
-    text_clear(&to);
-    if (flow_of(model)->passed)
-        price_add(&to, model);
-    else
-        text_add(&to, model_say(model, WORD_NOT_PASSED));
-    printf("%s\n", words);
-    if (flow_reason(model))
-        plain_prose(model, flow_reason(model));
-    text_clear(&to);
-    if (price_add_cheaper(&to, model))
-        printf("%s\n", words);
+    const char *hint = fix_hint(model, fix_of(model)->hints_shown);
+    fix_of(model)->hints_shown += hint != NULL;
+    plain_prose(model, hint ? hint
+                            : tr(model->language, "There are no more hints. v shows a solution.",
+                                 "힌트가 더 없습니다. v는 모범 답안을 보여 줍니다."));
 }
 
-static bool is_undo(const char *line)
+/* An option with several commands is undone as a whole. */
+static void undo(struct model *model)
 {
-    return strcmp(line, "0") == 0 || strcmp(line, "undo") == 0 || strcmp(line, "되돌리기") == 0;
+    const struct fix_table *table = fix_of(model)->table;
+    char changes[JOINED_BYTES], command[COMMAND_BYTES];
+    struct text joined = TEXT(changes);
+    const char *last = "one command";
+    join_changes(&joined, model, " && ");
+    for (uint32_t i = 0; i < table->option_count; i++) {
+        const char *option = table->sources[i];
+        if (option && strstr(option, " && ") && strlen(option) <= joined.used &&
+            strcmp(changes + joined.used - strlen(option), option) == 0)
+            last = option;
+    }
+    while (lesson_next_command(&last, TEXT(command)))
+        remove_last_change(flow_of(model));
+    restart(model);
+    print_changes(model);
 }
 
-static void say_changes(const struct model *model)
+static void reveal(struct model *model)
 {
-    printf("%s:", model_say(model, WORD_CHANGED));
-    for (uint32_t i = 0; i < flow_of(model)->change_count; i++)
-        printf("%s %s", i ? "," : "", flow_of(model)->changes[i]);
-    if (!flow_of(model)->change_count)
-        printf(" %s", model_say(model, WORD_NOTHING_CHANGED));
-    printf("\n");
+    struct fix *fix = fix_of(model);
+    char command[COMMAND_BYTES];
+    if (!has_run(model) && !fix->hints_shown) {
+        puts(tr(model->language, "Run a change or read a hint first.",
+                "먼저 변경을 실행해 보거나 힌트를 읽어 보세요."));
+        return;
+    }
+    while (remove_last_change(flow_of(model)))
+        ;
+    table_solution(fix->table, flow_text(model));
+    for (const char *rest = fix->table->sources[SOURCE_SOLUTION];
+         lesson_next_command(&rest, TEXT(command));)
+        append_change(model, command);
+    restart(model);
+    print_changes(model);
 }
 
-static bool vary_line(struct model *model, const char *line)
+static void add_option(struct model *model, const char *commands)
 {
+    char command[COMMAND_BYTES];
+    struct app_answer answer = {.meaning = MEANS_DONE};
+    if (has_run(model))
+        restart(model);
+    while (answer.meaning == MEANS_DONE && lesson_next_command(&commands, TEXT(command))) {
+        app_answer(model, command, &answer);
+        plain_run_out(model);
+        plain_show(model, &answer);
+    }
+}
+
+static bool take_line(struct model *model, const char *line)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    int digit = line[0] >= '0' && line[0] <= '9' && !line[1] ? line[0] - '0' : -1;
     if (plain_is_hint(line)) {
-        say_hint(model);
-    } else if (is_undo(line)) {
-        flow_undo(model);
-        say_changes(model);
-    } else if (strcmp(line, "v") == 0 && (flow_of(model)->tried || flow_of(model)->hints)) {
-        flow_reveal(model);
-        say_changes(model);
+        print_hint(model);
+    } else if (digit == 0 || strcmp(line, "undo") == 0 || strcmp(line, "되돌리기") == 0) {
+        undo(model);
+    } else if (digit == 9) {
+        restart(model);
+        print_changes(model);
+    } else if (digit > 0 && (uint32_t)digit <= table->option_count) {
+        add_option(model, table->sources[digit - 1]);
+    } else if (digit > 0) {
+        printf(tr(model->language, "There is no option %d.\n", "%d번 대응책은 없습니다.\n"), digit);
     } else if (strcmp(line, "v") == 0) {
-        plain_say(model, WORD_TRY_FIRST);
+        reveal(model);
     } else {
+        /* After a run, the time of an `at` command would be in the past. */
+        if (has_run(model) && strncmp(line, "at ", 3) == 0)
+            restart(model);
         return false;
     }
     return true;
 }
 
-/* Changes, a run, goals; again until they are met or nothing was changed. */
 enum plain_way plain_fix(struct model *model)
 {
     plain_heading(model, STEP_VARY);
     plain_blocks(model, STEP_VARY);
+    restart(model);
     for (;;) {
-        uint32_t before = flow_of(model)->change_count;
-        say_goals(model);
-        printf("h  %s\nv  %s\n0  %s\n", model_say(model, WORD_HINT), model_say(model, WORD_REVEAL),
-               model_say(model, WORD_UNDO));
-        enum plain_way way = plain_commands(model, PLAIN_IN_LESSON | PLAIN_AT_VARY, vary_line);
-        if (way != PLAIN_LINE)
+        enum language language = model->language;
+        print_goals(model);
+        printf("h  %s\nv  %s\n0  %s\n", tr(language, "hint", "힌트"),
+               tr(language, "show a solution", "모범 답안 보기"),
+               tr(language, "undo the last change", "마지막 변경 되돌리기"));
+        enum plain_way way = plain_commands(model, PLAIN_IN_LESSON | PLAIN_AT_VARY, take_line);
+        bool rewound = session_now(model->session) < fix_of(model)->plain_run.now_ns;
+        if (way != PLAIN_LINE || (has_run(model) && !rewound))
             return way;
-        if (flow_of(model)->change_count == before && flow_of(model)->tried)
-            return PLAIN_LINE;
-        if (flow_of(model)->tried)
-            flow_again(model, true);
+        if (rewound)
+            restart(model);
         flow_finish(model);
         plain_run_out(model);
         plain_news(model);
-        say_passed(model);
+        print_result(model);
     }
 }

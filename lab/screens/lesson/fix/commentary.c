@@ -1,0 +1,159 @@
+/* Explains the result of a trial in sentences, for the card and for --plain. */
+#include <string.h>
+
+#include "lab/screens/lesson/fix/fix.h"
+
+struct subject {
+    const struct model *model;
+    const struct fix_table *table;
+    const struct trial *trial;
+};
+
+static bool fill_place(void *user, const char *name, struct text *to)
+{
+    const struct subject *subject = user;
+    for (uint32_t i = 0; i < subject->table->place_count; i++)
+        if (strcmp(subject->table->places[i], name) == 0 && subject->trial->known_places >> i & 1) {
+            text_add(to, fix_value(&subject->trial->places[i], subject->model->language).text);
+            return true;
+        }
+    text_add(to, "?");
+    return true;
+}
+
+static void start_sentence(struct text *to)
+{
+    text_add(to, to->used && to->at[to->used - 1] != '\n' ? " " : "");
+}
+
+static void add_error(struct text *to, const struct subject *subject)
+{
+    char message[LINE_BYTES] = "";
+    error_add(&TEXT(message), &subject->trial->error, subject->model->language);
+    /* The advice after the semicolon is meant for whoever typed the command. */
+    text_printf(to, "%.*s.", (int)strcspn(message, ";"), message);
+}
+
+static const char *option_why(const struct subject *subject)
+{
+    const struct change *change = &subject->trial->change;
+    struct lesson_option option;
+    if (change->own[0] || __builtin_popcount(change->sources) != 1 ||
+        change->sources >= SOURCE_BIT(FIX_MAX_OPTIONS))
+        return NULL;
+    uint32_t index = (uint32_t)__builtin_ctz(change->sources);
+    return lesson_option(flow_text(subject->model), index, &option) ? option.why : NULL;
+}
+
+static int first_missed(const struct subject *subject)
+{
+    for (uint32_t i = 0; i < subject->table->column_count; i++)
+        if (subject->table->columns[i].condition && !subject->trial->measurements[i].met)
+            return (int)i;
+    return -1;
+}
+
+/* Goals are the first columns, so a goal's index is that of its column. */
+static void add_missed_goal(struct text *to, struct subject *subject, uint32_t goal)
+{
+    const struct lesson_text *text = flow_text(subject->model);
+    const struct trial *trial = subject->trial;
+    enum language language = subject->model->language;
+    if (goal >= text->goal_count)
+        return;
+    text_printf(
+        to,
+        tr(language, "Missed goal: %s (measured: " UI_BAD("%s") ").",
+           "목표 미달: %s (측정값 " UI_BAD("%s") ")."),
+        text->goals[goal].words,
+        fix_cell(&subject->table->columns[goal], trial, &trial->measurements[goal], language).text);
+    for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++) {
+        const struct block *block = &text->blocks[STEP_VARY][i];
+        if (block->kind != BLOCK_REASON || block->index != goal)
+            continue;
+        start_sentence(to);
+        lesson_prose(to, block->words, fill_place, subject);
+        return;
+    }
+}
+
+static void add_prices(struct text *to, const struct subject *subject)
+{
+    const struct trial *baseline = &subject->table->trials[0], *trial = subject->trial;
+    enum language language = subject->model->language;
+    for (uint32_t i = 0; i < subject->table->column_count; i++) {
+        const struct column *column = &subject->table->columns[i];
+        if (column->condition)
+            continue;
+        struct label heading = fix_heading(subject->model, column);
+        struct label now = fix_cell(column, trial, &trial->measurements[i], language);
+        struct label before = fix_cell(column, baseline, &baseline->measurements[i], language);
+        if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
+            heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
+        text_printf(to, " %s: " UI_STRONG("%s"), heading.text, now.text);
+        if (trial_has_result(baseline) && strcmp(now.text, before.text) == 0)
+            text_add(to, tr(language, " (unchanged)", " (변화 없음)"));
+        else if (trial_has_result(baseline))
+            text_printf(to, tr(language, " (%s with no change)", " (변경 전 %s)"), before.text);
+        text_add(to, ".");
+    }
+}
+
+static void add_failing_cases(struct text *to, const struct subject *subject)
+{
+    const struct trial *trial = subject->trial;
+    unsigned failing = 0, listed = 0;
+    for (uint32_t i = 0; i < subject->table->column_count; i++)
+        failing |= trial->measurements[i].failing;
+    for (uint32_t i = 0; i < trial->variant_count; i++) {
+        if (!(failing >> i & 1))
+            continue;
+        text_add(to,
+                 listed++ ? ", " : tr(subject->model->language, " Fails in: ", " 실패한 경우: "));
+        text_add(to, flow_case(subject->model, trial->recordings[i].variant));
+    }
+    text_add(to, listed ? "." : "");
+}
+
+void fix_commentary(struct text *to, const struct model *model, const struct fix_table *table,
+                    const struct trial *trial)
+{
+    struct subject subject = {model, table, trial};
+    enum language language = model->language;
+    const char *why = option_why(&subject);
+    int missed = first_missed(&subject);
+    if (trial->state == TRIAL_REFUSED) {
+        text_add(to, tr(language, "This change cannot be applied as it is: ",
+                        "이 변경은 이대로 적용할 수 없습니다: "));
+        add_error(to, &subject);
+        text_add(to, tr(language, " Combine it with the options that it depends on.",
+                        " 먼저 필요한 대응책과 조합해 보세요."));
+        return;
+    }
+    if (why) {
+        lesson_prose(to, why, fill_place, &subject);
+    } else if (trial->state == TRIAL_PASSED) {
+        text_add(to, tr(language, "Meets every goal.", "모든 목표를 달성했습니다."));
+        add_prices(to, &subject);
+    } else if (missed >= 0) {
+        add_missed_goal(to, &subject, (uint32_t)missed);
+    }
+    add_failing_cases(to, &subject);
+    if (trial->spofs[0]) {
+        start_sentence(to);
+        text_printf(to,
+                    tr(language, "Single points of failure: " UI_BAD("%s") ".",
+                       "단일 장애 지점: " UI_BAD("%s") "."),
+                    trial->spofs);
+    }
+    if (trial->still_down) {
+        start_sentence(to);
+        text_add(to, tr(language, "A store was still down at the end, so its losses are unknown.",
+                        "끝까지 복구되지 않은 저장소가 있어 유실 여부를 확인할 수 없습니다."));
+    } else if (trial->error.id) {
+        start_sentence(to);
+        text_add(to, tr(language, "The scenario could not run as planned: ",
+                        "시나리오를 계획대로 실행하지 못했습니다: "));
+        add_error(to, &subject);
+    }
+}

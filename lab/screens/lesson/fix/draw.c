@@ -1,0 +1,223 @@
+/* Lays out the Fix screen: the task, the table, the card and the selected row's status bar. */
+#include <string.h>
+
+#include "lab/app/view/page.h"
+#include "lab/screens/lesson/fix/fix.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/frame.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+#define MIN_LARGE_CARD_ROWS 11
+#define MAX_LARGE_CARD_ROWS 16
+#define SMALL_CARD_ROWS     7 /* The heading, three rows of text, and the buttons between gaps. */
+#define MIN_TABLE_ROWS      5
+#define DEFAULT_SPAN_NS     (60 * SECOND_NS)
+
+/* --- Data for charts -------------------------------------------------------------------------- */
+
+uint64_t fix_span_ns(const struct fix_table *table)
+{
+    uint64_t span_ns = trial_has_result(&table->trials[0]) ? SECOND_NS : DEFAULT_SPAN_NS;
+    for (uint32_t i = 0; i < table->trial_count; i++)
+        if (table->trials[i].now_ns > span_ns)
+            span_ns = table->trials[i].now_ns;
+    return span_ns;
+}
+
+/* Returns the limit of a goal on p99, so that the status bar turns amber before that limit. */
+static uint64_t latency_goal(const struct fix_table *table)
+{
+    uint64_t limit_ns = 0;
+    for (uint32_t i = 0; i < table->column_count && table->columns[i].condition; i++)
+        if (strstr(table->columns[i].condition, ".latency_p99 <") &&
+            value_parse(strrchr(table->columns[i].condition, ' ') + 1, UNIT_DURATION, NULL,
+                        &limit_ns, &(struct error){0}))
+            return limit_ns;
+    return 0;
+}
+
+struct status_bar fix_status_bar(const struct model *model, const struct trial *trial)
+{
+    const struct status_history *history = &trial->recordings[trial->shown].history;
+    const struct fix_table *table = fix_of(model)->table;
+    struct status_bar bar = {.language = model->language,
+                             .case_count = history->count > 0,
+                             .latency_goal_ns = latency_goal(table),
+                             .end_ns = fix_span_ns(table)};
+    if (history->count)
+        bar.cases[0] = (struct status_case){&history->samples[history->count - 1], history, ""};
+    return bar;
+}
+
+int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKERS])
+{
+    static struct stage stage;
+    stage_take(&stage, model);
+    int count = timeline_markers(&stage, markers);
+    for (int i = 0; i < count; i++) /* The chart's axis already gives the time. */
+        markers[i].label = markers[i].short_label;
+    return count;
+}
+
+static enum style series_style(const struct fix_table *table, const struct trial *trial)
+{
+    if (strstr(table->chart, "lost") || strstr(table->chart, "fail") ||
+        strstr(table->chart, "dark"))
+        return STYLE_BAD;
+    bool more_is_better = strstr(table->chart, "availability") ||
+                          strstr(table->chart, "throughput") || strstr(table->chart, "hit_") ||
+                          strstr(table->chart, ".done");
+    return more_is_better || trial->state != TRIAL_FAILED ? STYLE_FLOW : STYLE_WARN;
+}
+
+void fix_series_take(struct fix_series *to, const struct fix_table *table,
+                     const struct trial *trial)
+{
+    const struct recording *recording = &trial->recordings[trial->shown];
+    uint64_t span_ns = fix_span_ns(table), samples = span_ns / LOOK_SAMPLE_NS;
+    int points = samples < STATUS_POINTS_MAX ? (int)samples : STATUS_POINTS_MAX;
+    to->series = (struct ui_series){
+        .values = to->values, .span = points, .max = 1, .style = series_style(table, trial)};
+    for (uint32_t i = 0; i < recording->history.count; i++) {
+        uint64_t time_ns = recording->history.samples[i].now_ns;
+        int point = ui_min((int)((double)time_ns / (double)(span_ns + 1) * points), points - 1);
+        while (to->series.count <= point)
+            to->values[to->series.count++] = recording->values[i];
+        if (recording->values[i] > to->values[point])
+            to->values[point] = recording->values[i];
+    }
+    for (uint32_t i = 0; i < table->trial_count; i++) {
+        const struct recording *other = &table->trials[i].recordings[table->trials[i].shown];
+        for (uint32_t k = 0; k < other->history.count; k++)
+            if (other->values[k] > to->series.max)
+                to->series.max = other->values[k];
+    }
+}
+
+/* --- The task --------------------------------------------------------------------------------- */
+
+struct task_text {
+    char caption[PROSE_BYTES];
+    char facts[PROSE_BYTES]; /* The sentences that the caption has no room for. */
+};
+
+static void task_take(struct task_text *task, const struct model *model, int columns, int rows)
+{
+    char written[PROSE_BYTES] = "", prose[PROSE_BYTES] = "";
+    struct text caption = TEXT(task->caption), facts = TEXT(task->facts);
+    lesson_facts(&TEXT(written), flow_text(model), STEP_VARY, 0);
+    prose_format(&TEXT(prose), model,
+                 written[0] ? written
+                            : tr(model->language, "Find a change that meets every goal.",
+                                 "모든 목표를 달성하는 대응책을 찾아보세요."));
+    size_t length = lesson_sentence_length(prose);
+    text_printf(&caption, UI_STRONG("%.*s"), (int)length, prose);
+    text_clear(&facts);
+    const char *rest = prose + length;
+    for (char separator = '\n'; *(rest += strspn(rest, " \n")); rest += length, separator = ' ') {
+        size_t used = caption.used;
+        length = lesson_sentence_length(rest);
+        text_printf(&caption, "%c%.*s", separator, (int)length, rest);
+        if (ui_paragraph_rows(columns, task->caption) > rows) {
+            task->caption[used] = 0;
+            text_add(&facts, rest);
+            return;
+        }
+    }
+}
+
+/* Draws the caption, and returns the rest of the area. */
+static struct rect task_draw(struct canvas *canvas, struct rect area, const struct task_text *task)
+{
+    int columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
+    int rows = ui_min(ui_paragraph_rows(columns, task->caption), area.rows / 3);
+    ui_paragraph(canvas, (struct rect){area.row, area.column, rows, columns}, 0, STYLE_TEXT,
+                 task->caption);
+    return (struct rect){area.row + rows, area.column, area.rows - rows, area.columns};
+}
+
+/* --- The screen ------------------------------------------------------------------------------- */
+
+static void status_draw(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    struct status_bar bar = fix_status_bar(model, fix_selected(model));
+    struct ui_marker markers[UI_MAX_MARKERS];
+    if (bar.case_count) {
+        bar.events = markers;
+        bar.event_count = fix_markers(model, markers);
+        status_bar_draw(canvas, area, &bar);
+        return;
+    }
+    int rows = canvas->large ? 3 : 2;
+    struct rect band = {area.row + area.rows - rows - canvas->large, area.column, rows,
+                        area.columns};
+    ui_slab(canvas, band, STYLE_BAND, canvas->large);
+    ui_center(canvas, band.row + canvas->large, band.column, band.columns, STYLE_MUTED,
+              tr(model->language, "No measurements for this row yet",
+                 "이 대응책은 측정값이 아직 없습니다"));
+}
+
+/* Returns 1, and takes a row from `spare`, if there is one. */
+static int take_row(int *spare)
+{
+    return *spare > 0 ? (--*spare, 1) : 0;
+}
+
+static void table_and_card_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                                const char *facts)
+{
+    struct table_layout layout = fix_table_layout(model, canvas, area.columns);
+    struct card card;
+    fix_card_take(&card, model, &layout, facts);
+    int count = (int)fix_of(model)->table->trial_count, header = fix_header_rows(canvas, &layout);
+    int card_rows = canvas->large ? MIN_LARGE_CARD_ROWS
+                                  : ui_max(5, 2 + ui_paragraph_rows(area.columns, card.text));
+    card_rows = ui_min(card_rows, area.rows - header - ui_min(count, MIN_TABLE_ROWS));
+    int room = area.rows - header - card_rows;
+    int pitch = canvas->large && 2 * count <= room ? 2 : 1;
+    int table_rows = ui_min(pitch * (count - 1) + 1, room), spare = room - table_rows;
+    int below_table = take_row(&spare);
+    /* On a small screen the buttons need their gaps more than the caption does. */
+    for (int i = card_rows; !canvas->large && i < SMALL_CARD_ROWS; i++)
+        card_rows += take_row(&spare);
+    int above_table = take_row(&spare);
+    card_rows = canvas->large ? ui_min(card_rows + spare, MAX_LARGE_CARD_ROWS) : card_rows + spare;
+    struct rect table = {area.row + above_table, area.column, header + table_rows, area.columns};
+    fix_table_draw(model, canvas, table, &layout, pitch);
+    fix_card_draw(
+        model, canvas,
+        (struct rect){table.row + table.rows + below_table, area.column, card_rows, area.columns},
+        &card);
+}
+
+static void phone_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                       const char *facts)
+{
+    struct card card;
+    fix_card_take(&card, model, NULL, facts);
+    fix_list_draw(model, canvas,
+                  (struct rect){area.row + 1, area.column, area.rows - 4, area.columns}, card.text);
+    fix_buttons_draw(model, canvas,
+                     (struct rect){area.row + area.rows - 2, area.column, 1, area.columns}, true);
+}
+
+void fix_draw(const struct model *model, struct canvas *canvas)
+{
+    struct rect body = lesson_header(model, canvas);
+    struct task_text task;
+    int status_rows = status_bar_rows(canvas);
+    if (!fix_of(model)->table)
+        return;
+    body.rows -= status_rows;
+    status_draw(model, canvas,
+                (struct rect){body.row + body.rows, body.column, status_rows, body.columns});
+    task_take(&task, model, ui_min(body.columns, PAGE_TEXT_COLUMNS),
+              canvas->phone       ? 3
+              : canvas->rows < 28 ? 2
+                                  : 3);
+    body = task_draw(canvas, body, &task);
+    if (canvas->phone)
+        phone_draw(model, canvas, body, task.facts);
+    else
+        table_and_card_draw(model, canvas, body, task.facts);
+}

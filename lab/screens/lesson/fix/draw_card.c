@@ -1,0 +1,316 @@
+/* The card of the Fix step, which explains the selected row, with its chart and its buttons. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/screens/lesson/fix/fix.h"
+#include "lab/screens/lesson/flow/prose_words.h"
+
+#define TEXT_COLUMNS      56
+#define MIN_CHART_COLUMNS 36
+#define MIN_CHART_ROWS    5
+
+/* --- The text --------------------------------------------------------------------------------- */
+
+static void new_line(struct text *text)
+{
+    text_add(text, text->used ? "\n" : "");
+}
+
+static void add_commands(struct text *text, const struct fix_table *table,
+                         const struct change *change)
+{
+    char *commands = table_commands(table, change);
+    if (commands[0]) {
+        new_line(text);
+        text_printf(text, UI_CODE("%s"), commands);
+    }
+    free(commands);
+}
+
+static void add_hidden_columns(struct text *text, const struct model *model,
+                               const struct table_layout *layout)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const struct trial *trial = fix_selected(model);
+    const char *separator = "\n";
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        const struct column *column = &table->columns[i];
+        struct label cell = fix_cell(column, trial, &trial->measurements[i], model->language);
+        struct label limit = fix_limit(model, table, i);
+        if (layout && layout->widths[i])
+            continue;
+        text_printf(text, "%s" UI_MUTED("%s ") UI_STYLED("%s"), separator,
+                    fix_heading(model, column).text,
+                    UI_LETTER(fix_cell_style(column, trial, &trial->measurements[i])), cell.text);
+        if (limit.text[0])
+            text_printf(text, UI_MUTED(" (%s)"), limit.text);
+        separator = layout ? UI_MUTED(", ") : "\n";
+    }
+}
+
+static void take_hints(struct text *title, struct text *text, const struct model *model)
+{
+    const struct fix *fix = fix_of(model);
+    enum language language = model->language;
+    text_add(title, tr(language, "Hint", "힌트"));
+    for (uint32_t i = 0; i < fix->hints_shown && fix_hint(model, i); i++) {
+        new_line(text);
+        prose_format(text, model, fix_hint(model, i));
+    }
+    new_line(text);
+    text_add(text,
+             fix_hint(model, fix->hints_shown)
+                 ? tr(language, UI_MUTED("Press ") UI_YOU("h") UI_MUTED(" for another hint."),
+                      UI_YOU("h") UI_MUTED(" 키를 누르면 다음 힌트가 나옵니다."))
+                 : tr(language, UI_MUTED("Press ") UI_YOU("h") UI_MUTED(" to see a solution."),
+                      UI_YOU("h") UI_MUTED(" 키를 누르면 모범 답안을 실행합니다.")));
+}
+
+static void take_title(struct text *title, const struct model *model, const struct trial *trial)
+{
+    enum language language = model->language;
+    struct label name = fix_short_name(model, &trial->change);
+    if (fix_of(model)->selected == 0)
+        text_add(title, tr(language, "Without any change", "아무것도 바꾸지 않으면"));
+    else if (trial->state == TRIAL_PASSED)
+        text_printf(title, tr(language, "Why %s passes", "%s이 통과하는 이유"), name.text);
+    else if (trial->state == TRIAL_FAILED)
+        text_printf(title, tr(language, "Why %s fails", "%s이 실패하는 이유"), name.text);
+    else
+        text_add(title, fix_label(model, &trial->change).text);
+}
+
+static void take_row(struct text *text, const struct model *model,
+                     const struct table_layout *layout, const char *facts)
+{
+    const struct fix *fix = fix_of(model);
+    const struct trial *trial = fix_selected(model);
+    enum language language = model->language;
+    struct label label = fix_label(model, &trial->change);
+    bool settled = trial_has_result(trial) || trial->state == TRIAL_REFUSED;
+    if (settled && layout && !trial->change.own[0] && ui_width(label.text) > layout->label_columns)
+        text_printf(text, UI_STRONG("%s.") " ", label.text);
+    if (settled)
+        fix_commentary(text, model, fix->table, trial);
+    else if (trial->searching)
+        text_add(text, tr(language, "Each component now fails in turn, in a run of its own.",
+                          "구성 요소를 하나씩 중단하면서 각각 따로 실행하고 있습니다."));
+    else if (trial_is_active(trial))
+        text_printf(text, tr(language, "Running: %u s", "실행 중: %u초"),
+                    (unsigned)(trial->now_ns / SECOND_NS));
+    else if (layout && !facts[0])
+        text_add(text, tr(language, "This option has not been tried. It runs on its own, from 0 s.",
+                          "아직 실행하지 않았습니다. 이 대응책만 적용해 0초부터 실행합니다."));
+    if (facts[0] && (fix->selected == 0 || trial->state == TRIAL_UNTRIED)) {
+        new_line(text);
+        text_add(text, facts);
+    }
+    if (trial_has_result(trial))
+        add_hidden_columns(text, model, layout);
+    add_commands(text, fix->table, &trial->change);
+}
+
+void fix_card_take(struct card *card, const struct model *model, const struct table_layout *layout,
+                   const char *facts)
+{
+    const struct fix *fix = fix_of(model);
+    struct text title = TEXT(card->title.text), text = TEXT(card->text);
+    text_clear(&title);
+    text_clear(&text);
+    if (fix->hint_open) {
+        take_hints(&title, &text, model);
+    } else if (fix->combining) {
+        text_add(&title, tr(model->language, "Combine changes", "대응책 조합"));
+        text_add(&text,
+                 layout ? tr(model->language, "Press the numbers of the options to apply together.",
+                             "함께 적용할 대응책의 번호를 누르세요.")
+                        : tr(model->language, "Tap the options to apply together.",
+                             "함께 적용할 대응책을 누르세요."));
+        if (layout)
+            add_commands(&text, fix->table, &fix->combination);
+    } else {
+        take_title(&title, model, fix_selected(model));
+        take_row(&text, model, layout, facts);
+    }
+}
+
+void fix_scrolling_text(const struct model *model, struct canvas *canvas, struct rect area,
+                        const char *text)
+{
+    int lines = ui_paragraph_rows(area.columns, text);
+    bool scrolls = lines > area.rows && area.rows > 1;
+    area.rows -= scrolls;
+    int first = ui_max(0, ui_min((int)model->scroll, lines - area.rows));
+    ui_paragraph(canvas, area, first, STYLE_TEXT, text);
+    canvas_scrolls(canvas, lines, area.rows);
+    if (!scrolls)
+        return;
+    bool at_end = first + area.rows >= lines;
+    const char *key = at_end ? "PgUp" : "PgDn";
+    int end = ui_printf(canvas, area.row + area.rows, area.column, 0, STYLE_MUTED,
+                        UI_YOU("%s") " %s", canvas->phone ? (at_end ? "↑" : "↓") : key,
+                        at_end ? tr(model->language, "back", "앞으로")
+                               : tr(model->language, "more", "더 보기"));
+    canvas_spot(canvas, area.row + area.rows, area.column, 1, end - area.column, spot_key(key));
+}
+
+/* --- Buttons ---------------------------------------------------------------------------------- */
+
+static struct label primary_label(const struct model *model, struct next_move move)
+{
+    const struct fix *fix = fix_of(model);
+    enum language language = model->language;
+    struct label label = {""};
+    struct text text = TEXT(label.text);
+    if (move.kind == MOVE_RUN)
+        text_printf(&text, tr(language, "Try %s", "%s 실행"),
+                    fix_short_name(model, &fix->table->trials[move.row].change).text);
+    else if (move.kind == MOVE_SKIP_AHEAD)
+        text_add(&text, tr(language, "Skip to the result", "결과 바로 보기"));
+    else if (move.kind == MOVE_COMBINE)
+        text_add(&text, tr(language, "Combine options", "대응책 조합"));
+    else if (move.kind == MOVE_RUN_COMBINATION)
+        text_add(&text, tr(language, "Run them together", "함께 실행"));
+    else
+        text_add(&text, tr(language, "Go to At work", "실무로 이동"));
+    return label;
+}
+
+void fix_buttons_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                      bool padded)
+{
+    const struct fix *fix = fix_of(model);
+    enum language language = model->language;
+    struct next_move move = fix_next_move(model);
+    struct label label = primary_label(model, move);
+    struct ui_button primary = {"Enter", label.text, .primary = true, .padded = padded};
+    struct ui_button second = {"a", tr(language, "Combine", "조합"), .padded = padded};
+    if (fix->combining)
+        second = (struct ui_button){"Esc", tr(language, "Cancel", "취소"), .padded = padded};
+    else if (move.kind == MOVE_COMBINE || fix->table->option_count < 2)
+        second = (struct ui_button){"h", tr(language, "Hint", "힌트"), .padded = padded};
+    else if (!canvas->phone && fix->selected > 0)
+        second.label = tr(language, "Add a second change", "대응책 추가");
+    else if (!canvas->phone)
+        second.label = tr(language, "Combine options", "대응책 조합");
+    if (canvas->phone) {
+        second.columns = 10;
+        primary.columns = line.columns - second.columns - 1;
+    }
+    int column = ui_button(canvas, line.row, line.column, &primary) + (canvas->phone ? 1 : 2);
+    if (column + ui_button_width(canvas, &second) <= line.column + line.columns)
+        ui_button(canvas, line.row, column, &second);
+}
+
+/* --- The chart -------------------------------------------------------------------------------- */
+
+static void format_gridline(char *to, size_t bytes, int64_t number, const void *user)
+{
+    const struct model *model = user;
+    struct value value = {.unit = fix_of(model)->table->chart_metric->unit, .number = number};
+    text_add(&(struct text){to, bytes, 0, false}, fix_value(&value, model->language).text);
+}
+
+static bool has_chart(const struct model *model)
+{
+    const struct fix *fix = fix_of(model);
+    const struct metric *metric = fix->table->chart_metric;
+    return metric && !unit_is_words(metric->unit) && !fix->combining && !fix->hint_open &&
+           fix_selected(model)->recordings[0].history.count > 0;
+}
+
+static void chart_draw(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    struct fix_series series;
+    struct ui_marker markers[UI_MAX_MARKERS];
+    fix_series_take(&series, table, fix_selected(model));
+    struct ui_chart chart = {.series = series.series,
+                             .end_ns = fix_span_ns(table),
+                             .markers = markers,
+                             .marker_count = fix_markers(model, markers),
+                             .format = format_gridline,
+                             .user = model,
+                             .language = model->language};
+    ui_chart(canvas, area, &chart);
+}
+
+/* --- The card --------------------------------------------------------------------------------- */
+
+static struct label chart_tag(const struct model *model)
+{
+    const struct trial *trial = fix_selected(model);
+    struct label tag = fix_chart_heading(model);
+    struct text text = {tag.text, sizeof tag.text, strlen(tag.text), false};
+    if (tag.text[0] >= 'a' && tag.text[0] <= 'z' && !strpbrk(tag.text, "._0123456789"))
+        tag.text[0] = (char)(tag.text[0] - 'a' + 'A');
+    if (trial->variant_count > 1)
+        text_printf(&text, " (%s)", flow_case(model, trial->recordings[trial->shown].variant));
+    return tag;
+}
+
+/* Commands stand apart from the sentences if there is a row to spare. */
+static void text_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                      const char *text)
+{
+    char spaced[sizeof(struct card)];
+    const char *last = strrchr(text, '\n');
+    if (last && strncmp(last + 1, UI_CODE(""), 2) == 0 &&
+        ui_paragraph_rows(area.columns, text) < area.rows) {
+        text_printf(&TEXT(spaced), "%.*s\n%s", (int)(last - text), text, last);
+        text = spaced;
+    }
+    fix_scrolling_text(model, canvas, area, text);
+}
+
+static void large_card_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                            const struct card *card)
+{
+    int padding = area.rows >= 11, text_rows = area.rows - 5 - padding;
+    int inner = area.columns - 8, text_columns = TEXT_COLUMNS;
+    /* A long text first narrows the chart, and then replaces it. */
+    while (ui_paragraph_rows(text_columns, card->text) > text_rows &&
+           inner - text_columns - 3 > MIN_CHART_COLUMNS)
+        text_columns++;
+    bool chart = has_chart(model) && area.rows - 2 >= MIN_CHART_ROWS &&
+                 ui_paragraph_rows(text_columns, card->text) <= text_rows + padding;
+    if (!chart)
+        text_columns = inner;
+    if (ui_paragraph_rows(text_columns, card->text) > text_rows)
+        padding = 0;
+    struct label tag = chart ? chart_tag(model) : (struct label){""};
+    struct rect inside = ui_frame(
+        canvas, area, 3,
+        &(struct ui_frame){.title = card->title.text, .tag = tag.text, .border = STYLE_YOU});
+    text_draw(
+        model, canvas,
+        (struct rect){inside.row + padding, inside.column, inside.rows - 3 - padding, text_columns},
+        card->text);
+    fix_buttons_draw(model, canvas,
+                     (struct rect){inside.row + inside.rows - 2, inside.column, 1, text_columns},
+                     true);
+    int margin = inside.rows >= 9;
+    if (chart)
+        chart_draw(model, canvas,
+                   (struct rect){inside.row + margin, inside.column + text_columns + 3,
+                                 inside.rows - margin - (inside.rows >= 10),
+                                 inside.columns - text_columns - 3});
+}
+
+void fix_card_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                   const struct card *card)
+{
+    if (canvas->large) {
+        large_card_draw(model, canvas, area, card);
+        return;
+    }
+    int spare = area.rows - 2 - ui_paragraph_rows(area.columns, card->text);
+    ui_heading(canvas, area.row, area.column, area.columns, card->title.text, NULL);
+    fix_scrolling_text(model, canvas,
+                       (struct rect){area.row + 1, area.column, area.rows - 2, area.columns},
+                       card->text);
+    fix_buttons_draw(
+        model, canvas,
+        (struct rect){area.row + area.rows - 1 - (spare >= 2), area.column, 1, area.columns},
+        false);
+}

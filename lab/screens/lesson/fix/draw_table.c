@@ -1,0 +1,382 @@
+/* Draws the Fix table, and the list that replaces it on a phone. */
+#include <string.h>
+
+#include "lab/screens/lesson/fix/fix.h"
+
+#define MIN_LABEL_COLUMNS 24
+#define MAX_LABEL_COLUMNS 44
+#define MIN_SPARK_COLUMNS 12
+#define MAX_SPARK_COLUMNS 30
+#define GAP               2
+
+static int indent_of(const struct canvas *canvas)
+{
+    return canvas->large ? 5 : 4;
+}
+
+static int result_width(const struct canvas *canvas)
+{
+    return canvas->large ? 13 : 7;
+}
+
+/* --- Layout ----------------------------------------------------------------------------------- */
+
+/* Returns the space at which a heading splits most evenly, or NULL if it is one word. */
+static char *best_split(char *heading, int *width)
+{
+    char *best = NULL;
+    *width = ui_width(heading);
+    for (char *space = heading; (space = strchr(space, ' ')) != NULL; space++) {
+        int second = ui_width(space + 1), longer = ui_max(ui_width(heading) - second - 1, second);
+        if (longer < *width) {
+            *width = longer;
+            best = space;
+        }
+    }
+    return best;
+}
+
+static int column_width(const struct model *model, uint32_t index, int heading_rows)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const struct column *column = &table->columns[index];
+    struct label heading = fix_heading(model, column);
+    int width = ui_width(heading.text);
+    if (heading_rows > 1 || !column->condition) /* A price has no limit, so it has a spare row. */
+        best_split(heading.text, &width);
+    /* The minimum keeps the column from moving while its numbers grow. */
+    width = ui_max(ui_max(width, 7), ui_width(fix_limit(model, table, index).text));
+    for (uint32_t i = 0; i < table->trial_count; i++) {
+        const struct trial *trial = &table->trials[i];
+        struct label cell = fix_cell(column, trial, &trial->measurements[index], model->language);
+        width = ui_max(width, ui_width(cell.text));
+    }
+    return width;
+}
+
+/* Goals take room from long labels, prices take what is left, and the sparkline comes last.
+ * Returns a score that is higher for a layout that shows more. */
+static int fit_columns(struct table_layout *layout, const struct model *model,
+                       const struct canvas *canvas, int columns)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    int gap = GAP + canvas->large, wanted = MIN_LABEL_COLUMNS, score = 0;
+    int room = columns - indent_of(canvas) - gap - result_width(canvas);
+    for (uint32_t i = 0; i <= table->option_count; i++)
+        wanted = ui_max(wanted, ui_width(fix_label(model, &table->trials[i].change).text));
+    wanted = ui_min(wanted, MAX_LABEL_COLUMNS);
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        int width = column_width(model, i, layout->heading_rows);
+        bool is_goal = table->columns[i].condition != NULL;
+        if (room - gap - width < (is_goal ? MIN_LABEL_COLUMNS : wanted))
+            continue;
+        layout->widths[i] = width;
+        room -= gap + width;
+        score += is_goal ? 10000 : canvas->large ? 100 : 0;
+    }
+    if (canvas->large && !table->searches && room - wanted - gap >= MIN_SPARK_COLUMNS)
+        layout->spark_columns = ui_min(room - wanted - gap, MAX_SPARK_COLUMNS);
+    layout->label_columns = room - (layout->spark_columns ? layout->spark_columns + gap : 0);
+    return score + 200 * ui_min(layout->label_columns, wanted) + (layout->spark_columns > 0);
+}
+
+struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
+                                     int columns)
+{
+    struct table_layout flat = {.heading_rows = 1}, wrapped = {.heading_rows = 2};
+    return fit_columns(&flat, model, canvas, columns) >=
+                   fit_columns(&wrapped, model, canvas, columns)
+               ? flat
+               : wrapped;
+}
+
+int fix_header_rows(const struct canvas *canvas, const struct table_layout *layout)
+{
+    return layout->heading_rows + 1 + canvas->large;
+}
+
+/* --- Sparklines ------------------------------------------------------------------------------- */
+
+/* Throughput tells the story of an outage, but says nothing about losses or latency. */
+static bool plots_throughput(const struct fix_table *table)
+{
+    static const char *const about_outages[] = {".dark", ".availability", ".failed", ".throughput"};
+    for (uint32_t i = 0; i < table->column_count && table->columns[i].condition; i++)
+        for (size_t k = 0; k < sizeof about_outages / sizeof *about_outages; k++)
+            if (strstr(table->columns[i].metric, about_outages[k]))
+                return true;
+    return !table->chart[0];
+}
+
+static int64_t peak_throughput(const struct fix_table *table)
+{
+    int64_t peak = 1;
+    for (uint32_t i = 0; i < table->trial_count; i++) {
+        const struct status_history *history =
+            &table->trials[i].recordings[table->trials[i].shown].history;
+        for (uint32_t k = 0; k < history->count; k++)
+            if (history->samples[k].values[STATUS_THROUGHPUT] > peak)
+                peak = history->samples[k].values[STATUS_THROUGHPUT];
+    }
+    return peak;
+}
+
+static void sparkline_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                           const struct trial *trial)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    struct status_bar bar = fix_status_bar(model, trial);
+    struct status_series throughput;
+    struct fix_series chart;
+    if (!bar.case_count)
+        return;
+    if (plots_throughput(table)) {
+        status_series_take(&throughput, &bar, 0, STATUS_THROUGHPUT, fix_span_ns(table),
+                           line.columns);
+        throughput.series.max = peak_throughput(table);
+        ui_sparkline(canvas, line.row, line.column, line.columns, &throughput.series);
+    } else {
+        fix_series_take(&chart, table, trial);
+        ui_sparkline(canvas, line.row, line.column, line.columns, &chart.series);
+    }
+}
+
+static void sparkline_heading(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    struct label name =
+        fix_capitals(plots_throughput(table) ? tr(model->language, "Throughput", "처리량")
+                                             : fix_chart_heading(model).text);
+    char end[32], span[64];
+    int last = area.row + area.rows - 1, name_rows = ui_paragraph_rows(area.columns, name.text);
+    ui_format_time(end, sizeof end, fix_span_ns(table), model->language);
+    text_printf(&TEXT(span), tr(model->language, "0 to %s", "0~%s"), end);
+    if (name_rows > area.rows) {
+        ui_text_ellipsis(canvas, last - 1, area.column, area.column + area.columns, STYLE_MUTED,
+                         name.text);
+        name_rows = 1;
+    } else {
+        int first = ui_max(area.row, last - name_rows);
+        ui_paragraph(canvas, (struct rect){first, area.column, name_rows, area.columns}, 0,
+                     STYLE_MUTED, name.text);
+    }
+    if (name_rows < area.rows)
+        ui_text(canvas, last, area.column, 0, STYLE_MUTED, span);
+}
+
+/* --- The table -------------------------------------------------------------------------------- */
+
+static void header_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                        const struct table_layout *layout)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    int gap = GAP + canvas->large, row = area.row + layout->heading_rows - 1;
+    int column = area.column + indent_of(canvas);
+    ui_text(canvas, row, column, 0, STYLE_MUTED, tr(model->language, "CHANGE", "대응책"));
+    column += layout->label_columns;
+    if (layout->spark_columns) {
+        sparkline_heading(
+            model, canvas,
+            (struct rect){area.row, column + gap, layout->heading_rows + 1, layout->spark_columns});
+        column += gap + layout->spark_columns;
+    }
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        if (!layout->widths[i])
+            continue;
+        struct label heading = fix_capitals(fix_heading(model, &table->columns[i]).text);
+        int width, is_price = !table->columns[i].condition;
+        char *split =
+            ui_width(heading.text) > layout->widths[i] ? best_split(heading.text, &width) : NULL;
+        column += gap + layout->widths[i];
+        if (split) {
+            *split = 0;
+            ui_right(canvas, row + is_price, column, STYLE_MUTED, split + 1);
+        }
+        ui_right(canvas, row - (split && !is_price), column, STYLE_MUTED, heading.text);
+        ui_right(canvas, row + 1, column, STYLE_TEXT, fix_limit(model, table, i).text);
+    }
+    ui_text(canvas, row, column + gap, 0, STYLE_MUTED, tr(model->language, "RESULT", "결과"));
+    if (canvas->large)
+        ui_rule(canvas, row + 2, area.column, area.columns);
+}
+
+/* Draws a row's number and label, with a check box while the learner combines options. */
+static void name_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                      uint32_t index, int label_columns)
+{
+    const struct fix *fix = fix_of(model);
+    const struct change *change = &fix->table->trials[index].change;
+    bool is_option = index >= 1 && index <= fix->table->option_count;
+    int column = line.column + indent_of(canvas), end = column + label_columns;
+    enum style style = index == fix->selected                         ? STYLE_YOU | STYLE_BOLD
+                       : index == 0 || (fix->combining && !is_option) ? STYLE_MUTED
+                                                                      : STYLE_TEXT;
+    if (is_option)
+        ui_right(canvas, line.row, line.column + 3,
+                 index <= FIX_NUMBERED ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED, GROUPED(index));
+    if (is_option && fix->combining)
+        column = ui_text(canvas, line.row, column, 0, STYLE_MUTED,
+                         fix->combination.sources & change->sources ? UI_YOU("■ ") : "○ ");
+    ui_text_ellipsis(canvas, line.row, column, end, style, fix_label(model, change).text);
+}
+
+/* Returns what a row without measurements says in their place, or "". */
+static struct label placeholder(const struct model *model, const struct canvas *canvas,
+                                uint32_t index)
+{
+    const struct trial *trial = &fix_of(model)->table->trials[index];
+    enum language language = model->language;
+    struct label label = {""};
+    struct text text = TEXT(label.text);
+    if (trial->state == TRIAL_REFUSED)
+        text_add(&text, tr(language, "needs another option", "다른 대응책 필요"));
+    else if (trial->searching && trial->search_total)
+        text_printf(&text, tr(language, "failure %u of %u", "장애 %u/%u 시험 중"),
+                    ui_min((int)trial->searched + 1, (int)trial->search_total),
+                    trial->search_total);
+    else if (trial->state != TRIAL_UNTRIED)
+        return label;
+    else if (fix_of(model)->combining || index > FIX_NUMBERED)
+        text_add(&text, tr(language, "not tried", "실행 전"));
+    else if (canvas->phone)
+        text_add(&text, tr(language, "tap to try it", "눌러서 실행"));
+    else
+        text_printf(
+            &text, tr(language, "press " UI_YOU("%u") " to try it", UI_YOU("%u") " 키를 눌러 실행"),
+            index);
+    return label;
+}
+
+static void row_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                     const struct table_layout *layout, uint32_t index)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const struct trial *trial = &table->trials[index];
+    int gap = GAP + canvas->large, end = line.column + line.columns;
+    int column = line.column + indent_of(canvas) + layout->label_columns;
+    int result = end - result_width(canvas);
+    struct label note = placeholder(model, canvas, index), verdict;
+    name_draw(model, canvas, line, index, layout->label_columns);
+    verdict = fix_verdict(model, trial, canvas->large);
+    ui_text(canvas, line.row, result, end, STYLE_TEXT, verdict.text);
+    if (note.text[0]) {
+        int room = (verdict.text[0] ? result - 1 : end) - column - gap;
+        ui_text(canvas, line.row, column + gap, end, STYLE_MUTED, UI_FIT(room, note.text));
+        return;
+    }
+    if (layout->spark_columns) {
+        sparkline_draw(model, canvas,
+                       (struct rect){line.row, column + gap, 1, layout->spark_columns}, trial);
+        column += gap + layout->spark_columns;
+    }
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        const struct measurement *measurement = &trial->measurements[i];
+        if (!layout->widths[i])
+            continue;
+        column += gap + layout->widths[i];
+        ui_right(canvas, line.row, column, fix_cell_style(&table->columns[i], trial, measurement),
+                 fix_cell(&table->columns[i], trial, measurement, model->language).text);
+    }
+}
+
+static void hidden_rows_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                             int above, int below)
+{
+    int column = line.column + indent_of(canvas);
+    if (above)
+        column = 3 + ui_printf(canvas, line.row, column, 0, STYLE_MUTED,
+                               tr(model->language, "↑ %d more", "↑ %d개 더"), above);
+    if (below)
+        ui_printf(canvas, line.row, column, 0, STYLE_MUTED,
+                  tr(model->language, "↓ %d more", "↓ %d개 더"), below);
+    canvas_spot(canvas, line.row, line.column, 1, line.columns, spot_key(below ? "Down" : "Up"));
+}
+
+static int first_visible(int selected, int visible, int count)
+{
+    return ui_max(0, ui_min(selected - visible / 2, count - visible));
+}
+
+void fix_table_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                    const struct table_layout *layout, int pitch)
+{
+    const struct fix *fix = fix_of(model);
+    int header = fix_header_rows(canvas, layout), count = (int)fix->table->trial_count;
+    int room = (area.rows - header + pitch - 1) / pitch, selected = (int)fix->selected;
+    int visible = count <= room ? count : ui_max(1, room - 1);
+    int first = first_visible(selected, visible, count);
+    struct rect line = {area.row + header, area.column, 1, area.columns};
+    header_draw(model, canvas, area, layout);
+    for (int i = first; i < first + visible; i++, line.row += pitch) {
+        if (i == selected) {
+            ui_slab(canvas, line, STYLE_SURFACE, pitch > 1);
+            ui_selection(canvas, line);
+        }
+        row_draw(model, canvas, line, layout, (uint32_t)i);
+        canvas_spot(canvas, line.row, line.column, 1, line.columns, spot_row(i - selected));
+    }
+    if (visible < count)
+        hidden_rows_draw(model, canvas, line, first, count - first - visible);
+}
+
+/* --- The phone's list ------------------------------------------------------------------------- */
+
+/* A row has room for one measurement, which is the first goal that it misses, or the first goal. */
+static void summary_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                         uint32_t index)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const struct trial *trial = &table->trials[index];
+    struct label verdict = fix_verdict(model, trial, false),
+                 note = placeholder(model, canvas, index);
+    int column = line.column + indent_of(canvas), end = line.column + line.columns;
+    uint32_t shown = 0;
+    if (verdict.text[0])
+        column = ui_text(canvas, line.row, column, end, STYLE_TEXT, verdict.text) + GAP;
+    if (note.text[0] || table->column_count == 0) {
+        ui_text(canvas, line.row, column, end, STYLE_MUTED, UI_FIT(end - column, note.text));
+        return;
+    }
+    for (uint32_t i = table->column_count; trial->state == TRIAL_FAILED && i-- > 0;)
+        if (table->columns[i].condition && !trial->measurements[i].met)
+            shown = i;
+    const struct column *goal = &table->columns[shown];
+    struct label cell = fix_cell(goal, trial, &trial->measurements[shown], model->language);
+    column = ui_text_ellipsis(canvas, line.row, column, end - ui_width(cell.text) - 1, STYLE_MUTED,
+                              fix_heading(model, goal).text);
+    ui_text(canvas, line.row, column + 1, end,
+            fix_cell_style(goal, trial, &trial->measurements[shown]), cell.text);
+}
+
+void fix_list_draw(const struct model *model, struct canvas *canvas, struct rect area,
+                   const char *detail)
+{
+    const struct fix *fix = fix_of(model);
+    int indent = indent_of(canvas), width = area.columns - indent - 1;
+    int count = (int)fix->table->trial_count, selected = (int)fix->selected;
+    /* The open row has half a row of padding at each end, and leaves room for a neighbor. */
+    int detail_rows = ui_min(detail[0] ? ui_paragraph_rows(width, detail) : 0, area.rows - 7);
+    int room = area.rows - detail_rows - 2;
+    int visible = 2 * count <= room ? count : ui_max(1, (room - 1) / 2);
+    int first = first_visible(selected, visible, count), row = area.row;
+    for (int i = first; i < first + visible; i++) {
+        bool open = i == selected;
+        struct rect item = {row + open, area.column, 2 + open * detail_rows, area.columns};
+        if (open) {
+            ui_slab(canvas, item, STYLE_SURFACE, true);
+            ui_selection(canvas, item);
+        }
+        name_draw(model, canvas, item, (uint32_t)i, area.columns - indent);
+        summary_draw(model, canvas, (struct rect){item.row + 1, item.column, 1, item.columns},
+                     (uint32_t)i);
+        canvas_spot(canvas, item.row, item.column, item.rows, item.columns, spot_row(i - selected));
+        if (open && detail_rows > 0)
+            fix_scrolling_text(
+                model, canvas,
+                (struct rect){item.row + 2, item.column + indent, detail_rows, width}, detail);
+        row += item.rows + 2 * open;
+    }
+    if (visible < count)
+        hidden_rows_draw(model, canvas, (struct rect){row, area.column, 1, area.columns}, first,
+                         count - first - visible);
+}

@@ -1,0 +1,252 @@
+/* Replays a row of the Fix table in the lesson's own system, with its picture and timeline. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/drive.h"
+#include "lab/app/keys.h"
+#include "lab/app/slow.h"
+#include "lab/screens/lesson/fix/fix.h"
+#include "lab/screens/lesson/steps/frame.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+#define SEEK_NS         (5 * SECOND_NS)
+#define BEFORE_FAULT_NS SECOND_NS
+#define AFTER_FAULT_NS  (4 * SECOND_NS)
+#define FAST            10000 /* Speeds are in thousandths. */
+#define REAL_TIME       1000
+
+/* --- The clock -------------------------------------------------------------------------------- */
+
+static bool is_at_end(const struct model *model)
+{
+    return session_now(model->session) >= fix_selected(model)->now_ns;
+}
+
+static void stop(struct model *model)
+{
+    model->redraw = true;
+}
+
+/* The row has run before, so the replay knows its exact end. */
+static void follow_script(struct model *model)
+{
+    static const struct run_hooks hooks = {.ended = stop};
+    flow_run_start(model, &hooks);
+    flow_of(model)->script.end_ns = fix_selected(model)->now_ns;
+    flow_of(model)->script.fault_pending = false;
+}
+
+/* Without a `pace` line, only the first fault plays in real time. */
+static void set_pace(struct model *model)
+{
+    const struct schedule *schedule = &flow_of(model)->schedule;
+    struct pace pace = {.count = 0};
+    if (flow_pace(model, STEP_VARY))
+        return;
+    for (uint32_t i = 0; i < schedule->count && pace.count == 0; i++) {
+        uint64_t fault_ns = schedule->events[i].time_ns;
+        if (event_kind(&schedule->events[i]) != EVENT_FAULT)
+            continue;
+        if (fault_ns > BEFORE_FAULT_NS)
+            pace.parts[pace.count++] = (struct pace_part){fault_ns - BEFORE_FAULT_NS, FAST};
+        pace.parts[pace.count++] = (struct pace_part){fault_ns + AFTER_FAULT_NS, REAL_TIME};
+    }
+    pace.parts[pace.count++] = (struct pace_part){TIME_NEVER, FAST};
+    slow_pace(&model->drive, &pace, session_now(model->session));
+}
+
+/* The picture has room for two cases.  Of more, it shows the one that the table shows. */
+static void focus_on_shown_case(struct model *model)
+{
+    const struct trial *trial = fix_selected(model);
+    char command[2 * LINE_BYTES];
+    if (trial->variant_count <= STAGE_SIDES)
+        return;
+    text_printf(&TEXT(command), "twins %s %s", trial->recordings[trial->shown].variant,
+                trial->recordings[trial->shown == 0].variant);
+    flow_redo(model, command, &(struct error){0});
+}
+
+static void restart(struct model *model)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    char *commands = table_commands(table, &fix_selected(model)->change);
+    struct error error = {0};
+    flow_rewind(model);
+    if (!flow_redo(model, table->fault, &error) || !flow_redo(model, commands, &error))
+        error_add(&TEXT(model->message), &error, model->language);
+    free(commands);
+    focus_on_shown_case(model);
+    follow_script(model);
+    set_pace(model);
+    drive_play(model, true);
+}
+
+void fix_replay(struct model *model)
+{
+    model_show(model, &replay_screen);
+    restart(model);
+}
+
+static void back_to_table(struct model *model)
+{
+    flow_rewind(model);
+    model_back(model);
+}
+
+static void seek(struct model *model, uint64_t time_ns)
+{
+    uint64_t end_ns = fix_selected(model)->now_ns;
+    if (time_ns == 0) { /* Rewinding to 0 s would also undo the row's commands. */
+        restart(model);
+        drive_play(model, false);
+    } else if (time_ns < session_now(model->session)) {
+        drive_rewind(model, time_ns);
+        follow_script(model);
+        set_pace(model);
+    } else if (!is_at_end(model)) {
+        drive_rush(model, time_ns < end_ns ? time_ns : end_ns);
+    }
+}
+
+static void seek_by(struct model *model, int direction)
+{
+    uint64_t now_ns = session_now(model->session);
+    seek(model, direction > 0 ? now_ns + SEEK_NS : now_ns > SEEK_NS ? now_ns - SEEK_NS : 0);
+}
+
+static void play_or_pause(struct model *model)
+{
+    if (is_at_end(model))
+        restart(model);
+    else
+        keys_play(model);
+}
+
+/* --- Drawing ---------------------------------------------------------------------------------- */
+
+static const char *caption_of(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    const struct trial *trial = fix_selected(model);
+    const char *shown =
+        trial->variant_count > STAGE_SIDES
+            ? stage_print(stage, " (%s)", flow_case(model, trial->recordings[trial->shown].variant))
+            : "";
+    char *commands = table_commands(fix_of(model)->table, &trial->change);
+    const char *caption = stage_print(stage, UI_STRONG("%s: %s%s") "\n" UI_CODE("%s"),
+                                      tr(model->language, "Replay", "다시 보기"),
+                                      fix_label(model, &trial->change).text, shown, commands);
+    free(commands);
+    return caption;
+}
+
+/* The table's numbers belong to the end of the run, so they appear only when the clock is there. */
+static const char *card_text(struct stage *stage)
+{
+    const struct model *model = stage->model;
+    const struct fix_table *table = fix_of(model)->table;
+    const struct lesson_text *lesson = flow_text(model);
+    const struct trial *trial = fix_selected(model);
+    char lines[4096] = "";
+    struct text text = TEXT(lines);
+    for (uint32_t i = 0; i < lesson->goal_count && i < table->column_count; i++) {
+        const struct measurement *measurement = &trial->measurements[i];
+        const char *mark = !is_at_end(model)  ? UI_MUTED("○")
+                           : measurement->met ? UI_GOOD("✓")
+                                              : UI_BAD("×");
+        text_printf(&text, "%s%s %s", i ? "\n" : "", mark, lesson->goals[i].words);
+        if (is_at_end(model))
+            text_printf(&text, ": " UI_STYLED("%s"),
+                        UI_LETTER(fix_cell_style(&table->columns[i], trial, measurement)),
+                        fix_cell(&table->columns[i], trial, measurement, model->language).text);
+    }
+    return stage_print(stage, "%s", lines);
+}
+
+static void draw(const struct model *model, struct canvas *canvas)
+{
+    static struct stage stage;
+    enum language language = model->language;
+    flow_stage(&stage, model);
+    const char *goals = card_text(&stage);
+    int rows = ui_paragraph_rows(frame_card_columns(canvas), goals);
+    struct frame frame = {.caption = caption_of(&stage),
+                          .title = tr(language, "Goals", "목표"),
+                          .tag = is_at_end(model) ? NULL
+                                                  : tr(language, "judged at the end of the run",
+                                                       "실행이 끝날 때 판정합니다"),
+                          .card_rows = rows + 2,
+                          .min_card_rows = rows + 1};
+    struct rect card = frame_draw(&stage, canvas, &frame);
+    int button_row = card.row + card.rows - 1 - (canvas->large && card.rows > rows + 2);
+    bool padded = canvas->large && card.rows > rows + 2;
+    card.rows = ui_min(rows, card.rows - 1);
+    ui_paragraph(canvas, card, 0, STYLE_TEXT, goals);
+    const char *label = is_at_end(model)              ? tr(language, "Replay", "다시 보기")
+                        : drive_moving(&model->drive) ? tr(language, "Pause", "일시 정지")
+                                                      : tr(language, "Play", "재생");
+    int column =
+        ui_button(canvas, button_row, card.column,
+                  &(struct ui_button){"Enter", tr(language, "Back to the table", "표로 돌아가기"),
+                                      .primary = true, .padded = padded});
+    ui_button(canvas, button_row, column + 2,
+              &(struct ui_button){"Space", label, .padded = padded});
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static const struct action time_keys[] = {
+    {"<-",
+     ON_LINE,
+     {"5 s back, forward", "5초 뒤로, 앞으로"},
+     .step = seek_by,
+     .by = -1,
+     .shown = "←→"},
+    {"->", UNLISTED, .step = seek_by, .by = 1},
+    {"Space", IN_HELP, {"run or pause", "실행, 일시 정지"}, .call = play_or_pause},
+    {"+", ON_LINE, {"speed", "속도"}, .step = drive_faster, .by = 1, .second = '=', .shown = "+ -"},
+    {"-", UNLISTED, .step = drive_faster, .by = -1, .second = '_'},
+    {"R", ON_LINE, {"restart", "처음부터"}, .call = restart, .second = 'v'},
+    {0}};
+
+static const struct action keys[] = {
+    {"Enter", IN_HELP, {"back to the table", "표로 돌아가기"}, .call = back_to_table},
+    {.also = time_keys, .group = KEYS_TIME},
+    {"PgDn", UNLISTED, .step = scroll_step, .by = 1},
+    {"PgUp", UNLISTED, .step = scroll_step, .by = -1},
+    {"Esc", ON_LINE, {"back", "뒤로"}, .call = back_to_table},
+    {.also = explore_keys, .line = IN_HELP},
+    {.also = lesson_keys},
+    {0}};
+
+static bool always(const struct model *model)
+{
+    (void)model;
+    return true;
+}
+
+static bool refuse_changes(struct model *model, const char *line)
+{
+    if (model->screen != &replay_screen || !session_would_change(line))
+        return false;
+    model_tell(model, "%s",
+               tr(model->language, "A replay cannot be changed. Add your change in the table.",
+                  "다시 보기는 바꿀 수 없습니다. 표로 돌아가 대응책을 추가하세요."));
+    return true;
+}
+
+static const struct listener listener = {.guards = refuse_changes};
+
+const struct screen replay_screen = {
+    .name = "replay",
+    .help = {"One row of the table, as it happened", "표의 한 행을 다시 봅니다"},
+    .shows = SHOWS_NEW_LOOK | SHOWS_WORK,
+    .back = TO_HOME,
+    .draw = draw,
+    .keys = keys,
+    .step = scroll_step,
+    .seek = seek,
+    .records = lesson_records,
+    .compares = always,
+    .listener = &listener};

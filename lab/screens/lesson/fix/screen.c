@@ -1,0 +1,491 @@
+/* The keys of the Fix step, and the field in which the learner types a change. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/keys.h"
+#include "lab/app/prompt.h"
+#include "lab/screens/lesson/fix/fix.h"
+#include "lab/screens/lesson/steps/screen.h"
+
+#define PAGE_STEP 10 /* What PgUp and PgDn pass to `step`. */
+
+static const struct screen change_field;
+
+/* --- Running rows ----------------------------------------------------------------------------- */
+
+static void select_row(struct model *model, uint32_t row)
+{
+    fix_of(model)->selected = row;
+    fix_of(model)->hint_open = false;
+    model->scroll = 0;
+}
+
+/* Without an event loop there are no frames in which to work. */
+static void work_unless_sliced(struct model *model)
+{
+    while (!model->slices && table_work(fix_of(model)->table))
+        ;
+}
+
+static void run_row(struct model *model, uint32_t row)
+{
+    select_row(model, row);
+    table_queue(fix_of(model)->table, row, model->slices);
+    fix_save_rows(model);
+    work_unless_sliced(model);
+}
+
+static void run_change(struct model *model, const struct change *change)
+{
+    int row = table_row(fix_of(model)->table, change);
+    if (row < 0) {
+        model_tell(model, "%s",
+                   tr(model->language, "The table is full. Try again when its runs have ended.",
+                      "표가 가득 찼습니다. 실행이 끝난 뒤에 다시 시도하세요."));
+        return;
+    }
+    fix_of(model)->combining = false;
+    run_row(model, (uint32_t)row);
+}
+
+struct next_move fix_next_move(const struct model *model)
+{
+    const struct fix *fix = fix_of(model);
+    const struct fix_table *table = fix->table;
+    const struct trial *selected = fix_selected(model);
+    if (fix->combining)
+        return (struct next_move){.kind = MOVE_RUN_COMBINATION};
+    if (selected->state == TRIAL_UNTRIED)
+        return (struct next_move){MOVE_RUN, fix->selected};
+    if (selected->state == TRIAL_PASSED)
+        return (struct next_move){.kind = MOVE_CONTINUE};
+    if (trial_is_active(selected) && fix->selected > 0)
+        return (struct next_move){.kind = MOVE_SKIP_AHEAD};
+    bool any_passed = false;
+    for (uint32_t i = 1; i < table->trial_count; i++) {
+        uint32_t row = (fix->selected + i) % table->trial_count;
+        if (table->trials[row].state == TRIAL_UNTRIED)
+            return (struct next_move){MOVE_RUN, row};
+        any_passed |= table->trials[row].state == TRIAL_PASSED;
+    }
+    return (struct next_move){.kind = any_passed || table->option_count < 2 ? MOVE_CONTINUE
+                                                                            : MOVE_COMBINE};
+}
+
+/* --- Combining -------------------------------------------------------------------------------- */
+
+static void begin_combining(struct model *model)
+{
+    struct fix *fix = fix_of(model);
+    fix->combining = true;
+    fix->combination = fix_selected(model)->change;
+    select_row(model, fix->selected ? fix->selected : 1);
+}
+
+static void stop_combining(struct model *model)
+{
+    fix_of(model)->combining = false;
+}
+
+static void toggle_selected(struct model *model)
+{
+    struct fix *fix = fix_of(model);
+    if (fix->selected >= 1 && fix->selected <= fix->table->option_count)
+        fix->combination.sources ^= SOURCE_BIT(fix->selected - 1);
+}
+
+static void run_combination(struct model *model)
+{
+    struct change change = fix_of(model)->combination;
+    if (__builtin_popcount(change.sources) + (change.own[0] != 0) >= 2)
+        run_change(model, &change);
+    else
+        model_tell(
+            model, "%s",
+            tr(model->language, "Choose at least two options.", "대응책을 두 개 이상 선택하세요."));
+}
+
+/* --- The learner's own change ----------------------------------------------------------------- */
+
+static void open_field(struct model *model)
+{
+    prompt_open(model, "");
+    model->asking = &change_field;
+}
+
+static void edit_selected(struct model *model)
+{
+    char *commands = table_commands(fix_of(model)->table, &fix_selected(model)->change);
+    if (strlen(commands) >= FIX_OWN_BYTES) {
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "This change is too long to edit. Press a, then : to add to it.",
+                      "너무 길어 수정할 수 없습니다. a와 : 키를 차례로 눌러 명령을 추가하세요."));
+    } else {
+        open_field(model);
+        field_set(&model->field, commands[0] ? commands : "set ");
+    }
+    free(commands);
+}
+
+static void explain_no_change(struct model *model)
+{
+    model_tell(
+        model, "%s",
+        tr(model->language, "This command changes nothing. Press v, then : to inspect a run.",
+           "아무것도 바꾸지 않는 명령입니다. 실행을 살펴보려면 v와 : 키를 차례로 누르세요."));
+}
+
+/* Says what is wrong with a typed change and where, and returns false in that case. */
+static bool validate(struct model *model, const struct change *change, const char *line)
+{
+    char command[COMMAND_BYTES] = "";
+    struct error error = {0};
+    if (!table_accepts(fix_of(model)->table, change, &error, TEXT(command))) {
+        const char *typed = strstr(line, command);
+        error_add(&TEXT(model->message), &error, model->language);
+        model->wrong = typed && error.column ? (uint32_t)(typed - line) + error.column : 0;
+        return false;
+    }
+    for (const char *rest = line; lesson_next_command(&rest, TEXT(command));)
+        if (!session_would_change(command)) {
+            explain_no_change(model);
+            return false;
+        }
+    return true;
+}
+
+/* Adds typed commands as a row, or to the combination.  If it returns false, the message says why.
+ */
+static bool try_typed(struct model *model, const char *line)
+{
+    struct change change =
+        fix_of(model)->combining ? fix_of(model)->combination : (struct change){0};
+    struct text own = {change.own, sizeof change.own, strlen(change.own), false};
+    text_printf(&own, "%s%s", own.used ? " && " : "", line + strspn(line, " "));
+    if (own.cut)
+        model_tell(model,
+                   tr(model->language, "A change can have at most %d bytes.",
+                      "변경은 %d바이트까지 쓸 수 있습니다."),
+                   FIX_OWN_BYTES - 1);
+    if (own.cut || !validate(model, &change, line))
+        return false;
+    keys_leave_field(model);
+    run_change(model, &change);
+    return true;
+}
+
+static void submit_field(struct model *model)
+{
+    char line[LINE_BYTES], first[LINE_BYTES];
+    const char *rest = line;
+    text_add(&TEXT(line), model->field.text);
+    model->wrong = 0;
+    if (lesson_next_command(&rest, TEXT(first)) && session_would_change(first)) {
+        prompt_keep(model, line);
+        try_typed(model, line);
+        return;
+    }
+    /* The usual prompt knows the rest: `quit`, redis-cli, and what to say about a typing error. */
+    model->asking = FIELD_COMMAND;
+    prompt_commit(model);
+    if (model->asking == FIELD_COMMAND)
+        model->asking = &change_field;
+}
+
+static bool is_table_open(const struct model *model)
+{
+    return model->screen == &vary_screen && !flow_of(model)->plain;
+}
+
+/* The lesson's own system stands at 0 s behind the table, so its answers would mislead. */
+static bool refuse_questions(struct model *model, const char *line)
+{
+    struct command command;
+    if (!is_table_open(model) || session_would_change(line) ||
+        !language_split(&command, line, 0, &(struct error){0}) ||
+        !session_only_looks(command_word(&command, 0)))
+        return false;
+    explain_no_change(model);
+    return true;
+}
+
+/* A change also becomes a row if it was pasted, or typed as a shell command. */
+static bool take_change(struct model *model, const char *line)
+{
+    if (!is_table_open(model) || !session_would_change(line))
+        return false;
+    try_typed(model, line);
+    return true;
+}
+
+static void completions(struct model *model, const char *line, prompt_candidate *found, void *user)
+{
+    for (const char *joint; (joint = strstr(line, "&& ")) != NULL;)
+        line = joint + 3;
+    session_complete(model->session, line, found, user);
+}
+
+static void complete(struct model *model)
+{
+    prompt_complete(model, completions);
+}
+
+static const struct action field_keys[] = {
+    {"Enter", ON_LINE, {"try it as a new row", "새 대응책으로 실행"}, .call = submit_field},
+    {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = complete},
+    {.also = history_keys},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+    {0}};
+
+static const struct screen change_field = {
+    .keys = field_keys, .stands = FIELD_IN_PROMPT, .label = {"Your change", "내 대응책"}};
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static void press_enter(struct model *model)
+{
+    struct next_move move = fix_next_move(model);
+    if (move.kind == MOVE_RUN)
+        run_row(model, move.row);
+    else if (move.kind == MOVE_SKIP_AHEAD)
+        fix_selected(model)->allowed_ns = TIME_NEVER;
+    else if (move.kind == MOVE_COMBINE)
+        begin_combining(model);
+    else if (move.kind == MOVE_RUN_COMBINATION)
+        run_combination(model);
+    else
+        flow_next(model);
+}
+
+static void choose_selected(struct model *model)
+{
+    if (fix_of(model)->combining)
+        toggle_selected(model);
+    else
+        run_row(model, fix_of(model)->selected);
+}
+
+static bool press_digit(struct model *model, const struct key *key)
+{
+    select_row(model, key->letter - '0');
+    choose_selected(model);
+    return true;
+}
+
+const char *fix_hint(const struct model *model, uint32_t index)
+{
+    const struct lesson_text *text = flow_text(model);
+    for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++)
+        if (text->blocks[STEP_VARY][i].kind == BLOCK_HINT && index-- == 0)
+            return text->blocks[STEP_VARY][i].words;
+    return NULL;
+}
+
+/* The solution comes only from the open hints, so that a stray key never reveals it. */
+static void press_hint(struct model *model)
+{
+    struct fix *fix = fix_of(model);
+    bool has_next = fix_hint(model, fix->hints_shown) != NULL;
+    model->scroll = 0;
+    if (fix->hint_open && !has_next) {
+        struct change solution = table_solution(fix->table, flow_text(model));
+        run_change(model, &solution);
+        return;
+    }
+    fix->hints_shown += has_next;
+    fix->hint_open = true;
+}
+
+static void close_hint(struct model *model)
+{
+    fix_of(model)->hint_open = false;
+}
+
+static void step(struct model *model, int by)
+{
+    struct fix *fix = fix_of(model);
+    if (abs(by) == PAGE_STEP && model->scroll_most > 0)
+        model->scroll = step_within(model->scroll, by > 0 ? 2 : -2, model->scroll_most);
+    else
+        select_row(model, step_within(fix->selected, by, fix->table->trial_count - 1));
+}
+
+static bool is_combining(const struct model *model)
+{
+    return fix_of(model)->combining;
+}
+
+static bool is_browsing(const struct model *model)
+{
+    return !fix_of(model)->combining;
+}
+
+static bool is_hint_open(const struct model *model)
+{
+    return fix_of(model)->hint_open;
+}
+
+static bool can_combine(const struct model *model)
+{
+    return is_browsing(model) && fix_of(model)->table->option_count > 0;
+}
+
+static bool can_replay(const struct model *model)
+{
+    return is_browsing(model) && trial_has_result(fix_selected(model));
+}
+
+static const char *digit_words(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    return is_combining(model)    ? tr(model->language, "add or remove", "넣기/빼기")
+           : model->columns < 120 ? tr(model->language, "try", "실행")
+                                  : NULL;
+}
+
+/* The key line names exactly the digits that have an option, so each count has its own row. */
+#define HAS_OPTIONS(count)                                                                         \
+    static bool has_##count##_options(const struct model *model)                                   \
+    {                                                                                              \
+        return ui_min((int)fix_of(model)->table->option_count, FIX_NUMBERED) == (count);           \
+    }
+#define DIGITS(label, count)                                                                       \
+    {                                                                                              \
+        label, ON_LINE, {"try an option", "대응책 실행"},                                          \
+            .act = press_digit, .here = has_##count##_options, .says = digit_words                 \
+    }
+/* clang-format off */
+HAS_OPTIONS(1) HAS_OPTIONS(2) HAS_OPTIONS(3) HAS_OPTIONS(4) HAS_OPTIONS(5)
+HAS_OPTIONS(6) HAS_OPTIONS(7) HAS_OPTIONS(8) HAS_OPTIONS(9)
+static const struct action digit_keys[] = {
+    DIGITS("1", 1), DIGITS("1-2", 2), DIGITS("1-3", 3), DIGITS("1-4", 4), DIGITS("1-5", 5),
+    DIGITS("1-6", 6), DIGITS("1-7", 7), DIGITS("1-8", 8), DIGITS("1-9", 9), {0}};
+/* clang-format on */
+
+static const struct action keys[] = {
+    {"Enter", IN_HELP, {"press the violet button", "보라색 버튼 누르기"}, .call = press_enter},
+    {.also = digit_keys},
+    {.also = select_keys},
+    {"Space", ON_LINE, {"toggle", "선택 전환"}, .call = toggle_selected, .here = is_combining},
+    {"Space", UNLISTED, .call = choose_selected},
+    {"v", ON_LINE, {"replay", "다시 보기"}, .call = fix_replay, .second = ',', .here = can_replay},
+    {"e", IF_ROOM, {"edit values", "값 수정"}, .call = edit_selected, .here = is_browsing},
+    {"h", ON_LINE, {"hint", "힌트"}, .call = press_hint},
+    {"a",
+     IN_HELP,
+     {"combine options", "대응책 조합"},
+     .call = begin_combining,
+     .here = can_combine},
+    {"a", UNLISTED, .call = stop_combining, .here = is_combining},
+    {":", IN_HELP, {"type your own change", "직접 입력"}, .call = open_field, .second = ';'},
+    {"Esc", ON_LINE, {"close the hint", "힌트 닫기"}, .call = close_hint, .here = is_hint_open},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = stop_combining, .here = is_combining},
+    {"]", ON_LINE, {"At work", "실무로"}, .call = flow_next},
+    {"s",
+     IN_HELP,
+     {"open the sandbox", "샌드박스 열기"},
+     .call = flow_to_sandbox,
+     .group = KEYS_ANALYZE},
+    {.also = lesson_keys},
+    {0}};
+
+/* --- The screen ------------------------------------------------------------------------------- */
+
+static uint64_t hash_of(const struct lesson *lesson)
+{
+    const char *const files[] = {lesson->world, lesson->text[LANGUAGE_EN].source,
+                                 lesson->text[LANGUAGE_KO].source};
+    uint64_t hash = 14695981039346656037ull; /* FNV-1a */
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        for (const char *at = files[i]; *at; at++)
+            hash = (hash ^ (unsigned char)*at) * 1099511628211ull;
+    return hash;
+}
+
+static void close_table(struct model *model)
+{
+    table_close(fix_of(model)->table);
+    *fix_of(model) = (struct fix){0};
+}
+
+static void open_step(struct model *model, uint64_t which)
+{
+    struct fix *fix = fix_of(model);
+    uint64_t hash = hash_of(flow_of(model)->lesson);
+    (void)which;
+    flow_rewind(model);
+    if (fix->table && fix->lesson_hash == hash)
+        return;
+    close_table(model);
+    fix->table = fix_table_open(model);
+    fix->lesson_hash = hash;
+    if (flow_of(model)->plain) /* It runs the lesson's own system instead. */
+        return;
+    fix_restore_rows(model);
+    table_queue(fix->table, 0, false);
+    work_unless_sliced(model);
+}
+
+/* --plain lists the options from these rows. */
+static unsigned plain_options(const struct model *model, struct panel_row rows[PANEL_MAX])
+{
+    struct lesson_option option;
+    unsigned count = 0;
+    for (; count < PANEL_MAX && lesson_option(flow_text(model), count, &option); count++) {
+        bool has_label = strncmp(option.label, option.commands, strlen(option.label)) != 0;
+        text_add(&TEXT(rows[count].words), has_label ? option.label : "");
+        text_add(&TEXT(rows[count].line), option.commands);
+    }
+    return count;
+}
+
+static bool is_working(const struct model *model)
+{
+    return model->screen == &vary_screen && fix_of(model)->table &&
+           table_is_busy(fix_of(model)->table);
+}
+
+static void pass_time(struct model *model, uint64_t elapsed_ns)
+{
+    struct fix *fix = fix_of(model);
+    if (!is_working(model))
+        return;
+    table_pass_time(fix->table, elapsed_ns);
+    fix->since_draw_ns += elapsed_ns;
+    if (fix->since_draw_ns >= SECOND_NS / DRAWS_PER_SECOND) {
+        fix->since_draw_ns = 0;
+        model->redraw = true;
+    }
+}
+
+static bool work(struct model *model)
+{
+    if (!is_working(model) || !table_work(fix_of(model)->table))
+        return false;
+    model->redraw |= !table_is_busy(fix_of(model)->table);
+    return true;
+}
+
+static const struct listener listener = {.closed = close_table,
+                                         .guards = refuse_questions,
+                                         .takes = take_change,
+                                         .moves = is_working,
+                                         .time = pass_time,
+                                         .work = work};
+
+const struct screen vary_screen = {.name = "vary",
+                                   .help = {"Compare changes until one meets every goal",
+                                            "모든 목표를 달성하는 대응책을 찾습니다"},
+                                   .bytes = sizeof(struct fix),
+                                   .shows = SHOWS_NEW_LOOK | SHOWS_WORK,
+                                   .back = TO_HOME,
+                                   .draw = fix_draw,
+                                   .keys = keys,
+                                   .step = step,
+                                   .row_clicked = choose_selected,
+                                   .panel = plain_options,
+                                   .open = open_step,
+                                   .records = lesson_records,
+                                   .listener = &listener,
+                                   .lines = plain_lesson};

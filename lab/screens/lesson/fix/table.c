@@ -1,0 +1,261 @@
+/* Builds the Fix table from a lesson, and finds and adds its rows. */
+#include "lab/screens/lesson/fix/table.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/session/runner.h"
+
+static void *checked(void *memory)
+{
+    if (!memory)
+        abort();
+    return memory;
+}
+
+/* Appends the commands of a line in their canonical spelling, so that equal changes compare equal.
+ */
+static void append_commands(char **joined, const char *line)
+{
+    char written[COMMAND_BYTES], canonical[COMMAND_BYTES];
+    while (line && lesson_next_command(&line, TEXT(written))) {
+        struct command command;
+        bool valid = language_split(&command, written, 0, &(struct error){0});
+        canonical[0] = 0;
+        if (valid)
+            language_join(&TEXT(canonical), &command);
+        size_t used = *joined ? strlen(*joined) : 0, bytes = used + 2 * COMMAND_BYTES;
+        char *longer = checked(realloc(*joined, bytes));
+        text_printf(&(struct text){longer, bytes, used, false}, "%s%s", used ? " && " : "",
+                    valid ? canonical : written);
+        *joined = longer;
+    }
+}
+
+char *table_commands(const struct fix_table *table, const struct change *change)
+{
+    char *joined = checked(strdup(""));
+    /* The two extra sources go first, because an option may refine what they add. */
+    for (unsigned i = 0; i < FIX_SOURCES; i++) {
+        unsigned source = (i + FIX_MAX_OPTIONS) % FIX_SOURCES;
+        if (change->sources & SOURCE_BIT(source))
+            append_commands(&joined, table->sources[source]);
+    }
+    append_commands(&joined, change->own);
+    return joined;
+}
+
+/* --- Columns ---------------------------------------------------------------------------------- */
+
+/* Returns the length of a metric's name without `.peak` or `.since`. */
+static size_t base_length(const char *metric)
+{
+    const char *suffix = strrchr(metric, '.');
+    bool derived = suffix && (strcmp(suffix, ".peak") == 0 || strcmp(suffix, ".since") == 0);
+    return derived ? (size_t)(suffix - metric) : strlen(metric);
+}
+
+static void add_column(struct fix_table *table, uint32_t block, const char *metric,
+                       const char *condition)
+{
+    struct column column = {.block = block};
+    text_add_bytes(&TEXT(column.metric), metric, strcspn(metric, " "));
+    if (table->column_count == FIX_MAX_COLUMNS)
+        return;
+    for (uint32_t i = 0; !condition && i < table->column_count; i++)
+        if (strcmp(table->columns[i].metric, column.metric) == 0)
+            return;
+    column.condition = condition ? checked(strdup(condition)) : NULL;
+    column.needs_mark = column.metric[base_length(column.metric)] != 0;
+    table->searches |= strncmp(without_variants(column.metric), "spof.", 5) == 0;
+    table->columns[table->column_count++] = column;
+}
+
+static void add_columns(struct fix_table *table, const struct lesson_text *text)
+{
+    const struct block *blocks = text->blocks[STEP_VARY];
+    for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++)
+        if (blocks[i].kind == BLOCK_GOAL)
+            add_column(table, i, text->goals[blocks[i].index].condition,
+                       text->goals[blocks[i].index].condition);
+    for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++)
+        if (blocks[i].kind == BLOCK_PRICE && strrchr(blocks[i].words, ' '))
+            add_column(table, i, strrchr(blocks[i].words, ' ') + 1, NULL);
+    const struct annotation *chart = lesson_annotation(text, ANNOTATION_CHART, STEP_VARY, 0, 0);
+    const char *metric = without_variants(chart ? chart->text : table->columns[0].metric);
+    if (strncmp(metric, "spof.", 5) != 0)
+        text_add_bytes(&TEXT(table->chart), metric, base_length(metric));
+}
+
+static bool add_place(void *user, const char *name, struct text *to)
+{
+    struct fix_table *table = user;
+    (void)to;
+    for (uint32_t i = 0; i < table->place_count; i++)
+        if (strcmp(table->places[i], name) == 0)
+            return true;
+    if (table->place_count < FIX_MAX_PLACES) {
+        text_add(&TEXT(table->places[table->place_count]), name);
+        table->place_count++;
+    }
+    return true;
+}
+
+static void add_places(struct fix_table *table, const struct lesson_text *text)
+{
+    char unused[1];
+    const struct annotation *why;
+    for (uint32_t i = 0; (why = lesson_annotation(text, ANNOTATION_WHY, STEP_VARY, 0, i)); i++)
+        lesson_prose(&TEXT(unused), why->text, add_place, table);
+    for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++)
+        if (text->blocks[STEP_VARY][i].kind == BLOCK_REASON)
+            lesson_prose(&TEXT(unused), text->blocks[STEP_VARY][i].words, add_place, table);
+}
+
+static uint32_t count_marks(const char *script)
+{
+    uint32_t marks = 0;
+    for (const char *line = script; *line; line += strcspn(line, "\n"), line += *line == '\n')
+        marks += strncmp(line + strspn(line, " \t"), "mark ", 5) == 0;
+    return marks;
+}
+
+struct fix_table *table_open(const struct lesson *lesson, const char *fault)
+{
+    const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
+    struct fix_table *table = checked(calloc(1, sizeof *table));
+    struct lesson_option option;
+    table->script = checked(lesson_script(lesson, STEP_VARY, 0, 0));
+    table->path = checked(strdup(lesson->world_path));
+    table->fault = checked(strdup(fault));
+    table->marks = count_marks(table->script);
+    add_columns(table, text);
+    for (unsigned language = 0; language < LANGUAGES; language++)
+        add_places(table, &lesson->text[language]);
+    for (uint32_t i = 0; i < FIX_MAX_OPTIONS && lesson_option(text, i, &option); i++) {
+        append_commands(&table->sources[i], option.commands);
+        table->trials[++table->option_count].change.sources = SOURCE_BIT(i);
+    }
+    table->trial_count = 1 + table->option_count;
+    return table;
+}
+
+void table_close(struct fix_table *table)
+{
+    if (!table)
+        return;
+    runner_close(table->runner);
+    for (uint32_t i = 0; i < table->trial_count; i++)
+        trial_clear(&table->trials[i]);
+    for (uint32_t i = 0; i < table->column_count; i++)
+        free(table->columns[i].condition);
+    for (unsigned i = 0; i < FIX_SOURCES; i++)
+        free(table->sources[i]);
+    free(table->script);
+    free(table->path);
+    free(table->fault);
+    free(table);
+}
+
+/* --- Rows ------------------------------------------------------------------------------------- */
+
+struct change table_define(struct fix_table *table, unsigned source, const char *commands)
+{
+    struct change options = {0};
+    free(table->sources[source]);
+    table->sources[source] = checked(strdup(""));
+    append_commands(&table->sources[source], commands);
+    const char *rest = table->sources[source];
+    for (uint32_t i = 0; i < table->option_count; i++) {
+        size_t length = table->sources[i] ? strlen(table->sources[i]) : 0;
+        if (!length || strncmp(rest, table->sources[i], length) != 0 ||
+            (rest[length] && strncmp(rest + length, " && ", 4) != 0))
+            continue;
+        options.sources |= SOURCE_BIT(i);
+        rest += length + (rest[length] ? 4 : 0);
+    }
+    return *rest ? (struct change){.sources = SOURCE_BIT(source)} : options;
+}
+
+struct change table_solution(struct fix_table *table, const struct lesson_text *text)
+{
+    char *commands = NULL;
+    for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++)
+        if (text->blocks[STEP_VARY][i].kind == BLOCK_REVEAL)
+            append_commands(&commands, text->blocks[STEP_VARY][i].words);
+    struct change solution = table_define(table, SOURCE_SOLUTION, commands);
+    free(commands);
+    return solution;
+}
+
+static int find_row(const struct fix_table *table, const struct change *change)
+{
+    char *wanted = table_commands(table, change);
+    int found = -1;
+    for (uint32_t i = 0; found < 0 && i < table->trial_count; i++) {
+        char *commands = table_commands(table, &table->trials[i].change);
+        bool same_option = change->sources == table->trials[i].change.sources;
+        /* Two options may have the same commands, and each keeps its own row. */
+        bool is_option = change->sources && !(change->sources & (change->sources - 1)) &&
+                         change->sources < SOURCE_BIT(FIX_MAX_OPTIONS) && !change->own[0];
+        if (strcmp(commands, wanted) == 0 && (same_option || !is_option))
+            found = (int)i;
+        free(commands);
+    }
+    free(wanted);
+    return found;
+}
+
+int table_row(struct fix_table *table, const struct change *change)
+{
+    uint32_t first_added = 1 + table->option_count;
+    int found = find_row(table, change);
+    if (found >= 0)
+        return found;
+    if (table->trial_count == first_added + FIX_MAX_ADDED) {
+        /* Workers point at their rows, so rows can move only while nothing runs. */
+        if (table_is_busy(table))
+            return -1;
+        trial_clear(&table->trials[first_added]);
+        memmove(&table->trials[first_added], &table->trials[first_added + 1],
+                (FIX_MAX_ADDED - 1) * sizeof *table->trials);
+        table->trial_count--;
+    }
+    table->trials[table->trial_count] = (struct trial){.change = *change};
+    return (int)table->trial_count++;
+}
+
+/* Returns -1 if `a` is better by more than 1%, 1 if it is worse or unknown, and 0 otherwise. */
+static int compare(const struct column *column, const struct measurement *a,
+                   const struct measurement *b)
+{
+    bool more_is_better = column->condition && strstr(column->condition, " >");
+    int64_t margin = llabs(b->value.number) / 100, difference = a->value.number - b->value.number;
+    if (a->state != MEASURED || b->state != MEASURED)
+        return 1;
+    if (llabs(difference) <= margin)
+        return 0;
+    return (difference > 0) == more_is_better ? -1 : 1;
+}
+
+bool table_is_best(const struct fix_table *table, const struct trial *trial)
+{
+    bool has_rival = false;
+    for (uint32_t i = 0; trial->state == TRIAL_PASSED && i < table->trial_count; i++) {
+        const struct trial *rival = &table->trials[i];
+        bool cheaper = false;
+        if (rival == trial || rival->state != TRIAL_PASSED)
+            continue;
+        for (uint32_t k = 0; k < table->column_count; k++) {
+            const struct column *column = &table->columns[k];
+            int order = compare(column, &trial->measurements[k], &rival->measurements[k]);
+            if (order > 0)
+                return false;
+            cheaper |= order < 0 && !column->condition;
+        }
+        if (!cheaper)
+            return false;
+        has_rival = true;
+    }
+    return has_rival;
+}

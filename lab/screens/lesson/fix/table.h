@@ -1,0 +1,157 @@
+/*
+ * The comparison table of the Fix step, without any drawing.
+ *
+ * Each row is a trial: the lesson's scenario, run from 0 s in a session of its own with the row's
+ * commands.  The columns are the lesson's goals and prices.  The table copies what it needs from
+ * the lesson, so it holds no pointers into it.
+ */
+#ifndef LAB_SCREENS_LESSON_FIX_TABLE_H
+#define LAB_SCREENS_LESSON_FIX_TABLE_H
+
+#include "lab/course/lesson/annotations.h"
+#include "lab/session/session.h"
+#include "lab/session/snapshot/status.h"
+
+#define FIX_MAX_COLUMNS 12
+#define FIX_MAX_OPTIONS 30
+#define FIX_MAX_ADDED   12 /* Combinations and the learner's own changes. */
+#define FIX_MAX_PLACES  32
+#define FIX_OWN_BYTES   300
+#define FIX_NAME_BYTES  160
+
+/* A change is a set of sources, each with its commands, followed by the learner's own commands.
+ * Source number i is option i + 1, except for these two. */
+#define SOURCE_SOLUTION    FIX_MAX_OPTIONS       /* The lesson's `reveal` lines. */
+#define SOURCE_STORED      (FIX_MAX_OPTIONS + 1) /* Changes from --plain or from an earlier release. */
+#define FIX_SOURCES        (FIX_MAX_OPTIONS + 2)
+#define SOURCE_BIT(source) (UINT32_C(1) << (source))
+
+struct change {
+    uint32_t sources;
+    char own[FIX_OWN_BYTES];
+};
+
+struct column {
+    uint32_t block;              /* The index of its goal or price among the blocks of Vary. */
+    char metric[FIX_NAME_BYTES]; /* As it is written, with any variants before it. */
+    char *condition;             /* NULL for a price. */
+    bool needs_mark;             /* It counts from a `mark`, so it means nothing before that. */
+};
+
+struct measurement {
+    enum {
+        MEASURED_NOTHING,
+        MEASURED,
+        MEASURED_AT_LEAST, /* It is a downtime that had not ended when the run did. */
+        MEASURED_LATER     /* It is a loss, and the store that could tell is down. */
+    } state;
+    bool met;
+    struct value value;        /* Of the variant that is furthest from the goal. */
+    uint8_t variants, failing; /* One bit for each variant that the goal applies to, or fails in. */
+};
+
+enum trial_state {
+    TRIAL_UNTRIED,
+    TRIAL_QUEUED,
+    TRIAL_RUNNING,
+    TRIAL_PASSED,
+    TRIAL_FAILED,
+    TRIAL_REFUSED /* One of its commands could not be applied. */
+};
+
+/* The history of one variant.  `values` has the chart's metric for each status sample. */
+struct recording {
+    char variant[32];
+    struct status_history history;
+    int64_t *values;
+    uint32_t capacity;
+};
+
+struct trial {
+    struct change change;
+    enum trial_state state;
+    uint64_t now_ns;
+    uint64_t allowed_ns; /* The run pauses here, so that the learner sees the row fill in. */
+    struct measurement measurements[FIX_MAX_COLUMNS];
+    struct recording recordings[VARIANTS_MAX];
+    uint32_t variant_count;
+    uint32_t shown;     /* The first variant that misses a goal, or else 0. */
+    struct error error; /* Why it was refused or its scenario broke; `id` is NULL otherwise. */
+    bool still_down;    /* A store never came back, so its losses are unknown. */
+    bool searching;     /* The run is over, and each component is being removed in turn. */
+    uint32_t searched, search_total;
+    char spofs[256];
+    struct value places[FIX_MAX_PLACES];
+    uint32_t known_places; /* One bit for each. */
+};
+
+struct fix_table {
+    char *script, *path;
+    char *fault; /* A command that schedules a fault which the script lacks, or "". */
+    uint32_t marks;
+    char *sources[FIX_SOURCES]; /* Commands joined by `&&`, or NULL. */
+    uint32_t option_count;
+    struct column columns[FIX_MAX_COLUMNS];
+    uint32_t column_count;
+    bool searches;              /* A column needs the search for single points of failure. */
+    char chart[FIX_NAME_BYTES]; /* The metric of the card's chart, or "". */
+    const struct metric *chart_metric;
+    char places[FIX_MAX_PLACES][FIX_NAME_BYTES]; /* The {places} of `why` and `miss` lines. */
+    uint32_t place_count;
+    /* "No change" comes first, then option i at index i, then the added rows. */
+    struct trial trials[1 + FIX_MAX_OPTIONS + FIX_MAX_ADDED];
+    uint32_t trial_count;
+    struct runner *runner;
+};
+
+/* --- Rows and columns (table.c) --------------------------------------------------------------- */
+
+/* `fault` may be "".  No row is queued yet. */
+struct fix_table *table_open(const struct lesson *lesson, const char *fault);
+void table_close(struct fix_table *table);
+/* Defines SOURCE_STORED or SOURCE_SOLUTION, and returns the change that has these commands: a set
+ * of options if there is one, or else that source. */
+struct change table_define(struct fix_table *table, unsigned source, const char *commands);
+struct change table_solution(struct fix_table *table, const struct lesson_text *text);
+/* Returns the index of the row with this change, which is added if it is new.  In a full table it
+ * replaces the oldest added row, but while a row is running the result is -1. */
+int table_row(struct fix_table *table, const struct change *change);
+/* Returns all commands of a change, joined by `&&`.  The caller frees them. */
+char *table_commands(const struct fix_table *table, const struct change *change);
+/* Returns whether this row passed, and beats every other passing row without losing any column. */
+bool table_is_best(const struct fix_table *table, const struct trial *trial);
+
+static inline bool trial_is_active(const struct trial *trial)
+{
+    return trial->state == TRIAL_QUEUED || trial->state == TRIAL_RUNNING;
+}
+
+static inline bool trial_has_result(const struct trial *trial)
+{
+    return trial->state == TRIAL_PASSED || trial->state == TRIAL_FAILED;
+}
+
+/* --- Running (trial.c) ------------------------------------------------------------------------ */
+
+/* Queues an untried row.  A paced one advances only as far as table_pass_time() allows. */
+void table_queue(struct fix_table *table, uint32_t row, bool paced);
+void table_pass_time(struct fix_table *table, uint64_t elapsed_ns);
+/* Does a few milliseconds of work, and returns false if no row can advance now. */
+bool table_work(struct fix_table *table);
+bool table_is_busy(const struct fix_table *table);
+/* Returns false if a command of the change would be refused, and copies that command. */
+bool table_accepts(const struct fix_table *table, const struct change *change, struct error *error,
+                   struct text command);
+void trial_clear(struct trial *trial);
+
+/* --- Measuring (measure.c) -------------------------------------------------------------------- */
+
+/* Reads every column from a session.  Before the end, it skips those that mean nothing yet. */
+void trial_measure(struct trial *trial, const struct fix_table *table, struct session *session,
+                   bool ended);
+/* Measures a session that has ended, and sets the state to passed or failed. */
+void trial_judge(struct trial *trial, const struct fix_table *table, struct session *session);
+/* Returns the part of a metric or a condition after its variants. */
+const char *without_variants(const char *metric);
+
+#endif

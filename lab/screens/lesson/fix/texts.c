@@ -1,0 +1,246 @@
+/* The short texts of the Fix table: values, headings, limits, labels and verdicts. */
+#include <ctype.h>
+#include <string.h>
+
+#include "lab/screens/lesson/fix/fix.h"
+
+#define PRINT(label, ...) text_printf(&TEXT((label).text), __VA_ARGS__)
+
+/* Digits are cut, not rounded, so that a value below its limit never seems to have reached it. */
+static int64_t three_digits(int64_t number)
+{
+    int64_t unit = 1;
+    while (number / unit >= 1000)
+        unit *= 10;
+    return number / unit * unit;
+}
+
+struct label fix_value(const struct value *value, enum language language)
+{
+    struct label label = {""};
+    struct text text = TEXT(label.text);
+    int64_t number = value->number;
+    if (value->unit == UNIT_PERCENT) {
+        text_add_decimal(&text, number / (int64_t)(PERCENT_ONE / 10), 1);
+        text_add(&text, "%");
+    } else if (value->unit == UNIT_DURATION && (number == 0 || number >= (int64_t)SECOND_NS)) {
+        text_add_decimal(&text, number / (int64_t)(SECOND_NS / 10), 1);
+        text_add(&text, tr(language, " s", "초"));
+    } else if (value->unit == UNIT_DURATION && number >= (int64_t)MS_NS / 10) {
+        text_add_decimal(&text, three_digits(number) / (int64_t)(MS_NS / 10), 1);
+        text_add(&text, " ms");
+    } else {
+        value_add_screen(&text, value);
+    }
+    return label;
+}
+
+static unsigned listed_variants(const struct column *column)
+{
+    unsigned count = 1;
+    for (const char *at = column->metric; at < without_variants(column->metric); at++)
+        count += *at == ',';
+    return count;
+}
+
+struct label fix_cell(const struct column *column, const struct trial *trial,
+                      const struct measurement *measurement, enum language language)
+{
+    struct label label = {"-"}, value = fix_value(&measurement->value, language);
+    bool ended = trial_has_result(trial);
+    if (measurement->state == MEASURED_LATER)
+        PRINT(label, "%s", ended ? tr(language, "unknown", "확인 불가") : "?");
+    else if (measurement->state == MEASURED_NOTHING && ended && strstr(column->metric, "latency"))
+        PRINT(label, "%s", tr(language, "no response", "응답 없음"));
+    else if (measurement->state == MEASURED_AT_LEAST)
+        PRINT(label, tr(language, "over %s", "%s 초과"), value.text);
+    else if (measurement->state == MEASURED && column->condition && listed_variants(column) > 1)
+        PRINT(label, tr(language, "%d of %u", "%d/%u"),
+              __builtin_popcount(measurement->variants & ~measurement->failing),
+              listed_variants(column));
+    else if (measurement->state == MEASURED)
+        label = value;
+    return label;
+}
+
+enum style fix_cell_style(const struct column *column, const struct trial *trial,
+                          const struct measurement *measurement)
+{
+    if (!trial_has_result(trial))
+        return STYLE_MUTED;
+    if (!column->condition)
+        return STYLE_TEXT;
+    return measurement->met && measurement->state == MEASURED ? STYLE_STRONG : STYLE_BAD;
+}
+
+struct label fix_capitals(const char *text)
+{
+    struct label label = {""};
+    bool after_number = false;
+    ui_unstyled(label.text, sizeof label.text, text);
+    for (char *word = label.text; *word; word += *word == ' ') {
+        size_t length = strcspn(word, " ");
+        /* Units, percentiles and settings keep their case: "10 s", "p99", "fsync=no". */
+        bool keeps_case = strcspn(word, "0123456789_=") < length || (after_number && length <= 3);
+        after_number = isdigit((unsigned char)word[0]);
+        for (; length > 0; length--, word++)
+            if (!keeps_case && *word >= 'a' && *word <= 'z')
+                *word = (char)(*word - 'a' + 'A');
+    }
+    return label;
+}
+
+struct label fix_heading(const struct model *model, const struct column *column)
+{
+    const struct lesson_text *text = flow_text(model);
+    struct label label = {""};
+    /* The languages of a lesson that fails `outage check` may differ in their blocks. */
+    const struct block *block = column->block < text->block_count[STEP_VARY]
+                                    ? &text->blocks[STEP_VARY][column->block]
+                                    : NULL;
+    const char *metric = without_variants(column->metric), *dot = strchr(metric, '.');
+    if (block && lesson_column(text, block)) {
+        PRINT(label, "%s", lesson_column(text, block));
+    } else if (block && block->kind == BLOCK_PRICE && strrchr(block->words, ' ')) {
+        struct label name = {""};
+        const char *start = block->words + (block->words[0] == '"');
+        const char *end = strrchr(block->words, ' ');
+        PRINT(name, "%.*s", (int)(end - start - (end[-1] == '"')), start);
+        PRINT(label, "%s", word_price(model->language, name.text));
+    } else {
+        PRINT(label, "%s", dot && strncmp(metric, "spof.", 5) != 0 ? dot + 1 : metric);
+        for (char *at = label.text; (at = strpbrk(at, "._")) != NULL;)
+            *at = ' ';
+    }
+    return label;
+}
+
+/* A limit is parsed in the unit of its metric, which only a measurement reveals. */
+static struct label limit_value(const struct fix_table *table, uint32_t column, const char *written,
+                                enum language language)
+{
+    struct label label = {""};
+    PRINT(label, "%s", written);
+    for (uint32_t i = 0; i < table->trial_count; i++) {
+        const struct measurement *measurement = &table->trials[i].measurements[column];
+        struct value value = {.unit = measurement->value.unit};
+        if (measurement->state != MEASURED_NOTHING && !unit_is_words((enum unit)value.unit) &&
+            language_number(written, (enum unit)value.unit, &value.number, &(struct error){0}))
+            return fix_value(&value, language);
+    }
+    return label;
+}
+
+struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index)
+{
+    static const struct {
+        const char *sign;
+        struct words before, after;
+    } forms[] = {{"<= ", {{"max ", ""}}, {{"", " 이하"}}},
+                 {"< ", {{"under ", ""}}, {{"", " 미만"}}},
+                 {">= ", {{"min ", ""}}, {{"", " 이상"}}},
+                 {"> ", {{"above ", ""}}, {{"", " 초과"}}},
+                 {"== ", {{"goal ", "목표 "}}, {{"", ""}}}};
+    const struct column *column = &table->columns[index];
+    enum language language = model->language;
+    struct label label = {""};
+    if (!column->condition)
+        return label;
+    if (listed_variants(column) > 1) {
+        PRINT(label, tr(language, "all %u", "%u개 모두"), listed_variants(column));
+        return label;
+    }
+    const char *comparison = column->condition + strcspn(column->condition, " ");
+    comparison += strspn(comparison, " ");
+    PRINT(label, "%s", comparison);
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++)
+        if (strncmp(comparison, forms[i].sign, strlen(forms[i].sign)) == 0)
+            PRINT(label, "%s%s%s", forms[i].before.in[language],
+                  limit_value(table, index, comparison + strlen(forms[i].sign), language).text,
+                  forms[i].after.in[language]);
+    return label;
+}
+
+static void add_sources(struct text *to, const struct model *model, const struct change *change,
+                        bool numbers)
+{
+    enum language language = model->language;
+    struct lesson_option option;
+    for (unsigned i = 0; i < FIX_SOURCES; i++) {
+        if (!(change->sources & SOURCE_BIT(i)))
+            continue;
+        text_add(to, to->used ? " + " : "");
+        if (i == SOURCE_SOLUTION)
+            text_add(to, tr(language, "Solution", "모범 답안"));
+        else if (i == SOURCE_STORED)
+            text_add(to, tr(language, "Your earlier changes", "이전에 적용한 변경"));
+        else if (!numbers && lesson_option(flow_text(model), i, &option))
+            text_add(to, option.label);
+        else
+            text_add_u64(to, i + 1);
+    }
+}
+
+struct label fix_label(const struct model *model, const struct change *change)
+{
+    struct label label = {""}, numbers = {""};
+    struct text text = TEXT(label.text);
+    uint32_t options = change->sources & (SOURCE_BIT(FIX_MAX_OPTIONS) - 1);
+    bool is_combination = __builtin_popcount(change->sources) + (change->own[0] != 0) > 1;
+    add_sources(&TEXT(numbers.text), model, change, is_combination);
+    if (!change->sources && !change->own[0])
+        text_add(&text, tr(model->language, "No change", "변경 없음"));
+    else if (is_combination && options == change->sources && !change->own[0])
+        text_printf(&text, tr(model->language, "Options %s", "대응책 %s"), numbers.text);
+    else
+        text_printf(&text, "%s%s%s", numbers.text, numbers.text[0] && change->own[0] ? " + " : "",
+                    change->own);
+    return label;
+}
+
+struct label fix_short_name(const struct model *model, const struct change *change)
+{
+    enum language language = model->language;
+    struct label label = {""}, numbers = {""};
+    add_sources(&TEXT(numbers.text), model, change, true);
+    if (change->sources == SOURCE_BIT(SOURCE_SOLUTION) && !change->own[0])
+        PRINT(label, "%s", tr(language, "the solution", "모범 답안"));
+    else if (change->own[0] || change->sources >= SOURCE_BIT(FIX_MAX_OPTIONS))
+        PRINT(label, "%s", tr(language, "your change", "직접 만든 대응책"));
+    else if (__builtin_popcount(change->sources) == 1)
+        PRINT(label, tr(language, "option %s", "%s번 대응책"), numbers.text);
+    else
+        PRINT(label, tr(language, "combination %s", "%s 조합"), numbers.text);
+    return label;
+}
+
+struct label fix_verdict(const struct model *model, const struct trial *trial, bool with_best)
+{
+    enum language language = model->language;
+    struct label label = {""};
+    bool best = with_best && table_is_best(fix_of(model)->table, trial);
+    if (trial->state == TRIAL_PASSED)
+        PRINT(label, UI_GOOD("✓ ") UI_GOOD_BOLD("%s") UI_GOOD("%s"), tr(language, "Pass", "통과"),
+              best ? tr(language, ", best", ", 최선") : "");
+    else if (trial->state == TRIAL_FAILED)
+        PRINT(label, UI_BAD("× %s"), tr(language, "Fail", "실패"));
+    else if (trial->state == TRIAL_REFUSED)
+        PRINT(label, UI_WARN("! %s"), tr(language, "Error", "오류"));
+    else if (trial_is_active(trial))
+        PRINT(label, UI_MUTED("%s"), tr(language, "running", "실행 중"));
+    return label;
+}
+
+struct label fix_chart_heading(const struct model *model)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const struct annotation *chart =
+        lesson_annotation(flow_text(model), ANNOTATION_CHART, STEP_VARY, 0, 0);
+    struct label label = {""};
+    const struct column *first = &table->columns[0];
+    /* The first goal's heading describes the chart only if both show the same number. */
+    if (!chart && table->column_count && !first->needs_mark && listed_variants(first) == 1)
+        return fix_heading(model, first);
+    PRINT(label, "%s", chart ? chart->detail : table->chart);
+    return label;
+}
