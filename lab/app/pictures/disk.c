@@ -55,7 +55,7 @@ static const char *memory_line(const struct scene *scene, int columns)
         return UI_FIT(
             columns,
             LOCALIZED(stage, "%s lost", "%s 유실", redis_amount(stage, STYLE_BAD, writes->gone)),
-            LOCALIZED(stage, "%s lost", "%s 유실", redis_number(stage, STYLE_BAD, writes->gone)));
+            LOCALIZED(stage, "%s lost", "%s건 유실", redis_number(stage, STYLE_BAD, writes->gone)));
     if (!scene->redis->up)
         return tr(scene->language, "empty", "비어 있음");
     if (writes->risk == 0)
@@ -64,7 +64,7 @@ static const char *memory_line(const struct scene *scene, int columns)
     const char *number = redis_number(stage, STYLE_WARN, writes->risk);
     return UI_FIT(columns, LOCALIZED(stage, "%s, in memory only", "메모리에만 %s", amount),
                   LOCALIZED(stage, "%s at risk", "%s 유실 위험", amount),
-                  LOCALIZED(stage, "%s at risk", "%s 위험", number), number);
+                  LOCALIZED(stage, "%s at risk", "%s건 위험", number), number);
 }
 
 static struct ui_node memory_node(const struct scene *scene, int columns,
@@ -84,6 +84,13 @@ static struct ui_node memory_node(const struct scene *scene, int columns,
     }
     node.box.lines[0] = memory_line(scene, columns - 4);
     node.box.tag = canvas->rows > 4 ? node.box.tag : NULL;
+    if (stage->sides > 1 &&
+        canvas->rows <= 4) { /* A few dots would make unequal losses look alike. */
+        if (!stage->open && writes->safe > 0 && writes->safe < writes->acked)
+            node.box.lines[1] =
+                LOCALIZED(stage, "of %s", "전체 %s건", stage_count(stage, writes->acked));
+        return node;
+    }
     uint64_t seconds = stage->fault_ns ? stage->fault_ns / SECOND_NS : DEFAULT_FILL_S;
     node.box.dots = (struct ui_dots){.capacity = dot_capacity(scene, seconds, writes->acked),
                                      .unit = redis_dot_unit(stage)};
@@ -135,7 +142,7 @@ static struct ui_node disk_node(const struct scene *scene, int columns)
         node.wire.state = WIRE_UNUSED;
         lines[0] =
             UI_FIT(columns - 6, tr(language, UI_TEXT("no RDB, no AOF"), UI_TEXT("RDB, AOF 없음")),
-                   empty, tr(language, "empty", "없음"));
+                   empty, tr(language, "empty", "0건"));
     }
     return node;
 }
@@ -210,11 +217,12 @@ static void draw_layer_rows(const struct scene *scene, const struct layer *layer
     int top = ui_max(0, canvas->rows - LAYERS) / 2, end = ui_min(NAME + NUMBER, canvas->columns);
     for (int i = 0; i < LAYERS; i++) {
         const char *value = redis_number(scene->stage, STYLE_STRONG, layers[i].writes);
+        if (has_both)
+            ui_text(canvas, top + i, end + 2, 0, STYLE_MUTED,
+                    scene->stage->open ? layers[i].owner : layers[i].verdict);
         if (scene->stage->open)
             value = UI_HIDDEN;
-        else if (has_both)
-            ui_text(canvas, top + i, end + 2, 0, STYLE_MUTED, layers[i].verdict);
-        else if (scene->writes.gone > 0)
+        else if (!has_both && scene->writes.gone > 0)
             value = layers[i].verdict;
         int start = ui_right(canvas, top + i, end, STYLE_MUTED, value);
         ui_text(canvas, top + i, 0, 0, STYLE_TEXT, UI_FIT(start - 1, layers[i].name));

@@ -207,7 +207,8 @@ static void draw_masters(struct stage *stage, unsigned side, struct canvas *canv
     if (group.new_master)
         nodes[2].box = (struct ui_box){.title = tr(language, "new master", "새 마스터"),
                                        .lines = {stage_machine(stage, side, group.new_master)}};
-    redis_draw_row(canvas, nodes + !client, 3 - !client);
+    bool has_client = client && canvas->columns >= 53;
+    redis_draw_row(canvas, nodes + !has_client, 2 + has_client);
 }
 
 static bool count_diverged(struct stage *stage, unsigned side, struct tally *tally)

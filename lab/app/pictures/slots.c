@@ -32,7 +32,7 @@ static struct shard shard_of(struct stage *stage, unsigned side, const struct pa
                                      state->value.number == 0};
     shard.status = down            ? stage_print(stage, UI_BAD_BOLD("%s"), down)
                    : shard.rejects ? UI_WARN_BOLD("CLUSTERDOWN")
-                                   : tr(language, UI_TEXT("serving"), UI_TEXT("처리 중"));
+                                   : tr(language, UI_TEXT("serving"), UI_TEXT("정상 응답"));
     if (master != first && !replica)
         shard.note = LOCALIZED(stage, UI_GOOD("replaced %s"), UI_GOOD("%s 대체"), first->name);
     else if (replica)
