@@ -86,6 +86,7 @@ void retro_person(FILE *file, enum language language, uint32_t person, const cha
 /* Code on lines of its own; `before` stands before each, and a line's own words are quoted for the
  * shell when `quoted`. */
 void retro_code(FILE *file, const char *before, const char *words, bool quoted);
+void retro_block(FILE *file, const struct block *code); /* With its title and language. */
 void retro_number(FILE *file, int64_t number);
 
 #endif

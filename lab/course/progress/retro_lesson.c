@@ -370,19 +370,19 @@ static void put_work(const struct retro *retro, const struct retro_lesson *page)
         text_add(&text, page->notes[i].words);
         text_add_char(&text, '\n');
     }
+    if (text.used) {
+        put_heading(retro, RETRO_WORK);
+        retro_code(retro->file, "", lines, false);
+        return;
+    }
     const struct lesson_text *lesson = page->lesson ? &page->lesson->text[retro->language] : NULL;
-    for (uint32_t i = 0; lesson && !notes_of(page, NOTE_WORK) && i < lesson->block_count[STEP_WORK];
-         i++) {
+    for (uint32_t i = 0, written = 0; lesson && i < lesson->block_count[STEP_WORK]; i++) {
         if (lesson->blocks[STEP_WORK][i].kind != BLOCK_CODE)
             continue;
-        text_add(&text, lesson->blocks[STEP_WORK][i].words);
-        if (text.used && lines[text.used - 1] != '\n')
-            text_add_char(&text, '\n');
+        if (written++ == 0)
+            put_heading(retro, RETRO_WORK);
+        retro_block(retro->file, &lesson->blocks[STEP_WORK][i]);
     }
-    if (!text.used)
-        return;
-    put_heading(retro, RETRO_WORK);
-    retro_code(retro->file, "", lines, false);
 }
 
 /* Where the run could be drawn. */

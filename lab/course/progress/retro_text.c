@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/course/lesson/annotations.h"
 #include "lab/course/progress/retro.h"
 
 const char *retro_say(enum language language, enum retro_word word)
@@ -99,7 +100,8 @@ static void put_quoted(FILE *file, const char *words)
     fputs(bare ? "" : "'", file);
 }
 
-void retro_code(FILE *file, const char *before, const char *words, bool quoted)
+static void put_fence(FILE *file, const char *language, const char *before, const char *words,
+                      bool quoted)
 {
     size_t ticks = longest_fence(words) + 1;
     char fence[600];
@@ -109,13 +111,28 @@ void retro_code(FILE *file, const char *before, const char *words, bool quoted)
         ticks = sizeof fence - 1;
     memset(fence, '`', ticks);
     fence[ticks] = 0;
-    fprintf(file, "%ssh\n%s", fence, before);
+    fprintf(file, "%s%s\n%s", fence, language, before);
     if (quoted)
         put_quoted(file, words);
     for (const char *c = words; !quoted && *c; c++)
         putc(is_control(*c) && *c != '\n' ? ' ' : *c, file);
     size_t used = strlen(words);
     fprintf(file, "%s%s\n\n", used && !quoted && words[used - 1] == '\n' ? "" : "\n", fence);
+}
+
+void retro_code(FILE *file, const char *before, const char *words, bool quoted)
+{
+    put_fence(file, "sh", before, words, quoted);
+}
+
+void retro_block(FILE *file, const struct block *code)
+{
+    const struct code_heading heading = lesson_code_heading(code);
+    if (heading.title[0]) {
+        retro_put(file, heading.title);
+        fputs(":\n\n", file);
+    }
+    put_fence(file, heading.language[0] ? heading.language : "sh", "", code->words, false);
 }
 
 void retro_number(FILE *file, int64_t number)

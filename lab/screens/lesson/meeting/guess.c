@@ -60,8 +60,6 @@ static void draw(const struct model *model, struct canvas *canvas)
     const char *button = tr(model->language, "Next person", "다음 사람");
     if (rounds_in_second(model) || rounds_are_over(model))
         button = NULL;
-    else if (!rounds_guess(model, flow->person)->field.used)
-        button = tr(model->language, "Skip this person", "이 사람 건너뛰기");
     else if (rounds_next_missing(model) == flow->people)
         button = tr(model->language, "Compare guesses", "예측 비교");
     add_instruction(&TEXT(instruction), model);
@@ -98,6 +96,17 @@ static bool can_note(const struct model *model)
            !isalpha((unsigned char)field->text[field->used - 1]);
 }
 
+/* A group's card has no room for the Hint button, so the key line lists the key instead. */
+static bool has_hints(const struct model *model)
+{
+    return hint_keys[0].here(model);
+}
+
+static void show_hint(struct model *model)
+{
+    hint_keys[0].call(model);
+}
+
 static void leave(struct model *model)
 {
     rounds_keep(model);
@@ -127,7 +136,7 @@ static const struct action keys[] = {
     {.also = guess_entry_keys, .line = IF_ROOM},
     {"Tab", ON_LINE, {"next person", "다음 사람"}, .step = rounds_focus, .by = 1},
     {"Shift Tab", IN_HELP, {"previous person", "이전 사람"}, .step = rounds_focus, .by = -1},
-    {.also = hint_keys, .line = IF_ROOM},
+    {"h", IF_ROOM, {"hint", "힌트"}, .call = show_hint, .here = has_hints},
     {"y", IF_ROOM, {"copy a link", "링크 복사"}, .call = meeting_share_link, .group = KEYS_MEETING},
     {"n",
      IN_HELP,

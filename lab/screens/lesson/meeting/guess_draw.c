@@ -1,8 +1,11 @@
 /* Draws Guess for a group: the lesson's card, with one field for each person. */
 #include "lab/screens/lesson/meeting/rounds.h"
 
+#include <string.h>
+
 #include "lab/app/pictures/map.h"
 #include "lab/screens/lesson/steps/card.h"
+#include "lab/screens/lesson/steps/close_guesses.h"
 
 #define BUTTON_COLUMNS     27 /* The fields keep their width when the button's label changes. */
 #define TALL_FIELD_COLUMNS 26
@@ -96,10 +99,19 @@ static void add_fields(const struct model *model, const struct canvas *canvas, s
     if (!canvas->phone)
         fields->columns = ui_min(fields->columns, people > 1 ? TALL_FIELD_COLUMNS : 33);
     card->control = is_list ? CONTROL_LIST : CONTROL_FIELD;
+    fields->list.control_rows += is_list && canvas->large;
+    card->control_rows = fields->list.control_rows;
     card->control_rows += fields->rows * ((people + fields->per_row - 1) / fields->per_row);
     card->control_columns = is_list ? columns - 1 : fields->columns * fields->per_row - 1;
     card->draw_control = draw_fields;
     card->user = fields;
+}
+
+/* The instruction takes the row that a question's last sentence would have to itself. */
+static const char *on_one_line(struct stage *stage, const char *text)
+{
+    const char *newline = strchr(text, '\n');
+    return newline ? stage_print(stage, "%.*s %s", (int)(newline - text), text, newline + 1) : text;
 }
 
 void group_guess_draw(const struct model *model, struct canvas *canvas, const char *instruction,
@@ -114,6 +126,10 @@ void group_guess_draw(const struct model *model, struct canvas *canvas, const ch
     int64_t marked = 0;
     flow_stage(&stage, model);
     question_card(&stage, canvas, &card);
+    if (flow->people > 1) {
+        card.lines[0].text = on_one_line(&stage, card.lines[0].text);
+        merge_close_guesses(&card.bar, card.markers);
+    }
     card_add_line(&card, (struct card_line){.text = instruction});
     add_fields(model, canvas, &card, &fields);
     if (button)

@@ -126,6 +126,7 @@ static void show_summary(struct model *model)
     meeting->took_ms = meeting_elapsed_ms(model);
     meeting->started_ms = 0;
     meeting->plan.lesson_count = 0;
+    model->home.cursor = home_next(model);
     publish(model);
     summary_screen.open(model, 0);
 }
@@ -140,7 +141,7 @@ static void open_current(struct model *model)
         if (index == model->home.lesson_count)
             continue;
         if (home_open(model, index)) {
-            model->home.cursor = index;
+            model->home.cursor = HOME_MEETING;
             store_agenda(model);
             publish(model);
             flow_open_group(model, index, &group);

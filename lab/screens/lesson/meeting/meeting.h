@@ -8,6 +8,7 @@
 #define LAB_SCREENS_LESSON_MEETING_MEETING_H
 
 #include "lab/screens/lesson/flow/flow.h"
+#include "lab/tui/canvas/canvas.h"
 
 #define MEETING_LESSONS  3
 #define MEETING_PAUSES   8
@@ -32,6 +33,7 @@ struct guess_record {
 struct question_record {
     struct saved_counted answer;
     bool answered;
+    enum style style; /* Of the answer, as Watch showed it. It is not stored. */
     struct guess_record guesses[PEOPLE_MAX];
 };
 

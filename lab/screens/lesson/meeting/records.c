@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/app/home.h"
+#include "lab/app/view/picture.h"
 #include "lab/course/lesson/run.h"
 #include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/meeting/storage.h"
@@ -34,8 +35,11 @@ static void add_guess(struct guess_record *record, int64_t number)
 
 void records_from_flow(struct model *model)
 {
+    static struct stage stage; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
     struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
+    model_look(model);
+    flow_stage(&stage, model);
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         struct question_record *record =
             flow_asks(model, i)
@@ -44,6 +48,8 @@ void records_from_flow(struct model *model)
         if (!record)
             continue;
         record->answered = flow->counted_known[i];
+        const struct tally tally = flow_tally(&stage, i);
+        record->style = tally.known && !tally.provisional ? tally.style : STYLE_TEXT;
         record->answer.number = flow->counted[i].number;
         memset(record->guesses, 0, sizeof record->guesses);
         for (uint32_t person = 0; person < flow->people; person++) {

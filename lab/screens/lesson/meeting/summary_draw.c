@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/view/page.h"
+#include "lab/screens/lesson/steps/close_guesses.h"
 #include "lab/screens/lesson/steps/scroll_marks.h"
 #include "lab/tui/ui/chart.h"
 
@@ -48,7 +49,7 @@ static void draw_bar(const struct model *model, struct canvas *canvas, struct re
     struct ui_marker markers[PEOPLE_MAX];
     char labels[PEOPLE_MAX][SAVED_NAME_BYTES + 32];
     struct ui_guess_bar bar = {
-        .value = record->answer.number, .max = max, .style = STYLE_FLOW, .guesses = markers};
+        .value = record->answer.number, .max = max, .style = record->style, .guesses = markers};
     for (uint32_t i = 0; i < agenda->people; i++) {
         const struct guess_record *guess = &record->guesses[i];
         const char *name = agenda_name(model, agenda, i);
@@ -59,6 +60,7 @@ static void draw_bar(const struct model *model, struct canvas *canvas, struct re
         markers[bar.guess_count++] =
             (struct ui_marker){guess->last, labels[i], name, STYLE_YOU | STYLE_BOLD};
     }
+    merge_close_guesses(&bar, markers);
     ui_guess_bar(canvas, area.row, area.column, area.columns, &bar);
 }
 
@@ -70,13 +72,13 @@ static int draw_number(const struct model *model, struct canvas *canvas, struct 
     const char *label =
         question->label ? question->label : word_unit(model->language, question->unit);
     int column =
-        2 + ui_digits(canvas, area.row, area.column, STYLE_STRONG, GROUPED((uint64_t)answer));
+        2 + ui_digits(canvas, area.row, area.column, record->style, GROUPED((uint64_t)answer));
     int number_end = ui_max(area.column + NUMBER_COLUMNS, column + 12);
     bool beside = area.column + area.columns - number_end >= 40;
     int columns = (beside ? number_end - 2 : area.column + area.columns) - column;
     int rows = ui_paragraph_rows(columns, label);
-    ui_paragraph(canvas, (struct rect){area.row + (rows < 3), column, 3, columns}, 0, STYLE_TEXT,
-                 label);
+    ui_paragraph(canvas, (struct rect){area.row + (rows < 3), column, 3, columns}, 0,
+                 record->style | STYLE_BOLD, label);
     struct rect bar = {area.row + 3, area.column, 3, area.columns};
     if (beside)
         bar = (struct rect){area.row, number_end, 3, area.column + area.columns - number_end};

@@ -7,6 +7,7 @@
 #include "lab/app/drive.h"
 #include "lab/app/keys.h"
 #include "lab/app/view/page.h"
+#include "lab/course/lesson/annotations.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 #include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/storage.h"
@@ -156,23 +157,41 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, struc
                                       .padded = canvas->large});
 }
 
+static void add_instruction(struct text *to, const struct model *model)
+{
+    char end[24] = "";
+    meeting_add_minutes(&TEXT(end), meeting_expected_end_ms(model));
+    if (meeting_runs_late(model) && has_next_lesson(model))
+        text_printf(to,
+                    tr(model->language, UI_WARN("At this pace the meeting ends at %s."),
+                       UI_WARN("이대로면 모임이 %s에 끝납니다.")),
+                    end);
+    else
+        text_add(to,
+                 tr(model->language, "Send one sentence each to the chat, then paste them here.",
+                    "한 문장씩 채팅창에 보낸 뒤 여기에 붙여 넣으세요."));
+}
+
 /* The card is at the bottom of the area. Returns its first row. */
 static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
     int people = (int)flow_of(model)->people, large = canvas->large;
     int rows = canvas->phone ? 2 : 1, pitch = large ? 3 : rows + (area.rows > 19);
     char prompt[PROSE_BYTES] = "";
-    add_prompt(&TEXT(prompt), model);
+    struct text text = TEXT(prompt);
+    text_add_char(&text, '\x01');
+    add_prompt(&text, model);
+    text_add(&text, "\x02\n");
+    add_instruction(&text, model);
     int prompt_rows = ui_paragraph_rows(area.columns - (large ? 8 : 4), prompt);
-    int height = 2 + prompt_rows + 1 + people * pitch + 1 + 3 * large;
+    int height = 2 + prompt_rows + 1 + people * pitch + 1 + 2 * large;
     struct rect in = ui_frame(
         canvas, (struct rect){area.row + area.rows - height, area.column, height, area.columns},
         large ? 3 : 1,
         &(struct ui_frame){.title = tr(model->language, "Your takeaways", "한 줄 정리"),
-                           .tag = tr(model->language, "one sentence each", "한 사람에 한 문장"),
                            .border = STYLE_YOU});
     int row = in.row + large;
-    ui_paragraph(canvas, (struct rect){row, in.column, prompt_rows, in.columns}, 0, STYLE_STRONG,
+    ui_paragraph(canvas, (struct rect){row, in.column, prompt_rows, in.columns}, 0, STYLE_TEXT,
                  prompt);
     row += prompt_rows + 1;
     for (int i = 0; i < people; i++, row += pitch)
@@ -181,44 +200,52 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     return in.row - 1;
 }
 
-static void add_caption(struct text *to, const struct model *model)
+static bool fill_place(void *model, const char *name, struct text *to)
 {
-    char end[24] = "";
-    meeting_add_minutes(&TEXT(end), meeting_expected_end_ms(model));
-    if (meeting_runs_late(model) && has_next_lesson(model))
-        text_printf(to,
-                    tr(model->language,
-                       UI_WARN_BOLD("At this pace the meeting ends at %s.") " You can finish here.",
-                       UI_WARN_BOLD("이대로면 모임이 %s에 끝납니다.") " 여기서 마쳐도 됩니다."),
-                    end);
-    else
-        text_add(to, tr(model->language,
-                        UI_STRONG("Sum it up.") " Send one sentence each to the chat, and paste "
-                                                "them here.",
-                        UI_STRONG("배운 것을 정리합니다.") " 한 문장씩 채팅창에 보낸 뒤 여기에 "
-                                                           "붙여 넣으세요."));
+    char place[100] = "";
+    text_printf(&TEXT(place), "{%s}", name);
+    prose_format(to, model, place);
+    return true;
 }
 
-/* The results are a reminder, so those that do not fit above the card are left out. */
-static void draw(const struct model *model, struct canvas *canvas)
+/* Appends the headline of Why, and the sentence that names the concept. */
+static void add_finding(struct text *to, const struct model *model, int columns)
+{
+    const struct lesson_text *text = flow_text(model);
+    struct explanation why =
+        lesson_explanation(text, lesson_act_part(text, STEP_EXPLAIN, flow_of(model)->act), columns,
+                           3, fill_place, (void *)model);
+    text_printf(to, UI_STRONG("%s") "%s%s", why.headline, why.concept[0] ? "\n" : "", why.concept);
+    explanation_free(&why);
+}
+
+/* The finding and the results are only reminders, so those that do not fit are left out. */
+static void draw_reminders(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct lesson_record *record = current_record(model);
-    struct rect body = lesson_header(model, canvas);
-    char caption[300] = "";
+    char finding[PROSE_BYTES] = "";
     struct canvas scratch;
-    body.columns = ui_min(body.columns, PAGE_TEXT_COLUMNS);
-    body.rows = ui_min(body.rows, 36) - canvas->large;
-    add_caption(&TEXT(caption), model);
-    int row = body.row + ui_paragraph(canvas, body, 0, STYLE_TEXT, caption) + 1;
-    int end = draw_card(model, canvas, body);
+    int end = area.row + area.rows;
+    add_finding(&TEXT(finding), model, area.columns);
+    if (ui_paragraph_rows(area.columns, finding) <= area.rows)
+        area.row += ui_paragraph(canvas, area, 0, STYLE_TEXT, finding) + 1;
     if (!ui_part_begin(&scratch, canvas, (struct rect){0, 0, 1, canvas->columns}))
         return;
     for (uint32_t i = 0; i < record->question_count; i++) {
-        struct rect area = {row, body.column, 0, body.columns};
-        if (row + summary_draw_question(model, &scratch, area, &record->questions[i]) <= end)
-            row += summary_draw_question(model, canvas, area, &record->questions[i]) + 1;
+        const struct question_record *question = &record->questions[i];
+        if (area.row + summary_draw_question(model, &scratch, area, question) > end)
+            break;
+        area.row += summary_draw_question(model, canvas, area, question) + 1;
     }
     canvas_release(&scratch);
+}
+
+static void draw(const struct model *model, struct canvas *canvas)
+{
+    struct rect body = lesson_header(model, canvas);
+    body.rows = ui_min(body.rows, 36) - canvas->large;
+    body.rows = draw_card(model, canvas, body) - body.row;
+    draw_reminders(model, canvas, body);
 }
 
 /* --- Keys ------------------------------------------------------------------------------------- */

@@ -113,7 +113,7 @@ static void a_meeting_is_a_page(void **state)
     assert_says("there is no meeting 2; the last one is 1");
     assert_int_equal(say(&place, "retro"), 0);
     assert_says("# Meeting 1, 2026-02-03\n\n- Date: 2026-02-03 12:00-12:31\n");
-    assert_says("## The plug\n");
+    assert_says("## Redis without persistence\n");
     assert_says("| A | 40,000 orders (4만) |");
     assert_says("Result: **0 orders**\n");
     assert_says("redis-cli CONFIG GET save\n");

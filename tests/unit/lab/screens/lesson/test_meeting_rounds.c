@@ -21,6 +21,18 @@ static void the_group_is_told_whether_its_guesses_differ(void **state)
     }
 }
 
+static void close_guesses_keep_their_names_on_the_bar(void **state)
+{
+    (void)state;
+    struct lab *lab = begin_meeting(NULL, "01-plug");
+    set_size(lab, 120, 40);
+    guess_of_three(lab, "20k", "20k", "20k");
+    assert_shows(lab, "▼ A, B, C 20,000");
+    type(lab, "20100");
+    assert_shows(lab, "▼ A 20,100, B 20,000, C 20,000");
+    close_lab(lab);
+}
+
 static void agreement_is_not_shown_above_the_next_question(void **state)
 {
     (void)state;
@@ -150,6 +162,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_group_is_told_whether_its_guesses_differ),
+        cmocka_unit_test(close_guesses_keep_their_names_on_the_bar),
         cmocka_unit_test(agreement_is_not_shown_above_the_next_question),
         cmocka_unit_test(both_rounds_are_stored_and_the_answer_stays_hidden_until_the_run),
         cmocka_unit_test(a_group_that_agrees_has_no_second_round_on_record),

@@ -1,0 +1,52 @@
+/* Merges the markers of guesses that a bar cannot tell apart. */
+#include "lab/screens/lesson/steps/close_guesses.h"
+
+#include <string.h>
+
+#include "sim/engine/text.h"
+
+#define STEPS_PER_BAR 60
+#define LABEL_BYTES   320
+
+/* A guess beyond the scale is drawn at its end. */
+static int64_t pinned(const struct ui_guess_bar *bar, const struct ui_marker *marker)
+{
+    return marker->at < 0 ? 0 : marker->at > bar->max ? bar->max : marker->at;
+}
+
+static bool are_close(const struct ui_guess_bar *bar, const struct ui_marker *a,
+                      const struct ui_marker *b)
+{
+    int64_t distance = pinned(bar, a) - pinned(bar, b), limit = bar->max / STEPS_PER_BAR;
+    return a->short_label && b->short_label && distance <= limit && -distance <= limit;
+}
+
+void merge_close_guesses(struct ui_guess_bar *bar, struct ui_marker *markers)
+{
+    static char all_names[UI_MAX_MARKERS][LABEL_BYTES], all_labels[UI_MAX_MARKERS][LABEL_BYTES];
+    for (int i = 0; i < bar->guess_count && i < UI_MAX_MARKERS; i++) {
+        struct ui_marker *first = &markers[i];
+        struct text names = TEXT(all_names[i]), label = TEXT(all_labels[i]);
+        bool equal = true;
+        int kept = i + 1;
+        for (int k = i + 1; k < bar->guess_count; k++) {
+            if (!are_close(bar, first, &markers[k])) {
+                markers[kept++] = markers[k];
+                continue;
+            }
+            text_printf(&names, "%s, %s", names.used ? "" : first->short_label,
+                        markers[k].short_label);
+            text_printf(&label, "%s, %s", label.used ? "" : first->label, markers[k].label);
+            equal = equal && markers[k].at == first->at;
+        }
+        bar->guess_count = kept;
+        if (!names.used)
+            continue;
+        if (equal) {
+            text_clear(&label);
+            text_printf(&label, "%s%s", names.at, first->label + strlen(first->short_label));
+        }
+        first->label = label.at;
+        first->short_label = names.at;
+    }
+}
