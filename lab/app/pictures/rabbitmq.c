@@ -113,12 +113,8 @@ static void draw_orders(struct stage *stage, unsigned side, struct canvas *canva
     struct ui_box *queue = &nodes[1].box;
     nodes[0].drop_order = 2;
     nodes[1].wire = chain_client_wire(stage, side);
-    if (stage->sides > 1) /* The broker needs the columns. */
-        nodes[0].box.lines[0] = nodes[0].box.short_lines[0], nodes[0].columns = 0;
     if (broker.worker)
         nodes[2] = worker_node(stage, side, &broker);
-    if (stage->sides > 1)
-        nodes[2].box.lines[0] = nodes[2].box.short_lines[0], nodes[2].columns = 0;
     if (broker.worker && storage.lost && !broker.queue->stopped_ns) { /* The worker lost them. */
         nodes[2].box.lines[0] = nodes[2].box.short_lines[0] =
             chain_number(stage, STYLE_BAD, storage.lost, "%s lost", "%s건 유실");
@@ -133,7 +129,8 @@ static void draw_orders(struct stage *stage, unsigned side, struct canvas *canva
     } else {
         show_storage(stage, storage, queue);
     }
-    ui_chain(canvas, ui_whole(canvas), nodes, broker.worker ? 3 : 2);
+    int first = stage->sides > 1; /* Half of the screen has no room for the client. */
+    ui_chain(canvas, ui_whole(canvas), nodes + first, (broker.worker ? 3 : 2) - first);
 }
 
 static bool count_orders(struct stage *stage, unsigned side, struct tally *tally)
