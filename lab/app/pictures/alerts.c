@@ -147,10 +147,10 @@ static struct ui_node delay_node(struct stage *stage, unsigned side, const uint6
 {
     static const struct words titles[DELAYS] = {
         {{"scrape", "수집"}}, {{"rule", "평가"}}, {{"for", "for"}}, {{"group_wait", "group_wait"}}};
-    static const struct words purposes[DELAYS] = {{{"has to fail", "실패 확인"}},
-                                                  {{"is evaluated", "규칙 평가"}},
-                                                  {{"stays pending", "pending 유지"}},
-                                                  {{"batches alerts", "알림 묶기"}}};
+    static const struct words purposes[DELAYS] = {{{"times out", "타임아웃"}},
+                                                  {{"next check", "다음 차례"}},
+                                                  {{"pending", "pending"}},
+                                                  {{"batching", "알림 묶기"}}};
     uint64_t now_ns = stage->looks[side]->now_ns;
     bool begun = start_ns[delay] <= now_ns, over = start_ns[delay + 1] <= now_ns;
     struct ui_node node = {.wire = chain_wire(stage, side, NULL, false),
@@ -189,7 +189,7 @@ static void draw_waits(struct stage *stage, unsigned side, struct canvas *canvas
         if (canvas->columns < 110)
             nodes[i + 1].box.lines[1] = NULL;
     }
-    nodes[0].columns = 13;
+    nodes[0].columns = 15;
     nodes[DELAYS + 1] = phone_node(stage, side, &monitoring, false);
     ui_chain(canvas, ui_whole(canvas), nodes, DELAYS + 2);
 }

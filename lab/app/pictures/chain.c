@@ -32,6 +32,13 @@ int64_t chain_rate(const struct look *look, const struct part *part, const char 
     return -1;
 }
 
+int64_t chain_offered(const struct look *look)
+{
+    int64_t offered = look->status.offered,
+            excess = look->status.values[STATUS_THROUGHPUT] - offered;
+    return excess > 0 && (excess <= 2 || 50 * excess < offered) ? offered + excess : offered;
+}
+
 int64_t chain_capacity(int64_t min, int64_t amount)
 {
     int64_t capacity = min > 0 ? min : 1;
@@ -95,6 +102,19 @@ struct ui_node chain_client(struct stage *stage, unsigned side, const char *titl
         node.box.legend =
             stage_print(stage, "%s/s", stage_count(stage, look->status.values[STATUS_THROUGHPUT]));
     return node;
+}
+
+void chain_show_limit(struct ui_box *box, const struct canvas *canvas)
+{
+    if (canvas->rows > 4 || !box->dots.capacity)
+        return;
+    box->meter = (struct ui_meter){.total = box->dots.capacity};
+    for (int i = 0; i < UI_DOT_GROUPS; i++) {
+        box->meter.used += box->dots.groups[i].amount;
+        if (box->dots.groups[i].amount)
+            box->meter.style = box->dots.groups[i].style;
+    }
+    box->dots.capacity = 0;
 }
 
 struct ui_meter chain_cpu(struct stage *stage, unsigned side, const struct part *part, bool hidden)

@@ -11,6 +11,8 @@ const struct part *chain_first(const struct look *look, enum kind_id kind);
 bool chain_is_hidden(const struct look *look, const struct part *part, const char *metric);
 /* How much a counter grew in the last second, or -1 if neither its kind nor the world tracks it. */
 int64_t chain_rate(const struct look *look, const struct part *part, const char *metric);
+/* New requests in the last second, as the status bar shows them. */
+int64_t chain_offered(const struct look *look);
 /* Doubles `min` until it holds the amount, so that a grid of dots rarely changes its scale. */
 int64_t chain_capacity(int64_t min, int64_t amount);
 
@@ -33,6 +35,9 @@ struct ui_wire chain_wire(const struct stage *stage, unsigned side, const struct
 struct ui_wire chain_client_wire(const struct stage *stage, unsigned side);
 /* The client's box, with its acknowledged requests, and with its rate or its failures. */
 struct ui_node chain_client(struct stage *stage, unsigned side, const char *title);
+/* A single row of dots is too coarse to show that a limit has been reached, so on a flat canvas
+ * this replaces the box's dots with a meter. */
+void chain_show_limit(struct ui_box *box, const struct canvas *canvas);
 /* The CPU usage of a component's host. */
 struct ui_meter chain_cpu(struct stage *stage, unsigned side, const struct part *part, bool hidden);
 

@@ -40,8 +40,9 @@ static struct ui_node memory_node(struct stage *stage, unsigned side, const stru
         return node;
     }
     node.box.lines[0] =
-        writes->gone ? chain_number(stage, STYLE_BAD, writes->gone, "%s lost", "%s건 유실")
-                     : chain_number(stage, STYLE_WARN, writes->risk, "%s at risk", "%s건 위험");
+        writes->gone || node.box.state
+            ? chain_number(stage, STYLE_BAD, writes->gone, "%s lost", "%s건 유실")
+            : chain_number(stage, STYLE_WARN, writes->risk, "%s at risk", "%s건 위험");
     node.box.dots = order_dots(stage, side, 1, (struct ui_dot_group){writes->gone, STYLE_BAD},
                                (struct ui_dot_group){writes->gone ? 0 : writes->risk, STYLE_WARN});
     node.box.dots.capacity = node.box.dots.capacity * 5 / 4;
@@ -65,7 +66,7 @@ static void draw_commits(struct stage *stage, unsigned side, struct canvas *canv
         memory_node(stage, side, database, &writes),
         {.wire = chain_wire(stage, side, NULL, syncs),
          .box = {.title = chain_tr(stage, "disk", "디스크"), .lines = {UI_HIDDEN}},
-         .columns = 23,
+         .columns = 21,
          .drop_order = 1}};
     nodes[0].drop_order = 2;
     nodes[2].wire.above = "fsync";

@@ -54,6 +54,9 @@ static struct ui_node worker_node(struct stage *stage, unsigned side, const stru
     node.wire = chain_wire(stage, side, worker,
                            runs && (rate > 0 || look_number(look, worker, "busy") > 0));
     node.drop_order = 1;
+    if (!worker->up &&
+        look_part_id(look, worker->machine)->up) /* Lessons also stop it on purpose. */
+        node.box.state = chain_tr(stage, "STOPPED", "중지됨");
     if (runs && chain_is_hidden(look, worker, "done_twice")) { /* That hides its rate, too. */
         node.box.lines[0] = node.wire.state == WIRE_FLOWING ? chain_tr(stage, "sending", "발송 중")
                                                             : chain_tr(stage, "idle", "대기 중");
@@ -87,13 +90,15 @@ static struct storage read_storage(const struct stage *stage, unsigned side,
 static void show_storage(struct stage *stage, struct storage storage, struct ui_box *box)
 {
     const char *memory =
-        chain_number(stage, STYLE_WARN, storage.memory, "%s in memory", "메모리에만 %s건");
-    const char *disk = chain_number(stage, STYLE_GOOD, storage.disk, "%s on disk", "디스크에 %s건");
+        chain_number(stage, STYLE_WARN, storage.memory, "%s in memory", "메모리 %s건");
+    const char *disk = chain_number(stage, STYLE_GOOD, storage.disk, "%s on disk", "디스크 %s건");
     bool mostly_memory = storage.memory > storage.disk;
     box->lines[0] =
         storage.lost ? chain_number(stage, STYLE_BAD, storage.lost, "%s lost", "%s건 유실") : NULL;
     box->lines[1] = mostly_memory ? memory : disk;
     box->lines[2] = storage.lost ? NULL : mostly_memory ? disk : memory;
+    box->short_lines[mostly_memory ? 1 : 2] =
+        chain_number(stage, STYLE_WARN, storage.memory, "%s in RAM", "메모리 %s건");
     box->dots.groups[0] = (struct ui_dot_group){storage.lost, STYLE_BAD};
     box->dots.groups[1] = (struct ui_dot_group){storage.disk, STYLE_GOOD};
     box->dots.groups[2] = (struct ui_dot_group){storage.memory, STYLE_WARN};
@@ -121,7 +126,7 @@ static void draw_orders(struct stage *stage, unsigned side, struct canvas *canva
         storage.lost = 0;
     }
     if (stage->open) {
-        queue->lines[0] = chain_number(stage, STYLE_YOU, 0, "%s on disk", "디스크에 %s건");
+        queue->lines[0] = chain_number(stage, STYLE_YOU, 0, "%s on disk", "디스크 %s건");
         queue->lines[1] =
             chain_number(stage, STYLE_STRONG, broker.queued, "%s queued", "%s건 대기");
         queue->dots.groups[0] = (struct ui_dot_group){broker.queued, STYLE_FLOW};

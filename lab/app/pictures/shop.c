@@ -47,7 +47,7 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
     bool hidden = chain_is_hidden(shop->look, shop->server, "pool_pending");
     struct ui_node node =
         chain_node(stage, side, shop->server, chain_tr(stage, "shop", "쇼핑몰"), 27);
-    node.box.tag = stage_print(stage, "%s/s", stage_count(stage, shop->look->status.offered));
+    node.box.tag = stage_print(stage, "%s/s", stage_count(stage, chain_offered(shop->look)));
     node.box.lines[0] = chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, shop->waiting,
                                      "%s waiting", "%s건 대기");
     if (!hidden && min_capacity)
@@ -87,6 +87,8 @@ static struct ui_node pool_node(struct stage *stage, unsigned side, const struct
     if (!hidden)
         node.box.dots =
             (struct ui_dots){.groups = {{shop->in_use, style}}, .capacity = shop->pool_size};
+    if (canvas->columns < 70 || stage->sides > 1 || shop->look->waits.table.waiters)
+        chain_show_limit(&node.box, canvas);
     return node;
 }
 
@@ -134,8 +136,10 @@ static void draw_refill(struct stage *stage, unsigned side, struct canvas *canva
                                              .capacity = chain_capacity(products * 5 / 4, keys),
                                              .unit = chain_tr(stage, " keys", "개")};
     nodes[1].wire = cache_wire(stage, side, &shop);
+    nodes[0].box.dots.capacity = canvas->rows > 4 || hidden ? nodes[0].box.dots.capacity : products;
+    chain_show_limit(&nodes[0].box, canvas);
     nodes[1].wire.above = "GET, SET";
-    nodes[2].wire.above = chain_tr(stage, "on a miss", "캐시 미스");
+    nodes[2].wire.above = chain_tr(stage, "misses", "미스");
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
@@ -163,7 +167,7 @@ static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
         nodes[1].wire = cache_wire(stage, side, &shop);
     }
     if (canvas->columns < 30)
-        nodes[2].drop_order = 1;
+        nodes[1].drop_order = 1;
     if (stage->sides == 1 && !stage->open &&
         stage_figure(stage, stage_print(stage, "%s.pool_active.peak", shop.server->name), &peak))
         nodes[2].box.legend =
@@ -222,7 +226,8 @@ static const char *party_name(const struct stage *stage, const struct lock_party
 
 static int64_t party_seconds(const struct shop *shop, const struct lock_party *party)
 {
-    return (int64_t)((shop->look->now_ns - party->since_ns) / SECOND_NS);
+    /* The clock shows tenths, and 54.99 s must not read as 54 beside it. */
+    return (int64_t)((shop->look->now_ns - party->since_ns + SECOND_NS / 20) / SECOND_NS);
 }
 
 static struct ui_node blocker_node(struct stage *stage, const struct shop *shop,
@@ -249,7 +254,7 @@ static struct ui_node table_node(struct stage *stage, unsigned side, const struc
     node.wire = chain_wire(stage, side, shop->database, shop->server->up);
     node.box.tag = product_name(shop->database);
     node.box.meter = chain_cpu(stage, side, shop->database, false);
-    node.box.lines[0] = chain_tr(stage, "no long lock", "긴 락 없음");
+    node.box.lines[0] = chain_tr(stage, "open to queries", "조회 가능");
     node.drop_order = 3;
     if (locks->holder) {
         node.box.lines[0] =
@@ -280,7 +285,7 @@ static void draw_locks(struct stage *stage, unsigned side, struct canvas *canvas
     int count = 2;
     nodes[1].drop_order = 4;
     if (locks.queries_blocked) {
-        nodes[1].box.dots.groups[0].style = STYLE_WARN;
+        nodes[1].box.dots.groups[0].style = nodes[1].box.meter.style = STYLE_WARN;
         nodes[1].box.legend = chain_tr(stage, UI_WARN("all blocked"), UI_WARN("모두 락 대기"));
     }
     if (locks.blocker)

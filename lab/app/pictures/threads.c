@@ -15,7 +15,7 @@ static struct ui_node queue_node(struct stage *stage, unsigned side, const struc
     bool bounded = limit > 0 && limit < MIN_QUEUE_CAPACITY;
     struct ui_node node = {.wire = chain_client_wire(stage, side),
                            .box = {.title = chain_tr(stage, "queue", "대기열")},
-                           .columns = bounded ? 25 : 33};
+                           .columns = bounded ? 21 : 33};
     node.box.lines[0] =
         chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, queued, "%s waiting", "%s건 대기");
     if (bounded)
@@ -106,7 +106,8 @@ static void draw_lanes(struct stage *stage, unsigned side, struct canvas *canvas
     mark_limit(stage, &nodes[1].box, full_at, chain_tr(stage, "full at %d s", "%d초에 가득"));
     mark_limit(stage, &nodes[2].box,
                reached_at(look, server, "threads_busy", nodes[2].box.dots.capacity),
-               chain_tr(stage, "ran out at %d s", "%d초에 고갈"));
+               chain_tr(stage, "full at %d s", "%d초에 고갈"));
+    chain_show_limit(&nodes[1].box, canvas);
     ui_chain(canvas, ui_whole(canvas), nodes, api_ms > 0 ? 4 : 3);
 }
 
@@ -139,7 +140,7 @@ static struct ui_node app_node(struct stage *stage, unsigned side, const struct 
     struct ui_node node = {
         .box = {.title = chain_tr(stage, "app", "앱")}, .columns = 25, .drop_order = 2};
     node.box.lines[0] =
-        chain_number(stage, STYLE_STRONG, look->status.offered, "%s orders/s", "주문 %s/s");
+        chain_number(stage, STYLE_STRONG, chain_offered(look), "%s orders/s", "주문 %s/s");
     if (hidden || retries >= 0)
         node.box.lines[1] = chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, retries,
                                          "+ %s retries/s", "+ 재시도 %s/s");
@@ -153,7 +154,7 @@ static void show_abandoned(struct stage *stage, struct ui_box *box, int64_t aban
     box->dots.groups[0].amount = abandoned;
     box->dots.groups[1].amount -= abandoned;
     box->lines[1] = chain_number(stage, STYLE_BAD, abandoned, "%s abandoned", "%s건 이미 포기");
-    box->short_lines[1] = "";
+    box->short_lines[1] = chain_number(stage, STYLE_BAD, abandoned, "%s abandoned", "%s건 포기");
 }
 
 static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -166,7 +167,7 @@ static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas
     }
     struct ui_node nodes[] = {app_node(stage, side, client), queue_node(stage, side, server),
                               threads_node(stage, side, server)};
-    if (!canvas->phone) {
+    if (canvas->columns >= 70) {
         nodes[1].box.title = chain_tr(stage, "Tomcat queue", "Tomcat 대기열");
         nodes[2].box.title = chain_tr(stage, "Tomcat threads", "Tomcat 스레드");
     }
