@@ -138,7 +138,8 @@ void fix_commentary(struct text *to, const struct model *model, const struct fix
     } else if (missed >= 0) {
         add_missed_goal(to, &subject, (uint32_t)missed);
     }
-    add_failing_cases(to, &subject);
+    if (!why || trial->variant_count > 2)
+        add_failing_cases(to, &subject);
     if (trial->spofs[0]) {
         start_sentence(to);
         text_printf(to,

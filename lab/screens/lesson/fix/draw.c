@@ -54,20 +54,33 @@ int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKE
     static struct stage stage;
     stage_take(&stage, model);
     int count = timeline_markers(&stage, markers);
+    /* The schedule mixes the events of all variants, but a chart shows only one of them. */
+    if (count > 1 && fix_selected(model)->variant_count > 1)
+        return 0;
     for (int i = 0; i < count; i++) /* The chart's axis already gives the time. */
         markers[i].label = markers[i].short_label;
+    const struct schedule *schedule = &flow_of(model)->schedule;
+    /* A single fault with a duration, such as a spike, also shows where it ends. */
+    if (count == 1 && schedule->count == 1 && schedule->events[0].duration_ns)
+        markers[count++] = (struct ui_marker){
+            .at = (int64_t)(schedule->events[0].time_ns + schedule->events[0].duration_ns),
+            .label = tr(model->language, "ends", "종료"),
+            .style = STYLE_GOOD};
     return count;
+}
+
+static bool more_is_better(const char *metric)
+{
+    return strstr(metric, "availability") || strstr(metric, "throughput") ||
+           strstr(metric, "hit_") || strstr(metric, ".done");
 }
 
 static enum style series_style(const struct fix_table *table, const struct trial *trial)
 {
-    if (strstr(table->chart, "lost") || strstr(table->chart, "fail") ||
-        strstr(table->chart, "dark"))
+    const char *metric = table->chart;
+    if (strstr(metric, "lost") || strstr(metric, "fail") || strstr(metric, "dark"))
         return STYLE_BAD;
-    bool more_is_better = strstr(table->chart, "availability") ||
-                          strstr(table->chart, "throughput") || strstr(table->chart, "hit_") ||
-                          strstr(table->chart, ".done");
-    return more_is_better || trial->state != TRIAL_FAILED ? STYLE_FLOW : STYLE_WARN;
+    return more_is_better(metric) || trial->state != TRIAL_FAILED ? STYLE_FLOW : STYLE_WARN;
 }
 
 void fix_series_take(struct fix_series *to, const struct fix_table *table,
@@ -76,14 +89,18 @@ void fix_series_take(struct fix_series *to, const struct fix_table *table,
     const struct recording *recording = &trial->recordings[trial->shown];
     uint64_t span_ns = fix_span_ns(table), samples = span_ns / LOOK_SAMPLE_NS;
     int points = samples < STATUS_POINTS_MAX ? (int)samples : STATUS_POINTS_MAX;
-    to->series = (struct ui_series){
-        .values = to->values, .span = points, .max = 1, .style = series_style(table, trial)};
+    to->series = (struct ui_series){.values = to->values,
+                                    .span = points,
+                                    .max = 1,
+                                    .style = series_style(table, trial),
+                                    .low_is_worse = more_is_better(table->chart)};
     for (uint32_t i = 0; i < recording->history.count; i++) {
         uint64_t time_ns = recording->history.samples[i].now_ns;
         int point = ui_min((int)((double)time_ns / (double)(span_ns + 1) * points), points - 1);
         while (to->series.count <= point)
             to->values[to->series.count++] = recording->values[i];
-        if (recording->values[i] > to->values[point])
+        if (recording->values[i] != UI_NO_VALUE &&
+            (recording->values[i] > to->values[point]) != to->series.low_is_worse)
             to->values[point] = recording->values[i];
     }
     for (uint32_t i = 0; i < table->trial_count; i++) {
@@ -212,9 +229,7 @@ void fix_draw(const struct model *model, struct canvas *canvas)
     status_draw(model, canvas,
                 (struct rect){body.row + body.rows, body.column, status_rows, body.columns});
     task_take(&task, model, ui_min(body.columns, PAGE_TEXT_COLUMNS),
-              canvas->phone       ? 3
-              : canvas->rows < 28 ? 2
-                                  : 3);
+              canvas->rows < (canvas->phone ? 40 : 28) ? 2 : 3);
     body = task_draw(canvas, body, &task);
     if (canvas->phone)
         phone_draw(model, canvas, body, task.facts);

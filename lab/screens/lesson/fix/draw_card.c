@@ -37,7 +37,7 @@ static void add_hidden_columns(struct text *text, const struct model *model,
         const struct column *column = &table->columns[i];
         struct label cell = fix_cell(column, trial, &trial->measurements[i], model->language);
         struct label limit = fix_limit(model, table, i);
-        if (layout && layout->widths[i])
+        if (layout ? layout->widths[i] > 0 : i == fix_summary_column(table, trial))
             continue;
         text_printf(text, "%s" UI_MUTED("%s ") UI_STYLED("%s"), separator,
                     fix_heading(model, column).text,
@@ -107,7 +107,8 @@ static void take_row(struct text *text, const struct model *model,
     }
     if (trial_has_result(trial))
         add_hidden_columns(text, model, layout);
-    add_commands(text, fix->table, &trial->change);
+    if (layout || !settled)
+        add_commands(text, fix->table, &trial->change);
 }
 
 void fix_card_take(struct card *card, const struct model *model, const struct table_layout *layout,
@@ -235,6 +236,35 @@ static void chart_draw(const struct model *model, struct canvas *canvas, struct 
     ui_chart(canvas, area, &chart);
 }
 
+static bool has_cases(const struct model *model)
+{
+    const struct fix *fix = fix_of(model);
+    return fix_selected(model)->variant_count > 1 && trial_has_result(fix_selected(model)) &&
+           !fix->combining && !fix->hint_open;
+}
+
+/* Without a chart, the card lists each variant with the first goal that it misses. */
+static void cases_draw(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct fix_table *table = fix_of(model)->table;
+    const struct trial *trial = fix_selected(model);
+    int end = area.column + area.columns;
+    for (uint32_t i = 0; i < trial->variant_count && (int)i < area.rows; i++) {
+        uint32_t goal = 0;
+        while (goal < table->column_count && !(trial->measurements[goal].failing >> i & 1))
+            goal++;
+        bool missed = goal < table->column_count;
+        int row = area.row + (int)i;
+        int column = ui_text(canvas, row, area.column, end, STYLE_TEXT,
+                             missed ? UI_BAD("× ") : UI_GOOD("✓ "));
+        column = ui_text_ellipsis(canvas, row, column, end, STYLE_TEXT,
+                                  flow_case(model, trial->recordings[i].variant));
+        if (missed)
+            ui_right(canvas, row, end, STYLE_MUTED,
+                     UI_FIT(end - column - 2, fix_heading(model, &table->columns[goal]).text));
+    }
+}
+
 /* --- The card --------------------------------------------------------------------------------- */
 
 static struct label chart_tag(const struct model *model)
@@ -263,6 +293,22 @@ static void text_draw(const struct model *model, struct canvas *canvas, struct r
     fix_scrolling_text(model, canvas, area, text);
 }
 
+/* The table covers the whole run and its worst variant, so say what the status bar shows. */
+static struct label status_legend(const struct model *model)
+{
+    const struct trial *trial = fix_selected(model);
+    struct label legend = {""};
+    if (trial_has_result(trial) && trial->variant_count > 1)
+        text_printf(
+            &TEXT(legend.text),
+            tr(model->language, "Below: the end of the run (%s)", "아래: 실행이 끝난 시점 (%s)"),
+            flow_case(model, trial->recordings[trial->shown].variant));
+    else if (trial_has_result(trial))
+        text_add(&TEXT(legend.text),
+                 tr(model->language, "Below: the end of the run", "아래: 실행이 끝난 시점"));
+    return legend;
+}
+
 static void large_card_draw(const struct model *model, struct canvas *canvas, struct rect area,
                             const struct card *card)
 {
@@ -272,16 +318,16 @@ static void large_card_draw(const struct model *model, struct canvas *canvas, st
     while (ui_paragraph_rows(text_columns, card->text) > text_rows &&
            inner - text_columns - 3 > MIN_CHART_COLUMNS)
         text_columns++;
-    bool chart = has_chart(model) && area.rows - 2 >= MIN_CHART_ROWS &&
-                 ui_paragraph_rows(text_columns, card->text) <= text_rows + padding;
-    if (!chart)
+    bool has_room = area.rows - 2 >= MIN_CHART_ROWS &&
+                    ui_paragraph_rows(text_columns, card->text) <= text_rows + padding;
+    bool chart = has_room && has_chart(model), cases = has_room && !chart && has_cases(model);
+    if (!chart && !cases)
         text_columns = inner;
     if (ui_paragraph_rows(text_columns, card->text) > text_rows)
         padding = 0;
-    struct label tag = chart ? chart_tag(model) : (struct label){""};
+    struct label tag = chart ? chart_tag(model) : (struct label){""}, legend = status_legend(model);
     struct rect inside = ui_frame(
-        canvas, area, 3,
-        &(struct ui_frame){.title = card->title.text, .tag = tag.text, .border = STYLE_YOU});
+        canvas, area, 3, &(struct ui_frame){card->title.text, tag.text, legend.text, STYLE_YOU});
     text_draw(
         model, canvas,
         (struct rect){inside.row + padding, inside.column, inside.rows - 3 - padding, text_columns},
@@ -290,11 +336,13 @@ static void large_card_draw(const struct model *model, struct canvas *canvas, st
                      (struct rect){inside.row + inside.rows - 2, inside.column, 1, text_columns},
                      true);
     int margin = inside.rows >= 9;
+    struct rect side = {inside.row + margin, inside.column + text_columns + 3,
+                        inside.rows - margin - (inside.rows >= 10),
+                        inside.columns - text_columns - 3};
     if (chart)
-        chart_draw(model, canvas,
-                   (struct rect){inside.row + margin, inside.column + text_columns + 3,
-                                 inside.rows - margin - (inside.rows >= 10),
-                                 inside.columns - text_columns - 3});
+        chart_draw(model, canvas, side);
+    else if (cases)
+        cases_draw(model, canvas, side);
 }
 
 void fix_card_draw(const struct model *model, struct canvas *canvas, struct rect area,

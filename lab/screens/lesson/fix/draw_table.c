@@ -19,6 +19,17 @@ static int result_width(const struct canvas *canvas)
     return canvas->large ? 13 : 7;
 }
 
+/* Throughput tells the story of an outage, but says nothing about losses or latency. */
+static bool plots_throughput(const struct fix_table *table)
+{
+    static const char *const about_outages[] = {".dark", ".availability", ".failed", ".throughput"};
+    for (uint32_t i = 0; i < table->column_count && table->columns[i].condition; i++)
+        for (size_t k = 0; k < sizeof about_outages / sizeof *about_outages; k++)
+            if (strstr(table->columns[i].metric, about_outages[k]))
+                return true;
+    return false;
+}
+
 /* --- Layout ----------------------------------------------------------------------------------- */
 
 /* Returns the space at which a heading splits most evenly, or NULL if it is one word. */
@@ -36,13 +47,14 @@ static char *best_split(char *heading, int *width)
     return best;
 }
 
-static int column_width(const struct model *model, uint32_t index, int heading_rows)
+static int column_width(const struct model *model, uint32_t index,
+                        const struct table_layout *layout)
 {
     const struct fix_table *table = fix_of(model)->table;
     const struct column *column = &table->columns[index];
     struct label heading = fix_heading(model, column);
     int width = ui_width(heading.text);
-    if (heading_rows > 1 || !column->condition) /* A price has no limit, so it has a spare row. */
+    if (layout->heading_rows > 1 || (layout->wraps_prices && !column->condition))
         best_split(heading.text, &width);
     /* The minimum keeps the column from moving while its numbers grow. */
     width = ui_max(ui_max(width, 7), ui_width(fix_limit(model, table, index).text));
@@ -66,28 +78,37 @@ static int fit_columns(struct table_layout *layout, const struct model *model,
         wanted = ui_max(wanted, ui_width(fix_label(model, &table->trials[i].change).text));
     wanted = ui_min(wanted, MAX_LABEL_COLUMNS);
     for (uint32_t i = 0; i < table->column_count; i++) {
-        int width = column_width(model, i, layout->heading_rows);
+        int width = column_width(model, i, layout);
         bool is_goal = table->columns[i].condition != NULL;
         if (room - gap - width < (is_goal ? MIN_LABEL_COLUMNS : wanted))
             continue;
         layout->widths[i] = width;
         room -= gap + width;
-        score += is_goal ? 10000 : canvas->large ? 100 : 0;
+        score += is_goal ? 1000 : canvas->large || layout->heading_rows == 1 ? 10 : 0;
     }
-    if (canvas->large && !table->searches && room - wanted - gap >= MIN_SPARK_COLUMNS)
+    if (canvas->large && (table->chart[0] || plots_throughput(table)) &&
+        room - wanted - gap >= MIN_SPARK_COLUMNS)
         layout->spark_columns = ui_min(room - wanted - gap, MAX_SPARK_COLUMNS);
     layout->label_columns = room - (layout->spark_columns ? layout->spark_columns + gap : 0);
-    return score + 200 * ui_min(layout->label_columns, wanted) + (layout->spark_columns > 0);
+    return score + 100 * (layout->label_columns >= wanted) + (layout->spark_columns > 0) +
+           (layout->spark_columns >= 2 * MIN_SPARK_COLUMNS);
 }
 
 struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
                                      int columns)
 {
-    struct table_layout flat = {.heading_rows = 1}, wrapped = {.heading_rows = 2};
-    return fit_columns(&flat, model, canvas, columns) >=
-                   fit_columns(&wrapped, model, canvas, columns)
-               ? flat
-               : wrapped;
+    struct table_layout layouts[] = {
+        {.heading_rows = 1}, {.heading_rows = 1, .wraps_prices = true}, {.heading_rows = 2}};
+    int best = 0, best_score = -1;
+    for (int i = 0; i < 3; i++) {
+        /* A taller header must show more than a wider sparkline. */
+        int score = fit_columns(&layouts[i], model, canvas, columns) - (i == 2);
+        if (score > best_score) {
+            best = i;
+            best_score = score;
+        }
+    }
+    return layouts[best];
 }
 
 int fix_header_rows(const struct canvas *canvas, const struct table_layout *layout)
@@ -96,17 +117,6 @@ int fix_header_rows(const struct canvas *canvas, const struct table_layout *layo
 }
 
 /* --- Sparklines ------------------------------------------------------------------------------- */
-
-/* Throughput tells the story of an outage, but says nothing about losses or latency. */
-static bool plots_throughput(const struct fix_table *table)
-{
-    static const char *const about_outages[] = {".dark", ".availability", ".failed", ".throughput"};
-    for (uint32_t i = 0; i < table->column_count && table->columns[i].condition; i++)
-        for (size_t k = 0; k < sizeof about_outages / sizeof *about_outages; k++)
-            if (strstr(table->columns[i].metric, about_outages[k]))
-                return true;
-    return !table->chart[0];
-}
 
 static int64_t peak_throughput(const struct fix_table *table)
 {
@@ -321,7 +331,14 @@ void fix_table_draw(const struct model *model, struct canvas *canvas, struct rec
 
 /* --- The phone's list ------------------------------------------------------------------------- */
 
-/* A row has room for one measurement, which is the first goal that it misses, or the first goal. */
+uint32_t fix_summary_column(const struct fix_table *table, const struct trial *trial)
+{
+    for (uint32_t i = 0; trial->state == TRIAL_FAILED && i < table->column_count; i++)
+        if (table->columns[i].condition && !trial->measurements[i].met)
+            return i;
+    return 0;
+}
+
 static void summary_draw(const struct model *model, struct canvas *canvas, struct rect line,
                          uint32_t index)
 {
@@ -330,16 +347,14 @@ static void summary_draw(const struct model *model, struct canvas *canvas, struc
     struct label verdict = fix_verdict(model, trial, false),
                  note = placeholder(model, canvas, index);
     int column = line.column + indent_of(canvas), end = line.column + line.columns;
-    uint32_t shown = 0;
+    uint32_t shown = fix_summary_column(table, trial);
     if (verdict.text[0])
         column = ui_text(canvas, line.row, column, end, STYLE_TEXT, verdict.text) + GAP;
     if (note.text[0] || table->column_count == 0) {
         ui_text(canvas, line.row, column, end, STYLE_MUTED, UI_FIT(end - column, note.text));
         return;
     }
-    for (uint32_t i = table->column_count; trial->state == TRIAL_FAILED && i-- > 0;)
-        if (table->columns[i].condition && !trial->measurements[i].met)
-            shown = i;
+
     const struct column *goal = &table->columns[shown];
     struct label cell = fix_cell(goal, trial, &trial->measurements[shown], model->language);
     column = ui_text_ellipsis(canvas, line.row, column, end - ui_width(cell.text) - 1, STYLE_MUTED,

@@ -42,6 +42,17 @@ struct next_move {
 struct next_move fix_next_move(const struct model *model);
 const char *fix_hint(const struct model *model, uint32_t index); /* NULL after the last one. */
 
+/* Selects the row with this change, which is added if it is new, and runs it. */
+void fix_run_change(struct model *model, const struct change *change);
+
+/* --- Typed changes (own_change.c) ------------------------------------------------------------- */
+
+void fix_type_change(struct model *model);
+void fix_edit_selected(struct model *model);
+/* The listener's `guards` and `takes`, for commands that reach the usual prompt. */
+bool fix_refuses_command(struct model *model, const char *line);
+bool fix_takes_command(struct model *model, const char *line);
+
 /* --- Progress (stored.c) ---------------------------------------------------------------------- */
 
 /* Returns whether a line of flow.changes records tried rows, and so is not a command. */
@@ -99,6 +110,7 @@ void fix_series_take(struct fix_series *to, const struct fix_table *table,
 
 struct table_layout {
     int label_columns, spark_columns, heading_rows;
+    bool wraps_prices;           /* A price has no limit, so its heading may use that row. */
     int widths[FIX_MAX_COLUMNS]; /* 0 for a column that does not fit; the card lists those. */
 };
 struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
@@ -107,6 +119,8 @@ int fix_header_rows(const struct canvas *canvas, const struct table_layout *layo
 /* `pitch` is the distance between rows, which is 1 or 2. */
 void fix_table_draw(const struct model *model, struct canvas *canvas, struct rect area,
                     const struct table_layout *layout, int pitch);
+/* A phone's row shows one column: the first goal that it misses, or else the first goal. */
+uint32_t fix_summary_column(const struct fix_table *table, const struct trial *trial);
 /* The phone's list, in which the selected row opens to show `detail`. */
 void fix_list_draw(const struct model *model, struct canvas *canvas, struct rect area,
                    const char *detail);

@@ -38,6 +38,19 @@ static void measure_variants(struct measurement *measurement, const char *condit
     }
 }
 
+static bool has_value(const struct column *column, const struct measurement *measurement,
+                      struct session *session)
+{
+    char name[2 * FIX_NAME_BYTES];
+    const char *variant =
+        measurement->failing
+            ? session_variant(session, (uint32_t)__builtin_ctz(measurement->failing))->name
+            : "";
+    text_printf(&TEXT(name), "%s%s%s", variant, variant[0] ? ":" : "",
+                without_variants(column->metric));
+    return session_figure(session, name, &(struct value){0});
+}
+
 static struct measurement measure(const struct column *column, struct session *session)
 {
     struct measurement result = {0};
@@ -50,14 +63,9 @@ static struct measurement measure(const struct column *column, struct session *s
         return (struct measurement){0};
     if (strncmp(column->metric, "spof.", 5) != 0)
         measure_variants(&result, column->condition, session);
-    /* A metric without a value, such as a latency without responses, is reported as a bare zero. */
-    bool bare_zero = !result.met && !result.value.unit && !result.value.number;
-    bool in_one_variant = result.variants == 0;
-    if (!bare_zero || (session_figure(session, column->metric, &result.value) &&
-                       (in_one_variant || result.value.unit == UNIT_COUNT)))
+    /* A metric without a value, such as a latency without responses, is reported as a failing 0. */
+    if (result.met || result.value.number != 0 || has_value(column, &result, session))
         result.state = MEASURED;
-    if (bare_zero)
-        result.value.number = 0;
     if (strstr(column->metric, ".acked_lost") && lesson_losses_unknown(session))
         result.state = MEASURED_LATER;
     return result;

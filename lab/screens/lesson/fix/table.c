@@ -83,7 +83,8 @@ static void add_columns(struct fix_table *table, const struct lesson_text *text)
             add_column(table, i, strrchr(blocks[i].words, ' ') + 1, NULL);
     const struct annotation *chart = lesson_annotation(text, ANNOTATION_CHART, STEP_VARY, 0, 0);
     const char *metric = without_variants(chart ? chart->text : table->columns[0].metric);
-    if (strncmp(metric, "spof.", 5) != 0)
+    /* Goals that name their variants differ from case to case, so no one chart explains them. */
+    if (strncmp(metric, "spof.", 5) != 0 && (chart || metric == table->columns[0].metric))
         text_add_bytes(&TEXT(table->chart), metric, base_length(metric));
 }
 
@@ -244,6 +245,8 @@ bool table_is_best(const struct fix_table *table, const struct trial *trial)
     for (uint32_t i = 0; trial->state == TRIAL_PASSED && i < table->trial_count; i++) {
         const struct trial *rival = &table->trials[i];
         bool cheaper = false;
+        if (i <= table->option_count && (rival->state == TRIAL_UNTRIED || trial_is_active(rival)))
+            return false;
         if (rival == trial || rival->state != TRIAL_PASSED)
             continue;
         for (uint32_t k = 0; k < table->column_count; k++) {

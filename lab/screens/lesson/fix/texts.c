@@ -27,7 +27,7 @@ struct label fix_value(const struct value *value, enum language language)
         text_add_decimal(&text, number / (int64_t)(SECOND_NS / 10), 1);
         text_add(&text, tr(language, " s", "초"));
     } else if (value->unit == UNIT_DURATION && number >= (int64_t)MS_NS / 10) {
-        text_add_decimal(&text, three_digits(number) / (int64_t)(MS_NS / 10), 1);
+        text_add_decimal(&text, three_digits(number) / (int64_t)(MS_NS / 100), 2);
         text_add(&text, " ms");
     } else {
         value_add_screen(&text, value);
@@ -58,6 +58,9 @@ struct label fix_cell(const struct column *column, const struct trial *trial,
         PRINT(label, tr(language, "%d of %u", "%d/%u"),
               __builtin_popcount(measurement->variants & ~measurement->failing),
               listed_variants(column));
+    else if (measurement->state == MEASURED && !measurement->value.number &&
+             strstr(column->metric, "latency"))
+        PRINT(label, "0 ms");
     else if (measurement->state == MEASURED)
         label = value;
     return label;
@@ -81,7 +84,8 @@ struct label fix_capitals(const char *text)
     for (char *word = label.text; *word; word += *word == ' ') {
         size_t length = strcspn(word, " ");
         /* Units, percentiles and settings keep their case: "10 s", "p99", "fsync=no". */
-        bool keeps_case = strcspn(word, "0123456789_=") < length || (after_number && length <= 3);
+        bool keeps_case = strcspn(word, "0123456789_=") < length || (after_number && length <= 3) ||
+                          (length > 2 && isupper((unsigned char)word[1]));
         after_number = isdigit((unsigned char)word[0]);
         for (; length > 0; length--, word++)
             if (!keeps_case && *word >= 'a' && *word <= 'z')
@@ -161,6 +165,13 @@ struct label fix_limit(const struct model *model, const struct fix_table *table,
     return label;
 }
 
+static void add_without_backticks(struct text *to, const char *label)
+{
+    for (; *label; label++)
+        if (*label != '`')
+            text_add_char(to, *label);
+}
+
 static void add_sources(struct text *to, const struct model *model, const struct change *change,
                         bool numbers)
 {
@@ -175,7 +186,7 @@ static void add_sources(struct text *to, const struct model *model, const struct
         else if (i == SOURCE_STORED)
             text_add(to, tr(language, "Your earlier changes", "이전에 적용한 변경"));
         else if (!numbers && lesson_option(flow_text(model), i, &option))
-            text_add(to, option.label);
+            add_without_backticks(to, option.label);
         else
             text_add_u64(to, i + 1);
     }

@@ -1,0 +1,143 @@
+/* The field in which the learner types a change, which then becomes a row of the Fix table. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/keys.h"
+#include "lab/app/prompt.h"
+#include "lab/screens/lesson/fix/fix.h"
+
+static const struct screen change_field;
+
+void fix_type_change(struct model *model)
+{
+    prompt_open(model, "");
+    model->asking = &change_field;
+}
+
+void fix_edit_selected(struct model *model)
+{
+    char *commands = table_commands(fix_of(model)->table, &fix_selected(model)->change);
+    if (strlen(commands) >= FIX_OWN_BYTES) {
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "This change is too long to edit. Press a, then : to add to it.",
+                      "너무 길어 수정할 수 없습니다. a와 : 키를 차례로 눌러 명령을 추가하세요."));
+    } else {
+        fix_type_change(model);
+        field_set(&model->field, commands[0] ? commands : "set ");
+    }
+    free(commands);
+}
+
+static void explain_no_change(struct model *model)
+{
+    model_tell(
+        model, "%s",
+        tr(model->language, "This command changes nothing. Press v, then : to inspect a run.",
+           "아무것도 바꾸지 않는 명령입니다. 실행을 살펴보려면 v와 : 키를 차례로 누르세요."));
+}
+
+/* Says what is wrong with a typed change and where, and returns false in that case. */
+static bool validate(struct model *model, const struct change *change, const char *line)
+{
+    char command[COMMAND_BYTES] = "";
+    struct error error = {0};
+    if (!table_accepts(fix_of(model)->table, change, &error, TEXT(command))) {
+        const char *typed = strstr(line, command);
+        error_add(&TEXT(model->message), &error, model->language);
+        model->wrong = typed && error.column ? (uint32_t)(typed - line) + error.column : 0;
+        return false;
+    }
+    for (const char *rest = line; lesson_next_command(&rest, TEXT(command));)
+        if (!session_would_change(command)) {
+            explain_no_change(model);
+            return false;
+        }
+    return true;
+}
+
+/* Adds typed commands as a row, or to the combination.  If it returns false, the message says why.
+ */
+static bool try_typed(struct model *model, const char *line)
+{
+    struct change change =
+        fix_of(model)->combining ? fix_of(model)->combination : (struct change){0};
+    struct text own = {change.own, sizeof change.own, strlen(change.own), false};
+    text_printf(&own, "%s%s", own.used ? " && " : "", line + strspn(line, " "));
+    if (own.cut)
+        model_tell(model,
+                   tr(model->language, "A change can have at most %d bytes.",
+                      "변경은 %d바이트까지 쓸 수 있습니다."),
+                   FIX_OWN_BYTES - 1);
+    if (own.cut || !validate(model, &change, line))
+        return false;
+    keys_leave_field(model);
+    fix_run_change(model, &change);
+    return true;
+}
+
+static void submit_field(struct model *model)
+{
+    char line[LINE_BYTES], first[LINE_BYTES];
+    const char *rest = line;
+    text_add(&TEXT(line), model->field.text);
+    model->wrong = 0;
+    if (lesson_next_command(&rest, TEXT(first)) && session_would_change(first)) {
+        prompt_keep(model, line);
+        try_typed(model, line);
+        return;
+    }
+    /* The usual prompt knows the rest: `quit`, redis-cli, and what to say about a typing error. */
+    model->asking = FIELD_COMMAND;
+    prompt_commit(model);
+    if (model->asking == FIELD_COMMAND)
+        model->asking = &change_field;
+}
+
+static bool is_table_open(const struct model *model)
+{
+    return model->screen == &vary_screen && !flow_of(model)->plain;
+}
+
+/* The lesson's own system stands at 0 s behind the table, so its answers would mislead. */
+bool fix_refuses_command(struct model *model, const char *line)
+{
+    struct command command;
+    if (!is_table_open(model) || session_would_change(line) ||
+        !language_split(&command, line, 0, &(struct error){0}) ||
+        !session_only_looks(command_word(&command, 0)))
+        return false;
+    explain_no_change(model);
+    return true;
+}
+
+/* A change also becomes a row if it was pasted, or typed as a shell command. */
+bool fix_takes_command(struct model *model, const char *line)
+{
+    if (!is_table_open(model) || !session_would_change(line))
+        return false;
+    try_typed(model, line);
+    return true;
+}
+
+static void completions(struct model *model, const char *line, prompt_candidate *found, void *user)
+{
+    for (const char *joint; (joint = strstr(line, "&& ")) != NULL;)
+        line = joint + 3;
+    session_complete(model->session, line, found, user);
+}
+
+static void complete(struct model *model)
+{
+    prompt_complete(model, completions);
+}
+
+static const struct action field_keys[] = {
+    {"Enter", ON_LINE, {"try it as a new row", "새 대응책으로 실행"}, .call = submit_field},
+    {"Tab", ON_LINE, {"complete", "자동 완성"}, .call = complete},
+    {.also = history_keys},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+    {0}};
+
+static const struct screen change_field = {
+    .keys = field_keys, .stands = FIELD_IN_PROMPT, .label = {"Your change", "내 대응책"}};
