@@ -14,7 +14,8 @@
 struct fields {
     int per_row, columns; /* The columns include the gap to the next field. */
     int rows;             /* Of one field. */
-    int name_columns;
+    int top;              /* Their first row in the control. */
+    bool names_above;     /* A name inside the field would leave no room for large digits. */
     struct card list; /* Its control is the list of choices above the fields, if there is one. */
 };
 
@@ -35,18 +36,16 @@ static const char *field_text(struct stage *stage, uint32_t person)
     return text;
 }
 
-/* A name that would leave no room for large digits goes above its field. */
 static void draw_field(struct stage *stage, struct canvas *canvas, struct rect area,
                        const struct fields *fields, uint32_t person)
 {
     const struct model *model = stage->model;
     const struct flow *flow = flow_of(model);
     bool focused = person == flow->person && !rounds_are_over(model), tall = area.rows > 1;
-    bool name_above = tall && fields->name_columns + DIGITS_COLUMNS + 6 > area.columns;
     bool is_number = flow_question(model)->form == QUESTION_NUMBER;
     struct ui_field field = {
         .text = field_text(stage, person),
-        .name = flow->people > 1 && !name_above ? person_name(model, person) : NULL,
+        .name = flow->people > 1 && !fields->names_above ? person_name(model, person) : NULL,
         .placeholder = !focused    ? NULL
                        : is_number ? tr(model->language, "Type a number", "숫자 입력")
                                    : tr(model->language, "Choose", "번호 선택"),
@@ -54,10 +53,9 @@ static void draw_field(struct stage *stage, struct canvas *canvas, struct rect a
         .focused = focused && !model_asks_line(model),
         .padded = tall};
     ui_field(canvas, area, &field);
-    if (flow->people == 1)
-        return;
-    if (name_above) {
-        canvas_fill(canvas, area.row - 1, area.column, 1, area.columns, STYLE_SURFACE);
+    if (fields->names_above) {
+        ui_slab(canvas, (struct rect){area.row - 1, area.column, 1, area.columns}, STYLE_SURFACE,
+                false);
         ui_text(canvas, area.row - 1, area.column + 2, 0,
                 focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG, person_name(model, person));
     }
@@ -75,7 +73,7 @@ static void draw_fields(struct stage *stage, struct canvas *canvas, struct rect 
         list->draw_control(stage, canvas, area, list->user);
     for (int i = 0; i < people; i++)
         draw_field(stage, canvas,
-                   (struct rect){area.row + list->control_rows + i / fields->per_row,
+                   (struct rect){area.row + fields->top + i / fields->per_row,
                                  area.column + i % fields->per_row * fields->columns, fields->rows,
                                  fields->columns - 1},
                    fields, (uint32_t)i);
@@ -85,32 +83,34 @@ static void add_fields(const struct model *model, const struct canvas *canvas, s
                        struct fields *fields)
 {
     int people = (int)flow_of(model)->people, columns = frame_card_columns(canvas) + 1;
+    int name_columns = 0;
     bool is_list = card->control == CONTROL_LIST;
     if (is_list && people == 1)
         return;
     *fields = (struct fields){.list = *card, .per_row = canvas->phone ? ui_min(people, 2) : people};
     for (int i = 0; i < people; i++)
-        fields->name_columns =
-            ui_max(fields->name_columns, ui_width(person_name(model, (uint32_t)i)));
+        name_columns = ui_max(name_columns, ui_width(person_name(model, (uint32_t)i)));
     fields->rows = !is_list && (canvas->large || people == 1) ? UI_DIGIT_ROWS : 1;
-    int min = fields->rows > 1 ? DIGITS_COLUMNS + 6 : ui_max(2 * fields->name_columns + 3, 14);
+    int min = fields->rows > 1 ? DIGITS_COLUMNS + 6 : ui_max(2 * name_columns + 3, 14);
     int beside = (columns - 3 - BUTTON_COLUMNS) / people;
     fields->columns = beside >= min && !is_list ? beside : columns / fields->per_row;
     if (!canvas->phone)
         fields->columns = ui_min(fields->columns, people > 1 ? TALL_FIELD_COLUMNS : 33);
     card->control = is_list ? CONTROL_LIST : CONTROL_FIELD;
-    fields->list.control_rows += is_list && canvas->large;
-    card->control_rows = fields->list.control_rows;
-    card->control_rows += fields->rows * ((people + fields->per_row - 1) / fields->per_row);
+    fields->names_above =
+        fields->rows > 1 && people > 1 && name_columns + DIGITS_COLUMNS + 7 > fields->columns;
+    fields->top = card->control_rows + (is_list ? canvas->large : fields->names_above);
+    card->control_rows =
+        fields->top + fields->rows * ((people + fields->per_row - 1) / fields->per_row);
     card->control_columns = is_list ? columns - 1 : fields->columns * fields->per_row - 1;
     card->draw_control = draw_fields;
     card->user = fields;
 }
 
 /* The instruction takes the row that a question's last sentence would have to itself. */
-static const char *on_one_line(struct stage *stage, const char *text)
+static const char *on_one_line(struct stage *stage, const char *text, int columns)
 {
-    const char *newline = strchr(text, '\n');
+    const char *newline = ui_width(text) < columns ? strchr(text, '\n') : NULL;
     return newline ? stage_print(stage, "%.*s %s", (int)(newline - text), text, newline + 1) : text;
 }
 
@@ -127,7 +127,7 @@ void group_guess_draw(const struct model *model, struct canvas *canvas, const ch
     flow_stage(&stage, model);
     question_card(&stage, canvas, &card);
     if (flow->people > 1) {
-        card.lines[0].text = on_one_line(&stage, card.lines[0].text);
+        card.lines[0].text = on_one_line(&stage, card.lines[0].text, frame_card_columns(canvas));
         merge_close_guesses(&card.bar, card.markers);
     }
     card_add_line(&card, (struct card_line){.text = instruction});

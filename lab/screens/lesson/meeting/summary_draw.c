@@ -89,7 +89,7 @@ static int draw_number(const struct model *model, struct canvas *canvas, struct 
 
 /* Lists the guesses. A bar has no room for first guesses, and none for close labels. */
 static void add_guesses(struct text *to, const struct model *model,
-                        const struct question_record *record)
+                        const struct question_record *record, const char *separator)
 {
     const struct agenda *agenda = &meeting_of(model)->agenda;
     const struct question *question = record_question(model, record);
@@ -99,7 +99,7 @@ static void add_guesses(struct text *to, const struct model *model,
         const struct guess_record *guess = &record->guesses[i];
         if (!guess->guessed)
             continue;
-        text_add(to, !to->used ? "" : short_values ? "   " : "\n");
+        text_add(to, to->used ? separator : "");
         text_printf(to, UI_YOU("%s") " ", agenda_name(model, agenda, i));
         if (guess->first != guess->last && short_values)
             text_printf(to, "%s → ", GROUPED((uint64_t)(guess->first > 0 ? guess->first : 0)));
@@ -131,7 +131,11 @@ int summary_draw_question(const struct model *model, struct canvas *canvas, stru
         row += add_text(canvas, area, row, 0, STYLE_STRONG, line);
     }
     text_clear(&text);
-    add_guesses(&text, model, record);
+    add_guesses(&text, model, record, "   ");
+    if (ui_width(line) > area.columns) {
+        text_clear(&text);
+        add_guesses(&text, model, record, "\n");
+    }
     row += line[0] ? add_text(canvas, area, row, 0, STYLE_MUTED, line) : 0;
     return row - area.row;
 }
@@ -156,9 +160,10 @@ static int draw_lesson(const struct model *model, struct canvas *canvas, int top
         row += summary_draw_question(model, canvas, (struct rect){row, 2, 0, area.columns},
                                      &record->questions[i]);
     }
-    for (uint32_t i = 0; i < agenda->people; i++) {
+    for (uint32_t i = 0, drawn = 0; i < agenda->people; i++) {
         if (!record->takeaways[i][0])
             continue;
+        row += drawn++ == 0;
         ui_text(canvas, row, 2, 0, STYLE_STRONG, agenda_name(model, agenda, i));
         row += add_text(canvas, area, row, name_columns(model), STYLE_TEXT, record->takeaways[i]);
     }

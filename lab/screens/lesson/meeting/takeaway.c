@@ -208,14 +208,18 @@ static bool fill_place(void *model, const char *name, struct text *to)
     return true;
 }
 
-/* Appends the headline of Why, and the sentence that names the concept. */
+/* Appends the headline of Why, its cause if there is room, and the concept. */
 static void add_finding(struct text *to, const struct model *model, int columns)
 {
     const struct lesson_text *text = flow_text(model);
     struct explanation why =
         lesson_explanation(text, lesson_act_part(text, STEP_EXPLAIN, flow_of(model)->act), columns,
                            3, fill_place, (void *)model);
-    text_printf(to, UI_STRONG("%s") "%s%s", why.headline, why.concept[0] ? "\n" : "", why.concept);
+    text_printf(to, UI_STRONG("%s"), why.headline);
+    if (why.cause[0] && columns >= PAGE_TEXT_COLUMNS)
+        text_printf(to, "\n%s", why.cause);
+    if (why.concept[0])
+        text_printf(to, "\n%s", why.concept);
     explanation_free(&why);
 }
 
