@@ -19,6 +19,7 @@ struct guest {
     char name[LINE_NAME_BYTES];
     uint32_t round;
     char line[LINE_FOR_CHAT_BYTES]; /* "" until the current question has a guess. */
+    bool copied;
     char note[80];
 };
 
@@ -91,7 +92,7 @@ static void make_line(struct model *model)
         text_add_i64(&TEXT(line.cells[2]), number + 1);
     else
         text_add(&TEXT(line.cells[2]), rounds_field(model)->text);
-    guest->line[0] = 0;
+    guest->copied = false;
     link_line_add(&TEXT(guest->line), &line, model->language);
     model->message[0] = 0;
     show_line(model);
@@ -133,8 +134,15 @@ static bool has_line(const struct model *model)
     return guest_of(model)->line[0];
 }
 
+/* Enter copies a new line before it leads on, so that nobody moves on without it. */
+static bool must_copy(const struct model *model)
+{
+    return has_line(model) && !guest_of(model)->copied;
+}
+
 static void copy_line(struct model *model)
 {
+    guest_of(model)->copied = true;
     host_copy(guest_of(model)->line);
     model_tell(model, "%s", for_chat_copied(model));
 }
@@ -241,6 +249,27 @@ static void draw_name(const struct model *model, struct canvas *canvas, struct r
     }
 }
 
+static void draw_line_buttons(const struct model *model, struct canvas *canvas, struct rect at)
+{
+    enum language language = model->language;
+    bool copies = must_copy(model);
+    struct ui_button copy = {copies ? "Enter" : "y", tr(language, "Copy the line", "줄 복사"),
+                             .primary = copies};
+    struct ui_button first = {"1", tr(language, "Change the first guess", "1차 예측 고치기"),
+                              .primary = false};
+    struct ui_button second = {"2", tr(language, "Second guess", "2차 예측"), .primary = false};
+    struct ui_button next = {copies ? "]" : "Enter", tr(language, "Next question", "다음 질문"),
+                             .primary = !copies};
+    if (has_line(model))
+        at = add_button(canvas, add_button(canvas, at, copy), second);
+    else
+        first.label = tr(language, "Guess", "예측하기");
+    if (!has_line(model) || canvas->phone)
+        at = add_button(canvas, at, first);
+    if (has_next(model))
+        add_button(canvas, at, next);
+}
+
 /* The line has no border, so that it can be selected with the mouse. */
 static void draw_line(const struct model *model, struct canvas *canvas, struct rect area)
 {
@@ -259,22 +288,7 @@ static void draw_line(const struct model *model, struct canvas *canvas, struct r
     int row = 1 + add_text(canvas, area, area.row, STYLE_TEXT, caption);
     struct rect at = {2 + add_text(canvas, area, row, STYLE_YOU, guest->line), area.column, 1,
                       area.columns};
-    if (has_line(model)) {
-        at = add_button(
-            canvas, at,
-            (struct ui_button){.key = "y", .label = tr(language, "Copy the line", "줄 복사")});
-        at = add_button(
-            canvas, at,
-            (struct ui_button){.key = "2", .label = tr(language, "Second guess", "2차 예측")});
-    } else {
-        at = add_button(canvas, at,
-                        (struct ui_button){.key = "1", .label = tr(language, "Guess", "예측하기")});
-    }
-    if (has_next(model))
-        add_button(canvas, at,
-                   (struct ui_button){.key = "Enter",
-                                      .label = tr(language, "Next question", "다음 질문"),
-                                      .primary = true});
+    draw_line_buttons(model, canvas, at);
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
@@ -297,6 +311,7 @@ static const struct action name_keys[] = {
 static const struct screen name_field = {.keys = name_keys};
 
 static const struct action line_keys[] = {
+    {"Enter", IN_HELP, {"copy the line", "줄 복사"}, .call = copy_line, .here = must_copy},
     {"y",
      IN_HELP,
      {"copy the line", "줄 복사"},
@@ -305,7 +320,8 @@ static const struct action line_keys[] = {
      .here = has_line},
     {"1", ON_LINE, {"change the first guess", "1차 예측 고치기"}, .call = guess_first},
     {"2", IN_HELP, {"second guess", "2차 예측"}, .call = guess_second},
-    {"Enter", IN_HELP, {"next question", "다음 질문"}, .call = go_on, .second = ']'},
+    {"Enter", IN_HELP, {"next question", "다음 질문"}, .call = go_on},
+    {"]", IN_HELP, {"next question", "다음 질문"}, .call = go_on},
     {"[", ON_LINE, {"previous question", "이전 질문"}, .call = go_back},
     {"<-", UNLISTED, {"previous question", "이전 질문"}, .call = go_back},
     {0}};

@@ -60,7 +60,7 @@ static const char *guest_line(struct lab *guest, const char *guess)
     assert_true(flow_open_question(&guest->model));
     assert_shows(guest, "outage guess | Minsu");
     assert_fits_everywhere(guest);
-    type(guest, "y");
+    press(guest, KEY_CODE_ENTER);
     return host.copied;
 }
 
