@@ -37,6 +37,16 @@ static bool has_two_blocks(const struct model *model)
     return work_block(model, 1) != NULL;
 }
 
+static bool has_three_blocks(const struct model *model)
+{
+    return work_block(model, 2) != NULL;
+}
+
+static bool has_four_blocks(const struct model *model)
+{
+    return work_block(model, 3) != NULL;
+}
+
 static bool select_block(struct model *model, const struct key *key)
 {
     if (!work_block(model, key->letter - '1'))
@@ -131,11 +141,24 @@ static void open_work(struct model *model, uint64_t which)
 
 static const struct action keys[] = {
     {"Enter", IN_HELP, {"next lesson", "다음 강의"}, .call = flow_next},
-    {"1-9", ON_LINE, {"select a block", "블록 선택"}, .act = select_block, .here = has_two_blocks},
+    {"1-9", ON_LINE, {"select a block", "블록 선택"}, .act = select_block, .here = has_four_blocks},
+    {"1-9",
+     ON_LINE,
+     {"select a block", "블록 선택"},
+     .act = select_block,
+     .here = has_three_blocks,
+     .shown = "1-3"},
+    {"1-9",
+     ON_LINE,
+     {"select a block", "블록 선택"},
+     .act = select_block,
+     .here = has_two_blocks,
+     .shown = "1-2"},
     {"Tab", IN_HELP, {"next block", "다음 블록"}, .call = select_next, .here = has_two_blocks},
     {"y", ON_LINE, {"copy", "복사"}, .call = copy_block, .here = has_selection},
     {"w", ON_LINE, {"save as Markdown", "Markdown으로 저장"}, .call = save_page},
     {.also = scroll_keys},
+    {"[", IF_ROOM, {"previous step", "이전 단계"}, .call = flow_previous},
     {.also = explore_keys, .line = IN_HELP},
     {.also = lesson_keys},
     {0}};

@@ -13,12 +13,17 @@
 #define TWO_COLUMNS_FROM 108
 #define DAY_MS           UINT64_C(86400000)
 
+/* The blank rows of a page: inside its blocks, between them, and between list items. */
+struct spacing {
+    bool padding, gaps, lists;
+};
+
 /* A column that is filled from the top. Its rows may lie outside the canvas. */
 struct column {
     const struct model *model;
     struct canvas *canvas;
     int row, left, columns;
-    bool roomy;                     /* Blocks are padded, and list items are set apart. */
+    struct spacing spacing;
     int selected_top, selected_end; /* The rows of the selected block. */
 };
 
@@ -59,7 +64,7 @@ static void add_block(struct column *to, const struct block *block, uint32_t ind
     char number[12], title[sizeof heading.title + 20];
     snprintf(number, sizeof number, "%u", index + 1);
     snprintf(title, sizeof title, UI_YOU("%s") " %s", number, heading.title);
-    to->row += 1 + to->roomy;
+    to->row += 1 + to->spacing.padding;
     if (ui_width(title) > to->columns - 6) { /* The border would cut the title. */
         snprintf(title, sizeof title, UI_YOU("%s"), number);
         to->row += ui_paragraph(
@@ -69,7 +74,7 @@ static void add_block(struct column *to, const struct block *block, uint32_t ind
     to->row +=
         code_draw(to->canvas, (struct rect){to->row, to->left + inset, 0, to->columns - inset - 2},
                   heading.language, block->words);
-    to->row += to->roomy + 1;
+    to->row += to->spacing.padding + 1;
     const char *copy = to->canvas->phone
                            ? tr(to->model->language, UI_YOU("Copy"), UI_YOU("복사"))
                            : tr(to->model->language, UI_YOU("y") " copy", UI_YOU("y") " 복사");
@@ -85,7 +90,7 @@ static void add_block(struct column *to, const struct block *block, uint32_t ind
         to->selected_top = top;
         to->selected_end = to->row;
     }
-    to->row += to->canvas->large;
+    to->row += to->spacing.gaps;
 }
 
 static void add_blocks(struct column *to, uint32_t first)
@@ -106,7 +111,7 @@ static void add_blocks(struct column *to, uint32_t first)
 static void add_heading(struct column *to, const char *en, const char *ko)
 {
     ui_heading(to->canvas, to->row, to->left, to->columns, tr(to->model->language, en, ko), NULL);
-    to->row += 1 + to->roomy;
+    to->row += 1 + to->spacing.lists;
 }
 
 /* List items with a question mark are questions for the team, and the others are advice. */
@@ -124,7 +129,7 @@ static void add_items(struct column *to, bool questions)
             add_heading(to, "Good to know", "알아 둘 것");
         ui_text(to->canvas, to->row, to->left, 0, STYLE_LINE, questions ? "○" : "·");
         add_prose(to, 2, STYLE_TEXT, block->words);
-        to->row += to->roomy;
+        to->row += to->spacing.lists;
     }
     to->row += to->row > top;
 }
@@ -144,7 +149,7 @@ static void add_terms(struct column *to)
             add_prose(to, 0, STYLE_TEXT, term->text);
             add_prose(to, 0, STYLE_MUTED, term->detail);
         }
-        to->row += work_term(to->model, i + 1) ? to->roomy : 1;
+        to->row += work_term(to->model, i + 1) ? to->spacing.lists : 1;
     }
 }
 
@@ -159,9 +164,9 @@ static bool has_side(const struct model *model)
 
 /* Draws the page from the row `top` on. The returned column ends at the page's last row. */
 static struct column draw_page(const struct model *model, struct canvas *canvas, int top,
-                               bool roomy)
+                               struct spacing spacing)
 {
-    struct column main = {model, canvas, top, 0, canvas->columns, roomy, top, top};
+    struct column main = {model, canvas, top, 0, canvas->columns, spacing, top, top};
     uint32_t first = add_caption(&main);
     struct column side = main;
     bool split = canvas->columns >= TWO_COLUMNS_FROM && has_side(model) && work_block(model, 0);
@@ -172,25 +177,30 @@ static struct column draw_page(const struct model *model, struct canvas *canvas,
     }
     add_blocks(&main, first);
     if (!split)
-        side.row = main.row + !canvas->large;
+        side.row = main.row + !spacing.gaps;
     add_items(&side, true);
     add_items(&side, false);
     add_terms(&side);
-    main.row = ui_max(main.row, side.row) - 1;
+    main.row = ui_max(main.row - spacing.gaps, side.row - 1);
     return main;
 }
 
-/* Lays the page out from row 0 without drawing it. It is padded only if it then fits. */
+/* Lays the page out from row 0 without drawing it. It gets the widest spacing that fits. */
 static struct column measure_page(const struct model *model, const struct canvas *canvas,
                                   struct rect area)
 {
+    static const struct spacing spacings[] = {
+        {true, true, true}, {true, false, true}, {false, true, true}, {false, false, false}};
+    const size_t count = sizeof spacings / sizeof *spacings;
     struct canvas scratch;
     struct column page = {0};
     if (!ui_part_begin(&scratch, canvas, (struct rect){0, 0, 1, area.columns}))
         return page;
-    page = draw_page(model, &scratch, 0, canvas->large);
-    if (page.roomy && page.row > area.rows)
-        page = draw_page(model, &scratch, 0, false);
+    for (size_t i = canvas->large ? 0 : count - 1; i < count; i++) {
+        page = draw_page(model, &scratch, 0, spacings[i]);
+        if (page.row <= area.rows)
+            break;
+    }
     canvas_release(&scratch);
     page.canvas = NULL;
     return page;
@@ -278,7 +288,7 @@ void work_draw(const struct model *model, struct canvas *canvas)
     struct canvas part;
     if (!ui_part_begin(&part, canvas, area))
         return;
-    draw_page(model, &part, -first, page.roomy);
+    draw_page(model, &part, -first, page.spacing);
     ui_part_end(&part, canvas, area);
     scroll_marks_draw(model, canvas, area, first, page.row);
 }
