@@ -86,7 +86,11 @@ void limit_dots_draw(struct stage *stage, struct canvas *canvas, const struct ui
     }
     dots.capacity = (dots.capacity + per_dot - 1) / per_dot;
     ui_dots(canvas, area, &dots);
-    if (rows > 1 && per_dot > 1)
+    /* In a narrow box the state has the bottom border. */
+    bool has_border =
+        !node->box.state ||
+        ui_width(node->box.title) + ui_width(node->box.state) + 9 <= node->area.columns;
+    if (rows > 1 && per_dot > 1 && has_border)
         ui_right(canvas, node->area.row + node->area.rows - 1,
                  node->area.column + node->area.columns - 2, STYLE_MUTED,
                  UI_FIT(node->area.columns - 3,

@@ -122,9 +122,11 @@ static const char *app_note(struct stage *stage, const struct exchange *exchange
     if (!segment->wire.opener && !has_arrived(segment))
         return "";
     if (exchange->request && !exchange->response && (segment->wire.flags & WIRE_FIN))
-        return segment->wire.opener
+        return !segment->wire.opener
                    ? ""
-                   : UI_FIT(columns, SAY(UI_BAD("request fails"), UI_BAD("요청 실패")),
+                   : UI_FIT(columns,
+                            SAY(UI_BAD("sees FIN, request fails"), UI_BAD("FIN 수신, 요청 실패")),
+                            SAY(UI_BAD("request fails"), UI_BAD("요청 실패")),
                             SAY(UI_BAD("fails"), UI_BAD("실패")));
     if (!exchange->connects && segment != exchange->response)
         return segment == exchange->request

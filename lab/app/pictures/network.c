@@ -170,7 +170,7 @@ static void draw_connections(struct stage *stage, unsigned side, struct canvas *
                                        server->state ? STYLE_WARN : STYLE_STRONG);
         app->lines[0] = PRINT("%s connections open", "열린 연결 %s개", open);
         app->short_lines[0] = PRINT("%s open", "연결 %s개", open);
-        nodes[0].extra_rows = stage->open ? 0 : 2;
+        nodes[0].extra_rows = stage->open ? 0 : UI_MAX_DOT_ROWS;
     } else {
         const char *opened = metric_text(stage, look, ends.client, "connects", STYLE_STRONG);
         const char *responses = metric_text(stage, look, ends.client, "acked", STYLE_STRONG);

@@ -132,6 +132,8 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         members[i] = members_on(room, servers[i], hidden);
         nodes[i] = server_node(stage, side, servers[i], &members[i]);
         nodes[i].wire.state = WIRE_NONE;
+        if (canvas->columns < 32 * count + (broker ? 20 : 0)) /* The phones are single glyphs. */
+            nodes[i].extra_rows = 1;
         if (broker && canvas->columns < 44)
             nodes[i].box.title = servers[i]->name;
         origin = members[i].in_state[PHONE_SENT] ? i : origin;

@@ -242,7 +242,7 @@ static void two_components_take_everything_down(struct lab *lab)
     assert_shows(lab, "cache is down, and every request fails");
     skip_to_result(lab);
     assert_int_equal(metric(lab, "users.throughput"), 0);
-    assert_shows(lab, "Answer: lb");
+    assert_shows(lab, "each take the whole service down");
     assert_int_equal(metric(lab, "spof.count"), 2);
 }
 
