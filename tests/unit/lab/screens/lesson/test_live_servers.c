@@ -252,7 +252,7 @@ static void checks_fail_at_once_or_by_timeout(struct lab *lab)
     assert_draws_metric(lab, "killed:lb.checks_failed", "of 3 checks failed");
     assert_draws(lab, "refused at once");
     assert_draws(lab, "0 of 3 checks failed");
-    assert_draws(lab, "no response for 1.0 s");
+    assert_draws(lab, "no response for 0.9 s");
     watch_until(lab, 29000);
     assert_draws_metric(lab, "unplugged:lb.checks_failed", "of 3 checks failed");
     assert_int_equal(times_drawn(lab, "removed"), 1);
