@@ -1,6 +1,7 @@
 /* Lays out the Fix screen: the task, the table, the card and the selected row's status bar. */
 #include <string.h>
 
+#include "lab/app/figures.h"
 #include "lab/app/view/page.h"
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/prose_words.h"
@@ -44,14 +45,20 @@ struct status_bar fix_status_bar(const struct model *model, const struct trial *
                              .case_count = history->count > 0,
                              .latency_goal_ns = latency_goal(table),
                              .end_ns = fix_span_ns(table)};
-    if (history->count)
-        bar.cases[0] = (struct status_case){&history->samples[history->count - 1], history, ""};
+    if (history->count == 0)
+        return bar;
+    const char *unit = figures_unit(model);
+    bar.cases[0] = (struct status_case){&history->samples[history->count - 1], history, ""};
+    if ((strcmp(unit, "orders") == 0 || strcmp(unit, "messages") == 0) &&
+        bar.cases[0].status->lost_unit != STATUS_DELIVERIES)
+        bar.lost_unit = unit;
     return bar;
 }
 
 int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKERS])
 {
     static struct stage stage;
+    const struct schedule *schedule = &flow_of(model)->schedule;
     stage_take(&stage, model);
     int count = timeline_markers(&stage, markers);
     /* The schedule mixes the events of all variants, but a chart shows only one of them. */
@@ -59,7 +66,9 @@ int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKE
         return 0;
     for (int i = 0; i < count; i++) /* The chart's axis already gives the time. */
         markers[i].label = markers[i].short_label;
-    const struct schedule *schedule = &flow_of(model)->schedule;
+    if (count == 1 && strrchr(markers[0].label, ' ') && schedule->events[0].duration_ns)
+        markers[0].short_label = strrchr(markers[0].label, ' ') + 1; /* "Traffic spike" */
+
     /* A single fault with a duration, such as a spike, also shows where it ends. */
     if (count == 1 && schedule->count == 1 && schedule->events[0].duration_ns)
         markers[count++] = (struct ui_marker){

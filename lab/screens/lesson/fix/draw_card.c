@@ -101,6 +101,12 @@ static void take_row(struct text *text, const struct model *model,
     else if (layout && !facts[0])
         text_add(text, tr(language, "This option has not been tried. It runs on its own, from 0 s.",
                           "아직 실행하지 않았습니다. 이 대응책만 적용해 0초부터 실행합니다."));
+    if (settled && layout && !facts[0] && fix->selected == 0 && fix->table->option_count) {
+        new_line(text);
+        text_add(text,
+                 tr(language, UI_MUTED("Each option repeats this run with only its own change."),
+                    UI_MUTED("각 대응책은 그 변경만 적용해 같은 상황을 다시 실행합니다.")));
+    }
     if (facts[0] && (fix->selected == 0 || trial->state == TRIAL_UNTRIED)) {
         new_line(text);
         text_add(text, facts);

@@ -144,6 +144,10 @@ static void sparkline_draw(const struct model *model, struct canvas *canvas, str
         status_series_take(&throughput, &bar, 0, STATUS_THROUGHPUT, fix_span_ns(table),
                            line.columns);
         throughput.series.max = peak_throughput(table);
+        /* Rows are compared by their outages, and brief dips would only distract from them. */
+        for (int i = 0; i < throughput.series.count; i++)
+            if (throughput.styles[i] == STYLE_WARN)
+                throughput.styles[i] = STYLE_FLOW;
         ui_sparkline(canvas, line.row, line.column, line.columns, &throughput.series);
     } else {
         fix_series_take(&chart, table, trial);

@@ -52,6 +52,8 @@ static void record(void *user, struct session *session)
     struct worker *worker = user;
     for (uint32_t i = 0; i < session_variants(session); i++)
         record_variant(worker, &worker->trial->recordings[i], session_variant(session, i));
+    /* The cells and the status bar are read at the same instant, so that they agree. */
+    trial_measure(worker->trial, worker->table, session, false);
 }
 
 /* A change that removes the target of the fault has not survived that fault. */
@@ -163,6 +165,7 @@ static bool step(void *search, void *state, uint64_t max_events)
 {
     struct worker *worker = state;
     struct trial *trial = worker->trial;
+    (void)search;
     if (!worker->session)
         return !open_session(worker);
     if (worker->search) {
@@ -177,9 +180,7 @@ static bool step(void *search, void *state, uint64_t max_events)
         return false;
     if (!worker->deadline_ns && run_script(worker, max_events))
         worker->deadline_ns = session_now(worker->session) + RECOVERY_NS;
-    bool ended = worker->deadline_ns && await_recovery(worker, max_events);
-    trial_measure(trial, search, worker->session, false);
-    if (!ended)
+    if (!worker->deadline_ns || !await_recovery(worker, max_events))
         return false;
     record(worker, worker->session);
     trial->allowed_ns = TIME_NEVER;
