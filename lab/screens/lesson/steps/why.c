@@ -220,8 +220,7 @@ static void place_detail(struct pager *pager, const struct explanation *text)
     }
 }
 
-/* The act's other questions, and the trace of one lost write. */
-static void place_extras(struct pager *pager)
+static void place_other_questions(struct pager *pager)
 {
     struct stage *stage = pager->stage;
     const struct model *model = stage->model;
@@ -232,8 +231,6 @@ static void place_extras(struct pager *pager)
                    (struct paragraph_style){.style = STYLE_STRONG});
         place_text(pager, why_answer_text(stage, i), (struct paragraph_style){.close = true});
     }
-    place_text(pager, ended_of(model)->life[model->language],
-               (struct paragraph_style){.style = STYLE_MUTED});
 }
 
 static const char *ask_text(struct stage *stage)
@@ -289,7 +286,7 @@ static int lay_out(struct pager pager)
         place_picture(&pager);
     if (!plan.chart_rows && why_has_chart(stage))
         place_chart(&pager, ui_min(9, pager.area.rows));
-    place_extras(&pager);
+    place_other_questions(&pager);
     place_text(&pager, asks_first ? "" : ask, (struct paragraph_style){0});
     explanation_free(&text);
     return pager.page + (pager.row > 0);
@@ -328,11 +325,11 @@ static void why_draw(const struct model *model, struct canvas *canvas)
 {
     static struct stage stage;
     struct rect body = lesson_header(model, canvas);
-    int button_rows = canvas->large ? 5 : canvas->phone ? 4 : 3;
+    int button_rows = canvas->large ? 5 : canvas->phone ? 4 : 2;
     struct pager pager = {
         &stage,
         canvas,
-        {body.row, body.column, body.rows - button_rows + !canvas->phone, body.columns},
+        {body.row, body.column, body.rows - button_rows, body.columns},
         .shown = -1};
     if (pager.area.rows < MIN_CHART_ROWS)
         return;
