@@ -104,7 +104,7 @@ static void latency_words(struct value_words *words, const struct system_status 
         [STATUS_IDLE] = {{"no requests", "요청 없음"}, {"-", "-"}},
         [STATUS_WAITING] = {{"waiting", "응답 대기"}, {"-", "-"}},
         [STATUS_ONLY_ERRORS] = {{"only errors", "모두 에러"}, {"errors", "에러"}},
-        [STATUS_NO_RESPONSE] = {{"no response", "응답 없음"}, {"none", "없음"}}};
+        [STATUS_NO_RESPONSE] = {{"no response", "응답 없음"}, {"down", "중단"}}};
     if (status->response != STATUS_RESPONDING) {
         PUT(words->value, "%s", states[status->response][0][language]);
         words->short_value = states[status->response][1][language];
@@ -214,6 +214,11 @@ static void pair_draw(struct canvas *canvas, int row, int column, int columns,
     for (unsigned i = 0; !fits && i < STATUS_BAR_CASES; i++)
         if (words[i].short_value)
             PUT(words[i].value, "%s", words[i].short_value);
+    char *unit = strstr(words[0].value, " ms");
+    if (!fits && unit && strstr(words[1].value, " ms"))
+        *unit = 0;
+    else if (!fits && unit) /* The other one is in seconds or in words. */
+        memmove(unit, unit + 1, sizeof "ms");
     int spare = columns - ui_width(words[0].value) - ui_width(words[1].value);
     if (spare < 1) /* One value alone could be taken for either case. */
         return;
@@ -289,7 +294,7 @@ static int names_draw(struct canvas *canvas, struct rect area, const struct stat
 static void fields_draw(struct canvas *canvas, struct rect area, const struct status_bar *bar)
 {
     /* In 78ths: at 80 columns, each field gets what its longest usual value needs. */
-    static const int starts[STATUS_FIELDS + 1] = {0, 15, 31, 45, 62, 79};
+    static const int starts[STATUS_FIELDS + 1] = {0, 16, 31, 46, 63, 79};
     int names = names_draw(canvas, area, bar);
     area.column += names;
     area.columns -= names;

@@ -208,6 +208,8 @@ void status_charts_draw(struct canvas *canvas, struct rect area, const struct st
 {
     struct extent extents[STATUS_FIELDS];
     int columns = bar->case_count > 1 ? (area.columns - 4) / 2 : area.columns;
+    if (area.rows > STATUS_CHART_ROWS) /* A blank row sets the charts off from what is above. */
+        area.row++, area.rows--;
     for (int i = 0; i < STATUS_FIELDS; i++)
         extents[i] = extent_of(bar, (enum status_field)i);
     for (unsigned side = 0; side < bar->case_count; side++)

@@ -19,7 +19,8 @@
 #define MAX_PICTURE_ROWS 9
 #define MIN_CHART_ROWS   7
 #define MAX_CHART_ROWS   12
-#define NUMBER_COLUMNS   44 /* of the result, where the picture is beside it */
+#define GOOD_CHART_ROWS  10
+#define MIN_DETAIL_ROWS  8 /* With so many rows left, the detail starts on the first page. */
 
 /* --- pages ------------------------------------------------------------------------------------ */
 
@@ -91,50 +92,72 @@ static void picture_part(struct stage *stage, unsigned side, struct canvas *canv
     ui_part_end(&part, canvas, area);
 }
 
+/* A picture that draws all cases names them itself. */
+static bool heads_each_case(const struct stage *stage)
+{
+    return stage->sides > 1 && (why_has_number(stage) || !stage->picture->whole);
+}
+
 static void headings_draw(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     enum language language = stage->model->language;
+    bool each = heads_each_case(stage);
     char time[32];
-    for (unsigned side = 0; side < stage->sides; side++) {
-        struct rect half = why_case_area(stage, area, side);
-        ui_format_time(time, sizeof time, stage->looks[side]->now_ns, language);
+    ui_format_time(time, sizeof time, stage->looks[0]->now_ns, language);
+    const char *note = stage_print(stage, tr(language, "picture at %s", "그림은 %s 시점"), time);
+    for (unsigned side = 0; side < (each ? stage->sides : 1); side++) {
+        struct rect half = each ? why_case_area(stage, area, side) : area;
         ui_heading(canvas, half.row, half.column, half.columns,
-                   stage->sides > 1 ? stage->cases[side] : tr(language, "Result", "결과"),
-                   area.rows > 1
-                       ? stage_print(stage, tr(language, "picture at %s", "%s 시점의 그림"), time)
-                       : NULL);
+                   each ? stage->cases[side] : tr(language, "Result", "결과"),
+                   area.rows > 1 ? note : NULL);
     }
 }
 
 /* The heights of the evidence on the first page; 0 moves a part below the fold. */
 struct evidence {
-    int result_rows, picture_rows, chart_rows;
-    bool beside; /* The picture is at the right of the result. */
+    int result_rows, gap_rows, picture_rows, chart_rows;
+    int result_columns; /* If it is not 0, the picture is at the right of the result. */
 };
 
-static int result_block_rows(const struct evidence *evidence)
+static int result_block_rows(const struct evidence *plan)
 {
-    return 1 + (evidence->beside ? ui_max(evidence->result_rows, evidence->picture_rows)
-                                 : evidence->result_rows + evidence->picture_rows);
+    return 1 + (plan->result_columns ? ui_max(plan->result_rows, plan->picture_rows)
+                                     : plan->result_rows + plan->gap_rows + plan->picture_rows);
+}
+
+/* The columns that a single number needs to have its text beside it, or 0 if that is too many. */
+static int columns_of_number(struct stage *stage)
+{
+    for (int columns = 24; stage->sides == 1 && why_has_number(stage) && columns <= 44;
+         columns += 2)
+        if (why_result_rows(stage, columns) == UI_DIGIT_ROWS)
+            return columns;
+    return 0;
 }
 
 /* Shares out the rows that the text leaves. */
 static struct evidence evidence_plan(const struct pager *pager, int rows)
 {
     struct stage *stage = pager->stage;
-    bool chart = why_has_chart(stage), wide = pager->area.columns >= 110;
-    struct evidence plan = {.beside = wide && chart && stage->sides == 1 && why_has_number(stage)};
-    plan.result_rows =
-        why_result_rows(stage, plan.beside ? NUMBER_COLUMNS - 2 : pager->area.columns);
-    int spare = rows - 1 - (plan.beside ? 0 : plan.result_rows),
-        picture_rows = MIN_PICTURE_ROWS + 2 * plan.beside;
-    if (chart && spare >= picture_rows + 1 + MIN_CHART_ROWS) {
-        plan.chart_rows =
-            ui_min(MAX_CHART_ROWS, MIN_CHART_ROWS + (spare - picture_rows - MIN_CHART_ROWS) / 2);
-        plan.chart_rows = ui_min(plan.chart_rows, spare - picture_rows - 1);
+    bool chart = why_has_chart(stage);
+    struct evidence plan = {.result_rows = why_result_rows(stage, pager->area.columns)};
+    int spare = rows - 1 - plan.result_rows, picture_rows = MIN_PICTURE_ROWS;
+    if (pager->area.columns >= 110 && chart && spare < MAX_PICTURE_ROWS + 1 + GOOD_CHART_ROWS)
+        plan.result_columns = columns_of_number(stage);
+    if (plan.result_columns) {
+        plan.result_rows = UI_DIGIT_ROWS;
+        spare = rows - 1;
+        picture_rows += 3;
+    }
+    int room = spare - picture_rows - 1;
+    if (chart && room >= MIN_CHART_ROWS) {
+        plan.chart_rows = ui_min(
+            room, ui_max(GOOD_CHART_ROWS, ui_min(MAX_CHART_ROWS, spare - MAX_PICTURE_ROWS - 2)));
         spare -= plan.chart_rows + 1;
     }
-    plan.picture_rows = spare >= MIN_PICTURE_ROWS ? ui_min(spare, MAX_PICTURE_ROWS) : 0;
+    plan.gap_rows = !plan.result_columns && spare > MIN_PICTURE_ROWS;
+    plan.picture_rows =
+        spare >= MIN_PICTURE_ROWS ? ui_min(spare - plan.gap_rows, MAX_PICTURE_ROWS) : 0;
     return plan;
 }
 
@@ -158,14 +181,14 @@ static void place_result(struct pager *pager, const struct evidence *plan)
                           area.columns};
     struct rect picture = {area.row + area.rows - plan->picture_rows, area.column,
                            plan->picture_rows, area.columns};
-    if (plan->beside) {
+    if (plan->result_columns) {
         result.row += (area.rows - 1 - result.rows) / 2;
-        result.columns = NUMBER_COLUMNS - 2;
-        picture.column += NUMBER_COLUMNS;
-        picture.columns -= NUMBER_COLUMNS;
-    } else if (!why_has_number(stage) && stage->sides > 1) {
+        result.columns = plan->result_columns;
+        picture.column += result.columns + 2;
+        picture.columns -= result.columns + 2;
+    } else if (!why_has_number(stage) && heads_each_case(stage)) {
         result.row = area.row;
-        heading.row += result.rows;
+        heading.row += result.rows + plan->gap_rows;
     }
     if (plan->picture_rows || result.row > area.row)
         headings_draw(stage, pager->canvas, heading);
@@ -247,25 +270,37 @@ static int with_gap(int rows)
     return rows ? rows + 1 : 0;
 }
 
-/* Returns the number of pages. */
-static int lay_out(struct pager pager)
+static const char *concept_text(struct stage *stage, const struct explanation *text)
 {
-    struct stage *stage = pager.stage;
-    int cause_rows = pager.canvas->phone ? 8 : pager.area.columns < 100 ? 4 : 3;
-    struct explanation text = explanation_of(&pager, cause_rows);
-    const char *concept = stage_print(stage, "%s%s%s", text.concept,
-                                      *text.concept_detail ? "\n" : "", text.concept_detail);
-    const char *ask = ask_text(stage);
-    int rows = pager.area.rows - with_gap(text_rows(&pager, 0, text.headline)) -
-               with_gap(text_rows(&pager, 2, concept));
+    return stage_print(stage, "%s%s%s", text->concept, *text->concept_detail ? "\n" : "",
+                       text->concept_detail);
+}
+
+/* Sets `rows` to those that the first page has left for the evidence. */
+static struct explanation fitted_explanation(const struct pager *pager, int *rows)
+{
+    int cause_rows = pager->canvas->phone ? 8 : pager->area.columns < 100 ? 4 : 3;
+    struct explanation text = explanation_of(pager, cause_rows);
+    *rows = pager->area.rows - with_gap(text_rows(pager, 0, text.headline)) -
+            with_gap(text_rows(pager, 2, concept_text(pager->stage, &text)));
     /* On a small screen, the picture is worth more than the cause's last lines. */
-    int room = rows - 2 - why_result_rows(stage, pager.area.columns) - MIN_PICTURE_ROWS;
-    if (room >= cause_rows / 2 && room < text_rows(&pager, 0, text.cause)) {
-        struct explanation shorter = explanation_of(&pager, room);
+    int room = *rows - 2 - why_result_rows(pager->stage, pager->area.columns) - MIN_PICTURE_ROWS;
+    if (room >= cause_rows / 2 && room < text_rows(pager, 0, text.cause)) {
+        struct explanation shorter = explanation_of(pager, room);
         explanation_free(*shorter.cause ? &text : &shorter);
         text = shorter.cause ? shorter : text;
     }
-    rows -= with_gap(text_rows(&pager, 0, text.cause));
+    *rows -= with_gap(text_rows(pager, 0, text.cause));
+    return text;
+}
+
+/* Returns the pager after the last block. */
+static struct pager lay_out(struct pager pager)
+{
+    struct stage *stage = pager.stage;
+    int rows;
+    struct explanation text = fitted_explanation(&pager, &rows);
+    const char *concept = concept_text(stage, &text), *ask = ask_text(stage);
     struct evidence plan = evidence_plan(&pager, rows),
                     tighter = evidence_plan(&pager, rows - with_gap(text_rows(&pager, 0, ask)));
     bool asks_first = tighter.picture_rows && !tighter.chart_rows == !plan.chart_rows;
@@ -279,7 +314,7 @@ static int lay_out(struct pager pager)
     place_text(&pager, concept,
                (struct paragraph_style){.prefix = UI_FLOW("┃") " ", .repeats = true});
     place_text(&pager, asks_first ? ask : "", (struct paragraph_style){0});
-    if (pager.page == 0)
+    if (pager.page == 0 && pager.area.rows - pager.row < MIN_DETAIL_ROWS)
         page_break(&pager);
     place_detail(&pager, &text);
     if (!plan.picture_rows)
@@ -289,7 +324,7 @@ static int lay_out(struct pager pager)
     place_other_questions(&pager);
     place_text(&pager, asks_first ? "" : ask, (struct paragraph_style){0});
     explanation_free(&text);
-    return pager.page + (pager.row > 0);
+    return pager;
 }
 
 /* --- the screen ------------------------------------------------------------------------------- */
@@ -326,20 +361,22 @@ static void why_draw(const struct model *model, struct canvas *canvas)
     static struct stage stage;
     struct rect body = lesson_header(model, canvas);
     int button_rows = canvas->large ? 5 : canvas->phone ? 4 : 2;
-    struct pager pager = {
-        &stage,
-        canvas,
-        {body.row, body.column, body.rows - button_rows, body.columns},
-        .shown = -1};
+    struct pager pager = {&stage,
+                          canvas,
+                          {body.row, body.column, body.rows - button_rows, body.columns},
+                          .shown = -1};
     if (pager.area.rows < MIN_CHART_ROWS)
         return;
     flow_stage(&stage, model);
-    int pages = lay_out(pager);
+    struct pager end = lay_out(pager);
+    int pages = ui_max(1, end.page + (end.row > 0));
     pager.shown = ui_min((int)model->scroll, pages - 1);
     flow_stage(&stage, model); /* This frees the words of the first pass. */
     lay_out(pager);
     canvas_scrolls(canvas, pages, 1);
-    body.row += body.rows - (canvas->large ? 3 : 2) + !(canvas->large || canvas->phone);
+    /* On a single page, the button follows the text. */
+    body.row += (pages == 1 && end.row && !canvas->phone ? end.row : pager.area.rows) + 1 +
+                (canvas->large || canvas->phone);
     buttons_draw(&stage, canvas, body, pager.shown, pages);
 }
 

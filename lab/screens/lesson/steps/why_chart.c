@@ -42,12 +42,23 @@ static int relevance(const struct question *question, const struct chart *chart)
     return 0;
 }
 
+/* An author who gives other parts a chart has left this one without on purpose. */
+static bool names_any_chart(const struct lesson_text *text)
+{
+    for (uint32_t part = 0; part < text->part_count[STEP_EXPLAIN]; part++)
+        if (lesson_annotation(text, ANNOTATION_CHART, STEP_EXPLAIN, part, 0))
+            return true;
+    return false;
+}
+
 static const struct chart *chart_of(const struct stage *stage, unsigned side)
 {
     const struct annotation *annotation = annotation_of(stage->model);
     const struct look *look = stage->looks[side];
     const struct chart *best = NULL;
     int best_score = 0;
+    if (!annotation && names_any_chart(flow_text(stage->model)))
+        return NULL;
     for (const struct chart *chart = look->charts; chart < look->charts + look->chart_count;
          chart++) {
         int score = annotation            ? strcmp(annotation->text, chart->name) == 0
@@ -120,45 +131,72 @@ static void samples_take(const struct chart *chart, uint64_t fault_ns, bool low_
     }
 }
 
-void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+/* What was at risk at the fault is lost for as long as the store stays down. */
+static void mark_loss(const struct chart *chart, uint64_t fault_ns, uint8_t *styles)
 {
+    uint32_t first = look_sample_at(chart, fault_ns + 1);
+    for (uint32_t i = first; i < chart->count && chart->samples[i] == chart->samples[first]; i++)
+        styles[i] = STYLE_BAD;
+}
+
+static void case_chart(struct stage *stage, unsigned side, struct canvas *canvas, struct rect area,
+                       int64_t max)
+{
+    const struct chart *chart = chart_of(stage, side);
+    const char *metric = metric_name(chart->name);
+    struct gridline_format format = {(enum unit)chart->unit, stage->model->language};
+    bool low_is_worse = strcmp(metric, "throughput") == 0 || strcmp(metric, "availability") == 0;
+    uint64_t end_ns = chart->count * chart->step_ns;
     struct ui_marker markers[UI_MAX_MARKERS];
-    int64_t values[LOOK_SAMPLES], max = 1;
+    int64_t values[LOOK_SAMPLES];
     uint8_t styles[LOOK_SAMPLES];
     int marker_count = timeline_markers(stage, markers);
-    const char *heading = heading_of(stage, chart_of(stage, 0));
-    ui_text_ellipsis(canvas, area.row, area.column, area.column + area.columns, STYLE_MUTED,
-                     heading);
+    while (marker_count > 0 && (uint64_t)markers[marker_count - 1].at > end_ns)
+        marker_count--;
+    samples_take(chart, stage->fault_ns, low_is_worse, values, styles);
+    if (is_at_risk(chart) && stage->looks[side]->status.values[STATUS_LOST] > 0)
+        mark_loss(chart, stage->fault_ns, styles);
+    struct ui_series series = {.values = values,
+                               .count = (int)chart->count,
+                               .max = max,
+                               .styles = styles,
+                               .low_is_worse = low_is_worse};
+    ui_chart(canvas, area,
+             &(struct ui_chart){.series = series,
+                                .end_ns = end_ns,
+                                .markers = markers,
+                                .marker_count = marker_count,
+                                .format = format_gridline,
+                                .user = &format,
+                                .language = format.language});
+}
+
+void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    const char *heading = heading_of(stage, chart_of(stage, 0)), *titles[STAGE_SIDES];
+    bool shares_row = true; /* The heading fits after the name of each case. */
+    int64_t max = 1;
     for (unsigned side = 0; side < stage->sides; side++) {
         int64_t own = max_until(chart_of(stage, side), TIME_NEVER);
         max = own > max ? own : max;
+        titles[side] = stage->sides > 1
+                           ? stage_print(stage, UI_TEXT("%s") "  %s", stage->cases[side], heading)
+                           : heading;
+        shares_row =
+            shares_row && ui_width(titles[side]) <= why_case_area(stage, area, side).columns;
+    }
+    if (stage->sides > 1 && !shares_row) {
+        ui_text_ellipsis(canvas, area.row++, area.column, area.column + area.columns, STYLE_MUTED,
+                         heading);
+        area.rows--;
     }
     for (unsigned side = 0; side < stage->sides; side++) {
-        const struct chart *chart = chart_of(stage, side);
-        const char *metric = metric_name(chart->name);
-        struct rect half = why_case_area(
-            stage, (struct rect){area.row + 1, area.column, area.rows - 1, area.columns}, side);
-        struct gridline_format format = {(enum unit)chart->unit, stage->model->language};
-        bool low_is_worse =
-            strcmp(metric, "throughput") == 0 || strcmp(metric, "availability") == 0;
-        uint64_t end_ns = chart->count * chart->step_ns;
-        samples_take(chart, stage->fault_ns, low_is_worse, values, styles);
-        if (stage->sides > 1) {
-            ui_text_ellipsis(canvas, half.row++, half.column, half.column + half.columns,
-                             STYLE_TEXT, stage->cases[side]);
-            half.rows--;
-        }
-        ui_chart(canvas, half,
-                 &(struct ui_chart){.series = {.values = values,
-                                               .count = (int)chart->count,
-                                               .max = max,
-                                               .styles = styles,
-                                               .low_is_worse = low_is_worse},
-                                    .end_ns = end_ns,
-                                    .markers = markers,
-                                    .marker_count = marker_count,
-                                    .format = format_gridline,
-                                    .user = &format,
-                                    .language = format.language});
+        struct rect half = why_case_area(stage, area, side);
+        bool named = stage->sides > 1 && !shares_row;
+        ui_text_ellipsis(canvas, half.row++, half.column, half.column + half.columns,
+                         named ? STYLE_TEXT : STYLE_MUTED,
+                         named ? stage->cases[side] : titles[side]);
+        half.rows--;
+        case_chart(stage, side, canvas, half, max);
     }
 }

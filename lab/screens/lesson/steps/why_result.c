@@ -71,7 +71,6 @@ bool why_result_shows(const struct stage *stage, uint32_t question)
 {
     return question == flow_first_question(stage->model) ||
            (why_has_number(stage) && stage->sides > 1 &&
-            is_number(flow_question_at(stage->model, question)) &&
             (stage->asks[0].at == question || stage->asks[1].at == question));
 }
 
@@ -82,20 +81,31 @@ struct result {
 };
 
 /* Counts the first question's quantity in the case that it does not ask about.  The clock may stand
- * before the end, so this is known only if the asked case has reached its answer. */
-static struct tally other_case_tally(struct stage *stage, unsigned side, uint32_t question)
+ * before the end, so this is known only if the lesson's text quotes it, or if the asked case has
+ * reached its answer. */
+static struct tally other_case_tally(struct stage *stage, unsigned side, uint32_t index)
 {
-    struct tally asked = flow_tally(stage, question);
+    const struct question *question = flow_question_at(stage->model, index);
+    struct tally asked = flow_tally(stage, index);
     struct asked kept[STAGE_SIDES] = {stage->asks[0], stage->asks[1]};
     stage->asks[side] = kept[!side];
     stage->asks[!side] = (struct asked){0};
-    struct tally tally = flow_tally(stage, question);
+    struct tally tally = flow_tally(stage, index);
     memcpy(stage->asks, kept, sizeof kept);
-    const char *metric = strchr(kept[!side].question->answer, ':');
-    bool of_world =
-        metric && !look_figure(stage->looks[side], metric + 1) && !stage->picture->count;
+
+    const char *colon = strchr(question->answer, ':'),
+               *metric = colon ? colon + 1 : question->answer;
+    const char *variant = session_variant(stage->model->session, stage->variants[side])->name;
+    struct value quoted;
+    int64_t scale;
+    if (tally.known && asked.number == flow_of(stage->model)->counted[index].number &&
+        (stage->picture->count || look_figure(stage->looks[side], metric)))
+        return tally;
+    lesson_unit(question, &scale);
     tally.known =
-        tally.known && !of_world && asked.number == flow_of(stage->model)->counted[question].number;
+        flow_figure(stage->model, stage_print(stage, "%s:%s", variant, metric), &quoted) &&
+        scale == 1;
+    tally.number = tally.known ? quoted.number : 0;
     return tally;
 }
 
@@ -112,9 +122,16 @@ static struct result result_of(struct stage *stage, unsigned side)
         tally.known = true;
         tally.number = flow->counted[index].number;
     }
-    const char *guesses = is_asked ? guesses_text(stage, index, ", ") : "";
+    const char *guesses = is_asked ? guesses_text(stage, index, ", ")
+                          : stage->asks[side].question
+                              ? guesses_text(stage, stage->asks[side].at, ", ")
+                              : "";
     if (!tally.known)
-        return (struct result){"", guesses, STYLE_MUTED};
+        return (struct result){"",
+                               !is_asked && stage->asks[side].question
+                                   ? why_answer_text(stage, stage->asks[side].at)
+                                   : guesses,
+                               STYLE_MUTED};
     const char *value = why_value_text(stage, index, tally.number);
     int length = (int)strspn(value, "-0123456789,.");
     const char *label = question->label ? question->label
@@ -135,7 +152,8 @@ static struct rect text_area(const struct result *result, int columns)
     int rows =
         columns - column >= 16 ? ui_paragraph_rows(columns - column, result->text) : INT16_MAX;
     if (rows <= UI_DIGIT_ROWS)
-        return (struct rect){UI_DIGIT_ROWS - rows, column, rows, columns - column};
+        return (struct rect){rows < UI_DIGIT_ROWS, column, ui_max(rows, UI_DIGIT_ROWS - 1),
+                             columns - column};
     return (struct rect){UI_DIGIT_ROWS, 0, ui_paragraph_rows(columns, result->text), columns};
 }
 

@@ -135,6 +135,11 @@ static void two_cases_are_both_shown_and_nothing_is_cut(void **state)
     struct status_bar bar = bar_of(&broken, &healthy);
     draw(&bar, 80, 24);
     assert_shows("0 │ 1,000", true);
+    assert_shows("down │ ", true);
+    bar = bar_of(&healthy, &healthy);
+    draw(&bar, 80, 24);
+    assert_shows(" ms", true);
+    bar = bar_of(&broken, &healthy);
     draw(&bar, 120, 40);
     assert_shows("No fault    0 orders", true);
     for (int columns = 40; columns <= 200; columns += 4)
