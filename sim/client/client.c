@@ -434,7 +434,8 @@ static const struct preset client_presets[] = {
 /* Its own `connections` setting is part of the load, not of the system, so it is left out. */
 static void client_resources(struct world *world, uint32_t id, struct resource_list *list)
 {
-    tcp_ports_resource(world, id, "free_ports", list);
+    if (!client_of(world, id)->is_crowd) /* A crowd stands for users with machines of their own. */
+        tcp_ports_resource(world, id, "free_ports", list);
     pools_resources(world, id, list);
 }
 

@@ -24,13 +24,24 @@ static void add_event_loops(const struct world *world, uint32_t id, struct resou
                                          .limit = limit});
 }
 
-static void add_call_pools(const struct server *server, struct resource_list *list)
+/* A connection that is still being opened serves no request, unless requests wait for it. */
+static void add_call_pools(const struct world *world, const struct server *server,
+                           struct resource_list *list)
 {
-    for (const struct call *call = server->calls; call < server->calls + POOLS; call++)
+    uint64_t in_use[POOLS] = {0};
+    for (uint32_t i = 1; i <= server->lines.used; i++) {
+        const struct line *line = line_at(world, server, i);
+        if (line->state != 0 && line->job != 0)
+            in_use[line->pool]++;
+    }
+    for (unsigned i = 0; i < POOLS; i++) {
+        const struct call *call = &server->calls[i];
+        uint64_t used = call->calling.count != 0 ? call->line_count - call->line_idle : in_use[i];
         if (!call->as.sql && call->line_count != 0)
             resource_add(list, (struct resource){.type = RESOURCE_POOL,
-                                                 .used = call->line_count - call->line_idle,
+                                                 .used = used,
                                                  .limit = call->as.connections});
+    }
 }
 
 void server_resources(struct world *world, uint32_t id, struct resource_list *list)
@@ -46,7 +57,7 @@ void server_resources(struct world *world, uint32_t id, struct resource_list *li
         add_event_loops(world, id, list);
     else
         add_limit(list, RESOURCE_THREADS, "threads_busy", &limits.of[WALL_THREADS]);
-    add_call_pools(server, list);
+    add_call_pools(world, server, list);
     pools_resources(world, id, list);
     add_limit(list, RESOURCE_GC, "gc_share", &limits.of[WALL_GC]);
     if (limits.of[WALL_HEAP].full) /* After an OutOfMemoryError it accepts nothing more. */

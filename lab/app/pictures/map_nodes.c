@@ -159,7 +159,7 @@ static void box_take(struct map_node *node, struct map_nodes *nodes, struct stag
                        stage->model->language);
         line_add(box,
                  stage_print(stage, tr(stage->model->language, "down for %s", "%s째 중단"), time),
-                 NULL);
+                 tr(stage->model->language, "down", "중단"));
         return;
     }
     relations_add(node, nodes, stage, look, true);

@@ -19,6 +19,7 @@ struct status_bar status_bar_of(const struct stage *stage)
     for (unsigned i = 0; i < bar.case_count; i++)
         bar.cases[i] = (struct status_case){&stage->looks[i]->status,
                                             &stage->looks[i]->tracks.status, stage->cases[i]};
+    bar.stage = stage;
     /* A question may also count seconds or connections, which are never what LOST counts. */
     if (stage->unit &&
         (strcmp(stage->unit, "orders") == 0 || strcmp(stage->unit, "messages") == 0) &&
@@ -114,9 +115,9 @@ static void latency_words(struct value_words *words, const struct system_status 
     double ms = (double)status->values[STATUS_LATENCY] / (double)MS_NS;
     double number = ms >= 999.5 ? ms / 1000 : ms;
     PUT(words->value, "%.*f%s",
-        number >= 99.95   ? 0
-        : number >= 9.995 ? 1
-                          : 2,
+        number >= 99.95 || number < 0.005 ? 0
+        : number >= 9.995                 ? 1
+                                          : 2,
         number, ms >= 999.5 ? tr(language, " s", "초") : " ms");
 }
 
@@ -165,7 +166,9 @@ static void describe(struct value_words *words, const struct status_bar *bar,
         words->muted = true;
     } else {
         PUT(words->value, "%d%%", (int)value);
-        PUT(words->detail, " %s %s", status->owner, resource_name(status->resource, language));
+        PUT(words->detail, " %s %s",
+            bar->stage ? stage_who(bar->stage, status->owner) : status->owner,
+            resource_name(status->resource, language));
         PUT(words->short_detail, " %s", resource_name(status->resource, language));
     }
 }

@@ -7,6 +7,8 @@
 
 #define STATUS_BAR_CASES 2
 
+struct stage;
+
 struct status_bar {
     enum language language;
     struct status_case {
@@ -15,15 +17,15 @@ struct status_bar {
         const char *name;                     /* Shown only beside a second case. */
     } cases[STATUS_BAR_CASES];
     unsigned case_count;
-    const char *lost_unit;    /* "orders" or "messages"; NULL: as the system says. */
-    uint64_t latency_goal_ns; /* 0 means 200 ms. */
+    const struct stage *stage; /* If it is set, components are named as in its picture. */
+    const char *lost_unit;     /* "orders" or "messages"; NULL: as the system says. */
+    uint64_t latency_goal_ns;  /* 0 means 200 ms. */
     /* Only the charts of a tall screen use these.  An `end_ns` of 0 means the present. */
     uint64_t end_ns;
     const struct ui_marker *events;
     int event_count;
 };
 
-struct stage;
 /* Returns the bar of the stage's cases, to which the caller may add the optional members. */
 struct status_bar status_bar_of(const struct stage *stage);
 

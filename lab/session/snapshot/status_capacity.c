@@ -4,12 +4,14 @@
 #include <stdio.h>
 
 #define DEPTH_MAX 8
-/* Memory and disk space hold a baseline at any load, so they count only when they are half full. */
-#define STORAGE_MIN_PERCENT 50
 
-static bool is_storage(enum resource_type type)
+/* The utilization from which a resource counts.  Memory, disk space and ports hold a baseline at
+ * any load, and of the idle resources only a CPU is worth naming. */
+static int64_t min_percent(enum resource_type type)
 {
-    return type == RESOURCE_HEAP || type == RESOURCE_MEMORY || type == RESOURCE_DISK_SPACE;
+    if (type == RESOURCE_HEAP || type == RESOURCE_MEMORY || type == RESOURCE_DISK_SPACE)
+        return 50;
+    return type == RESOURCE_PORTS ? 10 : type != RESOURCE_CPU;
 }
 
 static bool calls(const struct world *world, uint32_t from, uint32_t to)
@@ -103,8 +105,7 @@ void status_take_capacity(struct system_status *status, struct world *world,
         for (uint32_t i = 0; i < list.count; i++) {
             enum resource_type type = list.items[i].type;
             int64_t percent = percent_of(status, earlier, id * RESOURCES_MAX + i, &list.items[i]);
-            /* Of the idle resources only a CPU is worth naming. */
-            if (percent < (is_storage(type) ? STORAGE_MIN_PERCENT : type != RESOURCE_CPU))
+            if (percent < min_percent(type))
                 continue;
             if (status->busiest == 0 || percent > *max ||
                 (percent == *max && wins_tie(status, world, id, type))) {

@@ -104,7 +104,7 @@ static void headings_draw(struct stage *stage, struct canvas *canvas, struct rec
     bool each = heads_each_case(stage);
     char time[32];
     ui_format_time(time, sizeof time, stage->looks[0]->now_ns, language);
-    const char *note = stage_print(stage, tr(language, "picture at %s", "그림은 %s 시점"), time);
+    const char *note = stage_print(stage, tr(language, "paused at %s", "%s에서 일시 정지"), time);
     for (unsigned side = 0; side < (each ? stage->sides : 1); side++) {
         struct rect half = each ? why_case_area(stage, area, side) : area;
         ui_heading(canvas, half.row, half.column, half.columns,
@@ -128,7 +128,7 @@ static int result_block_rows(const struct evidence *plan)
 /* The columns that a single number needs to have its text beside it, or 0 if that is too many. */
 static int columns_of_number(struct stage *stage)
 {
-    for (int columns = 24; stage->sides == 1 && why_has_number(stage) && columns <= 44;
+    for (int columns = 26; stage->sides == 1 && why_has_number(stage) && columns <= 44;
          columns += 2)
         if (why_result_rows(stage, columns) == UI_DIGIT_ROWS)
             return columns;

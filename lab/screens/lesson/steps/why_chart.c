@@ -126,7 +126,7 @@ static void samples_take(const struct chart *chart, uint64_t fault_ns, bool low_
         values[i] = i < chart->first ? UI_NO_VALUE : chart->samples[i];
         bool unusual =
             i >= look_sample_at(chart, fault_ns) && fault_ns > 2 * SECOND_NS &&
-            (low_is_worse ? 2 * chart->samples[i] < usual : chart->samples[i] > 3 * usual);
+            (low_is_worse ? 3 * chart->samples[i] < usual : chart->samples[i] > 3 * usual);
         styles[i] = is_at_risk(chart) || unusual ? STYLE_WARN : STYLE_FLOW;
     }
 }
@@ -197,6 +197,8 @@ void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area
                          named ? STYLE_TEXT : STYLE_MUTED,
                          named ? stage->cases[side] : titles[side]);
         half.rows--;
-        case_chart(stage, side, canvas, half, max);
+        /* The headroom keeps the bars out of the row of the event labels. */
+        bool full = chart_of(stage, side)->unit == UNIT_PERCENT;
+        case_chart(stage, side, canvas, half, full ? max : max + max / 6);
     }
 }
