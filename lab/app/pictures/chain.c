@@ -32,13 +32,6 @@ int64_t chain_rate(const struct look *look, const struct part *part, const char 
     return -1;
 }
 
-int64_t chain_offered(const struct look *look)
-{
-    int64_t offered = look->status.offered,
-            excess = look->status.values[STATUS_THROUGHPUT] - offered;
-    return excess > 0 && (excess <= 2 || 50 * excess < offered) ? offered + excess : offered;
-}
-
 int64_t chain_capacity(int64_t min, int64_t amount)
 {
     int64_t capacity = min > 0 ? min : 1;

@@ -11,8 +11,6 @@ const struct part *chain_first(const struct look *look, enum kind_id kind);
 bool chain_is_hidden(const struct look *look, const struct part *part, const char *metric);
 /* How much a counter grew in the last second, or -1 if neither its kind nor the world tracks it. */
 int64_t chain_rate(const struct look *look, const struct part *part, const char *metric);
-/* New requests in the last second, as the status bar shows them. */
-int64_t chain_offered(const struct look *look);
 /* Doubles `min` until it holds the amount, so that a grid of dots rarely changes its scale. */
 int64_t chain_capacity(int64_t min, int64_t amount);
 

@@ -47,7 +47,7 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
     bool hidden = chain_is_hidden(shop->look, shop->server, "pool_pending");
     struct ui_node node =
         chain_node(stage, side, shop->server, chain_tr(stage, "shop", "쇼핑몰"), 27);
-    node.box.tag = stage_print(stage, "%s/s", stage_count(stage, chain_offered(shop->look)));
+    node.box.tag = stage_print(stage, "%s/s", stage_count(stage, shop->look->status.offered));
     node.box.lines[0] = chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, shop->waiting,
                                      "%s waiting", "%s건 대기");
     if (!hidden && min_capacity)

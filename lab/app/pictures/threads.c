@@ -140,7 +140,7 @@ static struct ui_node app_node(struct stage *stage, unsigned side, const struct 
     struct ui_node node = {
         .box = {.title = chain_tr(stage, "app", "앱")}, .columns = 25, .drop_order = 2};
     node.box.lines[0] =
-        chain_number(stage, STYLE_STRONG, chain_offered(look), "%s orders/s", "주문 %s/s");
+        chain_number(stage, STYLE_STRONG, look->status.offered, "%s orders/s", "주문 %s/s");
     if (hidden || retries >= 0)
         node.box.lines[1] = chain_number(stage, hidden ? STYLE_YOU : STYLE_WARN, retries,
                                          "+ %s retries/s", "+ 재시도 %s/s");

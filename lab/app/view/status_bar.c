@@ -125,10 +125,6 @@ static void throughput_words(struct value_words *words, const struct system_stat
                              enum language language)
 {
     int64_t successful = status->values[STATUS_THROUGHPUT], offered = status->offered;
-    /* A backlog that drains is a real excess; one of a few requests is not worth a question. */
-    if (successful > offered &&
-        (50 * (successful - offered) < offered || successful - offered <= 2))
-        offered = successful;
     PUT(words->short_detail, "/s");
     if (successful > offered)
         PUT(words->detail, tr(language, "/s, %s new", "건, 신규 %s건"), GROUPED((uint64_t)offered));

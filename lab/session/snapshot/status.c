@@ -193,6 +193,10 @@ void status_take(struct system_status *status, struct world *world,
     bool known = find_window(&window, status, history);
     int64_t sent = known ? sent_in_window(status, &window, load.successful) : load.configured;
     status->offered = (sent > 0 ? sent : 0) + load.deliveries_due;
+    /* A backlog that drains is a real excess, but a small one would only read as a mistake. */
+    int64_t excess = status->values[STATUS_THROUGHPUT] - status->offered;
+    if (excess > 0 && (excess <= 2 || 50 * excess < status->offered))
+        status->offered += excess;
     status->values[STATUS_LATENCY] = (int64_t)combined_p99(world);
     status->response = response_of(status, known ? window.before : NULL, &load);
     status_take_capacity(status, world, known && status->now_ns ? window.before : NULL);

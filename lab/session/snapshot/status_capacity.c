@@ -1,7 +1,7 @@
 /* CAPACITY: the busiest of the resources that the components report. */
 #include "lab/session/snapshot/status.h"
 
-#include <stdio.h>
+#include <string.h>
 
 #define DEPTH_MAX 8
 
@@ -9,9 +9,9 @@
  * any load, and of the idle resources only a CPU is worth naming. */
 static int64_t min_percent(enum resource_type type)
 {
-    if (type == RESOURCE_HEAP || type == RESOURCE_MEMORY || type == RESOURCE_DISK_SPACE)
-        return 50;
-    return type == RESOURCE_PORTS ? 10 : type != RESOURCE_CPU;
+    bool has_baseline = type == RESOURCE_HEAP || type == RESOURCE_MEMORY ||
+                        type == RESOURCE_DISK_SPACE || type == RESOURCE_PORTS;
+    return has_baseline ? 50 : type != RESOURCE_CPU;
 }
 
 static bool calls(const struct world *world, uint32_t from, uint32_t to)
@@ -81,8 +81,9 @@ static bool wins_tie(const struct system_status *status, const struct world *wor
 }
 
 /* A machine with a single process is called by that process, and the only Redis is "Redis". */
-static const char *owner_name(const struct world *world, uint32_t id)
+static void name_owner(struct system_status *status, const struct world *world)
 {
+    uint32_t id = status->busiest;
     uint32_t hosted = 0, processes = 0, stores = 0;
     for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;) {
         stores += component_at(world, other)->kind == KIND_STORE;
@@ -92,7 +93,10 @@ static const char *owner_name(const struct world *world, uint32_t id)
         }
     }
     const struct component *owner = component_at(world, processes == 1 ? hosted : id);
-    return owner->kind == KIND_STORE && stores == 1 ? "Redis" : owner->name;
+    bool is_letter = strlen(owner->name) == 1; /* "a pool" would read as an article. */
+    text_printf(&TEXT(status->owner), "%s%s%s", is_letter ? catalog[owner->kind]->name : "",
+                is_letter ? " " : "",
+                owner->kind == KIND_STORE && stores == 1 && !is_letter ? "Redis" : owner->name);
 }
 
 void status_take_capacity(struct system_status *status, struct world *world,
@@ -116,5 +120,5 @@ void status_take_capacity(struct system_status *status, struct world *world,
         }
     }
     if (status->busiest != 0)
-        snprintf(status->owner, sizeof status->owner, "%s", owner_name(world, status->busiest));
+        name_owner(status, world);
 }

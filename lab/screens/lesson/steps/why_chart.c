@@ -93,12 +93,15 @@ static const char *heading_of(struct stage *stage, const struct chart *chart)
 struct gridline_format {
     enum unit unit;
     enum language language;
+    bool in_gibibytes; /* A heap is sized in GiB, so its values are scaled to 10^9 per GiB. */
 };
 
 static void format_gridline(char *to, size_t bytes, int64_t value, const void *user)
 {
     const struct gridline_format *format = user;
-    if (format->unit == UNIT_DURATION && value >= (int64_t)MS_NS)
+    if (format->in_gibibytes)
+        snprintf(to, bytes, "%g GiB", (double)value / 1e9);
+    else if (format->unit == UNIT_DURATION && value >= (int64_t)MS_NS)
         ui_format_time(to, bytes, (uint64_t)value, format->language);
     else if (format->unit == UNIT_PERCENT)
         snprintf(to, bytes, "%g%%", (double)value / PERCENT_ONE);
@@ -144,7 +147,8 @@ static void case_chart(struct stage *stage, unsigned side, struct canvas *canvas
 {
     const struct chart *chart = chart_of(stage, side);
     const char *metric = metric_name(chart->name);
-    struct gridline_format format = {(enum unit)chart->unit, stage->model->language};
+    struct gridline_format format = {(enum unit)chart->unit, stage->model->language,
+                                     strncmp(metric, "heap_", strlen("heap_")) == 0};
     bool low_is_worse = strcmp(metric, "throughput") == 0 || strcmp(metric, "availability") == 0;
     uint64_t end_ns = chart->count * chart->step_ns;
     struct ui_marker markers[UI_MAX_MARKERS];
@@ -156,6 +160,8 @@ static void case_chart(struct stage *stage, unsigned side, struct canvas *canvas
     samples_take(chart, stage->fault_ns, low_is_worse, values, styles);
     if (is_at_risk(chart) && stage->looks[side]->status.values[STATUS_LOST] > 0)
         mark_loss(chart, stage->fault_ns, styles);
+    for (uint32_t i = chart->first; format.in_gibibytes && i < chart->count; i++)
+        values[i] = (int64_t)((double)values[i] * 1e9 / (1 << 30));
     struct ui_series series = {.values = values,
                                .count = (int)chart->count,
                                .max = max,

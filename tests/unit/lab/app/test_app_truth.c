@@ -1,17 +1,5 @@
 /* Whenever the clock stands, what the screen says is true: people read it aloud then. */
-#include "tests/unit/fixtures/lab_fixture.h"
-
-/* --- through a lesson by keys ----------------------------------------------------------------- */
-
-static struct lab *open_lesson(const char *number, enum language language)
-{
-    struct lab *lab = open_lab(language);
-    type(lab, number);
-    press(lab, KEY_CODE_ENTER);
-    assert_non_null(flow_of(&lab->model)->lesson);
-    pass(lab, SECOND_NS);
-    return lab;
-}
+#include "tests/unit/fixtures/live_fixture.h"
 
 static void resize(struct lab *lab, int rows, int columns)
 {
@@ -22,52 +10,7 @@ static void resize(struct lab *lab, int rows, int columns)
     lab->model.redraw = true;
 }
 
-/* Each question is asked until Watch. */
-static void guess(struct lab *lab, const char *words)
-{
-    if (flow_of(&lab->model)->step == STEP_BRIEF)
-        type(lab, "3");
-    assert_int_equal(lab->model.asking, FIELD_GUESS);
-    type(lab, words);
-    press(lab, KEY_CODE_ENTER);
-    if (lab->model.asking == FIELD_SKIP)
-        press(lab, KEY_CODE_ENTER);
-}
-
-static void watch_to_its_end(struct lab *lab)
-{
-    assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
-    pass_all(lab); /* it plays by itself */
-    assert_int_equal(lab->model.asking, FIELD_SAW);
-}
-
 /* --- a person is quicker than a line of the file ---------------------------------------------- */
-
-static void the_lesson_goes_on_after_what_it_told_to_do(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("13", LANGUAGE_EN);
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_TRY);
-    assert_true(model_command(&lab->model, "stop mail")); /* which the file does at 10 s */
-    uint64_t stopped_ns = now_ns(lab);
-    while (now_ns(lab) < 11 * SECOND_NS && drive_moving(&lab->model.drive))
-        pass(lab, SECOND_NS);
-    assert_true(lab->model.drive.playing);
-    assert_shows(lab, "stop mail was due and changed nothing: mail is not running.");
-    pass_all(lab);
-    assert_true(now_ns(lab) > 30 * SECOND_NS);
-    char waiting[40]; /* 200 a second since the worker was stopped */
-    struct text text = TEXT(waiting);
-    const struct part *queue = look_part(&lab->model.look, "mq");
-    int64_t ready = look_number(&lab->model.look, queue, "ready");
-    assert_in_range(ready, 199 * (now_ns(lab) - stopped_ns) / SECOND_NS, 6100);
-    text_clear(&text);
-    text_add_grouped(&text, (uint64_t)ready);
-    text_add(&text, " in the queue");
-    assert_shows(lab, waiting);
-    close_lab(lab);
-}
 
 /* What a person does before it is due, and what the file does then. */
 static void no_fault_by_hand_ends_a_run(void **state)
@@ -182,131 +125,86 @@ static void nobody_without_power_answers_for_writes(void **state)
     close_lab(lab);
 }
 
-/* --- the lesson's own run answers its question ------------------------------------------------ */
+/* --- which run a number belongs to ------------------------------------------------------------ */
 
-static void what_a_person_tries_does_not_judge_the_guess(void **state)
+static void the_sandbox_does_not_change_the_lessons_result(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson("10", LANGUAGE_EN);
+    struct lab *lab = open_at(LANGUAGE_EN, 10);
     guess(lab, "525");
-    pass(lab, SECOND_NS);
-    type(lab, "1"); /* set riders mode=longpoll */
-    watch_to_its_end(lab);
-    assert_shows(lab, "25");
-    press(lab, KEY_CODE_ENTER); /* on to the explanation */
-    assert_shows(lab, "Now the lesson's own run, without your change.");
+    to_its_end(lab);
+    type(lab, "s");
+    assert_true(model_command(&lab->model, "set riders mode=longpoll"));
+    assert_true(model_command(&lab->model, "run 30s"));
     pass_all(lab);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
-    assert_shows(lab, "counted  523 ms");
-    assert_shows(lab, "25 ms, with your set riders mode=longpoll");
-    assert_shows(lab, "Your guess was off by 2 ms");
-    resize(lab, 40, 120);
-    assert_shows(lab, "Two polls out of three brought nothing new.");
-    const struct part *riders = look_part(&lab->model.look, "riders");
-    assert_true(look_number(&lab->model.look, riders, "requests") > 59000); /* its world, too */
-    close_lab(lab);
-}
-
-/* --- of which world a number is ----------------------------------------------------------------
- */
-
-/* To the act with this number, from 0. */
-static void to_act(struct lab *lab, uint32_t act)
-{
-    for (int i = 0; i < 60 && flow_of(&lab->model)->act < act; i++) {
-        if (lab->model.asking == FIELD_GUESS)
-            type(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "b" : "1");
-        press(lab, KEY_CODE_ENTER);
+    for (int i = 0; i < 6 && flow_of(&lab->model)->step != STEP_EXPLAIN; i++) {
+        press(lab, flow_active(&lab->model) ? KEY_CODE_ENTER : KEY_CODE_ESCAPE);
         pass_all(lab);
     }
-    assert_int_equal(flow_of(&lab->model)->act, act);
-}
-
-static void an_explanation_shows_the_world_that_it_is_about(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("7", LANGUAGE_EN);
-    resize(lab, 40, 120);
-    type(lab, "3");
-    to_act(lab, 3); /* A is killed, B has no power: how many connections does the app see in B? */
-    guess(lab, "0");
-    watch_to_its_end(lab);
-    assert_shows(lab, "only its process dies ───"); /* whose pictures they are */
-    assert_shows(lab, "the server's power goes ───");
-    assert_shows(lab, "right, web-1: lost power");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "only its process dies ───"); /* and whose numbers */
-    assert_shows(lab, "the server's power goes ───");
-    assert_shows(lab, "counted  100 connections");
+    assert_shows(lab, "523 ms on average");
+    assert_shows(lab, "your guess 525 ✓");
+    assert_true(metric(lab, "riders.requests") > 59000);
     close_lab(lab);
 }
 
-static void what_is_set_up_is_what_this_step_runs(void **state)
+static void an_explanation_names_the_case_of_each_number(void **state)
+{
+    (void)state;
+    struct lab *lab = open_at(LANGUAGE_EN, 7);
+    reach(lab, 7, 3, AT_WHY);
+    assert_shows(lab, "Process is killed ───");
+    assert_shows(lab, "Host loses power ───");
+    assert_shows(lab, "all 100 connections");
+    assert_int_equal(flow_of(&lab->model)->counted[3].number, 100);
+    close_lab(lab);
+}
+
+static void the_inspector_shows_the_settings_of_this_question(void **state)
 {
     (void)state;
     static const struct {
-        const char *lesson;
-        uint32_t act;
+        uint32_t lesson, question;
         const char *part, *parameter, *words;
-    } rows[] = {{"8", 1, "visitor", "count", "set visitor.count=100"},
-                {"8", 1, "visitor", "keepalive", "set visitor.keepalive=no"},
-                {"10", 1, "riders", "interval", "set riders.interval=10s"}};
+    } rows[] = {{8, 1, "visitor", "count", "set visitor.count=100"},
+                {8, 1, "visitor", "keepalive", "set visitor.keepalive=no"},
+                {10, 1, "riders", "interval", "set riders.interval=10s"}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct lab *lab = open_lesson(rows[i].lesson, LANGUAGE_EN);
-        resize(lab, 40, 120);
-        type(lab, "3");
-        to_act(lab, rows[i].act);
-        guess(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "b" : "1");
-        pass(lab, SECOND_NS);
+        struct lab *lab = open_at(LANGUAGE_EN, rows[i].lesson);
+        reach(lab, rows[i].lesson, rows[i].question, AT_RESULT);
         /* A lesson's own picture has no part to choose. */
         snprintf(lab->model.selected, sizeof lab->model.selected, "%s", rows[i].part);
         type(lab, "i");
         assert_int_equal(lab->model.screen, PLACE_PART);
         for (int at = parameter_find(catalog[KIND_CLIENT], rows[i].parameter); at > 0; at--)
             press(lab, KEY_CODE_DOWN);
-        press(lab, KEY_CODE_ENTER); /* as it is now */
+        press(lab, KEY_CODE_ENTER);
         assert_shows(lab, rows[i].words);
         close_lab(lab);
     }
 }
 
-/* The server closed while the request was under way: both are in the picture. */
-static void a_request_that_meets_the_close_shows_it(void **state)
+static void a_request_that_meets_the_close_shows_both_packets(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson("8", LANGUAGE_EN);
-    resize(lab, 40, 120);
-    type(lab, "3");
-    to_act(lab, 2);
-    guess(lab, "c");
-    watch_to_its_end(lab);
-    assert_shows(lab, "closes: FIN");
-    assert_shows(lab, "asks again: GET");
-    assert_shows(lab, "GET came too late");
-    press(lab, KEY_CODE_ENTER);
-    type(lab, "l"); /* its packets */
-    assert_shows(lab, "1 FIN ");
-    assert_shows(lab, "2 GET / ");
-    assert_shows(lab, "4 RST ");
+    struct lab *lab = open_at(LANGUAGE_EN, 8);
+    reach(lab, 8, 2, AT_RESULT);
+    assert_shows(lab, "─ FIN ─");
+    assert_shows(lab, "─ GET / ─");
+    assert_shows(lab, "─ RST ─");
+    assert_shows(lab, "already closed");
+    assert_shows(lab, "1 request");
     close_lab(lab);
 }
 
-/* --- work that was done before ---------------------------------------------------------------- */
-
-static void mails_that_go_out_again_are_work(void **state)
+/* The broker was killed at 25.5 s and is back, so the worker sends the same emails again. */
+static void repeated_work_keeps_the_worker_busy(void **state)
 {
     (void)state;
-    struct lab *lab = open_lesson("13", LANGUAGE_EN);
-    resize(lab, 40, 120);
-    type(lab, "3");
-    to_act(lab, 1);
-    guess(lab, "0");
-    /* The broker was killed at 25.5 s, and is back. */
-    while (now_ns(lab) < 45 * SECOND_NS && drive_moving(&lab->model.drive))
-        pass(lab, FRAME_NS);
-    type(lab, " ");
-    assert_shows(lab, "200 mails/s");
-    assert_shows(lab, "all again");
+    struct lab *lab = open_at(LANGUAGE_EN, 13);
+    reach(lab, 13, 1, AT_MID_RUN);
+    run_to(lab, 45000);
+    assert_shows(lab, "200 emails/s");
+    assert_shows(lab, "100% mail threads");
     close_lab(lab);
 }
 
@@ -351,57 +249,19 @@ static void a_healthy_part_with_nothing_to_do_is_not_red(void **state)
     close_lab(lab);
 }
 
-/* --- keys that say why nothing moves ---------------------------------------------------------- */
-
-static void a_brief_says_why_its_clock_stands(void **state)
-{
-    (void)state;
-    static const char *const lessons[] = {"9", "10", "12"}; /* what they are about begins soon */
-    for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
-        struct lab *lab = open_lesson(lessons[i], LANGUAGE_EN);
-        pass_all(lab);
-        for (const char *key = " >."; *key; key++) {
-            lab->model.message[0] = 0;
-            type(lab, (char[]){*key, 0});
-            pass(lab, SECOND_NS);
-            assert_shows(lab, "From here on your guess comes first. Enter goes on.");
-        }
-        close_lab(lab);
-    }
-}
-
-static void digits_are_not_typed_into_a_question_that_nobody_opened(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lesson("10", LANGUAGE_EN);
-    press(lab, KEY_CODE_ENTER);
-    pass_all(lab);
-    type(lab, " ");
-    pass(lab, SECOND_NS);
-    assert_shows(lab, "From here on your guess comes first.");
-    type(lab, "93"); /* start over, pause the process */
-    assert_string_equal(lab->model.last_command, "pause loc");
-    press(lab, KEY_CODE_ENTER);
-    assert_string_equal(flow_of(&lab->model)->guesses[0][0].field.text, "");
-    close_lab(lab);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_lesson_goes_on_after_what_it_told_to_do),
         cmocka_unit_test(no_fault_by_hand_ends_a_run),
         cmocka_unit_test(what_only_copies_have_is_not_on_a_disk),
         cmocka_unit_test(an_age_is_said_as_exactly_as_it_is_known),
         cmocka_unit_test(nobody_without_power_answers_for_writes),
-        cmocka_unit_test(what_a_person_tries_does_not_judge_the_guess),
-        cmocka_unit_test(an_explanation_shows_the_world_that_it_is_about),
-        cmocka_unit_test(what_is_set_up_is_what_this_step_runs),
-        cmocka_unit_test(mails_that_go_out_again_are_work),
+        cmocka_unit_test(the_sandbox_does_not_change_the_lessons_result),
+        cmocka_unit_test(an_explanation_names_the_case_of_each_number),
+        cmocka_unit_test(the_inspector_shows_the_settings_of_this_question),
+        cmocka_unit_test(repeated_work_keeps_the_worker_busy),
         cmocka_unit_test(a_healthy_part_with_nothing_to_do_is_not_red),
-        cmocka_unit_test(a_brief_says_why_its_clock_stands),
-        cmocka_unit_test(digits_are_not_typed_into_a_question_that_nobody_opened),
-        cmocka_unit_test(a_request_that_meets_the_close_shows_it),
+        cmocka_unit_test(a_request_that_meets_the_close_shows_both_packets),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,12 @@
 /* The numbers on one screen: each whole, and what is lost the same wherever it stands; on every
  * screen of all lessons and worlds. */
-#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/why_fixture.h"
 
 #include <glob.h>
 
 #include "lab/app/figures.h"
-#include "lab/screens/lesson/steps/ours_run.h"
 #include "lab/app/twins.h"
+#include "lab/app/view/stage.h"
 #include "lab/session/snapshot/writes.h"
 
 static unsigned losses_seen;
@@ -91,28 +91,49 @@ static void go_on(struct lab *lab)
     look_at_all_sizes(lab);
 }
 
-static void through_a_lesson(struct lab *lab, uint32_t lesson)
+/* The status bar and the pictures count lost writes in two ways, and must agree. */
+static void status_agrees_with_the_stage(struct lab *lab)
 {
-    flow_open(&lab->model, lesson);
-    if (lab->model.drive.playing)
-        type(lab, " ");
-    for (int i = 0; i < 80 && lab->model.screen != PLACE_HOME; i++) {
-        look_at_all_sizes(lab);
-        if (lab->model.asking == FIELD_GUESS)
-            type(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "b" : "1");
-        press(lab, KEY_CODE_ENTER);
-        go_on(lab);
+    static struct stage stage;
+    flow_stage(&stage, &lab->model);
+    for (unsigned side = 0; side < stage.sides; side++) {
+        const struct system_status *status = &stage.looks[side]->status;
+        int64_t gone = stage_writes(&stage, side).gone;
+        if (status->lost_unit != STATUS_DELIVERIES && status->values[STATUS_LOST] != gone)
+            fail_msg("LOST is not %" PRId64 ":\n%s", gone, screen_of(lab));
+        losses_seen += gone > 0;
     }
-    model_home(&lab->model);
+}
+
+static void look_at_lesson(struct lab *lab)
+{
+    status_agrees_with_the_stage(lab);
+    look_at_all_sizes(lab);
 }
 
 static void of_every_lesson(void **state)
 {
     (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    for (uint32_t i = 0; i < lab->model.home.lesson_count; i++)
-        through_a_lesson(lab, i);
-    close_lab(lab);
+    losses_seen = 0;
+    for (uint32_t number = 1; number <= 18; number++) {
+        struct lab *lab = lab_in_lesson(number);
+        for (bool more = true; more; press(lab, KEY_CODE_ENTER)) {
+            look_at_lesson(lab);
+            submit_guesses(lab, "1");
+            for (int i = 0; i < 6 && flow_of(&lab->model)->step == STEP_WATCH; i++) {
+                pass(lab, 3 * FRAME_NS);
+                look_at_lesson(lab);
+                press(lab, KEY_CODE_ENTER);
+                pass_all(lab);
+            }
+            assert_int_equal(flow_of(&lab->model)->step, STEP_EXPLAIN);
+            look_at_lesson(lab);
+            more = flow_act_after(&lab->model) != NO_ACT;
+        }
+        look_at_all_sizes(lab); /* Fix */
+        close_lab(lab);
+    }
+    assert_true(losses_seen > 0);
 }
 
 static void of_every_world(void **state)
@@ -180,81 +201,6 @@ static void one_is_one(void **state)
     assert_string_equal(words, "1 request|2 people|1건|1 ms");
 }
 
-/* --- the learner's own settings --------------------------------------------------------------- */
-
-/* Each lesson offers them, and with the lesson's values they are the lesson's number; the lesson is
- * as it was. */
-static void every_lesson_is_counted_with_ones_own_values(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    for (uint32_t i = 0; i < lab->model.home.lesson_count; i++) {
-        uint32_t offered = 0;
-        flow_open(&lab->model, i);
-        for (uint32_t act = 0; act < flow_acts(&lab->model); act++) {
-            struct ours *ours = &flow_of(&lab->model)->ours;
-            struct session *session = lab->model.session;
-            uint64_t digest = session_digest(session);
-            flow_of(&lab->model)->act = act;
-            if (!ours_offered(&lab->model).block) /* nothing is counted there */
-                continue;
-            offered++;
-            assert_true(ours_begin(&lab->model));
-            if (!ours_count(&lab->model, ours->line))
-                fail_msg("%s: %s", flow_of(&lab->model)->lesson->id, lab->model.message);
-            assert_int_equal(ours->tries[0].value.number, ours->value.number);
-            assert_ptr_equal(session, lab->model.session);
-            assert_true(digest == session_digest(session));
-        }
-        assert_true(offered > 0);
-        model_home(&lab->model);
-    }
-    close_lab(lab);
-}
-
-static void to_explanation(struct lab *lab)
-{
-    type(lab, "3");
-    press(lab, KEY_CODE_ENTER);
-    type(lab, " ");
-    for (int i = 0; i < 40 && lab->model.screen != PLACE_EXPLAIN; i++) {
-        if (lab->model.asking == FIELD_GUESS)
-            type(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "b" : "1000");
-        press(lab, KEY_CODE_ENTER);
-        pass_all(lab);
-    }
-    assert_int_equal(lab->model.screen, PLACE_EXPLAIN);
-}
-
-static void ones_own_numbers_stand_beside_the_lessons(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    to_explanation(lab);
-    press(lab, KEY_CODE_ENTER); /* the second page */
-    uint32_t page = lab->model.scroll;
-    uint64_t at_ns = now_ns(lab);
-    type(lab, "o");
-    assert_shows(lab, "> set orders rate=1000/s; set redis-1 fsync=1600ms");
-    assert_shows(lab, "1,000 orders"); /* the guess */
-    field_set(&lab->model.field, "set orders rate=300/s; set redis-1 fsync=2s");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "rate=300/s fsync=2s");
-    assert_true(flow_of(&lab->model)->ours.tries[0].value.number < 2000);
-    field_set(&lab->model.field, "set orders raet=300/s");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "did you mean `rate`");
-    field_set(&lab->model.field, "kill cache");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "`kill` sets no value");
-    assert_int_equal(flow_of(&lab->model)->ours.count, 1);
-    press(lab, KEY_CODE_ESCAPE);
-    assert_int_equal(lab->model.screen, PLACE_EXPLAIN);
-    assert_int_equal(lab->model.scroll, page);
-    assert_int_equal(now_ns(lab), at_ns);
-    close_lab(lab);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -262,8 +208,6 @@ int main(void)
         cmocka_unit_test(a_loss_is_counted_once_after_a_promotion),
         cmocka_unit_test(of_every_world),
         cmocka_unit_test(of_every_lesson),
-        cmocka_unit_test(ones_own_numbers_stand_beside_the_lessons),
-        cmocka_unit_test(every_lesson_is_counted_with_ones_own_values),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -116,14 +116,11 @@ static void a_hidden_field_has_no_number_and_no_history(void **state)
     }
 }
 
-static void a_small_excess_shows_as_equal(void **state)
+static void a_backlog_that_drains_is_not_shown_as_a_share(void **state)
 {
     (void)state;
     struct sampled run = healthy;
     struct status_bar bar = bar_of(&run, NULL);
-    run.status.offered = 985;
-    draw(&bar, 120, 40);
-    assert_shows("1,000 of 1,000/s", true);
     run.status.offered = 100;
     draw(&bar, 120, 40);
     assert_shows("1,000/s, 100 new", true);
@@ -156,7 +153,7 @@ int main(void)
         cmocka_unit_test(every_size_shows_the_same_values),
         cmocka_unit_test(a_phone_shows_the_two_fields_that_got_worse),
         cmocka_unit_test(a_hidden_field_has_no_number_and_no_history),
-        cmocka_unit_test(a_small_excess_shows_as_equal),
+        cmocka_unit_test(a_backlog_that_drains_is_not_shown_as_a_share),
         cmocka_unit_test(two_cases_are_both_shown_and_nothing_is_cut)};
     return cmocka_run_group_tests(tests, open_worlds, close_worlds);
 }

@@ -36,6 +36,18 @@ static void a_power_cut_loses_every_acknowledged_write(void **state)
     sampled_close(&run);
 }
 
+static void a_healthy_system_never_answers_more_than_is_offered(void **state)
+{
+    (void)state;
+    struct sampled run = {0};
+    sampled_do(&run, REDIS_ORDERS);
+    for (uint64_t ms = 100; ms <= 5000; ms += 100) {
+        int64_t successful = sampled_until(&run, ms)[STATUS_THROUGHPUT];
+        assert_in_range(run.status.offered, successful, successful + 6);
+    }
+    sampled_close(&run);
+}
+
 static void failed_requests_are_not_lost_and_retries_are_not_offered(void **state)
 {
     (void)state;
@@ -200,6 +212,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_power_cut_loses_every_acknowledged_write),
+        cmocka_unit_test(a_healthy_system_never_answers_more_than_is_offered),
         cmocka_unit_test(failed_requests_are_not_lost_and_retries_are_not_offered),
         cmocka_unit_test(the_p99_is_that_of_all_requests_together),
         cmocka_unit_test(a_single_request_is_waiting_then_answered_then_over),

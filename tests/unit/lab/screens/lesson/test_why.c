@@ -23,11 +23,10 @@ static const char *letters_of_all_pages(struct lab *lab)
     lab->model.scroll = 0;
     for (uint32_t page = 0; page == 0 || page <= lab->model.scroll_most; page++) {
         const char *screen = screen_of(lab);
-if(getenv("SHOW")&&atoi(getenv("SHOW"))==lab->canvas.columns&&(int)lab->model.language==atoi(getenv("KO")))printf("@@%s %u %u\n%s",flow_of(&lab->model)->lesson->id,flow_of(&lab->model)->act,page,screen);
         assert_int_equal(lab->model.scroll, page);
         for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
             if (lab->canvas.cells[i].flaw)
-                printf("!!cut in row %d:\n%s", i / lab->canvas.columns, screen);
+                fail_msg("cut in row %d:\n%s", i / lab->canvas.columns, screen);
         append_letters(&all, screen);
         press(lab, KEY_CODE_DOWN);
     }
@@ -38,7 +37,8 @@ static void assert_every_sentence_is_shown(struct lab *lab)
 {
     const struct model *model = &lab->model;
     const char *shown = letters_of_all_pages(lab);
-    for (const struct block *block = NULL; (block = flow_block(model, STEP_EXPLAIN, BLOCK_PARAGRAPH, block));) {
+    for (const struct block *block = NULL;
+         (block = flow_block(model, STEP_EXPLAIN, BLOCK_PARAGRAPH, block));) {
         char prose[PROSE_BYTES];
         prose_format(&TEXT(prose), model, block->words);
         for (const char *at = prose; *(at += strspn(at, " \n")); at += lesson_sentence_length(at)) {
@@ -46,14 +46,15 @@ static void assert_every_sentence_is_shown(struct lab *lab)
             snprintf(sentence, sizeof sentence, "%.*s", (int)lesson_sentence_length(at), at);
             append_letters(&TEXT(letters), sentence);
             if (!strstr(shown, letters))
-                printf("!!not shown: %s\n%s", sentence, screen_of(lab));
+                fail_msg("not shown: %s\n%s", sentence, screen_of(lab));
         }
     }
 }
 
 static void assert_every_size_is_whole(struct lab *lab)
 {
-    static const int sizes[][2] = {{40, 33}, {61, 35}, {80, 23}, {80, 24}, {101, 31}, {200, 60}, {120, 40}};
+    static const int sizes[][2] = {{40, 33},  {61, 35},  {80, 23}, {80, 24},
+                                   {101, 31}, {200, 60}, {120, 40}};
     for (size_t i = 0; i < 2 * sizeof sizes / sizeof *sizes; i++) {
         lab->model.language = i % 2 ? LANGUAGE_EN : LANGUAGE_KO;
         set_size(lab, sizes[i / 2][0], sizes[i / 2][1]);
@@ -85,7 +86,6 @@ static void every_explanation_is_whole_and_its_values_run(void **state)
 {
     (void)state;
     for (uint32_t number = 1; number <= 18; number++) {
-if(getenv("ONLY")&&atoi(getenv("ONLY"))!=(int)number)continue;
         struct lab *lab = lab_in_lesson(number);
         unsigned offered = 0;
         while (next_why(lab, "7")) {
@@ -107,7 +107,7 @@ static void two_cases_have_their_results_guesses_and_charts(void **state)
     assert_shows(lab, "your guess: ");
     assert_shows(lab, "Power cut ──");
     assert_shows(lab, "kill -9 ──");
-    assert_shows(lab, " ━┫ ┗━┫┗━┫ ┃"); /* 3,941 */
+    assert_shows(lab, " ━┫ ┗━┫┗━┫ ┃");  /* 3,941 */
     assert_shows(lab, " ┃  ┗━┫┣━┫┃ ┃"); /* 1,480 */
     assert_shows(lab, "▼");
     set_size(lab, 80, 24);
@@ -131,7 +131,6 @@ static void own_values_stand_beside_the_lesson_and_the_guess(void **state)
     assert_shows(lab, "lesson: 1600ms");
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
-if(getenv("SHOW"))printf("@@values\n%s",screen_of(lab));
     assert_shows(lab, "rate=300/s fsync=2s");
     assert_shows(lab, "3,941 orders");
     assert_shows(lab, "1,000 orders");
