@@ -123,6 +123,7 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
         {"0.4.0", "5  writes sent\n             5  acked\n",
          "1 says RPUSH list:가 a \"b \\\"c\\\"\" d%0Ae"},
         {"0.5.0", "9,050  answered\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.6.0", "9,050  answered\n", "add server web on web-1 maxThreads=4 external=20ms"},
         {"0.6.0-worker", "done by a worker\n", "kill db"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
@@ -210,7 +211,7 @@ static void the_users_own_lesson_goes_on(void **state)
     assert_int_equal(lab->model.home.go_on, lab->model.home.lesson_count);
     press(lab, KEY_CODE_ENTER);
     assert_non_null(strstr(flow_of(&lab->model)->lesson->id, "01-mine@"));
-    assert_int_equal(flow_of(&lab->model)->step, STEP_TRY);
+    assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
     progress_close(progress);
     close_lab(lab);
     unsetenv("OUTAGE_LESSONS");

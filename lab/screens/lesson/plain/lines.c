@@ -88,6 +88,7 @@ static enum plain_way guess(struct model *model, bool may_skip)
     }
     plain_heading(model, STEP_PREDICT);
     plain_blocks(model, STEP_PREDICT);
+    flow_ask(model);
     while (flow_open_question(model)) {
         enum plain_way way = read_guess(model, PLAIN_AT_GUESS | PLAIN_IN_LESSON);
         if (way != PLAIN_LINE)
@@ -185,7 +186,7 @@ static enum plain_way play_step(struct model *model, bool may_skip)
     case STEP_WORK:
         return work(model);
     default:
-        return plain_try(model);
+        return model->asking ? guess(model, may_skip) : plain_try(model);
     }
 }
 
@@ -193,10 +194,11 @@ static enum plain_way play_step(struct model *model, bool may_skip)
 static void step_back(struct model *model)
 {
     struct flow *flow = flow_of(model);
-    if (flow->step == STEP_PREDICT && flow_act_before(model) != NO_ACT) {
-        flow->act = flow_act_before(model);
-        flow_step(model, STEP_WATCH);
-    } else if (flow->step == STEP_VARY) {
+    if ((flow->step == STEP_PREDICT && flow_has_previous(model)) ||
+        (flow->step == STEP_VARY && flow->ended)) {
+        flow_previous(model);
+    } else if (flow->step > STEP_WATCH) {
+        flow->ended = false;
         flow_step(model, STEP_WATCH);
     } else {
         bool to_brief = flow->step == STEP_TRY || (flow->step == STEP_PREDICT && flow->act > 0);

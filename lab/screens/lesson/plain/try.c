@@ -13,7 +13,7 @@
 /* After a fault of the learner's own, the lesson's fault stays away for this long. */
 #define OWN_FAULT_NS (10 * SECOND_NS)
 
-/* A field that is open ends plain_commands(). */
+/* Typing a question's fault opens this field, which ends plain_commands() and asks the question. */
 static const struct screen guess_prompt = {.stands = FIELD_WITHOUT_TEXT};
 
 /* Strips `at 30s`, `after 1s`, `every 1s`, `variant b` and `b:` from the front of a command. */
@@ -115,7 +115,8 @@ static void print_situation(const struct model *model, bool guessing)
 /* `b` asks for the situation again, except where it is the letter of a choice. */
 static bool answers_line(struct model *model, const char *line, bool letters)
 {
-    bool guessing = flow_of(model)->step == STEP_PREDICT && flow_open_question(model);
+    bool guessing =
+        (flow_of(model)->step == STEP_PREDICT || model->asking) && flow_open_question(model);
     bool b_is_free = letters && !(guessing && flow_question(model)->form == QUESTION_CHOICE);
     if (flow_of(model)->mode == FLOW_REVIEW)
         return false;
@@ -156,7 +157,7 @@ enum plain_way plain_try(struct model *model)
     plain_heading(model, STEP_TRY);
     plain_blocks(model, STEP_TRY);
     enum plain_way way = plain_commands(model, PLAIN_IN_LESSON, NULL);
-    if (way == PLAIN_LINE)
+    if (way == PLAIN_LINE && !model->asking)
         leave_try(model);
     return way;
 }

@@ -58,7 +58,7 @@ static void twelve_lines(void **state)
     } rows[] = {
         {"exit", NULL, NULL, .seconds = 3},
         {"quit", NULL, NULL, .seconds = 3},
-        {"home", NULL, "1  The plug", .seconds = 3},
+        {"home", NULL, "Redis without persistence", .seconds = 3},
         {"?", "start over", "start over", .seconds = 3},
         {"9", "rewind 0s", "00:00.0  rewind 0s", .seconds = 0},
         {"1", "kill cache", "00:03.0  kill cache", .seconds = 3, .killed = true},
@@ -97,9 +97,9 @@ static void a_digit_without_a_row_stays_in_the_prompt(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     flow_open(&lab->model, 0);
-    type(lab, ":7");
+    type(lab, ":8");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "7 does nothing here");
+    assert_shows(lab, "8 does nothing here");
     assert_ptr_equal(lab->model.asking, FIELD_COMMAND);
     close_lab(lab);
 }

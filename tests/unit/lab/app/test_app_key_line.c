@@ -108,8 +108,11 @@ static void walk(struct every_screen *all, enum language language, int rows, int
     struct tour tour = {.all = all, .at_screen = from_outside, .pressed = something_happened};
     struct lab *lab = open_lab(language);
     tour_size(lab, rows, columns);
-    type(lab, keys);
-    if (*keys != 's')
+    if (*keys >= '0' && *keys <= '9')
+        flow_open(&lab->model, lesson_numbered(lab, (uint32_t)strtoul(keys, NULL, 10)));
+    else
+        type(lab, keys);
+    if (*keys == 'd' || *keys == 'g')
         press(lab, KEY_CODE_ENTER);
     memset(all->seen, 0, sizeof all->seen);
     tour_screen(&tour, lab);

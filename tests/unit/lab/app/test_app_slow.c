@@ -108,33 +108,6 @@ static void slow_by_hand_comes_back_a_second_after_the_news(void **state)
     close_lab(lab);
 }
 
-static void a_watched_fault_is_seen_slowly_again_and_again(void **state)
-{
-    (void)state;
-    struct lab *lab = open_lab(LANGUAGE_EN);
-    press(lab, KEY_CODE_ENTER);
-    while (flow_of(&lab->model)->step < STEP_WATCH) {
-        if (lab->model.asking == FIELD_GUESS)
-            type(lab, "40000");
-        press(lab, KEY_CODE_ENTER);
-    }
-    pass(lab, SECOND_NS); /* it plays from 0, and fast: the fault is far */
-    uint64_t fault_ns = flow_of(&lab->model)->script.fault_ns;
-    assert_true(now_ns(lab) > SECOND_NS && now_ns(lab) < fault_ns - 10 * SECOND_NS);
-    for (int i = 0; i < 2; i++) {
-        type(lab, ",");
-        pass(lab, FRAME_NS);
-        assert_true(now_ns(lab) < fault_ns);
-        pass(lab, 10 * SECOND_NS);
-        assert_true(now_ns(lab) > fault_ns);
-        assert_true(now_ns(lab) < fault_ns + SECOND_NS);
-        assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
-        assert_shows(lab, "redis-1: lost power, ");
-        assert_true(slow_is_on(&lab->model.drive, now_ns(lab)));
-    }
-    close_lab(lab);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -142,7 +115,6 @@ int main(void)
         cmocka_unit_test(from_one_second_before_to_a_hundredth_and_back),
         cmocka_unit_test(a_speed_by_hand_ends_it),
         cmocka_unit_test(slow_by_hand_comes_back_a_second_after_the_news),
-        cmocka_unit_test(a_watched_fault_is_seen_slowly_again_and_again),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

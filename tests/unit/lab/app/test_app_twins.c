@@ -351,123 +351,6 @@ static void every_size_draws_them(void **state)
     close_lab(lab);
 }
 
-/* --- lessons ---------------------------------------------------------------------------------- */
-
-static struct lab *open_try(enum language language)
-{
-    struct lab *lab = open_lab(language);
-    press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
-    if (lab->model.drive.playing)
-        type(lab, " ");
-    assert_int_equal(lab->model.screen, PLACE_TRY);
-    return lab;
-}
-
-/* Lesson 1 hides what is kept and what is at risk until the guess: in each twin, too. */
-static void an_open_question_is_open_in_each_twin(void **state)
-{
-    (void)state;
-    struct lab *lab = open_try(LANGUAGE_EN);
-    command(lab, "run 5s");
-    type(lab, "&set cache appendonly=yes");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "B  appendonly yes");
-    assert_shows(lab, "LOST  ?");
-    command(lab, "run 5s");
-    assert_hides(lab, "would be gone");
-    assert_hides(lab, " at risk");
-    static const char *const asks[] = {"print b:cache.at_risk_power", "print cache.keys",
-                                       "report ledger", "b: trace-write 100",
-                                       "expect b:cache.at_risk_kill > 5000"};
-    for (size_t i = 0; i < sizeof asks / sizeof *asks; i++) {
-        command(lab, asks[i]);
-        assert_shows(lab, "shown after your guess; lock");
-        press(lab, KEY_CODE_ESCAPE);
-    }
-    command(lab, "b: show cache");
-    assert_null(strstr(lab->model.answer, "at_risk"));
-    press(lab, KEY_CODE_ESCAPE);
-    command(lab, "report variants");
-    assert_null(strstr(lab->model.answer, "at_risk"));
-    assert_null(strstr(lab->model.answer, "cache.keys"));
-    press(lab, KEY_CODE_ESCAPE);
-    static const char *const faults[] = {"b: power-cut redis-1", "at 20s b: power-cut redis-1",
-                                         "b: at 20s power-cut redis-1", "power-cut redis-1"};
-    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
-        command(lab, faults[i]);
-        assert_int_equal(lab->model.asking, FIELD_GUESS);
-        press(lab, KEY_CODE_ESCAPE);
-        assert_int_equal(lab->model.asking, FIELD_NONE);
-    }
-    type(lab, "'");
-    assert_hides(lab, "would be gone");
-    type(lab, "''");
-    press(lab, KEY_CODE_ENTER); /* to the guess, and then to the run as the file has it */
-    type(lab, "40k");
-    press(lab, KEY_CODE_ENTER);
-    pass_all(lab);
-    assert_int_equal(lab->model.screen, PLACE_WATCH);
-    assert_false(session_forked(lab->model.session));
-    close_lab(lab);
-}
-
-/* The fault as B's change asks for the guess; nothing is forked by it. */
-static void the_fault_as_the_change_asks_first(void **state)
-{
-    (void)state;
-    struct lab *lab = open_try(LANGUAGE_EN);
-    command(lab, "run 5s");
-    type(lab, "&power-cut redis-1");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.asking, FIELD_GUESS);
-    assert_false(session_forked(lab->model.session));
-    close_lab(lab);
-}
-
-static struct lab *open_vary(enum language language)
-{
-    struct lab *lab = open_try(language);
-    press(lab, KEY_CODE_ENTER);
-    type(lab, "0");
-    press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
-    pass_all(lab);
-    for (int pages = 0; lab->model.screen != PLACE_VARY && pages < 20; pages++)
-        press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_VARY);
-    return lab;
-}
-
-static void what_a_change_gains_and_costs_in_vary(void **state)
-{
-    (void)state;
-    struct lab *lab = open_vary(LANGUAGE_EN);
-    type(lab, "&");
-    press(lab, KEY_CODE_ESCAPE);
-    type(lab, "&1");
-    press(lab, KEY_CODE_ENTER);
-    assert_true(twins_exist(&lab->model));
-    type(lab, " ");
-    pass_all(lab);
-    assert_true(flow_of(&lab->model)->passed);
-    assert_shows(lab, "B  appendonly yes");
-    assert_shows(lab, "Price: disk ");
-    assert_shows(lab, "LOST  42,");
-    type(lab, "9"); /* again: it is forked again */
-    assert_true(twins_exist(&lab->model));
-    assert_int_equal(now_ns(lab), 0);
-    type(lab, " ");
-    pass_all(lab);
-    assert_true(flow_of(&lab->model)->passed);
-    type(lab, "0"); /* all changes taken back */
-    assert_false(twins_exist(&lab->model));
-    type(lab, " ");
-    pass_all(lab);
-    assert_false(flow_of(&lab->model)->passed);
-    close_lab(lab);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -483,9 +366,6 @@ int main(void)
         cmocka_unit_test(without_a_store_the_number_is_the_latency),
         cmocka_unit_test(three_variants_two_on_the_screen),
         cmocka_unit_test(every_size_draws_them),
-        cmocka_unit_test(an_open_question_is_open_in_each_twin),
-        cmocka_unit_test(the_fault_as_the_change_asks_first),
-        cmocka_unit_test(what_a_change_gains_and_costs_in_vary),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

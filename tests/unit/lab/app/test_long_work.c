@@ -1,5 +1,5 @@
 /* Long work goes in slices, gives what it gives at once, and Esc stops it. */
-#include "lab/screens/lesson/steps/ours_run.h"
+#include "lab/screens/lesson/steps/why_values.h"
 #include "tests/unit/fixtures/host_fixture.h"
 
 static struct lab *searching(const char *script, bool slices)
@@ -100,19 +100,19 @@ static void test_our_numbers_are_the_same_in_slices(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
-        const struct ours *ours = &flow_of(&lab->model)->ours;
+        const struct values *values = values_of(&lab->model);
         assert_true(go_to(lab, lessons[i]));
-        assert_true(ours_begin(&lab->model) && ours_count(&lab->model, ours->line));
+        assert_true(values_begin(&lab->model) && values_run(&lab->model, values->original.line));
         lab->model.slices = true;
-        assert_false(ours_count(&lab->model, ours->line));
+        assert_false(values_run(&lab->model, values->original.line));
         assert_true(update_work(&lab->model));
         press(lab, KEY_CODE_ESCAPE);
-        assert_int_equal(ours->count, 1);
-        ours_count(&lab->model, ours->line);
+        assert_int_equal(values->count, 1);
+        values_run(&lab->model, values->original.line);
         frames(lab, SECOND_NS);
-        assert_int_equal(ours->count, 2);
-        assert_true(ours->tries[0].value.number > 0);
-        assert_int_equal(ours->tries[1].value.number, ours->tries[0].value.number);
+        assert_int_equal(values->count, 2);
+        assert_true(values->runs[0].result.number > 0);
+        assert_int_equal(values->runs[1].result.number, values->runs[0].result.number);
         close_lab(lab);
     }
 }
@@ -123,8 +123,8 @@ static void test_keys_wait_for_a_short_count(void **state)
     (void)state;
     lab->model.slices = true;
     assert_true(go_to(lab, "#handshake"));
-    assert_true(ours_begin(&lab->model));
-    ours_count(&lab->model, flow_of(&lab->model)->ours.line);
+    assert_true(values_begin(&lab->model));
+    values_run(&lab->model, values_of(&lab->model)->original.line);
     type(lab, "?");
     assert_int_equal(lab->model.overlay, OVERLAY_NONE);
     frames(lab, SECOND_NS);

@@ -30,6 +30,7 @@ static void look_at(struct lab *lab, int rows, int columns)
     char words[1024];
     film_size(lab, rows, columns, (enum language)roll(LANGUAGES));
     screens_seen++;
+    assert_true(!flow_open_question(&lab->model) || lab->canvas.scroll_most == 0);
     for (int row = 0; row < rows; row++) {
         enum flaw flaw = flaw_of_row(&lab->canvas, row);
         if (flaw == FLAW_NONE || flaws++ >= FLAWS_TOLD)
@@ -45,6 +46,11 @@ static void look(struct lab *lab, enum moment moment)
     if (moment == MOMENT_RUNS && roll(FRAMES_BETWEEN))
         return;
     look_at(lab, 24 + roll(40), 80 + roll(130));
+    if (lab->model.screen->shows & SHOWS_NEW_LOOK) {
+        look_at(lab, 33 + roll(20), 40 + roll(40));
+        look_at(lab, 33, 40);
+        look_at(lab, 23, 80);
+    }
     look_at(lab, CANVAS_LARGE_ROWS, CANVAS_LARGE_COLUMNS);
     look_at(lab, 24, 80);
 }

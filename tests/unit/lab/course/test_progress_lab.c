@@ -1,5 +1,5 @@
 /* The lab keeps what is done in a lesson, and goes on with it at its next start. */
-#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/flow_steps.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/app/home.h"
@@ -26,24 +26,6 @@ static void end(struct lab *lab)
     close_lab(lab);
 }
 
-static void to_step(struct lab *lab, enum lesson_step step)
-{
-    while (flow_of(&lab->model)->step < step) {
-        if (lab->model.asking == FIELD_GUESS)
-            type(lab, "40000");
-        press(lab, KEY_CODE_ENTER);
-        pass_all(lab);
-    }
-}
-
-static void open_first(struct lab *lab)
-{
-    press(lab, KEY_CODE_ENTER);
-    assert_true(flow_active(&lab->model));
-    if (lab->model.drive.playing)
-        type(lab, " ");
-}
-
 static void the_language_that_was_chosen_is_known_at_the_next_start(void **state)
 {
     (void)state;
@@ -68,39 +50,56 @@ static void the_language_that_was_chosen_is_known_at_the_next_start(void **state
     place_remove(&place);
 }
 
-static void a_lesson_goes_on_where_it_was_left(void **state)
+static void a_lesson_resumes_where_it_was_left(void **state)
 {
     (void)state;
     static const struct {
-        enum lesson_step left, comes;
-        const char *home;
-    } rows[] = {{STEP_TRY, STEP_TRY, "tried; the guess is next"},
-                {STEP_PREDICT, STEP_PREDICT, "the guess is next"},
-                {STEP_WATCH, STEP_WATCH, "guess locked; now watch it"},
-                {STEP_EXPLAIN, STEP_WATCH, "the explanation is next"},
-                {STEP_VARY, STEP_VARY, "now change it"},
-                {STEP_WORK, STEP_WORK, "the lines for work"}};
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        enum lesson_step left, resumed;
+        uint8_t shown_step;
+    } cases[] = {{STEP_PREDICT, STEP_PREDICT, 0},
+                 {STEP_WATCH, STEP_WATCH, 2},
+                 {STEP_EXPLAIN, STEP_WATCH, 3},
+                 {STEP_VARY, STEP_VARY, 4}};
+    for (size_t i = 0; i < 2 * sizeof cases / sizeof *cases; i++) {
         struct where place = place_make();
         struct lab *lab = start(&place, LANGUAGE_EN);
-        assert_hides(lab, "Go on");
         open_first(lab);
-        to_step(lab, rows[i].left);
+        if (i % 2 && cases[i / 2].left > STEP_PREDICT)
+            enter(lab); /* The guess is skipped, so only the attempt's step is stored. */
+        to_step(lab, cases[i / 2].left);
         end(lab);
         lab = start(&place, LANGUAGE_EN);
-        assert_shows(lab, "Go on");
-        assert_shows(lab, rows[i].home);
+        assert_int_equal(lab->model.home.step[0], cases[i / 2].shown_step);
         open_first(lab);
-        assert_int_equal(flow_of(&lab->model)->step, rows[i].comes);
-        assert_int_equal(flow_open_question(&lab->model), rows[i].comes < STEP_WATCH);
-        to_step(lab, STEP_WORK); /* and it can be gone through to its end */
-        press(lab, KEY_CODE_ENTER);
-        assert_hides(lab, "Go on");
-        assert_shows(lab, "done");
+        assert_int_equal(flow_of(&lab->model)->step, cases[i / 2].resumed);
+        to_step(lab, STEP_WORK);
+        type(lab, "[");
         end(lab);
         lab = start(&place, LANGUAGE_EN);
-        assert_hides(lab, "Go on");
-        assert_shows(lab, "done");
+        assert_true(lab->model.home.done[0] && !lab->model.home.begun[0]);
+        end(lab);
+        place_remove(&place);
+    }
+}
+
+/* Brief and Try are part of Guess now, and a guess of a renamed question is not judged. */
+static void an_attempt_of_an_older_version_resumes_at_the_matching_step(void **state)
+{
+    (void)state;
+    static const enum lesson_step resumed[] = {STEP_PREDICT, STEP_PREDICT, STEP_PREDICT, STEP_WATCH,
+                                               STEP_WATCH,   STEP_VARY,    STEP_WORK};
+    for (uint32_t step = STEP_BRIEF; step <= STEP_WORK; step++) {
+        struct where place = place_make();
+        struct lab *lab = start(&place, LANGUAGE_EN);
+        struct saved_attempt attempt = attempt_of(LESSON, NOW);
+        const struct saved_guess renamed = guess_of(0, 40000);
+        attempt.step = step;
+        assert_true(progress_save(lab->model.progress, &attempt, NOW));
+        assert_true(progress_guess(lab->model.progress, &renamed));
+        open_first(lab);
+        assert_int_equal(flow_of(&lab->model)->step, resumed[step]);
+        assert_int_equal(flow_of(&lab->model)->attempt.started_ms, NOW);
+        assert_false(flow_of(&lab->model)->guesses[0][0].locked);
         end(lab);
         place_remove(&place);
     }
@@ -114,14 +113,15 @@ static void the_guess_stays_locked_and_is_explained(void **state)
     struct saved_guess guess;
     struct saved_counted counted;
     open_first(lab);
-    to_step(lab, STEP_WATCH);
+    type(lab, "40000");
+    enter(lab);
     uint64_t started_ms = flow_of(&lab->model)->attempt.started_ms;
     end(lab);
     lab = start(&place, LANGUAGE_EN);
     open_first(lab);
     assert_int_equal(flow_of(&lab->model)->attempt.started_ms, started_ms);
-    to_step(lab, STEP_EXPLAIN);
-    assert_shows(lab, "40,000");
+    pass_all(lab);
+    assert_shows(lab, "You guessed 40,000");
     const char *lesson = flow_of(&lab->model)->lesson->id;
     assert_int_equal(progress_guesses(lab->model.progress, lesson, started_ms, &guess, 1), 1);
     assert_true(guess.number == 40000 && guess.person == 0 && guess.round == 1);
@@ -133,126 +133,91 @@ static void the_guess_stays_locked_and_is_explained(void **state)
     place_remove(&place);
 }
 
-static void what_was_changed_is_changed_again(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    struct lab *lab = start(&place, LANGUAGE_EN);
-    open_first(lab);
-    to_step(lab, STEP_VARY);
-    type(lab, ":set cache appendonly=yes");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->change_count, 1);
-    uint64_t fault_ns = flow_of(&lab->model)->fault_ns;
-    end(lab);
-    lab = start(&place, LANGUAGE_EN);
-    open_first(lab);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
-    assert_int_equal(flow_of(&lab->model)->change_count, 1);
-    assert_int_equal(flow_of(&lab->model)->fault_ns, fault_ns);
-    type(lab, " ");
-    pass_all(lab);
-    assert_true(flow_of(&lab->model)->passed);
-    end(lab);
-    place_remove(&place);
-}
-
-/* Lesson 1 is done; its first question comes back as the lesson's own `### kill`. */
+/* Lesson 1 is done, and its first review, `### kill`, is due. */
 static struct lab *start_when_due(const struct where *place, enum language language)
 {
     struct lab *lab = start(place, language);
     open_first(lab);
     to_step(lab, STEP_WORK);
-    press(lab, KEY_CODE_ENTER);
-    assert_hides(lab, model_say(&lab->model, WORD_REVIEW_DUE));
+    type(lab, "q");
+    assert_false(lab->model.home.due[0]);
     end(lab);
     clock_ms += 3 * DAY;
     lab = start(place, language);
-    assert_int_equal(lab->model.home.cursor, HOME_REVIEW);
+    assert_true(lab->model.home.due[0]);
+    assert_int_equal(lab->model.home.cursor, 0);
     return lab;
 }
 
-static void what_was_learnt_comes_back_as_one_question(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_when_due(&place, LANGUAGE_KO);
-    assert_shows(lab, "배운 지 3일. 숫자만 바꿔 한 문제");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_REVIEW);
-    assert_shows(lab, "20초에 프로세스만");
-    assert_hides(lab, "{orders");
-    assert_hides(lab, "`");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "숫자로 씁니다"); /* nothing typed is no guess */
-    type(lab, "0건");
-    assert_shows(lab, "= 0건");
-    press(lab, KEY_CODE_ENTER);
-    assert_true(review_of(&lab->model)->known && review_of(&lab->model)->right);
-    assert_shows(lab, "실제");
-    assert_shows(lab, "0건이었습니다. 프로세스가 죽어도");
-    assert_shows(lab, "3일 뒤에 다시 묻습니다.");
-    type(lab, "L");
-    assert_shows(lab, "It comes back in 3 days.");
-    assert_shows(lab, "Only the process died");
-    type(lab, "L");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_HOME);
-    assert_hides(lab, "복습");
-    press(lab, KEY_CODE_ENTER); /* nothing is due: Enter stands on a lesson */
-    assert_true(flow_active(&lab->model));
-    type(lab, "q");
-    end(lab);
-    clock_ms += 3 * DAY;
-    lab = start(&place, LANGUAGE_KO); /* and the next one is another question */
-    assert_shows(lab, "배운 지 6일");
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "SIGTERM으로");
-    end(lab);
-    place_remove(&place);
-}
-
-static void what_was_forgotten_comes_back_the_next_day(void **state)
+static void a_right_review_comes_back_later_with_another_question(void **state)
 {
     (void)state;
     struct where place = place_make();
     struct lab *lab = start_when_due(&place, LANGUAGE_EN);
     press(lab, KEY_CODE_ENTER);
-    uint64_t seed = review_of(&lab->model)->seed;
-    type(lab, "300");
+    assert_string_equal(flow_question(&lab->model)->name, "killed");
+    assert_shows(lab, "Review");
+    assert_hides(lab, "At work");
+    assert_hides(lab, "{orders");
+    assert_hides(lab, "`");
+    assert_false(drive_moving(&lab->model.drive));
+    assert_int_equal(lab->model.look.seed, flow_of(&lab->model)->review.seed);
+    type(lab, "0");
+    enter(lab);
+    assert_shows(lab, "Right");
+    assert_shows(lab, "The next review is in 3 days.");
+    assert_hides(lab, "{orders");
+    type(lab, "RL"); /* A replay does not count as another review. */
+    pass_all(lab);
+    assert_shows(lab, "다음 복습은 3일 뒤입니다.");
     press(lab, KEY_CODE_ENTER);
-    assert_false(review_of(&lab->model)->right);
-    assert_shows(lab, "what was written to the file dies with the process");
-    assert_shows(lab, "It comes back in 1 d.");
-    type(lab, "o"); /* the lesson itself */
-    assert_true(flow_active(&lab->model));
-    type(lab, "q");
-    assert_hides(lab, "Review");
+    assert_int_equal(lab->model.screen, PLACE_HOME);
+    assert_false(lab->model.home.due[0] || lab->model.home.begun[0]);
+    end(lab);
+    clock_ms += 3 * DAY;
+    lab = start(&place, LANGUAGE_KO);
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(flow_question(&lab->model)->name, "polite");
+    end(lab);
+    place_remove(&place);
+}
+
+static void a_wrong_review_comes_back_the_next_day(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_when_due(&place, LANGUAGE_EN);
+    press(lab, KEY_CODE_ENTER);
+    uint64_t seed = flow_of(&lab->model)->review.seed;
+    type(lab, "300");
+    enter(lab);
+    assert_shows(lab, "Too high");
+    assert_shows(lab, "You may have assumed");
+    assert_shows(lab, "The next review is in 1 day.");
+    type(lab, "o");
+    assert_int_equal(flow_of(&lab->model)->mode, FLOW_LESSON);
     end(lab);
     clock_ms += DAY;
     lab = start(&place, LANGUAGE_EN);
-    assert_shows(lab, "Review");
-    lab->model.home.cursor = HOME_REVIEW;
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "the process is killed and started"); /* the same, with other numbers */
-    assert_true(review_of(&lab->model)->seed != seed);
-    press(lab, KEY_CODE_ESCAPE); /* later: nothing is kept */
-    assert_shows(lab, "Review");
+    assert_string_equal(flow_question(&lab->model)->name, "killed");
+    assert_true(flow_of(&lab->model)->review.seed != seed);
+    press(lab, KEY_CODE_ESCAPE); /* Leaving without a guess stores nothing. */
+    assert_true(lab->model.home.due[0]);
     end(lab);
     place_remove(&place);
 }
 
-static void a_lesson_that_is_gone_through_again_counts_as_remembered(void **state)
+static void repeating_a_lesson_that_is_due_counts_as_its_review(void **state)
 {
     (void)state;
     struct where place = place_make();
     struct lab *lab = start_when_due(&place, LANGUAGE_EN);
-    lab->model.home.cursor = 0;
-    open_first(lab);
-    assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT); /* done is not under way */
+    flow_open(&lab->model, 0);
+    assert_true(flow_open_question(&lab->model));
     to_step(lab, STEP_WORK);
-    press(lab, KEY_CODE_ENTER);
-    assert_hides(lab, "Review");
+    type(lab, "q");
+    assert_false(lab->model.home.due[0]);
     end(lab);
     place_remove(&place);
 }
@@ -266,38 +231,9 @@ static void a_file_that_cannot_be_kept_is_said_and_the_lesson_goes_on(void **sta
     assert_shows(lab, "is no file");
     open_first(lab);
     to_step(lab, STEP_WORK);
-    press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "done");
+    assert_true(lab->model.home.done[0]);
     end(lab);
     assert_int_equal(rmdir(place.file), 0);
-    place_remove(&place);
-}
-
-/* Not of the first lesson: home asks its question. */
-static void home_shows_the_last_guess_beside_what_was_counted(void **state)
-{
-    (void)state;
-    struct where place = place_make();
-    struct lab *lab = start(&place, LANGUAGE_EN);
-    char words[120];
-    struct text text = TEXT(words);
-    open_first(lab);
-    to_step(lab, STEP_EXPLAIN);
-    type(lab, "q2");
-    assert_hides(lab, "last guess");
-    open_first(lab);
-    to_step(lab, STEP_PREDICT);
-    type(lab, "40000");
-    press(lab, KEY_CODE_ENTER);
-    type(lab, "a");
-    to_step(lab, STEP_EXPLAIN);
-    text_clear(&text);
-    text_add(&text, "in lesson 2: 40,000 orders. Counted: ");
-    word_amount(&text, LANGUAGE_EN, flow_of(&lab->model)->counted[0].number, "orders");
-    end(lab);
-    lab = start(&place, LANGUAGE_EN);
-    assert_shows(lab, words);
-    end(lab);
     place_remove(&place);
 }
 
@@ -305,13 +241,12 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_language_that_was_chosen_is_known_at_the_next_start),
-        cmocka_unit_test(home_shows_the_last_guess_beside_what_was_counted),
-        cmocka_unit_test(a_lesson_goes_on_where_it_was_left),
+        cmocka_unit_test(a_lesson_resumes_where_it_was_left),
+        cmocka_unit_test(an_attempt_of_an_older_version_resumes_at_the_matching_step),
         cmocka_unit_test(the_guess_stays_locked_and_is_explained),
-        cmocka_unit_test(what_was_changed_is_changed_again),
-        cmocka_unit_test(what_was_learnt_comes_back_as_one_question),
-        cmocka_unit_test(what_was_forgotten_comes_back_the_next_day),
-        cmocka_unit_test(a_lesson_that_is_gone_through_again_counts_as_remembered),
+        cmocka_unit_test(a_right_review_comes_back_later_with_another_question),
+        cmocka_unit_test(a_wrong_review_comes_back_the_next_day),
+        cmocka_unit_test(repeating_a_lesson_that_is_due_counts_as_its_review),
         cmocka_unit_test(a_file_that_cannot_be_kept_is_said_and_the_lesson_goes_on),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,9 +1,13 @@
-/* A question is never open without its words, in any lesson: the brief does not ask, and what opens
- * a question shows it whole. */
-#include "lab/screens/lesson/words.h"
-#include "tests/unit/fixtures/lab_fixture.h"
+/* Every question is shown whole, with its own facts and hints, on the smallest screens. */
+#include "tests/unit/fixtures/lesson_film.h"
+#include "tests/unit/fixtures/lesson_folder.h"
+
+#include "lab/course/lesson/annotations.h"
+#include "lab/screens/lesson/flow/prose_words.h"
 
 #define SCREEN_BYTES 16384
+
+static const int sizes[][2] = {{23, 80}, {33, 40}, {40, 120}};
 
 /* Signs without blanks and marks: so a text that is wrapped is found again. */
 static void add_signs(char *to, size_t *used, const char *text)
@@ -14,199 +18,110 @@ static void add_signs(char *to, size_t *used, const char *text)
     to[*used] = 0;
 }
 
-static void assert_screen_has(struct lab *lab, const char *words)
+static bool has_prose(struct lab *lab, const char *prose)
 {
     static char screen[SCREEN_BYTES], wanted[SCREEN_BYTES];
+    char row[1024], filled[PROSE_BYTES];
     size_t used = 0, wanted_used = 0;
-    char row[1024];
     view_render(&lab->model, &lab->canvas);
     for (int i = 0; i < lab->canvas.rows; i++) {
         canvas_row(&lab->canvas, i, row, sizeof row);
         add_signs(screen, &used, row);
     }
-    add_signs(wanted, &wanted_used, words);
-    if (!strstr(screen, wanted))
-        assert_shows(lab, words); /* prints the screen */
+    prose_add(&TEXT(filled), &lab->model, prose);
+    add_signs(wanted, &wanted_used, filled);
+    return strstr(screen, wanted) != NULL;
 }
 
-static void assert_asked_in_words(struct lab *lab)
+static void assert_prose(struct lab *lab, const char *prose)
+{
+    if (!has_prose(lab, prose))
+        assert_shows(lab, prose);
+}
+
+static void assert_question_is_whole(struct lab *lab)
 {
     const struct question *question = flow_question(&lab->model);
-    assert_int_equal(lab->model.asking, FIELD_GUESS);
-    assert_non_null(question);
-    assert_screen_has(lab, question->words);
+    char facts[PROSE_BYTES] = "";
+    lesson_facts(&TEXT(facts), flow_text(&lab->model), STEP_PREDICT, question->part);
+    assert_prose(lab, facts);
+    assert_prose(lab, question->words);
     for (int i = 0; i < LESSON_CHOICES && question->choices[i]; i++)
-        assert_screen_has(lab, question->choices[i]);
+        assert_prose(lab, question->choices[i]);
+    if (!flow_question_hint(&lab->model, 0))
+        return;
+    assert_false(has_prose(lab, flow_question_hint(&lab->model, 0)));
+    type(lab, "h");
+    assert_prose(lab, flow_question_hint(&lab->model, 0));
+    assert_prose(lab, question->words);
+    flow_of(&lab->model)->hints_shown = 0;
 }
 
-static struct lab *open_at(enum language language, uint32_t lesson)
+static void every_question_is_whole_with_its_facts(void **state)
 {
-    struct lab *lab = open_lab(language);
-    lab->model.screen = PLACE_HOME;
-    flow_open(&lab->model, lesson_numbered(lab, lesson + 1));
-    assert_int_equal(lab->model.screen, PLACE_BRIEF);
-    return lab;
-}
-
-/* One who only reads, for longer than it takes to the lesson's own fault, then plays. */
-static void walk(struct lab *lab)
-{
-    uint64_t halt_ns = lab->model.drive.halt_ns;
-    pass(lab, 5 * SECOND_NS);
-    assert_int_equal(lab->model.asking, FIELD_NONE);
-    assert_int_equal(lab->model.screen, PLACE_BRIEF);
-    assert_true(now_ns(lab) <= halt_ns);
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_TRY);
-    pass(lab, SECOND_NS);
-    assert_int_equal(lab->model.asking, FIELD_NONE); /* there is time to try something */
-    /* Where no question guards a fault of the file, what is tried goes on for ever. */
-    drive_rush(&lab->model, halt_ns == TIME_NEVER ? now_ns(lab) + 60 * SECOND_NS : TIME_NEVER);
-    pass_all(lab);
-    if (halt_ns != TIME_NEVER) { /* no field opens under the fingers of one who plays */
-        assert_int_equal(lab->model.asking, FIELD_NONE);
-        assert_screen_has(lab, model_say(&lab->model, WORD_HALTED));
-        press(lab, KEY_CODE_ENTER);
-        assert_asked_in_words(lab);
-    }
-    for (uint32_t act = 0; act < flow_acts(&lab->model); act++) {
-        flow_of(&lab->model)->act = act;
-        flow_step(&lab->model, STEP_PREDICT);
-        assert_asked_in_words(lab);
-    }
-}
-
-/* Every lesson in both languages. */
-static void each_lesson(void (*look)(struct lab *lab))
-{
-    for (int language = 0; language < LANGUAGES; language++) {
-        uint32_t count = 1;
-        for (uint32_t i = 0; i < count; i++) {
-            struct lab *lab = open_at((enum language)language, i);
-            count = lab->model.home.lesson_count;
-            print_message("%s\n", flow_of(&lab->model)->lesson->id);
-            look(lab);
-            close_lab(lab);
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct model *model = &lab->model;
+    assert_true(model->home.lesson_count >= 18);
+    for (uint32_t lesson = 0; lesson < model->home.lesson_count; lesson++) {
+        flow_open(model, lesson);
+        for (uint32_t i = 0; i < flow_question_count(model); i++) {
+            skip_to_question(lab, i);
+            for (size_t k = 0; k < LANGUAGES * sizeof sizes / sizeof *sizes; k++) {
+                film_size(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1],
+                          (enum language)(k % LANGUAGES));
+                assert_question_is_whole(lab);
+            }
         }
-        assert_true(count >= 10);
     }
-}
-
-static void every_lesson_asks_in_words(void **state)
-{
-    (void)state;
-    each_lesson(walk);
-}
-
-static void the_fault_by_hand_asks_where_there_is_room(void **state)
-{
-    (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, 0);
-    type(lab, ":power-cut redis-1");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_TRY);
-    assert_asked_in_words(lab);
-    press(lab, KEY_CODE_ESCAPE);
-    type(lab, " ");
-    pass(lab, SECOND_NS);
-    type(lab, "i");
-    assert_int_not_equal(lab->model.screen, PLACE_TRY);
-    type(lab, ":power-cut redis-1");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_TRY);
-    assert_asked_in_words(lab);
     close_lab(lab);
 }
 
-static void the_clock_waits_for_a_line_that_is_being_typed(void **state)
+/* With 6 sentences the picture shrinks, and with 40 the text scrolls. */
+static void long_text_takes_rows_from_the_picture_and_then_scrolls(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, 0);
-    press(lab, KEY_CODE_ENTER);
-    type(lab, ":kill ");
-    pass(lab, 100 * SECOND_NS);
-    assert_false(drive_moving(&lab->model.drive));
-    assert_int_equal(lab->model.asking, FIELD_COMMAND);
-    type(lab, "cache");
-    assert_shows(lab, ": kill cache");
-    press(lab, KEY_CODE_ESCAPE);
-    type(lab, " ");
-    pass(lab, SECOND_NS);
-    assert_shows(lab, "From here on your guess comes first.");
-    close_lab(lab);
-}
-
-/* `h` says nothing of another act: what helps there misleads here. */
-static void look_at_hints(struct lab *lab)
-{
-    char before[sizeof lab->model.message] = "";
-    for (uint32_t act = 0; act < flow_acts(&lab->model); act++) {
-        flow_of(&lab->model)->act = act;
-        flow_step(&lab->model, STEP_PREDICT);
-        type(lab, "h");
-        assert_string_not_equal(lab->model.message, "");
-        assert_string_not_equal(lab->model.message, before);
-        snprintf(before, sizeof before, "%s", lab->model.message);
+    static const char *const places[] = {"Are those orders", "About 5,000 orders"};
+    for (size_t k = 0; k < 8; k++) {
+        struct folder folder = folder_open();
+        char text[PROSE_BYTES];
+        struct text longer = TEXT(text);
+        int sentences = k & 1 ? 40 : 6;
+        bool in_question = k & 2;
+        for (int i = 0; i < (in_question ? sentences / 2 : sentences); i++)
+            text_printf(&longer, "This is sentence %d here. ", i);
+        text_printf(&longer, "Lastword. %s", places[in_question]);
+        folder_change(&folder, "en.md", places[in_question], text);
+        struct lab *lab = open_at(LANGUAGE_EN, 1);
+        film_size(lab, sizes[k / 4][0], sizes[k / 4][1], LANGUAGE_EN);
+        for (int i = 0;
+             i < 60 && !(has_prose(lab, "Lastword.") && has_prose(lab, "How many are gone?")); i++)
+            press(lab, KEY_CODE_PAGE_DOWN);
+        assert_prose(lab, "Lastword.");
+        assert_prose(lab, "How many are gone?");
+        assert_shows(lab, "Type a number");
+        assert_shows(lab, "Next question");
+        close_lab(lab);
+        folder_close(&folder);
     }
 }
 
-static void a_hint_belongs_to_its_question(void **state)
+static void an_act_may_have_a_picture_of_its_own(void **state)
 {
     (void)state;
-    each_lesson(look_at_hints);
-}
-
-static void assert_paragraphs(struct lab *lab, enum lesson_step step, enum block_kind until)
-{
-    const struct lesson_text *text = flow_text(&lab->model);
-    for (uint32_t i = 0; i < text->block_count[step]; i++) {
-        const struct block *block = &text->blocks[step][i];
-        if (block->kind == until)
-            return;
-        if ((block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_ITEM) &&
-            !strchr(block->words, '{'))
-            assert_screen_has(lab, block->words);
-    }
-}
-
-static void look_at_pages(struct lab *lab)
-{
-    assert_true(canvas_resize(&lab->canvas, 23, 80));
-    flow_step(&lab->model, STEP_VARY);
-    assert_paragraphs(lab, STEP_VARY, BLOCK_GOAL);
-    flow_step(&lab->model, STEP_WORK);
-    assert_paragraphs(lab, STEP_WORK, BLOCK_WORLD);
-}
-
-static void task_and_work_stand_whole_on_the_smallest_screen(void **state)
-{
-    (void)state;
-    each_lesson(look_at_pages);
-}
-
-static void an_act_may_have_a_view_of_its_own(void **state)
-{
-    (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, 6);
-    assert_string_equal(flow_of(&lab->model)->lesson->id, "07-handshake");
+    struct lab *lab = open_at(LANGUAGE_EN, 7);
     assert_string_equal(flow_view(&lab->model), "ladder");
-    flow_of(&lab->model)->step = STEP_WATCH;
-    flow_of(&lab->model)->act = 2;
+    skip_to_question(lab, 2);
     assert_string_equal(flow_view(&lab->model), "ports");
-    flow_of(&lab->model)->act = 3;
-    assert_string_equal(flow_view(&lab->model), "connections");
     close_lab(lab);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_lesson_asks_in_words),
-        cmocka_unit_test(the_fault_by_hand_asks_where_there_is_room),
-        cmocka_unit_test(the_clock_waits_for_a_line_that_is_being_typed),
-        cmocka_unit_test(a_hint_belongs_to_its_question),
-        cmocka_unit_test(task_and_work_stand_whole_on_the_smallest_screen),
-        cmocka_unit_test(an_act_may_have_a_view_of_its_own),
+        cmocka_unit_test(every_question_is_whole_with_its_facts),
+        cmocka_unit_test(long_text_takes_rows_from_the_picture_and_then_scrolls),
+        cmocka_unit_test(an_act_may_have_a_picture_of_its_own),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

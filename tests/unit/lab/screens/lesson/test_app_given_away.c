@@ -1,5 +1,5 @@
 /* Nothing shows the answer to the second lesson's question before the guess. */
-#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/live_fixture.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -59,34 +59,16 @@ static const char *const ways[] = {"print cache.at_risk_power",
 static void no_way_gives_the_second_lessons_answer_away(void **state)
 {
     (void)state;
-    struct lab *lab = open_lab(LANGUAGE_KO);
-    type(lab, "2");
-    press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->lesson->number, 2);
-    type(lab, " ");
-    press(lab, KEY_CODE_ENTER);
-    assert_true(model_command(&lab->model, "run 70s"));
-    pass_all(lab);
+    struct lab *lab = open_at(LANGUAGE_KO, 2);
+    run_to(lab, 70000);
     for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
         model_command(&lab->model, ways[i]);
-        pass_all(lab);
+        drive_play(&lab->model, false);
         assert_not_given_away(lab, ways[i]);
         lab->model.overlay = OVERLAY_NONE;
         assert_not_given_away(lab, ways[i]);
     }
-    for (uint32_t i = 0; i < lab->model.look.part_count; i++) {
-        press(lab, KEY_CODE_TAB);
-        type(lab, "i");
-        for (int page = 0; page < 5; page++) {
-            assert_not_given_away(lab, lab->model.selected);
-            press(lab, KEY_CODE_PAGE_DOWN);
-        }
-        press(lab, KEY_CODE_ESCAPE);
-    }
-    type(lab, "t");
-    assert_not_given_away(lab, "t");
-    press(lab, KEY_CODE_ESCAPE);
-    for (const char *key = "b?L.<>0hv"; *key; key++) {
+    for (const char *key = "?Lhvsilmt.]PP"; *key; key++) {
         char one[2] = {*key, 0};
         type(lab, one);
         assert_not_given_away(lab, one);
@@ -105,15 +87,10 @@ static void a_shared_run_holds_no_answer(void **state)
 {
     (void)state;
     char path[] = "/tmp/outage-share-XXXXXX", line[300], grouped[40], plain[40], text[8192];
-    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct lab *lab = open_at(LANGUAGE_EN, 2);
     int file = mkstemp(path);
     assert_true(file >= 0);
-    type(lab, "2");
-    press(lab, KEY_CODE_ENTER);
-    type(lab, " ");
-    press(lab, KEY_CODE_ENTER);
-    assert_true(model_command(&lab->model, "run 70s"));
-    pass_all(lab);
+    run_to(lab, 70000);
     answer_of(lab, grouped, plain);
     snprintf(line, sizeof line, "share %s", path);
     assert_true(model_command(&lab->model, line));

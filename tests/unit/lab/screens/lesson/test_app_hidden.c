@@ -3,7 +3,7 @@
  *
  * test_app_hidden [LESSONS]: so many, from the first on.
  */
-#include "tests/unit/fixtures/lab_fixture.h"
+#include "tests/unit/fixtures/live_fixture.h"
 
 #include <ctype.h>
 
@@ -115,7 +115,9 @@ static void command(struct lab *lab, const char *line)
 {
     lab->model.answer[0] = lab->model.message[0] = 0;
     model_command(&lab->model, line);
-    pass_all(lab);
+    if (lab->model.drive.rushing)
+        pass(lab, FRAME_NS);
+    drive_play(&lab->model, false);
     assert_not_given_away(lab, line);
     if (lab->model.overlay == OVERLAY_NONE)
         return;
@@ -177,19 +179,7 @@ static void by_any(struct lab *lab)
 
 static void by_key(struct lab *lab)
 {
-    if (lab->model.asking == FIELD_GUESS && lab->model.screen == PLACE_TRY)
-        press(lab, KEY_CODE_ESCAPE);               /* the hand is taken from the plug */
-    bool asked = lab->model.asking == FIELD_GUESS; /* then letters are the field's */
-    for (uint32_t i = 0; !asked && i < lab->model.look.part_count; i++) {
-        press(lab, KEY_CODE_TAB);
-        type(lab, "i");
-        for (int page = 0; page < 5; page++) {
-            assert_not_given_away(lab, lab->model.selected);
-            press(lab, KEY_CODE_PAGE_DOWN);
-        }
-        press(lab, KEY_CODE_ESCAPE);
-    }
-    for (const char *key = asked ? "b?h" : "b?LL.<>hvllPP"; *key; key++) {
+    for (const char *key = "?hvsilmt.]PP"; *key; key++) {
         char one[2] = {*key, 0};
         type(lab, one);
         assert_not_given_away(lab, one);
@@ -197,54 +187,26 @@ static void by_key(struct lab *lab)
     }
 }
 
-/* The fault itself, by hand: it waits for the guess, and time does not go past it. */
+/* The fault itself is refused, now and later, and time does not go past it. */
 static void by_fault(struct lab *lab)
 {
-    char line[LINE_BYTES + 20];
-    const struct flow *flow = flow_of(&lab->model);
-    if (!flow->fault[0])
-        return;
-    snprintf(line, sizeof line, "after 1s %s", flow->fault);
-    command(lab, flow->fault);
-    command(lab, line);
+    char fault[LINE_BYTES] = "", later[LINE_BYTES + 20];
+    language_join(&TEXT(fault), &flow_question(&lab->model)->fault);
+    snprintf(later, sizeof later, "after 1s %s", fault);
+    command(lab, fault);
+    command(lab, later);
+    assert_true(session_touched(lab->model.session) == TIME_NEVER);
     command(lab, "run 400s");
+    assert_true(now_ns(lab) <= lab->model.drive.halt_ns);
 }
 
 /* --- the lessons ------------------------------------------------------------------------------ */
 
-/* Enter, with a guess at each question, until the act is asked. */
-static void to_act(struct lab *lab, uint32_t act)
-{
-    for (int i = 0;
-         i < 80 && (flow_of(&lab->model)->step < STEP_TRY || flow_of(&lab->model)->act < act);
-         i++) {
-        if (lab->model.asking == FIELD_GUESS)
-            type(lab, flow_question(&lab->model)->form == QUESTION_CHOICE ? "b" : "1");
-        press(lab, KEY_CODE_ENTER);
-        if (act > 0)
-            pass_all(lab);
-    }
-    if (flow_of(&lab->model)->act != act)
-        fail_msg("%s stops in act %u, step %d: `%s` `%s`", flow_of(&lab->model)->lesson->id,
-                 flow_of(&lab->model)->act, (int)flow_of(&lab->model)->step, lab->model.message,
-                 lab->model.field.text);
-}
-
-static void open_lesson(struct lab *lab, uint32_t number)
-{
-    char digits[16];
-    snprintf(digits, sizeof digits, "%u", number);
-    type(lab, digits);
-    press(lab, KEY_CODE_ENTER);
-    assert_non_null(flow_of(&lab->model)->lesson);
-    assert_int_equal(flow_of(&lab->model)->lesson->number, number);
-    type(lab, " ");
-}
-
-/* Where the clock halts while the act is asked. */
+/* The end of the preview is as close to the answer as Guess gets. */
 static void try_all(struct lab *lab)
 {
-    command(lab, "run 400s");
+    run_to(lab, lab->model.drive.halt_ns / MS_NS);
+    assert_not_given_away(lab, "the preview");
     by_name(lab);
     by_part(lab);
     by_any(lab);
@@ -258,10 +220,9 @@ static void no_way_gives_an_answer_away(void **state)
     struct lab *home = open_lab(LANGUAGE_EN);
     assert_true(home->model.home.lesson_count >= 10);
     for (uint32_t i = 0; i < home->model.home.lesson_count && i < most_lessons; i++) {
-        struct lab *lab = open_lab(LANGUAGE_EN);
-        open_lesson(lab, home->model.home.lessons[i]->number);
-        for (uint32_t act = 0; act < flow_acts(&lab->model); act++) {
-            to_act(lab, act);
+        struct lab *lab = open_at(LANGUAGE_EN, home->model.home.lessons[i]->number);
+        for (uint32_t question = 0; question < flow_question_count(&lab->model); question++) {
+            skip_to_question(lab, question);
             try_all(lab);
         }
         close_lab(lab);
