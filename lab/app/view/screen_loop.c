@@ -87,6 +87,8 @@ static void on_draw(void *user)
     struct model *model = &screen->model;
     if (!model->redraw)
         return;
+    if (model->screen->shows & SHOWS_LESSONS) /* Home's card would be blank until the next frame. */
+        TELL_LISTENERS(model, time, model, 0);
     model->scroll_most = view_render(model, &screen->canvas);
     if (model->clear)
         screen_redraw();

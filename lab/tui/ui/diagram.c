@@ -64,7 +64,8 @@ int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *d
     for (int i = 0; i <= UI_DOT_GROUPS; i++) {
         struct ui_dot_group group =
             i < UI_DOT_GROUPS ? dots->groups[i] : (struct ui_dot_group){0, STYLE_LINE};
-        const char *glyph = i == UI_DOT_GROUPS                          ? "·"
+        const char *free_glyph = canvas->ascii ? " " : "·"; /* In ASCII, a period is a lost dot. */
+        const char *glyph = i == UI_DOT_GROUPS                          ? free_glyph
                             : group.style == STYLE_BAD                  ? "○"
                             : group.style == STYLE_WARN && canvas->flat ? "▒"
                                                                         : "●";

@@ -139,6 +139,7 @@ static void no_two_rows_take_the_same_key_at_one_place(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     flow_open(&lab->model, 3); /* it has a replica */
     struct error error;
+    flow_step(&lab->model, STEP_VARY); /* Fix has keys only once its table exists. */
     assert_true(flow_redo(&lab->model, "variant a", &error) &&
                 flow_redo(&lab->model, "variant b", &error));
     model_look(&lab->model);
