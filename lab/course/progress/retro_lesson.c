@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/course/progress/retired.h"
 #include "lab/course/progress/retro.h"
 #include "lab/base/words/words.h"
 
@@ -92,6 +93,7 @@ struct asked {
     const char *name;
     const struct question *question;     /* NULL: the lesson does not ask it any more */
     const struct saved_counted *counted; /* NULL: not counted */
+    const char *const *retired; /* The text of a retired question and its choices, or NULL. */
     bool choice, map;
     const char *unit;
 };
@@ -100,12 +102,15 @@ static void put_value(const struct asked *asked, int64_t number)
 {
     FILE *file = asked->retro->file;
     if (asked->choice) {
-        bool known = asked->question && number >= 0 && number < LESSON_CHOICES &&
-                     asked->question->choices[number];
+        const char *choice = NULL;
+        if (number >= 0 && number < LESSON_CHOICES)
+            choice = asked->question  ? asked->question->choices[number]
+                     : asked->retired ? asked->retired[1 + number]
+                                      : NULL;
         putc(number >= 0 && number < 26 ? (char)('a' + number) : '?', file);
-        if (known) {
+        if (choice) {
             putc(' ', file);
-            retro_put(file, asked->question->choices[number]);
+            retro_put(file, choice);
         }
         return;
     }
@@ -293,6 +298,13 @@ static void put_question(const struct retro *retro, const struct retro_lesson *p
     const char *words = asked.question  ? asked.question->words
                         : asked.counted ? asked.counted->asked
                                         : name;
+    const struct retired_question *retired = retired_find(page->attempt.lesson, name);
+    if (retired && !asked.question) {
+        asked.retired = retired->text[retro->language];
+        asked.choice = asked.retired[1] != NULL;
+        asked.unit = retired->unit;
+        words = asked.retired[0];
+    }
     fputs("> ", retro->file);
     retro_put_question(retro->file, words[0] ? words : name);
     fputs("\n\n", retro->file);

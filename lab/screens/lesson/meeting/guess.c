@@ -92,8 +92,9 @@ static bool asks_option(const struct model *model)
 static bool can_note(const struct model *model)
 {
     const struct field *field = &rounds_guess(model, flow_of(model)->person)->field;
-    return !asks_number(model) || !field->used ||
-           !isalpha((unsigned char)field->text[field->used - 1]);
+    bool in_unit =
+        asks_number(model) && field->used && isalpha((unsigned char)field->text[field->used - 1]);
+    return meeting_is_on(model) && !in_unit;
 }
 
 /* A group's card has no room for the Hint button, so the key line lists the key instead. */
@@ -110,7 +111,7 @@ static void show_hint(struct model *model)
 static void leave(struct model *model)
 {
     rounds_keep(model);
-    model_home(model);
+    keys_home(model);
 }
 
 const struct action guess_entry_keys[] = {
@@ -137,7 +138,12 @@ static const struct action keys[] = {
     {"Tab", ON_LINE, {"next person", "다음 사람"}, .step = rounds_focus, .by = 1},
     {"Shift Tab", IN_HELP, {"previous person", "이전 사람"}, .step = rounds_focus, .by = -1},
     {"h", IF_ROOM, {"hint", "힌트"}, .call = show_hint, .here = has_hints},
-    {"y", IF_ROOM, {"copy a link", "링크 복사"}, .call = meeting_share_link, .group = KEYS_MEETING},
+    {"y",
+     IF_ROOM,
+     {"copy a link", "링크 복사"},
+     .call = meeting_share_link,
+     .here = meeting_is_on,
+     .group = KEYS_MEETING},
     {"n",
      IN_HELP,
      {"take a note", "메모"},

@@ -60,6 +60,8 @@ static void open_guess(struct model *model, uint64_t which)
 
 static void open_lesson(struct model *model, uint32_t at)
 {
+    if (!meeting_can_play(model, guest_of(model)->lessons[at]))
+        return;
     guest_of(model)->at = at;
     flow_open_group(model, guest_of(model)->lessons[at], &group);
 }

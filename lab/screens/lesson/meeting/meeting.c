@@ -24,6 +24,17 @@ const struct lesson *meeting_lesson(const struct model *model, const char *id)
     return index < model->home.lesson_count ? model->home.lessons[index] : NULL;
 }
 
+bool meeting_can_play(struct model *model, uint32_t index)
+{
+    const struct lesson *lesson = home_open(model, index);
+    if (lesson && !lesson->text[model->language].question_count)
+        model_tell(
+            model,
+            tr(model->language, "The lesson %s has no question.", "%s 강의에는 질문이 없습니다."),
+            lesson->id);
+    return lesson && lesson->text[model->language].question_count;
+}
+
 const char *agenda_name(const struct model *model, const struct agenda *agenda, uint32_t person)
 {
     const char *name = agenda->names[person];
@@ -140,7 +151,7 @@ static void open_current(struct model *model)
         uint32_t index = meeting_find_lesson(model, meeting->agenda.lessons[meeting->at]);
         if (index == model->home.lesson_count)
             continue;
-        if (home_open(model, index)) {
+        if (meeting_can_play(model, index)) {
             model->home.cursor = HOME_MEETING;
             store_agenda(model);
             publish(model);

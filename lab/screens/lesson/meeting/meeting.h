@@ -88,6 +88,8 @@ void meeting_finish(struct model *model); /* Leaves the remaining lessons out. *
 /* Returns the index of a lesson in the home list, or home.lesson_count if it is not there. */
 uint32_t meeting_find_lesson(const struct model *model, const char *id);
 const struct lesson *meeting_lesson(const struct model *model, const char *id); /* Or NULL. */
+/* Returns false, with a message, if the lesson cannot be read or has no question. */
+bool meeting_can_play(struct model *model, uint32_t index);
 const char *agenda_name(const struct model *model, const struct agenda *agenda, uint32_t person);
 /* Appends the people of a bit set: "A, B and C". */
 void agenda_add_names(struct text *to, const struct model *model, const struct agenda *agenda,

@@ -143,11 +143,10 @@ static void replay_joined(struct model *model)
     memcpy(flow_of(model)->names, agenda->names, sizeof agenda->names);
 }
 
-static void replay_guesses(struct model *model, uint64_t which)
+static void replay_guesses(struct model *model)
 {
     const struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
     struct flow *flow = flow_of(model);
-    (void)which;
     for (uint32_t i = 0; i < lesson->question_count; i++) {
         if (record_question(model, &lesson->questions[i]) != flow_question(model))
             continue;
@@ -174,9 +173,8 @@ static void replay_header(const struct model *model, struct page_header *header)
     header->note = tr(model->language, "replay", "다시 보기");
 }
 
-static const struct screen replay_guess_screen = {.name = "replay", .open = replay_guesses};
 static const struct flow_group replay_group = {.joined = replay_joined,
-                                               .guess_screen = &replay_guess_screen,
+                                               .guess_screen = &group_guess_screen,
                                                .after_why = replay_ended,
                                                .header = replay_header,
                                                .next_label = {"Back to the summary", "요약으로"}};
@@ -185,10 +183,15 @@ static bool replay(struct model *model, const struct key *key)
 {
     struct meeting *meeting = meeting_of(model);
     uint32_t at = key->letter - '1';
-    if (at >= meeting->agenda.lesson_count || !meeting_lesson(model, meeting->agenda.lessons[at]))
-        return false;
+    uint32_t index = at < meeting->agenda.lesson_count
+                         ? meeting_find_lesson(model, meeting->agenda.lessons[at])
+                         : model->home.lesson_count;
+    if (index == model->home.lesson_count || !meeting_can_play(model, index))
+        return index < model->home.lesson_count;
     meeting->at = at;
-    flow_open_group(model, meeting_find_lesson(model, meeting->agenda.lessons[at]), &replay_group);
+    flow_open_group(model, index, &replay_group);
+    while (flow_open_question(model))
+        replay_guesses(model);
     return true;
 }
 

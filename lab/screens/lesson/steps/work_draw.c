@@ -219,6 +219,8 @@ static void add_summary(struct text *to, const struct model *model, bool with_re
                         " 결과가 예측과 달랐습니다."));
     else if (guessed && model->language == LANGUAGE_KO)
         text_printf(to, " 예측 %u개 중 %u개를 맞혔습니다.", guessed, right);
+    else if (guessed && !right)
+        text_add(to, " The results differed from your guesses.");
     else if (guessed)
         text_printf(to, " %u of your %u guesses %s right.", right, guessed,
                     right == 1 ? "was" : "were");

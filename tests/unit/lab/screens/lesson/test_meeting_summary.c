@@ -40,7 +40,8 @@ static void the_summary_needs_no_progress_file(void **state)
     assert_int_equal(flow_of(&lab->model)->step, STEP_WATCH);
     assert_int_equal(flow_of(&lab->model)->guesses[0][1].number, 40000);
     go_on_to(lab, &summary_screen);
-    type(lab, "1");
+    type(lab, "1[");
+    assert_shows(lab, "The guesses are final.");
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "2 of your 3 guesses were right.");
     close_lab(lab);
@@ -158,9 +159,28 @@ static void a_replaced_question_is_not_confused_with_its_successor(void **state)
     assert_shows(lab, "Result: 0 orders");
     assert_shows(lab, "0 of your 1 guess");
     assert_int_equal(place_outage(&place, "retro", output, sizeof output), 0);
-    assert_contains(output, "> How many are left?\n\n| Name | First guess |");
+    assert_contains(output, "for 2 s: how many are left?\n\n| Name | First guess |");
     assert_contains(output, "Result: **0 orders**\n\nClosest guess: A, B (42,274 orders off)");
     kill_lab(lab);
+    place_remove(&place);
+}
+
+static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    struct progress *progress = open_good(&place);
+    struct saved_attempt attempt = attempt_of("09-connections", NOW);
+    struct saved_guess guess = guess_of(0, 2);
+    char output[8192];
+    attempt.meeting_ms = NOW;
+    text_add(&TEXT(guess.lesson), attempt.lesson);
+    text_add(&TEXT(guess.question), "stop");
+    assert_true(progress_meeting(progress, &(struct saved_meeting){.started_ms = NOW}, NOW) &&
+                progress_save(progress, &attempt, NOW) && progress_guess(progress, &guess));
+    progress_close(progress);
+    assert_int_equal(place_outage(&place, "retro --lang en", output, sizeof output), 0);
+    assert_contains(output, "| A | c 8,192 |");
     place_remove(&place);
 }
 
@@ -171,6 +191,7 @@ int main(void)
         cmocka_unit_test(saving_overwrites_nothing_and_leaves_nothing_after_an_error),
         cmocka_unit_test(a_meeting_moves_to_another_machine_as_text),
         cmocka_unit_test(a_replaced_question_is_not_confused_with_its_successor),
+        cmocka_unit_test(the_retro_keeps_the_choices_of_a_retired_question),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
