@@ -6,10 +6,12 @@
 static struct lab *lab;
 static struct stage stage;
 static char text[32768];
+static const struct picture *override; /* Drawn in place of the lesson's own picture. */
 
 static int close_lesson(void **state)
 {
     (void)state;
+    override = NULL;
     close_lab(lab);
     return 0;
 }
@@ -22,6 +24,7 @@ static void draw(int columns, int rows)
     assert_true(canvas_init(&canvas, rows, columns));
     canvas.large = columns >= 114;
     flow_stage(&stage, &lab->model);
+    stage.picture = override ? override : stage.picture;
     picture_draw_stage(&stage, &canvas);
     struct text all = TEXT(text);
     text_clear(&all);
@@ -242,6 +245,40 @@ static void a_replica_takes_its_masters_box(void **state)
     expect(1, "replaced n2");
 }
 
+static void zones_show_whether_a_majority_of_sentinels_is_left(void **state)
+{
+    (void)state;
+    struct error error;
+    override = &picture_zones;
+    open_guess(5, 0);
+    expect(1, "Sentinel s1 s2");
+    run_to(1000);
+    expect(0, "majority");
+    assert_true(flow_redo(&lab->model, "power-cut zone=a", &error));
+    run_to(2000);
+    expect(1, "DOWN");
+    expect(1, "master red");
+    expect(1, "1 of 3 Sentinels: no majority");
+}
+
+/* A lesson may name any picture, even one that was made for another kind of system. */
+static void every_picture_draws_something_of_any_system(void **state)
+{
+    static const uint32_t lessons[] = {1, 5, 6, 9};
+    const struct picture *const pictures[] = {&picture_disk,    &picture_line,  &picture_sentinels,
+                                              &picture_masters, &picture_zones, &picture_slots,
+                                              &picture_keys,    &picture_copies};
+    for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
+        open_guess(lessons[i], 0);
+        for (size_t k = 0; k < sizeof pictures / sizeof *pictures; k++) {
+            override = pictures[k];
+            draw(114, 9);
+            assert_true(text[strspn(text, " \n")] != 0);
+        }
+        close_lesson(state);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -257,6 +294,8 @@ int main(void)
         cmocka_unit_test_teardown(healthy_masters_reject_requests_without_full_coverage,
                                   close_lesson),
         cmocka_unit_test_teardown(a_replica_takes_its_masters_box, close_lesson),
+        cmocka_unit_test_teardown(zones_show_whether_a_majority_of_sentinels_is_left, close_lesson),
+        cmocka_unit_test(every_picture_draws_something_of_any_system),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
