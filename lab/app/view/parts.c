@@ -15,6 +15,16 @@
 
 /* --- what a part says ------------------------------------------------------------------------- */
 
+static const char *state_words(const struct stage *stage, unsigned side, const struct part *part)
+{
+    const char *state = stage_state(stage, side, part);
+    const struct part *machine = state ? look_part_id(stage->looks[side], part->machine) : NULL;
+    if (!state || (machine && !machine->up))
+        return state;
+    return part->up ? tr(stage->model->language, "STOPPED", "멈춤")
+                    : tr(stage->model->language, "DEAD", "죽음");
+}
+
 static int64_t number_of(const struct look *look, const struct part *part, const char *name)
 {
     return look_figure_of(look, part, name) ? look_number(look, part, name)
@@ -255,7 +265,7 @@ static struct node node_of(struct stage *stage, unsigned side, const struct part
     const struct part *missing = needs_missing(needs, part);
     struct node node = {.name = part->name,
                         .kind = catalog[part->kind]->name,
-                        .state = stage_state(stage, side, part),
+                        .state = state_words(stage, side, part),
                         .marked = strcmp(part->name, selected) == 0 ||
                                   (machine && strcmp(machine->name, selected) == 0)};
     if (part->awaited && (!machine || machine->up)) {

@@ -4,13 +4,10 @@
 
 #include "lab/app/view/stage.h"
 
-#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
-
 /* The large number that runs towards the guesses. */
 struct tally {
     bool known;
     int64_t number; /* In the question's unit. */
-    enum fill fill;
     /* What the number counts, with its unit: "orders at risk". If it is empty, the question's
      * `label=` or its unit is shown. If the number is not known, this says why. */
     const char *words;

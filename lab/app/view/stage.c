@@ -149,8 +149,8 @@ const char *stage_state(const struct stage *stage, unsigned side, const struct p
     if (!part || (part->up && !part->paused && (!machine || machine->up)))
         return NULL;
     return machine && !machine->up ? tr(stage->model->language, "NO POWER", "전원 없음")
-           : !part->up             ? tr(stage->model->language, "DEAD", "죽음")
-                                   : tr(stage->model->language, "STOPPED", "멈춤");
+           : !part->up             ? tr(stage->model->language, "DOWN", "다운")
+                                   : tr(stage->model->language, "FROZEN", "일시 정지");
 }
 
 bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news)
@@ -268,43 +268,4 @@ bool stage_is_back(const struct stage *stage, unsigned side)
             return stage->looks[side]->now_ns - news->time_ns < SECOND_NS;
     }
     return false;
-}
-
-struct tank stage_user_tank(struct stage *stage, unsigned side)
-{
-    const struct part *user = stage_user(stage, side);
-    struct tank tank = {.title = user ? user->name : ""};
-    if (!user)
-        return tank;
-    bool answered = stage_is_answered(stage, side, user);
-    int64_t waiting = look_number(stage->looks[side], user, "in_flight");
-    const struct figure *rate = look_figure_of(stage->looks[side], user, "throughput");
-    if (rate && rate->hidden) {
-        tank.lines[0] = (struct phrase){"?/s", STYLE_GUESS};
-        return tank;
-    }
-    tank.lines[0] = (struct phrase){
-        answered
-            ? stage_print(stage, "%s/s",
-                          stage_count(stage, look_number(stage->looks[side], user, "throughput")))
-            : tr(stage->model->language, "gets no OK", "OK 없음"),
-        answered ? STYLE_PLAIN : STYLE_GONE};
-    if (!answered && stage_is_back(stage, side))
-        tank.lines[0] =
-            (struct phrase){tr(stage->model->language, "reconnects", "다시 연결 중"), STYLE_RISK};
-    if (!answered && waiting > 0)
-        tank.lines[1] =
-            (struct phrase){stage_print(stage, tr(stage->model->language, "%s wait", "%s건 대기"),
-                                        stage_count(stage, waiting)),
-                            STYLE_RISK};
-    return tank;
-}
-
-struct wire stage_user_wire(struct stage *stage, unsigned side)
-{
-    const struct part *user = stage_user(stage, side);
-    return (struct wire){.flows = user && stage->looks[side]->now_ns > 0,
-                         .fails = user && !stage_is_answered(stage, side, user) &&
-                                  !stage_is_back(stage, side),
-                         .beat = stage->beat};
 }

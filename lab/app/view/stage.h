@@ -40,7 +40,7 @@ struct stage {
     bool ended;                     /* The screen shows the result of a run that has ended. */
     uint64_t fault_ns;              /* When the question's fault happens; 0 without a question. */
     uint64_t planned_ns; /* The run's planned length, for scales that must not change; 0 unknown. */
-    unsigned beat;                  /* dots move with it; 0 while the clock stands */
+    unsigned beat;       /* dots move with it; 0 while the clock stands */
     const struct picture *picture;
     const char *unit;            /* what is counted: "orders" */
     bool unit_told;              /* by the screen: LOST says it also without a question */
@@ -82,7 +82,7 @@ const struct part *stage_store(const struct stage *stage, unsigned side);
 struct writes stage_writes(const struct stage *stage, unsigned side);
 /* Nobody is served there: no power, or no process. */
 bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part);
-/* "NO POWER", "DEAD", "STOPPED"; NULL: it runs. */
+/* "NO POWER", "DOWN", "FROZEN"; NULL: it runs. */
 const char *stage_state(const struct stage *stage, unsigned side, const struct part *part);
 /* It has happened by now, in this case. */
 bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news);
@@ -110,10 +110,7 @@ bool stage_is_reached(const struct stage *stage, unsigned side, const struct par
 /* Requests that leave this part get their OK. */
 bool stage_is_answered(const struct stage *stage, unsigned side, const struct part *user);
 
-/* A user as a frame, with its rate and what it gets; and the wire that leads from it. */
 bool stage_is_back(const struct stage *stage,
                    unsigned side); /* what the user asks, for under 1 s */
-struct tank stage_user_tank(struct stage *stage, unsigned side);
-struct wire stage_user_wire(struct stage *stage, unsigned side);
 
 #endif

@@ -161,6 +161,7 @@ void flow_stage(struct stage *stage, const struct model *model);
 unsigned flow_side(const struct stage *stage, const struct question *question);
 /* Returns the large number of a question as it is now (tally.c). */
 struct tally flow_tally(struct stage *stage, uint32_t index);
+bool flow_counts_total(const struct question *question); /* Its answer only grows during a run. */
 
 extern const struct guide lesson_guide;
 extern const struct listener lesson_listener;

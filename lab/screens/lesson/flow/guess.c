@@ -53,7 +53,8 @@ static uint32_t first_open_question(const struct model *model)
 
 bool flow_open_question(const struct model *model)
 {
-    return flow_active(model) && first_open_question(model) != QUESTIONS_MAX;
+    return flow_active(model) && flow_of(model)->step < STEP_VARY &&
+           first_open_question(model) != QUESTIONS_MAX;
 }
 
 /* --- Hiding the answer ------------------------------------------------------------------------ */
@@ -93,7 +94,7 @@ void flow_hide(struct model *model)
     struct flow *flow = flow_of(model);
     uint64_t halt_ns = TIME_NEVER;
     uint32_t count = 0;
-    for (uint32_t i = 0; i < flow_question_count(model); i++) {
+    for (uint32_t i = 0; flow->step < STEP_VARY && i < flow_question_count(model); i++) {
         const struct question *question = flow_question_at(model, i);
         if (flow->locked[i] || (!flow_asks(model, i) && !shares_this_run(model, question)))
             continue;

@@ -6,7 +6,6 @@
 #include "lab/app/figures.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/app/twins.h"
-#include "lab/tui/canvas/canvas.h"
 
 struct filler {
     const struct model *model;
@@ -94,35 +93,6 @@ static bool fill(void *user, const char *metric, struct text *to)
     else
         parameter_add(to, world, parameter, (uint64_t)value.number);
     return true;
-}
-
-/* Sentences in quotes come as they are written: their `code` still has its marks. */
-static void unmark(struct marked *to, const char *words)
-{
-    uint8_t style = STYLE_PLAIN;
-    to->used = 0;
-    for (; *words && to->used + 1 < PROSE_BYTES; words++) {
-        if (*words == '\x01' || *words == '\x03') {
-            style = *words == '\x01' ? STYLE_STRONG : STYLE_ACTION;
-        } else if (*words == '\x02' || *words == '\x04') {
-            style = STYLE_PLAIN;
-        } else if (*words == '`') {
-            style = style == STYLE_PLAIN ? STYLE_ACTION : STYLE_PLAIN;
-        } else {
-            to->style[to->used] = style;
-            to->text[to->used++] = *words;
-        }
-    }
-    to->text[to->used] = 0;
-}
-
-void prose_mark(const struct model *model, struct marked *to, const char *words)
-{
-    char filled[PROSE_BYTES];
-    struct text text = TEXT(filled);
-    text_clear(&text);
-    lesson_prose(&text, words, fill, &(struct filler){model, false});
-    unmark(to, filled);
 }
 
 /* Quoted sentences are stored as they were written, so their `code` is marked only here. */

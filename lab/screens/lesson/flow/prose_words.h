@@ -8,14 +8,6 @@
 
 #define PROSE_BYTES 4096
 
-/* Text without its marks, and the style of each byte. */
-struct marked {
-    char text[PROSE_BYTES];
-    uint8_t style[PROSE_BYTES];
-    size_t used;
-};
-
-void prose_mark(const struct model *model, struct marked *to, const char *words);
 /* Appends prose with its marks, for the widgets. After the watched run has ended, {places} get
  * the values at its end, except in prose_format_live(). */
 void prose_format(struct text *to, const struct model *model, const char *words);

@@ -179,7 +179,8 @@ static void read_lines(struct flow *flow)
     }
 }
 
-static void take_guess(struct model *model, const struct saved_guess *kept)
+/* Returns false if the lesson no longer has the question. */
+static bool take_guess(struct model *model, const struct saved_guess *kept)
 {
     struct flow *flow = flow_of(model);
     const struct lesson_text *text = flow_text(model);
@@ -201,7 +202,9 @@ static void take_guess(struct model *model, const struct saved_guess *kept)
         memcpy(flow->names[kept->person], kept->name, sizeof kept->name);
         if (kept->person >= flow->people)
             flow->people = kept->person + 1;
+        return true;
     }
+    return false;
 }
 
 /* A meeting that had not started the run may still want a second round, so its question stays
@@ -213,20 +216,22 @@ static void read_guesses(struct model *model)
     uint32_t count = kept ? progress_guesses(model->progress, flow->attempt.lesson,
                                              flow->attempt.started_ms, kept, GUESSES_MAX)
                           : 0;
+    bool renamed = false;
     for (uint32_t i = 0; i < count && i < GUESSES_MAX; i++)
-        take_guess(model, &kept[i]);
+        renamed = !take_guess(model, &kept[i]) || renamed;
     free(kept);
     for (uint32_t act = 0; act < flow_acts(model); act++)
         if (flow_acts_guessed(model) >> act & 1)
             flow->act = act;
+    /* A skipped question has no record, so it counts as skipped once the attempt is past it. Before
+     * Fix, that is only certain if there is a single act and no question was renamed. */
+    bool single_act = flow_acts(model) == 1 || flow->group;
+    bool passed = flow->attempt.step > (single_act && !renamed ? STEP_PREDICT : STEP_EXPLAIN);
     bool may_discuss = flow->group && flow->attempt.step < STEP_WATCH;
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         bool all_guessed = !may_discuss;
         for (uint32_t person = 0; person < flow->people; person++)
             all_guessed = all_guessed && flow->guesses[i][person].locked;
-        /* A skipped question has no record, but the attempt has gone past it. */
-        bool passed = flow->attempt.step >
-                      (flow_acts(model) > 1 && !flow->group ? STEP_EXPLAIN : STEP_PREDICT);
         flow->locked[i] = all_guessed || (passed && flow_asks(model, i));
     }
 }

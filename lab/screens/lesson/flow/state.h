@@ -11,8 +11,6 @@
 #define NAMED_MAX     32
 #define LIFE_BYTES    1024
 
-#include "lab/screens/lesson/flow/legacy.h"
-
 enum flow_mode {
     FLOW_LESSON,
     FLOW_REVIEW,  /* One question of `## review`, without the steps. */
@@ -110,7 +108,6 @@ struct flow {
     char changes[CHANGES_MAX][LINE_BYTES];
     uint32_t change_count;
     struct saved_attempt attempt; /* As it was last stored. */
-    LEGACY_FLOW
 };
 
 struct named_figure {

@@ -61,11 +61,17 @@ static struct tally count_metric(struct stage *stage, unsigned side,
         scale = (int64_t)RATE_ONE;
     /* This rounds as lesson_count() does, so that the number ends exactly at the answer. */
     int64_t number = (value.number + (value.number / scale < 100 ? scale / 2 : 0)) / scale;
-    bool harmful = measures_harm(metric);
-    return (struct tally){.known = known,
-                          .number = number,
-                          .words = "",
-                          .style = harmful && number ? STYLE_BAD : STYLE_FLOW};
+    bool has_vanished = (metric_is(metric, "keys") || metric_is(metric, "throughput")) &&
+                        stage->looks[side]->now_ns >= stage->fault_ns;
+    bool is_bad = number ? measures_harm(metric) : has_vanished;
+    return (struct tally){
+        .known = known, .number = number, .words = "", .style = is_bad ? STYLE_BAD : STYLE_FLOW};
+}
+
+bool flow_counts_total(const struct question *question)
+{
+    return measures_harm(question->answer) || strstr(question->answer, ".since") ||
+           strstr(question->answer, ".peak");
 }
 
 struct tally flow_tally(struct stage *stage, uint32_t index)

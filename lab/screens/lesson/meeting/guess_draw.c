@@ -5,7 +5,6 @@
 
 #include "lab/app/pictures/map.h"
 #include "lab/screens/lesson/steps/card.h"
-#include "lab/screens/lesson/steps/close_guesses.h"
 
 #define BUTTON_COLUMNS     27 /* The fields keep their width when the button's label changes. */
 #define TALL_FIELD_COLUMNS 26
@@ -126,10 +125,8 @@ void group_guess_draw(const struct model *model, struct canvas *canvas, const ch
     int64_t marked = 0;
     flow_stage(&stage, model);
     question_card(&stage, canvas, &card);
-    if (flow->people > 1) {
+    if (flow->people > 1)
         card.lines[0].text = on_one_line(&stage, card.lines[0].text, frame_card_columns(canvas));
-        merge_close_guesses(&card.bar, card.markers);
-    }
     card_add_line(&card, (struct card_line){.text = instruction});
     add_fields(model, canvas, &card, &fields);
     if (button)

@@ -6,6 +6,7 @@
 
 #include "lab/app/drive.h"
 #include "lab/app/guide.h"
+#include "lab/app/keys.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/steps/screen.h"
 #include "lab/session/language/commands.h"
@@ -167,11 +168,13 @@ static bool compares(const struct model *model)
     return !session_fork_of_file(model->session);
 }
 
+static const struct action keys[] = {{.also = play_keys}, {.also = panel_keys}, {0}};
 static const struct listener listener = {.guards = guards_fault};
 
 const struct screen try_screen = {.name = "try",
                                   .shows = SHOWS_PARTS | SHOWS_CLOCK | SHOWS_WORK,
                                   .back = TO_HOME,
+                                  .keys = keys,
                                   .panel = plain_panel,
                                   .records = lesson_records,
                                   .compares = compares,

@@ -156,6 +156,7 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct stage *st
 static const char *balanced(struct stage *stage, const char *caption, int columns)
 {
     const char *best = caption;
+    size_t half = strlen(caption) / 2, best_offset = SIZE_MAX;
     if (strchr(caption, '\n') || ui_paragraph_rows(columns, caption) != 2)
         return caption;
     for (size_t end = 0, length;
@@ -163,7 +164,11 @@ static const char *balanced(struct stage *stage, const char *caption, int column
          end += length + 1) {
         const char *split = stage_print(stage, "%.*s\n%s", (int)(end + length), caption,
                                         caption + end + length + 1);
-        best = ui_paragraph_rows(columns, split) == 2 ? split : best;
+        size_t offset = end + length > half ? end + length - half : half - end - length;
+        if (offset < best_offset && ui_paragraph_rows(columns, split) == 2) {
+            best = split;
+            best_offset = offset;
+        }
     }
     return best;
 }

@@ -8,6 +8,7 @@
 #include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
+#include "lab/screens/lesson/steps/close_guesses.h"
 #include "lab/screens/lesson/steps/screen.h"
 
 #define LIST_INDENT      5
@@ -52,7 +53,12 @@ const char *question_value(struct stage *stage, uint32_t index, int64_t number)
     if (question->form == QUESTION_NUMBER && (!unit[0] || unit[0] == '%' || strcmp(unit, "s") == 0))
         return stage_print(stage, "%s%s", stage_count(stage, number), unit_suffix(stage, index));
     flow_value_add(&TEXT(value), stage->model, index, number);
-    return frame_prose(stage, value);
+    if (question->form != QUESTION_MAP)
+        return frame_prose(stage, value);
+    const char *list = "", *rest = value;
+    for (char name[NAME_BYTES]; text_list_next(&rest, name, sizeof name);)
+        list = stage_print(stage, "%s%s%s", list, list[0] ? ", " : "", name);
+    return list;
 }
 
 const char *question_tolerance(struct stage *stage, uint32_t index)
@@ -62,8 +68,9 @@ const char *question_tolerance(struct stage *stage, uint32_t index)
     int64_t amount;
     if (question->form != QUESTION_NUMBER || !within[0] || strcmp(within, "0") == 0)
         return NULL;
-    if (within[strspn(within, "0123456789")] ||
-        !lesson_within(question, &(struct value){0}, &amount))
+    int64_t scale;
+    const struct value answer = {.unit = lesson_unit(question, &scale)};
+    if (strchr(within, '%') || !lesson_within(question, &answer, &amount) || amount == 0)
         return within;
     return question->unit[0] == '%'
                ? stage_print(stage, tr(stage->model->language, "%s points", "%s%%p"), within)
@@ -125,6 +132,8 @@ void question_bar(struct stage *stage, uint32_t index, struct card *card)
                     stage_print(stage, tr(model->language, "%s at first", "%s 처음 예측"), name),
                     NULL, STYLE_MUTED});
     }
+    if (flow->people > 1)
+        merge_close_guesses(&card->bar, card->markers);
 }
 
 /* --- The list --------------------------------------------------------------------------------- */

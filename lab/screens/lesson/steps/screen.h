@@ -19,6 +19,4 @@ extern const struct action hint_keys[];    /* h, for the current question. */
 
 enum plain_way plain_lesson(struct model *model);
 
-#include "lab/screens/lesson/steps/legacy_screens.h"
-
 #endif

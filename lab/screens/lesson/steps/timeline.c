@@ -1,6 +1,8 @@
 /* The timeline of a lesson's run, and the caption that says what is happening on it. */
 #include "lab/screens/lesson/steps/frame.h"
 
+#include <string.h>
+
 #include "lab/app/drive.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/screens/lesson/flow/flow.h"
@@ -17,6 +19,29 @@ static enum lesson_step annotated_step(const struct model *model)
     return flow_of(model)->step == STEP_VARY ? STEP_VARY : flow_run_step(model);
 }
 
+/* An `event` line may also mark a time without a command, such as the end of `for 60s`. */
+static int add_authored_events(const struct model *model,
+                               struct labelled_event events[SCHEDULE_EVENTS], int count)
+{
+    enum lesson_step step = annotated_step(model);
+    const struct annotation *line;
+    for (uint32_t i = 0;
+         count < SCHEDULE_EVENTS && (line = lesson_annotation(flow_text(model), ANNOTATION_EVENT,
+                                                              step, flow_part(model, step), i));
+         i++) {
+        struct scheduled_event event = {.time_ns = line->time_ns};
+        int index = 0;
+        for (; index < count && events[index].event.time_ns < line->time_ns; index++)
+            if (events[index].event.time_ns + events[index].event.duration_ns == line->time_ns)
+                text_add(&TEXT(event.verb), "resume"); /* This makes it a recovery. */
+        if (!line->text[0] || (index < count && events[index].event.time_ns == line->time_ns))
+            continue;
+        memmove(&events[index + 1], &events[index], (size_t)(count++ - index) * sizeof *events);
+        events[index] = (struct labelled_event){event, line->text, true};
+    }
+    return count;
+}
+
 /* Where compared cases have different faults at one instant, the current question names it. */
 static int list_events(struct stage *stage, struct labelled_event events[SCHEDULE_EVENTS])
 {
@@ -24,7 +49,8 @@ static int list_events(struct stage *stage, struct labelled_event events[SCHEDUL
     const struct schedule *schedule = &flow_of(model)->schedule;
     const struct question *question = stage->now.question;
     enum lesson_step step = annotated_step(model);
-    bool has_fault = question && question->fault.count && stage->fault_ns;
+    bool has_fault = question && question->fault.count && stage->fault_ns &&
+                     (step != STEP_VARY || flow_of(model)->fault[0]);
     uint32_t total = schedule->count ? schedule->count : has_fault;
     int count = 0;
     for (uint32_t i = 0; i < total; i++) {
@@ -39,7 +65,7 @@ static int list_events(struct stage *stage, struct labelled_event events[SCHEDUL
             events[count++] = (struct labelled_event){
                 event, authored ? authored : stage_print(stage, "%s", label), authored != NULL};
     }
-    return count;
+    return add_authored_events(model, events, count);
 }
 
 static const char *format_time(struct stage *stage, uint64_t time_ns)
@@ -116,6 +142,13 @@ void timeline_draw(struct stage *stage, struct canvas *canvas, struct rect area)
     schedule_outage(&flow_of(model)->schedule, reference_ns, &timeline.fault_start_ns,
                     &timeline.fault_end_ns);
     ui_timeline(canvas, area, &timeline);
+    /* Without a row for the ticks, the speed goes above the clock if no label is there. */
+    bool is_free = area.rows == 2 && !canvas->phone;
+    for (int i = 0; is_free && i <= ui_width(timeline.speed) + 2; i++)
+        is_free =
+            strcmp(canvas->cells[area.row * canvas->columns + area.column + i].bytes, " ") == 0;
+    if (is_free)
+        ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, timeline.speed);
 }
 
 /* --- Captions --------------------------------------------------------------------------------- */

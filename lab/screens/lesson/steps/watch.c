@@ -75,7 +75,7 @@ static bool take_counter(struct stage *stage, uint32_t index, struct counter *co
                             : unit_label(model, index, number)};
     if (is_final)
         counter->note = result_note(stage, index, &now);
-    else if (!flow_at_result(model))
+    else if (is_number && !now.provisional && flow_counts_total(question))
         counter->note = tr(model->language, "so far", "현재까지");
     if (!known) {
         counter->label =
@@ -312,7 +312,7 @@ static void scroll_caption(struct model *model, int by)
 
 static enum listing speed_listing(const struct model *model)
 {
-    return drive_moving(&model->drive) || !has_ended(model) ? ON_LINE : IN_HELP;
+    return model->drive.playing ? ON_LINE : IN_HELP;
 }
 
 static const struct action time_keys[] = {
@@ -321,6 +321,7 @@ static const struct action time_keys[] = {
      {"5 s back, forward", "5초 뒤로, 앞으로"},
      .step = seek_by,
      .by = -1,
+     .useful = keys_can_go_back,
      .shown = "←→"},
     {"->", UNLISTED, {"5 s forward", "5초 앞으로"}, .step = seek_by, .by = 1},
     {"Space", IN_HELP, {"run or pause", "실행, 일시 정지"}, .call = play_or_pause},

@@ -114,6 +114,7 @@ static void walk(struct every_screen *all, enum language language, int rows, int
         type(lab, keys);
     if (*keys == 'd' || *keys == 'g')
         press(lab, KEY_CODE_ENTER);
+    tour.lesson = flow_of(&lab->model)->lesson;
     memset(all->seen, 0, sizeof all->seen);
     tour_screen(&tour, lab);
     close_lab(lab);

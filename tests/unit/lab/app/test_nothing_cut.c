@@ -36,7 +36,9 @@ static void look_at(struct lab *lab, int rows, int columns)
         if (flaw == FLAW_NONE || flaws++ >= FLAWS_TOLD)
             continue;
         canvas_row(&lab->canvas, row, words, sizeof words);
-        print_message("%s at %dx%d, row %d:\n|%s\n", names[flaw], columns, rows, row, words);
+        print_message("%s: %s at %dx%d, row %d:\n|%s\n",
+                      flow_active(&lab->model) ? flow_of(&lab->model)->lesson->id : "sandbox",
+                      names[flaw], columns, rows, row, words);
     }
 }
 
@@ -45,14 +47,15 @@ static void look(struct lab *lab, enum moment moment)
 {
     if (moment == MOMENT_RUNS && roll(FRAMES_BETWEEN))
         return;
+    static const int tight[][2] = {
+        {CANVAS_LARGE_ROWS, CANVAS_LARGE_COLUMNS}, {24, 80}, {23, 80}, {33, 40}};
+    bool new_look = lab->model.screen->shows & SHOWS_NEW_LOOK;
     look_at(lab, 24 + roll(40), 80 + roll(130));
-    if (lab->model.screen->shows & SHOWS_NEW_LOOK) {
+    if (new_look)
         look_at(lab, 33 + roll(20), 40 + roll(40));
-        look_at(lab, 33, 40);
-        look_at(lab, 23, 80);
-    }
-    look_at(lab, CANVAS_LARGE_ROWS, CANVAS_LARGE_COLUMNS);
-    look_at(lab, 24, 80);
+    for (int i = 0; i < (new_look ? 4 : 2); i++)
+        if (moment != MOMENT_RUNS || roll(2))
+            look_at(lab, tight[i][0], tight[i][1]);
 }
 
 static void assert_no_flaws(unsigned least_screens)

@@ -82,12 +82,12 @@ static void a_lesson_resumes_where_it_was_left(void **state)
     }
 }
 
-/* Brief and Try are part of Guess now, and a guess of a renamed question is not judged. */
+/* Brief and Try are part of Guess now, and a guess of a renamed question is asked again. */
 static void an_attempt_of_an_older_version_resumes_at_the_matching_step(void **state)
 {
     (void)state;
-    static const enum lesson_step resumed[] = {STEP_PREDICT, STEP_PREDICT, STEP_PREDICT, STEP_WATCH,
-                                               STEP_WATCH,   STEP_VARY,    STEP_WORK};
+    static const enum lesson_step resumed[] = {
+        STEP_PREDICT, STEP_PREDICT, STEP_PREDICT, STEP_PREDICT, STEP_PREDICT, STEP_VARY, STEP_WORK};
     for (uint32_t step = STEP_BRIEF; step <= STEP_WORK; step++) {
         struct where place = place_make();
         struct lab *lab = start(&place, LANGUAGE_EN);

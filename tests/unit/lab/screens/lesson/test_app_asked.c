@@ -9,11 +9,13 @@
 
 static const int sizes[][2] = {{23, 80}, {33, 40}, {40, 120}};
 
-/* Signs without blanks and marks: so a text that is wrapped is found again. */
+/* Characters without blanks, marks and borders, so a text that is wrapped is found again. */
 static void add_signs(char *to, size_t *used, const char *text)
 {
     for (; *text; text++)
-        if ((unsigned char)*text > ' ' && !strchr("`*", *text) && *used + 1 < SCREEN_BYTES)
+        if (strncmp(text, "│", 3) == 0)
+            text += 2;
+        else if ((unsigned char)*text > ' ' && !strchr("`*", *text) && *used + 1 < SCREEN_BYTES)
             to[(*used)++] = *text;
     to[*used] = 0;
 }
