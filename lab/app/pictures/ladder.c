@@ -172,7 +172,7 @@ static void idle_timer_draw(struct stage *stage, struct canvas *canvas, struct r
                                PRINT("%.2f of %.2f s", "%.2f / %.2f초", idle, limit),
                                PRINT("%.2f s", "%.2f초", idle));
     ui_meter(canvas, area.row, area.column, area.columns,
-             &(struct ui_meter){label, value, idle_ns, limit_ns, STYLE_FLOW});
+             &(struct ui_meter){label, value, idle_ns, limit_ns, .style = STYLE_FLOW});
 }
 
 /* The server's timer starts when the response leaves, and the app's when it arrives. */

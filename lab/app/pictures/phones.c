@@ -106,7 +106,7 @@ static void broker_insert(struct stage *stage, unsigned side, const struct part 
     nodes[1].box.lines[0] = "Pub/Sub";
     nodes[1].box.short_lines[0] = "";
     nodes[1].wire = nodes[2].wire =
-        (struct ui_wire){sending ? WIRE_FLOWING : WIRE_STILL, leftward, stage->beat};
+        (struct ui_wire){sending ? WIRE_FLOWING : WIRE_STILL, leftward, .beat = stage->beat};
     if (nodes[1].box.state) {
         nodes[1].wire = (struct ui_wire){.state = WIRE_FAILING};
         nodes[2].wire = (struct ui_wire){.state = WIRE_FAILING, .leftward = true};

@@ -140,6 +140,17 @@ static struct whole whole_of(const struct model *model, const struct question *q
     return (struct whole){WHOLE_NONE, 0};
 }
 
+/* Why compares an answer such as "all:db.statements.since" with that of the other cases. */
+static void take_other_cases(struct model *model, const struct question *question)
+{
+    const char *metric = strchr(question->answer, ':');
+    for (uint32_t i = 0; metric && i < session_variants(model->session); i++) {
+        char place[LINE_BYTES];
+        text_printf(&TEXT(place), "{%s%s}", session_variant(model->session, i)->name, metric);
+        take_named(model, place);
+    }
+}
+
 void flow_take_end(struct model *model)
 {
     struct ended *ended = ended_of(model);
@@ -167,5 +178,8 @@ void flow_take_end(struct model *model)
             for (uint32_t k = 0; k < flow_question_at(model, i)->belief_count; k++)
                 take_named(model, flow_question_at(model, i)->beliefs[k].words);
     }
+    for (uint32_t i = 0; i < flow_question_count(model); i++)
+        if (flow_asks(model, i))
+            take_other_cases(model, flow_question_at(model, i));
     take_life(model, ledger.lost_at_ns);
 }

@@ -26,7 +26,7 @@ void flow_run_start(struct model *model, const struct run_hooks *hooks)
 {
     struct flow *flow = flow_of(model);
     uint64_t fault_ns = flow->fault_ns == TIME_NEVER ? 0 : flow->fault_ns, end_ns = TIME_NEVER;
-    if (session_state(model->session) == SESSION_WAITING)
+    if (session_usual_end(model->session) != TIME_NEVER) /* The script has no `run`. */
         end_ns =
             flow->mode == FLOW_REVIEW ? session_usual_end(model->session) : fault_ns + GRACE_NS;
     flow->script = (struct script){.hooks = hooks,

@@ -56,7 +56,7 @@ static uint64_t worst_moment(const struct model *model)
     uint64_t time_ns = lesson_worst_moment(flow_text(model), step, flow_part(model, step));
     /* A review stays at the end of its run, because its explanation quotes those numbers. */
     if (time_ns == TIME_NEVER && step != STEP_REVIEW)
-        time_ns = status_worst_moment(&asked_look(model)->tracks.status, flow->fault_ns);
+        time_ns = status_worst_moment(&asked_look(model)->tracks.status, flow->fault_ns + 1);
     return time_ns && time_ns < flow->end_ns ? time_ns : flow->end_ns;
 }
 

@@ -17,6 +17,22 @@ static bool can_go_forward(const struct model *model)
            flow->ended;
 }
 
+/* Guess asks one question at a time, but Watch and Why cover all questions of the act. */
+static void add_question_note(struct text *to, const struct model *model, bool long_form)
+{
+    const struct flow *flow = flow_of(model);
+    uint32_t count = flow_question_count(model), last = flow->question;
+    while (flow->step > STEP_PREDICT && last + 1 < count && flow_asks(model, last + 1))
+        last++;
+    if (long_form)
+        text_add(to,
+                 tr(model->language, last > flow->question ? "questions " : "question ", "질문 "));
+    text_printf(to, "%u", flow->question + 1);
+    if (last > flow->question)
+        text_printf(to, "-%u", last + 1);
+    text_printf(to, "%s%u", long_form ? tr(model->language, " of ", "/") : "/", count);
+}
+
 struct rect lesson_header(const struct model *model, struct canvas *canvas)
 {
     static const struct words labels[STEP_TABS] = {{{"Guess", "예측"}},
@@ -29,16 +45,14 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
     struct page_tab tabs[STEP_TABS];
     char note[48] = "";
     int current = ui_max(0, (int)flow->step - STEP_PREDICT);
-    uint32_t count = flow_question_count(model);
+
     for (int i = 0; i < STEP_TABS; i++)
         tabs[i] = (struct page_tab){labels[i].in[language],
                                     i == current - 1                            ? "["
                                     : i == current + 1 && can_go_forward(model) ? "]"
                                                                                 : NULL};
-    if (count > 1 && flow->step < STEP_VARY)
-        text_printf(&TEXT(note),
-                    canvas->large ? tr(language, "question %u of %u", "질문 %u/%u") : "%u/%u",
-                    flow->question + 1, count);
+    if (flow_question_count(model) > 1 && flow->step < STEP_VARY)
+        add_question_note(&TEXT(note), model, canvas->large);
     struct page_header header = {.title = flow_text(model)->title,
                                  .note = note,
                                  .tabs = tabs,
