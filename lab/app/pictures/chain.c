@@ -97,9 +97,9 @@ struct ui_node chain_client(struct stage *stage, unsigned side, const char *titl
     return node;
 }
 
-void chain_show_limit(struct ui_box *box, const struct canvas *canvas)
+void chain_use_meter(struct ui_box *box)
 {
-    if (canvas->rows > 4 || !box->dots.capacity)
+    if (!box->dots.capacity)
         return;
     box->meter = (struct ui_meter){.total = box->dots.capacity};
     for (int i = 0; i < UI_DOT_GROUPS; i++) {

@@ -33,9 +33,8 @@ struct ui_wire chain_wire(const struct stage *stage, unsigned side, const struct
 struct ui_wire chain_client_wire(const struct stage *stage, unsigned side);
 /* The client's box, with its acknowledged requests, and with its rate or its failures. */
 struct ui_node chain_client(struct stage *stage, unsigned side, const char *title);
-/* A single row of dots is too coarse to show that a limit has been reached, so on a flat canvas
- * this replaces the box's dots with a meter. */
-void chain_show_limit(struct ui_box *box, const struct canvas *canvas);
+/* Replaces a box's dots with a meter.  A few dots cannot show that a limit has been reached. */
+void chain_use_meter(struct ui_box *box);
 /* The CPU usage of a component's host. */
 struct ui_meter chain_cpu(struct stage *stage, unsigned side, const struct part *part, bool hidden);
 

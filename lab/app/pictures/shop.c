@@ -87,8 +87,8 @@ static struct ui_node pool_node(struct stage *stage, unsigned side, const struct
     if (!hidden)
         node.box.dots =
             (struct ui_dots){.groups = {{shop->in_use, style}}, .capacity = shop->pool_size};
-    if (canvas->columns < 70 || stage->sides > 1 || shop->look->waits.table.waiters)
-        chain_show_limit(&node.box, canvas);
+    if (canvas->rows <= 4 && (canvas->columns < 70 || shop->look->waits.table.waiters))
+        chain_use_meter(&node.box);
     return node;
 }
 
@@ -136,8 +136,10 @@ static void draw_refill(struct stage *stage, unsigned side, struct canvas *canva
                                              .capacity = chain_capacity(products * 5 / 4, keys),
                                              .unit = chain_tr(stage, " keys", "개")};
     nodes[1].wire = cache_wire(stage, side, &shop);
-    nodes[0].box.dots.capacity = canvas->rows > 4 || hidden ? nodes[0].box.dots.capacity : products;
-    chain_show_limit(&nodes[0].box, canvas);
+    if (canvas->rows <= 4 && !hidden) {
+        nodes[0].box.dots.capacity = products;
+        chain_use_meter(&nodes[0].box);
+    }
     nodes[1].wire.above = "GET, SET";
     nodes[2].wire.above = chain_tr(stage, "misses", "미스");
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
@@ -283,7 +285,7 @@ static void draw_locks(struct stage *stage, unsigned side, struct canvas *canvas
     struct ui_node nodes[4] = {server_node(stage, side, &shop, 6000),
                                pool_node(stage, side, &shop, canvas)};
     int count = 2;
-    nodes[1].drop_order = 4;
+    nodes[canvas->columns >= 56 ? 0 : 1].drop_order = 4; /* Only a phone loses the pool first. */
     if (locks.queries_blocked) {
         nodes[1].box.dots.groups[0].style = nodes[1].box.meter.style = STYLE_WARN;
         nodes[1].box.legend = chain_tr(stage, UI_WARN("all blocked"), UI_WARN("모두 락 대기"));

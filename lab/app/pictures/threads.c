@@ -107,7 +107,10 @@ static void draw_lanes(struct stage *stage, unsigned side, struct canvas *canvas
     mark_limit(stage, &nodes[2].box,
                reached_at(look, server, "threads_busy", nodes[2].box.dots.capacity),
                chain_tr(stage, "full at %d s", "%d초에 고갈"));
-    chain_show_limit(&nodes[1].box, canvas);
+    if (canvas->rows < 9) {
+        chain_use_meter(&nodes[1].box);
+        nodes[2].box.dots.capacity = 0;
+    }
     ui_chain(canvas, ui_whole(canvas), nodes, api_ms > 0 ? 4 : 3);
 }
 
