@@ -106,7 +106,7 @@ static struct ui_node monitor_node(struct stage *stage, unsigned side,
                                            view->thousandths / 1000, "value %s", "값 %s")
                         : monitoring->down
                             ? chain_tr(stage, UI_WARN_BOLD("no data"), UI_WARN_BOLD("데이터 없음"))
-                            : chain_tr(stage, "no data yet", "아직 데이터 없음");
+                            : chain_tr(stage, "no data", "데이터 없음");
     node.box.lines[2] = stage_print(stage, UI_CODE("%s"), monitoring->alert->expression);
     node.box.short_lines[2] = "";
     return node;
@@ -122,6 +122,8 @@ static void draw_resolved(struct stage *stage, unsigned side, struct canvas *can
     struct ui_node nodes[] = {target_node(stage, side, &monitoring),
                               monitor_node(stage, side, &monitoring),
                               phone_node(stage, side, &monitoring, true)};
+    if (canvas->rows <= 4) /* The rule has no row, so it must not widen the box. */
+        nodes[1].box.lines[2] = NULL;
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
@@ -147,7 +149,7 @@ static struct ui_node delay_node(struct stage *stage, unsigned side, const uint6
 {
     static const struct words titles[DELAYS] = {
         {{"scrape", "수집"}}, {{"rule", "평가"}}, {{"for", "for"}}, {{"group_wait", "group_wait"}}};
-    static const struct words purposes[DELAYS] = {{{"times out", "타임아웃"}},
+    static const struct words purposes[DELAYS] = {{{"until it fails", "실패할 때까지"}},
                                                   {{"next check", "다음 차례"}},
                                                   {{"pending", "pending"}},
                                                   {{"batching", "알림 묶기"}}};
@@ -206,5 +208,7 @@ static bool count_waits(struct stage *stage, unsigned side, struct tally *tally)
     return true;
 }
 
-const struct picture picture_waits = {.name = "waits", .draw = draw_waits, .count = count_waits};
-const struct picture picture_resolved = {.name = "resolved", .draw = draw_resolved};
+const struct picture picture_waits = {
+    .name = "waits", .draw = draw_waits, .count = count_waits, .unit = "writes"};
+const struct picture picture_resolved = {
+    .name = "resolved", .draw = draw_resolved, .unit = "writes"};

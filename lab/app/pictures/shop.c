@@ -87,7 +87,8 @@ static struct ui_node pool_node(struct stage *stage, unsigned side, const struct
     if (!hidden)
         node.box.dots =
             (struct ui_dots){.groups = {{shop->in_use, style}}, .capacity = shop->pool_size};
-    if (canvas->rows <= 4 && (canvas->columns < 70 || shop->look->waits.table.waiters))
+    if (canvas->rows <= 4 &&
+        (canvas->columns < 70 || shop->cache || shop->look->waits.table.waiters))
         chain_use_meter(&node.box);
     return node;
 }
