@@ -215,7 +215,7 @@ static void a_lesson_offers_it_when_its_questions_are_over(void **state)
     type(lab, "m");
     assert_shows(lab, "How much can it take?");
     press(lab, KEY_CODE_ESCAPE);
-    assert_ptr_equal(lab->model.screen, PLACE_VARY);
+    assert_ptr_equal(lab->model.screen, screen_named(&lab->model, "vary"));
     close_lab(lab);
 }
 
@@ -258,7 +258,7 @@ static void guesses_come_from_the_chat(void **state)
     type(lab, "m");
     for (size_t form = 0; form < FORMS; form++) {
         paste_three(lab, form, "4만2천", "한 30?", "500/s");
-        assert_shows(lab, "3 to take");
+        assert_shows(lab, "3 used");
         press(lab, form + 1 < FORMS ? KEY_CODE_ESCAPE : KEY_CODE_ENTER);
     }
     assert_int_equal(bets->count, 3);
