@@ -46,8 +46,14 @@ static struct members members_on(const struct room_sight *room, const struct par
 }
 
 /* Each phone is a small box if there is room, and otherwise a single glyph. */
-static void phones_draw(struct canvas *canvas, struct rect area, const struct members *members)
+static void phones_draw(struct canvas *canvas, const struct ui_node *server,
+                        const struct members *members)
 {
+    struct rect area = server->free;
+    if (area.rows >= 3 && members->count * 5 > area.columns) { /* They may use the box's padding. */
+        area.column = server->area.column + 2;
+        area.columns = server->area.columns - 4;
+    }
     bool boxes = area.rows >= 3 && members->count * 5 <= area.columns;
     int width = boxes ? 5 : 1, step = width + (members->count * (width + 1) - 1 <= area.columns);
     for (int i = 0; area.rows > 0 && i < members->count && i * step + width <= area.columns; i++) {
@@ -148,7 +154,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     ui_chain(canvas, (struct rect){0, 0, canvas->rows - footer, canvas->columns}, nodes,
              broker ? 3 : count);
     for (int i = 0; i < count; i++)
-        phones_draw(canvas, nodes[broker ? 2 * i : i].free, &members[i]);
+        phones_draw(canvas, &nodes[broker ? 2 * i : i], &members[i]);
     if (footer)
         ui_center(canvas, canvas->rows - 1, 0, canvas->columns, STYLE_MUTED,
                   UI_FIT(canvas->columns, PRINT("One of %s rooms and its latest message",
