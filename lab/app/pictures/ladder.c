@@ -166,7 +166,7 @@ static const char *server_note(struct stage *stage, const struct exchange *excha
 static void idle_timer_draw(struct stage *stage, struct canvas *canvas, struct rect area,
                             const char *label, int64_t idle_ns, int64_t limit_ns)
 {
-    idle_ns = idle_ns < limit_ns ? idle_ns : limit_ns;
+    idle_ns = idle_ns < 0 ? 0 : idle_ns < limit_ns ? idle_ns : limit_ns;
     double idle = (double)idle_ns / SECOND_NS, limit = (double)limit_ns / SECOND_NS;
     const char *value = UI_FIT(area.columns - ui_width(label) - 1,
                                PRINT("%.2f of %.2f s", "%.2f / %.2f초", idle, limit),

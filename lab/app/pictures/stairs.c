@@ -1,4 +1,6 @@
 /* `view: stairs`: the latest requests of an app as bars, split into handshake and request. */
+#include <stdio.h>
+
 #include "lab/app/pictures/endpoints.h"
 
 #define MAX_REQUESTS  7
@@ -65,6 +67,8 @@ static void request_draw(struct canvas *canvas, int row, const struct requests *
                          uint64_t now_ns)
 {
     const struct request *request = &requests->ring[index % MAX_REQUESTS];
+    /* The capture can be ahead of the snapshot, whose time this is. */
+    now_ns = now_ns > request->start_ns ? now_ns : request->start_ns;
     uint64_t end_ns = request->end_ns ? request->end_ns : now_ns;
     int column = canvas->columns < ENDPOINTS_MIN_COLUMNS ? 0 : LABEL_COLUMNS;
     int track = ui_max(0, canvas->columns - column - VALUE_COLUMNS);
@@ -75,8 +79,10 @@ static void request_draw(struct canvas *canvas, int row, const struct requests *
         ui_printf(canvas, row, 0, 0, STYLE_MUTED, "GET %d", index + 1);
     ui_repeat(canvas, row, column, handshake, STYLE_WARN, canvas->flat ? "▒" : "━");
     ui_repeat(canvas, row, column + handshake, total - handshake, STYLE_FLOW, "━");
-    ui_printf(canvas, row, column + total + 1, 0, request->end_ns ? STYLE_TEXT : STYLE_MUTED,
-              "%u ms", (unsigned)((end_ns - request->start_ns) / MS_NS));
+    char value[24];
+    snprintf(value, sizeof value, "%u ms", (unsigned)((end_ns - request->start_ns) / MS_NS));
+    ui_text(canvas, row, column + total + 1, 0, request->end_ns ? STYLE_TEXT : STYLE_MUTED,
+            UI_FIT(canvas->columns - column - total - 1, value));
 }
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
