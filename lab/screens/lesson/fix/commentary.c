@@ -82,7 +82,7 @@ static void add_prices(struct text *to, const struct subject *subject)
     const struct trial *baseline = &subject->table->trials[0], *trial = subject->trial;
     enum language language = subject->model->language;
     for (uint32_t i = 0; i < subject->table->column_count; i++) {
-        const struct column *column = &subject->table->columns[i];
+        const struct fix_column *column = &subject->table->columns[i];
         if (column->condition)
             continue;
         struct label heading = fix_heading(subject->model, column);

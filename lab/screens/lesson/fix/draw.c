@@ -1,4 +1,5 @@
 /* Lays out the Fix screen: the task, the table, the card and the selected row's status bar. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/figures.h"
@@ -55,6 +56,36 @@ struct status_bar fix_status_bar(const struct model *model, const struct trial *
     return bar;
 }
 
+/* Adds what the selected row itself schedules with `at`, and returns the new count. */
+static int add_own_markers(struct stage *stage, struct ui_marker *markers, int count)
+{
+    const struct model *model = stage->model;
+    char *commands = table_commands(fix_of(model)->table, &fix_selected(model)->change);
+    char line[COMMAND_BYTES], label[96];
+    for (const char *rest = commands;
+         count < UI_MAX_MARKERS && lesson_next_command(&rest, TEXT(line));) {
+        struct command at, scheduled;
+        struct error error;
+        uint64_t time_ns;
+        if (!language_split(&at, line, 0, &error) || strcmp(command_word(&at, 0), "at") != 0 ||
+            !value_parse(command_word(&at, 1), UNIT_DURATION, NULL, &time_ns, &error) ||
+            time_ns > fix_selected(model)->now_ns)
+            continue;
+        bool is_new = true;
+        for (int i = 0; i < count; i++)
+            is_new &= markers[i].at != (int64_t)time_ns;
+        command_tail(&scheduled, &at, 2);
+        struct scheduled_event event = event_of_command(&scheduled, time_ns);
+        event_label_add(&TEXT(label), &event, model->language);
+        if (is_new)
+            markers[count++] = (struct ui_marker){.at = (int64_t)time_ns,
+                                                  .label = stage_print(stage, "%s", label),
+                                                  .style = STYLE_YOU};
+    }
+    free(commands);
+    return count;
+}
+
 int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKERS])
 {
     static struct stage stage;
@@ -63,7 +94,7 @@ int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKE
     int count = timeline_markers(&stage, markers);
     /* The schedule mixes the events of all variants, but a chart shows only one of them. */
     if (count > 1 && fix_selected(model)->variant_count > 1)
-        return 0;
+        count = 0;
     for (int i = 0; i < count; i++) /* The chart's axis already gives the time. */
         markers[i].label = markers[i].short_label;
     if (count == 1 && strrchr(markers[0].label, ' ') && schedule->events[0].duration_ns)
@@ -75,7 +106,7 @@ int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKE
             .at = (int64_t)(schedule->events[0].time_ns + schedule->events[0].duration_ns),
             .label = tr(model->language, "ends", "종료"),
             .style = STYLE_GOOD};
-    return count;
+    return add_own_markers(&stage, markers, count);
 }
 
 static bool more_is_better(const char *metric)

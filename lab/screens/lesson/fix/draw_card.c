@@ -34,7 +34,7 @@ static void add_hidden_columns(struct text *text, const struct model *model,
     const struct trial *trial = fix_selected(model);
     const char *separator = "\n";
     for (uint32_t i = 0; i < table->column_count; i++) {
-        const struct column *column = &table->columns[i];
+        const struct fix_column *column = &table->columns[i];
         struct label cell = fix_cell(column, trial, &trial->measurements[i], model->language);
         struct label limit = fix_limit(model, table, i);
         if (layout ? layout->widths[i] > 0 : i == fix_summary_column(table, trial))
@@ -307,11 +307,11 @@ static struct label status_legend(const struct model *model)
     if (trial_has_result(trial) && trial->variant_count > 1)
         text_printf(
             &TEXT(legend.text),
-            tr(model->language, "Below: the end of the run (%s)", "아래: 실행이 끝난 시점 (%s)"),
+            tr(model->language, "Status below: end of run (%s)", "아래 상태: 실행 종료 시점 (%s)"),
             flow_case(model, trial->recordings[trial->shown].variant));
     else if (trial_has_result(trial))
         text_add(&TEXT(legend.text),
-                 tr(model->language, "Below: the end of the run", "아래: 실행이 끝난 시점"));
+                 tr(model->language, "Status below: end of run", "아래 상태: 실행 종료 시점"));
     return legend;
 }
 
@@ -359,7 +359,8 @@ void fix_card_draw(const struct model *model, struct canvas *canvas, struct rect
         return;
     }
     int spare = area.rows - 2 - ui_paragraph_rows(area.columns, card->text);
-    ui_heading(canvas, area.row, area.column, area.columns, card->title.text, NULL);
+    ui_heading(canvas, area.row, area.column, area.columns, card->title.text,
+               status_legend(model).text);
     fix_scrolling_text(model, canvas,
                        (struct rect){area.row + 1, area.column, area.rows - 2, area.columns},
                        card->text);

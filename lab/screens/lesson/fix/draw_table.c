@@ -51,7 +51,7 @@ static int column_width(const struct model *model, uint32_t index,
                         const struct table_layout *layout)
 {
     const struct fix_table *table = fix_of(model)->table;
-    const struct column *column = &table->columns[index];
+    const struct fix_column *column = &table->columns[index];
     struct label heading = fix_heading(model, column);
     int width = ui_width(heading.text);
     if (layout->heading_rows > 1 || (layout->wraps_prices && !column->condition))
@@ -118,17 +118,21 @@ int fix_header_rows(const struct canvas *canvas, const struct table_layout *layo
 
 /* --- Sparklines ------------------------------------------------------------------------------- */
 
-static int64_t peak_throughput(const struct fix_table *table)
+/* A column shows its worst sample, so a brief catch-up burst does not set the shared scale. */
+static int64_t throughput_scale(const struct model *model, int columns)
 {
-    int64_t peak = 1;
+    const struct fix_table *table = fix_of(model)->table;
+    int64_t max = 1;
     for (uint32_t i = 0; i < table->trial_count; i++) {
-        const struct status_history *history =
-            &table->trials[i].recordings[table->trials[i].shown].history;
-        for (uint32_t k = 0; k < history->count; k++)
-            if (history->samples[k].values[STATUS_THROUGHPUT] > peak)
-                peak = history->samples[k].values[STATUS_THROUGHPUT];
+        struct status_bar bar = fix_status_bar(model, &table->trials[i]);
+        struct status_series row;
+        if (!bar.case_count)
+            continue;
+        status_series_take(&row, &bar, 0, STATUS_THROUGHPUT, fix_span_ns(table), columns);
+        for (int k = 0; k + 1 < row.series.count; k++)
+            max = row.values[k] > max ? row.values[k] : max;
     }
-    return peak;
+    return max;
 }
 
 static void sparkline_draw(const struct model *model, struct canvas *canvas, struct rect line,
@@ -143,7 +147,7 @@ static void sparkline_draw(const struct model *model, struct canvas *canvas, str
     if (plots_throughput(table)) {
         status_series_take(&throughput, &bar, 0, STATUS_THROUGHPUT, fix_span_ns(table),
                            line.columns);
-        throughput.series.max = peak_throughput(table);
+        throughput.series.max = throughput_scale(model, line.columns);
         /* Rows are compared by their outages, and brief dips would only distract from them. */
         for (int i = 0; i < throughput.series.count; i++)
             if (throughput.styles[i] == STYLE_WARN)
@@ -359,7 +363,7 @@ static void summary_draw(const struct model *model, struct canvas *canvas, struc
         return;
     }
 
-    const struct column *goal = &table->columns[shown];
+    const struct fix_column *goal = &table->columns[shown];
     struct label cell = fix_cell(goal, trial, &trial->measurements[shown], model->language);
     column = ui_text_ellipsis(canvas, line.row, column, end - ui_width(cell.text) - 1, STYLE_MUTED,
                               fix_heading(model, goal).text);

@@ -72,11 +72,11 @@ struct label {
 
 struct label fix_value(const struct value *value, enum language language);
 /* The value of a cell, without a style. */
-struct label fix_cell(const struct column *column, const struct trial *trial,
+struct label fix_cell(const struct fix_column *column, const struct trial *trial,
                       const struct measurement *measurement, enum language language);
-enum style fix_cell_style(const struct column *column, const struct trial *trial,
+enum style fix_cell_style(const struct fix_column *column, const struct trial *trial,
                           const struct measurement *measurement);
-struct label fix_heading(const struct model *model, const struct column *column);
+struct label fix_heading(const struct model *model, const struct fix_column *column);
 /* What a goal requires, such as "under 5 ms".  It is empty for a price. */
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t column);
 /* "Circuit breaker", and the short name "option 1" or "1 + 3". */

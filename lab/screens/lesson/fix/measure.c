@@ -38,7 +38,7 @@ static void measure_variants(struct measurement *measurement, const char *condit
     }
 }
 
-static bool has_value(const struct column *column, const struct measurement *measurement,
+static bool has_value(const struct fix_column *column, const struct measurement *measurement,
                       struct session *session)
 {
     char name[2 * FIX_NAME_BYTES];
@@ -51,7 +51,7 @@ static bool has_value(const struct column *column, const struct measurement *mea
     return session_figure(session, name, &(struct value){0});
 }
 
-static struct measurement measure(const struct column *column, struct session *session)
+static struct measurement measure(const struct fix_column *column, struct session *session)
 {
     struct measurement result = {0};
     if (!column->condition) {
@@ -86,7 +86,7 @@ void trial_measure(struct trial *trial, const struct fix_table *table, struct se
     for (uint32_t i = 0; i < trial->variant_count; i++)
         text_add(&TEXT(trial->recordings[i].variant), session_variant(session, i)->name);
     for (uint32_t i = 0; i < table->column_count; i++) {
-        const struct column *column = &table->columns[i];
+        const struct fix_column *column = &table->columns[i];
         bool needs_search = strncmp(without_variants(column->metric), "spof.", 5) == 0;
         struct measurement *measurement = &trial->measurements[i];
         /* Reading a peak also starts tracking it, so that must happen even before the mark. */

@@ -58,7 +58,7 @@ static size_t base_length(const char *metric)
 static void add_column(struct fix_table *table, uint32_t block, const char *metric,
                        const char *condition)
 {
-    struct column column = {.block = block};
+    struct fix_column column = {.block = block};
     text_add_bytes(&TEXT(column.metric), metric, strcspn(metric, " "));
     if (table->column_count == FIX_MAX_COLUMNS)
         return;
@@ -227,7 +227,7 @@ int table_row(struct fix_table *table, const struct change *change)
 }
 
 /* Returns -1 if `a` is better by more than 1%, 1 if it is worse or unknown, and 0 otherwise. */
-static int compare(const struct column *column, const struct measurement *a,
+static int compare(const struct fix_column *column, const struct measurement *a,
                    const struct measurement *b)
 {
     bool more_is_better = column->condition && strstr(column->condition, " >");
@@ -250,7 +250,7 @@ bool table_is_best(const struct fix_table *table, const struct trial *trial)
         if (rival == trial || rival->state != TRIAL_PASSED)
             continue;
         for (uint32_t k = 0; k < table->column_count; k++) {
-            const struct column *column = &table->columns[k];
+            const struct fix_column *column = &table->columns[k];
             int order = compare(column, &trial->measurements[k], &rival->measurements[k]);
             if (order > 0)
                 return false;

@@ -31,7 +31,7 @@ struct change {
     char own[FIX_OWN_BYTES];
 };
 
-struct column {
+struct fix_column {
     uint32_t block;              /* The index of its goal or price among the blocks of Vary. */
     char metric[FIX_NAME_BYTES]; /* As it is written, with any variants before it. */
     char *condition;             /* NULL for a price. */
@@ -91,7 +91,7 @@ struct fix_table {
     uint32_t marks;
     char *sources[FIX_SOURCES]; /* Commands joined by `&&`, or NULL. */
     uint32_t option_count;
-    struct column columns[FIX_MAX_COLUMNS];
+    struct fix_column columns[FIX_MAX_COLUMNS];
     uint32_t column_count;
     bool searches;              /* A column needs the search for single points of failure. */
     char chart[FIX_NAME_BYTES]; /* The metric of the card's chart, or "". */

@@ -24,7 +24,7 @@ struct label fix_value(const struct value *value, enum language language)
         text_add_decimal(&text, number / (int64_t)(PERCENT_ONE / 10), 1);
         text_add(&text, "%");
     } else if (value->unit == UNIT_DURATION && (number == 0 || number >= (int64_t)SECOND_NS)) {
-        text_add_decimal(&text, number / (int64_t)(SECOND_NS / 10), 1);
+        text_add_decimal(&text, three_digits(number) / (int64_t)(SECOND_NS / 100), 2);
         text_add(&text, tr(language, " s", "초"));
     } else if (value->unit == UNIT_DURATION && number >= (int64_t)MS_NS / 10) {
         text_add_decimal(&text, three_digits(number) / (int64_t)(MS_NS / 100), 2);
@@ -35,7 +35,7 @@ struct label fix_value(const struct value *value, enum language language)
     return label;
 }
 
-static unsigned listed_variants(const struct column *column)
+static unsigned listed_variants(const struct fix_column *column)
 {
     unsigned count = 1;
     for (const char *at = column->metric; at < without_variants(column->metric); at++)
@@ -43,7 +43,7 @@ static unsigned listed_variants(const struct column *column)
     return count;
 }
 
-struct label fix_cell(const struct column *column, const struct trial *trial,
+struct label fix_cell(const struct fix_column *column, const struct trial *trial,
                       const struct measurement *measurement, enum language language)
 {
     struct label label = {"-"}, value = fix_value(&measurement->value, language);
@@ -66,7 +66,7 @@ struct label fix_cell(const struct column *column, const struct trial *trial,
     return label;
 }
 
-enum style fix_cell_style(const struct column *column, const struct trial *trial,
+enum style fix_cell_style(const struct fix_column *column, const struct trial *trial,
                           const struct measurement *measurement)
 {
     if (!trial_has_result(trial))
@@ -94,7 +94,7 @@ struct label fix_capitals(const char *text)
     return label;
 }
 
-struct label fix_heading(const struct model *model, const struct column *column)
+struct label fix_heading(const struct model *model, const struct fix_column *column)
 {
     const struct lesson_text *text = flow_text(model);
     struct label label = {""};
@@ -145,7 +145,7 @@ struct label fix_limit(const struct model *model, const struct fix_table *table,
                  {">= ", {{"min ", ""}}, {{"", " 이상"}}},
                  {"> ", {{"above ", ""}}, {{"", " 초과"}}},
                  {"== ", {{"goal ", "목표 "}}, {{"", ""}}}};
-    const struct column *column = &table->columns[index];
+    const struct fix_column *column = &table->columns[index];
     enum language language = model->language;
     struct label label = {""};
     if (!column->condition)
@@ -248,7 +248,7 @@ struct label fix_chart_heading(const struct model *model)
     const struct annotation *chart =
         lesson_annotation(flow_text(model), ANNOTATION_CHART, STEP_VARY, 0, 0);
     struct label label = {""};
-    const struct column *first = &table->columns[0];
+    const struct fix_column *first = &table->columns[0];
     /* The first goal's heading describes the chart only if both show the same number. */
     if (!chart && table->column_count && !first->needs_mark && listed_variants(first) == 1)
         return fix_heading(model, first);

@@ -147,7 +147,7 @@ static void print_goals(const struct model *model)
     const struct lesson_text *text = flow_text(model);
     enum language language = model->language;
     for (uint32_t i = 0; i < table->column_count; i++) {
-        const struct column *column = &table->columns[i];
+        const struct fix_column *column = &table->columns[i];
         struct label value = fix_cell(column, run, &run->measurements[i], language);
         bool is_goal = column->condition && i < text->goal_count;
         if (is_goal && !has_run(model))
