@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "lab/session/snapshot/look.h"
+
 static const char *const names[] = {
     [ANNOTATION_CAPTION] = "caption",    [ANNOTATION_RESULT] = "caption",
     [ANNOTATION_WORST] = "worst-moment", [ANNOTATION_EVENT] = "event",
@@ -53,13 +55,14 @@ void check_annotation_parity(struct check *check)
     }
 }
 
-static bool is_watched(struct session *run, const char *metric)
+/* Returns the metric's position among the watched ones, or -1. */
+static int watched_index(struct session *run, const char *metric)
 {
     lesson_world_of(run, &metric);
     for (uint32_t i = 0; i < session_watched(run); i++)
         if (strcmp(session_watched_name(run, i), metric) == 0)
-            return true;
-    return false;
+            return (int)i;
+    return -1;
 }
 
 static void check_annotation(struct check *check, const struct annotation *annotation)
@@ -81,10 +84,13 @@ static void check_annotation(struct check *check, const struct annotation *annot
         return;
     check_metric(check, run, annotation->line, annotation->text);
     /* Fix samples its own metrics, but Why plots what the run has recorded. */
-    if (check->failed == failed && annotation->step == STEP_EXPLAIN &&
-        !is_watched(run, annotation->text))
-        check_fail(check, spot_text(text, annotation->line, annotation->text),
-                   ERROR_LESSON_UNWATCHED, annotation->text, NULL, NULL);
+    if (check->failed != failed || annotation->step != STEP_EXPLAIN)
+        return;
+    struct spot spot = spot_text(text, annotation->line, annotation->text);
+    if (watched_index(run, annotation->text) < 0)
+        check_fail(check, spot, ERROR_LESSON_UNWATCHED, annotation->text, NULL, NULL);
+    else if (watched_index(run, annotation->text) >= LOOK_CHARTS)
+        check_warn(check, spot, ERROR_LESSON_WATCHED_LATE, annotation->text, GROUPED(LOOK_CHARTS));
 }
 
 /* Options used to add up, so in a released lesson one may depend on an earlier one. */

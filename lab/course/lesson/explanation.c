@@ -95,6 +95,8 @@ static char *split_paragraph(struct splitter *splitter, const char *prose)
     struct explanation *result = &splitter->result;
     char *rest = checked(strdup(""));
     bool after_concept = false;
+    size_t earlier_cause = strlen(result->cause);
+    bool was_full = splitter->cause_full;
     for (size_t length; *(prose += strspn(prose, " \n")); prose += length) {
         length = lesson_sentence_length(prose);
         if (!result->headline[0]) {
@@ -107,6 +109,14 @@ static char *split_paragraph(struct splitter *splitter, const char *prose)
         } else if (!add_to_cause(splitter, prose, length)) {
             append(&rest, prose, length);
         }
+    }
+    /* The opening of a later paragraph would dangle without its end, so it goes below with it. */
+    if (earlier_cause && splitter->cause_full && !was_full && result->cause[earlier_cause]) {
+        char *whole = checked(strdup(result->cause + earlier_cause + 1));
+        append(&whole, rest, strlen(rest));
+        free(rest);
+        result->cause[earlier_cause] = 0;
+        return whole;
     }
     return rest;
 }

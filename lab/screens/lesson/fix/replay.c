@@ -207,7 +207,12 @@ static const struct action time_keys[] = {
     {"Space", IN_HELP, {"run or pause", "실행, 일시 정지"}, .call = play_or_pause},
     {"+", ON_LINE, {"speed", "속도"}, .step = drive_faster, .by = 1, .second = '=', .shown = "+ -"},
     {"-", UNLISTED, .step = drive_faster, .by = -1, .second = '_'},
-    {"R", ON_LINE, {"restart", "처음부터"}, .call = restart, .second = 'v'},
+    {"R",
+     ON_LINE,
+     {"restart", "처음부터"},
+     .call = restart,
+     .second = 'v',
+     .useful = keys_can_go_back},
     {0}};
 
 static const struct action keys[] = {

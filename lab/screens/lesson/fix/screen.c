@@ -130,7 +130,13 @@ static void choose_selected(struct model *model)
 
 static bool press_digit(struct model *model, const struct key *key)
 {
-    select_row(model, key->letter - '0');
+    uint32_t row = key->letter - '0';
+    if (row == fix_of(model)->selected && !fix_of(model)->combining &&
+        trial_has_result(fix_selected(model)))
+        model_tell(model, "%s",
+                   tr(model->language, "This option has already run. Press v to replay it.",
+                      "이미 실행한 대응책입니다. v를 누르면 다시 볼 수 있습니다."));
+    select_row(model, row);
     choose_selected(model);
     return true;
 }

@@ -109,6 +109,19 @@ static void an_explanation_is_split_without_losing_a_sentence(void **state)
     lesson_close(lesson);
 }
 
+static void a_later_paragraph_joins_the_cause_only_whole(void **state)
+{
+    (void)state;
+    damage(&copy, EN, "The guarantee", "Short. But this one is too long to fit.\n\nThe guarantee");
+    struct lesson *lesson = open_copy();
+    struct explanation split =
+        lesson_explanation(&lesson->text[LANGUAGE_EN], 0, 120, 1, NULL, NULL);
+    assert_null(strstr(split.cause, "Short."));
+    assert_string_equal(split.detail[0].words, "Short. But this one is too long to fit.");
+    explanation_free(&split);
+    lesson_close(lesson);
+}
+
 /* Each row changes the released skeleton, whose lines and columns are fixed. */
 #define IN_WATCH(line)   "ask \"", line "\nask \""
 #define IN_EXPLAIN(line) "own orders", line "\nown orders"
@@ -157,7 +170,10 @@ static void long_text_and_dependent_options_are_only_warnings(void **state)
     (void)state;
     damage(&copy, EN, "is wiped.", "is wiped, which takes far more words to say than one row has.");
     damage(&copy, BOTH, "set cache save=\"60 1\"", "machine m\nadd store s on m");
+    damage(&copy, WORLD, "watch orders.acked",
+           "watch orders.sent orders.failed cache.keys orders.acked");
     look(&copy, 0, LANGUAGE_EN);
+    assert_non_null(strstr(copy.found, "warning: only the first 4 watched"));
     assert_int_equal(copy.failed, 0);
     assert_non_null(strstr(copy.found, "warning: this text is 94 columns long"));
     assert_non_null(strstr(copy.found, "warning: this option works only after another one"));
@@ -172,6 +188,7 @@ int main(void)
         WITH_SKELETON(the_accessors_return_what_the_file_says),
         WITH_SKELETON(an_option_has_a_label_commands_and_a_reason),
         WITH_SKELETON(an_explanation_is_split_without_losing_a_sentence),
+        WITH_SKELETON(a_later_paragraph_joins_the_cause_only_whole),
         cmocka_unit_test(mistakes_are_reported_with_line_and_column),
         WITH_SKELETON(chart_with_a_file_is_still_a_command),
         WITH_SKELETON(long_text_and_dependent_options_are_only_warnings),

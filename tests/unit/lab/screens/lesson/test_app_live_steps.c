@@ -50,7 +50,7 @@ static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
     close_lab(lab);
 }
 
-/* A run that is watched again shows no verdict before its end. */
+/* The verdict stays, but the large number follows the clock again. */
 static void a_run_that_is_watched_again_counts_again(void **state)
 {
     struct lab *lab = open_at(LANGUAGE_EN, PLUG);
@@ -60,8 +60,8 @@ static void a_run_that_is_watched_again_counts_again(void **state)
     assert_shows(lab, "Right");
     type(lab, "R");
     run_to(lab, 20000);
-    assert_shows(lab, "at risk");
-    assert_hides(lab, "Right");
+    assert_shows(lab, "orders at risk");
+    assert_shows(lab, "Right");
     close_lab(lab);
 }
 

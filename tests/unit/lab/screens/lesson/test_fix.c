@@ -146,7 +146,8 @@ static void a_typed_change_becomes_a_row(void **state)
     assert_shows(lab, "changes nothing");
     press(lab, KEY_CODE_ESCAPE);
     submit(lab, "1e && set cache appendfsync=no");
-    assert_row(lab, "set cache appendonly=yes &&", "× Fail");
+    assert_row(lab, "▌", "× Fail");
+    assert_shows(lab, "set cache appendonly=yes && set cache appendfsync=no");
     assert_shows(lab, "Missed goal: At most 1,000 orders lost");
     assert_shows(lab, "Too many orders");
     submit(lab, ":tell cache CONFIG SET save \"1 1\"");
