@@ -39,11 +39,3 @@ void picture_draw_stage(struct stage *stage, struct canvas *canvas)
         ui_part_end(&part, canvas, area);
     }
 }
-
-static void queue(struct stage *stage, unsigned side, struct canvas *canvas)
-{
-    (void)side;
-    screen_named(stage->model, "queue")->draw_inside(stage->model, canvas);
-}
-
-const struct picture picture_queue = {.name = "queue", .draw = queue, .whole = true};

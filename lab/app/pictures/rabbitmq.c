@@ -209,6 +209,16 @@ static bool count_mails(struct stage *stage, unsigned side, struct tally *tally)
     return chain_asks_for(stage, ".done_twice");
 }
 
+/* `view: queue` suits either broker. */
+static void draw_queue(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    if (chain_first(stage->looks[side], KIND_RABBITMQ))
+        draw_orders(stage, side, canvas);
+    else
+        picture_readers.draw(stage, side, canvas);
+}
+
+const struct picture picture_queue = {.name = "queue", .draw = draw_queue};
 const struct picture picture_orders = {
     .name = "orders", .draw = draw_orders, .count = count_orders};
 const struct picture picture_mails = {

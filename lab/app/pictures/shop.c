@@ -257,6 +257,8 @@ static struct ui_node table_node(struct stage *stage, unsigned side, const struc
     node.wire = chain_wire(stage, side, shop->database, shop->server->up);
     node.box.tag = product_name(shop->database);
     node.box.meter = chain_cpu(stage, side, shop->database, false);
+    if (canvas->columns >= 110) /* LOCKED replaces the tag, so the meter names the database. */
+        node.box.meter.label = stage_print(stage, "%s CPU", node.box.tag);
     node.box.lines[0] = chain_tr(stage, "open to queries", "조회 가능");
     node.drop_order = 3;
     if (locks->holder) {

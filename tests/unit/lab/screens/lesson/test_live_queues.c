@@ -158,17 +158,12 @@ static void a_picture_without_its_components_draws_the_map(void **state)
     static const struct {
         const struct picture *picture;
         unsigned lessons; /* Those whose first system has its components. */
-    } rows[] = {{&picture_orders, IN(QUEUE)},
-                {&picture_mails, IN(QUEUE)},
-                {&picture_readers, 0},
-                {&picture_waits, IN(ALARM)},
-                {&picture_resolved, IN(ALARM)},
-                {&picture_lanes, SERVERS},
-                {&picture_storm, SERVERS},
-                {&picture_refill, IN(CACHE)},
-                {&picture_pool, SHOPS},
-                {&picture_locks, SHOPS},
-                {&picture_commits, SHOPS | IN(COMMIT)},
+    } rows[] = {{&picture_orders, IN(QUEUE)}, {&picture_mails, IN(QUEUE)},
+                {&picture_queue, IN(QUEUE)},  {&picture_readers, 0},
+                {&picture_waits, IN(ALARM)},  {&picture_resolved, IN(ALARM)},
+                {&picture_lanes, SERVERS},    {&picture_storm, SERVERS},
+                {&picture_refill, IN(CACHE)}, {&picture_pool, SHOPS},
+                {&picture_locks, SHOPS},      {&picture_commits, SHOPS | IN(COMMIT)},
                 {&picture_semi_sync, 0}};
     for (uint32_t lesson = QUEUE; lesson <= STORM; lesson++) {
         struct lab *lab = open_at(LANGUAGE_KO, lesson);
