@@ -131,7 +131,7 @@ static void a_restart_with_a_new_aof_ignores_the_snapshot(void **state)
 {
     (void)state;
     open_guess(2, 1);
-    run_to(25500);
+    run_to(26500);
     expect(2, "20,000 orders");
     run_to(29000);
     expect(1, "0 orders left");
