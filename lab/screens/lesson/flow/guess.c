@@ -139,6 +139,17 @@ bool flow_guess_read(const struct model *model, uint32_t index, const char *word
     return lesson_marks_read(words, names, flow_marks(model, index, names), number) && *number;
 }
 
+static void add_components(struct text *to, const char *const *names, unsigned count, int64_t bits)
+{
+    const char *separator = "";
+    for (unsigned i = 0; i < count; i++) {
+        if (!(bits >> i & 1))
+            continue;
+        text_printf(to, "%s%s", separator, names[i]);
+        separator = ", ";
+    }
+}
+
 void flow_value_add(struct text *to, const struct model *model, uint32_t index, int64_t number)
 {
     const struct question *question = flow_question_at(model, index);
@@ -146,7 +157,7 @@ void flow_value_add(struct text *to, const struct model *model, uint32_t index, 
     if (question->form == QUESTION_NUMBER)
         word_amount(to, model->language, number, question->unit);
     else if (question->form == QUESTION_MAP)
-        lesson_marks_add(to, names, flow_marks(model, index, names), number);
+        add_components(to, names, flow_marks(model, index, names), number);
     else if (number >= 0 && number < LESSON_CHOICES && question->choices[number])
         text_add(to, question->choices[number]);
 }

@@ -74,7 +74,7 @@ static struct card_layout lay_out(const struct canvas *canvas, const struct card
     struct card_layout layout = {.bar_row = -1, .padded = roomy};
     if (canvas->large && !compact && card->control != CONTROL_LIST)
         row = ui_max(row, 2);
-    row += is_field || roomy || (!compact && card->control == CONTROL_LIST);
+    row += is_field || roomy || (!compact && !bar_beside);
     layout.control_row = row;
     row += card->control_rows + (is_field || (roomy && is_number));
     if (bar_beside) {
@@ -86,7 +86,8 @@ static struct card_layout lay_out(const struct canvas *canvas, const struct card
     }
     if (buttons_beside) {
         layout.button_row = layout.control_row + card->control_rows / 2;
-        layout.button_column = side;
+        layout.button_column =
+            ui_max(card->control_columns + 3, ui_min(side, columns - buttons_width(canvas, card)));
         layout.padded = canvas->large;
     } else {
         layout.button_row = row + !compact;

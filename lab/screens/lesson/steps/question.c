@@ -53,12 +53,7 @@ const char *question_value(struct stage *stage, uint32_t index, int64_t number)
     if (question->form == QUESTION_NUMBER && (!unit[0] || unit[0] == '%' || strcmp(unit, "s") == 0))
         return stage_print(stage, "%s%s", stage_count(stage, number), unit_suffix(stage, index));
     flow_value_add(&TEXT(value), stage->model, index, number);
-    if (question->form != QUESTION_MAP)
-        return frame_prose(stage, value);
-    const char *list = "", *rest = value;
-    for (char name[NAME_BYTES]; text_list_next(&rest, name, sizeof name);)
-        list = stage_print(stage, "%s%s%s", list, list[0] ? ", " : "", name);
-    return list;
+    return frame_prose(stage, value);
 }
 
 const char *question_tolerance(struct stage *stage, uint32_t index)

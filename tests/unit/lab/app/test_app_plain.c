@@ -134,7 +134,7 @@ static void marks_and_acts_as_lines(void **state)
                        "answer gone = cache.keys within 0\n```\n\n## watch");
     char *said = say(LANGUAGE_EN, "1\n\n9\n2,1\nb\nseen\n0\nseen again\n1\n\n\n");
     assert_says(said, "1  cache\n2  app-1\n");
-    assert_says(said, "Your guess: cache,app-1\nAnswer: cache\nNot quite\n");
+    assert_says(said, "Your guess: cache, app-1\nAnswer: cache\nNot quite\n");
     assert_says(said, "it got an OK, so it was stored.\ncache: found\n");
     assert_says(said, "How many now?");
     assert_says(said, "Answer: 0");
