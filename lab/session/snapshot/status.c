@@ -42,7 +42,6 @@ static void take_lost(struct system_status *status, struct world *world,
         writes = writes || !kind->hands_out;
         *lost += (int64_t)kept.losses.lost + (up ? 0 : missing_while_down(world, id));
         loading = loading || (up && kept.losses.unreachable != 0);
-        status->recovering = status->recovering || kept.losses.unreachable != 0;
     }
     status->lost_unit = messages && !writes ? STATUS_MESSAGES : STATUS_WRITES;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {

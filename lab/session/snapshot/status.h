@@ -41,7 +41,6 @@ struct system_status {
     int64_t down_ns;            /* world.dark without its lag, for a counter that runs */
     enum status_response response;
     enum status_unit lost_unit;
-    bool recovering;  /* A store is down or loading, so LOST is what its files lack so far. */
     uint32_t busiest; /* the component of CAPACITY; 0 if nothing runs */
     enum resource_type resource;
     char owner[NAME_BYTES]; /* what people call the resource's owner: "shop", "Redis" */

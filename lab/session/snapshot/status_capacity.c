@@ -1,6 +1,7 @@
 /* CAPACITY: the busiest of the resources that the components report. */
 #include "lab/session/snapshot/status.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define DEPTH_MAX 8
@@ -14,29 +15,30 @@ static int64_t min_percent(enum resource_type type)
     return has_baseline ? 50 : type != RESOURCE_CPU;
 }
 
-static bool calls(const struct world *world, uint32_t from, uint32_t to)
+/* Returns each component's first caller, and each machine's first process.  The caller frees it. */
+static uint32_t *upstream_table(const struct world *world)
 {
-    const struct kind *kind = component_kind(world, from);
-    uint32_t target;
-    for (uint32_t i = 0; kind->leads_to && (target = kind->leads_to(world, from, i)) != 0; i++)
-        if (target == to)
-            return true;
-    return false;
+    uint32_t *upstream = calloc(world->region.slabs[SLAB_COMPONENT].used + 1, sizeof *upstream);
+    for (uint32_t id = 0; upstream && (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct kind *kind = component_kind(world, id);
+        uint32_t machine = component_at(world, id)->machine, target;
+        if (kind->process && upstream[machine] == 0)
+            upstream[machine] = id;
+        for (uint32_t i = 0; kind->leads_to && (target = kind->leads_to(world, id, i)) != 0; i++)
+            if (upstream[target] == 0)
+                upstream[target] = id;
+    }
+    return upstream;
 }
 
-/* Hops from a client, along the first caller at each hop.  A machine has its first process's. */
-static unsigned depth_of(const struct world *world, uint32_t id)
+/* The hops from a client.  A machine is as deep as its first process. */
+static unsigned depth_of(const struct world *world, const uint32_t *upstream, uint32_t id)
 {
     unsigned depth = 0;
-    for (uint32_t other = 0;
-         depth < DEPTH_MAX && (other = component_next(world, other, KIND_NONE)) != 0;) {
-        bool hosted = component_at(world, other)->machine == id;
-        if (other == id || (!hosted && !calls(world, other, id)))
-            continue;
-        depth += !hosted;
-        id = other;
-        other = 0;
-    }
+    if (upstream && component_at(world, id)->kind == KIND_MACHINE)
+        id = upstream[id];
+    for (; upstream && id != 0 && upstream[id] != 0 && depth < DEPTH_MAX; id = upstream[id])
+        depth++;
     return depth;
 }
 
@@ -69,10 +71,11 @@ static int64_t percent_of(struct system_status *status, const struct system_stat
 }
 
 /* A saturated resource makes those upstream of it fill up too, so the last one is the cause. */
-static bool wins_tie(const struct system_status *status, const struct world *world, uint32_t id,
-                     enum resource_type type)
+static bool wins_tie(const struct system_status *status, const struct world *world,
+                     const uint32_t *upstream, uint32_t id, enum resource_type type)
 {
-    unsigned depth = depth_of(world, id), best = depth_of(world, status->busiest);
+    unsigned depth = depth_of(world, upstream, id),
+             best = depth_of(world, upstream, status->busiest);
     if (depth != best)
         return depth > best;
     return type != status->resource ? type > status->resource
@@ -103,6 +106,7 @@ void status_take_capacity(struct system_status *status, struct world *world,
                           const struct system_status *earlier)
 {
     struct resource_list list;
+    uint32_t *upstream = upstream_table(world);
     int64_t *max = &status->values[STATUS_CAPACITY];
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         component_resources(world, id, &list);
@@ -112,13 +116,14 @@ void status_take_capacity(struct system_status *status, struct world *world,
             if (percent < min_percent(type))
                 continue;
             if (status->busiest == 0 || percent > *max ||
-                (percent == *max && wins_tie(status, world, id, type))) {
+                (percent == *max && wins_tie(status, world, upstream, id, type))) {
                 *max = percent;
                 status->busiest = id;
                 status->resource = type;
             }
         }
     }
+    free(upstream);
     if (status->busiest != 0)
         name_owner(status, world);
 }

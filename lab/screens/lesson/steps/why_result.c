@@ -81,7 +81,7 @@ struct result {
 };
 
 /* Counts the first question's quantity in the case that it does not ask about.  The clock may stand
- * before the end, so this is known only if the lesson's text quotes it, or if the asked case has
+ * before the end, so this is known only if the flow has kept it, or if the asked case has
  * reached its answer. */
 static struct tally other_case_tally(struct stage *stage, unsigned side, uint32_t index)
 {
@@ -102,10 +102,9 @@ static struct tally other_case_tally(struct stage *stage, unsigned side, uint32_
         (stage->picture->count || look_figure(stage->looks[side], metric)))
         return tally;
     lesson_unit(question, &scale);
-    tally.known =
-        flow_figure(stage->model, stage_print(stage, "%s:%s", variant, metric), &quoted) &&
-        scale == 1;
-    tally.number = tally.known ? quoted.number : 0;
+    tally.known = flow_figure(stage->model, stage_print(stage, "%s:%s", variant, metric), &quoted);
+    tally.number =
+        tally.known ? (quoted.number + (quoted.number / scale < 100 ? scale / 2 : 0)) / scale : 0;
     return tally;
 }
 
