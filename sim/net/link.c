@@ -220,11 +220,12 @@ static void link_resources(struct world *world, uint32_t id, struct resource_lis
     const struct link_state *state = component_state(world, id);
     for (unsigned i = 0; i < 2; i++) {
         const struct way *way = way_at(world, state->ways[i]);
-        double seconds = 8.0 * (double)way->bytes / (double)way->values[LINK_BANDWIDTH];
+        uint64_t bits = 8 * way->bytes, bandwidth = way->values[LINK_BANDWIDTH];
+        uint64_t busy_us = bits / bandwidth * 1000000 + bits % bandwidth * 1000000 / bandwidth;
         resource_add(list, (struct resource){.type = RESOURCE_LINK,
                                              .used = way->free_ns > world->now_ns,
                                              .limit = 1,
-                                             .busy_ns = (uint64_t)(seconds * (double)SECOND_NS),
+                                             .busy_ns = busy_us * US_NS,
                                              .has_busy_ns = way->cut == 0});
     }
 }

@@ -199,6 +199,20 @@ static void press_run(struct model *model)
         values_run(model, words);
 }
 
+static bool any_edited(const struct model *model)
+{
+    const struct values *values = values_of(model);
+    for (uint32_t i = 0; i < values->setting_count; i++)
+        if (strcmp(values->settings[i].field.text, values->settings[i].original) != 0)
+            return true;
+    return false;
+}
+
+static bool has_several_settings(const struct model *model)
+{
+    return values_of(model)->setting_count > 1;
+}
+
 static void press_reset(struct model *model)
 {
     struct values *values = values_of(model);
@@ -231,13 +245,15 @@ static const struct action keys[] = {{"Enter", IN_HELP, {"run", "실행"}, .call
                                       {"select a setting", "설정 선택"},
                                       .step = select_setting,
                                       .by = 1,
-                                      .shown = "↑↓"},
+                                      .shown = "↑↓",
+                                      .useful = has_several_settings},
                                      {"Up", UNLISTED, {"", ""}, .step = select_setting, .by = -1},
                                      {"Tab", UNLISTED, {"", ""}, .step = select_setting, .by = 1},
                                      {"Ctrl-R",
                                       ON_LINE,
                                       {"reset to the lesson's values", "강의 값으로 되돌리기"},
-                                      .call = press_reset},
+                                      .call = press_reset,
+                                      .useful = any_edited},
                                      {"Esc", ON_LINE, {"back", "돌아가기"}, .call = press_back},
                                      {0}};
 

@@ -119,6 +119,23 @@ static void two_cases_have_their_results_guesses_and_charts(void **state)
     close_lab(lab);
 }
 
+/* The clock stands before the queries have finished, and nobody was asked about the lock. */
+static void the_other_case_has_its_number_from_the_end_of_the_run(void **state)
+{
+    (void)state;
+    struct lab *lab = lab_in_lesson(15);
+    next_why(lab, "7");
+    next_why(lab, "7");
+    const char *label = flow_question(&lab->model)->label,
+               *first = strstr(screen_of(lab), "┃ ┃ ┃┗━┓");
+    char row[400];
+    assert_non_null(first);
+    snprintf(row, sizeof row, "%.*s", (int)strcspn(first, "\n"), first);
+    assert_non_null(strstr(row, label));
+    assert_non_null(strstr(strstr(row, label) + 1, label));
+    close_lab(lab);
+}
+
 static void own_values_stand_beside_the_lesson_and_the_guess(void **state)
 {
     (void)state;
@@ -154,6 +171,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(two_cases_have_their_results_guesses_and_charts),
+        cmocka_unit_test(the_other_case_has_its_number_from_the_end_of_the_run),
         cmocka_unit_test(own_values_stand_beside_the_lesson_and_the_guess),
         cmocka_unit_test(every_explanation_is_whole_and_its_values_run)};
     return cmocka_run_group_tests(tests, NULL, NULL);
