@@ -178,10 +178,16 @@ static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
     ui_chain(canvas, ui_whole(canvas), nodes + !hot_key, 3 + hot_key - (stage->sides > 1));
 }
 
-/* The mean is kept in thousandths. */
+/* A query counts only once it has finished, and the mean is kept in thousandths. */
 static bool count_pool(struct stage *stage, unsigned side, struct tally *tally)
 {
     const struct look *look = stage->looks[side];
+    if (!stage->ended && chain_asks_for(stage, ".statements.since") &&
+        chain_count_since(stage, side, tally)) {
+        tally->words = chain_tr(stage, "queries finished", "번 실행 완료");
+        tally->provisional = true;
+        return true;
+    }
     if (!chain_asks_for(stage, ".pool_active_mean"))
         return chain_count_since(stage, side, tally);
     int64_t mean = look_number(look, chain_first(look, KIND_SERVER), "pool_active_mean");

@@ -182,7 +182,9 @@ static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas
                          "유효 처리량 %s/s");
     }
     if (canvas->rows < 5) /* The abandoned requests matter more than a single row of dots. */
-        nodes[1].box.dots.capacity = nodes[2].box.dots.capacity = 0;
+        nodes[1].box.dots.capacity = 0;
+    if (canvas->rows < 7) /* There is no room for a dot per thread. */
+        nodes[2].box.dots.capacity = 0;
     nodes[2].drop_order = 1;
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
