@@ -6,20 +6,11 @@ static void marks_meet_the_count(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("ko", OUTAGE_SOURCE_DIR "/lessons/12-spof", NULL);
-    vt_wait_for(vt, "아는 내용: 바로 예측으로");
-    vt_send(vt, "3");
-    vt_wait_for(vt, "예측 잠그기");
-    vt_send(vt, "13");
-    vt_wait_for(vt, "lb,chat-2");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "세는 중");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "혼자서 전체를 멈추는");
+    vt_send(vt, "13\r\r");
+    vt_wait_for(vt, "해설 보기");
     vt_golden(vt, "singles-counted.ko");
-    vt_send(vt, "\033");
-    vt_wait_for_none(vt, "혼자서 전체를 멈추는");
     vt_send(vt, "L");
-    vt_wait_for(vt, "what users get in 30 s");
+    vt_wait_for(vt, "See why");
     vt_golden(vt, "singles-counted.en");
     quit_by(vt, "qq");
 }

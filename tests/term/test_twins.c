@@ -65,21 +65,10 @@ static void the_second_lessons_twins(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("ko", OUTAGE_SOURCE_DIR "/lessons/02-save-point", NULL);
-    vt_wait_for(vt, "아는 내용: 바로 예측으로");
-    vt_send(vt, "3");
-    vt_wait_for(vt, "예측 잠그기");
-    vt_send(vt, "4만\r");
-    vt_wait_for(vt, "똑같이");
-    vt_send(vt, "b\r");
-    vt_wait_for(vt, "관찰하기"); /* what is right may skip to vary */
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "끝까지");
-    vt_send(vt, "\r");
-    vt_wait_for(vt, "설명으로");
+    vt_send(vt, "4만\r\r\r");
+    vt_wait_for(vt, "해설 보기");
     vt_golden(vt, "twins-saw.ko");
-    vt_send(vt, "\033q");
-    vt_wait_for(vt, "outage");
-    quit_by(vt, "q");
+    quit_by(vt, "qq");
 }
 
 /* A line that is pasted while the prompt is shut does nothing: both twins are still there. */

@@ -131,6 +131,13 @@ static void a_screen_of_23_rows_has_all_but_the_last_command(void **state)
 
 /* --- the table of actions --------------------------------------------------------------------- */
 
+/* A screen with the new look overrides a shared key by a row with the same label. */
+static bool overrides(const struct screen *screen, const struct action *own,
+                      const struct action *shared)
+{
+    return screen->shows & SHOWS_NEW_LOOK && strcmp(own->label, shared->label) == 0;
+}
+
 /* A row that may pass its key on stands before the one that gets it then. */
 static void no_two_rows_take_the_same_key_at_one_place(void **state)
 {
@@ -150,9 +157,9 @@ static void no_two_rows_take_the_same_key_at_one_place(void **state)
         assert_in_range(actions.count, (*screen)->shows & SHOWS_ALONE ? 2 : 4, ACTIONS_MOST - 1);
         for (unsigned i = 0; i < actions.count; i++) {
             const struct key key = action_key(&actions.rows[i]);
-            for (unsigned j = 0; j < i; j++) /* A screen may give a global key its own row. */
-                if (actions.rows[i].group != KEYS_GENERAL && !actions.rows[j].act &&
-                    action_takes(&actions.rows[j], &key))
+            for (unsigned j = 0; j < i; j++)
+                if (!overrides(*screen, &actions.rows[j], &actions.rows[i]) &&
+                    !actions.rows[j].act && action_takes(&actions.rows[j], &key))
                     fail_msg("%s, %s: %s and %s", (*screen)->name, actions.rows[i].label,
                              actions.rows[j].words[LANGUAGE_EN],
                              actions.rows[i].words[LANGUAGE_EN]);

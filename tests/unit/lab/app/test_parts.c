@@ -442,28 +442,19 @@ static void who_asks_for_nothing_lacks_nothing(void **state)
 }
 
 /* Each part that could be marked has a lane: what the users got without it, and who said so. */
-static void a_question_of_parts_has_a_lane_each(void **state)
+static void a_question_about_components_takes_marks(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    uint32_t at = 0;
-    while (strcmp(lab->model.home.lessons[at]->id, "12-spof") != 0)
-        at++;
-    flow_open(&lab->model, at);
-    type(lab, " ");
-    for (int i = 0; i < 20 && !flow_of(&lab->model)->locked[0]; i++) {
-        if (lab->model.asking == FIELD_GUESS) {
-            assert_shows(lab, "1 lb");
-            type(lab, "1");
-            assert_shows(lab, "1 lb                   [marked]");
-        }
-        press(lab, KEY_CODE_ENTER);
-    }
+    flow_open(&lab->model, lesson_numbered(lab, 12));
+    assert_shows(lab, "1  [ ] lb");
+    type(lab, "1");
+    assert_hides(lab, "[ ] lb");
+    press(lab, KEY_CODE_ENTER);
     pass_all(lab);
-    assert_shows(lab, "nothing  my mark");
-    assert_shows(lab, "answers");
-    canvas_resize(&lab->canvas, 40, 120);
-    assert_shows(lab, "take everything down: lb, cache");
+    assert_true(canvas_resize(&lab->canvas, 40, 120));
+    assert_shows(lab, "Not quite");
+    assert_shows(lab, "lb, cache");
     close_lab(lab);
 }
 
@@ -478,6 +469,6 @@ int main(int count, char **words)
                                        cmocka_unit_test(what_is_optional_is_not_missing),
                                        cmocka_unit_test(a_promoted_copy_ends_it),
                                        cmocka_unit_test(who_asks_for_nothing_lacks_nothing),
-                                       cmocka_unit_test(a_question_of_parts_has_a_lane_each)};
+                                       cmocka_unit_test(a_question_about_components_takes_marks)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -279,11 +279,10 @@ static void nothing_is_told_before_the_guess(void **state)
     struct lab *lab = open_lab(LANGUAGE_KO);
     struct error error;
     press(lab, KEY_CODE_ENTER); /* lesson 1 */
-    press(lab, KEY_CODE_ENTER); /* try */
-    assert_int_equal(lab->model.screen, PLACE_TRY);
+    const struct screen *guess = lab->model.screen;
     type(lab, "l");
-    assert_shows(lab, "예측한 뒤에 보입니다");
-    assert_int_equal(lab->model.screen, PLACE_TRY);
+    assert_ptr_equal(lab->model.screen, guess);
+    assert_int_equal(lab->model.overlay, OVERLAY_NONE);
     assert_false(session_line(lab->model.session, "report ladder", &error));
     assert_int_equal(error.id, ERROR_HIDDEN);
     close_lab(lab);
