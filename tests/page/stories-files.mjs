@@ -4,8 +4,9 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {launchWith, scratch} from './browser.mjs';
 import {output} from './native.mjs';
-import {AT_HOME, guess} from './stories-lab.mjs';
+import {AT_GUESS, AT_HOME, guess} from './stories-lab.mjs';
 
+const STARTED = /● Redis without persistence/;
 const COMPOSE = `services:
   sessions:
     image: redis:7
@@ -28,7 +29,7 @@ export default {
       try {
         const tab = await open(visit === 'first' ? '#plug' : '', browser);
         if (visit === 'first') await guess(tab, '40000');
-        else await tab.shows(/Go on 1 The plug +guess locked/);
+        else await tab.shows(STARTED);
         await tab.stored();
       } finally {
         await browser.close();
@@ -74,14 +75,14 @@ export default {
     const [chooser] = await Promise.all([other.page.waitForEvent('filechooser'), other.page.click('#import')]);
     await chooser.setFiles(file);
     await other.notice('was imported');
-    await other.press('Enter', 'Go on 1 The plug');
+    await other.press('Enter', STARTED);
     assert.match(await other.exported(), /^guess .*number=12345/m);
   },
 
   async 'two tabs lose neither progress nor files'({open, profile}) {
     const both = await profile();
     const tabs = [await open('#plug', both), await open('#save-point', both)];
-    for (const tab of tabs) await tab.shows('skip to guess');
+    for (const tab of tabs) await tab.shows(AT_GUESS);
     for (const [at, tab] of tabs.entries()) {
       await guess(tab, `${at + 1}1111`);
       await tab.stored();
@@ -118,7 +119,7 @@ export default {
       await guess(tab, '777');
       await tab.page.getByRole('alert').getByText(words).waitFor();
       await tab.page.click('#home');
-      await tab.shows('Go on 1 The plug');
+      await tab.shows(STARTED);
       assert.match(await tab.exported(), /^guess .*number=777/m);
       await tab.page.close();
     }

@@ -6,12 +6,12 @@ import {AT_HOME} from './stories-lab.mjs';
 export default {
   async 'Korean: the browser\'s language, an input method, the font, and L'({open, profile}) {
     const tab = await open('', await profile({locale: 'ko-KR'}));
-    await tab.shows('부숴 보세요');
+    await tab.shows('시스템 설계');
     const method = await tab.page.context().newCDPSession(tab.page);
     await method.send('Input.dispatchKeyEvent', {type: 'keyDown', key: 'ㄴ', code: 'KeyS', text: 'ㄴ', windowsVirtualKeyCode: 83});
     await method.send('Input.dispatchKeyEvent', {type: 'keyUp', key: 'ㄴ', code: 'KeyS', windowsVirtualKeyCode: 83});
     await tab.shows('빈 세계');
-    await tab.press('q', '부숴 보세요');
+    await tab.press('q', '시스템 설계');
     await tab.press('/');
     await tab.field();
     let typed = '> ';

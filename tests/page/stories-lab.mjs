@@ -2,14 +2,15 @@
 import assert from 'node:assert/strict';
 import {until} from './browser.mjs';
 
-export const AT_HOME = 'break it here';
+export const AT_HOME = 'Redis replied OK.';
+export const AT_GUESS = 'type a number';
+const AT_AGENDA = 'Start the meeting';
 
-/** From the beginning of a lesson to a locked guess. */
+/** Submits a guess for the first question of a lesson. */
 export async function guess(tab, words) {
-  await tab.shows('skip to guess');
-  await tab.press('3', 'Enter lock');
+  await tab.shows(AT_GUESS);
   await tab.page.keyboard.type(words);
-  await tab.press('Enter', /Enter (run to the end|go on)|question 2 of/);
+  await tab.press('Enter', /Skip to the result|See why|question 2 of/);
 }
 
 export default {
@@ -18,15 +19,12 @@ export default {
     await tab.shows(AT_HOME);
     await tab.press('Enter');
     await guess(tab, '40000');
-    await tab.shows('Enter go on');
-    assert.match(await tab.press('Enter', 'Enter more'), /40,000/);
-    await tab.press('Enter', 'Enter vary');
-    await tab.press('Enter', 'Enter work');
-    await tab.command('set cache appendonly=yes');
-    await tab.shows('Enter run to the end');
-    await tab.press('Space', /paused +00:44[^]*Enter work/);
-    await tab.press('Enter', 'Enter done');
-    await tab.press('Enter', AT_HOME);
+    assert.match(await tab.shows('See why'), /Right.*40,000/);
+    await tab.press('Enter', 'Fix it');
+    await tab.press('Enter', /No change.*Fail/);
+    await tab.press('5', /fsync every second.*Pass/);
+    await tab.press('Enter', 'Lesson complete');
+    await tab.press('Escape', AT_HOME);
     assert.match(await tab.exported(), /^done lesson="01-plug"/m);
   },
 
@@ -59,19 +57,18 @@ export default {
     }, () => `${words} was not copied`);
     const host = await open('', await profile(allowed));
     await host.shows(AT_HOME);
-    await host.press('g', 'Who is there');
-    await host.press('u', '#meeting=');
+    await host.press('g', AT_AGENDA);
+    await host.press('y', '#meeting=');
     const guest = await open(new URL(await copied(host, '#meeting=')).hash, await profile(allowed));
     await guest.shows('What is your name?');
     await guest.page.keyboard.type('A');
-    await guest.press('Enter', 'Enter lock');
+    await guest.press('Enter', AT_GUESS);
     await guest.page.keyboard.type('40000');
-    await guest.press('Enter', 'c copy');
-    await guest.press('c');
+    await guest.press('Enter', 'Copy the line');
+    await guest.press('y');
     const line = await copied(guest, 'outage guess | A | 01-plug |');
-    await host.press('Escape', 'Who is there');
-    await host.press('Enter', 'skip to guess');
-    await host.press('3', 'Enter lock');
+    await host.press('Escape', AT_AGENDA);
+    await host.press('Enter', 'Your guesses');
     await host.page.evaluate((text) => {
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', text);
@@ -90,11 +87,11 @@ export default {
     const tab = await open('#error-pages');
     await tab.shows('Tab next role');
     await tab.page.evaluate(() => (location.hash = '#2'));
-    await tab.shows('2 The save point   brief');
+    await tab.shows(/Redis RDB snapshots.*Guess/);
     await tab.page.click('#home');
     await tab.shows(AT_HOME);
-    await tab.press('g', 'Who is there');
-    await tab.press('Enter', 'question 1/3');
+    await tab.press('g', AT_AGENDA);
+    await tab.press('Enter', 'question 1 of 3');
   },
 
   async 'a bad address says so, as text, and leads home'({open}) {
@@ -102,12 +99,12 @@ export default {
     assert.match(await tab.shows('has the address #<b>conections'), new RegExp(AT_HOME));
     await tab.page.evaluate(() => (location.hash = '#run=AAAA'));
     await tab.shows(/link/);
-    await tab.press('g', 'Who is there');
+    await tab.press('g', AT_AGENDA);
   },
 
   async 'an embedded picture runs, has no bar and stores nothing'({open}) {
     const tab = await open('#connections&embed');
-    const first = await tab.shows('┌');
+    const first = await tab.shows('╭');
     await until(async () => (await tab.text()) !== first, () => 'the picture stands still');
     assert.equal(await tab.page.isVisible('#bar'), false);
     assert.deepEqual(await tab.page.evaluate(async () => [await indexedDB.databases(), localStorage.length]), [[], 0]);
@@ -132,7 +129,7 @@ export default {
     await tab.notice('has ended');
     await tab.press('Enter');
     await tab.page.waitForSelector('#loading', {state: 'hidden'});
-    await tab.press('g', 'Who is there');
+    await tab.press('g', AT_AGENDA);
   },
 
   async 'a crash is explained, and the lab starts again'({open}) {
@@ -143,7 +140,7 @@ export default {
     tab.troubles = tab.troubles.filter(trouble => !trouble.includes('a defect'));
     await tab.press('Enter');
     await tab.page.waitForSelector('#loading', {state: 'hidden'});
-    await tab.press('g', 'Who is there');
+    await tab.press('g', AT_AGENDA);
   },
 
   async 'a missing download and missing WebAssembly are explained'({open, profile}) {
