@@ -10,7 +10,7 @@
 #include "lab/app/model.h"
 
 /* Progress and a clock for it, from the program: home stands at the lesson that was under way. */
-void save_open(struct model *model, struct progress *progress, uint64_t (*wall_ms)(void));
+void save_open(struct model *model, struct progress *progress, uint64_t (*clock_ms)(void));
 
 void save_trouble(struct model *model); /* says what is wrong with the file, once */
 void save_home(struct model *model);    /* done, under way, due */

@@ -11,7 +11,7 @@ void plain_heading(const struct model *model, enum lesson_step step);
 void plain_blocks(const struct model *model, enum lesson_step step); /* The act's text of a step. */
 void plain_news(const struct model *model);
 void plain_question(const struct model *model); /* The current one, with its choices. */
-void plain_verdict(const struct model *model, uint32_t question);
+void plain_verdict(const struct model *model, uint32_t index);
 bool plain_is_hint(const char *line);
 
 /* --- Commands (try.c) ------------------------------------------------------------------------- */

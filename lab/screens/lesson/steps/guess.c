@@ -75,7 +75,7 @@ static void draw(const struct model *model, struct canvas *canvas)
     const struct flow *flow = flow_of(model);
     const char *names[LESSON_MARKS];
     struct map_marks marks = {.names = names, .cursor = (int)flow->mark};
-    struct card card = {.buttons = {{"Enter", tr(model->language, "Run", "실행")}}};
+    struct card card = {.buttons = {{.key = "Enter", .label = tr(model->language, "Run", "실행")}}};
     flow_stage(&stage, model);
     card.frame.caption = frame_facts(&stage);
     if (flow_question(model))
@@ -253,21 +253,21 @@ static unsigned row_count(const struct model *model)
 }
 
 /* A key's label is constant, so there is one row for each length of the list. */
-#define HAS_ROWS(name, condition)                                                                  \
+#define HAS_ROWS(name, min, max)                                                                   \
     static bool name(const struct model *model)                                                    \
     {                                                                                              \
-        return row_count(model) condition;                                                         \
+        return row_count(model) >= (min) && row_count(model) <= (max);                             \
     }
-HAS_ROWS(has_2_rows, <= 2)
-HAS_ROWS(has_3_rows, == 3)
-HAS_ROWS(has_4_rows, == 4)
-HAS_ROWS(has_5_rows, == 5)
-HAS_ROWS(has_6_rows, == 6)
-HAS_ROWS(has_more_rows, > 6)
+HAS_ROWS(has_2_rows, 1, 2)
+HAS_ROWS(has_3_rows, 3, 3)
+HAS_ROWS(has_4_rows, 4, 4)
+HAS_ROWS(has_5_rows, 5, 5)
+HAS_ROWS(has_6_rows, 6, 6)
+HAS_ROWS(has_more_rows, 7, LESSON_MARKS)
 #define DIGITS(label, condition)                                                                   \
     {                                                                                              \
         label, ON_LINE, {"choose, or choose nothing to skip", "선택 (비워 두면 예측 없이 진행)"},  \
-            .act = press_digit, .here = condition, .says = choice_keys_label                       \
+            .act = press_digit, .here = (condition), .says = choice_keys_label                     \
     }
 
 static const struct action digit_keys[] = {DIGITS("1-2", has_2_rows),

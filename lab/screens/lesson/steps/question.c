@@ -279,7 +279,7 @@ void question_card(struct stage *stage, const struct canvas *canvas, struct card
                                    : NULL},
         .bar_placeholder = tr(language, "Your guess will be marked on this scale.",
                               "예측은 이 눈금 위에 표시됩니다."),
-        .buttons = {{"Enter", button_label(model)}}};
+        .buttons = {{.key = "Enter", .label = button_label(model)}}};
     card_add_text(card, question_text(stage, flow->question, frame_card_columns(canvas)));
     if (flow->hints_shown)
         card_add_text(

@@ -12,6 +12,8 @@
 #define SEEK_NS       (5 * SECOND_NS)
 #define LABEL_COLUMNS 14 /* A longer label may wrap. */
 
+#define ENLARGED_DIGIT_COLUMNS 8
+
 /* The large number, with up to three lines beside it. */
 struct counter {
     const char *digits;
@@ -96,7 +98,8 @@ static bool enlarges(const struct model *model, const struct canvas *canvas)
 
 static int digits_width(const struct model *model, const struct canvas *canvas, const char *digits)
 {
-    int width = ui_digits_width(digits) * (1 + enlarges(model, canvas));
+    int width = enlarges(model, canvas) ? ENLARGED_DIGIT_COLUMNS * (int)strlen(digits)
+                                        : ui_digits_width(digits);
     return width ? width + 2 + 2 * canvas->large : 0;
 }
 

@@ -288,6 +288,8 @@ static void presenting_makes_the_number_larger(void **state)
     type(lab, "P");
     assert_hides(lab, "THROUGHPUT");
     assert_hides(lab, "┗━");
+    for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
+        assert_int_equal(lab->canvas.cells[i].flaw, FLAW_NONE);
     assert_shows(lab, "orders lost");
     type(lab, "P");
     assert_shows(lab, "┗━");
