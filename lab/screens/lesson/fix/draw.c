@@ -229,6 +229,9 @@ static void table_and_card_draw(const struct model *model, struct canvas *canvas
     int count = (int)fix_of(model)->table->trial_count, header = fix_header_rows(canvas, &layout);
     int card_rows = canvas->large ? MIN_LARGE_CARD_ROWS
                                   : ui_max(5, 2 + ui_paragraph_rows(area.columns, card.text));
+    /* A long text scrolls before the table does, and a long table keeps a few rows. */
+    if (!canvas->large)
+        card_rows = ui_min(card_rows, ui_max(SMALL_CARD_ROWS, area.rows - header - count));
     card_rows = ui_min(card_rows, area.rows - header - ui_min(count, MIN_TABLE_ROWS));
     int room = area.rows - header - card_rows;
     int pitch = canvas->large && 2 * count <= room ? 2 : 1;

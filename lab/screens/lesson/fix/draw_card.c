@@ -80,6 +80,15 @@ static void take_title(struct text *title, const struct model *model, const stru
         text_add(title, fix_label(model, &trial->change).text);
 }
 
+static bool is_command(const struct fix_table *table, const struct change *change,
+                       const char *label)
+{
+    char *commands = table_commands(table, change);
+    bool same = change->own[0] || strncmp(commands, label, strlen(label)) == 0;
+    free(commands);
+    return same;
+}
+
 static void take_row(struct text *text, const struct model *model,
                      const struct table_layout *layout, const char *facts)
 {
@@ -88,7 +97,9 @@ static void take_row(struct text *text, const struct model *model,
     enum language language = model->language;
     struct label label = fix_label(model, &trial->change);
     bool settled = trial_has_result(trial) || trial->state == TRIAL_REFUSED;
-    if (settled && layout && !trial->change.own[0] && ui_width(label.text) > layout->label_columns)
+    /* A label that the table had to shorten is repeated, unless it is just the command. */
+    if (trial_has_result(trial) && layout && ui_width(label.text) > layout->label_columns &&
+        !is_command(fix->table, &trial->change, label.text))
         text_printf(text, UI_STRONG("%s.") " ", label.text);
     if (settled)
         fix_commentary(text, model, fix->table, trial);
