@@ -78,7 +78,7 @@ enum style fix_cell_style(const struct fix_column *column, const struct trial *t
                           const struct measurement *measurement);
 struct label fix_heading(const struct model *model, const struct fix_column *column);
 /* What a goal requires, such as "under 5 ms".  It is empty for a price. */
-struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t column);
+struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index);
 /* "Circuit breaker", and the short name "option 1" or "1 + 3". */
 struct label fix_label(const struct model *model, const struct change *change);
 struct label fix_short_name(const struct model *model, const struct change *change);
