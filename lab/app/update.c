@@ -33,9 +33,8 @@ static void too_small_key(struct model *model, const struct key *key)
     if (key->code != KEY_CODE_ESCAPE || !update_can_leave_too_small(model))
         return;
     model->overlay = OVERLAY_NONE;
-    if (model->depth > 1 && model->below[model->depth - 1]->shows & SHOWS_NEW_LOOK)
-        actions_press(model, key);
-    else
+    actions_press(model, key); /* A sandbox that was opened from a lesson returns to it. */
+    if (update_is_too_small(model))
         keys_home(model);
 }
 

@@ -29,8 +29,8 @@ SIXTEEN = [
     (59, 142, 234), (214, 112, 214), (41, 184, 219), (255, 255, 255),
 ]
 # The sides on which a line leaves the cell's center: left, right, up, down. Capitals are heavy lines.
-ARMS = dict(zip("─│┌┐└┘├┤┬┴┼╌┊━┃┏┓┗┛┣┫┳┻╋╸╺╹╻┸",
-                "lr ud rd ld ru lu rud lud lrd lru lrud lr ud LR UD RD LD RU LU RUD LUD LRD LRU LRUD L R U D lrU".split()))
+ARMS = dict(zip("─│┌┐└┘├┤┬┴┼╌┊", "lr ud rd ld ru lu rud lud lrd lru lrud lr ud".split()))
+ARMS |= zip("━┃┏┓┗┛┣┫┳┻╋╸╺╹╻┸", "LR UD RD LD RU LU RUD LUD LRD LRU LRUD L R U D lrU".split())
 ROUND_CORNERS = {"╭": (1, 1), "╮": (-1, 1), "╰": (1, -1), "╯": (-1, -1)}
 # Left, top, right and bottom as shares of the cell, and the share of ink.
 BLOCKS = {sign: (0, 1 - eighths / 8, 1, 1, 1) for eighths, sign in enumerate("▁▂▃▄▅▆▇█", 1)} | {

@@ -8,41 +8,41 @@ enum { GREY = 8, WHITE = 7, BRIGHT = 8 }; /* of the 16 colors */
 
 static const struct color {
     short dark, light, of_16;
-    bool bold, bold_without_color;
+    enum { NORMAL, BOLD, BOLD_WITHOUT_COLOR } weight;
 } colors[STYLE_COUNT] = {
-    [STYLE_TEXT] = {252, 236, DEFAULT_COLOR},
-    [STYLE_STRONG] = {231, 232, DEFAULT_COLOR, .bold = true},
-    [STYLE_MUTED] = {247, 241, WHITE},
-    [STYLE_YOU] = {141, 91, 13, .bold_without_color = true},
-    [STYLE_FLOW] = {80, 25, 14},
-    [STYLE_GOOD] = {114, 22, 10},
-    [STYLE_WARN] = {215, 130, 11},
-    [STYLE_BAD] = {203, 160, 9, .bold_without_color = true},
-    [STYLE_CODE] = {152, 23, 6},
-    [STYLE_LINE] = {240, 248, GREY},
-    [STYLE_RAISED] = {237, 253, GREY},
-    [STYLE_GRID] = {236, 254, GREY},
-    [STYLE_FLOW_SOFT] = {66, 67, 6},
-    [STYLE_WARN_SOFT] = {179, 172, 3},
-    [STYLE_BAD_SOFT] = {131, 167, 1},
-    [STYLE_BASE] = {233, 231, DEFAULT_COLOR},
-    [STYLE_BAND] = {234, 255, DEFAULT_COLOR},
-    [STYLE_SURFACE] = {235, 255, DEFAULT_COLOR},
-    [STYLE_TITLE] = {231, 232, DEFAULT_COLOR, .bold = true},
-    [STYLE_SELECTED] = {252, 236, DEFAULT_COLOR},
-    [STYLE_GONE] = {203, 160, 9, .bold = true},
-    [STYLE_ACTION] = {141, 91, 13, .bold_without_color = true},
-    [STYLE_A] = {75, 26, 12, .bold = true},
-    [STYLE_B] = {218, 125, 5, .bold = true},
-    [STYLE_GUESS] = {141, 91, 13, .bold = true},
-    [STYLE_GUESS_DIM] = {140, 97, 5},
+    [STYLE_TEXT] = {252, 236, DEFAULT_COLOR, NORMAL},
+    [STYLE_STRONG] = {231, 232, DEFAULT_COLOR, BOLD},
+    [STYLE_MUTED] = {247, 241, WHITE, NORMAL},
+    [STYLE_YOU] = {141, 91, 13, BOLD_WITHOUT_COLOR},
+    [STYLE_FLOW] = {80, 25, 14, NORMAL},
+    [STYLE_GOOD] = {114, 22, 10, NORMAL},
+    [STYLE_WARN] = {215, 130, 11, NORMAL},
+    [STYLE_BAD] = {203, 160, 9, BOLD_WITHOUT_COLOR},
+    [STYLE_CODE] = {152, 23, 6, NORMAL},
+    [STYLE_LINE] = {240, 248, GREY, NORMAL},
+    [STYLE_RAISED] = {237, 253, GREY, NORMAL},
+    [STYLE_GRID] = {236, 254, GREY, NORMAL},
+    [STYLE_FLOW_SOFT] = {66, 67, 6, NORMAL},
+    [STYLE_WARN_SOFT] = {179, 172, 3, NORMAL},
+    [STYLE_BAD_SOFT] = {131, 167, 1, NORMAL},
+    [STYLE_BASE] = {233, 231, DEFAULT_COLOR, NORMAL},
+    [STYLE_BAND] = {234, 255, DEFAULT_COLOR, NORMAL},
+    [STYLE_SURFACE] = {235, 255, DEFAULT_COLOR, NORMAL},
+    [STYLE_TITLE] = {231, 232, DEFAULT_COLOR, BOLD},
+    [STYLE_SELECTED] = {252, 236, DEFAULT_COLOR, NORMAL},
+    [STYLE_GONE] = {203, 160, 9, BOLD},
+    [STYLE_ACTION] = {141, 91, 13, BOLD_WITHOUT_COLOR},
+    [STYLE_A] = {75, 26, 12, BOLD},
+    [STYLE_B] = {218, 125, 5, BOLD},
+    [STYLE_GUESS] = {141, 91, 13, BOLD},
+    [STYLE_GUESS_DIM] = {140, 97, 5, NORMAL},
 };
 
 static struct pen pen_of_256(bool light, const struct cell *cell)
 {
     const struct color *ink = &colors[cell->style], *paper = &colors[cell->background];
-    struct pen pen = {.foreground = light ? ink->light : ink->dark,
-                      .background = light ? paper->light : paper->dark};
+    struct pen pen = {.foreground = (short)(light ? ink->light : ink->dark),
+                      .background = (short)(light ? paper->light : paper->dark)};
     if (cell->style == STYLE_MUTED && cell->width != 1) /* Hangul has thinner strokes. */
         pen.foreground = light ? 239 : 250;
     if (light && cell->style == STYLE_WARN && cell->background != STYLE_BASE)
@@ -72,7 +72,8 @@ struct pen palette_pen(struct palette palette, const struct cell *cell)
     const struct color *color = &colors[cell->style];
     struct pen pen = palette.colors == 256 ? pen_of_256(palette.theme == THEME_LIGHT, cell)
                                            : flat_pen(palette, cell);
-    pen.bold = cell->bold || color->bold || (!palette.colors && color->bold_without_color);
+    pen.bold = cell->bold || color->weight == BOLD ||
+               (!palette.colors && color->weight == BOLD_WITHOUT_COLOR);
     pen.reverse |= cell->style == STYLE_SELECTED;
     return pen;
 }
