@@ -211,11 +211,12 @@ static void a_lesson_offers_it_when_its_questions_are_over(void **state)
     screen_enter(&lab->model, "lesson", lesson_numbered(lab, 9));
     for (uint32_t i = 0; i < QUESTIONS_MAX; i++)
         flow_of(&lab->model)->locked[i] = true;
-    flow_step(&lab->model, STEP_VARY);
+    flow_step(&lab->model, STEP_WORK);
     type(lab, "m");
     assert_shows(lab, "How much can it take?");
     press(lab, KEY_CODE_ESCAPE);
-    assert_ptr_equal(lab->model.screen, screen_named(&lab->model, "vary"));
+    press(lab, KEY_CODE_ESCAPE); /* The search runs in the sandbox. */
+    assert_ptr_equal(lab->model.screen, screen_named(&lab->model, "work"));
     close_lab(lab);
 }
 

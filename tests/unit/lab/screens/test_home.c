@@ -211,6 +211,10 @@ static void a_phone_has_a_menu_and_a_way_back_from_wide_screens(void **state)
     page_click_on(lab, "Back");
     page_click_on(lab, "Make your guess");
     assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
+    flow_step(&lab->model, STEP_WORK);
+    type(lab, "s");
+    page_click_on(lab, "Back");
+    assert_string_equal(lab->model.screen->name, "work");
     close_lab(lab);
 }
 
