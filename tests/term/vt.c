@@ -128,10 +128,8 @@ static _Noreturn void become(const char *program, const struct vt_options *optio
     /* A late report would change what is drawn. */
     if (options->answers == VT_ANSWERS_WIDE || options->wide)
         setenv("OUTAGE_PROBE_MS", "600000", 1);
-    unsetenv("LINES");
-    unsetenv("COLUMNS");
-    unsetenv("NO_COLOR");
-    unsetenv("COLORFGBG");
+    for (int i = 0; i < 4; i++)
+        unsetenv((const char *[]){"LINES", "COLUMNS", "NO_COLOR", "COLORFGBG"}[i]);
     for (size_t i = 0; options->environment && options->environment[i]; i++) {
         char *variable = strdup(options->environment[i]);
         if (strchr(variable, '='))
@@ -217,16 +215,14 @@ static size_t encode(char *to, uint32_t point)
 
 struct vt_cell vt_cell(struct vt *vt, int row, int column)
 {
-    struct vt_cell cell = {.color = -1, .background = -1};
+    struct vt_cell cell = {0};
     VTermScreenCell seen;
     assert_true(vterm_screen_get_cell(vt->screen, (VTermPos){.row = row, .col = column}, &seen));
     cell.bold = seen.attrs.bold;
     cell.underline = seen.attrs.underline != 0;
     cell.reverse = seen.attrs.reverse;
-    if (VTERM_COLOR_IS_INDEXED(&seen.fg) && !VTERM_COLOR_IS_DEFAULT_FG(&seen.fg))
-        cell.color = seen.fg.indexed.idx;
-    if (VTERM_COLOR_IS_INDEXED(&seen.bg) && !VTERM_COLOR_IS_DEFAULT_BG(&seen.bg))
-        cell.background = seen.bg.indexed.idx;
+    cell.color = seen.fg.type == VTERM_COLOR_INDEXED ? seen.fg.indexed.idx : -1;
+    cell.background = seen.bg.type == VTERM_COLOR_INDEXED ? seen.bg.indexed.idx : -1;
     if (seen.chars[0] == (uint32_t)-1)
         return cell;
     cell.width = seen.width;
