@@ -196,6 +196,11 @@ static void draw(const struct model *model, struct canvas *canvas)
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
+static bool is_playing(const struct model *model)
+{
+    return model->drive.playing;
+}
+
 static const struct action time_keys[] = {
     {"<-",
      ON_LINE,
@@ -205,7 +210,14 @@ static const struct action time_keys[] = {
      .shown = "←→"},
     {"->", UNLISTED, .step = seek_by, .by = 1},
     {"Space", IN_HELP, {"run or pause", "실행, 일시 정지"}, .call = play_or_pause},
-    {"+", ON_LINE, {"speed", "속도"}, .step = drive_faster, .by = 1, .second = '=', .shown = "+ -"},
+    {"+",
+     ON_LINE,
+     {"speed", "속도"},
+     .step = drive_faster,
+     .by = 1,
+     .second = '=',
+     .shown = "+ -",
+     .useful = is_playing},
     {"-", UNLISTED, .step = drive_faster, .by = -1, .second = '_'},
     {"R",
      ON_LINE,
