@@ -1,6 +1,7 @@
 /* Writes four moments of each question of a lesson as colored text: Guess, mid-run, the result and
  * Why. There is one file for each size and language,
- * FOLDER/LESSON.QUESTION-COLUMNSxROWS-LANGUAGE.film, which tests/shots/films draws. */
+ * FOLDER/LESSON.QUESTION-COLUMNSxROWS-LANGUAGE.film, which tests/shots/films draws.  The number
+ * after the last possible question has Fix and At work. */
 #include "tests/unit/fixtures/lesson_film.h"
 
 #include "lab/tui/term/palette.h"
@@ -14,7 +15,7 @@ struct frame {
 };
 
 static const char *folder;
-static struct frame asked[QUESTIONS_MAX], result;
+static struct frame asked[QUESTIONS_MAX + 1], result;
 static struct frame kept[KEPT_MOST]; /* of the run each `stride`th frame is kept */
 static unsigned count, frames, stride = 1;
 
@@ -96,6 +97,24 @@ static void look(struct lab *lab, enum moment moment)
     stride = 1;
 }
 
+/* The last sheet has Fix as it opens, after one option and after all of them, and At work. */
+static void film_fix(struct lab *lab)
+{
+    static struct frame work;
+    take(lab, &asked[QUESTIONS_MAX]);
+    for (char option = '1'; option <= '9'; option++) {
+        type(lab, (char[]){option, 0});
+        lab->model.message[0] = 0;
+        if (option == '1')
+            keep(lab);
+    }
+    take(lab, &result);
+    type(lab, "]");
+    take(lab, &work);
+    write_film(lab, QUESTIONS_MAX, &work);
+    count = frames = 0;
+}
+
 int main(int count_of_words, char **words)
 {
     setenv("OUTAGE_PROGRESS", "", 1); /* nobody's own is touched */
@@ -104,6 +123,7 @@ int main(int count_of_words, char **words)
         struct lab *lab = open_lab(LANGUAGE_EN);
         film_lesson(lab, lesson_numbered(lab, (uint32_t)strtoul(words[i], NULL, 10)), STEP_VARY,
                     look);
+        film_fix(lab);
         close_lab(lab);
     }
     return 0;
