@@ -123,6 +123,10 @@ static bool draw_tag(struct canvas *canvas, struct rect area, const struct card 
     if (canvas->large || !card->frame.tag)
         return true;
     bool fits = card->line_count && start >= 0 && canvas_is_blank(canvas, row, start);
+    if (!fits && card->control == CONTROL_FIELD && start >= area.column + card->control_columns) {
+        fits = true;
+        row++; /* The field does not reach this far. */
+    }
     if (fits)
         ui_right(canvas, row, end, STYLE_MUTED, card->frame.tag);
     return fits;
