@@ -356,4 +356,4 @@ const struct screen vary_screen = {.name = "vary",
                                    .open = open_step,
                                    .records = lesson_records,
                                    .listener = &listener,
-                                   .lines = plain_lesson};
+                                   .lines = step_plain};

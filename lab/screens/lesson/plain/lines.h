@@ -30,4 +30,7 @@ enum plain_way plain_fix(struct model *model);
 void plain_offer_values(struct model *model);
 bool plain_values(struct model *model, const char *line);
 
+/* Plays the open lesson from its current step until the learner leaves it. */
+enum plain_way plain_lesson(struct model *model);
+
 #endif

@@ -352,7 +352,7 @@ const struct screen guess_screen = {
     .records = lesson_records,
     .compares = always,
     .listener = &listener,
-    .lines = plain_lesson};
+    .lines = step_plain};
 
 static void open_review(struct model *model, uint64_t index)
 {

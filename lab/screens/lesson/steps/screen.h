@@ -17,6 +17,10 @@ extern const struct action lesson_keys[];  /* [ ] P Esc */
 extern const struct action explore_keys[]; /* s i l m, once the answer is shown. */
 extern const struct action hint_keys[];    /* h, for the current question. */
 
-enum plain_way plain_lesson(struct model *model);
+/* --plain plays every step from the layer above, which is reached through the table of screens. */
+static inline enum plain_way step_plain(struct model *model)
+{
+    return screen_named(model, "try")->lines(model);
+}
 
 #endif

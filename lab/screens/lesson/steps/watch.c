@@ -390,4 +390,4 @@ const struct screen watch_screen = {
     .open = open_embedded,
     .records = lesson_records,
     .compares = always,
-    .lines = plain_lesson};
+    .lines = step_plain};

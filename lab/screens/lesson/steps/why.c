@@ -429,4 +429,4 @@ const struct screen explain_screen = {
     .scrolls = turns_pages,
     .open = why_open,
     .records = lesson_records,
-    .lines = plain_lesson};
+    .lines = step_plain};

@@ -174,4 +174,4 @@ const struct screen work_screen = {
     .step = scroll_step,
     .open = open_work,
     .records = lesson_records,
-    .lines = plain_lesson};
+    .lines = step_plain};
