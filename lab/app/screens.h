@@ -74,8 +74,6 @@ struct screen {
     unsigned shows;
     enum way_back back;
     void (*draw)(const struct model *model, struct canvas *canvas);
-    /* The same without title and keys, in a box of another screen. */
-    void (*draw_inside)(const struct model *model, struct canvas *canvas);
 
     const struct action *keys;                 /* the first row is what is meant to be done next */
     const struct action *offers;               /* keys on other screens that lead here */

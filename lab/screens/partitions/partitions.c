@@ -19,13 +19,6 @@ static void picture_draw(struct canvas *canvas, const void *what)
     draw_all(what, false, canvas);
 }
 
-void draw_partitions(const struct model *model, struct canvas *canvas)
-{
-    struct partitions_seen seen;
-    partitions_look(model, &seen);
-    draw_all(&seen, true, canvas);
-}
-
 void view_partitions(const struct model *model, struct canvas *canvas)
 {
     struct partitions_seen seen;

@@ -48,7 +48,6 @@ const struct screen partitions_screen = {
     .shows = SHOWS_CLOCK | SHOWS_DETAIL | SHOWS_WORK,
     .back = TO_BELOW,
     .draw = view_partitions,
-    .draw_inside = draw_partitions,
     .keys = keys,
     .step = scroll_step,
     .enters = enters};

@@ -8,6 +8,5 @@ extern const struct screen partitions_screen;
 #define PLACE_PARTITIONS (&partitions_screen)
 
 void view_partitions(const struct model *model, struct canvas *canvas);
-void draw_partitions(const struct model *model, struct canvas *canvas); /* in a box of a lesson */
 
 #endif

@@ -22,13 +22,6 @@ static void picture_draw(struct canvas *canvas, const void *what)
     draw_all(what, false, canvas);
 }
 
-void draw_queue(const struct model *model, struct canvas *canvas)
-{
-    struct queue_seen seen;
-    queue_look(model, &seen);
-    draw_all(&seen, true, canvas);
-}
-
 void view_queue(const struct model *model, struct canvas *canvas)
 {
     struct queue_seen seen;

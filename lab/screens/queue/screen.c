@@ -78,7 +78,6 @@ const struct screen queue_screen = {
     .shows = SHOWS_CLOCK | SHOWS_DETAIL | SHOWS_WORK,
     .back = TO_BELOW,
     .draw = view_queue,
-    .draw_inside = draw_queue,
     .keys = keys,
     .step = queue_step,
     .enters = enters};

@@ -8,6 +8,5 @@ extern const struct screen queue_screen;
 #define PLACE_QUEUE (&queue_screen)
 
 void view_queue(const struct model *model, struct canvas *canvas);
-void draw_queue(const struct model *model, struct canvas *canvas); /* in a box of a lesson */
 
 #endif

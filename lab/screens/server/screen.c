@@ -30,7 +30,6 @@ const struct screen server_screen = {
     .shows = SHOWS_CLOCK | SHOWS_DETAIL | SHOWS_WORK,
     .back = TO_BELOW,
     .draw = view_server,
-    .draw_inside = draw_server,
     .keys = keys,
     .step = scroll_step,
     .enters = enters};

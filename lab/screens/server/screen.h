@@ -8,6 +8,5 @@ extern const struct screen server_screen;
 #define PLACE_SERVER (&server_screen)
 
 void view_server(const struct model *model, struct canvas *canvas);
-void draw_server(const struct model *model, struct canvas *canvas); /* in a box of a lesson */
 
 #endif

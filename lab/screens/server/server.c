@@ -58,13 +58,6 @@ static void picture_draw(struct canvas *canvas, const void *what)
     sections_draw(sections, sizeof sections / sizeof *sections, canvas);
 }
 
-void draw_server(const struct model *model, struct canvas *canvas)
-{
-    static struct server_seen seen;
-    server_look(model, canvas->rows >= ROOMY_ROWS / 2, &seen);
-    picture_draw(canvas, &seen);
-}
-
 void view_server(const struct model *model, struct canvas *canvas)
 {
     static struct server_seen seen;

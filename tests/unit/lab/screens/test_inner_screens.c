@@ -75,24 +75,6 @@ static void at_each_size(struct lab *lab, const struct inner *inner, enum langua
     }
 }
 
-/* The sanitizers watch the small ones; a usual one has the fact. */
-static void in_each_box(struct lab *lab, const struct inner *inner)
-{
-    char row[1024];
-    bool found = false;
-    for (int rows = 1; rows <= 19; rows += 3)
-        for (int columns = 1; columns <= 78; columns += 11) {
-            assert_true(canvas_resize(&lab->canvas, rows, columns));
-            canvas_clear(&lab->canvas);
-            lab->model.screen->draw_inside(&lab->model, &lab->canvas);
-        }
-    for (int i = 0; i < lab->canvas.rows; i++) {
-        canvas_row(&lab->canvas, i, row, sizeof row);
-        found = found || strstr(row, inner->fact[lab->model.language]);
-    }
-    assert_true(found);
-}
-
 static void each_keeps_its_fact_and_the_vitals(void **state)
 {
     (void)state;
@@ -100,8 +82,6 @@ static void each_keeps_its_fact_and_the_vitals(void **state)
         struct lab *lab = open_inner(&inners[i]);
         at_each_size(lab, &inners[i], LANGUAGE_KO);
         at_each_size(lab, &inners[i], LANGUAGE_EN);
-        if (lab->model.screen->draw_inside)
-            in_each_box(lab, &inners[i]);
         close_lab(lab);
     }
 }
