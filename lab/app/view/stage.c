@@ -88,11 +88,6 @@ const char *stage_value(struct stage *stage, enum unit unit, int64_t number)
     return stage_print(stage, "%s", words);
 }
 
-const char *stage_amount(struct stage *stage, int64_t number)
-{
-    return stage_amount_of(stage, number, stage->unit);
-}
-
 const char *stage_amount_of(struct stage *stage, int64_t number, const char *unit)
 {
     const char *word = word_counted(stage->model->language, unit, number);

@@ -32,21 +32,6 @@ struct session *lesson_run_built(const struct lesson_run *run, struct error *err
     return session;
 }
 
-struct session *lesson_run_ended(const struct lesson_run *run)
-{
-    struct error error;
-    struct session *session = lesson_run_built(run, &error);
-    if (!session)
-        return NULL;
-    enum session_state state = session_state(session) == SESSION_FAILED
-                                   ? SESSION_FAILED
-                                   : session_finish(session, TIME_NEVER);
-    if (state != SESSION_FAILED && state != SESSION_OVER)
-        return session;
-    session_close(session);
-    return NULL;
-}
-
 /* --- what is read from it --------------------------------------------------------------------- */
 
 struct world *lesson_world_of(struct session *session, const char **name)

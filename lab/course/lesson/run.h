@@ -23,8 +23,6 @@ bool lesson_apply(struct session *session, const char *line, struct error *error
  * when the script cannot be read or a change is refused; a line of the script that fails is in the
  * session's own state. */
 struct session *lesson_run_built(const struct lesson_run *run, struct error *error);
-/* Run to its end; NULL also when it does not come to one. */
-struct session *lesson_run_ended(const struct lesson_run *run);
 
 /* The world that "variant:" of a name means, and the name behind it; NULL: no such variant. */
 struct world *lesson_world_of(struct session *session, const char **name);

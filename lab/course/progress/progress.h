@@ -109,10 +109,6 @@ uint32_t progress_guesses(struct progress *progress, const char *lesson, uint64_
 uint32_t progress_counts(struct progress *progress, const char *lesson, uint64_t started_ms,
                          struct saved_counted *to, uint32_t most);
 
-/* The first person's last guess of an amount that was then counted, in any lesson but this one. */
-bool progress_last_guess(struct progress *progress, const char *but, struct saved_counted *counted,
-                         int64_t *guess);
-
 /* --- reviews: 1, 3, 7 and 21 days after the lesson, and after each that was remembered -------- */
 
 bool progress_review(struct progress *progress, const char *lesson, bool remembered,

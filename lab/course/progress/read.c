@@ -113,24 +113,6 @@ uint32_t progress_counts(struct progress *progress, const char *lesson, uint64_t
     return count;
 }
 
-bool progress_last_guess(struct progress *progress, const char *but, struct saved_counted *counted,
-                         int64_t *guess)
-{
-    bool found = false;
-    sqlite3_stmt *rows =
-        rows_about(progress,
-                   "SELECT lesson, started, question, asked, unit, choice, c.number, g.number"
-                   " FROM counted AS c JOIN guess AS g USING (lesson, started, question)"
-                   " WHERE lesson<>? AND person=0 AND NOT choice AND unit<>''"
-                   " ORDER BY g.changed DESC, round DESC LIMIT 1",
-                   but, 0);
-    for (; rows_next(rows); found = true) {
-        take_counted(rows, counted);
-        *guess = sqlite3_column_int64(rows, 7);
-    }
-    return found;
-}
-
 /* --- meetings --------------------------------------------------------------------------------- */
 
 uint32_t progress_meetings(struct progress *progress)

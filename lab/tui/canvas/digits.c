@@ -1,6 +1,6 @@
 /* Numbers that are seen in three seconds: dots, two to a cell in height, or one to a cell in ASCII.
  * On a large canvas a dot is two cells wide and one high: twice the size. */
-#include "lab/tui/canvas/digits.h"
+#include "lab/tui/canvas/canvas.h"
 
 #include <stddef.h>
 #include <string.h>
@@ -115,31 +115,6 @@ int canvas_digits(struct canvas *canvas, int row, int column, enum style style, 
         if (glyph) /* one blank between */
             after = draw_glyph(canvas, row, after + (after > column ? dots.width : 0), style, dots,
                                glyph);
-    }
-    return after;
-}
-
-#define BESIDE_AFAR 24 /* columns for the unit, and for who is nearest */
-
-int canvas_digits_afar(struct canvas *canvas, enum style style, const char *number)
-{
-    int width = width_of(number), room = canvas->columns - BESIDE_AFAR, after = 0;
-    int dot = 4 * width <= room ? 4 : 3;
-    bool zero = strcmp(number, "0") == 0;
-    if (!width || dot * width > room)
-        return canvas_digits(canvas, DIGITS_AFAR_ROWS - canvas_digits_rows(canvas), 0, style,
-                             number);
-    for (; *number; number++) {
-        const struct glyph *glyph = zero ? &alone[1] : glyph_of(*number);
-        const struct dots dots = {zero ? 2 : dot, false};
-        if (!glyph)
-            continue;
-        after += after ? dot : 0;
-        for (int y = 0; y < DIGITS_AFAR_ROWS; y++)
-            for (int x = 0; x < glyph->width * dots.width; x++)
-                canvas_write(canvas, y, after + x, 0, style,
-                             glyph_cell(canvas, dots, glyph, y / 2, x / dots.width));
-        after += glyph->width * dots.width;
     }
     return after;
 }

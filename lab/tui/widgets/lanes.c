@@ -92,20 +92,6 @@ void band_draw(struct canvas *canvas, const void *what)
         band_words(canvas, band);
 }
 
-void places_taken_draw(struct canvas *canvas, const void *what)
-{
-    const struct places_taken *places = what;
-    int step = places->count > 0 ? (int)((canvas->columns + 1) / places->count) : 0;
-    for (int row = 0; row < canvas->rows; row++) {
-        if (step < APART)
-            fill_row(canvas, row, 0, canvas->columns,
-                     fill_cells(places->taken, places->count, canvas->columns), places->fill);
-        for (int i = 0; step >= APART && i < places->count; i++)
-            fill_row(canvas, row, i * step, step - 1, i < places->taken ? step - 1 : 0,
-                     places->fill);
-    }
-}
-
 /* --- lanes ------------------------------------------------------------------------------------ */
 
 struct lane_columns {
@@ -166,22 +152,3 @@ void lanes_draw(struct canvas *canvas, const void *what)
 }
 
 /* --- a bell ----------------------------------------------------------------------------------- */
-
-void bell_draw(struct canvas *canvas, const void *what)
-{
-    const struct bell *bell = what;
-    enum style style = bell->word.style;
-    int width = width_of(bell->word.words) + 2, middle = (canvas->rows - 1) / 2;
-    int waves = bell->waves ? most_of(least_of((canvas->columns - width) / 4, 5), 0) : 0;
-    for (int row = 0; row < canvas->rows; row++) {
-        for (int i = waves; i < canvas->columns - waves; i++)
-            canvas_write(canvas, row, i, 0, style, "█");
-        for (int i = 0; i < waves; i++) {
-            bool gap = bell->beat && ((unsigned)i + bell->beat) % 3 == 0;
-            canvas_write(canvas, row, i, 0, style, gap ? " " : "(");
-            canvas_write(canvas, row, canvas->columns - 1 - i, 0, style, gap ? " " : ")");
-        }
-    }
-    canvas_print(canvas, middle, most_of((canvas->columns - width) / 2, 0), 0, style, " %s ",
-                 bell->word.words);
-}

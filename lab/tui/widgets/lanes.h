@@ -1,4 +1,4 @@
-/* Bars of several pieces, lanes of them below each other, and a bell. */
+/* Bars of several pieces, lanes of them below each other. */
 #ifndef LAB_TUI_WIDGETS_LANES_H
 #define LAB_TUI_WIDGETS_LANES_H
 
@@ -21,13 +21,6 @@ struct band {
 };
 void band_draw(struct canvas *canvas, const void *what);
 
-/* Equal places side by side, of which the first ones are taken; a bar where they have no room. */
-struct places_taken {
-    int64_t taken, count;
-    enum fill fill;
-};
-void places_taken_draw(struct canvas *canvas, const void *what);
-
 /* A label, a band, what it comes to, and a remark: each in a column that all lanes share. */
 struct lane {
     struct phrase label, words, remark;
@@ -42,13 +35,5 @@ struct lanes {
     const char *heading, *over_remarks; /* a first row, where there is room; NULL none */
 };
 void lanes_draw(struct canvas *canvas, const void *what);
-
-/* Something rings: a solid block with a word, between waves that move with `beat`. */
-struct bell {
-    struct phrase word;
-    bool waves;
-    unsigned beat;
-};
-void bell_draw(struct canvas *canvas, const void *what);
 
 #endif

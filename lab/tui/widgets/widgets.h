@@ -70,15 +70,6 @@ struct wire {
 };
 void wire_draw(struct canvas *canvas, const void *what);
 
-/* What crosses a line takes time: a cell stands for a write, or for a message with its word. */
-struct line {
-    int64_t cells; /* that are on it */
-    enum fill fill;
-    const char *above;
-    unsigned beat; /* moves every tenth cell, so that people see them travel; 0: they stand */
-};
-void line_draw(struct canvas *canvas, const void *what);
-
 /* The answer: a number that is read from afar, what it counts, and who is nearest. */
 struct answer {
     const char *number; /* 0-9 , . % -; NULL: only the words */
@@ -88,19 +79,12 @@ struct answer {
 #define ANSWER_ROWS_SMALL 3
 void answer_draw(struct canvas *canvas, const void *what);
 
-/* A bar that runs towards everybody's guess. */
+/* A guess on a scale. */
 struct guess_mark {
     int64_t at;
     const char *words; /* whose, and the number */
     bool nearest;
 };
-struct race {
-    int64_t now, most; /* the scale follows the guesses, not the answer */
-    enum fill fill;
-    const struct guess_mark *guesses; /* the smallest first */
-    int count;
-};
-void race_draw(struct canvas *canvas, const void *what);
 
 /* Rows of words, with a blank row between them where there is room. */
 struct lines {
@@ -150,20 +134,6 @@ int list_at(const struct list *list, int rows, int row); /* which is in this row
 
 /* A heading with a rule behind it: the name of one of two cases. */
 void heading_draw(struct canvas *canvas, const void *what); /* struct phrase */
-
-/* Messages between two parts, one a row, time running down. */
-struct crossing {
-    const char *words;
-    bool back;      /* from right to left */
-    int thousandth; /* of its way; 1000: it arrived */
-    bool lost;      /* it ends in an x where it is */
-    enum style style;
-};
-struct crossings {
-    const struct crossing *rows;
-    int count;
-};
-void crossings_draw(struct canvas *canvas, const void *what);
 
 /* A number over time, in eighths of a cell.  The axis is as long as the whole run. */
 struct curve_mark {

@@ -124,11 +124,6 @@ static struct phrase some_phrase(struct sheet *sheet)
     return (struct phrase){some_words(sheet, false), STYLE_PLAIN};
 }
 
-static enum fill some_fill(struct sheet *sheet)
-{
-    return (enum fill)draw(&sheet->dice, FILL_HIDDEN);
-}
-
 /* 0 as often as a little, and as much as there may be. */
 static int64_t some_amount(struct sheet *sheet, int64_t most)
 {
@@ -252,22 +247,11 @@ static void test_wires(void **state)
     struct sheet sheet = {.dice = {9}};
     (void)state;
     for (unsigned round = 0; round < ROUNDS; round++) {
-        struct crossing rows[5];
         sheet_open_any(&sheet);
-        unsigned beat = draw(&sheet.dice, 9), kind = draw(&sheet.dice, 3);
+        unsigned beat = draw(&sheet.dice, 9);
         bool back = draw(&sheet.dice, 2) == 1, ends = draw(&sheet.dice, 2) == 1;
-        for (int i = 0; i < 5; i++)
-            rows[i] = (struct crossing){some_words(&sheet, true), draw(&sheet.dice, 2) == 1,
-                                        (int)draw(&sheet.dice, 1001), ends, STYLE_MOVES};
-        if (kind == 0)
-            wire_draw(&sheet.canvas,
-                      &(struct wire){!ends, back, ends, beat, some_words(&sheet, false),
-                                     some_words(&sheet, false), STYLE_PLAIN});
-        else if (kind == 1)
-            line_draw(&sheet.canvas, &(struct line){some_amount(&sheet, 300), some_fill(&sheet),
-                                                    some_words(&sheet, false), beat});
-        else
-            crossings_draw(&sheet.canvas, &(struct crossings){rows, (int)draw(&sheet.dice, 6)});
+        wire_draw(&sheet.canvas, &(struct wire){!ends, back, ends, beat, some_words(&sheet, false),
+                                                some_words(&sheet, false), STYLE_PLAIN});
         sheet_close(&sheet);
     }
 }
@@ -361,89 +345,6 @@ static void test_answers(void **state)
     }
 }
 
-#define PEOPLE 4
-
-/* Each name has a letter of its own. */
-static const char *name_of(struct sheet *sheet, int person)
-{
-    char name[8], number[16];
-    snprintf(name, sizeof name, "%.*s ", 1 + (int)draw(&sheet->dice, 6),
-             &"AAAAAABBBBBBCCCCCCDDDDDD"[6 * person]);
-    snprintf(number, sizeof number, "4%u,298", draw(&sheet->dice, 10));
-    return keep(sheet, name, number, "");
-}
-
-/* Often close to each other, or the same. */
-static void guesses_take(struct sheet *sheet, struct guess_mark guesses[PEOPLE], struct race *race)
-{
-    int64_t at = draw(&sheet->dice, 3) ? (int64_t)draw(&sheet->dice, 50000) : 0;
-    uint32_t apart = draw(&sheet->dice, 2) ? 3000 : 30000;
-    *race = (struct race){.guesses = guesses, .count = (int)draw(&sheet->dice, PEOPLE + 1)};
-    for (int i = 0; i < PEOPLE; i++) {
-        guesses[i] = (struct guess_mark){at, name_of(sheet, i), i == 2};
-        at += draw(&sheet->dice, 3) ? (int64_t)draw(&sheet->dice, apart) : 0;
-    }
-    race->most = guesses[PEOPLE - 1].at * 7 / 6 + 1;
-    race->now = some_amount(sheet, race->most);
-}
-
-/* Whole on one row, or not there at all. */
-static bool is_shown(const struct sheet *sheet, const char *name)
-{
-    char text[8 * COLUMNS_MOST];
-    bool whole = false, letter = false;
-    for (int row = 0; row < sheet->canvas.rows; row++) {
-        row_of(sheet, row, text);
-        whole = whole || strstr(text, name);
-        letter = letter || strchr(text, name[0]);
-    }
-    assert_int_equal(whole, letter);
-    return whole;
-}
-
-static void test_names_and_lines_stay_apart(void **state)
-{
-    struct sheet sheet = {.dice = {17}};
-    (void)state;
-    for (unsigned round = 0; round < 10 * ROUNDS; round++) {
-        struct guess_mark guesses[PEOPLE];
-        struct race race;
-        if (round % 2)
-            sheet_open_any(&sheet);
-        else
-            sheet_open(&sheet, 3 + (int)draw(&sheet.dice, 5), round % 4 ? 80 : 56);
-        guesses_take(&sheet, guesses, &race);
-        race_draw(&sheet.canvas, &race);
-        int rows = sheet.canvas.rows, columns = sheet.canvas.columns;
-        const struct cell *cells = sheet.canvas.cells;
-        const char *line = sheet.canvas.ascii ? "|" : "│";
-        for (int i = 0; i < race.count; i++) /* three people find room in each size that is used */
-            assert_true(is_shown(&sheet, guesses[i].words) || rows < 3 || columns < 56);
-        for (int i = 0; i < columns && rows > 1; i++)
-            assert_int_equal(strcmp(cells[i].bytes, line) == 0,
-                             strcmp(cells[columns + i].bytes, line) == 0);
-        assert_filled(&sheet, rows > 1, race.fill, race.now);
-        sheet_close(&sheet);
-    }
-}
-
-static void test_a_line_stands_right_of_its_amount(void **state)
-{
-    struct sheet sheet = {.dice = {19}};
-    (void)state;
-    for (unsigned round = 0; round < ROUNDS; round++) {
-        sheet_open(&sheet, 2, 2 + (int)draw(&sheet.dice, COLUMNS_MOST - 1));
-        int64_t most = 2 + (int64_t)draw(&sheet.dice, 100000), at = some_amount(&sheet, most - 1);
-        struct guess_mark guess = {at, "", false};
-        race_draw(&sheet.canvas, &(struct race){at, most, FILL_SAFE, &guess, 1});
-        int filled = count_sign(&sheet, 1, "█");
-        assert_int_equal(filled > 0, at > 0);
-        assert_string_equal(sheet.canvas.cells[sheet.canvas.columns + filled].bytes,
-                            sheet.canvas.ascii ? "|" : "│");
-        sheet_close(&sheet);
-    }
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -455,8 +356,6 @@ int main(void)
         cmocka_unit_test(test_curves_show_the_least_amount),
         cmocka_unit_test(test_a_guess_stands_right_above_its_amount),
         cmocka_unit_test(test_answers),
-        cmocka_unit_test(test_names_and_lines_stay_apart),
-        cmocka_unit_test(test_a_line_stands_right_of_its_amount),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
