@@ -26,15 +26,18 @@ static struct ui_node memory_node(struct stage *stage, unsigned side, const stru
 {
     const struct look *look = stage->looks[side];
     /* With 0, and in PostgreSQL, a commit may not even have left the process. */
-    const char *title = look_setting(look, database, "innodb_flush_log_at_trx_commit")
-                            ? chain_tr(stage, "page cache", "페이지 캐시")
-                            : chain_tr(stage, "memory", "메모리");
+    bool has_page_cache = look_setting(look, database, "innodb_flush_log_at_trx_commit") != 0;
+    const char *title = has_page_cache ? chain_tr(stage, "page cache", "페이지 캐시")
+                                       : chain_tr(stage, "memory", "메모리");
     struct ui_node node = chain_node(stage, side, database, title, 27);
     node.wire = chain_client_wire(stage, side);
     if (!node.box.state && look_number(look, database, "recovering")) {
         node.box.state = chain_tr(stage, "RECOVERING", "복구 중");
         node.box.border = STYLE_WARN;
     }
+    /* Beside the full title, the state would take the place of the legend of the dots. */
+    if (node.box.state && stage->sides > 1 && has_page_cache)
+        node.box.title = chain_tr(stage, "cache", "캐시");
     if (stage->open) {
         node.box.lines[0] = UI_HIDDEN;
         return node;
@@ -177,7 +180,9 @@ static struct ui_node primary_node(struct stage *stage, unsigned side,
         return node;
     }
     node.box.lines[0] = chain_number(stage, stage->open ? STYLE_YOU : STYLE_WARN, only_here,
-                                     "%s only here", "여기에만 %s건");
+                                     "%s not replicated", "%s건 미복제");
+    node.box.short_lines[0] = chain_number(stage, stage->open ? STYLE_YOU : STYLE_WARN, only_here,
+                                           "%s only here", "%s건 미복제");
     node.box.legend = node.box.state ? NULL : semi_sync_status(stage, pair);
     node.box.dots = order_dots(
         stage, side, REPLICA_SECONDS,
@@ -217,8 +222,11 @@ static void draw_semi_sync(struct stage *stage, unsigned side, struct canvas *ca
     struct ui_node nodes[] = {chain_client(stage, side, chain_tr(stage, "app", "앱")),
                               primary_node(stage, side, &pair), replica_node(stage, side, &pair)};
     nodes[0].drop_order = 2;
+    nodes[0].box.lines[0] =
+        chain_number(stage, STYLE_STRONG, pair.acked, "%s committed", "%s건 커밋");
+    nodes[0].box.short_lines[0] = NULL;
     if (canvas->columns < 100) /* The primary needs the columns for its status. */
-        nodes[0].box.lines[0] = nodes[0].box.short_lines[0], nodes[0].columns = 0;
+        nodes[0].columns = 0;
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 

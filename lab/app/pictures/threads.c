@@ -156,7 +156,7 @@ static void show_abandoned(struct stage *stage, struct ui_box *box, int64_t aban
 {
     box->dots.groups[0].amount = abandoned;
     box->dots.groups[1].amount -= abandoned;
-    box->lines[1] = chain_number(stage, STYLE_BAD, abandoned, "%s abandoned", "%s건 이미 포기");
+    box->lines[1] = chain_number(stage, STYLE_BAD, abandoned, "%s abandoned", "앱이 포기 %s건");
     box->short_lines[1] = chain_number(stage, STYLE_BAD, abandoned, "%s abandoned", "%s건 포기");
 }
 

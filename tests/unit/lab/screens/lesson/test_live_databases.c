@@ -112,15 +112,15 @@ static void the_replica_falls_behind(void **state)
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, COMMIT);
     skip_to_question(lab, 1);
-    assert_shows(lab, "? only here");
+    assert_shows(lab, "? not replicated");
     assert_shows(lab, "? orders");
     guess(lab, "0");
     run_to(lab, 25500);
     assert_counts(lab, "COMMIT waiting ", 5, " s");
-    assert_counts(lab, " ", 0, " only here");
+    assert_counts(lab, " ", 0, " not replicated");
     run_to(lab, 45000);
     assert_shows(lab, "semi-sync OFF");
-    assert_counts(lab, " ", metric(lab, "db.at_risk_disk"), " only here");
+    assert_counts(lab, " ", metric(lab, "db.at_risk_disk"), " not replicated");
     assert_counts(lab, " ", metric(lab, "orders.acked") - metric(lab, "db.at_risk_disk"),
                   " orders");
     for (uint64_t ms = 60500; ms < 63000; ms += 1000) { /* Before and after the promotion. */
