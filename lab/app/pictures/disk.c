@@ -192,10 +192,10 @@ static void layers_take(const struct scene *scene, struct layer layers[LAYERS])
     int64_t acked = redis && scene->redis->up ? (int64_t)redis->kept.acked : scene->writes.acked;
     unflushed = unflushed > buffered ? unflushed : buffered;
     layers[BUFFER] = (struct layer){.name = tr(language, "AOF buffer", "AOF 버퍼"),
-                                    .owner = tr(language, "in Redis", "Redis 안"),
+                                    .owner = tr(language, "in Redis", "Redis 내부"),
                                     .writes = buffered};
     layers[PAGE_CACHE] = (struct layer){.name = tr(language, "page cache", "페이지 캐시"),
-                                        .owner = tr(language, "in the OS", "OS 안"),
+                                        .owner = tr(language, "in the OS", "OS 내부"),
                                         .writes = unflushed - buffered};
     layers[DISK] =
         (struct layer){.name = tr(language, "disk", "디스크"), .writes = acked - unflushed};
@@ -251,8 +251,7 @@ static struct ui_node layer_node(const struct scene *scene, const struct layer *
     if (index != BUFFER && slow_fsync)
         node.wire.state = WIRE_WAITING;
     if (index == DISK && slow_fsync)
-        node.box.legend = LOCALIZED(stage, UI_WARN("fsync %s s"), UI_WARN("fsync %s초"),
-                                    stage_seconds(stage, fsync_ns));
+        node.box.legend = tr(scene->language, UI_WARN("slow fsync"), UI_WARN("느린 fsync"));
     if (index == DISK &&
         canvas->rows >= MIN_DOTS_ROWS) /* It has no dots, because they would need another scale. */
         node.extra_rows = UI_MAX_DOT_ROWS + 1;

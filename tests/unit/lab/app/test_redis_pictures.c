@@ -146,7 +146,7 @@ static void only_a_power_cut_wipes_the_page_cache(void **state)
     run_to(19000);
     expect(0, "fsync");
     run_to(30000);
-    expect(2, "fsync 0.9 s");
+    expect(2, "slow fsync");
     run_to(33400);
     expect(2, "1,480");
     expect(2, "2,461");
