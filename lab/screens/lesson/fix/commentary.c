@@ -63,8 +63,8 @@ static void add_missed_goal(struct text *to, struct subject *subject, uint32_t g
         return;
     text_printf(
         to,
-        tr(language, "Missed goal: %s (measured: " UI_BAD("%s") ").",
-           "목표 미달: %s (측정값 " UI_BAD("%s") ")."),
+        tr(language, "The goal \"%s\" was not met (result: " UI_BAD("%s") ").",
+           "\"%s\" 목표를 달성하지 못했습니다(결과: " UI_BAD("%s") ")."),
         text->goals[goal].words,
         fix_cell(&subject->table->columns[goal], trial, &trial->measurements[goal], language).text);
     for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++) {
@@ -102,17 +102,31 @@ static void add_prices(struct text *to, const struct subject *subject)
 static void add_failing_cases(struct text *to, const struct subject *subject)
 {
     const struct trial *trial = subject->trial;
+    enum language language = subject->model->language;
     unsigned failing = 0, listed = 0;
     for (uint32_t i = 0; i < subject->table->column_count; i++)
         failing |= trial->measurements[i].failing;
     for (uint32_t i = 0; i < trial->variant_count; i++) {
         if (!(failing >> i & 1))
             continue;
-        text_add(to,
-                 listed++ ? ", " : tr(subject->model->language, " Fails in: ", " 실패한 경우: "));
+        const char *outcome = fix_case_outcome(subject->table, trial, i, language);
+        const char *lead =
+            __builtin_popcount(failing) > 1 ? " Failed scenarios: " : " Failed scenario: ";
+        text_add(to, listed++ ? ", " : tr(language, lead, " 실패한 시나리오: "));
         text_add(to, flow_case(subject->model, trial->recordings[i].variant));
+        if (outcome[0])
+            text_printf(to, tr(language, " (%s)", "(%s)"), outcome);
     }
     text_add(to, listed ? "." : "");
+}
+
+/* Unknown losses matter only if a column counts them, or if they alone fail the row. */
+static bool unknown_losses_matter(const struct subject *subject)
+{
+    for (uint32_t i = 0; i < subject->table->column_count; i++)
+        if (strstr(subject->table->columns[i].metric, ".acked_lost"))
+            return true;
+    return first_missed(subject) < 0;
 }
 
 void fix_commentary(struct text *to, const struct model *model, const struct fix_table *table,
@@ -147,10 +161,12 @@ void fix_commentary(struct text *to, const struct model *model, const struct fix
                        "단일 장애 지점: " UI_BAD("%s") "."),
                     trial->spofs);
     }
-    if (trial->still_down) {
+    if (trial->still_down && unknown_losses_matter(&subject)) {
         start_sentence(to);
-        text_add(to, tr(language, "A store was still down at the end, so its losses are unknown.",
-                        "끝까지 복구되지 않은 저장소가 있어 유실 여부를 확인할 수 없습니다."));
+        text_add(
+            to,
+            tr(language, "A store was still down at the end, so more may be lost than LOST shows.",
+               "끝까지 복구되지 않은 저장소가 있어 실제 유실은 표시된 것보다 많을 수 있습니다."));
     } else if (trial->error.id) {
         start_sentence(to);
         text_add(to, tr(language, "The scenario could not run as planned: ",

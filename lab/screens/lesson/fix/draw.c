@@ -20,9 +20,12 @@
 uint64_t fix_span_ns(const struct fix_table *table)
 {
     uint64_t span_ns = trial_has_result(&table->trials[0]) ? SECOND_NS : DEFAULT_SPAN_NS;
-    for (uint32_t i = 0; i < table->trial_count; i++)
-        if (table->trials[i].now_ns > span_ns)
-            span_ns = table->trials[i].now_ns;
+    for (uint32_t i = 0; i < table->trial_count; i++) {
+        const struct trial *trial = &table->trials[i];
+        /* Waiting in vain for a store would make all other rows seem to stop early. */
+        uint64_t end_ns = trial->still_down ? trial->script_end_ns : trial->now_ns;
+        span_ns = end_ns > span_ns ? end_ns : span_ns;
+    }
     return span_ns;
 }
 
@@ -73,7 +76,7 @@ static int add_own_markers(struct stage *stage, struct ui_marker *markers, int c
             continue;
         bool is_new = true;
         for (int i = 0; i < count; i++)
-            is_new &= markers[i].at != (int64_t)time_ns;
+            is_new &= llabs(markers[i].at - (int64_t)time_ns) >= (int64_t)LOOK_SAMPLE_NS;
         command_tail(&scheduled, &at, 2);
         struct scheduled_event event = event_of_command(&scheduled, time_ns);
         event_label_add(&TEXT(label), &event, model->language);
@@ -104,7 +107,9 @@ int fix_markers(const struct model *model, struct ui_marker markers[UI_MAX_MARKE
     if (count == 1 && schedule->count == 1 && schedule->events[0].duration_ns)
         markers[count++] = (struct ui_marker){
             .at = (int64_t)(schedule->events[0].time_ns + schedule->events[0].duration_ns),
-            .label = tr(model->language, "ends", "종료"),
+            .label = strcmp(schedule->events[0].verb, "restart") == 0
+                         ? tr(model->language, "running again", "기동 완료")
+                         : tr(model->language, "ends", "종료"),
             .style = STYLE_GOOD};
     return add_own_markers(&stage, markers, count);
 }
@@ -200,6 +205,9 @@ static void status_draw(const struct model *model, struct canvas *canvas, struct
     struct status_bar bar = fix_status_bar(model, fix_selected(model));
     struct ui_marker markers[UI_MAX_MARKERS];
     if (bar.case_count) {
+        static struct stage stage;
+        flow_stage(&stage, model);
+        bar.stage = &stage;
         bar.events = markers;
         bar.event_count = fix_markers(model, markers);
         status_bar_draw(canvas, area, &bar);

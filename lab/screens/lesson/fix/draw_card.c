@@ -16,13 +16,18 @@ static void new_line(struct text *text)
     text_add(text, text->used ? "\n" : "");
 }
 
-static void add_commands(struct text *text, const struct fix_table *table,
-                         const struct change *change)
+/* Without a label, the commands could be mistaken for real configuration. */
+static const char *commands_label(const struct model *model)
 {
-    char *commands = table_commands(table, change);
+    return tr(model->language, UI_MUTED("Sandbox command: "), UI_MUTED("샌드박스 명령: "));
+}
+
+static void add_commands(struct text *text, const struct model *model, const struct change *change)
+{
+    char *commands = table_commands(fix_of(model)->table, change);
     if (commands[0]) {
         new_line(text);
-        text_printf(text, UI_CODE("%s"), commands);
+        text_printf(text, "%s" UI_CODE("%s"), commands_label(model), commands);
     }
     free(commands);
 }
@@ -32,7 +37,9 @@ static void add_hidden_columns(struct text *text, const struct model *model,
 {
     const struct fix_table *table = fix_of(model)->table;
     const struct trial *trial = fix_selected(model);
-    const char *separator = "\n";
+    const char *separator = layout ? tr(model->language, "\n" UI_MUTED("Also measured: "),
+                                        "\n" UI_MUTED("그 밖의 측정값: "))
+                                   : "\n";
     for (uint32_t i = 0; i < table->column_count; i++) {
         const struct fix_column *column = &table->columns[i];
         struct label cell = fix_cell(column, trial, &trial->measurements[i], model->language);
@@ -125,7 +132,7 @@ static void take_row(struct text *text, const struct model *model,
     if (trial_has_result(trial))
         add_hidden_columns(text, model, layout);
     if (layout || !settled)
-        add_commands(text, fix->table, &trial->change);
+        add_commands(text, model, &trial->change);
 }
 
 void fix_card_take(struct card *card, const struct model *model, const struct table_layout *layout,
@@ -145,7 +152,7 @@ void fix_card_take(struct card *card, const struct model *model, const struct ta
                         : tr(model->language, "Tap the options to apply together.",
                              "함께 적용할 대응책을 누르세요."));
         if (layout)
-            add_commands(&text, fix->table, &fix->combination);
+            add_commands(&text, model, &fix->combination);
     } else {
         take_title(&title, model, fix_selected(model));
         take_row(&text, model, layout, facts);
@@ -190,12 +197,12 @@ static struct label primary_label(const struct model *model, struct next_move mo
     else if (move.kind == MOVE_RUN_COMBINATION)
         text_add(&text, tr(language, "Run them together", "함께 실행"));
     else
-        text_add(&text, tr(language, "Go to At work", "실무로 이동"));
+        text_add(&text, tr(language, "Next: At work", "다음: 실무"));
     return label;
 }
 
-void fix_buttons_draw(const struct model *model, struct canvas *canvas, struct rect line,
-                      bool padded)
+int fix_buttons_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                     bool padded)
 {
     const struct fix *fix = fix_of(model);
     enum language language = model->language;
@@ -217,7 +224,8 @@ void fix_buttons_draw(const struct model *model, struct canvas *canvas, struct r
     }
     int column = ui_button(canvas, line.row, line.column, &primary) + (canvas->phone ? 1 : 2);
     if (column + ui_button_width(canvas, &second) <= line.column + line.columns)
-        ui_button(canvas, line.row, column, &second);
+        column = ui_button(canvas, line.row, column, &second);
+    return column;
 }
 
 /* --- The chart -------------------------------------------------------------------------------- */
@@ -237,12 +245,25 @@ static bool has_chart(const struct model *model)
            fix_selected(model)->recordings[0].history.count > 0;
 }
 
+/* On the shared scale, a peak from 1/40 to 1/10 of the top is rounded to a bar that can be twice
+ * its height.  Smaller peaks stay a flat line, which is accurate. */
+static void zoom_if_small(struct ui_series *series)
+{
+    int64_t peak = 0;
+    for (int i = 0; i < series->count; i++)
+        peak = series->values[i] > peak ? series->values[i] : peak;
+    if (peak > series->max / 40 && peak < series->max / 10)
+        series->max = peak;
+}
+
 static void chart_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct fix_table *table = fix_of(model)->table;
     struct fix_series series;
     struct ui_marker markers[UI_MAX_MARKERS];
     fix_series_take(&series, table, fix_selected(model));
+    if (trial_has_result(fix_selected(model)))
+        zoom_if_small(&series.series);
     struct ui_chart chart = {.series = series.series,
                              .end_ns = fix_span_ns(table),
                              .markers = markers,
@@ -260,25 +281,23 @@ static bool has_cases(const struct model *model)
            !fix->combining && !fix->hint_open;
 }
 
-/* Without a chart, the card lists each variant with the first goal that it misses. */
+/* Without a chart, the card lists each variant with its outcome. */
 static void cases_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct fix_table *table = fix_of(model)->table;
     const struct trial *trial = fix_selected(model);
     int end = area.column + area.columns;
     for (uint32_t i = 0; i < trial->variant_count && (int)i < area.rows; i++) {
-        uint32_t goal = 0;
-        while (goal < table->column_count && !(trial->measurements[goal].failing >> i & 1))
-            goal++;
-        bool missed = goal < table->column_count;
+        bool missed = false;
+        for (uint32_t goal = 0; goal < table->column_count; goal++)
+            missed |= (trial->measurements[goal].failing >> i & 1) != 0;
         int row = area.row + (int)i;
         int column = ui_text(canvas, row, area.column, end, STYLE_TEXT,
                              missed ? UI_BAD("× ") : UI_GOOD("✓ "));
         column = ui_text_ellipsis(canvas, row, column, end, STYLE_TEXT,
                                   flow_case(model, trial->recordings[i].variant));
-        if (missed)
-            ui_right(canvas, row, end, STYLE_MUTED,
-                     UI_FIT(end - column - 2, fix_heading(model, &table->columns[goal]).text));
+        ui_right(canvas, row, end, missed ? STYLE_BAD : STYLE_MUTED,
+                 UI_FIT(end - column - 2, fix_case_outcome(table, trial, i, model->language)));
     }
 }
 
@@ -302,7 +321,8 @@ static void text_draw(const struct model *model, struct canvas *canvas, struct r
 {
     char spaced[sizeof(struct card)];
     const char *last = strrchr(text, '\n');
-    if (last && strncmp(last + 1, UI_CODE(""), 2) == 0 &&
+    const char *label = commands_label(model);
+    if (last && strncmp(last + 1, label, strlen(label)) == 0 &&
         ui_paragraph_rows(area.columns, text) < area.rows) {
         text_printf(&TEXT(spaced), "%.*s\n%s", (int)(last - text), text, last);
         text = spaced;
@@ -311,19 +331,23 @@ static void text_draw(const struct model *model, struct canvas *canvas, struct r
 }
 
 /* The table covers the whole run and its worst variant, so say what the status bar shows. */
-static struct label status_legend(const struct model *model)
+static struct label status_legend(const struct model *model, int columns)
 {
+    static const struct words forms[] = {
+        {{"↓ Totals, and the last second of the run", "↓ 누적 건수와 실행 마지막 1초의 지표"}},
+        {{"↓ At the end of the run", "↓ 실행 종료 시점"}},
+        {{"↓ At the end", "↓ 종료 시점"}}};
     const struct trial *trial = fix_selected(model);
-    struct label legend = {""};
-    if (trial_has_result(trial) && trial->variant_count > 1)
-        text_printf(
-            &TEXT(legend.text),
-            tr(model->language, "Status below: end of run (%s)", "아래 상태: 실행 종료 시점 (%s)"),
-            flow_case(model, trial->recordings[trial->shown].variant));
-    else if (trial_has_result(trial))
-        text_add(&TEXT(legend.text),
-                 tr(model->language, "Status below: end of run", "아래 상태: 실행 종료 시점"));
-    return legend;
+    for (size_t i = 0; trial_has_result(trial) && i < sizeof forms / sizeof *forms; i++) {
+        struct label legend = {""};
+        struct text text = TEXT(legend.text);
+        text_add(&text, forms[i].in[model->language]);
+        if (trial->variant_count > 1)
+            text_printf(&text, " (%s)", flow_case(model, trial->recordings[trial->shown].variant));
+        if (ui_width(legend.text) <= columns)
+            return legend;
+    }
+    return (struct label){""};
 }
 
 static void large_card_draw(const struct model *model, struct canvas *canvas, struct rect area,
@@ -342,7 +366,8 @@ static void large_card_draw(const struct model *model, struct canvas *canvas, st
         text_columns = inner;
     if (ui_paragraph_rows(text_columns, card->text) > text_rows)
         padding = 0;
-    struct label tag = chart ? chart_tag(model) : (struct label){""}, legend = status_legend(model);
+    struct label tag = chart ? chart_tag(model) : (struct label){""},
+                 legend = status_legend(model, inner);
     struct rect inside = ui_frame(
         canvas, area, 3, &(struct ui_frame){card->title.text, tag.text, legend.text, STYLE_YOU});
     text_draw(
@@ -370,13 +395,13 @@ void fix_card_draw(const struct model *model, struct canvas *canvas, struct rect
         return;
     }
     int spare = area.rows - 2 - ui_paragraph_rows(area.columns, card->text);
-    ui_heading(canvas, area.row, area.column, area.columns, card->title.text,
-               status_legend(model).text);
+    ui_heading(canvas, area.row, area.column, area.columns, card->title.text, "");
     fix_scrolling_text(model, canvas,
                        (struct rect){area.row + 1, area.column, area.rows - 2, area.columns},
                        card->text);
-    fix_buttons_draw(
-        model, canvas,
-        (struct rect){area.row + area.rows - 1 - (spare >= 2), area.column, 1, area.columns},
-        false);
+    int last = area.row + area.rows - 1, end = area.column + area.columns;
+    int buttons_end = fix_buttons_draw(
+        model, canvas, (struct rect){last - (spare >= 2), area.column, 1, area.columns}, false);
+    ui_right(canvas, last, end, STYLE_MUTED,
+             status_legend(model, spare >= 2 ? area.columns : end - buttons_end - 1).text);
 }

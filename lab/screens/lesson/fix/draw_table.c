@@ -118,11 +118,11 @@ int fix_header_rows(const struct canvas *canvas, const struct table_layout *layo
 
 /* --- Sparklines ------------------------------------------------------------------------------- */
 
-/* A column shows its worst sample, so a brief catch-up burst does not set the shared scale. */
+/* The scale never exceeds the offered load, so that a catch-up burst does not flatten all rows. */
 static int64_t throughput_scale(const struct model *model, int columns)
 {
     const struct fix_table *table = fix_of(model)->table;
-    int64_t max = 1;
+    int64_t max = 1, max_offered = 0;
     for (uint32_t i = 0; i < table->trial_count; i++) {
         struct status_bar bar = fix_status_bar(model, &table->trials[i]);
         struct status_series row;
@@ -131,8 +131,11 @@ static int64_t throughput_scale(const struct model *model, int columns)
         status_series_take(&row, &bar, 0, STATUS_THROUGHPUT, fix_span_ns(table), columns);
         for (int k = 0; k + 1 < row.series.count; k++)
             max = row.values[k] > max ? row.values[k] : max;
+        for (uint32_t k = 0; k < bar.cases[0].history->count; k++)
+            if (bar.cases[0].history->samples[k].offered > max_offered)
+                max_offered = bar.cases[0].history->samples[k].offered;
     }
-    return max;
+    return max_offered && max_offered < max ? max_offered : max;
 }
 
 static void sparkline_draw(const struct model *model, struct canvas *canvas, struct rect line,
@@ -279,7 +282,9 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
     ui_text(canvas, line.row, result, end, STYLE_TEXT, verdict.text);
     if (note.text[0]) {
         int room = (verdict.text[0] ? result - 1 : end) - column - gap;
-        ui_text(canvas, line.row, column + gap, end, STYLE_MUTED, UI_FIT(room, note.text));
+        const char *brief =
+            trial->state == TRIAL_UNTRIED ? tr(model->language, "not tried", "실행 전") : "";
+        ui_text(canvas, line.row, column + gap, end, STYLE_MUTED, UI_FIT(room, note.text, brief));
         return;
     }
     if (layout->spark_columns) {

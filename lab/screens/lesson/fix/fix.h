@@ -16,7 +16,8 @@ struct fix {
     bool combining;
     struct change combination;
     uint32_t hints_shown;
-    bool hint_open; /* The card shows the hints in place of the selected row. */
+    bool hint_open;              /* The card shows the hints in place of the selected row. */
+    struct key key_after_replay; /* The replay presses it at its end, if it has a letter. */
     uint64_t since_draw_ns;
     struct trial plain_run; /* The result of the changes that --plain has added up. */
 };
@@ -84,6 +85,9 @@ struct label fix_label(const struct model *model, const struct change *change);
 struct label fix_short_name(const struct model *model, const struct change *change);
 struct label fix_verdict(const struct model *model, const struct trial *trial, bool with_best);
 struct label fix_chart_heading(const struct model *model);
+/* Says what an alert did in one variant, such as "false alarm".  It is empty for other goals. */
+const char *fix_case_outcome(const struct fix_table *table, const struct trial *trial,
+                             uint32_t variant, enum language language);
 struct label fix_capitals(const char *text);
 
 /* Appends why a finished or refused trial ended as it did, as styled text. */
@@ -137,11 +141,14 @@ void fix_scrolling_text(const struct model *model, struct canvas *canvas, struct
                         const char *text);
 void fix_card_draw(const struct model *model, struct canvas *canvas, struct rect area,
                    const struct card *card);
-void fix_buttons_draw(const struct model *model, struct canvas *canvas, struct rect line,
-                      bool padded);
+/* Returns the column after the last button. */
+int fix_buttons_draw(const struct model *model, struct canvas *canvas, struct rect line,
+                     bool padded);
 
 /* --- Replay (replay.c) ------------------------------------------------------------------------ */
 
 void fix_replay(struct model *model);
+/* Skips to the end of the selected row's replay, and presses the key there. */
+bool fix_press_after_replay(struct model *model, const struct key *key);
 
 #endif

@@ -24,7 +24,11 @@ static bool is_at_end(const struct model *model)
 
 static void stop(struct model *model)
 {
+    struct key key = fix_of(model)->key_after_replay;
+    fix_of(model)->key_after_replay = (struct key){0};
     model->redraw = true;
+    if (key.letter && model->screen == &replay_screen)
+        actions_press(model, &key);
 }
 
 /* The row has run before, so the replay knows its exact end. */
@@ -72,6 +76,7 @@ static void restart(struct model *model)
     const struct fix_table *table = fix_of(model)->table;
     char *commands = table_commands(table, &fix_selected(model)->change);
     struct error error = {0};
+    fix_of(model)->key_after_replay = (struct key){0};
     flow_rewind(model);
     if (!flow_redo(model, table->fault, &error) || !flow_redo(model, commands, &error))
         error_add(&TEXT(model->message), &error, model->language);
@@ -86,6 +91,14 @@ void fix_replay(struct model *model)
 {
     model_show(model, &replay_screen);
     restart(model);
+}
+
+bool fix_press_after_replay(struct model *model, const struct key *key)
+{
+    fix_replay(model);
+    fix_of(model)->key_after_replay = *key;
+    flow_finish(model);
+    return true;
 }
 
 static void back_to_table(struct model *model)

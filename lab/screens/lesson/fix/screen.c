@@ -179,6 +179,19 @@ static void step(struct model *model, int by)
         select_row(model, step_within(fix->selected, by, fix->table->trial_count - 1));
 }
 
+/* The search changes the load, so it runs in the sandbox, with the selected row's changes. */
+static bool find_limit(struct model *model, const struct key *key)
+{
+    char *commands = table_commands(fix_of(model)->table, &fix_selected(model)->change);
+    char command[COMMAND_BYTES];
+    flow_to_sandbox(model); /* This closes the table. */
+    bool ready = !flow_active(model);
+    for (const char *rest = commands; ready && lesson_next_command(&rest, TEXT(command));)
+        ready = model_command(model, command);
+    free(commands);
+    return !ready || actions_press(model, key);
+}
+
 static bool is_combining(const struct model *model)
 {
     return fix_of(model)->combining;
@@ -254,6 +267,24 @@ static const struct action keys[] = {
      IN_HELP,
      {"open the sandbox", "샌드박스 열기"},
      .call = flow_to_sandbox,
+     .group = KEYS_ANALYZE},
+    {"i",
+     IN_HELP,
+     {"inspect", "자세히 보기"},
+     .act = fix_press_after_replay,
+     .here = can_replay,
+     .group = KEYS_ANALYZE},
+    {"l",
+     IN_HELP,
+     {"event log", "이벤트 로그"},
+     .act = fix_press_after_replay,
+     .here = can_replay,
+     .group = KEYS_ANALYZE},
+    {"m",
+     IN_HELP,
+     {"find the limit", "한계 찾기"},
+     .act = find_limit,
+     .here = can_replay,
      .group = KEYS_ANALYZE},
     {.also = lesson_keys},
     {0}};

@@ -71,7 +71,8 @@ struct trial {
     struct change change;
     enum trial_state state;
     uint64_t now_ns;
-    uint64_t allowed_ns; /* The run pauses here, so that the learner sees the row fill in. */
+    uint64_t script_end_ns; /* After this, the run only waits for a store to come back. */
+    uint64_t allowed_ns;    /* The run pauses here, so that the learner sees the row fill in. */
     struct measurement measurements[FIX_MAX_COLUMNS];
     struct recording recordings[VARIANTS_MAX];
     uint32_t variant_count;

@@ -83,9 +83,10 @@ struct label fix_capitals(const char *text)
     ui_unstyled(label.text, sizeof label.text, text);
     for (char *word = label.text; *word; word += *word == ' ') {
         size_t length = strcspn(word, " ");
-        /* Units, percentiles and settings keep their case: "10 s", "p99", "fsync=no". */
+        /* Units, percentiles and settings keep their case: "10 s", "p99", "fsync=no", "kill -9". */
         bool keeps_case = strcspn(word, "0123456789_=") < length || (after_number && length <= 3) ||
-                          (length > 2 && isupper((unsigned char)word[1]));
+                          (length > 2 && isupper((unsigned char)word[1])) ||
+                          strncmp(word + length, " -", 2) == 0;
         after_number = isdigit((unsigned char)word[0]);
         for (; length > 0; length--, word++)
             if (!keeps_case && *word >= 'a' && *word <= 'z')
@@ -240,6 +241,22 @@ struct label fix_verdict(const struct model *model, const struct trial *trial, b
     else if (trial_is_active(trial))
         PRINT(label, UI_MUTED("%s"), tr(language, "running", "실행 중"));
     return label;
+}
+
+const char *fix_case_outcome(const struct fix_table *table, const struct trial *trial,
+                             uint32_t variant, enum language language)
+{
+    static const struct words outcomes[2][2] = {
+        {{{"no alarm", "오탐 없음"}}, {{"false alarm", "오탐"}}},
+        {{{"paged", "호출됨"}}, {{"not paged", "호출 누락"}}}};
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        const struct measurement *measurement = &trial->measurements[i];
+        if (!(measurement->variants >> variant & 1) || !strstr(table->columns[i].metric, ".pages"))
+            continue;
+        bool should_page = strchr(table->columns[i].condition, '>') != NULL;
+        return outcomes[should_page][measurement->failing >> variant & 1].in[language];
+    }
+    return "";
 }
 
 struct label fix_chart_heading(const struct model *model)

@@ -180,8 +180,10 @@ static bool step(void *search, void *state, uint64_t max_events)
         return false;
     if (trial->allowed_ns != TIME_NEVER) /* A whole slice can be seconds of a quiet system. */
         max_events /= 10;
-    if (!worker->deadline_ns && run_script(worker, max_events))
-        worker->deadline_ns = session_now(worker->session) + RECOVERY_NS;
+    if (!worker->deadline_ns && run_script(worker, max_events)) {
+        trial->script_end_ns = session_now(worker->session);
+        worker->deadline_ns = trial->script_end_ns + RECOVERY_NS;
+    }
     if (!worker->deadline_ns || !await_recovery(worker, max_events))
         return false;
     record(worker, worker->session);

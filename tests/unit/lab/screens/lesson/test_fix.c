@@ -4,6 +4,7 @@
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/app/plain/plain.h"
+#include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/flow/save.h"
 
 #define AOF    "AOF, fsync every second"
@@ -68,7 +69,7 @@ static void enter_tries_the_next_option_until_one_passes(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_row(lab, MEMORY, "× Fail");
     press(lab, KEY_CODE_ENTER);
-    assert_shows(lab, "Go to At work");
+    assert_shows(lab, "Next: At work");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_WORK);
     type(lab, "[");
@@ -147,8 +148,9 @@ static void a_typed_change_becomes_a_row(void **state)
     press(lab, KEY_CODE_ESCAPE);
     submit(lab, "1e && set cache appendfsync=no");
     assert_row(lab, "▌", "× Fail");
-    assert_shows(lab, "set cache appendonly=yes && set cache appendfsync=no");
-    assert_shows(lab, "Missed goal: At most 1,000 orders lost");
+    assert_shows(lab, "Sandbox command: set cache appendonly=yes && set cache");
+    assert_shows(lab, "appendfsync=no");
+    assert_shows(lab, "The goal \"At most 1,000 orders lost\" was not met");
     assert_shows(lab, "Too many orders");
     submit(lab, ":tell cache CONFIG SET save \"1 1\"");
     assert_row(lab, "tell cache CONFIG", "✓ Pass");
@@ -207,6 +209,32 @@ static void a_replay_ends_with_the_numbers_of_its_row(void **state)
     press(lab, KEY_CODE_ESCAPE);
     assert_row(lab, AOF, "✓ Pass");
     assert_false(update_wants_frames(&lab->model));
+    close_lab(lab);
+}
+
+static void the_log_the_inspector_and_the_limit_use_the_selected_row(void **state)
+{
+    struct lab *lab = open_fix(1, 120, 40);
+    struct value value;
+    (void)state;
+    type(lab, "1");
+    lab->model.slices = true;
+    type(lab, "l");
+    page_wait(lab, 2 * SECOND_NS);
+    assert_shows(lab, "redis-1  lost power");
+    press(lab, KEY_CODE_ESCAPE);
+    press(lab, KEY_CODE_ESCAPE);
+    type(lab, "i");
+    page_wait(lab, 2 * SECOND_NS);
+    assert_true(lab->model.screen->shows & SHOWS_DETAIL);
+    assert_true(session_figure(lab->model.session, "orders.acked_lost", &value));
+    assert_int_equal(value.number, fix_selected(&lab->model)->measurements[0].value.number);
+    press(lab, KEY_CODE_ESCAPE);
+    press(lab, KEY_CODE_ESCAPE);
+    type(lab, "m");
+    assert_string_equal(lab->model.screen->name, "limit");
+    assert_int_equal(lesson_place(lab->model.session, "cache.appendonly", &value), TOLD_KNOWN);
+    assert_string_equal(value.words, "yes");
     close_lab(lab);
 }
 
@@ -337,6 +365,7 @@ int main(void)
         ON_SKELETON(removing_the_fault_or_the_recovery_is_no_pass),
         ON_SKELETON(hints_come_before_the_solution),
         ON_SKELETON(a_replay_ends_with_the_numbers_of_its_row),
+        ON_SKELETON(the_log_the_inspector_and_the_limit_use_the_selected_row),
         ON_SKELETON(a_long_table_scrolls_at_every_size),
         ON_SKELETON(tried_rows_come_back_and_stored_commands_still_add_up),
         ON_SKELETON(in_plain_changes_add_up_and_an_empty_line_runs_them),

@@ -78,7 +78,8 @@ static void of_many_variants_the_replay_shows_one_that_fails(void **state)
     struct lab *lab = open_fix(14, 120, 40);
     (void)state;
     assert_row(lab, "No change", "2 of 4");
-    assert_shows(lab, "× Slow responses");
+    assert_row(lab, "× Slow responses", "not paged");
+    assert_row(lab, "× Deployment", "false alarm");
     type(lab, "v");
     assert_shows(lab, "Replay: No change (Slow responses)");
     assert_ptr_equal(model_world(&lab->model), session_variant(lab->model.session, 1)->world);
