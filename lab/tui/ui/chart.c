@@ -119,6 +119,13 @@ static int by_value(const void *a, const void *b)
                                    : (first > second) - (first < second);
 }
 
+/* A label that ends close to an unlabelled marker would seem to belong to that marker too. */
+static bool is_ambiguous(int before, int after, int gap)
+{
+    return gap < 5 &&
+           (before == UNLABELLED ? after % 2 == 1 : after == UNLABELLED && before % 2 == 0);
+}
+
 /* Finds the layout that shows the most labels, by dynamic programming from left to right. */
 static void score_placements(struct placed_marker *placed, int count, int left, int right)
 {
@@ -132,10 +139,10 @@ static void score_placements(struct placed_marker *placed, int count, int left, 
             placed[i].score[p] = fits && i == 0 ? points[p] : -1;
             for (int q = 0; fits && i > 0 && q < PLACEMENTS; q++) {
                 const struct placed_marker *before = &placed[i - 1];
-                if (before->score[q] >= 0 &&
-                    before->column + placement_reach(before, q, false) < start &&
-                    before->score[q] + points[p] > placed[i].score[p]) {
-                    placed[i].score[p] = before->score[q] + points[p];
+                int gap = start - before->column - placement_reach(before, q, false);
+                int score = before->score[q] + points[p] - (is_ambiguous(q, p, gap) ? 7 : 0);
+                if (before->score[q] >= 0 && gap > 0 && score > placed[i].score[p]) {
+                    placed[i].score[p] = score;
                     placed[i].previous[p] = q;
                 }
             }
@@ -290,7 +297,9 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
         for (int row = area.row + 1; row < plot.row + height; row++)
             canvas_write(canvas, row, axis_column(&axis, chart->markers[i].at), 0, STYLE_LINE, "┊");
     draw_bars(canvas, plot, chart, intervals * step);
-    draw_markers(canvas, area.row, &axis, plot.column, chart->markers, chart->marker_count);
+    /* Above the top gridline, a label may also use the gutter. */
+    draw_markers(canvas, area.row, &axis, unused_rows ? area.column : plot.column, chart->markers,
+                 chart->marker_count);
     time_ticks(canvas, area.row + area.rows - 1, &axis, chart->language);
     return plot;
 }
