@@ -219,7 +219,12 @@ static void place_picture(struct pager *pager)
 static bool fill_place(void *user, const char *metric, struct text *to)
 {
     struct stage *stage = user;
-    prose_add(to, stage->model, stage_print(stage, "{%s}", metric));
+    char value[LINE_BYTES];
+    prose_add(&TEXT(value), stage->model, stage_print(stage, "{%s}", metric));
+    char *percent = strstr(value, " %"); /* Reports keep this space, but prose has none. */
+    if (percent)
+        memmove(percent, percent + 1, strlen(percent));
+    text_add(to, value);
     return true;
 }
 
@@ -260,7 +265,7 @@ static const char *ask_text(struct stage *stage)
 {
     const struct block *ask = flow_block(stage->model, STEP_WATCH, BLOCK_ASK, NULL);
     return ask ? stage_print(stage, UI_MUTED("%s") " %s",
-                             tr(stage->model->language, "Think about it:", "생각해 보기:"),
+                             tr(stage->model->language, "In your own words:", "직접 설명해 보기:"),
                              ask->words)
                : "";
 }
