@@ -62,6 +62,16 @@ static const char *resource_name(enum resource_type type, enum language language
     return names[type][language];
 }
 
+static const char *owner_name(const struct status_bar *bar, const struct system_status *status)
+{
+    static const char *const kinds[][LANGUAGES] = {
+        {"app", "앱"}, {"client", "클라이언트"}, {"server", "서버"}, {"worker", "워커"}};
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        if (strcmp(status->owner, kinds[i][LANGUAGE_EN]) == 0)
+            return kinds[i][bar->language];
+    return bar->stage ? stage_who(bar->stage, status->owner) : status->owner;
+}
+
 /* Requests that are under way at either end of the second make a small difference normal. */
 static bool falls_short(const struct system_status *status)
 {
@@ -102,7 +112,7 @@ static void latency_words(struct value_words *words, const struct system_status 
                           enum language language)
 {
     static const char *const states[][2][LANGUAGES] = {
-        [STATUS_IDLE] = {{"no requests", "요청 없음"}, {"-", "-"}},
+        [STATUS_IDLE] = {{"no requests", "요청 없음"}, {"idle", "유휴"}},
         [STATUS_WAITING] = {{"waiting", "응답 대기"}, {"-", "-"}},
         [STATUS_ONLY_ERRORS] = {{"only errors", "모두 에러"}, {"errors", "에러"}},
         [STATUS_NO_RESPONSE] = {{"no response", "응답 없음"}, {"down", "중단"}}};
@@ -127,7 +137,10 @@ static void throughput_words(struct value_words *words, const struct system_stat
     int64_t successful = status->values[STATUS_THROUGHPUT], offered = status->offered;
     PUT(words->short_detail, "/s");
     if (successful > offered)
-        PUT(words->detail, tr(language, "/s, %s new", "건, 신규 %s건"), GROUPED((uint64_t)offered));
+        PUT(words->detail, tr(language, "/s (%s/s arriving)", "건 (유입 %s건)"),
+            GROUPED((uint64_t)offered));
+    else if (offered == 0 && status->lost_unit == STATUS_MESSAGES) /* Workers may still be busy. */
+        PUT(words->detail, "%s", tr(language, "/s published", "건 발행"));
     else if (offered == 0)
         PUT(words->detail, "/s");
     else
@@ -146,7 +159,10 @@ static void describe(struct value_words *words, const struct status_bar *bar,
     PUT(words->value, "%s", GROUPED((uint64_t)value));
     if (status->hidden[field]) {
         PUT(words->value, UI_HIDDEN);
-        PUT(words->detail, "%s", tr(language, " shown later", " 예측 후 공개"));
+        bool has_guessed = bar->stage && !bar->stage->open;
+        PUT(words->detail, "%s",
+            has_guessed ? tr(language, " asked later", " 나중에 공개")
+                        : tr(language, " shown later", " 예측 후 공개"));
     } else if (field == STATUS_LOST || field == STATUS_FAILURES) {
         const char *unit = field == STATUS_FAILURES ? "requests"
                            : bar->lost_unit         ? bar->lost_unit
@@ -162,8 +178,7 @@ static void describe(struct value_words *words, const struct status_bar *bar,
         words->muted = true;
     } else {
         PUT(words->value, "%d%%", (int)value);
-        PUT(words->detail, " %s %s",
-            bar->stage ? stage_who(bar->stage, status->owner) : status->owner,
+        PUT(words->detail, " %s %s", owner_name(bar, status),
             resource_name(status->resource, language));
         PUT(words->short_detail, " %s", resource_name(status->resource, language));
     }
@@ -192,10 +207,26 @@ void status_value_draw(struct canvas *canvas, int row, int column, int columns,
 
 /* --- layouts ---------------------------------------------------------------------------------- */
 
-static void label_draw(struct canvas *canvas, int row, int column, int columns,
-                       enum status_field field, enum language language)
+/* Chat users and riders add nothing to `sent`, and their throughput is what reaches them. */
+static bool counts_deliveries(const struct system_status *status)
 {
-    int end = ui_text(canvas, row, column, 0, STYLE_MUTED, status_label(field, language));
+    return status->sent == 0 && (status->offered > 0 || status->values[STATUS_FAILURES] > 0 ||
+                                 status->lost_unit == STATUS_DELIVERIES);
+}
+
+static void label_draw(struct canvas *canvas, int row, int column, int columns,
+                       const struct status_bar *bar, enum status_field field)
+{
+    bool is_rate = field == STATUS_THROUGHPUT;
+    int end = ui_text(canvas, row, column, 0, STYLE_MUTED,
+                      is_rate && counts_deliveries(bar->cases[0].status)
+                          ? tr(bar->language, "DELIVERIES", "초당 전달량")
+                          : status_label(field, bar->language));
+    /* In slow motion, the rate still counts what succeeded before a fault. */
+    if (is_rate && canvas->large && !bar->cases[0].status->hidden[field])
+        end = ui_text(
+            canvas, row, end, 0, STYLE_MUTED,
+            UI_FIT(column + columns + 1 - end, tr(bar->language, " last 1 s", " 최근 1초")));
     if (canvas->flat)
         ui_rule(canvas, row, end + 1, column + columns - end - 1);
 }
@@ -234,7 +265,7 @@ static void field_draw(struct canvas *canvas, struct rect area, const struct sta
 {
     const struct system_status *status = bar->cases[0].status;
     int spark_columns = ui_min(area.columns - 3, STATUS_POINTS_MAX);
-    label_draw(canvas, area.row, area.column, area.columns - 2, field, bar->language);
+    label_draw(canvas, area.row, area.column, area.columns - 2, bar, field);
     if (bar->case_count > 1 && area.rows < 3) {
         pair_draw(canvas, area.row + 1, area.column, area.columns, bar, field);
         return;
@@ -293,7 +324,9 @@ static int names_draw(struct canvas *canvas, struct rect area, const struct stat
 static void fields_draw(struct canvas *canvas, struct rect area, const struct status_bar *bar)
 {
     /* In 78ths: at 80 columns, each field gets what its longest usual value needs. */
-    static const int starts[STATUS_FIELDS + 1] = {0, 16, 31, 46, 63, 79};
+    static const int single[STATUS_FIELDS + 1] = {0, 16, 31, 46, 63, 79},
+                                            paired[STATUS_FIELDS + 1] = {0, 15, 31, 50, 66, 79};
+    const int *starts = bar->case_count > 1 && area.rows < 3 ? paired : single;
     int names = names_draw(canvas, area, bar);
     area.column += names;
     area.columns -= names;

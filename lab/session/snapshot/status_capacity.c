@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/client/client.h"
+#include "sim/redis/store_state.h"
+
 #define DEPTH_MAX 8
 
 /* The utilization from which a resource counts.  Memory, disk space and ports hold a baseline at
@@ -83,23 +86,46 @@ static bool wins_tie(const struct system_status *status, const struct world *wor
                                           !component_kind(world, status->busiest)->process;
 }
 
-/* A machine with a single process is called by that process, and the only Redis is "Redis". */
+static bool is_replica(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_STORE && store_at(world, id)->repl.master != 0;
+}
+
+/* Returns the name of the component's kind, or NULL if that could mean another running component.
+ * A Redis master and its replicas count as one Redis. */
+static const char *kind_name(const struct world *world, uint32_t id)
+{
+    static const char *const names[KIND_COUNT] = {
+        [KIND_CLIENT] = "app",  [KIND_SERVER] = "server",       [KIND_WORKER] = "worker",
+        [KIND_STORE] = "Redis", [KIND_RABBITMQ] = "RabbitMQ",   [KIND_KAFKA] = "Kafka",
+        [KIND_MYSQL] = "MySQL", [KIND_POSTGRES] = "PostgreSQL", [KIND_MARIADB] = "MariaDB"};
+    unsigned kind = component_at(world, id)->kind, count = 0;
+    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
+        count +=
+            (kind != KIND_STORE || component_at(world, other)->up) && !is_replica(world, other);
+    if (count > 1)
+        return NULL;
+    return kind == KIND_CLIENT && client_of(world, id)->is_crowd ? "client" : names[kind];
+}
+
+/* A machine with a single process is called by that process. */
 static void name_owner(struct system_status *status, const struct world *world)
 {
     uint32_t id = status->busiest;
-    uint32_t hosted = 0, processes = 0, stores = 0;
+    uint32_t hosted = 0, processes = 0;
     for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;) {
-        stores += component_at(world, other)->kind == KIND_STORE;
         if (other != id && component_at(world, other)->machine == id) {
             hosted = other;
             processes++;
         }
     }
-    const struct component *owner = component_at(world, processes == 1 ? hosted : id);
-    bool is_letter = strlen(owner->name) == 1; /* "a pool" would read as an article. */
-    text_printf(&TEXT(status->owner), "%s%s%s", is_letter ? catalog[owner->kind]->name : "",
-                is_letter ? " " : "",
-                owner->kind == KIND_STORE && stores == 1 && !is_letter ? "Redis" : owner->name);
+    id = processes == 1 ? hosted : id;
+    const struct component *owner = component_at(world, id);
+    const char *kind = kind_name(world, id);
+    if (!kind && strlen(owner->name) == 1) /* "a pool" would read as an article. */
+        text_printf(&TEXT(status->owner), "%s %s", catalog[owner->kind]->name, owner->name);
+    else
+        text_printf(&TEXT(status->owner), "%s", kind ? kind : owner->name);
 }
 
 void status_take_capacity(struct system_status *status, struct world *world,

@@ -204,7 +204,7 @@ static void repeated_work_keeps_the_worker_busy(void **state)
     reach(lab, 13, 1, AT_MID_RUN);
     run_to(lab, 45000);
     assert_shows(lab, "200 emails/s");
-    assert_shows(lab, "100% mail threads");
+    assert_shows(lab, "100% worker threads");
     close_lab(lab);
 }
 

@@ -121,9 +121,26 @@ static void a_backlog_that_drains_is_not_shown_as_a_share(void **state)
     (void)state;
     struct sampled run = healthy;
     struct status_bar bar = bar_of(&run, NULL);
-    run.status.offered = 100;
+    run.status.values[STATUS_THROUGHPUT] = 100;
+    run.status.offered = 55;
     draw(&bar, 120, 40);
-    assert_shows("1,000/s, 100 new", true);
+    assert_shows("100/s (55/s arriving)", true);
+}
+
+static void throughput_says_what_it_counts(void **state)
+{
+    (void)state;
+    struct sampled run = healthy;
+    struct status_bar bar = bar_of(&run, NULL);
+    draw(&bar, 120, 40);
+    assert_shows("THROUGHPUT last 1 s", true);
+    run.status.sent = 0;
+    draw(&bar, 80, 24);
+    assert_shows("DELIVERIES", true);
+    run.status.offered = run.status.values[STATUS_THROUGHPUT] = 0;
+    run.status.lost_unit = STATUS_MESSAGES;
+    draw(&bar, 80, 24);
+    assert_shows("0/s published", true);
 }
 
 static void two_cases_are_both_shown_and_nothing_is_cut(void **state)
@@ -135,7 +152,7 @@ static void two_cases_are_both_shown_and_nothing_is_cut(void **state)
     assert_shows("down │ ", true);
     bar = bar_of(&healthy, &healthy);
     draw(&bar, 80, 24);
-    assert_shows(" ms", true);
+    assert_shows(" ms  1,000 │ 1,000", true);
     bar = bar_of(&broken, &healthy);
     draw(&bar, 120, 40);
     assert_shows("No fault    0 orders", true);
@@ -154,6 +171,7 @@ int main(void)
         cmocka_unit_test(a_phone_shows_the_two_fields_that_got_worse),
         cmocka_unit_test(a_hidden_field_has_no_number_and_no_history),
         cmocka_unit_test(a_backlog_that_drains_is_not_shown_as_a_share),
+        cmocka_unit_test(throughput_says_what_it_counts),
         cmocka_unit_test(two_cases_are_both_shown_and_nothing_is_cut)};
     return cmocka_run_group_tests(tests, open_worlds, close_worlds);
 }

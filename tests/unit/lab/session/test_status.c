@@ -109,7 +109,7 @@ static void a_blocked_pool_wins_over_the_threads_that_wait_for_it(void **state)
         assert_int_equal(run.status.down_ns, (ms - 3000) * (int64_t)MS_NS);
     }
     assert_int_equal(plain_metric(run.world, "shop.threads_busy"), 200);
-    assert_busiest(&run, "shop", RESOURCE_POOL, 100, 100);
+    assert_busiest(&run, "server", RESOURCE_POOL, 100, 100);
     assert_int_equal(run.status.values[STATUS_FAILURES], 0);
     sampled_until(&run, 12000);
     assert_int_equal(run.status.down_ns, plain_metric(run.world, "world.dark"));
@@ -128,19 +128,24 @@ static void capacity_is_the_utilization_of_the_busiest_resource(void **state)
     } worlds[] = {
         {"set b cores=2; add server web on b service=10ms; add client users on a to=web op=http "
          "rate=120/s arrival=constant connections=20",
-         "web", RESOURCE_CPU, 58, 66},
+         "server", RESOURCE_CPU, 58, 66},
         {"add server web on b maxThreads=100 external=500ms; add client users on a to=web op=http "
          "rate=100/s arrival=constant connections=100",
-         "web", RESOURCE_THREADS, 49, 52},
+         "server", RESOURCE_THREADS, 49, 52},
         {"add server web on b websocket=yes maxConnections=50; add client crowd on a to=web op=ws "
          "connections=40",
-         "web", RESOURCE_CONNECTIONS, 80, 80},
+         "server", RESOURCE_CONNECTIONS, 80, 80},
         {"add rabbitmq jobs on b; add worker mail on c from=jobs threads=1 work=20ms;"
          "add client orders on a to=jobs op=publish rate=30/s arrival=constant",
-         "mail", RESOURCE_WORKERS, 57, 63},
+         "worker", RESOURCE_WORKERS, 57, 63},
         {"add store cache on b; set a~b bandwidth=10Mbit; add client orders on a to=cache "
          "value=5000B rate=100/s arrival=constant",
          "a~b", RESOURCE_LINK, 39, 45},
+        {"add store red on b; add store blue on c replicaof=red; add client orders on a to=red "
+         "rate=500/s",
+         "Redis", RESOURCE_CPU, 0, 20},
+        {"add store red on b; add store blue on c; add client orders on a to=red rate=500/s", "red",
+         RESOURCE_CPU, 0, 20},
         /* The log keeps the disk busy all the time, far below the limit. */
         {"add store cache on b appendonly=yes appendfsync=always; add client orders on a to=cache "
          "rate=2000/s connections=50",
