@@ -114,6 +114,22 @@ static void packet_draw(struct canvas *canvas, struct rect line, const struct pa
                   wire->length ? STYLE_STRONG : STYLE_TEXT, " %s ", packet->name);
 }
 
+static const char *clock_text(struct stage *stage, uint64_t time_ns)
+{
+    return PRINT("%.2f s", "%.2f초", (double)time_ns / SECOND_NS);
+}
+
+/* Rows cannot cross, so on a reused connection the times show which packet came first. */
+static const char *reuse_note(struct stage *stage, const struct ladder_segment *segment,
+                              int columns)
+{
+    bool sent = segment->wire.opener;
+    const char *time = clock_text(stage, sent ? segment->wire.time_ns : segment->settled_ns);
+    return sent ? UI_FIT(columns, PRINT("sent at %s", "%s 전송", time), time)
+                : UI_FIT(columns, PRINT("arrives at %s", "%s 도착", time),
+                         PRINT("arrives %s", "%s 도착", time), time);
+}
+
 /* Returns the note beside a packet on the app's side: when the app sent or received it. */
 static const char *app_note(struct stage *stage, const struct exchange *exchange,
                             const struct packet *packet, int columns)
@@ -123,16 +139,13 @@ static const char *app_note(struct stage *stage, const struct exchange *exchange
         return "";
     if (exchange->request && !exchange->response && (segment->wire.flags & WIRE_FIN))
         return !segment->wire.opener
-                   ? ""
+                   ? exchange->connects ? "" : reuse_note(stage, segment, columns)
                    : UI_FIT(columns,
                             SAY(UI_BAD("sees FIN, request fails"), UI_BAD("FIN 수신, 요청 실패")),
                             SAY(UI_BAD("request fails"), UI_BAD("요청 실패")),
                             SAY(UI_BAD("fails"), UI_BAD("실패")));
     if (!exchange->connects && segment != exchange->response)
-        return segment == exchange->request
-                   ? UI_FIT(columns, SAY("reuses the connection", "연결 재사용"),
-                            SAY("reuse", "재사용"))
-                   : "";
+        return segment == exchange->request ? reuse_note(stage, segment, columns) : "";
     uint64_t at_ns = segment->wire.opener ? segment->wire.time_ns : segment->settled_ns;
     const char *time = stage_print(
         stage, "%s ms", stage_count(stage, (int64_t)((at_ns - exchange->start_ns) / MS_NS)));
@@ -152,7 +165,10 @@ static const char *server_note(struct stage *stage, const struct exchange *excha
         return UI_FIT(columns, SAY(UI_BAD("already closed"), UI_BAD("이미 닫힌 소켓")),
                       SAY(UI_BAD("closed"), UI_BAD("닫힘")));
     if (!wire->opener && (wire->flags & WIRE_FIN) && !exchange->response)
-        return UI_FIT(columns, SAY(UI_WARN("idle timeout"), UI_WARN("유휴 타임아웃")),
+        return UI_FIT(columns,
+                      PRINT(UI_WARN("idle timeout at %s"), UI_WARN("%s 유휴 타임아웃"),
+                            clock_text(stage, wire->time_ns)),
+                      SAY(UI_WARN("idle timeout"), UI_WARN("유휴 타임아웃")),
                       SAY(UI_WARN("timeout"), UI_WARN("타임아웃")));
     if (wire->opener && (wire->flags & WIRE_SYN))
         return UI_FIT(columns, SAY("handshake", "핸드셰이크"));
@@ -228,8 +244,8 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     }
     struct exchange exchange = exchange_read(endpoints_capture(stage, side));
     bool idles = exchange.response && look_setting(ends.look, ends.client, "think") > 0;
-    int margin = ui_max(canvas->columns / 4 + 2, 9), top = canvas->rows >= 6;
-    struct rect area = {top, margin, canvas->rows - top - (idles ? 1 + top : 0),
+    int margin = ui_max(canvas->columns / 4 + 2, 9), top = canvas->rows >= 5;
+    struct rect area = {top, margin, canvas->rows - top - (idles ? 1 + (canvas->rows >= 6) : 0),
                         canvas->columns - 2 * margin};
     if (area.columns < 8 || area.rows < 1) {
         area = (struct rect){0, 0, canvas->rows, canvas->columns};
@@ -241,7 +257,10 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     struct exchange shown = exchange;
     exchange_fit(&shown, area.rows);
     for (int i = 0; i < shown.count; i++) {
-        const struct packet *packet = &shown.packets[i];
+        struct packet *packet = &shown.packets[i];
+        /* The handshake's last ACK leaves with the first data, so they can share a row. */
+        if (i && (packet[-1].segment->wire.flags & WIRE_SYN) && packet->segment->wire.length)
+            packet->name = stage_print(stage, "ACK, %s", packet->name);
         int row = area.row + i, room = area.column - 2;
         packet_draw(canvas, (struct rect){row, area.column, 1, area.columns}, packet,
                     ends.look->now_ns,
@@ -249,7 +268,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         ui_right(canvas, row, area.column - 2, STYLE_MUTED,
                  app_note(stage, &exchange, packet, row ? room : room - 4));
         ui_text(canvas, row, area.column + area.columns + 2, 0, STYLE_MUTED,
-                server_note(stage, &exchange, packet, row ? room : room - 7));
+                server_note(stage, &exchange, packet, row ? room : room - 9));
     }
 }
 

@@ -61,7 +61,7 @@ static const char *delay_text(struct stage *stage, const struct phone_sight *pho
                      styled_count(stage, (int64_t)(phone->behind_ns / MS_NS), STYLE_WARN));
     if (!phone->late_ns)
         return SAY("up to date", "최신 위치");
-    return PRINT("shown %s ms late", "%s ms 늦게 표시",
+    return PRINT("this phone: %s ms late", "이 휴대폰: %s ms 지연",
                  styled_count(stage, (int64_t)(phone->late_ns / MS_NS), STYLE_STRONG));
 }
 
@@ -91,13 +91,14 @@ static void footer_draw(struct stage *stage, unsigned side, struct canvas *canva
                             : SAY(UI_HIDDEN " updates shown", "표시된 갱신 " UI_HIDDEN);
     const char *poll = poll_text(stage, side, ends);
     const char *legend =
-        SAY(UI_FLOW("●") " shown  " UI_WARN("●") " pending  " UI_BAD("○") " skipped",
-            UI_FLOW("●") " 표시됨  " UI_WARN("●") " 대기  " UI_BAD("○") " 건너뜀");
+        hidden ? SAY(UI_FLOW("●") " a position of the taxi", UI_FLOW("●") " 택시가 지나간 위치")
+               : SAY(UI_FLOW("●") " shown  " UI_WARN("●") " pending  " UI_BAD("○") " skipped",
+                     UI_FLOW("●") " 표시됨  " UI_WARN("●") " 대기  " UI_BAD("○") " 건너뜀");
     int row = canvas->rows - 1, room = canvas->columns - column;
-    if (room >= 40)
-        ui_text(canvas, row, column + 20, 0, STYLE_MUTED, UI_FIT(room - 20, poll));
-    ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(room >= 40 ? 19 : room, delay));
-    if (room >= 70 && !hidden)
+    if (room >= 46)
+        ui_text(canvas, row, column + 28, 0, STYLE_MUTED, UI_FIT(room - 28, poll));
+    ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(room >= 46 ? 26 : room, delay));
+    if (room >= 78)
         ui_right(canvas, row, canvas->columns, STYLE_MUTED, legend);
 }
 
@@ -116,10 +117,10 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
                                   hidden            ? TAXI_HIDDEN
                                   : phone->answered ? TAXI_SHOWN
                                                     : TAXI_ABSENT}};
-    bool wide = canvas->columns >= 90;
-    const char *labels[] = {wide ? SAY("on the server", "서버의 위치") : SAY("server", "서버"),
+    bool wide = canvas->columns >= 96;
+    const char *labels[] = {wide ? SAY("on the server", "서버가 받은 위치") : SAY("server", "서버"),
                             wide ? SAY("on one phone", "휴대폰 화면") : SAY("phone", "휴대폰")};
-    int column = wide ? 15 : 7, rows = canvas->rows >= 6 ? 3 : 1;
+    int column = wide ? 18 : 7, rows = canvas->rows >= 6 ? 3 : 1;
     int gap = canvas->rows >= 2 * rows + 2;
     for (int i = 0; i < 2; i++) {
         struct rect area = {i * (rows + gap), column, rows, canvas->columns - column};
@@ -127,7 +128,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         road_draw(stage, canvas, area, &roads[i]);
     }
     if (canvas->rows > 2 * rows)
-        footer_draw(stage, side, canvas, &ends, column, hidden);
+        footer_draw(stage, side, canvas, &ends, wide ? column : 0, hidden);
 }
 
 /* With one case, a choice is about the share of the updates that the phones show. */

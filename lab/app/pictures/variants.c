@@ -13,6 +13,7 @@ struct variant_card {
     const char *label, *value; /* Of the meter. */
     int64_t amount;
     bool hidden;
+    bool label_optional; /* A narrow box leaves out the label, so that its bar is long enough. */
 };
 typedef struct variant_card card_function(struct stage *stage, const struct endpoints *ends);
 
@@ -50,12 +51,15 @@ static void cards_draw(struct stage *stage, struct canvas *canvas, card_function
         struct variant_card *card = &cards[i];
         struct ui_meter meter = {.label = card->label,
                                  .value = card->value,
+                                 .value_columns = values,
                                  .hidden = card->hidden,
                                  .used = card->amount,
                                  .total = max > scale ? max : scale,
                                  .style =
                                      count > 1 && card->amount == max ? STYLE_WARN : STYLE_FLOW};
         if (columns >= BOX_COLUMNS && rows >= 4) {
+            if (card->label_optional && !card->hidden && columns < BOX_COLUMNS + 10)
+                meter.label = "";
             card->box.meter = meter;
             ui_box(canvas,
                    (struct rect){(canvas->rows - rows) / 2, i * (columns + BOX_GAP), rows, columns},
@@ -63,7 +67,6 @@ static void cards_draw(struct stage *stage, struct canvas *canvas, card_function
         } else if (i < canvas->rows) {
             meter.label = card->box.title;
             meter.label_columns = labels;
-            meter.value_columns = values;
             ui_meter(canvas, ui_max(0, (canvas->rows - count) / 2) + i, 0, canvas->columns, &meter);
         }
     }
@@ -96,7 +99,7 @@ static struct variant_card protocol_card(struct stage *stage, const struct endpo
         .tag = version == 3 ? "QUIC" : "TCP",
         .lines = {PRINT("%s connection%s", "연결 %s개%s", styled_count(stage, open, STYLE_STRONG),
                         SAY(open == 1 ? "" : "s", "")),
-                  PRINT("%s requests in flight", "응답 대기 %s건",
+                  PRINT("%s in flight", "응답 대기 %s건",
                         metric_text(stage, look, ends->client, "in_flight", STYLE_STRONG))}};
     return card;
 }
@@ -137,6 +140,7 @@ static struct variant_card traffic_card(struct stage *stage, const struct endpoi
     const struct look *look = ends->look;
     const struct phone_sight *phone = &look->crowd.phone;
     struct variant_card card = {.label = SAY("traffic", "트래픽"),
+                                .label_optional = true,
                                 .amount = look_number(look, ends->client, "bytes"),
                                 .hidden = metric_is_hidden(look, ends->client, "bytes")};
     card.value = card.hidden ? UI_HIDDEN
@@ -171,11 +175,11 @@ static bool count_traffic(struct stage *stage, unsigned side, struct tally *tall
         *tally = tally_none(SAY("no traffic yet", "아직 트래픽 없음"));
     else if (bytes <= base)
         *tally =
-            (struct tally){.known = true, .number = 1, .words = SAY("× (baseline)", "배 (기준)")};
+            (struct tally){.known = true, .number = 1, .words = SAY("(baseline)", "배 (기준)")};
     else
         *tally = (struct tally){.known = true,
                                 .number = (bytes + base / 2) / base,
-                                .words = SAY("× the traffic", "배의 트래픽"),
+                                .words = SAY("times the traffic", "배의 트래픽"),
                                 .style = STYLE_WARN};
     return true;
 }

@@ -7,14 +7,15 @@ static const struct server_resource {
     const char *metric; /* A question that hides this metric hides the resource. */
     bool of_host, rare; /* A rare one is shown only when it is nearly used up. */
     struct words label;
+    int priority[2]; /* Without and with requests.  It is fixed, so compared servers match. */
 } resources[WALLS] = {
-    {WALL_CONNECTIONS, "connections", false, false, {{"connections", "연결"}}},
-    {WALL_HEAP, "heap_live", false, false, {{"heap", "힙"}}},
-    {WALL_GC, "gc_share", false, false, {{"GC", "GC"}}},
-    {WALL_CPU, "cpu", true, false, {{"CPU", "CPU"}}},
-    {WALL_THREADS, "threads_busy", false, false, {{"threads", "스레드"}}},
-    {WALL_FILES, "connections", false, true, {{"open files", "열린 파일"}}},
-    {WALL_RAM, "ram_used", true, true, {{"RAM", "RAM"}}},
+    {WALL_CONNECTIONS, "connections", false, false, {{"connections", "연결"}}, {4, 1}},
+    {WALL_HEAP, "heap_live", false, false, {{"heap", "힙"}}, {3, 2}},
+    {WALL_GC, "gc_share", false, false, {{"GC", "GC"}}, {1, 0}},
+    {WALL_CPU, "cpu", true, false, {{"CPU", "CPU"}}, {2, 3}},
+    {WALL_THREADS, "threads_busy", false, false, {{"threads", "스레드"}}, {0, 4}},
+    {WALL_FILES, "connections", false, true, {{"open files", "열린 파일"}}, {0, 0}},
+    {WALL_RAM, "ram_used", true, true, {{"RAM", "RAM"}}, {0, 0}},
 };
 
 struct system {
@@ -63,8 +64,9 @@ static const char *usage_text(struct stage *stage, const struct wall_use *use, b
                       : stage_print(stage, "%s%s", used, unit);
 }
 
+/* Hidden resources have the highest priority, and nearly exhausted ones come next. */
 static int meters_collect(struct stage *stage, const struct system *system, bool wide,
-                          struct ui_meter *meters)
+                          struct ui_meter *meters, int *priorities)
 {
     const struct look *look = system->look;
     int count = 0;
@@ -84,9 +86,12 @@ static int meters_collect(struct stage *stage, const struct system *system, bool
         if (connections && system->users->stays && !use.full &&
             system->users->to == system->server->id)
             use.used = (uint64_t)look_number(look, system->users, "connections");
+        bool exhausted = (double)use.used >= 0.95 * (double)use.limit;
+        priorities[count] =
+            hidden ? 20 : resource->priority[system->has_requests] + (exhausted ? 10 : 0);
         meters[count++] = (struct ui_meter){
             .label = resource->wall == WALL_THREADS && look->walls.loops
-                         ? wide ? SAY("event loops", "이벤트 루프") : SAY("loops", "루프")
+                         ? wide ? SAY("loops in use", "사용 중 루프") : SAY("loops", "루프")
                          : stage_say(stage, &resource->label),
             .value = hidden ? UI_HIDDEN : usage_text(stage, &use, wide),
             .used = hidden ? 0 : (int64_t)use.used,
@@ -94,11 +99,6 @@ static int meters_collect(struct stage *stage, const struct system *system, bool
             .hidden = hidden};
     }
     return count;
-}
-
-static double share_of(const struct ui_meter *meter)
-{
-    return meter->hidden ? 2 : meter->total ? (double)meter->used / (double)meter->total : 0;
 }
 
 /* Lists the hidden resources as text, because showing only some would point at the answer. */
@@ -116,24 +116,20 @@ static void hidden_list_draw(struct canvas *canvas, struct rect area, const stru
     }
 }
 
-/* The meters keep their order if all fit, and otherwise the busiest come first.  While requests
- * arrive the threads lead, so that two compared servers show the same resource. */
+/* The meters keep their order if all fit, and otherwise those with the highest priority lead. */
 static void meters_draw(struct stage *stage, const struct system *system, struct canvas *canvas,
                         struct rect area)
 {
     struct ui_meter meters[WALLS];
+    int priorities[WALLS];
     bool wide = area.columns >= 28;
-    int count = meters_collect(stage, system, wide, meters), labels = 0, values = 0, first = 0;
-    if (count > area.rows && system->has_requests && !stage->open) {
-        struct ui_meter threads = meters[count - 1];
-        meters[count - 1] = meters[0];
-        meters[first++] = threads;
-    }
-    for (int i = first + 1; i < count && count > area.rows; i++)
-        for (int k = i; k > first && share_of(&meters[k]) > share_of(&meters[k - 1]); k--) {
-            struct ui_meter busier = meters[k];
-            meters[k] = meters[k - 1];
-            meters[k - 1] = busier;
+    int count = meters_collect(stage, system, wide, meters, priorities), labels = 0, values = 0;
+    for (int i = 1; i < count && count > area.rows; i++)
+        for (int k = i; k > 0 && priorities[k] > priorities[k - 1]; k--) {
+            struct ui_meter meter = meters[k];
+            int priority = priorities[k];
+            meters[k] = meters[k - 1], priorities[k] = priorities[k - 1];
+            meters[k - 1] = meter, priorities[k - 1] = priority;
         }
     if (count > area.rows && area.rows > 0 && meters[area.rows].hidden) {
         hidden_list_draw(canvas, area, meters, count);
@@ -234,7 +230,7 @@ static int requests_chain(struct stage *stage, unsigned side, const struct syste
     nodes[0].box.lines[0] =
         PRINT("%s connected", "접속 %s명", styled_count(stage, users, STYLE_STRONG));
     nodes[0].box.short_lines[0] =
-        PRINT("%s users", "%s명", styled_count(stage, users, STYLE_STRONG));
+        PRINT("%s online", "%s명", styled_count(stage, users, STYLE_STRONG));
     nodes[0].box.lines[1] = stage_print(stage, "%s/s", styled_count(stage, rate, STYLE_STRONG));
     nodes[1] =
         (struct ui_node){flow, {.title = SAY("queue", "큐")}, .columns = 21, .drop_order = 1};
@@ -249,6 +245,10 @@ static int requests_chain(struct stage *stage, unsigned side, const struct syste
                                              SAY("", "건")};
     nodes[2] = server_node(stage, side, system);
     nodes[2].columns = 38;
+    /* The handshakes keep the server busy before the first message, which needs explaining. */
+    if (system->users->stays && !rate &&
+        users < (int64_t)look_setting(look, system->users, "connections"))
+        nodes[2].box.tag = SAY("users connecting", "접속 처리 중");
     nodes[2].wire = queued ? (struct ui_wire){.state = WIRE_WAITING} : flow;
     nodes[3] = (struct ui_node){flow, {.title = "DB"}, .drop_order = 4};
     nodes[3].box.lines[0] =

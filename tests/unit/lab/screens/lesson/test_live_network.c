@@ -99,6 +99,8 @@ static void a_request_crosses_the_fin(struct lab *lab)
     assert_omits(lab, "already closed");
     assert_int_equal(large_number(lab), 0);
     skip_to_result(lab);
+    assert_draws(lab, "sent at 3.15 s");
+    assert_draws(lab, "arrives at 3.20 s");
     assert_draws(lab, "already closed");
     assert_int_equal(large_number(lab), 1);
 }

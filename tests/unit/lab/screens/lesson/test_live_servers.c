@@ -22,7 +22,7 @@ static void tomcat_stops_accepting(struct lab *lab)
     assert_draws_metric(lab, "crowd.connections", "connected");
     assert_draws_metric(lab, "crowd.connections", "of 8,192");
     assert_omits(lab, "NOT ACCEPTING");
-    skip_to_result(lab);
+    watch_until(lab, 60000);
     assert_int_equal(large_number(lab), 8192);
     assert_draws(lab, "NOT ACCEPTING");
     assert_draws(lab, "0.6 of 3 GiB");
@@ -33,6 +33,9 @@ static void tomcat_stops_accepting(struct lab *lab)
                      lab->model.look.crowd.came);
     assert_in_range(metric(lab, "crowd.waits"), 9990 * MS_NS, 10 * SECOND_NS);
     assert_int_equal(metric(lab, "crowd.last_connects"), 0);
+    skip_to_result(lab);
+    assert_draws(lab, "8,192 connected");
+    assert_draws(lab, "51,808 timed out");
 }
 
 static void only_tomcat_runs_out_of_memory(struct lab *lab)
@@ -61,7 +64,10 @@ static void the_threads_are_the_bottleneck(struct lab *lab)
 
 static void the_queue_grows(struct lab *lab)
 {
+    pass(lab, SECOND_NS);
+    assert_draws(lab, "users connecting");
     watch_until(lab, 15000);
+    assert_omits(lab, "users connecting");
     assert_draws(lab, "4,400/s");
     assert_draws_metric(lab, "chat.queued", "waiting");
     assert_int_equal(large_number(lab), metric(lab, "crowd.last_latency_p50") / (int64_t)MS_NS);
@@ -82,7 +88,7 @@ static void connection_limits(void **state)
     the_queue_grows(lab);
     next_question(lab);
     skip_to_result(lab);
-    assert_draws(lab, "event loops");
+    assert_draws(lab, "loops in use");
     assert_int_equal(times_drawn(lab, "SATURATED"), 1);
     assert_in_range(large_number(lab), 7900, 8100);
     close_lab(lab);
