@@ -207,23 +207,12 @@ void status_value_draw(struct canvas *canvas, int row, int column, int columns,
 
 /* --- layouts ---------------------------------------------------------------------------------- */
 
-/* Chat users and riders add nothing to `sent`, and their throughput is what reaches them. */
-static bool counts_deliveries(const struct system_status *status)
-{
-    return status->sent == 0 && (status->offered > 0 || status->values[STATUS_FAILURES] > 0 ||
-                                 status->lost_unit == STATUS_DELIVERIES);
-}
-
 static void label_draw(struct canvas *canvas, int row, int column, int columns,
                        const struct status_bar *bar, enum status_field field)
 {
-    bool is_rate = field == STATUS_THROUGHPUT;
-    int end = ui_text(canvas, row, column, 0, STYLE_MUTED,
-                      is_rate && counts_deliveries(bar->cases[0].status)
-                          ? tr(bar->language, "DELIVERIES", "초당 전달량")
-                          : status_label(field, bar->language));
+    int end = ui_text(canvas, row, column, 0, STYLE_MUTED, status_label(field, bar->language));
     /* In slow motion, the rate still counts what succeeded before a fault. */
-    if (is_rate && canvas->large && !bar->cases[0].status->hidden[field])
+    if (field == STATUS_THROUGHPUT && canvas->large && !bar->cases[0].status->hidden[field])
         end = ui_text(
             canvas, row, end, 0, STYLE_MUTED,
             UI_FIT(column + columns + 1 - end, tr(bar->language, " last 1 s", " 최근 1초")));

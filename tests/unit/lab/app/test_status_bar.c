@@ -134,9 +134,6 @@ static void throughput_says_what_it_counts(void **state)
     struct status_bar bar = bar_of(&run, NULL);
     draw(&bar, 120, 40);
     assert_shows("THROUGHPUT last 1 s", true);
-    run.status.sent = 0;
-    draw(&bar, 80, 24);
-    assert_shows("DELIVERIES", true);
     run.status.offered = run.status.values[STATUS_THROUGHPUT] = 0;
     run.status.lost_unit = STATUS_MESSAGES;
     draw(&bar, 80, 24);
