@@ -101,13 +101,14 @@ static struct ui_node monitor_node(struct stage *stage, unsigned side,
     node.wire.leftward = true; /* Prometheus pulls the metrics. */
     node.wire.above = chain_tr(stage, "scrape", "수집");
     node.box.lines[0] = stage_print(stage, chain_tr(stage, "alert %s", "알림 %s"), state);
-    node.box.lines[1] = view->known || monitoring->hidden
-                            ? chain_number(stage, monitoring->hidden ? STYLE_YOU : STYLE_STRONG,
-                                           view->thousandths / 1000, "value %s", "값 %s")
-                        : monitoring->down
-                            ? chain_tr(stage, UI_WARN_BOLD("no data"), UI_WARN_BOLD("데이터 없음"))
-                            : chain_tr(stage, "no data", "데이터 없음");
-    node.box.lines[2] = stage_print(stage, UI_CODE("%s"), monitoring->alert->expression);
+    node.box.lines[1] =
+        view->known || monitoring->hidden
+            ? chain_number(stage, monitoring->hidden ? STYLE_YOU : STYLE_STRONG,
+                           view->thousandths / 1000, "current value %s", "현재 값 %s")
+        : monitoring->down ? chain_tr(stage, UI_WARN_BOLD("no data"), UI_WARN_BOLD("데이터 없음"))
+                           : chain_tr(stage, "no data", "데이터 없음");
+    node.box.lines[2] = stage_print(stage, "%s " UI_CODE("%s"), chain_tr(stage, "rule", "규칙"),
+                                    monitoring->alert->expression);
     node.box.short_lines[2] = "";
     return node;
 }

@@ -1,4 +1,5 @@
 /* `view: checks`: a load balancer's health checks of a dead server, and the requests sent to it. */
+#include "lab/app/pictures/chain.h"
 #include "lab/app/pictures/endpoints.h"
 
 struct backends {
@@ -148,7 +149,7 @@ static struct tally slowest_request(struct stage *stage, unsigned side,
                           .provisional = waiting};
 }
 
-/* The number is the slowest request, or the clock until the server is removed. */
+/* The number is the slowest request, or the time from the failure until the server is removed. */
 static bool count(struct stage *stage, unsigned side, struct tally *tally)
 {
     struct backends backends;
@@ -159,15 +160,17 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
         return true;
     }
     const struct backend_view *target = backends.target;
-    bool dead = stage_is_dead(stage, side, look_part_id(backends.look, target->server));
-    uint64_t time_ns = target->up ? backends.look->now_ns : target->changed_ns + SECOND_NS / 2;
-    *tally = (struct tally){.known = true,
-                            .number = (int64_t)(time_ns / SECOND_NS),
-                            .words = target->up ? SAY("s, not removed yet", "초, 아직 제외 전")
-                                                : SAY("s, removed", "초에 제외됨"),
-                            .style = dead && target->up ? STYLE_WARN : STYLE_FLOW,
-                            .provisional = target->up};
-    return question_counts(stage, "time");
+    const struct part *server = look_part_id(backends.look, target->server);
+    bool dead = stage_is_dead(stage, side, server);
+    uint64_t end_ns = target->up ? backends.look->now_ns : target->changed_ns + SECOND_NS / 2;
+    uint64_t elapsed_ns = dead && end_ns > server->stopped_ns ? end_ns - server->stopped_ns : 0;
+    *tally = (struct tally){
+        .known = true,
+        .number = (int64_t)(elapsed_ns / SECOND_NS),
+        .words = dead && target->up ? SAY("s, not detected yet", "초째 감지 못 함") : "",
+        .style = dead && target->up ? STYLE_WARN : STYLE_FLOW,
+        .provisional = target->up};
+    return chain_asks_for(stage, "world.time.since");
 }
 
 const struct picture picture_checks = {.name = "checks", .draw = draw, .count = count};

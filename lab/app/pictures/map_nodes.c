@@ -133,6 +133,15 @@ static void relations_add(struct map_node *node, struct map_nodes *nodes, struct
     }
 }
 
+/* A new replica is empty for a few seconds, and "0 keys" would make it look broken. */
+static bool awaits_first_sync(const struct look *look, const struct part *part)
+{
+    const struct figure *link = look_figure_of(look, part, "master_link_status");
+    const struct figure *keys = look_figure_of(look, part, "keys");
+    return link && link->known && !link->hidden && strcmp(link->value.words, "down") == 0 && keys &&
+           !keys->hidden && !keys->value.number;
+}
+
 static void box_take(struct map_node *node, struct map_nodes *nodes, struct stage *stage,
                      unsigned side, const struct map_marks *marks)
 {
@@ -169,7 +178,11 @@ static void box_take(struct map_node *node, struct map_nodes *nodes, struct stag
                  stage_print(stage, tr(stage->model->language, "master %s", "마스터 %s"),
                              master->hidden ? UI_HIDDEN : master->value.words),
                  NULL);
-    facts_add(box, stage, look, part);
+    if (awaits_first_sync(look, part))
+        line_add(box, tr(stage->model->language, "not synced yet", "첫 동기화 전"),
+                 tr(stage->model->language, "unsynced", "동기화 전"));
+    else
+        facts_add(box, stage, look, part);
     relations_add(node, nodes, stage, look, false);
 }
 

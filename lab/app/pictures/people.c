@@ -35,16 +35,12 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         {.box = endpoint_box(stage, side, ends.server, SAY("load balancer", "로드 밸런서")),
          .columns = 24},
         server_node(stage, side, &ends, servers[1])};
-    /* A server counts a connection before its user does, so the rest is what adds up. */
-    int64_t connecting = look_number(ends.look, ends.client, "connecting");
+    /* Users notice a closed connection later than their server, so only the rest adds up. */
     int64_t rest = ends.look->crowd.came - look_number(ends.look, servers[0], "connections") -
                    look_number(ends.look, servers[1], "connections");
-    const char *count = styled_count(stage,
-                                     rest < 0            ? 0
-                                     : rest < connecting ? rest
-                                                         : connecting,
-                                     STYLE_WARN);
-    nodes[1].box.lines[0] = PRINT("%s connecting", "접속 시도 %s명", count);
+    const char *count = styled_count(stage, rest < 0 ? 0 : rest, STYLE_WARN);
+    nodes[1].box.lines[0] = PRINT("%s users offline", "미접속 %s명", count);
+    nodes[1].box.short_lines[0] = PRINT("%s offline", "미접속 %s명", count);
     nodes[1].wire = nodes[0].wire;
     nodes[1].wire.leftward = true;
     int last = canvas->columns < 52 ? 1 : 2;

@@ -104,9 +104,12 @@ static const struct part *broker_of(const struct look *look, const struct part *
 
 /* Puts Redis between two servers.  Messages flow away from the sender's server. */
 static void broker_insert(struct stage *stage, unsigned side, const struct part *broker,
-                          bool leftward, struct ui_node *nodes)
+                          bool leftward, bool missed, struct ui_node *nodes)
 {
-    bool sending = stage->looks[side]->crowd.room.said_ns;
+    bool sending = stage->looks[side]->crowd.room.said_ns && !missed;
+    if (missed && broker->stopped_ns) /* The message is still shown after Redis has restarted. */
+        nodes[0].box.legend = nodes[1].box.legend =
+            SAY("sent in the outage", "장애 중 보낸 메시지");
     nodes[2] = nodes[1];
     nodes[1] = (struct ui_node){.box = endpoint_box(stage, side, broker, "Redis"), .columns = 20};
     nodes[1].box.lines[0] = "Pub/Sub";
@@ -149,7 +152,9 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
             nodes[i].wire = (struct ui_wire){WIRE_FAILING, i <= origin,
                                              .above = SAY("not forwarded", "전달 안 됨")};
     if (broker)
-        broker_insert(stage, side, broker, origin == 1, nodes);
+        broker_insert(stage, side, broker, origin == 1,
+                      members[0].in_state[PHONE_MISSED] && members[1].in_state[PHONE_MISSED],
+                      nodes);
     int footer = canvas->rows >= 9;
     ui_chain(canvas, (struct rect){0, 0, canvas->rows - footer, canvas->columns}, nodes,
              broker ? 3 : count);
@@ -158,7 +163,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     if (footer)
         ui_center(canvas, canvas->rows - 1, 0, canvas->columns, STYLE_MUTED,
                   UI_FIT(canvas->columns, PRINT("One of %s rooms and its latest message",
-                                                "방 %s개 중 하나와 그 방의 최근 메시지",
+                                                "방 %s개 중 한 곳의 최근 메시지 수신 상태",
                                                 stage_count(stage, room->rooms))));
 }
 

@@ -162,7 +162,7 @@ static struct ui_node customers_node(struct stage *stage, const struct broker *b
     node.box.short_lines[0] = chain_number(stage, style, twice, "%s got two", "%s명 중복");
     node.box.lines[1] = chain_number(stage, STYLE_STRONG, once, "%s got one", "%s명 정상");
     node.box.dots = (struct ui_dots){.groups = {{twice, STYLE_WARN}, {once, STYLE_GOOD}},
-                                     .unit = chain_tr(stage, " people", "명")};
+                                     .unit = chain_tr(stage, " customers", "명")};
     return node;
 }
 

@@ -7,6 +7,7 @@ enum { MAX_WORKERS = 4, MIN_CAPACITY = 5000, BOX_ROWS = 3 };
 struct member {
     const struct part *worker;
     struct look_share share;
+    bool unassigned; /* The share is that of the partitions which no worker owns. */
 };
 
 struct group {
@@ -29,6 +30,7 @@ static bool read_group(const struct stage *stage, unsigned side, struct group *g
 {
     const struct look *look = stage->looks[side];
     const struct part *first = chain_first(look, KIND_WORKER);
+    bool orphans_shown = false;
     *group = (struct group){0};
     for (uint32_t i = 0; first && i < look->part_count; i++) {
         const struct part *part = &look->parts[i];
@@ -37,7 +39,16 @@ static bool read_group(const struct stage *stage, unsigned side, struct group *g
             continue;
         if (group->count == MAX_WORKERS)
             return false;
-        group->members[group->count++] = (struct member){part, share};
+        /* A dead worker's partitions stay in its row until another worker has them. */
+        bool unassigned =
+            !orphans_shown && !share.partitions && share.unread && stage_is_dead(stage, side, part);
+        if (unassigned) {
+            share.partitions = share.unread;
+            share.lag = share.unread_lag;
+            share.since_ns = part->stopped_ns;
+            orphans_shown = true;
+        }
+        group->members[group->count++] = (struct member){part, share, unassigned};
         group->lag += (int64_t)share.lag;
         if (stage_is_dead(stage, side, part) &&
             (!group->down || part->stopped_ns > group->down->stopped_ns))
@@ -50,6 +61,14 @@ static enum style lag_style(const struct look *look, const struct look_share *sh
 {
     bool late = share->since_ns < look->now_ns && look->now_ns - share->since_ns >= SECOND_NS;
     return late ? STYLE_WARN : STYLE_FLOW;
+}
+
+static const char *partition_count(struct stage *stage, const struct member *member)
+{
+    return member->unassigned ? chain_number(stage, STYLE_WARN, member->share.partitions,
+                                             "%s unassigned", "미할당 %s개")
+                              : chain_number(stage, STYLE_STRONG, member->share.partitions,
+                                             "%s partitions", "파티션 %s개");
 }
 
 static const char *activity(struct stage *stage, unsigned side, const struct member *member)
@@ -74,8 +93,7 @@ static void draw_member(struct stage *stage, unsigned side, struct canvas *canva
     struct ui_node nodes[] = {{.box = {.title = "Kafka"}, .columns = 56},
                               chain_node(stage, side, member->worker, member->worker->name, 30)};
     struct ui_box *partitions = &nodes[0].box;
-    partitions->tag =
-        chain_number(stage, STYLE_STRONG, share->partitions, "%s partitions", "파티션 %s개");
+    partitions->tag = partition_count(stage, member);
     partitions->lines[0] =
         chain_number(stage, style, (int64_t)share->lag, "%s waiting", "%s건 대기");
     if (share->partitions)
@@ -113,8 +131,7 @@ static void draw_rows(struct stage *stage, unsigned side, struct canvas *canvas,
     struct rect free = nodes[0].free;
     for (int i = 0; i < group->count && i < free.rows; i++) {
         const struct look_share *share = &group->members[i].share;
-        const char *label =
-            chain_number(stage, STYLE_STRONG, share->partitions, "%s partitions", "파티션 %s개");
+        const char *label = partition_count(stage, &group->members[i]);
         ui_meter(canvas, free.row + i, free.column, free.columns,
                  &(struct ui_meter){.label = label,
                                     .value = stage_count(stage, (int64_t)share->lag),

@@ -106,7 +106,7 @@ static void draw_lanes(struct stage *stage, unsigned side, struct canvas *canvas
     mark_limit(stage, &nodes[1].box, full_at, chain_tr(stage, "full at %d s", "%d초에 가득"));
     mark_limit(stage, &nodes[2].box,
                reached_at(look, server, "threads_busy", nodes[2].box.dots.capacity),
-               chain_tr(stage, "full at %d s", "%d초에 고갈"));
+               chain_tr(stage, "since %d s", "%d초에 고갈"));
     if (canvas->rows < 9) {
         chain_use_meter(&nodes[1].box);
         nodes[2].box.dots.capacity = 0;

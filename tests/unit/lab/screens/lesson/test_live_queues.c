@@ -58,6 +58,11 @@ static void kafka_reassigns_partitions_late(void **state)
     assert_counts(lab, " ", 3, " partitions");
     assert_counts(lab, "no heartbeat for ", 34, " s");
     assert_int_equal(seconds(lab, "mail-2.oldest"), 34);
+    run_to(lab, 75400);
+    assert_hides(lab, "unassigned");
+    run_to(lab, 75600);
+    assert_shows(lab, "3 unassigned");
+    assert_shows(lab, "has expired");
     to_its_end(lab);
     assert_counts(lab, " ", 6, " partitions");
     assert_counts(lab, " ", metric(lab, "mail-2.lag"), " ");
@@ -114,13 +119,14 @@ static void the_threads_run_out_first(void **state)
     run_to(lab, 60000);
     assert_counts(lab, " ", metric(lab, "shop.threads_busy"), " of 50");
     assert_hides(lab, "full at");
+    assert_hides(lab, "since");
     run_to(lab, 84000);
     assert_counts(lab, " ", metric(lab, "shop.queued"), " waiting");
     assert_counts(lab, " ",
                   (metric(lab, "shop-1.cpu") + (int64_t)PERCENT_ONE / 2) / (int64_t)PERCENT_ONE,
                   "%");
-    assert_shows(lab, "full at 74 s");
-    assert_hides(lab, "since");
+    assert_shows(lab, "since 74 s");
+    assert_hides(lab, "since 8");
     to_its_end(lab);
     assert_shows(lab, "full at 86 s");
     assert_shows(lab, "since 86 s");

@@ -174,6 +174,7 @@ static void nobody_gets_anything_without_redis(struct lab *lab)
     assert_int_equal(times_drawn(lab, "│hi!│"), 10);
     skip_to_result(lab);
     assert_in_range(large_number(lab), 9000, 11000);
+    assert_draws(lab, "sent in the outage");
 }
 
 static void a_deployment_empties_one_server(struct lab *lab)
@@ -183,10 +184,12 @@ static void a_deployment_empties_one_server(struct lab *lab)
     assert_draws_metric(lab, "b.connections", "users");
     assert_in_range(metric(lab, "users.connecting"), 300, 700);
     char rest[40];
-    snprintf(rest, sizeof rest, "%d connecting", 2000 - (int)metric(lab, "b.connections"));
+    snprintf(rest, sizeof rest, "%d users offline", 2000 - (int)metric(lab, "b.connections"));
     assert_draws(lab, rest);
     watch_until(lab, 38000);
     assert_int_equal(large_number(lab), 2000);
+    watch_until(lab, 40501);
+    assert_draws(lab, "2,000 users offline");
     skip_to_result(lab);
     assert_int_equal(large_number(lab), 0);
     assert_draws(lab, "2,000 users");
@@ -264,7 +267,7 @@ static void checks_fail_at_once_or_by_timeout(struct lab *lab)
     assert_int_equal(times_drawn(lab, "removed"), 1);
     skip_to_result(lab);
     assert_int_equal(times_drawn(lab, "removed"), 2);
-    assert_int_equal(large_number(lab), 32);
+    assert_int_equal(large_number(lab), 12);
 }
 
 static void requests_wait_for_the_connect_timeout(struct lab *lab)
