@@ -228,8 +228,10 @@ bool schedule_outage(const struct schedule *schedule, uint64_t fault_ns, uint64_
                      uint64_t *end_ns)
 {
     const struct scheduled_event *fault = NULL, *end = schedule->events + schedule->count;
+    /* A long transaction harms nothing until another statement waits for it. */
     for (const struct scheduled_event *event = schedule->events; event < end; event++)
-        if (event->time_ns <= fault_ns && event_kind(event) == EVENT_FAULT)
+        if (event->time_ns <= fault_ns && event_kind(event) == EVENT_FAULT &&
+            strcmp(event->verb, "long-transaction") != 0)
             fault = event;
     if (!fault)
         return false;

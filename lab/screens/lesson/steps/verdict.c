@@ -1,6 +1,8 @@
 /* The lines of the result that judge the guesses. */
 #include "lab/screens/lesson/steps/verdict.h"
 
+#include <string.h>
+
 #include "lab/course/lesson/annotations.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
@@ -31,10 +33,20 @@ static const char *finding(struct stage *stage)
         stage, stage_print(stage, "%.*s", (int)lesson_sentence_length(first->words), first->words));
 }
 
+/* The unit of a question about throughput names only what is counted. */
+static const char *value_with_unit(struct stage *stage, uint32_t index, int64_t number)
+{
+    const char *value = question_value(stage, index, number);
+    return strstr(flow_question_at(stage->model, index)->answer, ".throughput") &&
+                   !strchr(value, '/')
+               ? stage_print(stage, tr(stage->model->language, "%s/s", "초당 %s"), value)
+               : value;
+}
+
 static const char *answer_sentence(struct stage *stage, uint32_t index)
 {
     const struct model *model = stage->model;
-    const char *answer = question_value(stage, index, flow_of(model)->counted[index].number);
+    const char *answer = value_with_unit(stage, index, flow_of(model)->counted[index].number);
     if (!answer[0])
         answer = tr(model->language, "none of them", "없음");
     if (flow_question_at(model, index)->form == QUESTION_NUMBER)
@@ -52,16 +64,16 @@ static const char *own_sentence(struct stage *stage, uint32_t index, enum verdic
     enum language language = model->language;
     int64_t number = flow_of(model)->guesses[index][0].number;
     int64_t answer = flow_of(model)->counted[index].number;
-    const char *guess = question_value(stage, index, number);
+    const char *guess = value_with_unit(stage, index, number);
     const char *tolerance = question_tolerance(stage, index);
     bool in_list = card->control == CONTROL_LIST && card->user == flow_question_at(model, index);
     if (flow_question_at(model, index)->form != QUESTION_NUMBER)
         return in_list || verdict == VERDICT_RIGHT
                    ? answer_sentence(stage, index)
                    : stage_print(stage,
-                                 tr(language, "You chose \"%s\", but it is \"%s\".",
+                                 tr(language, "You chose \"%s\", but the answer is \"%s\".",
                                     "예측은 \"%s\", 정답은 \"%s\"입니다."),
-                                 guess, question_value(stage, index, answer));
+                                 guess, value_with_unit(stage, index, answer));
     if (verdict != VERDICT_RIGHT && model->columns < CANVAS_PHONE_COLUMNS &&
         flow_at_result(model) && index == flow_first_question(model))
         return stage_print(stage, tr(language, "You guessed %s.", "예측은 %s입니다."), guess);
@@ -69,7 +81,7 @@ static const char *own_sentence(struct stage *stage, uint32_t index, enum verdic
         return stage_print(
             stage,
             tr(language, "You guessed %s, but the answer is %s.", "예측은 %s, 실제는 %s입니다."),
-            guess, question_value(stage, index, answer));
+            guess, value_with_unit(stage, index, answer));
     if (number == answer || !tolerance)
         return stage_print(
             stage, tr(language, "You guessed %s, which is exact.", "예측한 %s 그대로입니다."),
@@ -165,6 +177,17 @@ static void judge_group(struct stage *stage, uint32_t index, const char *prefix,
     }
 }
 
+/* The result does not repeat the questions, so a question about one case takes its name. */
+static const char *question_prefix(struct stage *stage, uint32_t index)
+{
+    for (unsigned side = 0; stage->sides > 1 && side < stage->sides; side++)
+        if (stage->asks[side].question == flow_question_at(stage->model, index) &&
+            stage->model->columns >= CANVAS_PHONE_COLUMNS)
+            return stage_print(stage, UI_MUTED("%s:") " ", stage->cases[side]);
+    return stage_print(stage, UI_MUTED("%s%u") "  ", tr(stage->model->language, "Q", "질문 "),
+                       index + 1);
+}
+
 void verdict_lines(struct stage *stage, int columns, struct card *card)
 {
     const struct model *model = stage->model;
@@ -175,9 +198,7 @@ void verdict_lines(struct stage *stage, int columns, struct card *card)
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         if (!flow_asks(model, i))
             continue;
-        const char *prefix = asked > 1 ? stage_print(stage, UI_MUTED("%s%u") "  ",
-                                                     tr(model->language, "Q", "질문 "), i + 1)
-                                       : "";
+        const char *prefix = asked > 1 ? question_prefix(stage, i) : "";
         if (!flow->counted_known[i]) {
             card_add_text(card, question_text(stage, i, columns));
         } else if (flow->people > 1) {

@@ -5,6 +5,7 @@
 #include "lab/app/keys.h"
 #include "lab/app/slow.h"
 #include "lab/app/view/picture.h"
+#include "lab/app/view/status_bar.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/steps/screen.h"
 #include "lab/screens/lesson/steps/verdict.h"
@@ -48,10 +49,22 @@ static const char *result_note(struct stage *stage, uint32_t index, const struct
     int64_t answer = flow_of(model)->counted[index].number;
     if (flow_of(model)->worst_ns != flow_of(model)->end_ns &&
         (!now->known || now->provisional || now->number != answer))
-        return tr(model->language, "when the run ends", "실행 종료 시점");
+        return flow_counts_total(flow_question_at(model, index))
+                   ? tr(model->language, "in the whole run", "실행 전체 기준")
+                   : tr(model->language, "final value", "최종 값");
     return whole->what != WHOLE_NONE && answer > 0 && answer == whole->number
                ? tr(model->language, "all of them", "전부")
                : NULL;
+}
+
+/* A question whose choices are the cases is not about one of them. */
+static const char *counted_case(const struct stage *stage, const struct question *question)
+{
+    const char *name = stage->sides > 1 ? stage->cases[flow_side(stage, question)] : NULL;
+    for (unsigned i = 0; name && i < LESSON_CHOICES && question->choices[i]; i++)
+        if (strcmp(question->choices[i], name) == 0)
+            return NULL;
+    return name;
 }
 
 /* Returns false if the question has nothing to count. */
@@ -71,7 +84,7 @@ static bool take_counter(struct stage *stage, uint32_t index, struct counter *co
     *counter = (struct counter){
         .digits = known ? stage_count(stage, number) : "",
         .style = is_final && (now.provisional || !now.known) ? STYLE_FLOW : now.style,
-        .case_name = stage->sides > 1 ? stage->cases[flow_side(stage, question)] : NULL,
+        .case_name = counted_case(stage, question),
         .label = question->label && (is_final || !now.provisional) ? question->label
                  : words[0]                                        ? words
                             : unit_label(model, index, number)};
@@ -103,7 +116,7 @@ static int digits_width(const struct model *model, const struct canvas *canvas, 
     return width ? width + 2 + 2 * canvas->large : 0;
 }
 
-/* The label always shows. The case and the note take the rows that it leaves. */
+/* The label comes first, as it has the unit. The note and the case take the rows that it leaves. */
 static void draw_counter(struct stage *stage, struct canvas *canvas, struct rect area,
                          const void *user)
 {
@@ -117,12 +130,14 @@ static void draw_counter(struct stage *stage, struct canvas *canvas, struct rect
         ui_digits(canvas, area.row, area.column + 2 * canvas->large, counter->style,
                   counter->digits);
     const char *note = rows < area.rows ? UI_FIT(columns, counter->note) : "";
-    int row = area.row + ui_max(0, area.rows - rows - (rows == 1 || note[0]));
+    int below = (note[0] != 0) + (counter->case_name != NULL);
+    int row = area.row + ui_max(0, area.rows - rows - ui_max(below, rows == 1));
     ui_paragraph(canvas, (struct rect){row, column, ui_min(rows, area.rows), columns}, 0,
                  counter->style | STYLE_BOLD, counter->label);
     ui_text(canvas, row + rows, column, 0, STYLE_MUTED, note);
-    if (row > area.row && counter->case_name)
-        ui_text_ellipsis(canvas, row - 1, column, column + columns, STYLE_TEXT, counter->case_name);
+    row += rows + (note[0] != 0);
+    if (row < area.row + area.rows && counter->case_name)
+        ui_text_ellipsis(canvas, row, column, column + columns, STYLE_TEXT, counter->case_name);
 }
 
 static void add_counter(const struct model *model, const struct canvas *canvas,
@@ -216,6 +231,20 @@ static void take_running(struct stage *stage, const struct canvas *canvas, uint3
                                         question_value(stage, index, guess->number)));
 }
 
+/* A later question about the same run keeps its metrics hidden during this one. */
+static const char *hidden_note(struct stage *stage)
+{
+    enum language language = stage->model->language;
+    for (enum status_field field = 0; field < STATUS_FIELDS; field++)
+        if (stage->looks[0]->status.hidden[field])
+            return stage_print(
+                stage,
+                tr(language, UI_MUTED("%s is hidden because it would answer a later question."),
+                   UI_MUTED("%s 값은 뒤에 나올 질문의 답이므로 가려 두었습니다.")),
+                status_label(field, language));
+    return NULL;
+}
+
 static void draw(const struct model *model, struct canvas *canvas)
 {
     static struct stage stage; /* It is too large for the stack. */
@@ -234,6 +263,7 @@ static void draw(const struct model *model, struct canvas *canvas)
         take_result(&stage, canvas, &card);
     else
         take_running(&stage, canvas, index, &card);
+    card_add_text(&card, hidden_note(&stage));
     card_draw(&stage, canvas, &card);
 }
 

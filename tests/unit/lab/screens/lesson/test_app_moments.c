@@ -178,12 +178,42 @@ static void a_goal_says_what_the_worst_variant_has(void **state)
     close_lab(lab);
 }
 
+/* Returns the style of the timeline's first cell from this time on. */
+static enum style track_style(struct lab *lab, int32_t ms)
+{
+    view_render(&lab->model, &lab->canvas);
+    for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
+        if (lab->canvas.cells[i].spot_kind == SPOT_TIME && lab->canvas.cells[i].spot_value >= ms)
+            return (enum style)lab->canvas.cells[i].style;
+    fail_msg("the timeline ends before %d ms", ms);
+    return STYLE_LINE;
+}
+
+static void the_timeline_is_red_only_for_an_outage_that_has_happened(void **state)
+{
+    (void)state;
+    struct lab *lab = open_at(LANGUAGE_EN, 16);
+    reach(lab, 16, 1, AT_GUESS);
+    assert_int_equal(track_style(lab, 50000), STYLE_LINE);
+    reach(lab, 16, 1, AT_RESULT);
+    assert_int_equal(track_style(lab, 22000), STYLE_FLOW);
+    assert_int_equal(track_style(lab, 50000), STYLE_BAD);
+    reach(lab, 18, 1, AT_RESULT); /* The spike ends at 30 s, but the outage goes on. */
+    assert_int_equal(track_style(lab, 45000), STYLE_BAD);
+    reach(lab, 5, 0, AT_RESULT); /* The master stays dead, but Sentinel replaces it. */
+    run_to(lab, 39900);
+    assert_int_equal(track_style(lab, 33000), STYLE_BAD);
+    assert_int_equal(track_style(lab, 38500), STYLE_FLOW);
+    close_lab(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_orders_at_risk_are_those_that_the_fault_takes),
         cmocka_unit_test(the_count_is_never_zero_while_the_store_loads),
         cmocka_unit_test(a_stop_makes_no_peak),
+        cmocka_unit_test(the_timeline_is_red_only_for_an_outage_that_has_happened),
         cmocka_unit_test(an_outage_does_not_look_calm),
         cmocka_unit_test(no_loss_is_told_where_nobody_lost_a_write),
         cmocka_unit_test(a_goal_says_what_the_worst_variant_has),
