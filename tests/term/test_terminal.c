@@ -326,8 +326,9 @@ static void after_a_crash_a_paste_is_plain(void **state)
 static void unread_keys_do_not_reach_the_shell(void **state)
 {
     (void)state;
-    char keys[2200] = "q";
-    strcpy(write_keys(keys + 1, 2000), "\nbad\n");
+    /* A pty delivers more than 2 KiB in pieces, and a late piece could arrive after the exit. */
+    char keys[2048] = "q";
+    strcpy(write_keys(keys + 1, 1800), "\nbad\n");
     struct vt *vt = start_shell("$PROGRAM; echo now over; read line; echo read $line");
     vt_wait_for(vt, "draws=");
     vt_send(vt, keys);

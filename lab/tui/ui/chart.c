@@ -314,20 +314,11 @@ void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeli
     struct axis axis = {area.column + indent, area.columns - indent, 0, (int64_t)timeline->end_ns};
     if (area.rows < 2 || axis.columns < 2)
         return;
-    int now = axis_column(&axis, (int64_t)timeline->now_ns),
-        fault_start = axis_column(&axis, (int64_t)timeline->fault_start_ns);
-    int fault_end = axis_column(&axis, (int64_t)(timeline->fault_end_ns < timeline->end_ns
-                                                     ? timeline->fault_end_ns
-                                                     : timeline->end_ns));
+    int now = axis_column(&axis, (int64_t)timeline->now_ns);
     ui_text(canvas, track, area.column, 0, STYLE_STRONG, timeline->clock);
     for (int i = 0; i < axis.columns; i++) {
         int column = axis.column + i;
-        bool broken = timeline->fault_start_ns < timeline->fault_end_ns && column >= fault_start &&
-                      column <= fault_end;
-        enum style style = column == now  ? STYLE_STRONG
-                           : broken       ? STYLE_BAD
-                           : column < now ? STYLE_FLOW
-                                          : STYLE_LINE;
+        enum style style = column == now ? STYLE_STRONG : column < now ? STYLE_FLOW : STYLE_LINE;
         canvas_write(canvas, track, column, 0, style,
                      column == now  ? "●"
                      : column < now ? "━"

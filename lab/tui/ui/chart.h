@@ -51,7 +51,6 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
 
 struct ui_timeline {
     uint64_t now_ns, end_ns;
-    uint64_t fault_start_ns, fault_end_ns; /* The track is red in between; equal times: nowhere. */
     const char *clock, *speed; /* At the left of the track and below that; NULL leaves no room. */
     const struct ui_marker *events;
     int event_count;
