@@ -99,9 +99,9 @@ static struct ui_node memory_node(const struct scene *scene, int columns,
         *group = (struct ui_dot_group){scene->redis->up ? writes->acked : 0, STYLE_FLOW};
         return node;
     }
-    /* While Redis is down, the writes that it will load again are grey. */
-    if (writes->safe > 0 && (scene->redis->up || writes->gone > 0))
-        *group++ = (struct ui_dot_group){writes->safe, scene->redis->up ? STYLE_FLOW : STYLE_LINE};
+    /* While Redis is down, the surviving writes are only on disk, so they have no dots here. */
+    if (writes->safe > 0 && scene->redis->up)
+        *group++ = (struct ui_dot_group){writes->safe, STYLE_FLOW};
     *group++ = (struct ui_dot_group){writes->gone, STYLE_BAD};
     *group = (struct ui_dot_group){writes->risk, STYLE_WARN};
     return node;

@@ -81,9 +81,10 @@ static struct ui_box replicas_box(struct stage *stage, unsigned side, const stru
             continue;
         const char *state = stage_state(stage, side, part);
         const char *note = state ? stage_print(stage, UI_BAD("%s"), state)
-                           : redis_has_role(look, part, "master")
+                           : !redis_has_role(look, part, "master") ? ""
+                           : part == redis_first_master(look)
                                ? tr(language, UI_WARN("master"), UI_WARN("마스터"))
-                               : "";
+                               : tr(language, UI_WARN("promoted"), UI_WARN("승격됨"));
         box.lines[count++] =
             stage_print(stage, UI_TEXT("%s") " %s", stage_machine(stage, side, part), note);
     }
