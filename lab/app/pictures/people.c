@@ -38,7 +38,9 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     /* Users notice a closed connection later than their server, so only the rest adds up. */
     int64_t rest = ends.look->crowd.came - look_number(ends.look, servers[0], "connections") -
                    look_number(ends.look, servers[1], "connections");
-    const char *count = styled_count(stage, rest < 0 ? 0 : rest, STYLE_WARN);
+    bool hidden = metric_is_hidden(ends.look, servers[0], "connections") ||
+                  metric_is_hidden(ends.look, servers[1], "connections");
+    const char *count = hidden ? UI_HIDDEN : styled_count(stage, rest < 0 ? 0 : rest, STYLE_WARN);
     nodes[1].box.lines[0] = PRINT("%s users offline", "미접속 %s명", count);
     nodes[1].box.short_lines[0] = PRINT("%s offline", "미접속 %s명", count);
     nodes[1].wire = nodes[0].wire;

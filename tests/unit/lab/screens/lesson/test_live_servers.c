@@ -179,7 +179,8 @@ static void nobody_gets_anything_without_redis(struct lab *lab)
 
 static void a_deployment_empties_one_server(struct lab *lab)
 {
-    assert_int_equal(times_drawn(lab, "? users"), 2);
+    assert_int_equal(times_drawn(lab, "? users"), 3);
+    assert_draws(lab, "? users offline");
     watch_until(lab, 31000);
     assert_draws_metric(lab, "b.connections", "users");
     assert_in_range(metric(lab, "users.connecting"), 300, 700);
