@@ -34,7 +34,8 @@ static bool key_of_spot(struct spot spot, struct key *key)
         if (spot_is(spot, spot_key(key_label(key))))
             return true;
     }
-    for (char letter = ' '; letter <= '~'; letter++) {
+    for (int code = ' '; code <= '~'; code++) {
+        const char letter = (char)code;
         *key =
             (struct key){.code = KEY_CODE_TEXT, .letter = (unsigned char)letter, .utf8 = {letter}};
         if (spot_is(spot, spot_key(key_label(key))))

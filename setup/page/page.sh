@@ -2,7 +2,7 @@
 # OUTAGE_PAGE_CACHE names a folder for the libraries that several checkouts may share.
 
 PAGE_PACKAGES="emscripten make cmake libc6-dev patch tcl xz-utils bzip2 zip ca-certificates fonts-nanum python3-fonttools python3-brotli"
-PAGE_BYTES_MOST=1500000 # with gzip: all that is loaded before the lab works
+PAGE_BYTES_MOST=2000000 # with gzip: all that is loaded before the lab works
 
 # A node from elsewhere brings its own npm, and Debian's would remove it.
 install_page_packages() {

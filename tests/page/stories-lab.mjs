@@ -22,7 +22,7 @@ export default {
     assert.match(await tab.shows('See why'), /Right.*40,000/);
     await tab.press('Enter', 'Fix it');
     await tab.press('Enter', /No change.*Fail/);
-    await tab.press('5', /fsync every second.*Pass/);
+    await tab.press('4', /fsync every second.*Pass/);
     await tab.press('Enter', 'Lesson complete');
     await tab.press('Escape', AT_HOME);
     assert.match(await tab.exported(), /^done lesson="01-plug"/m);
@@ -125,7 +125,9 @@ export default {
   async 'the lab ends and starts again'({open}) {
     const tab = await open();
     await tab.shows(AT_HOME);
-    await tab.press('q');
+    await tab.press('q'); // In a page, q does not quit.
+    await tab.press('g', AT_AGENDA);
+    await tab.press('Control+c');
     await tab.notice('has ended');
     await tab.press('Enter');
     await tab.page.waitForSelector('#loading', {state: 'hidden'});

@@ -44,7 +44,7 @@ async function cellsBeside(captured) {
 
 /** Both get the same keys; after each, the screens must come to the same cells. */
 async function sameCells({open, profile, native}, language, viewport, world, keys) {
-  const tab = await open(`#${world}`, await profile({locale: language, viewport}));
+  const tab = await open(`#${world}`, await profile({locale: language, viewport, colorScheme: 'dark'}));
   await tab.shows(`${world}.lab`);
   await inTerminal(native, ['--lang', language, world], await tab.size(), async tmux => {
     let before;

@@ -49,5 +49,4 @@ int draw_lines(struct canvas *canvas, int row, int top, int end, const char *wor
 /* On call: the time since the page, and the clock. */
 void draw_call_frame(const struct model *model, struct canvas *canvas);
 
-
 #endif
