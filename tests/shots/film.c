@@ -102,8 +102,8 @@ static void film_fix(struct lab *lab)
 {
     static struct frame work;
     take(lab, &asked[QUESTIONS_MAX]);
-    for (char option = '1'; option <= '9'; option++) {
-        type(lab, (char[]){option, 0});
+    for (int option = '1'; option <= '9'; option++) {
+        type(lab, (char[]){(char)option, 0});
         lab->model.message[0] = 0;
         if (option == '1')
             keep(lab);

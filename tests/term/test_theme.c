@@ -13,8 +13,8 @@ static struct vt *start(const char *option, const char *variable)
 static void assert_background(struct vt *vt, int color)
 {
     vt_wait_for(vt, "? help");
-    assert_int_equal(vt_cell(vt, 0, 1).background, color);
-    assert_int_equal(vt_cell(vt, 22, 79).background, color);
+    vt_wait_for_background(vt, 0, 1, color);
+    vt_wait_for_background(vt, 22, 79, color);
 }
 
 static void the_option_wins_and_the_prompt_switches(void **state)

@@ -288,6 +288,17 @@ static bool is_there(struct vt *vt, const void *text)
     return vt_has(vt, text);
 }
 
+static bool has_background(struct vt *vt, const void *what)
+{
+    const int *row_column_color = what;
+    return vt_cell(vt, row_column_color[0], row_column_color[1]).background == row_column_color[2];
+}
+
+void vt_wait_for_background(struct vt *vt, int row, int column, int color)
+{
+    wait_until(vt, has_background, (const int[]){row, column, color}, "a background color");
+}
+
 static bool is_gone(struct vt *vt, const void *text)
 {
     return !vt_has(vt, text);

@@ -52,6 +52,7 @@ void vt_hang_up(struct vt *vt); /* the terminal is closed; only vt_stop may foll
 
 void vt_wait_for(struct vt *vt, const char *text); /* on one row */
 void vt_wait_for_none(struct vt *vt, const char *text);
+void vt_wait_for_background(struct vt *vt, int row, int column, int color);
 void vt_wait_for_screen(struct vt *vt, bool alternate);
 void vt_wait_for_cursor(struct vt *vt, int row,
                         int column); /* visible there: a frame's last step */

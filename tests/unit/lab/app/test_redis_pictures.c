@@ -265,12 +265,12 @@ static void zones_show_whether_a_majority_of_sentinels_is_left(void **state)
 static void every_picture_draws_something_of_any_system(void **state)
 {
     static const uint32_t lessons[] = {1, 5, 6, 9};
-    const struct picture *const pictures[] = {&picture_disk,    &picture_line,  &picture_sentinels,
-                                              &picture_masters, &picture_zones, &picture_slots,
-                                              &picture_keys,    &picture_copies};
+    const struct picture *const pictures[] = {&picture_disk,    &picture_line,   &picture_sentinels,
+                                              &picture_masters, &picture_zones,  &picture_slots,
+                                              &picture_keys,    &picture_copies, NULL};
     for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
         open_guess(lessons[i], 0);
-        for (size_t k = 0; k < sizeof pictures / sizeof *pictures; k++) {
+        for (size_t k = 0; pictures[k]; k++) {
             override = pictures[k];
             draw(114, 9);
             assert_true(text[strspn(text, " \n")] != 0);

@@ -291,7 +291,7 @@ static char *play_plain(struct lab *lab, const char *lines)
     FILE *in = stdin, *out = stdout;
     char *output = NULL;
     size_t bytes = 0;
-    stdin = fmemopen((void *)(uintptr_t)lines, strlen(lines), "r");
+    stdin = fmemopen((char *)lines, strlen(lines), "r");
     stdout = open_memstream(&output, &bytes);
     plain_run(&lab->model);
     fclose(stdin);
