@@ -1,0 +1,57 @@
+package outage.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.amqp.core.AmqpAdmin;
+import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.core.KafkaTemplate;
+
+/** Checks the support classes, so that a broken installation is not mistaken for a broken example. */
+class ServersTest {
+    @EnableAutoConfiguration
+    static class Empty {
+    }
+
+    @Test
+    void anApplicationReachesEveryServer() throws Exception {
+        Kafka kafka = Kafka.shared();
+        try (var app = App.of(Empty.class).with(new MySql()).with(kafka).with(RabbitMq.shared()).start()) {
+            assertThat(app.getBean(JdbcTemplate.class).queryForObject("select 1 + 1", Integer.class)).isEqualTo(2);
+            @SuppressWarnings("unchecked")
+            KafkaTemplate<String, String> template = app.getBean(KafkaTemplate.class);
+            assertThat(template.send(kafka.newTopic(1), "first").get().getRecordMetadata().offset()).isZero();
+            app.getBean(AmqpAdmin.class).declareQueue(new Queue("support"));
+            RabbitTemplate rabbit = app.getBean(RabbitTemplate.class);
+            rabbit.convertAndSend("support", "first");
+            assertThat(rabbit.receiveAndConvert("support", Program.TIMEOUT.toMillis())).isEqualTo("first");
+            assertThat(RabbitMq.shared().control("list_queues", "name")).contains("support");
+        }
+    }
+
+    @Test
+    void aMasterWithoutPowerIsSilentAndGetsReplaced() {
+        try (var servers = new Sentinels();
+             var app = App.of(Empty.class).with(servers).set("spring.data.redis.timeout", "3s").start()) {
+            var values = app.getBean(StringRedisTemplate.class).opsForValue();
+            assertThat(values.increment("views")).isOne();
+            servers.cutPower();
+            assertThatThrownBy(() -> values.increment("views")).isInstanceOf(QueryTimeoutException.class);
+            servers.awaitFailover();
+            assertThat(servers.replica().info("role")).isEqualTo("master");
+        }
+    }
+
+    @Test
+    void theLabReturnsMetricsAndReportsMistakes() {
+        assertThat(Lab.script("machine a\nmachine b\nrun 1s\n").metric("world.machines")).isEqualTo(2);
+        assertThatThrownBy(() -> Lab.script("machine a\nrun 1s\nexpect world.machines == 2\n"))
+            .hasMessageContaining("failed");
+    }
+}

@@ -1,0 +1,100 @@
+# Sourced by ./check: provides Java and the real servers that the tests of examples/spring start themselves.
+# Packages that would start a service are only unpacked, below $OUTAGE_SERVERS, whose bin/ then has every program.
+
+export OUTAGE_SERVERS=${OUTAGE_SERVERS:-$here/build/servers}
+JAVA_PACKAGES="openjdk-17-jdk-headless maven"
+ERLANG_PACKAGES="erlang-base erlang-asn1 erlang-crypto erlang-eldap erlang-inets erlang-mnesia erlang-os-mon erlang-parsetools
+    erlang-public-key erlang-runtime-tools erlang-ssl erlang-syntax-tools erlang-tools erlang-xmerl"
+
+# unpack_packages PACKAGE...: extracts Debian packages into $OUTAGE_SERVERS/debian, without their dependencies or services.
+unpack_packages() {
+    local root="$OUTAGE_SERVERS/debian" downloads="$OUTAGE_SERVERS/downloads" package missing=()
+    for package in "$@"; do
+        [ -e "$root/unpacked/$package" ] || missing+=("$package")
+    done
+    [ ${#missing[@]} != 0 ] || return 0
+    echo "Unpacking Debian packages into $root: ${missing[*]}" >&2
+    mkdir -p "$root/unpacked" "$downloads"
+    # A fresh system has no package lists yet, and old lists name files that have been replaced.
+    if ! (cd "$downloads" && { apt-get download "${missing[@]}" || { apt-get update && apt-get download "${missing[@]}"; }; }) \
+        >"$OUTAGE_SERVERS/unpack.log" 2>&1; then
+        tail -n 15 "$OUTAGE_SERVERS/unpack.log" >&2
+        echo "apt-get could not download: ${missing[*]}. Check your network connection, run apt-get update as root, and try again." >&2
+        exit 2
+    fi
+    for package in "${missing[@]}"; do
+        dpkg -x "$downloads/${package}_"*.deb "$root"
+        touch "$root/unpacked/$package"
+    done
+    rm -r "$downloads"
+}
+
+# provide NAME COMMAND: writes the script $OUTAGE_SERVERS/bin/NAME, in which $servers is that folder.
+provide() {
+    mkdir -p "$OUTAGE_SERVERS/bin"
+    printf '#!/bin/bash\nservers=$(cd "${0%%/*}/.." && pwd)\n%s\n' "$2" >"$OUTAGE_SERVERS/bin/$1.new"
+    chmod +x "$OUTAGE_SERVERS/bin/$1.new"
+    mv "$OUTAGE_SERVERS/bin/$1.new" "$OUTAGE_SERVERS/bin/$1"
+}
+
+# Debian has no MySQL, so MySQL 8 comes from conda-forge if one of its clients is installed.
+fetch_mysql() {
+    local conda
+    [ ! -e "$OUTAGE_SERVERS/mysql/complete" ] || return 0
+    conda=$(command -v micromamba || command -v mamba || command -v conda) || return 1
+    echo "Installing MySQL 8.4 from conda-forge into $OUTAGE_SERVERS/mysql" >&2
+    rm -rf "$OUTAGE_SERVERS/mysql"
+    "$conda" create -y -p "$OUTAGE_SERVERS/mysql" --override-channels -c conda-forge mysql-server=8.4 mysql-client=8.4 \
+        >"$OUTAGE_SERVERS/mysql.log" 2>&1 && touch "$OUTAGE_SERVERS/mysql/complete"
+}
+
+# `mysql-initialize FOLDER` creates a data folder in which root has no password.
+install_mysql() {
+    mkdir -p "$OUTAGE_SERVERS"
+    if fetch_mysql; then
+        provide mysqld 'exec "$servers/mysql/bin/mysqld" "$@"'
+        provide mysql 'exec "$servers/mysql/bin/mysql" "$@"'
+        provide mysql-initialize 'exec "$servers/mysql/bin/mysqld" --no-defaults --initialize-insecure --user="$(id -un)" --datadir="$1"'
+        return
+    fi
+    echo "MySQL 8 is not available (it needs micromamba, mamba or conda), so the tests use MariaDB." >&2
+    install_packages mariadb-server-core mariadb-client-core
+    provide mysqld 'exec /usr/sbin/mariadbd "$@"'
+    provide mysql 'exec /usr/bin/mariadb "$@"'
+    provide mysql-initialize 'exec mariadb-install-db --no-defaults --auth-root-authentication-method=normal --force --skip-test-db --datadir="$1"'
+}
+
+install_redis() {
+    install_packages redis-tools
+    # The server and redis-check-rdb are one program, which reads its role from its name.
+    provide redis-server 'exec -a redis-server /usr/bin/redis-check-rdb "$@"'
+    provide redis-cli 'exec /usr/bin/redis-cli "$@"'
+}
+
+install_rabbitmq() {
+    local program
+    install_packages libsctp1 procps
+    # shellcheck disable=SC2086
+    unpack_packages rabbitmq-server $ERLANG_PACKAGES
+    # Debian's own launcher only looks in /usr/lib/erlang.
+    provide erl 'export ROOTDIR=$servers/debian/usr/lib/erlang EMU=beam PROGNAME=erl
+export BINDIR=$(echo "$ROOTDIR"/erts-*/bin)
+exec "$BINDIR/erlexec" "$@"'
+    provide epmd 'exec "$servers/debian/usr/lib/erlang/bin/epmd" "$@"'
+    for program in rabbitmq-server rabbitmqctl; do
+        provide $program 'PATH=$servers/bin:$PATH exec "$servers/debian/usr/lib/rabbitmq/bin/'$program'" "$@"'
+    done
+}
+
+install_spring_programs() {
+    # shellcheck disable=SC2086
+    install_packages $JAVA_PACKAGES
+    install_mysql
+    install_redis
+    install_rabbitmq
+}
+
+# maven ARGUMENT...: runs Maven quietly on examples/spring.
+maven() {
+    MAVEN_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" mvn --batch-mode --no-transfer-progress -f "$here/examples/spring/pom.xml" "$@"
+}
