@@ -5,7 +5,7 @@
 #include "sim/pool/pool_state.h"
 
 uint32_t pools_acquire(struct world *world, uint32_t id, const char *name, uint32_t caller,
-                       bool reads)
+                       bool reads, uint32_t view)
 {
     uint32_t pool = pool_require(world, id, name);
     struct rows *calls = &pools_of(world, id)->calls;
@@ -15,6 +15,7 @@ uint32_t pools_acquire(struct world *world, uint32_t id, const char *name, uint3
     struct pool_call *call = pool_call_at(world, id, lease);
     call->caller = caller;
     call->op = POOL_LEASE;
+    call->view = view;
     call->home = pool;
     call->pool = reads ? pool_for_reading(world, id, pool) : pool;
     call->asked_ns = world->now_ns;
@@ -117,12 +118,18 @@ void pools_next_lease(struct world *world, uint32_t id, struct lease_news *news)
     news_remove(world, id, call, lease);
 }
 
+bool pools_can_send(const struct world *world, uint32_t id, uint32_t lease)
+{
+    const struct pool_call *call = pool_call_at(world, id, lease);
+    return call->state == CALL_HAS_LINE &&
+           pool_line_at(world, id, call->line)->state == POOL_LINE_HELD;
+}
+
 void pools_release(struct world *world, uint32_t id, uint32_t lease)
 {
     const struct pool_call *call = pool_call_at(world, id, lease);
     lease_forget_news(world, id, lease);
-    if (call->state == CALL_HAS_LINE &&
-        pool_line_at(world, id, call->line)->state == POOL_LINE_HELD) {
+    if (pools_can_send(world, id, lease)) {
         lending_return(world, id, call->line);
     } else if (call->state != CALL_IS_OVER) {
         pools_give_up(world, id, lease, false);

@@ -11,9 +11,12 @@
 /* Opens pools for these targets in addition to those of pools_use, and closes unneeded ones. */
 void pools_require(struct world *world, uint32_t id, const char *const *names, uint32_t count);
 
-/* With `reads`, a standby of read_from may serve the lease.  Returns 0 if the region is full. */
+/* With `reads`, a standby of read_from may serve the lease.  pools_end_view explains `view`.
+ * Returns 0 if the region is full. */
 uint32_t pools_acquire(struct world *world, uint32_t id, const char *name, uint32_t caller,
-                       bool reads);
+                       bool reads, uint32_t view);
+/* Returns true if the lease has a connection that is ready for a statement. */
+bool pools_can_send(const struct world *world, uint32_t id, uint32_t lease);
 void pools_send(struct world *world, uint32_t id, uint32_t lease, struct message *statement);
 /* Every lease must be released, even one that has failed.  A connection that is waiting for an
  * answer is closed. */

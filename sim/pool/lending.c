@@ -41,6 +41,8 @@ static void queue_up(struct world *world, uint32_t id, uint32_t call, bool first
 
 void lending_wait(struct world *world, uint32_t id, uint32_t call)
 {
+    if (pool_call_at(world, id, call)->view != 0 && open_in_view_reuse(world, id, call))
+        return;
     struct sql_pool *p = sql_pool_at(world, id, pool_call_at(world, id, call)->pool);
     uint32_t loser = p->waiting.first;
     bool wins = p->returned != 0 && loser != 0 && p->rules == POOL_HIKARI &&
@@ -154,6 +156,8 @@ void lending_rest(struct world *world, uint32_t id, uint32_t line)
 void lending_return(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
+    if (pool_call_at(world, id, l->call)->view != 0 && open_in_view_keep(world, id, line))
+        return;
     bool validated = pool_call_at(world, id, l->call)->op == POOL_VALIDATE;
     uint64_t leak = validated ? 0 : pool_setting(world, id, POOL_LEAK);
     l->call = 0;

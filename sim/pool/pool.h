@@ -70,6 +70,7 @@ struct pools {
     uint32_t opened; /* numbers its connections */
     struct vector each, due, errors;
     struct vector required; /* The targets of leases, whose pools follow the standbys. */
+    struct vector kept;     /* For each view, the lease that holds its connection, or 0. */
     struct rows lines, calls;
     struct row_list ended;
     struct row_list answered; /* Leases that have news for pools_next_lease. */
@@ -143,6 +144,7 @@ struct pool_ask {
     uint32_t value_bytes; /* of a row that it writes; 0: 100 */
     bool reads_later; /* a select of the owner follows; else with read_from a write is read back */
     struct origin origin; /* Of a write that the pool numbers, which makes duplicates visible. */
+    uint32_t view;        /* See pools_end_view. */
 };
 /* Its number until pools_next has told its end; 0: the region is full. */
 uint32_t pools_ask(struct world *world, uint32_t id, const struct pool_ask *ask);
@@ -163,6 +165,16 @@ bool pools_work(struct world *world, uint32_t id, struct pool_end *end);
 static inline bool pools_next(struct world *world, uint32_t id, struct pool_end *end)
 {
     return pools_of(world, id)->to_do != 0 && pools_work(world, id, end);
+}
+
+/* With open-in-view, the owner gives each request in progress a small number from 1, its view.  The
+ * first connection of a call or lease with that view serves the request's later ones too, and only
+ * this function returns it to the pool.  The view 0 keeps nothing. */
+void pools_release_kept(struct world *world, uint32_t id, uint32_t view);
+static inline void pools_end_view(struct world *world, uint32_t id, uint32_t view)
+{
+    if (view - 1 < pools_of(world, id)->kept.count)
+        pools_release_kept(world, id, view);
 }
 
 /* The standbys of read_from, from 0 on, for leads_to and depends; 0: there are no more. */

@@ -117,6 +117,7 @@ struct pool_call {
     uint8_t undoes;     /* 1: a statement failed, ROLLBACK is under way */
     uint8_t commits;    /* 1: its transaction ends with a COMMIT */
     uint32_t why, to, value_bytes;
+    uint32_t view, unused; /* See pools_end_view. */
     union {
         struct {
             uint64_t keys, key, second_key, write, place, seen;
@@ -229,6 +230,13 @@ void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned w
 /* Queues the lease for its holder.  `answer` is NULL unless the database has answered. */
 void lease_notify(struct world *world, uint32_t id, uint32_t lease, const struct message *answer);
 void lease_forget_news(struct world *world, uint32_t id, uint32_t lease);
+
+/* --- open_in_view.c: both are only for a call with a view ------------------------------------- */
+
+/* Returns true if the request keeps the connection whose call has just ended. */
+bool open_in_view_keep(struct world *world, uint32_t id, uint32_t line);
+/* Returns true if the new call has started on the connection that its request has kept. */
+bool open_in_view_reuse(struct world *world, uint32_t id, uint32_t call);
 
 /* --- written.c: the last acked write of each row ---------------------------------------------- */
 

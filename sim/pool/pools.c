@@ -393,6 +393,7 @@ void pools_gone(struct world *world, uint32_t id)
     vector_clear(&world->region, &all->each);
     vector_clear(&world->region, &all->due);
     vector_clear(&world->region, &all->required);
+    vector_clear(&world->region, &all->kept);
     all->ended = (struct row_list){0, 0};
     all->active = all->idle = all->pending = all->connected = 0;
     meter_set(&all->active_meter, world->now_ns / POOL_MEAN_SECONDS, 0);

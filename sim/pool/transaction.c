@@ -45,6 +45,7 @@ uint32_t pools_ask(struct world *world, uint32_t id, const struct pool_ask *ask)
         .commits = !validates && (takes_long || ask->op == POOL_TRANSFER ||
                                   pool_setting(world, id, POOL_AUTOCOMMIT) == 0),
         .value_bytes = ask->value_bytes != 0 ? ask->value_bytes : VALUE_BYTES,
+        .view = ask->view,
         .keys = ask->keys,
         .key = ask->key,
         .write = ask->write,

@@ -9,7 +9,7 @@ enum pool_line_state {
     POOL_LINE_IDLE,
     POOL_LINE_TESTED, /* before it is given out, or by keepaliveTime */
     POOL_LINE_ASKS,   /* a statement waits for its answer */
-    POOL_LINE_HELD,   /* the program does something else in its transaction */
+    POOL_LINE_HELD,   /* The application holds it while it does something else. */
     POOL_LINE_LEAKED
 };
 

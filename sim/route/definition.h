@@ -154,6 +154,14 @@ struct route_line_stats {
     uint64_t passes, total_ns, iterations;
 };
 
+/* Whether a line belongs to an AFTER_COMMIT listener of the transaction before it. */
+enum route_listener {
+    LISTENER_NONE,
+    LISTENER_IMPLIED, /* It is part of a `begin requires-new`, or a later line is in the listener.
+                       */
+    LISTENER_WRITTEN  /* It starts with `after-commit`. */
+};
+
 struct route_line {
     struct route_expression condition; /* of `if` */
     struct route_term list;            /* of `for`; TERM_ABSENT without it */
@@ -161,6 +169,7 @@ struct route_line {
     uint8_t variable;                  /* the index + 1 of the variable before `=`, or 0 */
     name_id catches;                   /* NAME_NONE without `catch` */
     ref text; /* the line as it was written, or 0 if it is printed from its steps */
+    uint32_t listener, unused;       /* enum route_listener */
     struct route_step step, handler; /* `handler` is the step after `catch ERROR`. */
     struct route_line_stats stats;
 };

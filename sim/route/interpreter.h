@@ -100,6 +100,8 @@ enum session_state {
 void run_lease_news(struct world *world, uint32_t id, const struct lease_news *news);
 /* Ends the innermost transaction's last attempt without a retry. */
 void run_session_close(struct world *world, struct run *run);
+/* Returns the connection that the listener of a committed transaction has held. */
+void run_listener_end(struct world *world, struct run *run);
 void run_sessions_forget(struct world *world, struct run *run);
 
 /* Evaluates the key, which stays the same in every attempt. */

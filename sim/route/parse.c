@@ -28,6 +28,11 @@ ROUTE_ERROR(
     "`select count TABLE`",
     "컬럼과 `from`은 지원하지 않습니다. `select TABLE KEY`, `select TABLE limit N`, "
     "`select count TABLE` 중 하나로 쓰세요");
+ROUTE_ERROR(NO_COMMIT, "`{0}` needs the `commit` of the outermost transaction before it",
+            "`{0}` 앞에는 가장 바깥쪽 트랜잭션의 `commit`이 있어야 합니다");
+ROUTE_ERROR(LISTENER_JOINS,
+            "a listener cannot join the committed transaction; write `{0} requires-new`",
+            "리스너는 이미 커밋된 트랜잭션에 참여할 수 없습니다. `{0} requires-new`로 쓰세요");
 
 /* --- steps --- */
 
@@ -237,6 +242,10 @@ static bool parse_catch(struct parser *p, struct route_line *line)
 static bool parse_line(struct parser *p, struct route_line *line)
 {
     const char *after = NULL;
+    if (accept(p, "after-commit")) {
+        line->listener = LISTENER_WRITTEN;
+        p->usage = "after-commit STEP";
+    }
     bool assigns = strcmp(peek(p, 1), "=") == 0;
     if (!assigns && accept(p, "if")) {
         after = "if";
@@ -262,6 +271,38 @@ static bool parse_line(struct parser *p, struct route_line *line)
            (p->next == p->count || parser_unexpected(p));
 }
 
+/* A listener reaches from the outermost `commit` to its last line.  Outside a transaction,
+ * `requires-new` would mean nothing unless it is in a listener, so it needs no `after-commit`. */
+static bool mark_listeners(struct draft *draft)
+{
+    struct route_line *lines = draft->definition.lines;
+    unsigned depth = 0, first = 0; /* `first` is the line after that commit, or 0. */
+    bool is_plain = false;         /* The outermost `begin` has no `requires-new`. */
+    for (unsigned i = 0; i < draft->count; i++) {
+        const struct route_step *step = &lines[i].step;
+        const bool opens = depth == 0 && step->type == STEP_BEGIN;
+        const bool is_new = opens && (step->flags & STEP_REQUIRES_NEW) != 0;
+        const bool is_written = lines[i].listener == LISTENER_WRITTEN;
+        if (is_written && (first == 0 || opens != is_new)) {
+            error_set(draft->error, first == 0 ? NO_COMMIT : LISTENER_JOINS, 0,
+                      first == 0 ? "after-commit" : "begin");
+            return draft_fail(draft, i, first == 0 ? 0 : draft->lines[i].step_at);
+        }
+        if (first != 0 && (is_written || depth != 0 || (is_new && is_plain))) {
+            for (unsigned k = first; k <= i; k++)
+                if (lines[k].listener == LISTENER_NONE)
+                    lines[k].listener = LISTENER_IMPLIED;
+        } else if (opens) {
+            first = 0;
+            is_plain = !is_new;
+        }
+        depth += step->type == STEP_BEGIN;
+        if (step->type == STEP_COMMIT && depth != 0 && --depth == 0 && first == 0)
+            first = i + 1;
+    }
+    return true;
+}
+
 bool draft_parse(struct draft *draft)
 {
     struct parser p = {.draft = draft, .world = draft->world, .error = draft->error};
@@ -279,5 +320,5 @@ bool draft_parse(struct draft *draft)
             return false;
     }
     draft->definition.line_count = draft->count;
-    return true;
+    return mark_listeners(draft);
 }

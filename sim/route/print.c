@@ -102,6 +102,7 @@ void route_print_line(struct text *text, const struct world *world,
         text_add(text, string_at(world, source->text));
         return;
     }
+    text_add(text, source->listener == LISTENER_WRITTEN ? "after-commit " : "");
     print_expression(&p, "if ", &source->condition);
     if (source->iterator != 0)
         text_printf(text, "for %s", variable_name(&p, source->iterator - 1));
@@ -144,10 +145,11 @@ static bool starts_with_words(const char *text, const char *words)
     return true;
 }
 
-/* The number of words that `if` or `for`, and then `NAME =`, put before the step. */
+/* The number of words that `after-commit`, `if` or `for`, and `NAME =` put before the step. */
 static unsigned prefix_words(const struct route_line *line, bool with_variable)
 {
-    return (line->condition.op != OPERATOR_NONE || line->iterator ? 4u : 0u) +
+    return (line->listener == LISTENER_WRITTEN) +
+           (line->condition.op != OPERATOR_NONE || line->iterator ? 4u : 0u) +
            (with_variable && line->variable ? 2u : 0u);
 }
 

@@ -29,6 +29,7 @@ uint32_t run_start(struct world *world, uint32_t id, const struct run_request *r
     all->count++;
     memset(&run->write, 0, offsetof(struct run, key) - offsetof(struct run, write));
     run->tag = request->tag;
+    run->view = request->view;
     run->definition = route_definition_retain(world, definition);
     run->origin = (struct origin){.request = request->request, .route = request->route};
     run->number = request->number;
@@ -86,6 +87,8 @@ HOT void run_finish(struct world *world, struct run *run, struct run_result *res
 {
     if (run->outcome == NAME_NONE)
         run->outcome = NAME_OK;
+    if (run->in_listener)
+        run_listener_end(world, run);
     if (run->flight != 0)
         run_process_executor(RUN_CALLER_REDIS)->run_ended(world, run);
     *result = (struct run_result){.status = run->failed ? run->status : 200,
@@ -205,8 +208,22 @@ static bool condition_holds(struct world *world, struct run *run, const struct r
     return sql_is_true(&condition, NULL);
 }
 
+/* Returns true if the line is skipped, because a listener only runs after a successful commit. */
+COLD static bool listener_boundary(struct world *world, struct run *run)
+{
+    if (run->in_listener && run->depth == 0) /* An appended `commit` still belongs to it. */
+        run_listener_end(world, run);
+    else if (!run->in_listener && !run->closing)
+        return true;
+    return false;
+}
+
 HOT void line_start(struct world *world, struct run *run, struct route_line *line)
 {
+    if ((line->listener != LISTENER_NONE) != run->in_listener && listener_boundary(world, run)) {
+        run->origin.line++;
+        return;
+    }
     if (run->origin.route != 0 && route_of(world, run->origin.route)->pending.fault != 0 &&
         run_breaks(world, run))
         return;

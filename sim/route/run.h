@@ -66,6 +66,7 @@ struct run_request {
     uint32_t tag;     /* The owner's own number for the run, which must not be 0. */
     uint32_t request; /* `id`, which also leads to `key` and `user` (sim/ledger/requests.h). */
     uint64_t number;  /* The request's number in the trace. */
+    uint32_t view;    /* With open-in-view (pools_end_view), and otherwise 0. */
 };
 /* Creates a run, which starts at the first run_continue.  Returns 0 if the region is full. */
 uint32_t run_start(struct world *world, uint32_t id, const struct run_request *request);

@@ -78,7 +78,9 @@ struct run {
     uint16_t why, status;  /* Of the last failure. */
     uint8_t failed, has_key;
     uint8_t has_lists; /* A variable may own memory. */
-    uint8_t uses_cpu, unused[2];
+    uint8_t uses_cpu;
+    uint8_t in_listener; /* A transaction has committed, and its listener has not ended yet. */
+    uint8_t unused;
     uint32_t flight; /* Its place in QUEUE_FLIGHT, which only the Redis executor uses. */
     uint32_t unused_too;
     int64_t key;             /* With has_key. */
@@ -86,6 +88,10 @@ struct run {
     struct sql_value result; /* Of the step that has just ended. */
     struct sql_value variables[ROUTE_VARIABLES_MAX];
     struct run_lock locks[ROUTE_LOCKS_MAX];
+    uint32_t view; /* Of run_request. */
+    struct {       /* With in_listener, the connection of the transaction that has committed. */
+        uint32_t lease, table, dialect;
+    } committed;
     struct run_session sessions[RUN_TRANSACTIONS_MAX + 1]; /* The last one is for autocommit. */
 };
 

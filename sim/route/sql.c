@@ -70,8 +70,20 @@ static void timeout_start(struct world *world, struct run *run, const struct rou
         run_timer_set(world, run, timeout_ns);
 }
 
-static void session_release(struct world *world, const struct run *run, struct run_session *session)
+static bool is_same_database(const struct world *world, uint32_t table, uint32_t other)
 {
+    return table == other || (table_exists(world, other) &&
+                              strcmp(table_target(world, table), table_target(world, other)) == 0);
+}
+
+static void session_release(struct world *world, struct run *run, struct run_session *session)
+{
+    if (run->in_listener && session->lease != 0 && session->lease == run->committed.lease) {
+        if (pools_can_send(world, run->process, session->lease))
+            session->lease = 0;
+        else
+            run->committed.lease = 0;
+    }
     if (session->lease != 0)
         pools_release(world, run->process, session->lease);
     session->lease = 0;
@@ -89,6 +101,34 @@ static void session_reset(struct world *world, const struct run *run, struct run
 void run_session_close(struct world *world, struct run *run)
 {
     session_reset(world, run, &run->sessions[--run->depth]);
+}
+
+/* Spring runs AFTER_COMMIT listeners before it returns the connection (TRUTH jpa.listener.holds).
+ */
+static void transaction_ended(struct world *world, struct run *run, bool is_committed)
+{
+    struct run_session *session = &run->sessions[run->phase];
+    const struct route_definition *definition = route_definition_at(world, run->definition);
+    const unsigned next = run->origin.line + 1u;
+    if (is_committed && !run->closing && !run->in_listener && next < definition->line_count &&
+        definition->lines[next].listener != LISTENER_NONE) {
+        run->in_listener = 1;
+        run->committed.lease = session->lease;
+        run->committed.table = session->table;
+        run->committed.dialect = session->dialect;
+    }
+    session_release(world, run, session);
+    if (!run->failed)
+        run_session_close(world, run);
+    run_done(world, run, nil);
+}
+
+void run_listener_end(struct world *world, struct run *run)
+{
+    if (run->committed.lease != 0)
+        pools_release(world, run->process, run->committed.lease);
+    run->committed.lease = 0;
+    run->in_listener = 0;
 }
 
 /* The step has failed, and its session has no usable connection any more. */
@@ -120,6 +160,8 @@ COLD static void session_fail(struct world *world, struct run *run, unsigned why
     run_fail(world, run, why, NAME_NONE);
 }
 
+static void statement_send(struct world *world, struct run *run, const struct route_step *step);
+
 static void session_acquire(struct world *world, struct run *run, const struct route_step *step)
 {
     struct run_session *session = &run->sessions[run->phase];
@@ -129,12 +171,23 @@ static void session_acquire(struct world *world, struct run *run, const struct r
         session_fail(world, run, REFUSED_CONNECT);
         return;
     }
+    if (run->in_listener && run->phase == AUTOCOMMIT && run->committed.lease != 0 &&
+        is_same_database(world, session->table, run->committed.table)) {
+        session->lease = run->committed.lease;
+        session->dialect = (uint16_t)run->committed.dialect;
+        session->state = SESSION_EMPTY;
+        statement_send(world, run, step);
+        return;
+    }
+    /* REQUIRES_NEW has an EntityManager of its own, which open-in-view does not keep open. */
+    bool is_outermost = !run->in_listener && run->depth == (step->type == STEP_BEGIN);
     session->state = SESSION_ACQUIRING;
-    session->lease =
-        pools_acquire(world, run->process, table_target(world, session->table), run->index, reads);
+    session->lease = pools_acquire(world, run->process, table_target(world, session->table),
+                                   run->index, reads, is_outermost ? run->view : 0);
     run->wait = RUN_WAIT_POOL;
     if (request_is_traced(world, run->origin.request) &&
-        pools_of(world, run->process)->pending > pools_of(world, run->process)->idle)
+        pools_of(world, run->process)->pending > pools_of(world, run->process)->idle &&
+        session->lease != 0 && !pools_can_send(world, run->process, session->lease))
         run_trace(world, run, (struct request_event){.kind = REQUEST_WAITS_FOR_CONNECTION});
 }
 
@@ -200,12 +253,6 @@ static void statement_send(struct world *world, struct run *run, const struct ro
     pools_send(world, run->process, session->lease, &message);
 }
 
-static bool is_same_database(const struct world *world, uint32_t table, uint32_t other)
-{
-    return table == other || (table_exists(world, other) &&
-                              strcmp(table_target(world, table), table_target(world, other)) == 0);
-}
-
 static void statement_start(struct world *world, struct run *run, const struct route_step *step)
 {
     uint32_t table = route_step_target(world, step);
@@ -245,10 +292,7 @@ static void commit_start(struct world *world, struct run *run, const struct rout
     if (session->state == SESSION_BROKEN) {
         session_fail(world, run, REFUSED_BROKEN);
     } else if (session->state == SESSION_EMPTY) {
-        session_release(world, run, session);
-        if (!run->failed)
-            run_session_close(world, run);
-        run_done(world, run, nil);
+        transaction_ended(world, run, !rolls_back);
     } else {
         struct message message =
             sql_message((enum sql_dialect)session->dialect, rolls_back ? SQL_ROLLBACK : SQL_COMMIT);
@@ -334,9 +378,6 @@ void run_lease_news(struct world *world, uint32_t id, const struct lease_news *n
     } else {
         bool is_undone = (news->answer.flags & SQL_UNDONE) != 0;
         writes_end(world, run, session, 0, REFUSED_ERROR, is_undone ? NULL : news);
-        session_release(world, run, session);
-        if (!run->failed)
-            run_session_close(world, run);
-        run_done(world, run, nil);
+        transaction_ended(world, run, !is_undone && session->state != SESSION_ABORTED);
     }
 }
