@@ -41,6 +41,7 @@ static int find_in_spring(const struct kind *kind, const char *key)
         {"server.tomcat.threads.max", "maxThreads"},
         {"server.tomcat.max-keep-alive-requests", "keepalive_requests"},
         {"spring.lifecycle.timeout-per-shutdown-phase", "shutdown_timeout"},
+        {"spring.jpa.open-in-view", "open-in-view"},
         {"spring.data.redis.timeout", "cache_timeout"},
         {"spring.kafka.consumer.group-id", "group"}};
     static const char *const prefixes[] = {"spring.datasource.hikari.", "server.tomcat.", "server.",

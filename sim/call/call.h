@@ -81,7 +81,7 @@ struct call_request {
     uint64_t key;         /* With CALL_HAS_KEY. */
     struct origin source; /* With `effect`, what request_write records for each write. */
     uint32_t effect;
-    uint32_t unused;
+    uint32_t view; /* With open-in-view (pools_end_view), and otherwise 0. */
     /* RESP or HTTP.  A payload from payload_write is kept until the call ends. */
     struct message message;
 };

@@ -134,7 +134,8 @@ void request_send_sql(struct world *world, uint32_t id, uint32_t call)
                                  .key = c->request.key,
                                  .value_bytes = (uint32_t)settings->value_bytes,
                                  .reads_later = settings->reads_later != 0,
-                                 .origin = c->request.source};
+                                 .origin = c->request.source,
+                                 .view = c->request.view};
     if (call_has(c, CALL_TRACED_LAST))
         trace(world, id, TRACE_CALLED, c->request.number, component_find(world, settings->name));
     c->state = ATTEMPT_IN_POOL;

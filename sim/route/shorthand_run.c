@@ -268,6 +268,7 @@ static void shorthand_start(struct world *world, struct run *run, const struct r
         .number = run->number,
         .since_ns = run->scratch[SCRATCH_SINCE],
         .source = run->origin,
+        .view = run->view,
         .message = {.bytes = (uint32_t)(run->scratch[SCRATCH_POST] >> 32)}};
     post_carry(&request.message, post);
     request.source.iteration = shorthand_of(world, id)->site;
@@ -332,6 +333,7 @@ uint32_t shorthand_direct_start(struct world *world, uint32_t id, const struct r
                                 .flags = CALL_GENERATED | CALL_COUNTED | CALL_MITIGATED,
                                 .number = request->number,
                                 .since_ns = since_ns,
+                                .view = request->view,
                                 .source = {.request = request->request,
                                            .run = direct->run,
                                            .line = line,

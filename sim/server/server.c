@@ -155,6 +155,8 @@ static void usual_read(struct world *world, uint32_t id)
     v->usual.sessions = !text_same_key(parameter_text(world, id, SERVER_SESSIONS), "no");
     v->usual.publishes = bus_publishes(world, id);
     v->usual.subscribes = bus_subscribes(world, id);
+    v->usual.open_in_view = parameter_get(world, id, SERVER_OPEN_IN_VIEW) != 0 &&
+                            parameter_get(world, id, SERVER_MODEL) != SERVER_EVENTLOOP;
     v->may_accept = 1; /* its limits may be others */
 }
 

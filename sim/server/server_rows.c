@@ -313,6 +313,12 @@ const struct parameter server_parameters[] = {
         {"fixedDelay", UNIT_DURATION, MS_NS, YEAR_NS, "1s", NULL, true,
          "Delay before the first run of the scheduled route, and after the end of each run",
          "scheduled 라우트의 첫 실행 전과 각 실행이 끝난 뒤에 대기하는 시간"},
+    [SERVER_OPEN_IN_VIEW] =
+        {"open-in-view", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "A request keeps its first database connection until it ends (OSIV). Spring Boot with JPA "
+         "turns spring.jpa.open-in-view on by default",
+         "요청이 처음 빌린 DB 커넥션을 끝날 때까지 점유합니다(OSIV). JPA를 쓰는 Spring Boot에서는 "
+         "spring.jpa.open-in-view 설정이 기본으로 켜져 있습니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

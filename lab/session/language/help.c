@@ -151,8 +151,8 @@ static void buildable_add(struct text *text, enum language language)
 
 static void route_steps_add(struct text *text, enum language language)
 {
-    text_add(text, "  [if CONDITION | for NAME in LIST] [NAME =] STEP [OPTION=VALUE ...] [catch "
-                   "ERROR [STEP]]\n");
+    text_add(text, "  [after-commit] [if CONDITION | for NAME in LIST] [NAME =] STEP "
+                   "[OPTION=VALUE ...] [catch ERROR [STEP]]\n");
     text_add(text, tr(language,
                       "  A term is a number, a variable, nil, key, user, id or random(N). "
                       "Operators need spaces.\n steps\n",
@@ -359,6 +359,8 @@ static bool mentions_add(struct text *text, const char *topic, enum language lan
             mention_try(&mentions, "", row->usage, tr(language, row->en, row->ko));
     for (unsigned k = 1; k < KIND_COUNT; k++)
         kind_mentions(&mentions, catalog[k], language);
+    for (const struct step_syntax *step = step_syntax; step < step_syntax + STEP_TYPES; step++)
+        mention_try(&mentions, "route", step->usage, tr(language, step->en, step->ko));
     if (mentions.count > MENTIONS_MOST)
         text_add(text, "...\n");
     return mentions.count != 0;

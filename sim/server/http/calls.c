@@ -10,12 +10,19 @@
 
 /* --- runs ------------------------------------------------------------------------------------- */
 
+/* Open-in-view is an interceptor of Spring MVC, so it does not cover WebSocket messages. */
+static inline uint32_t view_of(const struct server *v, const struct job *j, uint32_t job)
+{
+    return v->usual.open_in_view && j->type == HTTP_REQUEST ? job : 0;
+}
+
 HOT void part_start(struct world *world, uint32_t id, struct server *v, struct job *j, uint32_t job)
 {
     const struct run_request request = {.definition = v->shorthand.parts[j->part++],
                                         .tag = job,
                                         .request = j->request,
-                                        .number = j->number};
+                                        .number = j->number,
+                                        .view = view_of(v, j, job)};
     j->run = run_start(world, id, &request);
     if (j->run == 0)
         return;
@@ -38,8 +45,11 @@ COLD static void route_start(struct world *world, uint32_t id, uint32_t job)
     }
     if (j->request == 0)
         j->request = request_new(world, 0, 0, 0);
-    const struct run_request request = {
-        .route = route, .tag = job, .request = j->request, .number = j->number};
+    const struct run_request request = {.route = route,
+                                        .tag = job,
+                                        .request = j->request,
+                                        .number = j->number,
+                                        .view = view_of(v, j, job)};
     j->run = run_start(world, id, &request);
     if (j->token != 0 && j->run != 0)
         run_inherit(world, id, j->run, j->token);
@@ -48,7 +58,10 @@ COLD static void route_start(struct world *world, uint32_t id, uint32_t job)
 
 HOT void direct_start(struct world *world, uint32_t id, struct job *j, uint32_t job)
 {
-    const struct run_request request = {.tag = job, .request = j->request, .number = j->number};
+    const struct run_request request = {.tag = job,
+                                        .request = j->request,
+                                        .number = j->number,
+                                        .view = view_of(server_of(world, id), j, job)};
     j->state = JOB_CALLS;
     j->stage = STAGE_DIRECT;
     j->call = shorthand_direct_start(world, id, &request, j->since_ns, &j->direct);

@@ -416,6 +416,7 @@ void work_over(struct world *world, uint32_t id, uint32_t job)
     uint32_t channel = j->channel;
     ref post = j->post;
     thread_give(world, v, job);
+    pools_end_view(world, id, job);
     admit_over(world, id, j);
     heap_worked(world, id, j->heap_bytes);
     subscription_goes_on(world, id, job);
