@@ -156,7 +156,7 @@ void lending_rest(struct world *world, uint32_t id, uint32_t line)
 void lending_return(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
-    if (pool_call_at(world, id, l->call)->view != 0 && open_in_view_keep(world, id, line))
+    if (pool_call_at(world, id, l->call)->view != 0 && open_in_view_keep(world, id, l->call, line))
         return;
     bool validated = pool_call_at(world, id, l->call)->op == POOL_VALIDATE;
     uint64_t leak = validated ? 0 : pool_setting(world, id, POOL_LEAK);
@@ -205,6 +205,8 @@ void lending_failed(struct world *world, uint32_t id, uint32_t line, struct trou
     if (l.call != 0 && !tested) {
         const struct pool_call *c = pool_call_at(world, id, l.call);
         why = c->undoes != 0 ? c->why : trouble_throw(world, id, l.call, line, trouble);
+        if (c->view != 0 && !connects)
+            open_in_view_keep(world, id, l.call, 0);
     }
     driver_close(world, id, line);
     if (l.call != 0 && tested)

@@ -16,22 +16,25 @@ static uint32_t *kept_lease(struct world *world, uint32_t id, uint32_t view)
     return vector_at(&world->region, kept, view - 1);
 }
 
-bool open_in_view_keep(struct world *world, uint32_t id, uint32_t line)
+bool open_in_view_keep(struct world *world, uint32_t id, uint32_t call, uint32_t line)
 {
-    const struct pool_call call = *pool_call_at(world, id, pool_line_at(world, id, line)->call);
-    uint32_t *kept = kept_lease(world, id, call.view);
+    const struct pool_call ended = *pool_call_at(world, id, call);
+    uint32_t *kept = kept_lease(world, id, ended.view);
     if (kept == NULL || *kept != 0)
         return false;
-    *kept = rows_take(&world->region, &pools_of(world, id)->calls, sizeof call);
+    *kept = rows_take(&world->region, &pools_of(world, id)->calls, sizeof ended);
     if (*kept == 0)
         return false;
-    *pool_call_at(world, id, *kept) = (struct pool_call){.pool = call.pool,
-                                                         .home = call.home,
-                                                         .line = line,
-                                                         .state = CALL_HAS_LINE,
-                                                         .op = POOL_LEASE};
-    pool_line_at(world, id, line)->call = *kept;
-    driver_become(world, id, line, POOL_LINE_HELD);
+    *pool_call_at(world, id, *kept) =
+        (struct pool_call){.pool = ended.pool,
+                           .home = ended.home,
+                           .line = line,
+                           .state = line != 0 ? CALL_HAS_LINE : CALL_IS_OVER,
+                           .op = POOL_LEASE};
+    if (line != 0) {
+        pool_line_at(world, id, line)->call = *kept;
+        driver_become(world, id, line, POOL_LINE_HELD);
+    }
     return true;
 }
 
@@ -42,12 +45,17 @@ bool open_in_view_reuse(struct world *world, uint32_t id, uint32_t call)
     if (kept == NULL || *kept == 0)
         return false;
     const struct pool_call *holder = pool_call_at(world, id, *kept);
-    if (pool_line_at(world, id, holder->line)->pool == 0) { /* `set` has replaced its pool. */
+    if (holder->line != 0 && pool_line_at(world, id, holder->line)->pool == 0) {
+        /* `set` has replaced the pool of the connection. */
         pools_release_kept(world, id, next->view);
         return false;
     }
     if (holder->home != next->home)
         return false;
+    if (holder->line == 0) { /* Hibernate keeps even a closed connection (TRUTH jpa.view.broken). */
+        transaction_end(world, id, call, REFUSED_BROKEN);
+        return true;
+    }
     /* Even a write gets a standby's connection if the request read first (TRUTH jpa.view.replica).
      */
     next->pool = holder->pool;

@@ -233,8 +233,9 @@ void lease_forget_news(struct world *world, uint32_t id, uint32_t lease);
 
 /* --- open_in_view.c: both are only for a call with a view ------------------------------------- */
 
-/* Returns true if the request keeps the connection whose call has just ended. */
-bool open_in_view_keep(struct world *world, uint32_t id, uint32_t line);
+/* Returns true if the request keeps the connection of the call that has just ended.  `line` is 0 if
+ * that connection has broken. */
+bool open_in_view_keep(struct world *world, uint32_t id, uint32_t call, uint32_t line);
 /* Returns true if the new call has started on the connection that its request has kept. */
 bool open_in_view_reuse(struct world *world, uint32_t id, uint32_t call);
 
