@@ -78,6 +78,8 @@ static void every_form_prints_back_from_its_steps(void **state)
     static const char *const routes[] = {
         "begin isolation=serializable retry=3 retry_delay=5ms; a = select t key for update; "
         "begin requires-new; insert u; commit; commit timeout=1s catch conflict return busy",
+        "begin; insert t; commit; after-commit if key > 1 n = select t 1 catch error; "
+        "after-commit begin requires-new; insert u; commit",
         "l = select t limit 1000 offset random(9) for update skip locked; select t l for share; "
         "for k in l v = select count t k cpu=1ms time=2ms; n = l - -3; delete t l where value != "
         "nil",
@@ -174,6 +176,10 @@ static const char *const refusals[][2] = {
     {"lock a; select t 1 catch error ^unlock a", "cannot follow `catch`"},
     {"begin; select t 1; ^begin", "already open"},
     {"begin; begin requires-new; ^begin requires-new", "already open"},
+    {"select t 1; ^after-commit work 1ms", "needs the `commit`"},
+    {"begin; begin requires-new; insert t; commit; ^after-commit work 1ms", "needs the `commit`"},
+    {"begin; insert t; commit; begin; ^after-commit insert t", "needs the `commit`"},
+    {"begin; insert t; commit; after-commit ^begin; insert t", "`begin requires-new`"},
     {"work 1ms; ^begin; sleep 1s; commit", "no SQL statement"},
     {"if key == 1 ^begin", "cannot follow `if`"},
     {"begin; select t 1 catch error ^commit", "cannot follow `catch`"},
