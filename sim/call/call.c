@@ -5,7 +5,7 @@
  * The timeout starts when an attempt is due, so it includes waiting and connecting.  A connection
  * whose call has timed out is closed, because a late response could still arrive on it.
  */
-#include "sim/call/state.h"
+#include "sim/call/lettuce_state.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/payload.h"
@@ -59,9 +59,19 @@ void call_enqueue(struct world *world, uint32_t id, uint32_t call)
 HOT void attempt_send(struct world *world, uint32_t id, struct call_target *target,
                       struct outgoing_call *c, uint32_t call)
 {
-    if (target->settings.lookup == LOOKUP_CLUSTER)
+    bool shared = lettuce_carries(target, c);
+    if (shared || target->settings.lookup == LOOKUP_CLUSTER)
         request_prepare(world, id, c, target);
-    enqueue(world, id, target, c, call);
+    if (shared)
+        lettuce_submit(world, id, call);
+    else
+        enqueue(world, id, target, c, call);
+}
+
+COLD void call_dispatch_again(struct world *world, uint32_t id, uint32_t call)
+{
+    struct outgoing_call *c = outgoing_at(world, id, call);
+    attempt_send(world, id, call_target_at(world, id, c->request.target), c, call);
 }
 
 static void attempt_reset(struct world *world, struct outgoing_call *c)
@@ -164,7 +174,7 @@ bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why
     result->origin = (enum call_origin)c->request.origin;
     result->caller = c->request.caller;
     result->why = why;
-    result->tries = (uint32_t)c->retries + 1;
+    result->tries = c->retries + 1;
     call_free(world, id, c, call);
     return true;
 }
@@ -189,6 +199,8 @@ void call_cancel(struct world *world, uint32_t id, uint32_t call)
         call_dequeue(world, id, call_target_at(world, id, c->request.target), call);
     else if (c->state == ATTEMPT_CONNECTED)
         call_connection_close(world, id, c->carrier);
+    else if (c->state >= ATTEMPT_BUFFERED)
+        lettuce_withdraw(world, id, call);
     else if (call_transaction(world, id, call) != 0)
         pools_give_up(world, id, c->carrier, false);
     if (c->cure != 0)
@@ -239,6 +251,10 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
     } else if (c->state == ATTEMPT_QUEUED) {
         failure_log_pool(world, id);
         call_cluster_silent(world, id, c->request.target);
+    } else if (c->state >= ATTEMPT_BUFFERED) {
+        lettuce_withdraw(world, id, call); /* TRUTH lettuce.timed-out */
+        component_log_often(world, id,
+                            "io.lettuce.core.RedisCommandTimeoutException: Command timed out");
     }
     return call_finish(world, id, call, REFUSED_TIMED_OUT, result);
 }
@@ -248,6 +264,10 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
 {
     struct calls *calls = calls_of(world, id);
     uint32_t call = event->payload.u32[0];
+    if (call == 0) {
+        lettuce_timer_fired(world, id, event->payload.u32[1]);
+        return false;
+    }
     outgoing_at(world, id, call)->timer = 0;
     outgoing_at(world, id, call)->expired = 1;
     if (stopped && (calls->overdue == 0 || call < calls->overdue))
@@ -353,6 +373,8 @@ bool calls_next(struct world *world, uint32_t id, struct call_result *result)
 {
     struct calls *calls = calls_of(world, id);
     for (;;) {
+        if (calls->lettuce_has_work && lettuce_next(world, id, result))
+            return true;
         if ((calls->overdue | calls->readable.first | cures_of(world, id)->ready.first) != 0 &&
             deferred_next(world, id, result))
             return true;
@@ -366,6 +388,8 @@ bool calls_next(struct world *world, uint32_t id, struct call_result *result)
             else
                 *link = target->next_waiting;
         }
+        if (calls->lettuce_has_work)
+            continue;
         struct pool_end end;
         if (!pools_next(world, id, &end))
             return false;
@@ -397,6 +421,7 @@ void calls_gone(struct world *world, uint32_t id)
         if (owns_payload(c))
             payload_drop(world, &c->request.message);
     }
+    lettuce_gone(world, id);
     rows_clear(&world->region, &calls->calls, sizeof(struct outgoing_call));
     rows_clear(&world->region, &calls->connections, sizeof(struct call_connection));
     for (uint32_t index = 1; index <= calls->targets.count; index++) {
@@ -420,6 +445,7 @@ void calls_removed(struct world *world, uint32_t id)
     for (uint32_t index = 1; index <= calls_of(world, id)->targets.count; index++)
         string_give(world, call_target_at(world, id, index)->names);
     vector_clear(&world->region, &calls_of(world, id)->targets);
+    lettuce_removed(world, id);
     cures_removed(world, id);
     pools_removed(world, id);
 }

@@ -3,7 +3,8 @@
  * mitigations (sim/resilience), the ledger and the log.
  *
  * A target is a store, Sentinels, a Redis Cluster, a balancer, a server, a database or a broker.
- * Each target has a pool of connections, and each connection carries one call at a time.
+ * Each target has a pool of connections, and each connection carries one call at a time.  With
+ * redis_client=lettuce, Redis commands share one connection instead (sim/call/lettuce.h).
  *
  * The owner
  *  - starts its state with `struct pools pools; struct calls calls;`, and calls calls_init;
@@ -31,7 +32,10 @@ struct calls {
     uint32_t overdue; /* The first call that may have timed out while the process stood. */
     uint32_t connections_max;      /* For targets of call_target; the owner may change it. */
     uint32_t http_connections_max; /* The same for HTTP.  RestTemplate has no limit by default. */
-    uint32_t event, unused;
+    uint32_t event;
+    uint32_t lettuce_has_work;
+    ref lettuce; /* Its state, or 0 until redis_client=lettuce is set. */
+    uint32_t unused;
     uint64_t made, failed; /* Calls with CALL_COUNTED. */
     uint64_t
         heartbeat_ns; /* When an AMQP connection needs a heartbeat, or 0; the owner clears it. */
@@ -66,7 +70,8 @@ enum call_flag {
      * connection breaks or it is cancelled.  Its timeout covers only the first message. */
     CALL_SUBSCRIBES = 512,
     /* As in a worker's released digests, the trace has the call after its write, also for SQL. */
-    CALL_TRACED_LAST = 1024
+    CALL_TRACED_LAST = 1024,
+    CALL_SHARED = 2048 /* A route's Redis command, which may use Lettuce's shared connection. */
 };
 
 struct call_request {
@@ -158,7 +163,7 @@ static inline bool calls_have_work(const struct world *world, uint32_t id)
     const struct pools *pools = pools_of(world, id);
     const struct calls *calls = calls_of(world, id);
     return (calls->waiting | calls->readable.first | calls->overdue | pools->cures.ready.first |
-            pools->to_do) != 0;
+            pools->to_do | calls->lettuce_has_work) != 0;
 }
 /* Sends what can be sent, until there is a result.  Returns false when nothing can proceed. */
 bool calls_next(struct world *world, uint32_t id, struct call_result *result);

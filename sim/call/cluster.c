@@ -4,7 +4,7 @@
  * The connection limit applies to each node, and a call that waits for one node lets calls to other
  * nodes pass.
  */
-#include "sim/call/state.h"
+#include "sim/call/lettuce_state.h"
 
 static struct slot_asker asker_of(const struct world *world, uint32_t id, uint32_t target)
 {
@@ -38,7 +38,7 @@ void call_cluster_socket(struct world *world, uint32_t id, uint32_t index, uint3
     struct slot_map *slots = &call_target_at(world, id, index)->slots;
     const struct slot_asker by = asker_of(world, id, index);
     if (slots->socket == socket)
-        slots_socket(world, slots, &by, what);
+        lettuce_slots_news(world, id, index, slots_socket(world, slots, &by, what));
 }
 
 uint32_t call_cluster_node(const struct world *world, const struct call_target *target,

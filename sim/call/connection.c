@@ -3,7 +3,7 @@
  *
  * The connection that was used last is used first, as in Jedis and Apache HttpClient.
  */
-#include "sim/call/state.h"
+#include "sim/call/lettuce_state.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/http.h"
@@ -176,8 +176,8 @@ COLD static bool error_received(struct world *world, uint32_t id, uint32_t index
 }
 
 /* A nil reply to a write means that its condition, such as NX, has prevented it. */
-static uint64_t write_answered(struct world *world, uint32_t id, const struct outgoing_call *c,
-                               const struct call_result *result)
+uint64_t call_write_answered(struct world *world, uint32_t id, const struct outgoing_call *c,
+                             const struct call_result *result)
 {
     if (result->response.type == RESP_NIL) {
         ledger_end(world, c->write, LEDGER_REFUSED);
@@ -209,7 +209,7 @@ HOT bool response_received(struct world *world, uint32_t id, uint32_t index,
     if (http)
         result->write = response->http.wrote;
     else if (c->write != 0)
-        result->write = write_answered(world, id, c, result);
+        result->write = call_write_answered(world, id, c, result);
     call_connection_release(world, id, index, http && (response->flags & HTTP_FLAG_CLOSE) != 0);
     return call_complete(world, id, call, 0, result);
 }
@@ -310,6 +310,10 @@ __attribute__((flatten)) bool calls_socket(struct world *world, uint32_t id, uin
     }
     if ((cookie & SLOTS_COOKIE_BIT) != 0) {
         call_cluster_socket(world, id, index, socket, what);
+        return false;
+    }
+    if ((cookie & LETTUCE_COOKIE_BIT) != 0) {
+        lettuce_socket(world, id, index, socket, what);
         return false;
     }
     if (index - 1 >= calls_of(world, id)->connections.used)

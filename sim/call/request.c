@@ -36,6 +36,15 @@ HOT struct message redis_command(const struct outgoing_call *c, enum resp_type t
                             .command = {.key = c->request.key, .value_bytes = value_bytes}};
 }
 
+HOT struct message generated_command(const struct outgoing_call *c,
+                                     const struct call_settings *settings)
+{
+    enum resp_type type = !call_writes(settings)         ? RESP_GET
+                          : settings->op == CALL_OP_INCR ? RESP_INCR
+                                                         : RESP_SET;
+    return redis_command(c, type, type == RESP_SET ? settings->value_bytes : 0);
+}
+
 /* The caller's message supplies the post and its bytes, if a chat message is passed on. */
 static struct message http_request(struct world *world, const struct outgoing_call *c)
 {
@@ -91,10 +100,7 @@ bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_
     if (connection->is_redis && connection->node == 0)
         request_prepare(world, id, c, target);
     if (call_has(c, CALL_GENERATED) && connection->is_redis) {
-        enum resp_type type = !call_writes(settings)         ? RESP_GET
-                              : settings->op == CALL_OP_INCR ? RESP_INCR
-                                                             : RESP_SET;
-        message = redis_command(c, type, type == RESP_SET ? settings->value_bytes : 0);
+        message = generated_command(c, settings);
     } else if (call_is_exchange(world, connection->on.to)) {
         exchange_send(world, id, connection, post_of(&c->request.message));
         return false;
@@ -109,6 +115,24 @@ bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_
         trace(world, id, TRACE_CALLED, c->request.number, connection->on.to);
     tcp_send(world, connection->on.socket, id, &message);
     return false;
+}
+
+void request_send_redis(struct world *world, uint32_t id, const struct outgoing_call *c,
+                        struct call_target *target, const struct connector *on)
+{
+    struct message message = c->request.message;
+    if (call_has(c, CALL_HEALTH))
+        message =
+            redis_command(c, target->settings.lookup == LOOKUP_CLUSTER ? RESP_GET : RESP_PING, 0);
+    else if (call_has(c, CALL_GENERATED))
+        message = generated_command(c, &target->settings);
+    target->sent += !call_has(c, CALL_HEALTH);
+    trace(world, id, TRACE_CALLED, c->request.number, on->to);
+    if (c->write != 0) {
+        message.command.write = c->write;
+        trace(world, id, TRACE_WRITE_SENT, c->write, message.command.key);
+    }
+    tcp_send(world, on->socket, id, &message);
 }
 
 static enum pool_op statement_of(const struct call_settings *settings)

@@ -11,7 +11,9 @@ enum attempt_state {
     ATTEMPT_QUEUED,
     ATTEMPT_CONNECTED, /* `carrier` is a connection, which may still be opening. */
     ATTEMPT_IN_POOL,   /* `carrier` is a transaction of sim/pool. */
-    ATTEMPT_DELEGATED
+    ATTEMPT_DELEGATED,
+    ATTEMPT_BUFFERED, /* `carrier` is an endpoint of Lettuce, which has not sent the command. */
+    ATTEMPT_IN_FLIGHT /* That endpoint has sent it. */
 };
 
 struct outgoing_call {
@@ -23,7 +25,8 @@ struct outgoing_call {
     uint8_t redirects;
     uint8_t expired; /* The attempt's timer has fired. */
     uint8_t is_readable;
-    uint64_t retries;
+    uint32_t retries;
+    uint32_t sequence; /* Its position among the commands on a shared connection. */
     event_id timer;
     uint64_t write; /* The attempt's number in the ledger, or 0. */
     struct call_request request;
@@ -54,6 +57,8 @@ static inline void call_dequeue(struct world *world, uint32_t id, struct call_ta
 
 /* call.c */
 void call_enqueue(struct world *world, uint32_t id, uint32_t call);
+/* Sends an attempt that Lettuce has given back, with the target's current settings. */
+void call_dispatch_again(struct world *world, uint32_t id, uint32_t call);
 /* As call_finish, for a result whose `to`, `write` and `response` are already filled in. */
 bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why,
                    struct call_result *result);
@@ -63,6 +68,9 @@ bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why
 void request_prepare(struct world *world, uint32_t id, struct outgoing_call *call,
                      const struct call_target *target);
 bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_result *result);
+/* Sends a prepared command on a shared connection. */
+void request_send_redis(struct world *world, uint32_t id, const struct outgoing_call *call,
+                        struct call_target *target, const struct connector *on);
 void request_send_sql(struct world *world, uint32_t id, uint32_t call);
 
 /* connection.c */
@@ -74,6 +82,9 @@ void call_connection_release(struct world *world, uint32_t id, uint32_t index, b
 void call_connection_close(struct world *world, uint32_t id, uint32_t index);
 bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
                               struct call_result *result);
+/* Records the reply to a write, and returns the write's number if it was acknowledged. */
+uint64_t call_write_answered(struct world *world, uint32_t id, const struct outgoing_call *call,
+                             const struct call_result *result);
 bool call_subscription_next(struct world *world, uint32_t id, struct call_result *result);
 
 static inline struct row_links call_connection_links(const struct world *world, uint32_t id)

@@ -1,7 +1,7 @@
 /* Creating and changing targets, and describing them to the map, `spof` and `limit`. */
 #include <string.h>
 
-#include "sim/call/state.h"
+#include "sim/call/lettuce_state.h"
 #include "sim/engine/depend.h"
 #include "sim/engine/resource.h"
 #include "sim/net/resp_target.h"
@@ -59,19 +59,23 @@ uint32_t call_target(struct world *world, uint32_t id, const char *names)
         *target = (struct call_target){.names = string_take(world, names)};
         text_add(&TEXT(target->settings.name), names);
     }
-    if (target->connection_count == 0 && target->queued == 0) {
+    uint32_t index = (uint32_t)(target - call_target_at(world, id, 1)) + 1;
+    if (target->connection_count == 0 && target->queued == 0 &&
+        !(target->settings.lettuce && lettuce_find(world, id, index, ENDPOINT_COMMANDS, 0) != 0)) {
         uint32_t to = component_find(world, names);
         target->settings.lookup = (uint8_t)call_lookup_of(world, names, target->settings.lookup);
         if (to != 0 && target->settings.lookup == LOOKUP_DIRECT)
             target->settings.op = resp_is_target(world, to) ? CALL_OP_GET : CALL_OP_HTTP;
+        lettuce_target_update(world, id, target);
     }
     target->settings.connections =
         target->settings.op == CALL_OP_HTTP ? calls->http_connections_max : calls->connections_max;
-    return (uint32_t)(target - call_target_at(world, id, 1)) + 1;
+    return index;
 }
 
 void call_target_reconnect(struct world *world, uint32_t id, uint32_t target)
 {
+    lettuce_retire(world, id, target);
     for (uint32_t index = 1; index <= calls_of(world, id)->connections.used; index++) {
         struct call_connection *connection = call_connection_at(world, id, index);
         if (connection->target == target && connection->state == CONNECTION_IS_IDLE)

@@ -44,7 +44,8 @@ struct call_settings {
     uint8_t reads_later;  /* As in struct pool_ask. */
     uint8_t optional, at_start, cached; /* The shorthand compiles these into its steps. */
     uint8_t keepalive;                  /* SO_KEEPALIVE, with the three options below. */
-    uint32_t keepcnt;
+    uint16_t keepcnt;
+    uint16_t lettuce; /* Commands use Lettuce's shared connection instead of the pool. */
     uint64_t keepidle_ns, keepintvl_ns;
 };
 

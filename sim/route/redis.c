@@ -283,6 +283,11 @@ static void redis_start(struct world *world, struct run *run, const struct route
                                      .key = item.key,
                                      .value = command.value});
     struct call_request request = redis_request(world, run, step, item, command);
+    request.flags |= CALL_SHARED;
+    const struct call_target *target =
+        request.target == 0 ? NULL : call_target_at(world, run->process, request.target);
+    if (target != NULL && target->settings.lettuce && !step_has(step, OPTION_TIMEOUT))
+        request.timeout_ns = target->settings.timeout_ns;
     /* A cached row can be read from its table again, so losing it is not a loss of data. */
     if (step->type == STEP_INCR || (step->type != STEP_GET && table == 0))
         request.flags |= CALL_WRITES;
