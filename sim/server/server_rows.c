@@ -1,4 +1,5 @@
 /* The parameters of the kind `server`. */
+#include "sim/call/lettuce_rows.h"
 #include "sim/resilience/cure_rows.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/server/server_state.h"
@@ -319,6 +320,7 @@ const struct parameter server_parameters[] = {
          "turns spring.jpa.open-in-view on by default",
          "요청이 처음 빌린 DB 커넥션을 끝날 때까지 점유합니다(OSIV). JPA를 쓰는 Spring Boot에서는 "
          "spring.jpa.open-in-view 설정이 기본으로 켜져 있습니다"},
+    LETTUCE_PARAMETER_ROWS(SERVER_LETTUCE),
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

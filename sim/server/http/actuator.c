@@ -59,7 +59,8 @@ static uint32_t next_target(struct world *world, uint32_t id, struct job *j)
         if (target != 0) {
             struct call_settings *settings = &call_target_at(world, id, target)->settings;
             settings->sql = pools_can_ask(world, component_find(world, names));
-            settings->timeout_ns = runs_of(world, id)->timeout_ns;
+            if (!settings->lettuce)
+                settings->timeout_ns = runs_of(world, id)->timeout_ns;
         }
         return target;
     }

@@ -253,6 +253,14 @@ static void databases_use(struct world *world, uint32_t id, const struct call_li
     pools_use(world, id, targets, count);
 }
 
+static void client_choose(const struct world *world, uint32_t id, const char *names, bool previous,
+                          struct call_settings *call)
+{
+    call->lettuce = lettuce_serves(world, id, names, call->lookup, previous);
+    if (call->lettuce && !parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
+        call->timeout_ns = LETTUCE_TIMEOUT_NS;
+}
+
 /* The bus, the session store and the cache share the settings that are not lists. */
 static void place_read(struct world *world, uint32_t id, const struct call_list *list,
                        enum server_pool pool, const char *names)
@@ -261,6 +269,8 @@ static void place_read(struct world *world, uint32_t id, const struct call_list 
     call_values(world, id, list, CALLS_MOST, &call);
     text_add(&TEXT(call.name), names);
     call.lookup = (uint8_t)call_lookup_of(world, names, call.lookup);
+    if (pool != POOL_BUS)
+        client_choose(world, id, names, server_target(world, id, pool)->settings.lettuce, &call);
     if (pool == POOL_CACHE && parameter_get(world, id, SERVER_CACHE_TIMEOUT) != 0)
         call.timeout_ns = parameter_get(world, id, SERVER_CACHE_TIMEOUT);
     if (pool == POOL_BUS) {
@@ -271,7 +281,7 @@ static void place_read(struct world *world, uint32_t id, const struct call_list 
         call.keepalive = parameter_get(world, id, SERVER_SO_KEEPALIVE) != 0;
         call.keepidle_ns = parameter_get(world, id, SERVER_TCP_KEEPIDLE);
         call.keepintvl_ns = parameter_get(world, id, SERVER_TCP_KEEPINTVL);
-        call.keepcnt = (uint32_t)parameter_get(world, id, SERVER_TCP_KEEPCNT);
+        call.keepcnt = (uint16_t)parameter_get(world, id, SERVER_TCP_KEEPCNT);
     }
     call_target_set(world, id, server_target_index(pool), names, &call);
 }
@@ -299,7 +309,9 @@ static void list_read(struct world *world, uint32_t id, struct call_list *list)
             call->lookup = LOOKUP_CLUSTER;
         if (call->name[0] == 0)
             text_add(&TEXT(call->name), via);
-        call_target_set(world, id, i + 1, call->lookup != LOOKUP_DIRECT ? via : call->name, call);
+        const char *names = call->lookup != LOOKUP_DIRECT ? via : call->name;
+        client_choose(world, id, names, previous.lettuce, call);
+        call_target_set(world, id, i + 1, names, call);
     }
 }
 
@@ -337,6 +349,10 @@ void calls_read(struct world *world, uint32_t id)
                &list);
     if (cache[0] != 0)
         list_cached(&list);
+    lettuce_configure(world, id, SERVER_LETTUCE,
+                      parameter_is_written(world, id, SERVER_CALLS_TIMEOUT)
+                          ? value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, 0)
+                          : 0);
     place_read(world, id, &list, POOL_BUS, bus_names(world, id));
     place_read(world, id, &list, POOL_SESSIONS, sessions_store(world, id));
     place_read(world, id, &list, POOL_CACHE, cache);

@@ -2,7 +2,7 @@
 #ifndef SIM_SERVER_CALLS_H
 #define SIM_SERVER_CALLS_H
 
-#include "sim/call/target.h"
+#include "sim/call/lettuce.h"
 #include "sim/route/served.h"
 #include "sim/route/shorthand.h"
 #include "sim/server/server.h"
@@ -23,7 +23,8 @@
 #define SERVER_SCHEDULED        (SERVER_ROUTE + 1)
 #define SERVER_FIXED_DELAY      (SERVER_SCHEDULED + 1)
 #define SERVER_OPEN_IN_VIEW     (SERVER_FIXED_DELAY + 1)
-#define SERVER_PARAMETERS       (SERVER_OPEN_IN_VIEW + 1)
+#define SERVER_LETTUCE          (SERVER_OPEN_IN_VIEW + 1)
+#define SERVER_PARAMETERS       (SERVER_LETTUCE + LETTUCE_PARAMETERS)
 
 #define CALLS_MOST PARAMETER_LIST_MOST
 
