@@ -8,6 +8,7 @@
 #ifndef SIM_QUEUE_WORKER_H
 #define SIM_QUEUE_WORKER_H
 
+#include "sim/call/lettuce.h"
 #include "sim/engine/row_list.h"
 #include "sim/net/connector.h"
 #include "sim/rabbitmq/amqp.h"
@@ -39,7 +40,8 @@ enum worker_parameter {
     WORKER_ROUTE,
     WORKER_SCHEDULED,
     WORKER_FIXED_DELAY,
-    WORKER_PARAMETERS
+    WORKER_LETTUCE, /* enum lettuce_parameter */
+    WORKER_PARAMETERS = WORKER_LETTUCE + LETTUCE_PARAMETERS
 };
 enum worker_ack { ACK_AFTER, ACK_BEFORE, ACK_NONE };
 enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE };
