@@ -149,13 +149,13 @@ static bool replicas_have_binlogs(const struct world *world, uint32_t primary)
     return true;
 }
 
-/* Whether a route of this process has a step that leaves it, or only one that sends SQL. */
-static bool routes_call(const struct world *world, uint32_t id, bool only_sql)
+/* Whether a route of this process has a step that leaves it, to one of `kinds` if it is given. */
+static bool routes_call(const struct world *world, uint32_t id, const char *kinds)
 {
     struct route_targets targets;
     route_targets_of(world, id, &targets);
     for (uint32_t i = 0; i < targets.count; i++)
-        if (!only_sql || leads_to_kind(world, targets.at[i].names, "sql"))
+        if (kinds == NULL || leads_to_kind(world, targets.at[i].names, kinds))
             return true;
     return false;
 }
@@ -171,7 +171,7 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
     if (strcmp(fact, "@routes") == 0)
         return component_next(world, 0, KIND_ROUTE) != 0;
     if (strcmp(fact, "@route_sql") == 0 || strcmp(fact, "@route_calls") == 0)
-        return routes_call(world, id, strcmp(fact, "@route_sql") == 0);
+        return routes_call(world, id, strcmp(fact, "@route_sql") == 0 ? "sql" : NULL);
     if (strcmp(fact, "@labels") == 0)
         return monitor_labels_are_valid(world, id);
     if (strcmp(fact, "@deployment") == 0)
@@ -267,6 +267,8 @@ static bool term_holds(const struct subject *subject, char *term, bool hopeful)
         uint64_t a = operand_value(subject, term, &unit), b = operand_value(subject, right, &unit);
         return a == b ? or_equal : (a < b) == (relation == '<');
     }
+    if (strcmp(term, "@route_to") == 0)
+        return routes_call(subject->world, subject->id, right) != negated;
     if (term[0] == '@')
         return fact_holds(subject->world, subject->id, term) != negated;
     if (row < 0)

@@ -5,6 +5,7 @@
 
 #define HOSTS    "machine a\nmachine b\n"
 #define KAFKA    HOSTS "add kafka k on a\n"
+#define STORE    HOSTS "add store r on a\n"
 #define WEB      HOSTS "add server web on a\n"
 #define DATABASE HOSTS "add postgres db on a\n"
 #define BREAKER  WEB "add client u on b to=web rate=5/s slidingWindowSize=7\n"
@@ -58,6 +59,11 @@ static void the_suggested_value_works(void **unused)
         {DATABASE "add server api on b calls=db maxLifetime=29s", NULL},
         {DATABASE "add server api on b calls=db pool=plain maxLifetime=1min", "pool=hikari"},
         {HOSTS "add server web on a stack=netty maxThreads=5", "model=blocking"},
+        {WEB "set web redis_client=lettuce", NULL},
+        {STORE "add server s on b calls=r reconnectDelay=1s", "redis_client=lettuce"},
+        {STORE "add server s on b calls=r redis_client=lettuce lettuce.read-from=upstream", NULL},
+        {STORE "add server s on b calls=r redis_client=lettuce cluster.refresh.period=1s", NULL},
+        {STORE "add server s on b calls=r redis_client=lettuce calls_connections=5", NULL},
         {HOSTS "add store r on a appendfsync=no", "appendonly=yes"},
         {HOSTS "add store r on a RestartSec=3", "restart=always"},
         {HOSTS "add mysql m on a log_bin=off sync_binlog=0", "log_bin=on"},
