@@ -6,6 +6,7 @@
  * whose call has timed out is closed, because a late response could still arrive on it.
  */
 #include "sim/call/lettuce_state.h"
+#include "sim/call/redisson.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/payload.h"
@@ -167,6 +168,8 @@ bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why
                    struct call_result *result)
 {
     struct outgoing_call *c = outgoing_at(world, id, call);
+    if (why != 0 && redisson_resends(world, id, call, why))
+        return false;
     if ((why != 0 || c->cure != 0 || c->state == ATTEMPT_QUEUED) &&
         attempt_is_retried(world, id, call, why))
         return false;
@@ -238,9 +241,17 @@ bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, uns
 
 bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_result *result)
 {
-    const struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_at(world, id, call);
     if (!c->expired)
         return false;
+    if (c->state == ATTEMPT_RESENDING) {
+        struct call_target *target = call_target_at(world, id, c->request.target);
+        c->expired = 0;
+        cures_of(world, id)->attempts += call_has(c, CALL_COUNTED);
+        timer_start(world, id, &target->settings, c, call);
+        attempt_send(world, id, target, c, call);
+        return false;
+    }
     if (c->state == ATTEMPT_CONNECTED)
         return call_connection_time_out(world, id, c->carrier, result);
     if (c->state == ATTEMPT_IN_POOL) {

@@ -40,6 +40,7 @@ struct calls {
     uint64_t
         heartbeat_ns; /* When an AMQP connection needs a heartbeat, or 0; the owner clears it. */
     struct stream keys;
+    uint64_t resends_max; /* retryAttempts (sim/call/redisson.h), which the owner sets. */
 };
 
 static inline struct calls *calls_of(const struct world *world, uint32_t id)

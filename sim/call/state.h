@@ -8,6 +8,7 @@
 
 enum attempt_state {
     ATTEMPT_GATED = 1, /* It waits in sim/resilience. */
+    ATTEMPT_RESENDING, /* It waits for Redisson's retryDelay. */
     ATTEMPT_QUEUED,
     ATTEMPT_CONNECTED, /* `carrier` is a connection, which may still be opening. */
     ATTEMPT_IN_POOL,   /* `carrier` is a transaction of sim/pool. */
@@ -23,7 +24,8 @@ struct outgoing_call {
     uint32_t node; /* Of a cluster, or 0 until it is known. */
     uint8_t state; /* enum attempt_state */
     uint8_t redirects;
-    uint8_t expired; /* The attempt's timer has fired. */
+    uint8_t expired : 1; /* The attempt's timer has fired. */
+    uint8_t resends : 7; /* By Redisson, within this attempt. */
     uint8_t is_readable;
     uint32_t retries;
     uint32_t sequence; /* Its position among the commands on a shared connection. */

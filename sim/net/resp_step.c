@@ -7,9 +7,9 @@ struct message resp_step_message(struct world *world, const struct resp_step *st
 {
     /* As in Redis, only commands that can use more memory are refused at maxmemory. */
     static const uint16_t admitted_as[] = {
-        [OPERATION_GET] = RESP_GET,   [OPERATION_SET] = RESP_SET,   [OPERATION_SET_NX] = RESP_SET,
-        [OPERATION_INCR] = RESP_INCR, [OPERATION_DEL] = RESP_DEL,   [OPERATION_LOCK] = RESP_SET,
-        [OPERATION_RENEW] = RESP_DEL, [OPERATION_UNLOCK] = RESP_DEL};
+        [OPERATION_GET] = RESP_GET,   [OPERATION_SET] = RESP_SET,    [OPERATION_SET_NX] = RESP_SET,
+        [OPERATION_INCR] = RESP_INCR, [OPERATION_DEL] = RESP_DEL,    [OPERATION_LOCK] = RESP_SET,
+        [OPERATION_RENEW] = RESP_DEL, [OPERATION_UNLOCK] = RESP_DEL, [OPERATION_INFO] = RESP_GET};
     /* Each word takes six bytes besides its text, and the array takes four. */
     uint32_t bytes = 4 + 9 + 6 + (uint32_t)strlen(step->key);
     if (step->operation != OPERATION_GET && step->operation != OPERATION_DEL)

@@ -24,7 +24,8 @@ enum resp_operation {
     OPERATION_DEL,    /* The number of deleted keys. */
     OPERATION_LOCK,   /* RESP_NIL with the key's PTTL if another token holds the lock. */
     OPERATION_RENEW,  /* RESP_NIL with the token if the key does not have the token. */
-    OPERATION_UNLOCK  /* RESP_NIL if the key does not have the token. */
+    OPERATION_UNLOCK, /* RESP_NIL if the key does not have the token. */
+    OPERATION_INFO    /* The connected_slaves of the node that has the key. */
 };
 
 struct resp_step {

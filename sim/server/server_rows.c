@@ -1,6 +1,7 @@
 /* The parameters of the kind `server`. */
 #include "sim/call/lettuce_rows.h"
 #include "sim/resilience/cure_rows.h"
+#include "sim/call/redisson.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/server/server_state.h"
 
@@ -284,6 +285,7 @@ const struct parameter server_parameters[] = {
     POOL_PARAMETER_ROWS(SERVER_POOL),
     CURE_PARAMETER_ROWS(SERVER_CURES),
     CURE_RETRY_ROWS(SERVER_RETRY),
+    [SERVER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
     [SERVER_CACHE_TIMEOUT] =
         {"cache_timeout", UNIT_DURATION, US_NS, YEAR_NS, "default", "default=0", true,
          "Timeout per cache command, after which a read counts as a miss. The default is "

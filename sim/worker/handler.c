@@ -69,6 +69,7 @@ void handler_configure(struct world *world, uint32_t id)
     /* Each thread can have a connection, and so can the scheduler's thread. */
     w->calls.connections_max = (uint32_t)parameter_get(world, id, WORKER_THREADS) + 1;
     lettuce_configure(world, id, WORKER_LETTUCE, w->runs.sql_timeout_ns);
+    w->calls.resends_max = parameter_get(world, id, WORKER_RETRY_ATTEMPTS);
     target_configure(world, id);
     if (w->state != WORKER_DOWN)
         runs_configure(world, id,

@@ -40,6 +40,7 @@ enum worker_parameter {
     WORKER_ROUTE,
     WORKER_SCHEDULED,
     WORKER_FIXED_DELAY,
+    WORKER_RETRY_ATTEMPTS,
     WORKER_LETTUCE, /* enum lettuce_parameter */
     WORKER_PARAMETERS = WORKER_LETTUCE + LETTUCE_PARAMETERS
 };

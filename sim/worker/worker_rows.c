@@ -2,6 +2,7 @@
 #include "sim/resilience/cure_rows.h"
 #include "sim/kafka/log.h"
 #include "sim/call/lettuce_rows.h"
+#include "sim/call/redisson.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/rabbitmq/broker.h"
 #include "sim/kafka/partition_view.h"
@@ -99,6 +100,7 @@ const struct parameter worker_parameters[] = {
          "the start of the next",
          "프로세스 시작 후, 그리고 매 실행이 끝난 후 scheduled 라우트를 실행하기까지의 대기 시간"},
     LETTUCE_PARAMETER_ROWS(WORKER_LETTUCE),
+    [WORKER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
 _Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==

@@ -365,6 +365,7 @@ void calls_read(struct world *world, uint32_t id)
     v->calls.http_connections_max = parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS)
                                         ? shared->connections
                                         : UINT32_MAX;
+    v->calls.resends_max = parameter_get(world, id, SERVER_RETRY_ATTEMPTS);
     v->runs.timeout_ns = shared->timeout_ns;
     v->runs.sql_timeout_ns =
         parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? shared->timeout_ns : 0;
