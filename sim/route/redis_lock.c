@@ -5,16 +5,14 @@
  * A waiter sleeps until a release is published or the holder's lease ends, and then tries again.
  * Nothing tells a holder that it has lost the lock.
  */
-#include <string.h>
+#include "sim/route/redis_lock.h"
 
 #include "sim/net/redis_string.h"
 #include "sim/net/resp_answer.h"
 #include "sim/redis/versions.h"
-#include "sim/route/redis.h"
 
 #define WATCHDOG_LEASE_NS  (30 * SECOND_NS) /* lockWatchdogTimeout */
 #define WATCHDOG_PERIOD_NS (WATCHDOG_LEASE_NS / 3)
-#define WAIT_TIMEOUT_MS    1000u /* slavesSyncTimeout */
 #define RESUBSCRIBE_NS     SECOND_NS
 #define MAX_SILENCE_NS     (30 * SECOND_NS) /* pingConnectionInterval */
 
@@ -22,40 +20,6 @@
 #define CALLER_SUBSCRIPTION (1u << 28)
 #define CALLER_INDEX        (CALLER_SUBSCRIPTION - 1)
 #define HANDLE_LOST         (1u << 31) /* A renewal found the lock gone, so the watchdog stopped. */
-
-/* The values of run->phase. */
-enum lock_phase {
-    LOCK_TRYING,
-    LOCK_TRYING_SIGNALED, /* A release arrived during the attempt, whose reply may be outdated. */
-    LOCK_TRYING_WOKEN,    /* The attempt uses this process's one wake-up. */
-    LOCK_SLEEPING,
-    LOCK_REPLICATING,
-    LOCK_GIVING_BACK
-};
-
-/* A step keeps this in run->scratch. */
-struct acquisition {
-    int64_t key;
-    uint64_t deadline_ns;
-    uint32_t handle; /* It is unique in the world, and is the lower half of the token. */
-    uint32_t place;  /* In QUEUE_REDIS_LOCK, or 0 if releases do not wake the run. */
-    uint32_t target, store;
-};
-_Static_assert(sizeof(struct acquisition) == sizeof((struct run *)0)->scratch, "it fits");
-
-struct subscription {
-    uint32_t target;
-    uint16_t confirmed, backs_off;
-    uint32_t call, unused;
-    uint64_t received_ns; /* The time of its last message. */
-};
-
-static struct acquisition acquisition_of(const struct run *run)
-{
-    struct acquisition acquisition;
-    memcpy(&acquisition, run->scratch, sizeof acquisition);
-    return acquisition;
-}
 
 static struct run_item item_of(const struct run *run, const struct route_step *step)
 {
@@ -69,23 +33,29 @@ static struct call_request lock_request(struct world *world, const struct run *r
                                         enum resp_operation operation, uint32_t serial)
 {
     uint64_t lease_ns = step_option(step, OPTION_LEASE, WATCHDOG_LEASE_NS);
+    bool has_lease = operation == OPERATION_LOCK || operation == OPERATION_RENEW;
     uint64_t token = (uint64_t)run->origin.request << 32 | (serial & ~HANDLE_LOST);
-    struct call_request request = redis_request(
-        world, run, step, item,
-        (struct resp_step){.operation = (uint16_t)operation,
-                           .value = (int64_t)token,
-                           .ttl_ms =
-                               operation == OPERATION_UNLOCK ? 0 : redis_round_up_ms(lease_ns)});
+    struct call_request request =
+        redis_request(world, run, step, item,
+                      (struct resp_step){.operation = (uint16_t)operation,
+                                         .value = (int64_t)token,
+                                         .ttl_ms = has_lease ? redis_round_up_ms(lease_ns) : 0});
     if (operation != OPERATION_LOCK)
         request.flags = CALL_HAS_SLOT;
     return request;
 }
 
-static void send_operation(struct world *world, struct run *run, const struct route_step *step,
-                           enum resp_operation operation, enum lock_phase phase)
+struct call_request redis_lock_request(struct world *world, const struct run *run,
+                                       const struct route_step *step, enum resp_operation operation)
 {
-    struct call_request request =
-        lock_request(world, run, step, item_of(run, step), operation, acquisition_of(run).handle);
+    return lock_request(world, run, step, item_of(run, step), operation,
+                        acquisition_of(run).handle);
+}
+
+void redis_lock_send(struct world *world, struct run *run, const struct route_step *step,
+                     enum resp_operation operation, enum lock_phase phase)
+{
+    struct call_request request = redis_lock_request(world, run, step, operation);
     run->phase = (uint8_t)phase;
     call_start(world, run->process, &request);
 }
@@ -99,7 +69,7 @@ static void wake(struct world *world, struct run *run)
         return;
     }
     run_timer_stop(world, run);
-    send_operation(world, run, run_step(world, run), OPERATION_LOCK, LOCK_TRYING_WOKEN);
+    redis_lock_send(world, run, run_step(world, run), OPERATION_LOCK, LOCK_TRYING_WOKEN);
 }
 
 static void wake_first(struct world *world, uint32_t id, uint32_t target, struct run_item item)
@@ -124,17 +94,16 @@ static struct run *next_waiter(struct world *world, uint32_t id, uint32_t target
     return NULL;
 }
 
-/* Returns NULL if the region is full. */
-static struct subscription *subscription_of(struct world *world, uint32_t id, uint32_t target)
+struct lock_subscription *redis_lock_subscription(struct world *world, uint32_t id, uint32_t target)
 {
     struct redis_client *client = redis_client_of(world, id);
-    struct subscription *subscription = NULL;
+    struct lock_subscription *subscription = NULL;
     for (uint32_t i = 0; client != NULL && i < client->subscriptions.count; i++)
         if ((subscription = vector_at(&world->region, &client->subscriptions, i))->target == target)
             return subscription;
     if (client != NULL && (subscription = vector_push(&world->region, &client->subscriptions,
                                                       sizeof *subscription)) != NULL)
-        *subscription = (struct subscription){.target = target};
+        *subscription = (struct lock_subscription){.target = target};
     return subscription;
 }
 
@@ -142,13 +111,13 @@ static struct subscription *subscription_of(struct world *world, uint32_t id, ui
  * `suspect`, and otherwise when Redisson's PING would have tested it. */
 static void subscribe(struct world *world, uint32_t id, uint32_t target, bool suspect)
 {
-    struct subscription *subscription = subscription_of(world, id, target);
+    struct lock_subscription *subscription = redis_lock_subscription(world, id, target);
     if (subscription == NULL || subscription->backs_off)
         return;
     if (subscription->confirmed &&
         world->now_ns - subscription->received_ns >= (suspect ? RESUBSCRIBE_NS : MAX_SILENCE_NS)) {
         call_cancel(world, id, subscription->call);
-        *subscription = (struct subscription){.target = target};
+        subscription->call = subscription->confirmed = 0;
     }
     if (subscription->call != 0)
         return;
@@ -190,13 +159,14 @@ static void release_received(struct world *world, uint32_t id, uint32_t target,
 static void subscription_result(struct world *world, uint32_t id, uint32_t target,
                                 const struct call_result *result)
 {
-    struct subscription *subscription = subscription_of(world, id, target);
+    struct lock_subscription *subscription = redis_lock_subscription(world, id, target);
     const struct message *message = &result->response;
     bool open = result->news == CALL_MESSAGE;
     if (!open || message->type != RESP_ANSWER) {
         if (open)
             call_cancel(world, id, subscription->call);
-        *subscription = (struct subscription){.target = target, .backs_off = 1};
+        subscription->call = subscription->confirmed = 0;
+        subscription->backs_off = 1;
         runs_after(world, id, RESUBSCRIBE_NS, result->caller, 0);
         return;
     }
@@ -228,7 +198,7 @@ void redis_lock_process_timer(struct world *world, uint32_t id, uint32_t caller,
 {
     uint32_t index = caller & CALLER_INDEX;
     if ((caller & CALLER_SUBSCRIPTION) != 0) {
-        subscription_of(world, id, index)->backs_off = 0;
+        redis_lock_subscription(world, id, index)->backs_off = 0;
         if (next_waiter(world, id, index, 0) != NULL)
             subscribe(world, id, index, false);
         return;
@@ -260,6 +230,15 @@ void redis_lock_process_result(struct world *world, uint32_t id, const struct ca
 
 /* --- the steps -------------------------------------------------------------------------------- */
 
+/* The run queues before its attempt, because a release can arrive before the reply does. */
+static void start_waiting(struct world *world, struct run *run, const struct route_step *step)
+{
+    struct acquisition acquisition = acquisition_of(run);
+    if (step_option(step, OPTION_WAIT, TIME_NEVER) != 0 && !step_has(step, OPTION_POLL))
+        acquisition.place = run_queue_join(world, run, item_of(run, step));
+    acquisition_save(run, acquisition);
+}
+
 static void lock_start(struct world *world, struct run *run, const struct route_step *step)
 {
     bool locks = step->type == STEP_LOCK;
@@ -271,17 +250,15 @@ static void lock_start(struct world *world, struct run *run, const struct route_
         .key = lock.item.key,
         .deadline_ns = wait_ns > TIME_NEVER - world->now_ns ? TIME_NEVER : world->now_ns + wait_ns,
         .handle = lock.handle,
-        .target = call_target(world, run->process, name_text(world, step->targets))};
-    lock.item.queue = QUEUE_REDIS_LOCK;
-    /* The run queues before its attempt, because a release can arrive before the reply does. */
-    if (locks && wait_ns != 0 && !step_has(step, OPTION_POLL))
-        acquisition.place = run_queue_join(world, run, lock.item);
-    memcpy(run->scratch, &acquisition, sizeof acquisition);
+        .target = (uint16_t)call_target(world, run->process, name_text(world, step->targets))};
+    acquisition_save(run, acquisition);
+    if (locks)
+        start_waiting(world, run, step);
     run_trace(world, run,
               (struct request_event){.kind = REQUEST_STEP_STARTED,
                                      .flags = lock.item.has_key ? REQUEST_EVENT_HAS_KEY : 0,
                                      .key = lock.item.key});
-    send_operation(world, run, step, locks ? OPERATION_LOCK : OPERATION_UNLOCK, LOCK_TRYING);
+    redis_lock_send(world, run, step, locks ? OPERATION_LOCK : OPERATION_UNLOCK, LOCK_TRYING);
 }
 
 static void stop_waiting(struct world *world, struct run *run, uint32_t store)
@@ -291,7 +268,7 @@ static void stop_waiting(struct world *world, struct run *run, uint32_t store)
         run_queue_leave(world, run->process, acquisition.place);
     acquisition.place = 0;
     acquisition.store = store;
-    memcpy(run->scratch, &acquisition, sizeof acquisition);
+    acquisition_save(run, acquisition);
 }
 
 /* A wake-up that the run has not used goes to the next waiter. */
@@ -305,7 +282,7 @@ static void give_up(struct world *world, struct run *run, const struct route_ste
     run_fail(world, run, why, NAME_NONE);
 }
 
-static void acquired(struct world *world, struct run *run, const struct route_step *step)
+void redis_lock_acquired(struct world *world, struct run *run, const struct route_step *step)
 {
     const struct acquisition acquisition = acquisition_of(run);
     run_lock_acquired(world, run, item_of(run, step), acquisition.handle, acquisition.store);
@@ -315,24 +292,12 @@ static void acquired(struct world *world, struct run *run, const struct route_st
     run_done(world, run, sql_number(1));
 }
 
-static void wait_for_replicas(struct world *world, struct run *run, const struct route_step *step)
-{
-    uint64_t replicas = step->options[OPTION_REPLICAS];
-    struct call_request request =
-        lock_request(world, run, step, item_of(run, step), OPERATION_RENEW, 0);
-    request.timeout_ns += request.timeout_ns == 0 ? 0 : WAIT_TIMEOUT_MS * MS_NS;
-    request.message =
-        (struct message){.bytes = resp_request_bytes(RESP_WAIT, replicas, 0),
-                         .type = RESP_WAIT,
-                         .wait = {.replicas = replicas, .timeout_ms = WAIT_TIMEOUT_MS}};
-    run->phase = LOCK_REPLICATING;
-    call_start(world, run->process, &request);
-}
-
 static void lock_is_taken(struct world *world, struct run *run, const struct route_step *step,
                           const struct message *reply)
 {
-    const struct acquisition acquisition = acquisition_of(run);
+    struct acquisition acquisition = acquisition_of(run);
+    acquisition.retries = 0;
+    acquisition_save(run, acquisition);
     if (world->now_ns >= acquisition.deadline_ns) {
         give_up(world, run, step, REFUSED_LOCK_TIMEOUT);
         return;
@@ -345,7 +310,7 @@ static void lock_is_taken(struct world *world, struct run *run, const struct rou
         run->wait = RUN_WAIT_LOCK;
     }
     if (run->phase == LOCK_TRYING_SIGNALED) {
-        send_operation(world, run, step, OPERATION_LOCK, LOCK_TRYING_WOKEN);
+        redis_lock_send(world, run, step, OPERATION_LOCK, LOCK_TRYING_WOKEN);
         return;
     }
     uint64_t ttl_ms = (uint64_t)resp_reply_value(reply),
@@ -362,6 +327,10 @@ static void lock_is_taken(struct world *world, struct run *run, const struct rou
 static void lock_timer(struct world *world, struct run *run, const struct route_step *step)
 {
     const struct acquisition acquisition = acquisition_of(run);
+    if (run->phase == LOCK_BACKING_OFF) {
+        start_waiting(world, run, step);
+        redis_lock_send(world, run, step, OPERATION_LOCK, LOCK_TRYING);
+    }
     if (run->phase != LOCK_SLEEPING)
         return;
     if (acquisition.place != 0)
@@ -369,7 +338,7 @@ static void lock_timer(struct world *world, struct run *run, const struct route_
     if (world->now_ns >= acquisition.deadline_ns)
         give_up(world, run, step, REFUSED_LOCK_TIMEOUT);
     else
-        send_operation(world, run, step, OPERATION_LOCK, LOCK_TRYING);
+        redis_lock_send(world, run, step, OPERATION_LOCK, LOCK_TRYING);
 }
 
 static void log_lost_lock(struct world *world, const struct run *run, const struct route_step *step)
@@ -387,29 +356,19 @@ static void lock_result(struct world *world, struct run *run, const struct route
                         const struct call_result *result)
 {
     const struct message *reply = &result->response;
-    if (step->type == STEP_UNLOCK) {
-        if (result->why == 0 && reply->type == RESP_NIL)
+    if (run->phase >= LOCK_COUNTING_REPLICAS) {
+        redis_lock_confirm_result(world, run, step, result);
+    } else if (step->type == STEP_UNLOCK && (result->why != 0 || reply->type == RESP_NIL)) {
+        if (result->why == 0)
             log_lost_lock(world, run, step);
-        run_done(world, run, sql_number(result->why == 0 && reply->type != RESP_NIL));
-    } else if (run->phase == LOCK_GIVING_BACK) {
-        component_log_often(world, run->process,
-                            "java.lang.IllegalStateException: None of slaves were synced");
-        run_fail(world, run, REFUSED_NOREPLICAS, NAME_NONE);
-    } else if (run->phase == LOCK_REPLICATING) {
-        /* After a failover, the new master's replicas say nothing about the lock. */
-        if (result->why == 0 && result->to == acquisition_of(run).store &&
-            reply->count.replicas >= step->options[OPTION_REPLICAS])
-            acquired(world, run, step);
-        else
-            send_operation(world, run, step, OPERATION_UNLOCK, LOCK_GIVING_BACK);
+        run_done(world, run, sql_number(0));
     } else if (result->why != 0) {
         give_up(world, run, step, result->why);
     } else if (reply->type == RESP_NIL) {
         lock_is_taken(world, run, step, reply);
     } else {
         stop_waiting(world, run, result->to);
-        (step_option(step, OPTION_REPLICAS, 0) != 0 ? wait_for_replicas : acquired)(world, run,
-                                                                                    step);
+        redis_lock_confirm(world, run, step);
     }
 }
 

@@ -189,6 +189,10 @@ static enum resp_type run_operation(struct step_call *call, int64_t *result)
         return RESP_OK;
     case OPERATION_UNLOCK:
         return owns ? run_unlock(call) : RESP_NIL;
+    case OPERATION_INFO:
+        COMMAND(call, "INFO", "replication");
+        *result = store_at(call->world, call->id)->repl.replicas.count;
+        return RESP_OK;
     case OPERATION_LOCK:
     case OPERATION_RENEW:
         break;

@@ -81,10 +81,50 @@ static void nothing_is_left_after_faults(void **state)
     }
 }
 
+/* Commands wait for their retries, and locks for their replica, while processes and hosts fail. */
+static void nothing_is_left_after_the_retries_of_redisson(void **state)
+{
+    static const char *const faults[][2] = {{"kill a", "start a"},
+                                            {"pause b", "resume b"},
+                                            {"kill redis", "start redis"},
+                                            {"pause redis", "resume redis"},
+                                            {"pause replica", "resume replica"},
+                                            {"kill replica", "start replica"},
+                                            {"cut app-1 redis-1", "heal app-1 redis-1"},
+                                            {"set a retryAttempts=0", "set a retryAttempts=4"}};
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct dice dice = {seed};
+        char wait[32];
+        story[0] = '\0';
+        struct session *session =
+            opened(SYSTEM "add store replica on db-1 replicaof=redis repl-diskless-sync-delay=0\n"
+                          "set a retryAttempts=4\nset b retryAttempts=4\n"
+                          "route job \"get redis prices:key; lock seat:key in redis "
+                          "replicas=connected; set redis last = id ttl=1s; sleep 5ms\"\n" CLIENTS
+                          "run 1s\n");
+        for (unsigned i = 0; i < 4; i++) {
+            const char *const *fault = faults[draw(&dice, sizeof faults / sizeof *faults)];
+            for (unsigned half = 0; half < 2; half++) {
+                snprintf(wait, sizeof wait, "run %ums", 1 + draw(&dice, half == 0 ? 500 : 3000));
+                type(session, wait);
+                type(session, fault[half]);
+                assert_consistent(session);
+            }
+        }
+        type(session, "run 4min");
+        if (figure(session, "job.running") != 0 || figure(session, "redis.keys") != 0)
+            fail_msg("%s\na run or a key is left", story);
+        assert_consistent(session);
+        session_close(session);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_update_is_in_the_value_or_counted_as_lost),
-        cmocka_unit_test(nothing_is_left_after_faults)};
+        cmocka_unit_test(nothing_is_left_after_faults),
+        cmocka_unit_test(nothing_is_left_after_the_retries_of_redisson)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

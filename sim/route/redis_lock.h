@@ -1,0 +1,73 @@
+/* What a Redis lock (redis_lock.c) shares with its wait for replicas (redis_lock_wait.c). */
+#ifndef SIM_ROUTE_REDIS_LOCK_H
+#define SIM_ROUTE_REDIS_LOCK_H
+
+#include <string.h>
+
+#include "sim/route/redis.h"
+
+/* The values of run->phase. */
+enum lock_phase {
+    LOCK_TRYING,
+    LOCK_TRYING_SIGNALED, /* A release arrived during the attempt, whose reply may be outdated. */
+    LOCK_TRYING_WOKEN,    /* The attempt uses this process's one wake-up. */
+    LOCK_SLEEPING,
+    LOCK_COUNTING_REPLICAS,
+    LOCK_REPLICATING,
+    LOCK_GIVING_BACK,
+    LOCK_BACKING_OFF
+};
+
+/* A step keeps this in run->scratch. */
+struct acquisition {
+    int64_t key;
+    uint64_t deadline_ns;
+    uint32_t handle; /* It is unique in the world, and is the lower half of the token. */
+    uint32_t place;  /* In QUEUE_REDIS_LOCK, or 0 if releases do not wake the run. */
+    uint32_t store;
+    uint16_t target;
+    uint8_t awaited;     /* The replicas that the last WAIT asked for. */
+    uint8_t retries : 7; /* After attempts that no replica has confirmed. */
+    uint8_t
+        is_given_back : 1; /* The replicas are asked to confirm the release of such an attempt. */
+};
+_Static_assert(sizeof(struct acquisition) == sizeof((struct run *)0)->scratch, "it fits");
+
+struct lock_subscription {
+    uint32_t target;
+    uint16_t confirmed, backs_off;
+    uint32_t call;
+    uint32_t replicas;    /* The last count from INFO plus 1, or 0.  It outlives the connection. */
+    uint64_t received_ns; /* The time of its last message. */
+};
+
+static inline struct acquisition acquisition_of(const struct run *run)
+{
+    struct acquisition acquisition;
+    memcpy(&acquisition, run->scratch, sizeof acquisition);
+    return acquisition;
+}
+
+static inline void acquisition_save(struct run *run, struct acquisition acquisition)
+{
+    memcpy(run->scratch, &acquisition, sizeof acquisition);
+}
+
+/* Returns the process's state for the target, or NULL if the region is full. */
+struct lock_subscription *redis_lock_subscription(struct world *world, uint32_t id,
+                                                  uint32_t target);
+struct call_request redis_lock_request(struct world *world, const struct run *run,
+                                       const struct route_step *step,
+                                       enum resp_operation operation);
+void redis_lock_send(struct world *world, struct run *run, const struct route_step *step,
+                     enum resp_operation operation, enum lock_phase phase);
+/* Ends a `lock` step successfully. */
+void redis_lock_acquired(struct world *world, struct run *run, const struct route_step *step);
+
+/* The master has granted or released the lock.  The step ends once `replicas=` is satisfied. */
+void redis_lock_confirm(struct world *world, struct run *run, const struct route_step *step);
+/* Takes the results of the phases from LOCK_COUNTING_REPLICAS on. */
+void redis_lock_confirm_result(struct world *world, struct run *run, const struct route_step *step,
+                               const struct call_result *result);
+
+#endif
