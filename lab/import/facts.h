@@ -31,6 +31,8 @@ struct source_line {
 #define FACT_ROW_LOCK       "row-lock"
 #define FACT_POOL_PREFIX    "pool-prefix" /* Of a hand-bound "primary" or "replica" DataSource. */
 #define FACT_CORRECTION     "correction" /* The text is a command that the owner may want to apply. */
+/* The caller uses Redisson, and the number is its retryAttempts. */
+#define FACT_REDISSON_RETRIES "retryAttempts"
 /* These keys belong to a caller and have a target. */
 #define FACT_CALL         "call"
 #define FACT_TIMEOUT      "timeout"

@@ -2,6 +2,7 @@
 #include "lab/base/words/words.h"
 #include "lab/review/search.h"
 #include "sim/redis/store.h"
+#include "sim/server/http/calls.h"
 #include "sim/server/server.h"
 
 /* A finding whose fixes are being planned. */
@@ -250,21 +251,29 @@ static void remote_plan(const struct planner *planner, uint32_t caller)
     else
         snprintf(timeout, sizeof timeout, TR("A read timeout of %u ms", "읽기 타임아웃 %u ms"),
                  timeout_ms);
-    callers_try(planner, timeout, (struct caller_change){.timeout_ns = timeout_ms * MS_NS});
+    /* Redisson's retries would turn a timeout of 200 ms into about 6 s. */
+    bool resends = is_store && parameter_get(planner->world, caller, SERVER_RETRY_ATTEMPTS) != 0;
+    struct caller_change fail_fast = {.timeout_ns = timeout_ms * MS_NS,
+                                      .settings = resends ? "retryAttempts=0" : NULL};
+    if (resends) {
+        cite(planner, caller, FACT_REDISSON_RETRIES, NULL);
+        size_t used = strlen(timeout);
+        snprintf(timeout + used, sizeof timeout - used, ", Redisson retryAttempts: 0");
+    }
+    callers_try(planner, timeout, fail_fast);
     if (review_fact(review, caller, FACT_CACHE_ERRORS, address)) {
         const char *handler = TR("a CacheErrorHandler that treats errors as cache misses",
                                  "오류를 캐시 미스로 처리하는 CacheErrorHandler");
         snprintf(change, sizeof change, TR("Only %s", "%s만 추가"), handler);
         callers_try(planner, change, (struct caller_change){.optional = address});
         snprintf(change, sizeof change, TR("%s, and %s", "%s, 그리고 %s"), timeout, handler);
-        callers_try(planner, change,
-                    (struct caller_change){.timeout_ns = timeout_ms * MS_NS, .optional = address});
+        fail_fast.optional = address;
+        callers_try(planner, change, fail_fast);
     } else {
         snprintf(change, sizeof change, TR("%s, and a circuit breaker", "%s, 그리고 서킷 브레이커"),
                  timeout);
-        callers_try(
-            planner, change,
-            (struct caller_change){.timeout_ns = timeout_ms * MS_NS, .settings = "breaker=yes"});
+        fail_fast.settings = resends ? "retryAttempts=0 breaker=yes" : "breaker=yes";
+        callers_try(planner, change, fail_fast);
     }
 }
 

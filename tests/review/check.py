@@ -70,6 +70,18 @@ class Review(unittest.TestCase):
             self.assertIn(expected, text)
         self.assertNotRegex(re.sub(r"`[^`\n]+`|^#+ ", "", text, flags=re.M), r"[`@|<>\[\]*_#~]|www\.")
 
+    def test_a_short_timeout_turns_off_the_retries_of_redisson(self) -> None:
+        """Four retries would turn a timeout of 200 ms into about 6 s."""
+        build = self.project / "build.gradle"
+        build.write_text(build.read_text().replace("org.springframework.boot:spring-boot-starter-data-redis",
+                                                   "org.redisson:redisson-spring-boot-starter:3.52.0"))
+        top = self.document("--cpu", "4ms")["findings"][0]
+        self.assertEqual((top["component"], top["fault"]), ("redis", "hang"))
+        self.assertIn("retryAttempts=4", top["script"])
+        [fix] = [fix for fix in top["fixes"] if fix["recommended"]]
+        self.assertIn("200ms, Redisson retryAttempts: 0", fix["change"])
+        self.assertIn(" 0% of unrelated requests", " " + fix["outcome"])
+
     def test_aof_is_built_before_the_option_is_added(self) -> None:
         """Redis starts empty if it restarts with --appendonly yes before it has an AOF."""
         (self.project / "src/main/java/Cart.java").write_text("class Cart { RedisTemplate redis; }")

@@ -1,5 +1,5 @@
 /* The services that are the owner's own programs: what they call, and how. */
-#include "lab/import/spring/runtime.h"
+#include "lab/import/spring/redisson.h"
 
 #define CALLS_MOST PARAMETER_LIST_MOST
 #define TR(en, ko) tr(compose->import->language, en, ko)
@@ -295,6 +295,8 @@ static uint64_t timeout_of(struct compose *compose, const struct compose_service
     struct source_line source =
         address ? (struct source_line){address->file, address->line} : service->source;
     uint64_t timeout_ns = runtime_timeout_ns(compose, service, used, source);
+    if (used->part == PART_STORE && service->spring)
+        redisson_retries_find(compose, service, source);
     if (used->part == PART_STORE && redis_evidence(service).file)
         import_fact(compose->import, FACT_CALL, used->address, redis_evidence(service), "%s",
                     spring_feature(service, FEATURE_REDIS_TEMPLATE).file ? "RedisTemplate"
@@ -326,6 +328,10 @@ static void timeouts_put(struct compose *compose, const struct compose_service *
         calls->cache >= 0 ? timeout_of(compose, service, (uint32_t)calls->cache) : 0;
     uint64_t sessions_ns =
         calls->sessions >= 0 ? timeout_of(compose, service, (uint32_t)calls->sessions) : 0;
+    const struct fact *retries = facts_find(&compose->import->facts, compose->import->component,
+                                            FACT_REDISSON_RETRIES, NULL);
+    if (retries && retries->number != 0)
+        plan_put(to, "retryAttempts", retries->number, UNIT_COUNT);
     if (cache_ns != 0)
         plan_put(to, "cache_timeout", cache_ns, UNIT_DURATION);
     if (sessions_ns != 0) { /* The session store has no place in a list. */

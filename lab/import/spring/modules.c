@@ -17,6 +17,7 @@ static const struct {
              {"RedisTemplate", FEATURE_REDIS_TEMPLATE, true},
              {"@RedisHash", FEATURE_REDIS_HASH, false},
              {"RedissonClient", FEATURE_REDISSON, true},
+             {REDISSON_RETRIES_SETTER, FEATURE_REDISSON_RETRIES, false},
              {"KafkaTemplate", FEATURE_KAFKA_TEMPLATE, true},
              {"@KafkaListener", FEATURE_KAFKA_LISTENER, false},
              {"RabbitTemplate", FEATURE_RABBIT_TEMPLATE, true},

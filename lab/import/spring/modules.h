@@ -4,6 +4,8 @@
 
 #include "lab/import/project.h"
 
+#define REDISSON_RETRIES_SETTER ".setRetryAttempts("
+
 enum spring_feature {
     FEATURE_CACHEABLE,
     FEATURE_CACHE_HANDLER,
@@ -18,6 +20,7 @@ enum spring_feature {
     FEATURE_HTTP_TIMEOUT,  /* A file that uses an HTTP client also sets a timeout. */
     FEATURE_REDIS_TIMEOUT, /* The code sets Lettuce's timeout. */
     FEATURE_REDISSON_TIMEOUT,
+    FEATURE_REDISSON_RETRIES,
     FEATURE_REDIS_HASH,
     FEATURE_OWN_LETTUCE, /* Its own connection factory replaces Spring Boot's. */
     FEATURE_ROW_LOCK,

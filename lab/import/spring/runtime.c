@@ -300,8 +300,8 @@ static uint64_t redis_timeout(struct compose *compose, const struct compose_serv
                            is_redisson && !may_be_redisson ? "Redisson timeout" : key);
     if (is_redisson || may_be_redisson) {
         import_fact(compose->import, FACT_TIMEOUT, target, source,
-                    TR("no timeout is set (Redisson's default is 3 s)",
-                       "타임아웃 설정 없음(Redisson 기본값은 3초)"));
+                    TR("no timeout is set (Redisson's default is 3 s per attempt)",
+                       "타임아웃 설정 없음(Redisson 기본값은 시도마다 3초)"));
         return 3 * SECOND_NS;
     }
     import_fact(

@@ -1,0 +1,61 @@
+/* Finds retryAttempts in the code or in Redisson's configuration file. */
+#include "lab/import/spring/redisson.h"
+
+#define RETRIES_DEFAULT 4u
+#define RETRIES_MAX     100u
+
+/* Redisson's starter replaces Lettuce, unless the app makes its own connection factory. */
+static bool uses_redisson(const struct compose_service *service)
+{
+    bool has_template = spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
+                        spring_feature(service, FEATURE_CACHEABLE).file;
+    return (spring_feature(service, FEATURE_REDISSON).file && !has_template) ||
+           (spring_depends_on(service, "redisson-spring") &&
+            !spring_feature(service, FEATURE_OWN_LETTUCE).file);
+}
+
+/* Returns false unless the text starts with a count that the simulator accepts. */
+static bool count_parse(const char *text, uint32_t *count)
+{
+    char *end;
+    unsigned long number = strtoul(text, &end, 10);
+    if (end == text || number > RETRIES_MAX || (*end != 0 && *end != ')'))
+        return false;
+    *count = (uint32_t)number;
+    return true;
+}
+
+static bool code_count(struct source_line source, uint32_t *count)
+{
+    char *text = source.file ? project_read(source.file) : NULL;
+    const char *call = text ? strstr(text, REDISSON_RETRIES_SETTER) : NULL;
+    bool is_literal = call && count_parse(call + strlen(REDISSON_RETRIES_SETTER), count);
+    free(text);
+    return is_literal;
+}
+
+void redisson_retries_find(struct compose *compose, const struct compose_service *service,
+                           struct source_line source)
+{
+    struct import *import = compose->import;
+    const struct properties *properties = &service->spring->properties;
+    if (!uses_redisson(service) ||
+        facts_find(&import->facts, import->component, FACT_REDISSON_RETRIES, NULL))
+        return;
+    uint32_t count = RETRIES_DEFAULT;
+    struct source_line origin = spring_feature(service, FEATURE_REDISSON_RETRIES);
+    bool is_known = code_count(origin, &count);
+    for (uint32_t i = 0; !is_known && i < properties->active_count; i++) {
+        const struct property *property = properties->active[i];
+        char value[PROPERTY_VALUE_BYTES];
+        is_known = import_has(property->key, "configretryattempts|redissonretryattempts") &&
+                   count_parse(properties_value(properties, property, value), &count);
+        origin = property->source;
+    }
+    import_fact(import, FACT_REDISSON_RETRIES, NULL, is_known ? origin : source,
+                is_known ? "Redisson retryAttempts: %u"
+                         : tr(import->language, "Redisson resends a command %u times by default",
+                              "Redisson은 기본으로 명령을 %u번 재전송"),
+                count)
+        ->number = count;
+}
