@@ -1,0 +1,4 @@
+package outage.lesson20;
+
+public class SoldOutException extends RuntimeException {
+}
