@@ -26,8 +26,9 @@ static void deaf_add(struct text *to, const struct serve_deaf *deaf, enum langua
          " {0}개는 블로킹 명령으로 대기 중입니다."},
         {" TCP keepalive will probe 1 in {1} s.", " TCP keepalive will probe {0} within {1} s.",
          " {0}개는 {1}초 안에 TCP keepalive 프로브를 보냅니다."},
-        {" 1 has no keepalive and will hang.", " {0} have no keepalive and will hang.",
-         " {0}개는 keepalive가 없어 계속 멈춰 있습니다."},
+        {" 1 has no keepalive and will hang unless the app pings.",
+         " {0} have no keepalive and will hang unless the app pings.",
+         " {0}개는 keepalive가 없어, 앱이 PING을 보내지 않으면 계속 멈춰 있습니다."},
         {" 1 socket cannot be inspected; it may be in a container.",
          " {0} sockets cannot be inspected; they may be in a container.",
          " {0}개는 소켓을 확인할 수 없습니다(컨테이너 내부일 수 있음)."}};
