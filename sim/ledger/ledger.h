@@ -49,6 +49,7 @@ enum ledger_cause {
     LOST_LETTER,   /* a dead letter is sent on once: the queue for it was away */
     LOST_DROPPED,  /* DROP TABLE */
     LOST_RESTORE,  /* a database went back to a backup that does not have it */
+    LOST_REJECTED, /* Its consumer failed, and it was neither requeued nor dead-lettered. */
     LOST_CAUSES
 };
 

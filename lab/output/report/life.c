@@ -70,6 +70,9 @@ static const struct sentence {
     {TRACE_HANDED_OUT, "Sent the message to a worker.", "워커에 전달했습니다."},
     {TRACE_REQUEUED, "Requeued the message (worker disconnected).",
      "워커 연결이 끊겨 큐에 다시 넣었습니다."},
+    {TRACE_NACKED, "Requeued the message (the worker failed).",
+     "워커가 처리에 실패해 큐에 다시 넣었습니다."},
+    {TRACE_WORK_GIVEN_UP, "Gave up after attempt {0}.", "{0}번째 시도 후 처리를 포기했습니다."},
     {TRACE_DEAD_LETTER, "Sent the message to the dead letter queue.", "데드 레터 큐로 보냈습니다."},
     {TRACE_QUEUE_ACKED, "Received the ack and removed the message from the queue.",
      "ack를 받고 큐에서 삭제했습니다."},
@@ -129,6 +132,8 @@ static const char *const causes[LOST_CAUSES][2] = {
                       "테이블이 DROP되어 유실되었습니다."},
     [LOST_RESTORE] = {"The write was lost because the restored backup did not contain it.",
                       "복원한 백업에 없어서 유실되었습니다."},
+    [LOST_REJECTED] = {"The message was lost because the worker failed and did not requeue it.",
+                       "워커가 처리에 실패한 메시지를 큐에 다시 넣지 않아 유실되었습니다."},
     [LOST_WORKER] =
         {"The message was lost because the worker acked it, then died before processing it.",
          "워커가 ack를 보낸 뒤 처리 전에 종료되어 유실되었습니다."},
@@ -178,6 +183,7 @@ static bool about_write(const struct record *record)
 {
     return (record->what >= TRACE_WRITE_SENT && record->what <= TRACE_WRITE_RETRIED) ||
            record->what == TRACE_WRITE_REPLICATED || record->what == TRACE_ATTEMPT_ENDED ||
+           record->what == TRACE_NACKED || record->what == TRACE_WORK_GIVEN_UP ||
            (record->what >= TRACE_QUEUED && record->what <= TRACE_WORK_DONE_AGAIN) ||
            (record->what >= TRACE_LOG_APPENDED && record->what <= TRACE_LOG_FETCHED);
 }

@@ -275,7 +275,7 @@ static void place_read(struct world *world, uint32_t id, const struct call_list 
         call.timeout_ns = parameter_get(world, id, SERVER_CACHE_TIMEOUT);
     if (pool == POOL_BUS) {
         if (bus_is_topic(world, names) && !parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
-            call.timeout_ns = BUS_MAX_BLOCK_NS;
+            call.timeout_ns = parameter_get(world, id, SERVER_MAX_BLOCK) * MS_NS;
         if (call.lookup == LOOKUP_CLUSTER) /* Any node accepts a PUBLISH. */
             call.lookup = LOOKUP_DIRECT;
         call.keepalive = parameter_get(world, id, SERVER_SO_KEEPALIVE) != 0;
