@@ -1,6 +1,7 @@
 /*
  * Publishing as KafkaTemplate and RabbitTemplate do it by default.  Both connect at first use.
  * Kafka's producer buffers and retries, whereas a RabbitMQ message fails with its connection.
+ * A Kafka send() blocks until the topic's metadata is known (TRUTH brokers.kafka.metadata.1).
  */
 #include "sim/call/publisher.h"
 
@@ -21,7 +22,7 @@ struct publisher {
     name_id brokers;
     uint8_t is_kafka, is_open;
     uint32_t index;
-    struct row_list waiting; /* For a connection, or for room in a buffer. */
+    struct row_list waiting; /* For a connection, for metadata, or for room in a buffer. */
     struct row_list sent;    /* For an acknowledgment. */
     struct connector connection;
     struct discovery discovery;
@@ -88,6 +89,7 @@ static void publication_end(const struct context *c, uint32_t row, uint32_t brok
                    why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
     publication->acked = broker != 0;
     publication->why = (uint8_t)why;
+    publication->pending = 0;
     publication_move(c, row, PUBLICATION_ENDED);
 }
 
@@ -118,10 +120,12 @@ static void kafka_proceed(const struct context *c)
 {
     struct world *world = c->sender.world;
     struct publisher *p = c->publisher;
-    while (p->waiting.first != 0 && producer_has_room(&p->producer, BODY_BYTES)) {
+    while (p->waiting.first != 0 && view_partitions(&p->producer.view) != 0 &&
+           producer_has_room(&p->producer, BODY_BYTES)) {
         uint32_t row = p->waiting.first;
         const struct publication message = *publication_at(world, c->all, row);
-        publication_move(c, row, message.confirms ? PUBLICATION_SENT : PUBLICATION_ENDED);
+        publication_at(world, c->all, row)->pending = message.confirms;
+        publication_move(c, row, PUBLICATION_ENDED);
         producer_send(&c->sender, &(struct producer_record){.tag = message.confirms ? row : 0,
                                                             .write = message.write,
                                                             .value_bytes = BODY_BYTES,
@@ -131,6 +135,32 @@ static void kafka_proceed(const struct context *c)
     }
     view_look(world, c->sender.id, &p->producer.view, name_text(world, p->brokers));
     producer_flush(&c->sender);
+}
+
+/* Returns when the send() that has blocked the longest throws. */
+static uint64_t block_deadline(const struct world *world, const struct publishers *all,
+                               const struct publisher *p)
+{
+    return p->waiting.first == 0
+               ? TIME_NEVER
+               : publication_at(world, all, p->waiting.first)->since_ns + all->max_block_ns;
+}
+
+static void blocked_expire(const struct context *c)
+{
+    struct world *world = c->sender.world;
+    while (block_deadline(world, c->all, c->publisher) <= world->now_ns) {
+        struct text line = TEXT((char[192]){0});
+        text_printf(&line,
+                    view_partitions(&c->publisher->producer.view) == 0
+                        ? "org.apache.kafka.common.errors.TimeoutException: Topic topic not "
+                          "present in metadata after %llu ms."
+                        : "BufferExhaustedException: Failed to allocate 16384 bytes within the "
+                          "configured max blocking time %llu ms.",
+                    (unsigned long long)(c->all->max_block_ns / MS_NS));
+        component_log_often(world, c->sender.id, line.at);
+        publication_end(c, c->publisher->waiting.first, 0, REFUSED_TIMED_OUT);
+    }
 }
 
 /* --- RabbitMQ --------------------------------------------------------------------------------- */
@@ -291,6 +321,7 @@ uint32_t publishers_send(struct world *world, uint32_t id, struct publishers *al
     if (row == 0)
         return 0;
     *publication_at(world, all, row) = *publication;
+    publication_at(world, all, row)->since_ns = world->now_ns;
     row_list_put_last(links_of(world, all), &p->waiting, row);
     const struct context c = context_of(world, id, all, p);
     proceed(&c);
@@ -311,8 +342,14 @@ bool publishers_next(struct world *world, struct publishers *all, struct publica
 {
     for (uint32_t row; (row = all->ended.first) != 0;) {
         *ended = *publication_at(world, all, row);
-        row_list_take_out(links_of(world, all), &all->ended, row);
-        rows_give(&world->region, &all->publications, sizeof *ended, row);
+        if (ended->pending) {
+            const struct context c =
+                context_of(world, 0, all, publisher_find(world, all, ended->brokers, true));
+            publication_move(&c, row, PUBLICATION_SENT);
+        } else {
+            row_list_take_out(links_of(world, all), &all->ended, row);
+            rows_give(&world->region, &all->publications, sizeof *ended, row);
+        }
         if (ended->caller != 0)
             return true;
     }
@@ -337,7 +374,8 @@ void publishers_poll(struct world *world, uint32_t id, struct publishers *all)
         const struct context c = context_of(world, id, all, p);
         if (p->is_kafka) {
             producer_time_out(&c.sender);
-            producer_expire_older(&c.sender, PRODUCING_DELIVERY_NS);
+            producer_expire_older(&c.sender, all->delivery_ns);
+            blocked_expire(&c);
         } else if (p->connect_deadline_ns != 0 && p->connect_deadline_ns <= world->now_ns) {
             if (p->connection.socket != 0)
                 tcp_close(world, p->connection.socket, id);
@@ -357,6 +395,8 @@ uint64_t publishers_deadline(const struct world *world, const struct publishers 
         if (p->is_kafka && (due_ns <= world->now_ns ||
                             (p->producer.buffered != 0 && due_ns > world->now_ns + POLL_NS)))
             due_ns = world->now_ns + POLL_NS;
+        if (p->is_kafka && block_deadline(world, all, p) < due_ns)
+            due_ns = block_deadline(world, all, p);
         deadline_ns = due_ns != 0 && due_ns < deadline_ns ? due_ns : deadline_ns;
     }
     return deadline_ns;

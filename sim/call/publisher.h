@@ -17,6 +17,7 @@ struct publishers {
     struct rows publications;
     struct row_list ended;
     uint64_t cookie; /* The owner sets it.  A socket's cookie is this plus its publisher's index. */
+    uint64_t max_block_ns, delivery_ns; /* The owner sets Kafka's timeouts before each send. */
 };
 
 /* The sending of one message.  Its sender fills in the fields from `caller` to `confirms`. */
@@ -30,8 +31,10 @@ struct publication {
     uint8_t keyed;    /* Messages with the same key have an order. */
     uint8_t confirms; /* It ends with the broker's acknowledgment instead of when it is sent. */
     uint8_t state;
-    uint8_t acked; /* The ledger has the write as acknowledged. */
-    uint8_t why;   /* enum refusal; 0 for success. */
+    uint8_t acked;   /* The ledger has the write as acknowledged. */
+    uint8_t why;     /* enum refusal; 0 for success. */
+    uint8_t pending; /* Kafka's send() has returned, and the acknowledgment is still to come. */
+    uint64_t since_ns;
 };
 
 /* Returns the publication's index, or 0 if the region is full. */
@@ -39,6 +42,8 @@ uint32_t publishers_send(struct world *world, uint32_t id, struct publishers *al
                          const struct publication *publication);
 /* Gives up waiting.  A message that is already in a buffer or a socket may still arrive. */
 void publishers_abandon(struct world *world, uint32_t id, struct publishers *all, uint32_t row);
+/* A publication to Kafka with `confirms` may first appear as `pending`, and keeps its index then.
+ */
 bool publishers_next(struct world *world, struct publishers *all, struct publication *ended);
 
 void publishers_socket(struct world *world, uint32_t id, struct publishers *all, uint32_t index,

@@ -10,6 +10,15 @@
 #define PRODUCING_REQUEST_BYTES (1u << 20)        /* max.request.size */
 #define PRODUCING_MEMORY_BYTES  (32u << 20)       /* buffer.memory */
 #define PRODUCING_DELIVERY_NS   (120 * SECOND_NS) /* delivery.timeout.ms */
+#define PRODUCING_MAX_BLOCK_NS  (60 * SECOND_NS)  /* max.block.ms */
+
+/* The row of a process that has a Kafka producer. */
+#define PRODUCING_MAX_BLOCK_ROW                                                                                       \
+    {                                                                                                                 \
+        "max.block.ms", UNIT_MS, 1, INT32_MAX, "60000", NULL, true,                                                   \
+            "How long a Kafka send() blocks for metadata or buffer space before it throws",                           \
+            "Kafka의 send()가 메타데이터나 버퍼 공간을 기다리다 예외를 던지기까지의 시간" \
+    }
 
 #define PRODUCING_UNFIT                                                                            \
     "ConfigException: delivery.timeout.ms should be equal to or larger than linger.ms + "          \

@@ -35,6 +35,7 @@ static const uint16_t lengths[] = {
     [AMQP_CONFIRM & 0xff] = METHOD + 9,
     [AMQP_NACK & 0xff] = METHOD + 9,
     [AMQP_ACK & 0xff] = METHOD + 9,
+    [AMQP_REJECT & 0xff] = METHOD + 9,
     [AMQP_CLOSE & 0xff] = METHOD + 180,
     [AMQP_HEARTBEAT & 0xff] = FRAME,
     [AMQP_NODE_ALIVE & 0xff] = 24,
@@ -125,6 +126,7 @@ static const struct message_row rows[] = {
     ANSWERS(AMQP_QUEUE_OK, "queue.declare-ok", NULL),
     ASKS(AMQP_QUEUE_BIND, "queue.bind, basic.consume", NULL),
     ANSWERS(AMQP_BIND_OK, "queue.bind-ok, basic.consume-ok", NULL),
+    ASKS(AMQP_REJECT, "basic.nack", key_words),
 };
 
 const struct protocol amqp_protocol = {PROTOCOL_OF(KIND_RABBITMQ), false,

@@ -52,18 +52,30 @@ enum amqp_type {
     AMQP_QUEUE_DECLARE, /* exclusive; the broker names it */
     AMQP_QUEUE_OK,
     AMQP_QUEUE_BIND, /* to the exchange of the channel; each message is acked when it is sent */
-    AMQP_BIND_OK
+    AMQP_BIND_OK,
+    AMQP_REJECT /* A consumer's basic.nack, with or without AMQP_REQUEUE. */
 };
+
+/* What a consumer has decided about a message. */
+enum amqp_outcome { OUTCOME_ACKED, OUTCOME_REQUEUED, OUTCOME_REJECTED };
 
 /* Flags of a message that is published or delivered. */
 enum amqp_flag {
     AMQP_PERSISTENT = 1, /* delivery mode 2 */
     AMQP_KEYED = 2,      /* others may have the same key: their order counts */
     AMQP_REDELIVERED = 4,
-    AMQP_NO_ACK = 8, /* of AMQP_CONSUME: what is handed out is acked; of AMQP_PUBLISH: it is not to
-                      * be confirmed */
-    AMQP_FANOUT = 16 /* of an exchange: the key is a number of the application's, write is 0 */
+    AMQP_NO_ACK = 8,  /* of AMQP_CONSUME: what is handed out is acked; of AMQP_PUBLISH: it is not to
+                       * be confirmed */
+    AMQP_FANOUT = 16, /* of an exchange: the key is a number of the application's, write is 0 */
+    AMQP_REQUEUE = 32
 };
+
+static inline enum amqp_outcome amqp_outcome_of(const struct message *response)
+{
+    if (response->type == AMQP_ACK)
+        return OUTCOME_ACKED;
+    return (response->flags & AMQP_REQUEUE) != 0 ? OUTCOME_REQUEUED : OUTCOME_REJECTED;
+}
 
 static inline bool amqp_is(const struct message *message)
 {

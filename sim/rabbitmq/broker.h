@@ -66,8 +66,8 @@ struct entry {
     /* The connection that waits for its confirm; 0: none does. */
     uint32_t asker, asker_serial;
     uint32_t older, newer; /* in a quorum queue: by its index in the log */
-    uint32_t unused;
-    uint64_t tag; /* of its publisher; in a quorum queue its command */
+    uint32_t outcome;      /* enum amqp_outcome, in ENTRY_ACKING */
+    uint64_t tag;          /* of its publisher; in a quorum queue its command */
 };
 
 struct confirm {
@@ -276,7 +276,7 @@ static inline struct payload life_of(const struct world *world, uint32_t id)
 /* A message of a publisher; taken from its socket when it asks for no confirm. */
 void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
                    bool tracked);
-void queue_acked(struct world *world, uint32_t id, uint32_t channel, uint64_t tag);
+void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack);
 /* Looks at what came, hands out what it can, and sees to the index. */
 void queue_turn(struct world *world, uint32_t id);
 /* All that the channel has comes back to its place. */

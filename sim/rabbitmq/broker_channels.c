@@ -333,12 +333,13 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
         publish(world, id, channel, what);
         break;
     case AMQP_ACK:
+    case AMQP_REJECT:
         if (raft_is(world, id))
             raft_acked(world, id, channel, what);
         else if (remote_is(world, id))
             remote_acked(world, id, channel, what);
         else
-            queue_acked(world, id, channel, what->amqp.tag);
+            queue_acked(world, id, channel, what);
         break;
     case AMQP_CLOSE: /* it says goodbye */
         answer = amqp_message(AMQP_CLOSE);
@@ -481,8 +482,7 @@ void channels_tick(struct world *world, uint32_t id, const struct payload *paylo
         return;
     struct channel *c = channel_at(world, b, channel);
     uint64_t timeout_ns = parameter_get(world, id, BROKER_CONSUMER_TIMEOUT);
-    const struct entry *oldest =
-        c->unacked.first == 0 ? NULL : entry_at(world, b, c->unacked.first);
+    const struct entry *oldest = c->unacked.first ? entry_at(world, b, c->unacked.first) : NULL;
     uint64_t given_ns = oldest == NULL || oldest->state != ENTRY_UNACKED ? 0 : oldest->given_ns;
     if (raft_is(world, id))
         given_ns = raft_oldest_ns(world, id, channel);

@@ -1,5 +1,5 @@
 /*
- * Dead letters: messages that expired or had no room go to another queue.
+ * Dead letters: messages that expired, had no room or were rejected go to another queue.
  *
  * Each is published there once, without a confirm, and forgotten: while that queue's node is away,
  * or when the connection to it breaks, it is lost (rabbit_dead_letter.erl; at-most-once, which is

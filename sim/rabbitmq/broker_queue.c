@@ -144,9 +144,10 @@ void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const str
     mail_put(world, b, entry);
 }
 
-void queue_acked(struct world *world, uint32_t id, uint32_t channel, uint64_t tag)
+void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
 {
     struct broker *b = broker_of(world, id);
+    uint64_t tag = ack->amqp.tag;
     if (tag == 0 || tag > b->entries.count)
         return;
     struct entry *e = entry_at(world, b, (uint32_t)tag);
@@ -155,6 +156,7 @@ void queue_acked(struct world *world, uint32_t id, uint32_t channel, uint64_t ta
     row_list_take_out(entry_links(world, b), &channel_at(world, b, channel)->unacked,
                       (uint32_t)tag);
     e->state = ENTRY_ACKING;
+    e->outcome = amqp_outcome_of(ack);
     mail_put(world, b, (uint32_t)tag);
 }
 
@@ -176,13 +178,12 @@ void queue_settle(struct world *world, uint32_t id, uint32_t entry)
     row_list_put_last(entry_links(world, b), &b->settled, entry);
 }
 
-/* The first one leaves without a consumer. */
-COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
+/* Dead-letters or drops a message that is in no list. */
+COLD static void entry_discard(struct world *world, uint32_t id, uint32_t entry,
+                               enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t entry = b->ready.first;
     uint64_t write = entry_at(world, b, entry)->write;
-    queue_pull(world, b, entry);
     if (letters_wanted(world, id)) {
         letters_send(world, id, entry);
         return;
@@ -193,6 +194,32 @@ COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause 
     track_copy(world, write);
     queue_settle(world, id, entry);
     track_drop(world, write, cause);
+}
+
+/* The first one leaves without a consumer. */
+COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
+{
+    struct broker *b = broker_of(world, id);
+    uint32_t entry = b->ready.first;
+    queue_pull(world, b, entry);
+    entry_discard(world, id, entry, cause);
+}
+
+/* A requeued message returns to its old place (TRUTH brokers.rabbit.requeue.1). */
+COLD static void entry_nacked(struct world *world, uint32_t id, uint32_t entry)
+{
+    struct broker *b = broker_of(world, id);
+    struct entry *e = entry_at(world, b, entry);
+    uint32_t hint = 0;
+    e->channel = 0;
+    if (e->outcome == OUTCOME_REJECTED) {
+        entry_discard(world, id, entry, LOST_REJECTED);
+        return;
+    }
+    e->flags |= AMQP_REDELIVERED;
+    queue_put(world, b, entry, &hint);
+    queue_count_memory(world, id, e);
+    trace(world, id, TRACE_NACKED, e->write, 0);
 }
 
 static void answer(struct world *world, uint32_t id, const struct entry *e, enum amqp_type type)
@@ -311,6 +338,10 @@ static void mail_read(struct world *world, uint32_t id)
         b->unacked_count--;
         if (e->channel != 0)
             channel_at(world, b, e->channel)->in_hand--;
+        if (e->outcome != OUTCOME_ACKED) {
+            entry_nacked(world, id, entry);
+            continue;
+        }
         trace(world, id, TRACE_QUEUE_ACKED, e->write, 0);
         queue_settle(world, id, entry);
     }

@@ -33,9 +33,10 @@ const struct parameter broker_parameters[] = {
                             "0s이면 만료되지 않습니다"},
     [BROKER_DEAD_LETTER] =
         {"dead-letter", UNIT_TEXT, 0, 0, "", NULL, true,
-         "Broker that receives expired and overflowed messages. Each message is sent once without "
+         "Broker that receives expired, overflowed and rejected messages. Each message is sent "
+         "once without "
          "a publisher confirm, so it is lost if that broker is down",
-         "만료되거나 큐 한도를 넘은 메시지를 받을 브로커. confirm 없이 한 번만 "
+         "만료, 큐 한도 초과, 컨슈머의 거절로 빠진 메시지를 받을 브로커. confirm 없이 한 번만 "
          "보내므로 그 브로커가 다운되어 있으면 메시지가 유실됩니다"},
     [BROKER_LAZY] =
         {"lazy", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
@@ -139,8 +140,8 @@ const struct metric broker_metrics[] = {
     {"redelivered", UNIT_COUNT, COUNTED(redelivered),
      "Messages delivered with the `redelivered` flag",
      "redelivered 플래그와 함께 재전달한 메시지 수", .sense = SENSE_NEUTRAL},
-    {"dropped", UNIT_COUNT, COUNTED(dropped), "Messages dropped by overflow or expiry",
-     "큐 초과나 만료로 폐기한 메시지 수", .sense = SENSE_HARM},
+    {"dropped", UNIT_COUNT, COUNTED(dropped), "Messages dropped by overflow, expiry or rejection",
+     "큐 초과, 만료, 컨슈머의 거절로 폐기한 메시지 수", .sense = SENSE_HARM},
     {"memory", UNIT_SIZE, METRIC_GAUGE, offsetof(struct broker, memory), NULL,
      "Memory used by the process", "프로세스의 메모리 사용량", .sense = SENSE_NEUTRAL},
     {"alarm", UNIT_COUNT, METRIC_GAUGE, 0, read_alarm,

@@ -24,7 +24,9 @@ enum raft_op {
     RAFT_SETTLE,
     RAFT_CANCEL,
     RAFT_NODE_GONE,
-    RAFT_SETTING /* argument: enum raft_setting; tag: its value */
+    RAFT_SETTING, /* argument: enum raft_setting; tag: its value */
+    RAFT_RETURN,  /* A nack with requeue. */
+    RAFT_DISCARD  /* A nack without it. */
 };
 
 /* A command, shared by all nodes; told by its row. */
@@ -225,6 +227,8 @@ uint32_t raft_snapshot_wire_bytes(const struct raft_snapshot *snapshot);
 void raft_settings_look(struct world *world, uint32_t id); /* the leader says what has changed */
 void raft_set(struct world *world, uint32_t id, const struct raft_command *c);
 void raft_expire(struct world *world, uint32_t id, uint64_t now_ns);
+/* Dead-letters or drops a message that is neither ready nor with a consumer. */
+void raft_discard(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause);
 void raft_limit(struct world *world, uint32_t id);
 void raft_expire_arm(struct world *world, uint32_t id);
 void raft_time_passed(struct world *world, uint32_t id); /* the first message is too old */

@@ -51,19 +51,25 @@ static void letter_send(struct world *world, uint32_t id, const struct entry *de
     letters_send(world, id, letter);
 }
 
-static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
+void raft_discard(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t entry = b->ready.first;
     const struct entry dead = *entry_at(world, b, entry);
     bool leads = b->raft.role == RAFT_LEADER, wanted = letters_wanted(world, id);
-    queue_pull(world, b, entry);
     b->dropped += !wanted;
     if (leads && wanted)
         letter_send(world, id, &dead);
     else if (leads)
         trace(world, id, TRACE_QUEUE_DROPPED, dead.write, trace_lost(0, (unsigned)cause, 0));
     raft_finish(world, id, entry, cause);
+}
+
+static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
+{
+    struct broker *b = broker_of(world, id);
+    uint32_t entry = b->ready.first;
+    queue_pull(world, b, entry);
+    raft_discard(world, id, entry, cause);
 }
 
 void raft_expire(struct world *world, uint32_t id, uint64_t now_ns)

@@ -64,6 +64,9 @@ void raft_consume(struct world *world, uint32_t id, uint32_t channel)
 
 void raft_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
 {
+    static const enum raft_op ops[] = {[OUTCOME_ACKED] = RAFT_SETTLE,
+                                       [OUTCOME_REQUEUED] = RAFT_RETURN,
+                                       [OUTCOME_REJECTED] = RAFT_DISCARD};
     struct broker *b = broker_of(world, id);
     uint64_t tag = ack->amqp.tag;
     if (tag == 0 || tag > b->entries.count)
@@ -75,7 +78,7 @@ void raft_acked(struct world *world, uint32_t id, uint32_t channel, const struct
     if (consumer->node != id || consumer->channel != channel)
         return;
     e->state = ENTRY_ACKING;
-    propose_for(world, id, channel, RAFT_SETTLE, (uint32_t)e->place);
+    propose_for(world, id, channel, ops[amqp_outcome_of(ack)], (uint32_t)e->place);
 }
 
 void raft_cancel(struct world *world, uint32_t id, uint32_t channel)
@@ -268,6 +271,20 @@ static void enqueue(struct world *world, uint32_t id, uint32_t command)
         channels_answer(world, id, &to, AMQP_CONFIRM);
 }
 
+/* Without a delivery limit, the message goes to the back (TRUTH brokers.rabbit.requeue.1). */
+static void entry_return(struct world *world, uint32_t id, uint32_t entry)
+{
+    struct broker *b = broker_of(world, id);
+    struct entry *e = entry_at(world, b, entry);
+    uint32_t hint = 0;
+    e->flags |= AMQP_REDELIVERED;
+    e->place = ++b->places;
+    queue_put(world, b, entry, &hint);
+    queue_count_memory(world, id, e);
+    if (b->raft.role == RAFT_LEADER)
+        trace(world, id, TRACE_NACKED, e->write, 0);
+}
+
 static void settle(struct world *world, uint32_t id, const struct raft_command *c)
 {
     struct broker *b = broker_of(world, id);
@@ -281,7 +298,12 @@ static void settle(struct world *world, uint32_t id, const struct raft_command *
     row_list_take_out(entry_links(world, b), &from->unacked, entry);
     from->in_hand--;
     b->unacked_count--;
-    raft_finish(world, id, entry, LOST_WORKER);
+    if (c->op == RAFT_RETURN)
+        entry_return(world, id, entry);
+    else if (c->op == RAFT_DISCARD)
+        raft_discard(world, id, entry, LOST_REJECTED);
+    else
+        raft_finish(world, id, entry, LOST_WORKER);
 }
 
 static void consume(struct world *world, uint32_t id, const struct raft_command *c)
@@ -352,6 +374,8 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
         consume(world, id, c);
         break;
     case RAFT_SETTLE:
+    case RAFT_RETURN:
+    case RAFT_DISCARD:
         settle(world, id, c);
         break;
     case RAFT_CANCEL:

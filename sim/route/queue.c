@@ -1,6 +1,9 @@
 /*
  * The `publish` step.  sim/call applies the timeout and the mitigations, and each attempt is one
  * message with a write number of its own.
+ *
+ * With Kafka, `confirms=yes timeout=D` is send().get(D).  That timeout starts only when send() has
+ * returned, so the run's own timer applies it.
  */
 #include "sim/route/queue.h"
 
@@ -17,7 +20,8 @@ enum { CALL, PUBLICATION, KEY };
 
 struct publishing {
     struct publishers publishers;
-    uint64_t timer_ns; /* When the one timer that counts fires, or 0. */
+    uint64_t timer_ns;                   /* When the one timer that counts fires, or 0. */
+    int32_t max_block_row, delivery_row; /* The process's parameters, or -1 if it lacks one. */
 };
 
 static struct publishing *publishing_of(const struct world *world, uint32_t id)
@@ -42,12 +46,13 @@ static bool is_kafka(const struct world *world, const struct route_step *step)
     return broker != 0 && component_at(world, broker)->kind == KIND_KAFKA;
 }
 
+/* Returns the timeout that sim/call applies to a whole attempt, or 0 for none. */
 static uint64_t timeout_of(const struct world *world, const struct run *run,
                            const struct route_step *step)
 {
-    return step_option(step, OPTION_TIMEOUT,
-                       is_kafka(world, step) ? PRODUCING_DELIVERY_NS
-                                             : runs_of(world, run->process)->timeout_ns);
+    if (!is_kafka(world, step))
+        return step_option(step, OPTION_TIMEOUT, runs_of(world, run->process)->timeout_ns);
+    return step_option(step, OPTION_CONFIRMS, 0) != 0 ? 0 : step_option(step, OPTION_TIMEOUT, 0);
 }
 
 static void step_end(struct world *world, struct run *run, unsigned why)
@@ -65,6 +70,13 @@ static void publishing_settle(struct world *world, uint32_t id)
     struct call_result result;
     for (struct publication ended; publishers_next(world, &state->publishers, &ended);) {
         struct run *run = run_at(world, id, ended.caller);
+        if (ended.pending) {
+            run_timer_set(
+                world, run,
+                step_option(run_step(world, run), OPTION_TIMEOUT, state->publishers.delivery_ns));
+            continue;
+        }
+        run_timer_stop(world, run);
         run->scratch[PUBLICATION] = 0;
         if (!call_awaits_finish(world, id, (uint32_t)run->scratch[CALL]) ||
             !call_finish(world, id, (uint32_t)run->scratch[CALL], ended.why, &result))
@@ -100,14 +112,37 @@ static void attempt_send(struct world *world, struct run *run, const struct rout
         publishers_send(world, id, &publishing_of(world, id)->publishers, &message);
 }
 
+static uint64_t timeout_read(const struct world *world, uint32_t id, int32_t row,
+                             uint64_t default_ns)
+{
+    return row < 0 ? default_ns : parameter_get(world, id, (unsigned)row) * MS_NS;
+}
+
+/* Creates the process's state at first use, and reads its settings.  Fails if the region is full.
+ */
+static bool publishing_prepare(struct world *world, uint32_t id)
+{
+    struct runs *runs = runs_of(world, id);
+    if (runs->queue == 0) {
+        if ((runs->queue = arena_take(&world->region, sizeof(struct publishing))) == 0)
+            return false;
+        *publishing_of(world, id) = (struct publishing){
+            .publishers.cookie = CALL_COOKIE_BIT | CALL_COOKIE_OTHER | RUN_CALLER_QUEUE,
+            .max_block_row = parameter_find(component_kind(world, id), "max.block.ms"),
+            .delivery_row = parameter_find(component_kind(world, id), "delivery.timeout.ms")};
+    }
+    struct publishing *state = publishing_of(world, id);
+    state->publishers.max_block_ns =
+        timeout_read(world, id, state->max_block_row, PRODUCING_MAX_BLOCK_NS);
+    state->publishers.delivery_ns =
+        timeout_read(world, id, state->delivery_row, PRODUCING_DELIVERY_NS);
+    return true;
+}
+
 static void publish_start(struct world *world, struct run *run, const struct route_step *step)
 {
-    struct runs *runs = runs_of(world, run->process);
-    if (runs->queue == 0 &&
-        (runs->queue = arena_take(&world->region, sizeof(struct publishing))) == 0)
+    if (!publishing_prepare(world, run->process))
         return;
-    publishing_of(world, run->process)->publishers.cookie =
-        CALL_COOKIE_BIT | CALL_COOKIE_OTHER | RUN_CALLER_QUEUE;
     const struct run_item item = run_item(world, run, step);
     struct call_request request = run_call_request(world, run, step);
     request.flags |= CALL_DELEGATED;
@@ -135,6 +170,18 @@ static void publish_result(struct world *world, struct run *run, const struct ro
     else
         step_end(world, run, result->why);
     publishing_settle(world, id);
+}
+
+/* The acknowledgment is late.  The producer keeps the record, so it may still arrive. */
+static void publish_expired(struct world *world, struct run *run, const struct route_step *step)
+{
+    (void)step;
+    struct call_result result;
+    publishers_abandon(world, run->process, &publishing_of(world, run->process)->publishers,
+                       (uint32_t)run->scratch[PUBLICATION]);
+    run->scratch[PUBLICATION] = 0;
+    if (call_finish(world, run->process, (uint32_t)run->scratch[CALL], REFUSED_TIMED_OUT, &result))
+        step_end(world, run, result.why);
 }
 
 static void publish_socket(struct world *world, uint32_t id, const struct call_result *result)
@@ -168,6 +215,7 @@ static void publish_gone(struct world *world, uint32_t id)
 
 const struct step_executor queue_executor = {.start = publish_start,
                                              .result = publish_result,
+                                             .timer = publish_expired,
                                              .process_result = publish_socket,
                                              .process_timer = publish_timer,
                                              .gone = publish_gone};

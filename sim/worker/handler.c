@@ -1,8 +1,7 @@
 /*
  * The worker's message handler: after `work`, it runs the route, or the steps of `calls=`.
  *
- * The thread is held meanwhile.  If the handler fails, the message is processed again, as it is
- * when a listener's exception requeues it.
+ * The thread is held meanwhile.  If the handler fails, error_handler.c decides what follows.
  */
 #include "sim/call/target.h"
 #include "sim/worker/worker.h"
@@ -67,7 +66,7 @@ void handler_configure(struct world *world, uint32_t id)
     w->runs.sql_timeout_ns =
         parameter_is_written(world, id, WORKER_CALLS_TIMEOUT) ? w->runs.timeout_ns : 0;
     /* Each thread can have a connection, and so can the scheduler's thread. */
-    w->calls.connections_max = (uint32_t)parameter_get(world, id, WORKER_THREADS) + 1;
+    w->calls.connections_max = worker_threads(world, id) + 1;
     lettuce_configure(world, id, WORKER_LETTUCE, w->runs.sql_timeout_ns);
     w->calls.resends_max = parameter_get(world, id, WORKER_RETRY_ATTEMPTS);
     target_configure(world, id);
@@ -85,11 +84,12 @@ static void task_continue(struct world *world, uint32_t id, uint32_t task)
         return;
     if (result.why != 0) {
         w->failed++;
-        tasks_again(world, id, task);
+        error_handle(world, id, task);
         return;
     }
     w->served_without += (result.flags & SHORTHAND_DEGRADED) != 0;
-    worker_task_over(world, id, task);
+    tasks_done(world, id, task);
+    worker_proceed(world, id);
 }
 
 /* A message that belongs to no request gets an id, which it keeps if it is delivered again. */
@@ -108,7 +108,8 @@ void handler_begin(struct world *world, uint32_t id, uint32_t task)
     const struct worker *w = worker_of(world, id);
     struct task *t = tasks_at(world, id, task);
     if (w->route == 0 && w->shorthand.parts[0] == 0) {
-        worker_task_over(world, id, task);
+        tasks_done(world, id, task);
+        worker_proceed(world, id);
         return;
     }
     t->run = run_start(

@@ -3,27 +3,15 @@
  *
  * A poll takes up to max.poll.records, and the next one comes when their work is done.  commit=auto
  * commits with a poll, each 5 s, what earlier polls took (kafka.commit.1); after: each record when
- * it is done; before: what a poll took, before the work begins.
+ * it is done; before: what a poll took, before the work begins; batch: what a poll took, when all
+ * of it is done.
  */
 #include "sim/net/payload.h"
 #include "sim/worker/worker.h"
 
-#define POLL_RECORDS   500u            /* max.poll.records */
-#define AUTO_COMMIT_NS (5 * SECOND_NS) /* auto.commit.interval.ms */
-
 static struct reader *reader_of(const struct world *world, uint32_t id)
 {
     return &worker_of(world, id)->reader;
-}
-
-/* NULL: it does not read that one. */
-static struct reader_part *part_of(const struct world *world, const struct reader *r,
-                                   uint32_t place)
-{
-    uint32_t i = place - r->fetcher.first;
-    return i >= r->parts.count
-               ? NULL
-               : vector_at_sized(&world->region, &r->parts, i, sizeof(struct reader_part));
 }
 
 /* --- positions -------------------------------------------------------------------------------- */
@@ -33,6 +21,7 @@ void poll_forget(struct world *world, uint32_t id)
     struct reader *r = reader_of(world, id);
     vector_clear(&world->region, &r->parts);
     vector_clear(&world->region, &r->records);
+    vector_clear(&world->region, &r->listeners);
     fetcher_forget(world, &r->fetcher);
     places_clear(&r->undone);
     places_clear(&r->uncommitted);
@@ -63,6 +52,7 @@ void poll_assign(struct world *world, uint32_t id, uint32_t first, uint32_t coun
     while (r->parts.count < r->fetcher.parts.count)
         if (vector_push(&world->region, &r->parts, sizeof(struct reader_part)) == NULL)
             return;
+    listeners_create(world, id);
 }
 
 static void part_begin(struct world *world, struct reader *r, uint32_t place, uint64_t offset,
@@ -73,11 +63,11 @@ static void part_begin(struct world *world, struct reader *r, uint32_t place, ui
     fetched->next = offset;
     fetched->epoch = epoch;
     fetcher_changed(world, &r->fetcher, &r->view, place);
-    *part_of(world, r, place) = (struct reader_part){.polled = offset,
-                                                     .done = offset,
-                                                     .committed = committed,
-                                                     .polled_epoch = epoch,
-                                                     .done_epoch = epoch};
+    *reader_part(world, r, place) = (struct reader_part){.polled = offset,
+                                                         .done = offset,
+                                                         .committed = committed,
+                                                         .polled_epoch = epoch,
+                                                         .done_epoch = epoch};
     places_add(&r->uncommitted, place);
 }
 
@@ -107,7 +97,7 @@ void poll_placed(struct world *world, uint32_t id, const struct message *what)
     struct reader *r = reader_of(world, id);
     uint32_t place = what->kafka.place;
     struct fetcher_part *part = fetcher_part(world, &r->fetcher, place);
-    if (part_of(world, r, place) == NULL || part->position != POSITION_ASKED)
+    if (reader_part(world, r, place) == NULL || part->position != POSITION_ASKED)
         return;
     if (what->kafka.error != KAFKA_OK) {
         part->position = POSITION_UNKNOWN;
@@ -135,7 +125,7 @@ void poll_fetch(struct world *world, uint32_t id)
 static void part_truncated(struct world *world, uint32_t id, const struct kafka_part *got)
 {
     struct reader *r = reader_of(world, id);
-    struct reader_part *part = part_of(world, r, got->place);
+    struct reader_part *part = reader_part(world, r, got->place);
     struct text line = TEXT((char[192]){0});
     text_printf(&line,
                 "Truncation detected for partition topic-%u at offset %llu, resetting offset to "
@@ -153,6 +143,8 @@ static void part_fetched(struct world *world, uint32_t id, const struct kafka_pa
     struct reader *r = reader_of(world, id);
     struct fetcher_part *part = fetcher_part(world, &r->fetcher, got->place);
     uint64_t position = part->next;
+    if (part->buffered == 0)
+        reader_part(world, r, got->place)->first = r->records.count;
     if (fetcher_accept(world, part, &r->view, got))
         for (uint32_t i = 0; i < got->count; i++) {
             struct reader_record *row = vector_push(&world->region, &r->records, sizeof *row);
@@ -179,11 +171,14 @@ void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct 
         if (!places_has(asked, got->place))
             continue;
         const uint32_t *records = (const uint32_t *)(const void *)(got + 1);
-        struct reader_part *part = part_of(world, r, got->place);
+        struct reader_part *part = reader_part(world, r, got->place);
         part_fetched(world, id, got, records); /* It keeps its source, so `asked` stays valid. */
         if (got->count == 0 || fetcher_part(world, &r->fetcher, got->place)->buffered == 0)
             continue;
-        group_check_position(world, id, from, got->place, got->offset, (uint32_t)part->last_record);
+        if (part->rewound == 0)
+            group_check_position(world, id, from, got->place, got->offset,
+                                 (uint32_t)part->last_record);
+        part->rewound = 0;
         part->last_record = records[got->count - 1];
     }
     fetcher_answered(world, &r->fetcher, from);
@@ -196,7 +191,7 @@ void poll_uncommitted(struct world *world, uint32_t id)
     struct reader *r = reader_of(world, id);
     r->committing = 0;
     for (uint32_t place = r->fetcher.first; place < r->fetcher.first + r->parts.count; place++) {
-        part_of(world, r, place)->committed = KAFKA_NO_OFFSET;
+        reader_part(world, r, place)->committed = KAFKA_NO_OFFSET;
         places_add(&r->uncommitted, place);
     }
 }
@@ -209,7 +204,7 @@ static void poll_commit(struct world *world, uint32_t id)
         return;
     PLACES_EACH (place, &r->uncommitted)
         if (fetcher_part(world, &r->fetcher, place)->position != POSITION_KNOWN ||
-            part_of(world, r, place)->done == part_of(world, r, place)->committed)
+            reader_part(world, r, place)->done == reader_part(world, r, place)->committed)
             places_drop(&r->uncommitted, place);
     struct message commit = kafka_message(KAFKA_COMMIT);
     uint32_t count = r->uncommitted.count;
@@ -218,7 +213,7 @@ static void poll_commit(struct world *world, uint32_t id)
     if (row == NULL)
         return;
     PLACES_EACH (place, &r->uncommitted) {
-        struct reader_part *part = part_of(world, r, place);
+        struct reader_part *part = reader_part(world, r, place);
         *row++ = (struct kafka_position){
             .place = place, .epoch = part->done_epoch, .offset = part->done};
         part->committed = part->done;
@@ -264,7 +259,7 @@ static void part_advance(struct reader_part *part, uint64_t offset, uint32_t epo
 void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset, uint32_t epoch)
 {
     struct reader *r = reader_of(world, id);
-    struct reader_part *part = part_of(world, r, place);
+    struct reader_part *part = reader_part(world, r, place);
     if (part == NULL || parameter_get(world, id, WORKER_COMMIT) != COMMIT_AFTER)
         return;
     part_advance(part, offset + 1, epoch);
@@ -273,35 +268,54 @@ void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset
     poll_commit(world, id);
 }
 
+void poll_part_done(const struct world *world, struct reader *r, uint32_t place)
+{
+    struct reader_part *part = reader_part(world, r, place);
+    part_advance(part, part->polled, part->polled_epoch);
+    places_add(&r->uncommitted, place);
+    places_drop(&r->undone, place);
+}
+
 static void all_polled_is_done(const struct world *world, struct reader *r)
 {
-    PLACES_EACH (place, &r->undone) {
-        struct reader_part *part = part_of(world, r, place);
-        part_advance(part, part->polled, part->polled_epoch);
-        places_add(&r->uncommitted, place);
-    }
-    places_clear(&r->undone);
+    PLACES_EACH (place, &r->undone)
+        poll_part_done(world, r, place);
 }
 
 /* --- polling ---------------------------------------------------------------------------------- */
 
+uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record *record)
+{
+    struct reader *r = reader_of(world, id);
+    reader_part(world, r, record->place)->polled = record->offset + 1;
+    reader_part(world, r, record->place)->polled_epoch = record->epoch;
+    places_add(&r->undone, record->place);
+    if (--fetcher_part(world, &r->fetcher, record->place)->buffered == 0)
+        fetcher_changed(world, &r->fetcher, &r->view, record->place);
+    return tasks_read(world, id, record);
+}
+
 static void takes(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
-    for (uint32_t i = 0; i < POLL_RECORDS && r->first < r->records.count; i++) {
-        const struct reader_record row =
-            *(struct reader_record *)vector_at(&world->region, &r->records, r->first++);
-        part_of(world, r, row.place)->polled = row.offset + 1;
-        part_of(world, r, row.place)->polled_epoch = row.epoch;
-        places_add(&r->undone, row.place);
-        if (--fetcher_part(world, &r->fetcher, row.place)->buffered == 0)
-            fetcher_changed(world, &r->fetcher, &r->view, row.place);
-        tasks_read(world, id, &row);
-    }
+    uint64_t max = parameter_get(world, id, WORKER_MAX_POLL_RECORDS);
+    for (uint32_t i = 0; i < max && r->first < r->records.count; i++)
+        poll_take(world, id, vector_at(&world->region, &r->records, r->first++));
     if (r->first == r->records.count && r->records.count != 0) { /* its room is used again */
         memset(vector_at(&world->region, &r->records, 0), 0,
                (size_t)r->records.count * r->records.item_bytes);
         r->records.count = r->first = 0;
+    }
+}
+
+/* The periodic commit also repeats the offsets that a crashed broker may have lost. */
+static void recommit_if_due(struct world *world, uint32_t id)
+{
+    struct reader *r = reader_of(world, id);
+    r->commit_ns = world->now_ns;
+    if (r->recommit != 0 && r->committing == 0) {
+        r->recommit = 0;
+        poll_uncommitted(world, id);
     }
 }
 
@@ -310,31 +324,33 @@ void poll_look(struct world *world, uint32_t id)
     struct worker *w = worker_of(world, id);
     struct reader *r = &w->reader;
     uint64_t commit = parameter_get(world, id, WORKER_COMMIT);
+    bool idle = w->waiting.first == 0 && w->busy == 0 && r->holds == 0;
+    bool shared = r->listeners.count == 0;
     if (r->stage == READER_READS)
         poll_commit(world, id); /* what no commit has said, or what got no answer */
-    if (w->state == WORKER_ENDS || w->waiting.first != 0 || w->busy != 0 || r->holds != 0)
+    if (w->state == WORKER_ENDS || (shared && !idle))
         return;
     r->polled_ns = world->now_ns;
-    if (commit == COMMIT_AUTO &&
-        (r->must_join != 0 || r->commit_ns + AUTO_COMMIT_NS <= world->now_ns)) {
+    bool due = commit == COMMIT_AUTO &&
+               (r->must_join != 0 || r->commit_ns + AUTO_COMMIT_NS <= world->now_ns);
+    if (!shared)
+        listeners_poll(world, id,
+                       r->must_join == 0 && r->holds == 0 && (idle || commit != COMMIT_BEFORE));
+    else if (due || commit == COMMIT_BATCH)
         all_polled_is_done(world, r);
-        r->commit_ns = world->now_ns;
-        if (r->recommit != 0 && r->committing == 0) {
-            r->recommit = 0;
-            poll_uncommitted(world, id);
-        }
+    if (due)
+        recommit_if_due(world, id);
+    if (due || commit == COMMIT_BATCH || !shared)
         poll_commit(world, id);
-    }
-    if (r->must_join != 0) {
+    if (r->must_join != 0 && idle) {
         r->committing = 0;
         poll_commit(world, id);
         reader_anew(world, id);
         return;
     }
-    if (r->first == r->records.count)
-        return;
-    takes(world, id);
-    if (commit == COMMIT_BEFORE) {
+    if (shared)
+        takes(world, id);
+    if (commit == COMMIT_BEFORE && idle && w->waiting.first != 0) {
         all_polled_is_done(world, r);
         r->holds = 1;
         poll_commit(world, id);
@@ -346,7 +362,8 @@ void poll_look(struct world *world, uint32_t id)
 void poll_close(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
-    if (parameter_get(world, id, WORKER_COMMIT) == COMMIT_AUTO)
+    uint64_t commit = parameter_get(world, id, WORKER_COMMIT);
+    if (commit == COMMIT_AUTO || commit == COMMIT_BATCH)
         all_polled_is_done(world, r);
     r->committing = 0;
     poll_commit(world, id);

@@ -6,6 +6,8 @@
 
 #include "sim/kafka/fetcher.h"
 
+#define AUTO_COMMIT_NS (5 * SECOND_NS) /* auto.commit.interval.ms */
+
 enum reader_stage {
     READER_OUT,   /* it has to join */
     READER_JOINS, /* its answer comes when all have joined */
@@ -20,6 +22,18 @@ struct reader_part {
     uint64_t committed;                /* the last that was sent */
     uint64_t last_record;              /* the last that was fetched, or 0 after a seek */
     uint32_t polled_epoch, done_epoch; /* the leader epochs of the records before these offsets */
+    /* Only listener threads use the rest. */
+    uint64_t failed_offset;
+    uint64_t failures; /* Of the record at that offset. */
+    uint32_t first;    /* The index of its first buffered record in the reader's `records`. */
+    uint32_t rewound;  /* Its next fetch repeats records, so it cannot have skipped any. */
+};
+
+/* A listener thread.  Thread t of n has the partitions t, t + n, t + 2n and so on. */
+struct listener {
+    uint32_t next, waiting; /* The rest of its last poll is contiguous among the waiting tasks. */
+    uint32_t busy, unused;
+    uint64_t polled_ns, commit_ns;
 };
 
 struct reader_record {
@@ -32,21 +46,44 @@ struct reader {
     struct log_view view;
     uint32_t stage; /* enum reader_stage */
     uint32_t group, generation;
-    uint32_t must_join;    /* 1: with its next poll */
-    uint32_t committing;   /* the broker whose answer is awaited; 0: none */
-    uint32_t holds;        /* 1: its records wait for that answer (commit=before) */
-    uint32_t partitions;   /* that it knew of when it joined */
-    uint32_t leads;        /* KAFKA_LEADS: when it knows of others, all join anew */
-    uint32_t first;        /* of `records`: what comes before was polled */
-    uint32_t joins_at;     /* the coordinator that it has asked */
-    uint32_t closing;      /* 1: it said goodbye, and waits for an answer; 2: that is over */
-    struct vector parts;   /* struct reader_part, in the order of the fetcher's */
-    struct vector records; /* struct reader_record */
+    uint32_t must_join;      /* 1: with its next poll */
+    uint32_t committing;     /* the broker whose answer is awaited; 0: none */
+    uint32_t holds;          /* 1: its records wait for that answer (commit=before) */
+    uint32_t partitions;     /* that it knew of when it joined */
+    uint32_t leads;          /* KAFKA_LEADS: when it knows of others, all join anew */
+    uint32_t first;          /* How many of `records` were polled. */
+    uint32_t joins_at;       /* the coordinator that it has asked */
+    uint32_t closing;        /* 1: it said goodbye, and waits for an answer; 2: that is over */
+    struct vector parts;     /* struct reader_part, in the order of the fetcher's */
+    struct vector records;   /* struct reader_record */
+    struct vector listeners; /* It is empty if all threads share the records of one poll. */
     uint64_t polled_ns, beat_ns, commit_ns, join_ns;
     uint64_t recommit; /* 1: the next auto-commit includes the offsets that have not changed */
     struct fetcher fetcher;
     struct places undone;      /* parts whose `polled` and `done` may differ */
     struct places uncommitted; /* parts whose `done` and `committed` may differ */
 };
+
+/* Returns NULL if the reader does not have that partition. */
+static inline struct reader_part *reader_part(const struct world *world, const struct reader *r,
+                                              uint32_t place)
+{
+    uint32_t i = place - r->fetcher.first;
+    return i >= r->parts.count
+               ? NULL
+               : vector_at_sized(&world->region, &r->parts, i, sizeof(struct reader_part));
+}
+
+static inline struct listener *listener_at(const struct world *world, const struct reader *r,
+                                           uint32_t index)
+{
+    return vector_at_sized(&world->region, &r->listeners, index, sizeof(struct listener));
+}
+
+static inline struct listener *listener_of(const struct world *world, const struct reader *r,
+                                           uint32_t place)
+{
+    return listener_at(world, r, (place - r->fetcher.first) % r->listeners.count);
+}
 
 #endif

@@ -48,12 +48,6 @@ COLD static void connects(struct world *world, uint32_t id)
 
 COLD static void leaves(struct world *world, uint32_t id);
 
-static bool from_log(const struct world *world, const char *names)
-{
-    uint32_t first = component_named(world, names, 0);
-    return first != 0 && component_at(world, first)->kind == KIND_KAFKA;
-}
-
 /* The socket is closed, or is no more: it tries again in a while, when each broker had its turn. */
 COLD static void cut_off(struct world *world, uint32_t id)
 {
@@ -123,6 +117,11 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
     struct worker *w = worker_of(world, id);
     uint64_t cookie = tcp_cookie(world, connection, id);
     struct call_result result;
+    if (cookie >> 32 == DEAD_LETTER_COOKIE >> 32) {
+        publishers_socket(world, id, &w->dead_letters, (uint32_t)cookie, connection, what);
+        dead_letters_settle(world, id);
+        return;
+    }
     if (calls_own_cookie(cookie) || pools_socket(world, id, connection, what)) {
         if (calls_own_cookie(cookie) && calls_socket(world, id, cookie, connection, what, &result))
             run_call_result(world, id, &result);
@@ -183,6 +182,8 @@ static void gone(struct world *world, uint32_t id)
     if (w->reads != 0)
         reader_gone(world, id);
     tasks_forget(world, id);
+    publishers_gone(world, &w->dead_letters);
+    w->dead_letters = (struct publishers){0};
     runs_gone(world, id);
     calls_gone(world, id);
     w->awaits_schedule = 0;
@@ -226,9 +227,8 @@ static void ends(struct world *world, uint32_t id)
     leaves(world, id);
 }
 
-void worker_task_over(struct world *world, uint32_t id, uint32_t task)
+void worker_proceed(struct world *world, uint32_t id)
 {
-    tasks_done(world, id, task);
     tasks_begin(world, id);
     if (worker_of(world, id)->reads != 0) {
         poll_look(world, id);
@@ -246,8 +246,14 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
         return;
     switch ((enum worker_event)what) {
     case WORKER_EVENT_TICK:
-        if (w->reads != 0)
-            reader_tick(world, id);
+        if (w->reads == 0)
+            break;
+        reader_tick(world, id);
+        publishers_poll(world, id, &w->dead_letters);
+        dead_letters_settle(world, id);
+        break;
+    case WORKER_EVENT_RETRY:
+        error_retry(world, id, number);
         break;
     case WORKER_EVENT_DONE:
         handler_begin(world, id, number);
@@ -298,7 +304,7 @@ static void starts(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     cures_start(world, id);
-    w->reads = from_log(world, parameter_text(world, id, WORKER_FROM));
+    w->reads = worker_names_kafka(world, parameter_text(world, id, WORKER_FROM));
     if (w->reads == 0) {
         connects(world, id);
         return;
@@ -316,6 +322,9 @@ static void worker_init(struct world *world, uint32_t id)
 
 static void worker_settled(struct world *world, uint32_t id)
 {
+    struct reader *r = &worker_of(world, id)->reader;
+    if (r->listeners.count != listeners_wanted(world, id))
+        r->must_join = 1; /* Partitions move between threads only in a rebalance. */
     handler_configure(world, id);
     handler_settle(world, id);
 }
@@ -332,46 +341,11 @@ static void worker_signal(struct world *world, uint32_t id, enum signal signal)
 
 /* --- its settings ----------------------------------------------------------------------------- */
 
-static bool calls_check(const struct world *world, const char *name, struct error *error)
-{
-    uint32_t to = component_find(world, name);
-    if (to == 0)
-        return name[0] == 0 || error_set(error, ERROR_NOTHING_NAMED, WORKER_CALLS, name);
-    uint16_t kind = component_at(world, to)->kind;
-    return kind == KIND_STORE || kind == KIND_SERVER || kind == KIND_BALANCER ||
-           pools_can_ask(world, to) ||
-           error_set(error, ERROR_WORKER_CALLS, WORKER_CALLS, name,
-                     component_kind(world, to)->name);
-}
-
-static bool worker_check(struct world *world, uint32_t id, const uint64_t *values,
-                         struct error *error)
-{
-    const char *name = string_at(world, (ref)values[WORKER_FROM]);
-    const char *calls = string_at(world, (ref)values[WORKER_CALLS]);
-    if (strcmp(calls, parameter_text(world, id, WORKER_CALLS)) != 0 &&
-        !calls_check(world, calls, error))
-        return false;
-    if (!route_parameter_check(world, values, WORKER_ROUTE, error) ||
-        !route_parameter_check(world, values, WORKER_SCHEDULED, error) ||
-        !cures_check(world, values, WORKER_CURES, error) ||
-        !pools_check(world, id, values, WORKER_POOL, error) ||
-        !pools_check_level(world, component_find(world, calls), values, WORKER_POOL, error))
-        return false;
-    if (name[0] == 0)
-        return string_at(world, (ref)values[WORKER_SCHEDULED])[0] != 0 ||
-               error_set(error, ERROR_WORKER_NOWHERE, WORKER_FROM, NULL);
-    if (strcmp(name, parameter_text(world, id, WORKER_FROM)) == 0)
-        return true;
-    return from_log(world, name) ? log_check_names(world, name, WORKER_FROM, error)
-                                 : broker_check_names(world, name, WORKER_FROM, error);
-}
-
 /* What the broker knows of it is said anew on a new connection. */
 static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct worker *w = worker_of(world, id);
-    bool log = from_log(world, parameter_text(world, id, WORKER_FROM));
+    bool log = worker_names_kafka(world, parameter_text(world, id, WORKER_FROM));
     cures_changed(world, id, parameter);
     if (w->state == WORKER_DOWN || component_at(world, id)->paused != 0)
         return;
@@ -422,6 +396,10 @@ static uint32_t parameters_lead_to(const struct world *world, uint32_t id, uint3
 static uint32_t worker_leads_to(const struct world *world, uint32_t id, uint32_t i)
 {
     for (uint32_t k = 0, to; (to = parameters_lead_to(world, id, k)) != 0; k++)
+        if (i-- == 0)
+            return to;
+    const char *dead_letter = parameter_text(world, id, WORKER_DEAD_LETTER);
+    for (uint32_t k = 0, to; (to = component_named(world, dead_letter, k)) != 0; k++)
         if (i-- == 0)
             return to;
     return routes_lead_to(world, id, &i);

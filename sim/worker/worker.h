@@ -9,6 +9,7 @@
 #define SIM_QUEUE_WORKER_H
 
 #include "sim/call/lettuce.h"
+#include "sim/call/publisher.h"
 #include "sim/engine/row_list.h"
 #include "sim/net/connector.h"
 #include "sim/rabbitmq/amqp.h"
@@ -41,11 +42,18 @@ enum worker_parameter {
     WORKER_SCHEDULED,
     WORKER_FIXED_DELAY,
     WORKER_RETRY_ATTEMPTS,
-    WORKER_LETTUCE, /* enum lettuce_parameter */
-    WORKER_PARAMETERS = WORKER_LETTUCE + LETTUCE_PARAMETERS
+    WORKER_LETTUCE,                                           /* enum lettuce_parameter */
+    WORKER_CONCURRENCY = WORKER_LETTUCE + LETTUCE_PARAMETERS, /* 0: `threads` applies. */
+    WORKER_MAX_POLL_RECORDS,
+    WORKER_MAX_FAILURES, /* 0: there is no error handler. */
+    WORKER_FAILURE_BACKOFF,
+    WORKER_DEAD_LETTER,
+    WORKER_REQUEUE,
+    WORKER_MAX_BLOCK,
+    WORKER_PARAMETERS
 };
 enum worker_ack { ACK_AFTER, ACK_BEFORE, ACK_NONE };
-enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE };
+enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE, COMMIT_BATCH };
 enum worker_reset { RESET_LATEST, RESET_EARLIEST };
 
 enum task_state { TASK_FREE, TASK_WAITS, TASK_RUNS };
@@ -62,6 +70,7 @@ struct task {
     uint32_t acked;      /* 1: acked already, so the broker will not deliver it again */
     uint32_t run;        /* The run of its route, while it has one. */
     uint32_t epoch;      /* of a Kafka record: its leader epoch */
+    uint64_t failures;   /* Of this delivery from RabbitMQ. */
 };
 
 enum worker_state { WORKER_DOWN, WORKER_AWAY, WORKER_CONNECTS, WORKER_CONSUMES, WORKER_ENDS };
@@ -72,7 +81,7 @@ struct worker {
     struct runs runs;
     struct shorthand shorthand;
     uint64_t done, done_twice, failed;
-    uint64_t served_without;
+    uint64_t served_without, given_up, dead_lettered;
     uint64_t assigned_ns; /* when its group last gave it partitions */
     uint64_t takeover_ns; /* from another member's end until then; 0: none has ended */
     uint32_t state;       /* enum worker_state */
@@ -94,6 +103,7 @@ struct worker {
     struct reader reader;
     uint32_t route;           /* The component that `route=` names, or 0. */
     uint32_t awaits_schedule; /* Its shutdown waits for a scheduled run. */
+    struct publishers dead_letters;
 };
 
 /* The numbers of its events; u32[0]: that number, u32[1]: a task or a connection, u32[2]: the life
@@ -104,10 +114,11 @@ enum worker_event {
     WORKER_EVENT_HANDSHAKE, /* it should be over */
     WORKER_EVENT_BEAT,
     WORKER_EVENT_TICK, /* of a reader */
-    WORKER_EVENT_CALL, /* The remaining events have payloads of their own. */
+    WORKER_EVENT_CALL, /* This event and the next three have payloads of their own. */
     WORKER_EVENT_POOL,
     WORKER_EVENT_CURE,
-    WORKER_EVENT_RUN
+    WORKER_EVENT_RUN,
+    WORKER_EVENT_RETRY /* It has the common payload.  A failed task has waited for its backoff. */
 };
 
 static inline struct worker *worker_of(const struct world *world, uint32_t id)
@@ -125,8 +136,12 @@ void tasks_begin(struct world *world, uint32_t id); /* as many as there are thre
 void tasks_done(struct world *world, uint32_t id, uint32_t task);
 void tasks_cut_off(struct world *world, uint32_t id); /* the connection is gone */
 void tasks_forget(struct world *world, uint32_t id);  /* the process is gone */
-/* Queues a Kafka record. */
-void tasks_read(struct world *world, uint32_t id, const struct reader_record *record);
+/* Ends a running task that has failed.  RabbitMQ gets a nack unless it already has an ack. */
+void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue);
+/* Removes a running or waiting task, without a response to the broker. */
+void tasks_remove(struct world *world, uint32_t id, uint32_t task);
+/* Queues a Kafka record.  Returns its task, or 0 if the region is full. */
+uint32_t tasks_read(struct world *world, uint32_t id, const struct reader_record *record);
 
 /* --- reader.c: its place in a group of readers; poll.c: records ----------------------------------
  */
@@ -151,8 +166,37 @@ void poll_positions(struct world *world, uint32_t id, const struct message *what
 void poll_forget(struct world *world, uint32_t id);
 void poll_close(struct world *world, uint32_t id); /* it ends in good order */
 
+/* Makes a task of a buffered record, and returns the task. */
+uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record *record);
+void poll_part_done(const struct world *world, struct reader *r, uint32_t place);
+
 void tasks_again(struct world *world, uint32_t id, uint32_t task); /* it came to nothing */
 struct task *tasks_at(const struct world *world, uint32_t id, uint32_t task);
+
+/* --- listener.c ------------------------------------------------------------------------------- */
+
+uint32_t worker_threads(const struct world *world, uint32_t id);
+/* Returns how many listener threads the settings ask for with the current partitions. */
+uint32_t listeners_wanted(const struct world *world, uint32_t id);
+void listeners_create(struct world *world, uint32_t id);
+/* Each idle thread marks its last poll for the next commit, and polls again if `may_take`. */
+void listeners_poll(struct world *world, uint32_t id, bool may_take);
+/* Ends a failed task, and seeks back to the records that its thread has not processed. */
+void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats_task);
+
+/* --- error_handler.c -------------------------------------------------------------------------- */
+
+#define DEAD_LETTER_COOKIE (1ull << 60) /* The low 32 bits are the publisher's index. */
+
+void error_handle(struct world *world, uint32_t id, uint32_t task); /* Its handler has failed. */
+void error_retry(struct world *world, uint32_t id, uint32_t task);
+/* Ends the tasks whose dead letters have been acknowledged or have failed. */
+void dead_letters_settle(struct world *world, uint32_t id);
+
+/* --- worker_check.c --------------------------------------------------------------------------- */
+
+bool worker_names_kafka(const struct world *world, const char *names);
+bool worker_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
 
 /* --- group_progress.c ------------------------------------------------------------------------- */
 
@@ -172,7 +216,8 @@ void handler_configure(struct world *world, uint32_t id); /* After a signal or a
 void handler_begin(struct world *world, uint32_t id, uint32_t task); /* After its `work`. */
 /* Runs everything that can proceed.  Each event ends with this. */
 void handler_settle(struct world *world, uint32_t id);
-void worker_task_over(struct world *world, uint32_t id, uint32_t task); /* This is in worker.c. */
+/* Continues after a task has ended.  This is in worker.c. */
+void worker_proceed(struct world *world, uint32_t id);
 
 /* --- worker_rows.c ---------------------------------------------------------------------------- */
 

@@ -3,11 +3,18 @@
 #include "sim/pool/view.h"
 #include "sim/worker/worker.h"
 
+/* A listener thread without a partition can do no work. */
+static uint32_t usable_threads(const struct world *world, uint32_t id)
+{
+    uint32_t listeners = worker_of(world, id)->reader.listeners.count;
+    return listeners != 0 ? listeners : worker_threads(world, id);
+}
+
 /* Calls keep a thread busy for longer than `work`, which a backlog of a second reveals. */
 static bool is_saturated(struct world *world, uint32_t id)
 {
     struct value oldest;
-    return worker_of(world, id)->busy >= parameter_get(world, id, WORKER_THREADS) &&
+    return worker_of(world, id)->busy >= usable_threads(world, id) &&
            metric_read(world, id, (unsigned)metric_find(component_kind(world, id), "oldest"),
                        &oldest) &&
            oldest.number >= (int64_t)SECOND_NS;
@@ -22,7 +29,7 @@ void worker_resources(struct world *world, uint32_t id, struct resource_list *li
     resource_add(list, (struct resource){.type = RESOURCE_WORKERS,
                                          .metric = "busy",
                                          .used = worker->busy,
-                                         .limit = parameter_get(world, id, WORKER_THREADS),
+                                         .limit = usable_threads(world, id),
                                          .busy_ns = tasks * parameter_get(world, id, WORKER_WORK),
                                          .has_busy_ns = !is_saturated(world, id)});
     pools_resources(world, id, list);

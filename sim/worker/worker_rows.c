@@ -3,6 +3,7 @@
 #include "sim/kafka/log.h"
 #include "sim/call/lettuce_rows.h"
 #include "sim/call/redisson.h"
+#include "sim/kafka/producing.h"
 #include "sim/pool/pool_rows.h"
 #include "sim/rabbitmq/broker.h"
 #include "sim/kafka/partition_view.h"
@@ -18,8 +19,10 @@ const struct parameter worker_parameters[] = {
     [WORKER_WORK] = {"work", UNIT_DURATION, 0, YEAR_NS, "10ms", NULL, true,
                      "Processing time per message, without using CPU",
                      "메시지당 처리 시간. CPU는 사용하지 않습니다"},
-    [WORKER_THREADS] = {"threads", UNIT_COUNT, 1, 100000, "1", NULL, true,
-                        "Messages processed concurrently", "동시에 처리하는 메시지 수"},
+    [WORKER_THREADS] =
+        {"threads", UNIT_COUNT, 1, 100000, "1", NULL, true,
+         "Messages processed concurrently, even from one Kafka partition (see concurrency)",
+         "동시에 처리하는 메시지 수. Kafka 파티션 하나도 병렬로 처리합니다(concurrency 참고)"},
     [WORKER_PREFETCH] = {"prefetch", UNIT_COUNT, 0, 65535, "250", NULL, true,
                          "Maximum unacknowledged messages. 0 means no limit",
                          "ack 없이 미리 받아 둘 수 있는 메시지 수. 0이면 제한이 없습니다"},
@@ -36,11 +39,13 @@ const struct parameter worker_parameters[] = {
                       "group reads all records. The default is the worker's name",
                       "Kafka 컨슈머 그룹. 같은 그룹의 워커는 파티션을 나눠 맡고, 그룹마다 모든 "
                       "레코드를 읽습니다. 기본값은 워커 이름입니다"},
-    [WORKER_COMMIT] = {"commit", UNIT_CHOICE, 0, 0, "auto", "auto|after|before", true,
-                       "When to commit Kafka offsets: automatically on a poll every 5 s, after "
-                       "processing, or before processing",
-                       "Kafka 오프셋 커밋 시점. auto이면 5초 간격으로 poll 시점에, after이면 처리 "
-                       "후에, before이면 처리 전에 커밋합니다"},
+    [WORKER_COMMIT] =
+        {"commit", UNIT_CHOICE, 0, 0, "auto", "auto|after|before|batch", true,
+         "When to commit Kafka offsets: automatically on a poll every 5 s, after "
+         "each record, before processing, or after the records of a poll (batch, Spring's default)",
+         "Kafka 오프셋 커밋 시점. auto이면 5초 간격으로 poll 시점에, after이면 처리 "
+         "후에, before이면 처리 전에, batch(Spring 기본값)이면 poll한 레코드를 모두 처리한 후에 "
+         "커밋합니다"},
     [WORKER_SESSION_TIMEOUT] = {"session-timeout", UNIT_DURATION, 100 * MS_NS, YEAR_NS, "45s", NULL,
                                 true,
                                 "Time without a heartbeat before the worker's Kafka partitions are "
@@ -101,6 +106,34 @@ const struct parameter worker_parameters[] = {
          "프로세스 시작 후, 그리고 매 실행이 끝난 후 scheduled 라우트를 실행하기까지의 대기 시간"},
     LETTUCE_PARAMETER_ROWS(WORKER_LETTUCE),
     [WORKER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
+    [WORKER_CONCURRENCY] =
+        {"concurrency", UNIT_COUNT, 0, 100000, "no", "no=0", true,
+         "Kafka listener threads, in place of threads=. Each partition belongs to one thread",
+         "threads= 대신 쓰는 Kafka 리스너 스레드 수. 파티션 하나는 스레드 하나만 처리합니다"},
+    [WORKER_MAX_POLL_RECORDS] =
+        {"max.poll.records", UNIT_COUNT, 1, INT32_MAX, "500", NULL, true,
+         "Maximum records per Kafka poll. All of them must be processed within max-poll-interval",
+         "Kafka poll 한 번에 가져오는 최대 레코드 수. max-poll-interval 안에 모두 처리해야 합니다"},
+    [WORKER_MAX_FAILURES] =
+        {"max-failures", UNIT_COUNT, 0, 1000000000, "no", "no=0|unlimited=max", true,
+         "Failed attempts after which a Kafka record is skipped (10 in Spring) or a RabbitMQ "
+         "message is rejected. With Kafka, threads= then acts as concurrency=",
+         "이 횟수만큼 실패하면 Kafka 레코드는 건너뛰고(Spring은 10) RabbitMQ 메시지는 거절합니다. "
+         "Kafka에서는 threads=가 concurrency=처럼 동작합니다"},
+    [WORKER_FAILURE_BACKOFF] = {"failure-backoff", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, true,
+                                "How long the thread sleeps between the attempts of max-failures",
+                                "max-failures의 시도 사이에 스레드가 대기하는 시간"},
+    [WORKER_DEAD_LETTER] =
+        {"dead-letter", UNIT_TEXT, 0, 0, "", NULL, true,
+         "Kafka brokers of the dead-letter topic. A record is skipped only after they have "
+         "acknowledged it",
+         "데드 레터 토픽의 Kafka 브로커. 이 브로커의 ack를 받은 뒤에만 레코드를 건너뜁니다"},
+    [WORKER_REQUEUE] =
+        {"default-requeue-rejected", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+         "Requeues a RabbitMQ message that fails. With no, the broker dead-letters or drops it",
+         "실패한 RabbitMQ 메시지를 큐에 다시 넣습니다. no이면 브로커가 데드 레터로 보내거나 "
+         "폐기합니다"},
+    [WORKER_MAX_BLOCK] = PRODUCING_MAX_BLOCK_ROW,
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
 _Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==
@@ -186,7 +219,9 @@ static bool read_takeover(struct world *world, uint32_t id, struct value *value)
 
 bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row)
 {
-    if (row->read == read_backlog || row->read == read_skipped)
+    if (row->read == read_backlog || row->read == read_skipped ||
+        row->offset == offsetof(struct worker, given_up) ||
+        row->offset == offsetof(struct worker, dead_lettered))
         return true; /* No real exporter can see these. */
     return (row->offset == offsetof(struct worker, calls.failed) ||
             row->offset == offsetof(struct worker, served_without)) &&
@@ -198,8 +233,10 @@ const struct metric worker_metrics[] = {
      "처리한 메시지 수(중복 제외)", .sense = SENSE_BENEFIT, .flags = METRIC_PROGRESS},
     {"done_twice", UNIT_COUNT, COUNTED(done_twice), "Messages processed again as duplicates",
      "중복 처리한 메시지 수", .sense = SENSE_HARM},
-    {"failed", UNIT_COUNT, COUNTED(failed), "Messages in progress when the process died",
-     "프로세스가 종료될 때 처리 중이던 메시지 수", .sense = SENSE_HARM, .flags = METRIC_OUTAGE},
+    {"failed", UNIT_COUNT, COUNTED(failed),
+     "Failed attempts, and messages in progress when the process died",
+     "실패한 시도 수와 프로세스가 종료될 때 처리 중이던 메시지 수의 합", .sense = SENSE_HARM,
+     .flags = METRIC_OUTAGE},
     {"busy", UNIT_COUNT, METRIC_GAUGE, 0, read_busy, "Busy threads", "사용 중인 스레드 수",
      .sense = SENSE_NEUTRAL},
     {"lag", UNIT_COUNT, METRIC_GAUGE, 0, read_lag,
@@ -230,11 +267,20 @@ const struct metric worker_metrics[] = {
      .sense = SENSE_BACKLOG},
     {"skipped", UNIT_COUNT, METRIC_GAUGE, 0, read_skipped,
      "Kafka records that the group skipped without processing. Typical causes are "
-     "auto-offset-reset=latest and a crash with commit=before. They are still in the log, so they "
+     "max-failures, auto-offset-reset=latest and a crash with commit=before. They are still in the "
+     "log, so they "
      "do not count as lost",
-     "Kafka 컨슈머 그룹이 처리하지 않고 건너뛴 레코드 수(auto-offset-reset=latest, commit=before "
+     "Kafka 컨슈머 그룹이 처리하지 않고 건너뛴 레코드 수(max-failures, auto-offset-reset=latest, "
+     "commit=before "
      "후 장애 등). 로그에는 남아 있으므로 유실로 세지 않습니다",
      .sense = SENSE_HARM},
+    {"given_up", UNIT_COUNT, COUNTED(given_up),
+     "Failed messages that were skipped, or rejected without requeueing",
+     "처리에 실패해 건너뛰었거나 큐에 다시 넣지 않고 거절한 메시지 수", .sense = SENSE_HARM},
+    {"dead_lettered", UNIT_COUNT, COUNTED(dead_lettered),
+     "Skipped records that the dead-letter topic acknowledged",
+     "건너뛴 레코드 중 데드 레터 토픽에 저장된 수", .sense = SENSE_NEUTRAL,
+     .needs = {"dead-letter"}},
     RESTART_METRIC_ROWS,
 };
 const unsigned worker_metric_count = sizeof worker_metrics / sizeof *worker_metrics;

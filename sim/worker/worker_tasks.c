@@ -21,10 +21,11 @@ static void task_free(struct world *world, struct worker *w, uint32_t task)
     w->free = task;
 }
 
-static void ack(struct world *world, uint32_t id, struct task *t)
+static void respond(struct world *world, uint32_t id, struct task *t, enum amqp_outcome outcome)
 {
     struct worker *w = worker_of(world, id);
-    struct message ack = amqp_message(AMQP_ACK);
+    struct message ack = amqp_message(outcome == OUTCOME_ACKED ? AMQP_ACK : AMQP_REJECT);
+    ack.flags = outcome == OUTCOME_REQUEUED ? AMQP_REQUEUE : 0;
     ack.amqp.write = t->write;
     ack.amqp.tag = t->tag;
     t->acked = 1;
@@ -62,13 +63,13 @@ void tasks_take(struct world *world, uint32_t id, const struct message *what)
     trace(world, id, TRACE_WORK_GOT, what->amqp.write, w->waiting_count - 1);
 }
 
-void tasks_read(struct world *world, uint32_t id, const struct reader_record *record)
+uint32_t tasks_read(struct world *world, uint32_t id, const struct reader_record *record)
 {
     struct worker *w = worker_of(world, id);
     const struct log_record *what = log_record(world, record->record);
     uint32_t task = task_new(world, w);
     if (task == 0)
-        return; /* the region is full: the world stops */
+        return 0; /* the region is full: the world stops */
     *task_at(world, w, task) = (struct task){.write = what->write,
                                              .state = TASK_WAITS,
                                              .flags = what->keyed != 0 ? AMQP_KEYED : 0,
@@ -80,27 +81,65 @@ void tasks_read(struct world *world, uint32_t id, const struct reader_record *re
     row_list_put_last(task_links(world, w), &w->waiting, task);
     w->waiting_count++;
     trace(world, id, TRACE_WORK_GOT, what->write, w->waiting_count - 1);
+    return task;
+}
+
+static void task_start(struct world *world, uint32_t id, uint32_t task)
+{
+    struct worker *w = worker_of(world, id);
+    struct task *t = task_at(world, w, task);
+    const struct payload payload = {
+        .u32 = {WORKER_EVENT_DONE, task, component_at(world, id)->life}};
+    row_list_take_out(task_links(world, w), &w->waiting, task);
+    row_list_put_last(task_links(world, w), &w->running, task);
+    w->waiting_count--;
+    w->busy++;
+    t->state = TASK_RUNS;
+    trace(world, id, TRACE_WORK_BEGAN, t->write, 0);
+    if (parameter_get(world, id, WORKER_ACK) == ACK_BEFORE && t->acked == 0)
+        respond(world, id, t, OUTCOME_ACKED);
+    world_after(world, parameter_get(world, id, WORKER_WORK), id, WORKER_EVENT_DONE, &payload);
 }
 
 void tasks_begin(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
-    bool stops = w->reads != 0 ? w->reader.holds != 0 : w->state == WORKER_ENDS;
-    while (w->waiting.first != 0 && !stops && w->busy < parameter_get(world, id, WORKER_THREADS)) {
-        uint32_t task = w->waiting.first;
-        struct task *t = task_at(world, w, task);
-        const struct payload payload = {
-            .u32 = {WORKER_EVENT_DONE, task, component_at(world, id)->life}};
-        row_list_take_out(task_links(world, w), &w->waiting, task);
-        row_list_put_last(task_links(world, w), &w->running, task);
-        w->waiting_count--;
-        w->busy++;
-        t->state = TASK_RUNS;
-        trace(world, id, TRACE_WORK_BEGAN, t->write, 0);
-        if (parameter_get(world, id, WORKER_ACK) == ACK_BEFORE && t->acked == 0)
-            ack(world, id, t);
-        world_after(world, parameter_get(world, id, WORKER_WORK), id, WORKER_EVENT_DONE, &payload);
+    if (w->reads != 0 ? w->reader.holds != 0 : w->state == WORKER_ENDS)
+        return;
+    while (w->reader.listeners.count == 0 && w->waiting.first != 0 &&
+           w->busy < parameter_get(world, id, WORKER_THREADS))
+        task_start(world, id, w->waiting.first);
+    for (uint32_t i = 0; w->waiting.first != 0 && i < w->reader.listeners.count; i++) {
+        struct listener *listener = listener_at(world, &w->reader, i);
+        uint32_t task = listener->next;
+        if (listener->busy != 0 || listener->waiting == 0)
+            continue;
+        listener->next = task_at(world, w, task)->after;
+        listener->waiting--;
+        listener->busy = 1;
+        task_start(world, id, task);
     }
+}
+
+void tasks_remove(struct world *world, uint32_t id, uint32_t task)
+{
+    struct worker *w = worker_of(world, id);
+    const struct task *t = task_at(world, w, task);
+    bool runs = t->state == TASK_RUNS;
+    if (runs && w->reader.listeners.count != 0)
+        listener_of(world, &w->reader, t->connection)->busy = 0;
+    row_list_take_out(task_links(world, w), runs ? &w->running : &w->waiting, task);
+    --*(runs ? &w->busy : &w->waiting_count);
+    task_free(world, w, task);
+}
+
+void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue)
+{
+    struct task *t = tasks_at(world, id, task);
+    if (t->acked == 0)
+        respond(world, id, t, requeue ? OUTCOME_REQUEUED : OUTCOME_REJECTED);
+    track_drop(world, t->write, LOST_REJECTED);
+    tasks_remove(world, id, task);
 }
 
 void tasks_again(struct world *world, uint32_t id, uint32_t task)
@@ -132,12 +171,10 @@ void tasks_done(struct world *world, uint32_t id, uint32_t task)
     w->done_twice += !first;
     trace(world, id, first ? TRACE_WORK_DONE : TRACE_WORK_DONE_AGAIN, t->write, 0);
     if (t->acked == 0)
-        ack(world, id, t);
+        respond(world, id, t, OUTCOME_ACKED);
     if (w->reads == 0)
         track_drop(world, t->write, LOST_WORKER);
-    row_list_take_out(task_links(world, w), &w->running, task);
-    w->busy--;
-    task_free(world, w, task);
+    tasks_remove(world, id, task);
     if (w->reads != 0)
         poll_done(world, id, what.connection, what.tag, what.epoch);
 }
@@ -150,10 +187,8 @@ void tasks_cut_off(struct world *world, uint32_t id)
         next = t->after;
         if (t->acked != 0)
             continue;
-        row_list_take_out(task_links(world, w), &w->waiting, task);
-        w->waiting_count--;
         track_drop(world, t->write, LOST_SOCKET);
-        task_free(world, w, task);
+        tasks_remove(world, id, task);
     }
 }
 

@@ -14,8 +14,6 @@
 #include "sim/rabbitmq/amqp_exchange.h"
 #include "sim/server/chat/bus_rows.h"
 
-#define BUS_MAX_BLOCK_NS (60 * SECOND_NS) /* The Kafka producer's max.block.ms. */
-
 enum subscription_state {
     SUBSCRIPTION_NONE,
     SUBSCRIPTION_RESTS, /* until it looks for a way again */

@@ -2,6 +2,8 @@
 #ifndef SIM_SERVER_BUS_ROWS_H
 #define SIM_SERVER_BUS_ROWS_H
 
+#include "sim/kafka/producing.h"
+
 /* clang-format off */
 #define BUS_PARAMETER_ROWS \
     [SERVER_BUS] = {"bus", UNIT_TEXT, 0, 0, "", NULL, true, \
@@ -36,8 +38,9 @@
         "버스가 Sentinel이면 +switch-master를 받았을 때 재접속합니다. no이면 커넥션이 끊긴 " \
         "뒤에만 마스터를 다시 조회합니다"}, \
     [SERVER_DELIVERY_TIMEOUT] = {"delivery.timeout.ms", UNIT_MS, 1, INT32_MAX, "120000", NULL, \
-        true, "With Kafka as the bus, how long the producer buffers and retries a message", \
-        "버스가 Kafka일 때 프로듀서가 메시지를 버퍼에 보관하며 재시도하는 시간"}
+        true, "How long the Kafka producer buffers and retries a message", \
+        "Kafka 프로듀서가 메시지를 버퍼에 보관하며 재시도하는 시간"}, \
+    [SERVER_MAX_BLOCK] = PRODUCING_MAX_BLOCK_ROW
 
 #define BUS_METRIC_ROWS                                                                            \
     {"bus_down", UNIT_COUNT, METRIC_GAUGE, 0, bus_read_down,                                       \

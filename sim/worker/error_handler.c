@@ -1,0 +1,140 @@
+/*
+ * What a worker does with a message whose handler has failed, as Spring's containers do it.
+ *
+ * RabbitMQ gets a nack, after the attempts of a retry interceptor if there is one.  Kafka has no
+ * nack, so DefaultErrorHandler seeks back and fetches the record again.  That fetch waits for the
+ * one in progress, which can take fetch.max.wait.ms (TRUTH brokers.kafka.skip.1).
+ */
+#include "sim/kafka/shared.h"
+#include "sim/ledger/ledger.h"
+#include "sim/kafka/producing.h"
+#include "sim/worker/worker.h"
+
+static void give_up(struct world *world, uint32_t id, uint32_t write, uint64_t attempts)
+{
+    worker_of(world, id)->given_up++;
+    trace(world, id, TRACE_WORK_GIVEN_UP, write, attempts);
+}
+
+/* --- Kafka ------------------------------------------------------------------------------------ */
+
+static struct reader_part *task_partition(const struct world *world, uint32_t id, uint32_t task)
+{
+    return reader_part(world, &worker_of(world, id)->reader, tasks_at(world, id, task)->connection);
+}
+
+static void record_skip(struct world *world, uint32_t id, uint32_t task)
+{
+    const struct task record = *tasks_at(world, id, task);
+    struct reader_part *part = task_partition(world, id, task);
+    uint32_t group = worker_of(world, id)->reader.group;
+    give_up(world, id, record.write, part->failures);
+    part->failures = 0;
+    if (!track_is_done_in(world, group, record.write))
+        skipped_set(world, group, record.write, true);
+    listener_seek(world, id, task, false);
+    poll_done(world, id, record.connection, record.tag, record.epoch);
+    worker_proceed(world, id);
+}
+
+/* The dead letter is a new record of the same request.  The thread waits for its acknowledgment. */
+static void dead_letter_send(struct world *world, uint32_t id, uint32_t task)
+{
+    struct publishers *publishers = &worker_of(world, id)->dead_letters;
+    const struct task *t = tasks_at(world, id, task);
+    const struct publication letter = {
+        .caller = task,
+        .write = (uint32_t)ledger_write(world, id),
+        .key = t->key,
+        .brokers = name_intern(world, parameter_text(world, id, WORKER_DEAD_LETTER)),
+        .is_kafka = 1,
+        .confirms = 1};
+    publishers->cookie = DEAD_LETTER_COOKIE;
+    publishers->max_block_ns = parameter_get(world, id, WORKER_MAX_BLOCK) * MS_NS;
+    publishers->delivery_ns = PRODUCING_DELIVERY_NS;
+    request_write(world, letter.write,
+                  (struct origin){.request = request_of_write(world, t->write).request}, 0);
+    trace(world, id, TRACE_WRITE_SENT, letter.write, letter.key);
+    publishers_send(world, id, publishers, &letter);
+}
+
+void dead_letters_settle(struct world *world, uint32_t id)
+{
+    struct worker *w = worker_of(world, id);
+    for (struct publication ended; publishers_next(world, &w->dead_letters, &ended);) {
+        if (ended.pending)
+            continue;
+        if (ended.acked) {
+            w->dead_lettered++;
+            record_skip(world, id, ended.caller);
+        } else {
+            task_partition(world, id, ended.caller)->failures = 0; /* All attempts start again. */
+            error_retry(world, id, ended.caller);
+        }
+    }
+}
+
+static void record_recover(struct world *world, uint32_t id, uint32_t task)
+{
+    if (parameter_text(world, id, WORKER_DEAD_LETTER)[0] != 0) {
+        dead_letter_send(world, id, task);
+        return;
+    }
+    const struct task *t = tasks_at(world, id, task);
+    uint64_t failures = task_partition(world, id, task)->failures;
+    struct text line = TEXT((char[192]){0});
+    text_printf(&line,
+                "Backoff FixedBackOff{interval=%" PRIu64 ", currentAttempts=%" PRIu64
+                ", maxAttempts=%" PRIu64 "} exhausted for topic-%u@%" PRIu64,
+                (uint64_t)(parameter_get(world, id, WORKER_FAILURE_BACKOFF) / MS_NS), failures,
+                failures - 1, t->connection - 1, t->tag);
+    component_log_often(world, id, line.at);
+    record_skip(world, id, task);
+}
+
+/* --- both brokers ----------------------------------------------------------------------------- */
+
+/* Kafka's count belongs to the partition, because each attempt is a new delivery. */
+static uint64_t failure_count(struct world *world, uint32_t id, uint32_t task)
+{
+    struct task *t = tasks_at(world, id, task);
+    if (worker_of(world, id)->reads == 0)
+        return ++t->failures;
+    struct reader_part *part = task_partition(world, id, task);
+    part->failures = part->failed_offset == t->tag ? part->failures + 1 : 1;
+    part->failed_offset = t->tag;
+    return part->failures;
+}
+
+void error_retry(struct world *world, uint32_t id, uint32_t task)
+{
+    if (worker_of(world, id)->reader.listeners.count == 0) {
+        tasks_again(world, id, task);
+        return;
+    }
+    listener_seek(world, id, task, true);
+    worker_proceed(world, id);
+}
+
+void error_handle(struct world *world, uint32_t id, uint32_t task)
+{
+    const struct worker *w = worker_of(world, id);
+    const struct task *t = tasks_at(world, id, task);
+    uint64_t max = parameter_get(world, id, WORKER_MAX_FAILURES);
+    if (w->reads != 0 && (max == 0 || w->reader.listeners.count == 0)) {
+        tasks_again(world, id, task);
+    } else if (failure_count(world, id, task) < max) {
+        const struct payload payload = {
+            .u32 = {WORKER_EVENT_RETRY, task, component_at(world, id)->life}};
+        world_after(world, parameter_get(world, id, WORKER_FAILURE_BACKOFF), id, WORKER_EVENT_RETRY,
+                    &payload);
+    } else if (w->reads != 0) {
+        record_recover(world, id, task);
+    } else {
+        bool requeue = max == 0 && t->acked == 0 && parameter_get(world, id, WORKER_REQUEUE) != 0;
+        if (!requeue)
+            give_up(world, id, t->write, t->failures);
+        tasks_reject(world, id, task, requeue);
+        worker_proceed(world, id);
+    }
+}

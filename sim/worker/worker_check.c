@@ -1,0 +1,63 @@
+/* Validates a worker's settings. */
+#include <string.h>
+
+#include "sim/kafka/log.h"
+#include "sim/rabbitmq/broker.h"
+#include "sim/route/served.h"
+#include "sim/worker/worker.h"
+
+bool worker_names_kafka(const struct world *world, const char *names)
+{
+    uint32_t first = component_named(world, names, 0);
+    return first != 0 && component_at(world, first)->kind == KIND_KAFKA;
+}
+
+static bool calls_check(const struct world *world, const char *name, struct error *error)
+{
+    uint32_t to = component_find(world, name);
+    if (to == 0)
+        return name[0] == 0 || error_set(error, ERROR_NOTHING_NAMED, WORKER_CALLS, name);
+    uint16_t kind = component_at(world, to)->kind;
+    return kind == KIND_STORE || kind == KIND_SERVER || kind == KIND_BALANCER ||
+           pools_can_ask(world, to) ||
+           error_set(error, ERROR_WORKER_CALLS, WORKER_CALLS, name,
+                     component_kind(world, to)->name);
+}
+
+/* Dead letters in the worker's own topic would fail and be published again without end. */
+static bool dead_letter_check(const struct world *world, uint32_t id, const uint64_t *values,
+                              struct error *error)
+{
+    const char *names = string_at(world, (ref)values[WORKER_DEAD_LETTER]);
+    const char *from = string_at(world, (ref)values[WORKER_FROM]);
+    if (strcmp(names, parameter_text(world, id, WORKER_DEAD_LETTER)) != 0 &&
+        !log_check_names(world, names, WORKER_DEAD_LETTER, error))
+        return false;
+    return !worker_names_kafka(world, names) || !worker_names_kafka(world, from) ||
+           log_root(world, component_named(world, names, 0)) !=
+               log_root(world, component_named(world, from, 0)) ||
+           error_set(error, ERROR_OWN_TOPIC, WORKER_DEAD_LETTER, names);
+}
+
+bool worker_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
+{
+    const char *name = string_at(world, (ref)values[WORKER_FROM]);
+    const char *calls = string_at(world, (ref)values[WORKER_CALLS]);
+    if (strcmp(calls, parameter_text(world, id, WORKER_CALLS)) != 0 &&
+        !calls_check(world, calls, error))
+        return false;
+    if (!dead_letter_check(world, id, values, error) ||
+        !route_parameter_check(world, values, WORKER_ROUTE, error) ||
+        !route_parameter_check(world, values, WORKER_SCHEDULED, error) ||
+        !cures_check(world, values, WORKER_CURES, error) ||
+        !pools_check(world, id, values, WORKER_POOL, error) ||
+        !pools_check_level(world, component_find(world, calls), values, WORKER_POOL, error))
+        return false;
+    if (name[0] == 0)
+        return string_at(world, (ref)values[WORKER_SCHEDULED])[0] != 0 ||
+               error_set(error, ERROR_WORKER_NOWHERE, WORKER_FROM, NULL);
+    if (strcmp(name, parameter_text(world, id, WORKER_FROM)) == 0)
+        return true;
+    return worker_names_kafka(world, name) ? log_check_names(world, name, WORKER_FROM, error)
+                                           : broker_check_names(world, name, WORKER_FROM, error);
+}
