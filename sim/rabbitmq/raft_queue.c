@@ -271,7 +271,8 @@ static void enqueue(struct world *world, uint32_t id, uint32_t command)
         channels_answer(world, id, &to, AMQP_CONFIRM);
 }
 
-/* Without a delivery limit, the message goes to the back (TRUTH brokers.rabbit.requeue.1). */
+/* Without a delivery limit, the message goes to the back (TRUTH brokers.rabbit.requeue-quorum.1).
+ */
 static void entry_return(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);

@@ -26,10 +26,10 @@ static struct reader_part *task_partition(const struct world *world, uint32_t id
 static void record_skip(struct world *world, uint32_t id, uint32_t task)
 {
     const struct task record = *tasks_at(world, id, task);
-    struct reader_part *part = task_partition(world, id, task);
+    struct reader_part *partition = task_partition(world, id, task);
     uint32_t group = worker_of(world, id)->reader.group;
-    give_up(world, id, record.write, part->failures);
-    part->failures = 0;
+    give_up(world, id, record.write, partition->failures);
+    partition->failures = 0;
     if (!track_is_done_in(world, group, record.write))
         skipped_set(world, group, record.write, true);
     listener_seek(world, id, task, false);
@@ -100,10 +100,10 @@ static uint64_t failure_count(struct world *world, uint32_t id, uint32_t task)
     struct task *t = tasks_at(world, id, task);
     if (worker_of(world, id)->reads == 0)
         return ++t->failures;
-    struct reader_part *part = task_partition(world, id, task);
-    part->failures = part->failed_offset == t->tag ? part->failures + 1 : 1;
-    part->failed_offset = t->tag;
-    return part->failures;
+    struct reader_part *partition = task_partition(world, id, task);
+    partition->failures = partition->failed_offset == t->tag ? partition->failures + 1 : 1;
+    partition->failed_offset = t->tag;
+    return partition->failures;
 }
 
 void error_retry(struct world *world, uint32_t id, uint32_t task)

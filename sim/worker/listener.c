@@ -138,15 +138,15 @@ void listeners_poll(struct world *world, uint32_t id, bool may_take)
 static void seek_to(struct world *world, struct reader *r, const struct task *task)
 {
     uint32_t place = task->connection;
-    struct reader_part *part = reader_part(world, r, place);
+    struct reader_part *partition = reader_part(world, r, place);
     struct fetcher_part *fetched = fetcher_part(world, &r->fetcher, place);
-    if (part->polled <= task->tag)
+    if (partition->polled <= task->tag)
         return; /* It has already gone back to an earlier record. */
     for (; fetched->buffered != 0; fetched->buffered--)
         buffer_pop(world, r, place);
-    part->polled = fetched->next = task->tag;
-    part->polled_epoch = fetched->epoch = task->epoch;
-    part->rewound = 1;
+    partition->polled = fetched->next = task->tag;
+    partition->polled_epoch = fetched->epoch = task->epoch;
+    partition->rewound = 1;
     places_add(&r->undone, place);
     fetcher_changed(world, &r->fetcher, &r->view, place);
 }

@@ -1,0 +1,146 @@
+package outage.truth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.amqp.core.AcknowledgeMode;
+import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.core.QueueBuilder;
+import org.springframework.amqp.rabbit.config.RetryInterceptorBuilder;
+import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.amqp.rabbit.core.RabbitAdmin;
+import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.amqp.rabbit.retry.RejectAndDontRequeueRecoverer;
+import outage.support.RabbitMq;
+import outage.support.Server;
+
+/** Measures Spring AMQP for the rows brokers.rabbit.* of tests/truth/brokers.tsv. Message 5 of 50 always fails. */
+class SpringAmqpTest {
+    private final CachingConnectionFactory connections =
+        new CachingConnectionFactory(Server.HOST, RabbitMq.shared().port());
+    private final RabbitAdmin admin = new RabbitAdmin(connections);
+    private final RabbitTemplate template = new RabbitTemplate(connections);
+    private final SimpleMessageListenerContainer container = new SimpleMessageListenerContainer(connections);
+    private final List<Integer> deliveries = new CopyOnWriteArrayList<>();
+    private final String name = "orders-" + UUID.randomUUID();
+
+    @AfterEach
+    void stop() {
+        container.stop();
+        connections.destroy();
+    }
+
+    @Test
+    void failingMessageIsRequeuedWhileTheOthersProceed() {
+        consume(QueueBuilder.durable(name).build());
+        until(() -> attempts() >= 20 && processed() == 49);
+        container.stop();
+        until(() -> ready(name) == 1);
+    }
+
+    @Test
+    void withPrefetchOneItBlocksAClassicQueue() {
+        container.setPrefetchCount(1);
+        consume(QueueBuilder.durable(name).build());
+        until(() -> attempts() >= 20);
+        assertThat(processed()).isEqualTo(4);
+    }
+
+    @Test
+    void quorumQueueRequeuesAtTheBack() {
+        System.out.println("RabbitMQ " + template.execute(c -> c.getConnection().getServerProperties().get("version")));
+        container.setPrefetchCount(1);
+        // RabbitMQ 4 has a delivery limit by default, and -1 removes it as in 3.10.
+        consume(QueueBuilder.durable(name).quorum().withArgument("x-delivery-limit", isVersion4() ? -1 : null).build());
+        until(() -> attempts() >= 3);
+        assertThat(processed()).isEqualTo(49);
+    }
+
+    @Test
+    void rejectedMessageIsDropped() {
+        container.setDefaultRequeueRejected(false);
+        consume(QueueBuilder.durable(name).build());
+        assertGoneAfter(1);
+    }
+
+    @Test
+    void withoutAcksAFailedMessageIsLost() {
+        container.setAcknowledgeMode(AcknowledgeMode.NONE);
+        consume(QueueBuilder.durable(name).build());
+        assertGoneAfter(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rejectedMessageIsDeadLettered(boolean quorum) {
+        admin.declareQueue(new Queue(name + ".dead"));
+        container.setDefaultRequeueRejected(false);
+        QueueBuilder queue = QueueBuilder.durable(name).deadLetterExchange("").deadLetterRoutingKey(name + ".dead");
+        consume((quorum ? queue.quorum() : queue).build());
+        assertGoneAfter(1);
+        assertThat(template.receiveAndConvert(name + ".dead", 60_000)).isEqualTo("5");
+    }
+
+    @Test
+    void retriesHoldTheThreadAndThenReject() {
+        // Spring Boot builds this interceptor for spring.rabbitmq.listener.simple.retry.enabled=true.
+        container.setAdviceChain(RetryInterceptorBuilder.stateless().maxAttempts(3).backOffOptions(10, 1, 10)
+            .recoverer(new RejectAndDontRequeueRecoverer()).build());
+        consume(QueueBuilder.durable(name).build());
+        assertGoneAfter(3);
+        assertThat(deliveries).startsWith(1, 2, 3, 4, 5, 5, 5, 6);
+    }
+
+    private void consume(Queue queue) {
+        queue.getArguments().values().removeIf(value -> value == null);
+        admin.declareQueue(queue);
+        for (int i = 1; i <= 50; i++) template.convertAndSend(name, "" + i);
+        until(() -> ready(name) == 50);
+        container.setQueueNames(name);
+        container.setMessageListener(message -> {
+            int number = Integer.parseInt(new String(message.getBody()));
+            deliveries.add(number);
+            if (number == 5) throw new IllegalStateException("poison");
+        });
+        container.afterPropertiesSet();
+        container.start();
+    }
+
+    private void assertGoneAfter(int attempts) {
+        until(() -> processed() == 49);
+        container.stop();
+        assertThat(attempts()).isEqualTo(attempts);
+        until(() -> ready(name) == 0);
+    }
+
+    private boolean isVersion4() {
+        return template.execute(c -> c.getConnection().getServerProperties().get("version").toString().startsWith("4"));
+    }
+
+    private int attempts() {
+        return Collections.frequency(deliveries, 5);
+    }
+
+    private long processed() {
+        return deliveries.stream().filter(number -> number != 5).count();
+    }
+
+    private long ready(String queue) {
+        return admin.getQueueInfo(queue).getMessageCount();
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20)).until(condition);
+    }
+}

@@ -1,0 +1,168 @@
+/*
+ * Workers whose handlers fail, in random worlds with random faults.  In the end, each acknowledged
+ * message must be processed, skipped, dead-lettered, or lost with a cause.
+ *
+ * test_error_handler [COUNT [FIRST]] runs that many seeds, starting with FIRST.
+ */
+#define SEEDS 6
+#include "tests/unit/fixtures/random_faults.h"
+
+#include "sim/ledger/ledger.h"
+
+#define FAULTS 14
+
+/* Key 3 always fails, and the others fail while Redis is down. */
+static struct world *world_with_route(uint64_t seed)
+{
+    struct world *world = plain_open();
+    draws = seed;
+    say(world, "seed %u", (unsigned)seed);
+    say(world, "network latency=0.5ms");
+    say(world, "machine app-1");
+    say(world, "machine mq-1");
+    say(world, "machine work-1");
+    say(world, "add store cache on app-1");
+    say(world, "route handle \"if key == 3 throw poison; get cache seen:key\"");
+    return world;
+}
+
+static void inject_faults(struct world *world, const char *const *faults, size_t count)
+{
+    static const char *const common[] = {
+        "kill w0",     "start w0",        "restart w1",           "pause w0 for 7s", "kill cache",
+        "start cache", "restart mq",      "isolate work-1",       "heal all",        "kill dead",
+        "start dead",  "set w0 work=3ms", "set w1 max-failures=2"};
+    static const char *const repairs[] = {"heal all",    "start mq", "start dead",
+                                          "start cache", "start w0", "start w1"};
+    for (unsigned i = 0; i < FAULTS; i++) {
+        plain_run(world, world->now_ns + draw(4000) * MS_NS);
+        const char *fault = draw(3) != 0 ? ONE_OF(common) : faults[draw(count)];
+        if (plain_try(world, fault).id == ERROR_NONE && seed_count == 1)
+            print_message("at %" PRIu64 "ms %s\n", (uint64_t)(world->now_ns / MS_NS), fault);
+        plain_check(world);
+    }
+    plain_say(world, "set orders rate=0/s");
+    for (unsigned round = 0; round < 4; round++) {
+        for (size_t i = 0; i < sizeof repairs / sizeof *repairs; i++)
+            plain_try(world, repairs[i]);
+        plain_run(world, world->now_ns + 150 * SECOND_NS);
+    }
+    plain_check(world);
+}
+
+static int64_t of_workers(struct world *world, const char *metric)
+{
+    char first[40], second[40];
+    snprintf(first, sizeof first, "w0.%s", metric);
+    snprintf(second, sizeof second, "w1.%s", metric);
+    return plain_metric(world, first) + plain_metric(world, second);
+}
+
+static void kafka_records_are_processed_or_skipped(void **unused)
+{
+    static const char *const commits[] = {"batch", "batch", "after", "auto", "before"};
+    static const char *const faults[] = {
+        "set w0 concurrency=3", "set w0 concurrency=no threads=2", "set w1 concurrency=1",
+        "set mq partitions=7",  "set w1 max.poll.records=2",       "set w1 max-failures=no",
+        "set w1 commit=batch",  "set w0 failure-backoff=50ms"};
+    (void)unused;
+    for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
+        struct world *world = world_with_route(seed);
+        const char *commit = ONE_OF(commits);
+        bool has_topic = draw(2) != 0;
+        say(world, "add kafka mq on mq-1 partitions=%u startup=1s", 1 + (unsigned)draw(6));
+        say(world, "add kafka dead on app-1 startup=1s");
+        say(world, "add client orders on app-1 to=mq op=produce rate=40/s keys=40");
+        for (unsigned i = 0; i < 2; i++)
+            say(world,
+                "add worker w%u on work-1 from=mq group=g route=handle work=1ms concurrency=%u "
+                "commit=%s max-failures=%u max.poll.records=%u session-timeout=6s "
+                "auto-offset-reset=earliest%s",
+                i, 1 + (unsigned)draw(4), commit, 1 + (unsigned)draw(3), 1 + (unsigned)draw(80),
+                has_topic ? " dead-letter=dead" : "");
+        say(world, "add worker audit on app-1 from=dead work=0s auto-offset-reset=earliest");
+        inject_faults(world, faults, sizeof faults / sizeof *faults);
+        /* Without an error handler, w1 stays at its record until it is killed. */
+        plain_say(world, "set w1 max-failures=2");
+        plain_try(world, "kill w1");
+        plain_run(world, world->now_ns + 600 * SECOND_NS);
+
+        int64_t skipped = plain_metric(world, "w0.skipped");
+        same(world, "w0.lag", 0);
+        same(world, "w0.busy", 0);
+        same(world, "orders.acked_lost", 0);
+        assert_true(skipped > 0);
+        assert_int_equal(of_workers(world, "done") + skipped, plain_metric(world, "orders.acked"));
+        if (strcmp(commit, "before") != 0)
+            assert_true(of_workers(world, "given_up") >= skipped);
+        assert_int_equal(of_workers(world, "dead_lettered"),
+                         has_topic ? of_workers(world, "given_up") : 0);
+        assert_true(plain_metric(world, "audit.done") >= of_workers(world, "dead_lettered"));
+        plain_close(world);
+    }
+}
+
+static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
+{
+    static const char *const faults[] = {
+        "set w0 default-requeue-rejected=no", "set w0 prefetch=1", "set w1 max-failures=no",
+        "set w1 failure-backoff=50ms",        "restart mq2",       "kill mq"};
+    uint64_t rejected = 0;
+    (void)unused;
+    for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
+        struct world *world = world_with_route(seed);
+        say(world, "add rabbitmq dead on app-1 startup=1s");
+        say(world, "add rabbitmq mq on mq-1 startup=1s type=%s%s", seed % 2 ? "quorum" : "classic",
+            seed % 3 == 0 ? " dead-letter=dead" : "");
+        say(world, "add rabbitmq mq2 on app-1 join=mq startup=1s");
+        say(world, "add rabbitmq mq3 on app-1 join=mq startup=1s");
+        say(world, "add client orders on app-1 to=mq op=publish rate=40/s keys=40 confirms=yes");
+        say(world, "add worker audit on app-1 from=dead work=0s");
+        say(world, "add worker w0 on work-1 from=mq route=handle work=20ms threads=2");
+        say(world, "add worker w1 on work-1 from=mq2 route=handle work=20ms max-failures=3");
+        inject_faults(world, faults, sizeof faults / sizeof *faults);
+        plain_say(world, "set w0 default-requeue-rejected=no");
+        plain_say(world, "set w1 max-failures=1");
+        plain_run(world, world->now_ns + 60 * SECOND_NS);
+
+        same(world, "mq.ready", 0);
+        same(world, "mq.unacked", 0);
+        for (uint64_t write = 1; write <= world->writes; write++) {
+            struct ledger_life life;
+            assert_true(ledger_of(world, write, &life));
+            if (life.outcome != LEDGER_ACKED || life.state == WRITE_DONE)
+                continue;
+            assert_int_equal(life.state, WRITE_GONE);
+            if (seed % 3 != 0)
+                assert_int_equal(life.cause, LOST_REJECTED);
+            else
+                assert_int_not_equal(life.cause, LOST_WORKER);
+            rejected += life.cause == LOST_REJECTED;
+        }
+        plain_close(world);
+    }
+    assert_true(rejected > 0 || seed_count == 1);
+}
+
+static void dead_letters_need_another_kafka(void **unused)
+{
+    struct world *world = world_with_route(1);
+    (void)unused;
+    plain_say(world, "add kafka mq on mq-1");
+    plain_say(world, "add kafka mq2 on mq-1 join=mq");
+    plain_say(world, "add worker w0 on work-1 from=mq");
+    assert_ptr_equal(plain_try(world, "set w0 dead-letter=mq2").id, ERROR_OWN_TOPIC);
+    assert_ptr_equal(plain_try(world, "set w0 dead-letter=cache").id, ERROR_NO_LOG);
+    plain_close(world);
+}
+
+int main(int argc, char **argv)
+{
+    seeds_read(argc, argv);
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(kafka_records_are_processed_or_skipped),
+        cmocka_unit_test(rabbitmq_messages_are_processed_or_lost_with_a_cause),
+        cmocka_unit_test(dead_letters_need_another_kafka),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
