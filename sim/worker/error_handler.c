@@ -116,12 +116,22 @@ void error_retry(struct world *world, uint32_t id, uint32_t task)
     worker_proceed(world, id);
 }
 
+/* Without Spring's settings, a failed Kafka record or `calls=` is repeated by the same thread. */
+static bool repeats_in_place(const struct world *world, uint32_t id)
+{
+    const struct worker *w = worker_of(world, id);
+    bool has_limit = parameter_get(world, id, WORKER_MAX_FAILURES) != 0;
+    if (w->reads != 0)
+        return !has_limit || w->reader.listeners.count == 0;
+    return !has_limit && w->route == 0 && !parameter_is_written(world, id, WORKER_REQUEUE);
+}
+
 void error_handle(struct world *world, uint32_t id, uint32_t task)
 {
     const struct worker *w = worker_of(world, id);
     const struct task *t = tasks_at(world, id, task);
     uint64_t max = parameter_get(world, id, WORKER_MAX_FAILURES);
-    if (w->reads != 0 && (max == 0 || w->reader.listeners.count == 0)) {
+    if (repeats_in_place(world, id)) {
         tasks_again(world, id, task);
     } else if (failure_count(world, id, task) < max) {
         const struct payload payload = {

@@ -128,11 +128,11 @@ const struct parameter worker_parameters[] = {
          "Kafka brokers of the dead-letter topic. A record is skipped only after they have "
          "acknowledged it",
          "데드 레터 토픽의 Kafka 브로커. 이 브로커의 ack를 받은 뒤에만 레코드를 건너뜁니다"},
-    [WORKER_REQUEUE] =
-        {"default-requeue-rejected", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
-         "Requeues a RabbitMQ message that fails. With no, the broker dead-letters or drops it",
-         "실패한 RabbitMQ 메시지를 큐에 다시 넣습니다. no이면 브로커가 데드 레터로 보내거나 "
-         "폐기합니다"},
+    [WORKER_REQUEUE] = {"default-requeue-rejected", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
+                        "Requeues a RabbitMQ message that fails. With no, the broker dead-letters "
+                        "or drops it. It applies to calls= only if it is set explicitly",
+                        "실패한 RabbitMQ 메시지를 큐에 다시 넣습니다. no이면 브로커가 데드 레터로 "
+                        "보내거나 폐기합니다. calls=에는 직접 설정한 경우에만 적용됩니다"},
     [WORKER_MAX_BLOCK] = PRODUCING_MAX_BLOCK_ROW,
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
