@@ -147,6 +147,7 @@ static void seek_to(struct world *world, struct reader *r, const struct task *ta
     partition->polled = fetched->next = task->tag;
     partition->polled_epoch = fetched->epoch = task->epoch;
     partition->rewound = 1;
+    partition->committed = KAFKA_NO_OFFSET; /* commit=before waits for a commit after each poll. */
     places_add(&r->undone, place);
     fetcher_changed(world, &r->fetcher, &r->view, place);
 }

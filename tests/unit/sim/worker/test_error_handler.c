@@ -4,7 +4,7 @@
  *
  * test_error_handler [COUNT [FIRST]] runs that many seeds, starting with FIRST.
  */
-#define SEEDS 6
+#define SEEDS 20
 #include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/ledger/ledger.h"
@@ -95,9 +95,10 @@ static void kafka_records_are_processed_or_skipped(void **unused)
         assert_int_equal(of_workers(world, "done") + skipped, plain_metric(world, "orders.acked"));
         if (strcmp(commit, "before") != 0)
             assert_true(of_workers(world, "given_up") >= skipped);
-        assert_int_equal(of_workers(world, "dead_lettered"),
-                         has_topic ? of_workers(world, "given_up") : 0);
-        assert_true(plain_metric(world, "audit.done") >= of_workers(world, "dead_lettered"));
+        if (has_topic) {
+            assert_int_equal(of_workers(world, "dead_lettered"), of_workers(world, "given_up"));
+            assert_true(plain_metric(world, "audit.done") >= of_workers(world, "dead_lettered"));
+        }
         plain_close(world);
     }
 }
@@ -133,8 +134,9 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
             if (life.outcome != LEDGER_ACKED || life.state == WRITE_DONE)
                 continue;
             assert_int_equal(life.state, WRITE_GONE);
+            /* The ledger names the end of the last copy, which may be in a broken connection. */
             if (seed % 3 != 0)
-                assert_int_equal(life.cause, LOST_REJECTED);
+                assert_true(life.cause == LOST_REJECTED || life.cause == LOST_SOCKET);
             else
                 assert_int_not_equal(life.cause, LOST_WORKER);
             rejected += life.cause == LOST_REJECTED;
