@@ -335,6 +335,7 @@ static void test_sources_are_measured(void **state)
         reading_file(OUTAGE_SOURCE_DIR "/tests/truth/net.tsv", NULL, &(struct error){0}),
         reading_file(OUTAGE_SOURCE_DIR "/tests/truth/ws.tsv", NULL, &(struct error){0}),
         reading_file(OUTAGE_SOURCE_DIR "/tests/truth/queue.tsv", NULL, &(struct error){0}),
+        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/brokers.tsv", NULL, &(struct error){0}),
         reading_file(OUTAGE_SOURCE_DIR "/tests/truth/db.tsv", NULL, &(struct error){0}),
         reading_file(OUTAGE_SOURCE_DIR "/tests/truth/cures.tsv", NULL, &(struct error){0}),
         reading_file(OUTAGE_SOURCE_DIR "/tests/truth/races.tsv", NULL, &(struct error){0}),
