@@ -301,6 +301,13 @@ void graphs_draw(const struct model *model, struct canvas *canvas, struct rect a
 
 /* --- the status bar --------------------------------------------------------------------------- */
 
+static void failures_append(struct text *to, const struct oncall_status *status)
+{
+    text_printf(to, UI_STYLED("%s"),
+                UI_LETTER(value_style(ONCALL_ERRORS, status->failed, STYLE_STRONG) | STYLE_BOLD),
+                GROUPED((uint64_t)status->failed));
+}
+
 /* Only the monitor's scrapes are known here, so the values differ from those of a sandbox. */
 static void vital_append(struct text *to, const struct oncall_status *status,
                          enum status_field field, enum language language)
@@ -312,10 +319,8 @@ static void vital_append(struct text *to, const struct oncall_status *status,
         text_add(to, tr(language, "? unknown", "? 알 수 없음"));
     } else if (field == STATUS_FAILURES && status->failed >= 0) {
         /* Clients without a graph may fail too, so the total names those that it counts. */
-        text_printf(
-            to, tr(language, UI_STYLED("%s") " on %s", UI_STYLED("%s") "건, %s"),
-            UI_LETTER(value_style(ONCALL_ERRORS, status->failed, STYLE_STRONG) | STYLE_BOLD),
-            GROUPED((uint64_t)status->failed), status->failed_on);
+        failures_append(to, status);
+        text_printf(to, tr(language, " on %s", "건, %s"), status->failed_on);
     } else if (field == STATUS_LATENCY && status->latency_ns >= 0) {
         value_add_screen(&TEXT(latency),
                          &(struct value){.unit = UNIT_DURATION, .number = status->latency_ns});
@@ -356,7 +361,7 @@ void vitals_draw(const struct model *model, struct canvas *canvas, struct rect a
         if (!place->label)
             continue;
         if (field == STATUS_FAILURES && ui_width(values[field]) > place->columns)
-            text_printf(&TEXT(values[field]), UI_STRONG("%s"), GROUPED((uint64_t)status.failed));
+            failures_append(&TEXT_CLEARED(values[field]), &status);
         ui_text(canvas, area.row, column, 0, STYLE_MUTED, place->label);
         ui_text(canvas, area.row + 1, column, 0, STYLE_MUTED, values[field]);
     }
