@@ -131,7 +131,8 @@ static int boxes_draw(struct comparison *comparison, struct canvas *canvas, stru
     struct sketch *after = &comparison->after;
     const struct sketch *before = comparison->baseline ? &comparison->before : after;
     int top = ui_min(before->top, after->top), bottom = ui_max(before->bottom, after->bottom);
-    for (int i = 0; i < after->parts.count && has_highlight(comparison); i++) {
+    bool dims = has_highlight(comparison);
+    for (int i = 0; dims && i < after->parts.count; i++) {
         const struct ui_part *part = &after->parts.list[i];
         if (part->is_box && !is_highlighted(comparison->stage, part))
             sketch_dim(&after->canvas, part->area, NULL, 0);
@@ -170,13 +171,13 @@ static int list_draw(struct comparison *comparison, struct canvas *canvas, struc
     const struct ui_parts *parts = &comparison->after.parts;
     int rows[UI_MAX_PARTS] = {0}, row = 0;
     list_fit(comparison, area, rows);
+    bool dims = canvas && has_highlight(comparison);
     for (int i = 0; i < parts->count; i++) {
         struct rect item = {area.row + row, area.column, rows[i], area.columns};
         if (!item.rows || row + item.rows > area.rows)
             continue;
         row += sketch_row_draw(comparison->stage, canvas, item, &parts->list[i].box, false);
-        if (canvas && !is_highlighted(comparison->stage, &parts->list[i]) &&
-            has_highlight(comparison))
+        if (dims && !is_highlighted(comparison->stage, &parts->list[i]))
             sketch_dim(canvas, item, NULL, 0);
     }
     return row;
