@@ -19,24 +19,22 @@ UNCHECKED = {
 class Check:
     function: CheckFunction
     advice: tuple[str, ...]
+    lessons: list[str]
     slow: bool
-
-    @property
-    def lessons(self) -> list[str]:
-        return sorted({name[:2] for name in self.advice})
 
 
 CHECKS: list[Check] = []
 
 
-def check(*advice: str, slow: bool = False) -> Callable[[CheckFunction], CheckFunction]:
+def check(*advice: str, lesson: str = "", slow: bool = False) -> Callable[[CheckFunction], CheckFunction]:
     """Registers a function that is called with a Workspace and with the lessons' text for each name in `advice`.
 
-    "04.2" names the second block of lesson 4, and "04 save 10 1" names one of its `real` lines. Slow checks start first.
+    "04.2" names the second block of lesson 4, and "04 save 10 1" names one of its `real` lines.
+    A check of a claim in a lesson's prose names only its `lesson`. Slow checks start first.
     """
 
     def register(function: CheckFunction) -> CheckFunction:
-        CHECKS.append(Check(function, advice, slow))
+        CHECKS.append(Check(function, advice, sorted({name[:2] for name in (*advice, lesson) if name}), slow))
         return function
 
     return register

@@ -1,0 +1,98 @@
+"""Prometheus, Alertmanager and the Blackbox exporter. Generated files are JSON, which is valid YAML."""
+import json
+import textwrap
+import time
+from typing import Any
+
+from registry import check
+from web_servers import Backend
+from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
+
+
+def write_rules(workspace: Workspace, *rules: str) -> None:
+    workspace.write("rules.yml", "groups:\n- name: shop\n  rules:\n" + textwrap.indent(workspace.fill("".join(rules)), "  "))
+
+
+def test_rules(workspace: Workspace, alert: str, series: dict[str, str], firing: dict[int, bool]) -> None:
+    """`series` has a sample every 15 s, and `firing` says for some seconds whether the alert must fire."""
+    cases = [{"eval_time": f"{second}s", "alertname": alert, "exp_alerts": [{"exp_labels": {}}] * fires} for second, fires in firing.items()]
+    test = {"interval": "15s", "input_series": [{"series": name, "values": values} for name, values in series.items()], "alert_rule_test": cases}
+    file = workspace.write("test.yml", json.dumps({"rule_files": ["rules.yml"], "evaluation_interval": "15s", "tests": [test]}))
+    workspace.run("promtool", "test", "rules", file)
+
+
+def start_alertmanager(workspace: Workspace, routes: list[dict[str, Any]], receivers: list[dict[str, Any]]) -> str:
+    port = workspace.port()
+    config = {"route": {"receiver": "nobody", "routes": routes}, "receivers": [{"name": "nobody"}, *receivers]}
+    file = workspace.write("alertmanager.yml", json.dumps(config))
+    options = [f"--config.file={file}", f"--storage.path={workspace.folder}/alerts", f"--web.listen-address={LOOPBACK}:{port}"]
+    workspace.serve(port, "prometheus-alertmanager", *options, "--cluster.listen-address=")
+    return f"{LOOPBACK}:{port}"
+
+
+def start_prometheus(workspace: Workspace, config: str) -> str:
+    port = workspace.port()
+    options = [f"--config.file={workspace.write('prometheus.yml', config)}", "--storage.tsdb.path=metrics", f"--web.listen-address={LOOPBACK}:{port}"]
+    # An alert that fires before Prometheus has discovered Alertmanager would otherwise be sent a minute later.
+    workspace.wait_for_output(workspace.start("prometheus", *options, "--rules.alert.resend-delay=1s"), "Server is ready")
+    return f"{LOOPBACK}:{port}"
+
+
+@check("14.2", "14.3")
+def the_rules_fire_for_an_outage_but_not_for_a_restart(workspace: Workspace, unreachable: str, watchdog: str) -> None:
+    write_rules(workspace, unreachable, watchdog)
+    test_rules(workspace, "ShopUnreachable", {"probe_success": "1 0 0 0 1"}, {0: False, 30: False, 45: True, 60: False})
+    test_rules(workspace, "ShopUnreachable", {"probe_success": "1 0 1 1 1"}, {15: False, 30: False, 45: False})
+    test_rules(workspace, "Watchdog", {}, {0: True, 3600: True})
+
+
+@check("14.1", "14.2", "14.3", "14 scrape_interval: 5s", slow=True)
+def a_failed_probe_reaches_the_list_of_alerts(workspace: Workspace, block: str, unreachable: str, watchdog: str, interval: str) -> None:
+    shop, port = Backend(workspace), workspace.port()
+    modules = workspace.write("blackbox.yml", json.dumps({"modules": {"http_2xx": {"prober": "http"}}}))
+    workspace.serve(port, "prometheus-blackbox-exporter", f"--config.file={modules}", f"--web.listen-address={LOOPBACK}:{port}")
+    alertmanager = start_alertmanager(workspace, [], [])
+    write_rules(workspace, unreachable, watchdog)
+    job = {"job_name": "shop", "metrics_path": "/probe", "params": {"target": [shop.address]}, "static_configs": [{"targets": [f"{LOOPBACK}:{port}"]}]}
+    alerting = {"alertmanagers": [{"static_configs": [{"targets": [alertmanager]}]}]}
+    config = f"global:\n  {interval}\n  evaluation_interval: 1s\nrule_files: [rules.yml]\n"
+    prometheus = start_prometheus(workspace, f"{config}scrape_configs: {json.dumps([job])}\nalerting: {json.dumps(alerting)}\n")
+
+    def get(path: str) -> str:
+        return workspace.run("curl", "-sSg", f"{prometheus}/api/v1/{path}")
+
+    workspace.wait(lambda: '"1"]' in get("query?query=probe_success"), "a successful probe")
+    expect_match('"scrapeInterval":"5s"', get("targets"))
+    expect("ShopUnreachable" not in get("alerts"), "the alert is active while the shop is up")
+    shop.stop()
+    workspace.wait(lambda: "ShopUnreachable" in get("alerts"), "a failed probe")
+    block = workspace.fill(block, {"localhost:9090": prometheus, "localhost:9093": alertmanager})
+    workspace.wait(lambda: "Watchdog" in workspace.run("curl", "-sS", f"{alertmanager}/api/v2/alerts"), "Alertmanager to receive the Watchdog")
+    output = workspace.shell(block)
+    for pattern in ("SUCCESS: 2 rules found", r'"alertname":"ShopUnreachable"', r"^Watchdog .* active"):
+        expect_match(pattern, output)
+    write_rules(workspace, unreachable.replace("==", "="))
+    expect_match("FAILED", workspace.shell(block, status=1))
+
+
+@check("14 for: 30s + group_wait: 30s", "14 group_wait: 5s", "14 for: 0s + group_wait: 0s", "14 for: 15s + group_wait: 5s", slow=True)
+def for_and_group_wait_each_delay_the_page(workspace: Workspace, *lines: str) -> None:
+    settings = {tuple(setting.split(": ")) for line in lines for setting in line.split(" + ")}
+    pager = Backend(workspace)
+    waits = [value for name, value in settings if name == "group_wait"]
+    routes = [{"receiver": wait, "matchers": [f'wait="{wait}"'], "group_wait": wait} for wait in waits]
+    receivers = [{"name": wait, "webhook_configs": [{"url": f"http://{pager.address}/{wait}"}]} for wait in waits]
+    alertmanager = start_alertmanager(workspace, routes, receivers)
+    start = time.monotonic()
+    alerts = json.dumps([{"labels": {"alertname": "Down", "wait": wait}} for wait in waits])
+    workspace.run("curl", "-sSf", "--json", alerts, f"{alertmanager}/api/v2/alerts")
+    for duration in (value for name, value in settings if name == "for"):
+        write_rules(workspace, f"- alert: Down\n  expr: up == 0\n  for: {duration}\n")
+        seconds = int(duration.rstrip("s"))
+        test_rules(workspace, "Down", {"up": "1 0 0 0 0"}, {seconds: False, seconds + 15: True})
+        # A restart of 15 s fails one scrape.
+        test_rules(workspace, "Down", {"up": "1 0 1 1"}, {15: seconds == 0, 30: False})
+    for wait in waits:
+        paged = workspace.wait(lambda: pager.posted.get(f"/{wait}"), f"the page with group_wait: {wait}")
+        expect(paged - start >= int(wait.rstrip("s")) - 1, f"the page left before group_wait: {wait}")
+    expect_equal(list(pager.posted), ["/0s", "/5s", "/30s"], "the order of the pages")

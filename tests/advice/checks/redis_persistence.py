@@ -1,0 +1,166 @@
+"""RDB snapshots and the AOF. The tests cannot cut the power, so they use kill -9 and count the calls of fdatasync."""
+import re
+import shutil
+import time
+
+from redis_server import Redis
+from registry import check
+from workspace import LOOPBACK, Workspace, expect, expect_equal, expect_match
+
+# Each key then takes 1 s to save, so that a rewrite of 1,000 keys is still in progress when Redis crashes.
+SLOW_REWRITE = "rdb-key-save-delay 1000000"
+
+
+@check("01.1", "01 appendonly no")
+def the_default_is_snapshots_only(workspace: Workspace, block: str, default: str) -> None:
+    redis = Redis(workspace)
+    expect_equal(redis.call("CONFIG GET appendonly").split(), default.split(), "the default")
+    expect_match(r"\Asave\n\d+ \d+.*\nappendonly\nno\n(.*\n)*aof_enabled:0", redis.inspect(block))
+    expect_match(r"\Asave\n\nappendonly\nyes\n(.*\n)*aof_enabled:1", Redis(workspace, 'save ""', "appendonly yes").inspect(block))
+    redis.write("order", 10)
+    redis.crash_and_restart()
+    expect_equal(redis.keys(), 0, "keys after a crash")
+
+
+@check("01.2", "02.3")
+def turning_on_the_aof_keeps_the_data(workspace: Workspace, *blocks: str) -> None:
+    for block in blocks:
+        redis = Redis(workspace)
+        redis.write("before", 100)
+        # The reader repeats the line that shows the state of the rewrite.
+        start = expect_match(r"^.*INFO persistence.*\n", block)
+        redis.shell(block[: start.start()])
+        done = r"aof_rewrite_in_progress:0\naof_rewrite_scheduled:0\n(.*\n)*aof_last_bgrewrite_status:ok"
+        workspace.wait(lambda: re.search(done, redis.shell(start[0])), "the block to show that the rewrite is done")
+        expect("appendonly yes" not in redis.config.read_text(), "the block changes redis.conf before the rewrite is done")
+        redis.shell(block[start.end() :])
+        redis.write("after", 10)
+        redis.crash_and_restart()
+        expect_equal((redis.keys(), redis.info("aof_enabled")), (110, "1"), "keys and aof_enabled after a crash")
+
+
+@check(lesson="02")
+def saving_the_setting_during_the_rewrite_risks_all_data(workspace: Workspace) -> None:
+    for saved, keys in ((True, 0), (False, 1000)):
+        redis = Redis(workspace)
+        redis.call("DEBUG POPULATE 1000")
+        for command in ("SAVE", f"CONFIG SET {SLOW_REWRITE}", "CONFIG SET appendonly yes", *(["CONFIG REWRITE"] if saved else [])):
+            redis.call(command)
+        redis.crash_and_restart()
+        expect_equal(redis.keys(), keys, "keys after a crash during the first rewrite")
+
+
+@check(lesson="01")
+def config_rewrite_needs_a_config_file(workspace: Workspace) -> None:
+    port = workspace.port()
+    workspace.serve(port, "redis-server", "--bind", LOOPBACK, "--port", port)
+    expect_match("without a config file", workspace.run("redis-cli", "-h", LOOPBACK, "-p", port, "CONFIG", "REWRITE"))
+
+
+@check("01 save 10 1", slow=True)
+def a_crash_loses_the_writes_since_the_snapshot(workspace: Workspace, rule: str) -> None:
+    start = time.monotonic()
+    redis = Redis(workspace, rule)
+    redis.write("saved", 1)
+    redis.wait_for(rdb_changes_since_last_save=0)
+    expect(time.monotonic() - start >= 9, "Redis saved before the 10 s had passed")
+    redis.call("CONFIG SET save ''")
+    redis.write("lost", 10)
+    redis.crash_and_restart()
+    expect_equal(redis.keys(), 1, "keys after a crash")
+
+
+def count_fsyncs(workspace: Workspace, policy: str, config: list[str], command: str = "PING") -> None:
+    redis = Redis(workspace, *config, wrapper=("strace", "-f", "-e", "trace=fdatasync"))
+    redis.call(command)
+    redis.wait_for_rewrite()
+    expect_equal(redis.call("CONFIG GET appendfsync").split()[1], policy, "the policy")
+    start, before = time.monotonic(), redis.process.output().count("fdatasync(")
+
+    def fsyncs() -> int:
+        return redis.process.output().count("fdatasync(") - before
+
+    redis.write("order", 50)
+    if policy == "always":
+        expect(fsyncs() >= 50, f"50 replies followed only {fsyncs()} fsyncs")
+    elif policy == "everysec":
+        workspace.wait(fsyncs, "an fsync")
+        expect(fsyncs() <= time.monotonic() - start + 2, "there was more than one fsync a second")
+    else:
+        # With everysec, an fsync would be due in this time.
+        workspace.sleep(2)
+        expect_equal(fsyncs(), 0, "fsyncs")
+
+
+@check("01 CONFIG SET ... appendfsync no", "01 CONFIG SET appendonly yes", "01 CONFIG SET ... appendfsync always")
+def config_set_changes_the_fsync_policy(workspace: Workspace, *commands: str) -> None:
+    for policy, command in zip(("no", "everysec", "always"), commands):
+        count_fsyncs(workspace, policy, [], command.replace("...", "appendonly yes"))
+
+
+@check("03 appendfsync no", "03 appendfsync everysec", "03 appendfsync always")
+def appendfsync_decides_the_number_of_fsyncs(workspace: Workspace, *settings: str) -> None:
+    for policy, setting in zip(("no", "everysec", "always"), settings):
+        count_fsyncs(workspace, policy, ["appendonly yes", setting])
+
+
+@check("02.1", "02.2")
+def info_shows_the_save_time_and_the_fork_time(workspace: Workspace, interval: str, fork: str) -> None:
+    redis = Redis(workspace, "save 3600 1000000 1 5")
+    redis.write("order", 5)
+    # Only the second pair is met.
+    redis.wait_for(rdb_saves=1, rdb_bgsave_in_progress=0)
+    expect_match(r"\Asave\n3600 1000000 1 5\nrdb_last_bgsave_status:ok\nrdb_last_bgsave_time_sec:\d+$", redis.inspect(interval))
+    expect_match(r"\Alatest_fork_usec:[1-9]\d*\nvm.overcommit_memory = [012]$", redis.inspect(fork))
+
+
+@check(lesson="02")
+def a_failed_save_makes_redis_reject_writes(workspace: Workspace) -> None:
+    redis = Redis(workspace)
+    shutil.rmtree(redis.data)
+    redis.call("BGSAVE")
+    redis.wait_for(rdb_last_bgsave_status="err")
+    expect_match("^MISCONF", redis.attempt("SET order 1"))
+
+
+@check("02 appendonly yes", "02 BGSAVE", "02 aof-use-rdb-preamble yes", "02 CONFIG SET appendonly yes", "02 BGREWRITEAOF")
+def a_restart_with_the_aof_on_loads_only_the_aof(workspace: Workspace, aof: str, snapshot: str, preamble: str, live: str, rewrite: str) -> None:
+    for command, setting, keys in (("PING", "", 0), (snapshot, "", 0), ("PING", preamble, 0), (live, "", 30), (rewrite, "", 20)):
+        redis = Redis(workspace)
+        expect_equal(redis.call("CONFIG GET aof-use-rdb-preamble").split(), preamble.split(), "the default")
+        redis.write("early", 20)
+        redis.call(command)
+        redis.wait_for(rdb_bgsave_in_progress=0)
+        redis.wait_for_rewrite()
+        redis.write("late", 10)
+        redis.process.stop()
+        expect((redis.data / "dump.rdb").exists(), "a clean shutdown wrote no snapshot")
+        redis.config.write_text(f"{redis.config.read_text()}{aof}\n{setting}\n")
+        redis.start()
+        expect_equal(redis.keys(), keys, f"keys after `{command}` and a restart with `{aof}` `{setting}`")
+
+
+@check("03.1", "03.2")
+def the_fsync_policy_and_the_disk_latency_are_shown(workspace: Workspace, policy: str, disk: str) -> None:
+    expect_equal(Redis(workspace, "appendonly yes").inspect(policy), "appendfsync\neverysec\naof_delayed_fsync:0\n", "the output")
+    # iostat runs until it is stopped. Its first report is the average since boot, so the second one must appear too.
+    workspace.wait_for_output(workspace.start("bash", "-c", workspace.fill(disk)), r"(?s) w_await .* w_await ")
+
+
+@check("03.3")
+def repairing_the_aof_truncates_it_at_the_damage(workspace: Workspace, block: str) -> None:
+    redis = Redis(workspace, "appendonly yes")
+    redis.write("base", 20)
+    redis.call("BGREWRITEAOF")
+    redis.wait_for_rewrite()
+    redis.write("order", 10)
+    redis.process.stop()
+    [aof] = redis.data.glob("appendonlydir/*.incr.aof")
+    damaged = aof.read_bytes().replace(b"$7\r\norder:4", b"?7\r\norder:4")
+    aof.write_bytes(damaged)
+    expect_match("Bad file format", workspace.run("redis-server", redis.config, status=1))
+    expect_match("Successfully truncated", workspace.shell(f"cd '{redis.data}'\n{workspace.fill(block)}", answer="y\n"))
+    redis.start()
+    expect_equal(redis.keys(), 24, "keys after the repair")
+    copies = [path.read_bytes() for path in redis.data.glob(f"*/{aof.name}") if path != aof]
+    expect_equal(copies, [damaged], "the copy of the damaged file")
