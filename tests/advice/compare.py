@@ -80,6 +80,9 @@ def compare_real_lines(pages: list[Page], markers: Markers, checked: dict[str, L
             if real.text not in marked and f"{page.lesson} {real.text}" not in checked:
                 yield Line(real.path, real.number, f"no `real: {real.text}` in {EXAMPLE} and no check in tests/advice/checks")
     for marker, code in markers.real:
+        if " + " in marker.text:
+            # The parts of such a line belong in different places, and each has its own marker.
+            code = "\n".join(part for other, part in markers.real if other.text == marker.text)
         if missing := missing_identifiers(marker.text, code):
             yield Line(marker.path, marker.number, f"the code below this marker lacks {', '.join(missing)}")
 
@@ -105,8 +108,8 @@ def read_table(path: Path) -> list[tuple[Line, set[str]]]:
     rows = []
     for number, text in list(itertools.takewhile(lambda line: line[1].startswith("|"), from_header))[2:]:
         cells = re.split(r"(?<!\\)\|", text)
-        # Steps start with a lowercase letter. The other code in a cell names Java classes, which a translation may add or omit.
-        steps = {code for code in re.findall("`([^`]+)`", cells[2]) if code[0].islower()}
+        # Steps start with a lowercase word. The other code in a cell names Java classes and methods, which a translation may add or omit.
+        steps = {code for code in re.findall("`([^`]+)`", cells[2]) if re.match(r"[a-z_]+\b", code)}
         rows.append((Line(path, number, cells[1].strip()), steps))
     return rows
 

@@ -76,5 +76,5 @@ def missing_identifiers(text: str, code: str) -> list[str]:
     def relaxed(name: str) -> str:
         return re.sub("[-_]", "", name).lower()
 
-    names = re.findall(r"(?<![\w-])[A-Za-z][\w-]*", re.sub("<[^>]*>", "", text))
+    names = re.findall(r"\b[A-Za-z]\w*(?:-[A-Za-z]\w*)*", re.sub("<[^>]*>", "", text))
     return [name for name in names if relaxed(name) not in relaxed(code)]

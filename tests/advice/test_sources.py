@@ -10,6 +10,7 @@ sys.dont_write_bytecode = True
 import compare
 from comments import split_line
 from lessons import Line
+from markers import missing_identifiers
 
 EN, KO, JAVA = "lessons/07-demo/en.md", "lessons/07-demo/ko.md", "examples/spring/src/main/java/Shop.java"
 LESSON = """## vary
@@ -135,6 +136,17 @@ class SourcesTest(unittest.TestCase):
         self.edit(JAVA, "done();", "done();  // This is the end.")
         compare.update(self.root)
         self.assertEqual(self.errors(), ["ko.md:11"])
+
+    def test_identifiers_match_as_spring_binds_them(self) -> None:
+        self.assertEqual(missing_identifiers("maximum-pool-size: <the size>", "getMaximumPoolSize()"), [])
+        self.assertEqual(missing_identifiers("SET stock=stock-1 AND price>0", "set c.stock = c.stock - 1 and"), ["price"])
+
+    def test_the_parts_of_a_real_line_may_have_their_own_markers(self) -> None:
+        for name in (EN, KO, JAVA):
+            self.edit(name, "@Lock(WRITE)", "@Lock(WRITE) + retry()")
+        self.assertEqual(self.errors(), ["Shop.java:4"])
+        (self.root / JAVA).with_name("Retry.java").write_text("// real: @Lock(WRITE) + retry()\nretry();\n")
+        self.assertEqual(self.errors(), [])
 
     def test_comment_signs_in_code_are_code(self) -> None:
         for language, line in [("properties", "a=b # c"), ("sh", "echo ${#a} '# b'"), ("sql", "SELECT 1--1, '-- a'"), ("java", r'f("\" // a");')]:
