@@ -123,14 +123,15 @@ def least_conn_fills_the_emptiest_server(workspace: Workspace, block: str) -> No
 @check("12.2", slow=True)
 def haproxy_retries_on_another_server(workspace: Workspace, block: str) -> None:
     healthy, failing = Backend(workspace, "healthy"), Backend(workspace, "failing")
-    servers = f"server healthy {healthy.address}\nserver failing {failing.address}\n"
-    below = HaProxy(workspace, f"backend chat\n{servers}{workspace.fill(block)}")
+    servers = f"server healthy {healthy.address} cookie a\nserver failing {failing.address} cookie b\n"
+    below = HaProxy(workspace, f"backend chat\ncookie SERVER insert\n{servers}{workspace.fill(block)}")
     expect_equal(below.stat("failing", "status"), "no check", "the status with default-server below the server lines")
-    proxy = HaProxy(workspace, f"backend chat\n{block}{servers}")
+    proxy = HaProxy(workspace, f"backend chat\ncookie SERVER insert\n{block}{servers}")
     proxy.wait_for("failing", "check_status", "L4OK")
     failing.go_silent()
-    responses = [request(workspace.connect(proxy.port)) for _ in range(2)]
-    expect_equal([(response.status, response.headers["Backend"]) for response in responses], [(200, "healthy")] * 2, "the responses")
+    # The 1 after `option redispatch` matters for a sticky session, which would otherwise retry its own server first.
+    response = request(workspace.connect(proxy.port), "/", "Cookie: SERVER=b")
+    expect_equal((response.status, response.headers["Backend"]), (200, "healthy"), "the response")
     expect(int(proxy.stat("failing", "wredis")) > 0, "no request was sent to another server")
     expect_equal(proxy.stat("failing", "wretr"), "0", "retries on the silent server")
     proxy.wait_for("failing", "status", "DOWN")
