@@ -1,0 +1,8 @@
+package outage.lesson05;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/** Lesson 5: Redis Sentinel failover. The fix is in lesson05/application.properties. */
+@SpringBootApplication
+public class Lesson05Application {
+}

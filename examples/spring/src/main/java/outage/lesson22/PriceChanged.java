@@ -1,0 +1,4 @@
+package outage.lesson22;
+
+public record PriceChanged(long id) {
+}

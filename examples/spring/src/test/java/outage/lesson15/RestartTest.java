@@ -1,0 +1,115 @@
+package outage.lesson15;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static outage.lesson15.CatalogApp.PRODUCTS;
+import static outage.lesson15.CatalogApp.queries;
+import static outage.support.Program.TIMEOUT;
+
+import io.lettuce.core.api.async.RedisAsyncCommands;
+import java.time.Duration;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.context.ApplicationContext;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import outage.support.App;
+import outage.support.Comparison;
+import outage.support.Lab;
+import outage.support.MySql;
+import outage.support.Redis;
+
+class RestartTest {
+    private static final MySql MYSQL = CatalogApp.newDatabase();
+
+    private final Redis redis = new Redis("save \"\"", "appendonly no");
+
+    @AfterEach
+    void stop() {
+        redis.close();
+    }
+
+    @Test
+    void afterARestartEveryProductIsReadFromTheDatabaseOnce() {
+        try (var app = CatalogApp.of(MYSQL, redis).start()) {
+            assertThat(client(app).getCommandTimeout()).hasSeconds(60);
+            Runnable readAll = () -> LongStream.rangeClosed(1, PRODUCTS).forEach(app.getBean(Catalog.class)::name);
+            readAll.run();
+            assertThat(queries(app, readAll)).isZero();
+
+            redis.kill();
+            redis.start();
+
+            long queries = queries(app, readAll) + queries(app, readAll);
+            double lab = Lab.world("lesson15/restart.lab").metric("db.statements");
+            Comparison.record(15, "Redis restarts empty, 100 products: queries", queries, lab);
+            assertThat(queries).isEqualTo(PRODUCTS).isEqualTo((long) lab);
+        }
+    }
+
+    @Test
+    void withoutTheHandlerRequestsFailWhileRedisIsDown() {
+        try (var app = CatalogApp.of(MYSQL, redis).load("lesson15/application.properties")
+            .set("spring.profiles.active", "broken").start()) {
+            Catalog catalog = awaitCached(app);
+            redis.kill();
+            awaitDisconnected(app);
+            assertThatThrownBy(() -> catalog.name(1)).isInstanceOf(QueryTimeoutException.class);
+        }
+    }
+
+    @Test
+    void withTheHandlerRequestsWaitForTheTimeoutsAndThenSucceed() {
+        try (var app = App.of(Lesson15Application.class, Editor.class).with(MYSQL).with(redis)
+            .load("lesson15/application.properties").start()) {
+            assertThat(client(app).getCommandTimeout()).hasMillis(500);
+            assertThat(client(app).getClientOptions().orElseThrow().getSocketOptions().getConnectTimeout())
+                .hasMillis(500);
+            Catalog catalog = awaitCached(app);
+            redis.cli("SAVE");
+            redis.kill();
+            awaitDisconnected(app);
+
+            // Lettuce buffers commands while it reconnects, so the GET and the SET each wait for the timeout.
+            long start = System.nanoTime();
+            assertThat(catalog.name(1)).isEqualTo("Product 1");
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(900));
+            assertThat(catalog.nameWithSync(2)).isEqualTo("Product 2");
+
+            // The failed eviction is only logged, so Redis returns from its snapshot with the entry.
+            app.getBean(Editor.class).evict(1);
+            redis.start();
+            await().atMost(TIMEOUT).until(() -> queries(app, () -> catalog.name(3)) == 0);
+            assertThat(redis.cli("EXISTS", "products::1")).isEqualTo("1");
+        }
+    }
+
+    private Catalog awaitCached(ApplicationContext app) {
+        Catalog catalog = app.getBean(Catalog.class);
+        await().atMost(TIMEOUT).ignoreExceptions()
+            .until(() -> catalog.name(1) != null && redis.cli("EXISTS", "products::1").equals("1"));
+        return catalog;
+    }
+
+    /** A command that is sent before Lettuce notices the closed connection can fail in another way. */
+    private static void awaitDisconnected(ApplicationContext app) {
+        try (var connection = app.getBean(LettuceConnectionFactory.class).getConnection()) {
+            var commands = (RedisAsyncCommands<?, ?>) connection.getNativeConnection();
+            await().atMost(TIMEOUT).until(() -> !commands.isOpen());
+        }
+    }
+
+    private static LettuceClientConfiguration client(ApplicationContext app) {
+        return app.getBean(LettuceConnectionFactory.class).getClientConfiguration();
+    }
+
+    static class Editor {
+        @CacheEvict("products")
+        public void evict(long id) {
+        }
+    }
+}
