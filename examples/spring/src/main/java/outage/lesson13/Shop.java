@@ -20,7 +20,7 @@ public class Shop {
         rabbit.convertAndSend(queue, order);
     }
 
-    /** Fixed: the result completes when the order is on the broker's disk. If it fails, send the order again. */
+    /** Fixed: the result completes when the order is on disk. If it fails or times out, send the order again. */
     public CompletableFuture<Void> publishConfirmed(String queue, String order) {
         CorrelationData correlation = new CorrelationData();
         rabbit.convertAndSend(queue, (Object) order, correlation);

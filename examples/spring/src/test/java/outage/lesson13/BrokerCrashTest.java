@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Primary;
@@ -81,6 +82,14 @@ class BrokerCrashTest {
         Comparison.record(13, "RabbitMQ killed, 400 orders with confirms: confirmed orders lost", lost, lab);
         assertThat(CONFIRMED).hasPositiveValue();
         assertThat(lost).isZero().isEqualTo((int) lab);
+    }
+
+    @Test
+    void theShopLearnsThatAnOrderWasRejected() {
+        Queue full = QueueBuilder.durable("full").maxLength(0L).overflow(QueueBuilder.Overflow.rejectPublish).build();
+        fixed.getBean(AmqpAdmin.class).declareQueue(full);
+        assertThat(fixed.getBean(Shop.class).publishConfirmed("full", "1")).failsWithin(TIMEOUT)
+            .withThrowableThat().withMessageContaining("was not confirmed");
     }
 
     @Test

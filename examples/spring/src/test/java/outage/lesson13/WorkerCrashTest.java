@@ -48,6 +48,7 @@ class WorkerCrashTest {
 
             assertThat(partitions(defaults)).isEqualTo(3);
             assertThat(partitions(shortPoll)).isEqualTo(3);
+            assertThat(config(fixed).getInt("session.timeout.ms")).isEqualTo(10000);
             assertThat(config(shortPoll).getInt("max.poll.interval.ms")).isEqualTo(10000);
             // real: session.timeout.ms=45000
             assertThat(config(defaults).getInt("session.timeout.ms")).isEqualTo(45000);
