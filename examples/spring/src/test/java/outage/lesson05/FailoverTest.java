@@ -2,6 +2,7 @@ package outage.lesson05;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static outage.support.Program.TIMEOUT;
 
@@ -49,11 +50,11 @@ class FailoverTest {
         awaitSuccess(withoutReadFrom);
         assertThatThrownBy(() -> fixedAddress.place("late")).isInstanceOf(DataAccessException.class);
 
-        // A busy machine can only make the failover slower, so the lab's figure less 2 s is a lower bound.
+        // Lettuce doubles its reconnect delay, so runs differ by up to 4 s. A busy machine only adds time.
         double lab = LAB.metric("crash", "users.dark") / 1e9;
         Comparison.record(5, "Master killed, Sentinel timeout of 2 s: seconds without writes", seconds, lab);
-        assertThat(lab).isBetween(2.0, 4.0);
-        assertThat(seconds).isGreaterThan(lab - 2);
+        assertThat(lab).isBetween(3.0, 9.0);
+        assertThat(seconds).isGreaterThan(Math.max(1, lab - 4));
     }
 
     @Test
@@ -69,8 +70,8 @@ class FailoverTest {
         awaitSuccess(fixed);
         awaitSuccess(customized);
 
-        assertThatThrownBy(() -> broken.place("late")).isInstanceOf(QueryTimeoutException.class);
-        assertThat(redis.replica().cli("SISMEMBER", "orders", "late")).isEqualTo("0");
+        compareSuccesses("Power cut, read-from=upstream", fixed, "power-cut", 100);
+        compareSuccesses("Power cut, no read-from", broken, "no-read-from", 0);
     }
 
     @Test
@@ -89,6 +90,15 @@ class FailoverTest {
         Comparison.record(5, "Fixed address, 20 writes to the replaced master: acknowledged and lost", lost, lab);
         assertThat(lost).isEqualTo(20).isEqualTo((long) lab);
         assertThatThrownBy(() -> batch.place("late")).rootCause().hasMessageStartingWith("READONLY");
+    }
+
+    private static void compareSuccesses(String name, Orders orders, String variant, double expected) {
+        long successes = IntStream.range(0, 2).filter(i -> catchThrowable(() -> orders.place("late")) == null).count();
+        double real = 100.0 * successes / 2;
+        // The lab's users send 20 requests a second.
+        double lab = 100 * LAB.metric(variant, "users.throughput") / 20;
+        Comparison.record(5, name + ": % of writes that succeed after the failover", real, lab);
+        assertThat(real).isEqualTo(expected).isEqualTo(lab);
     }
 
     /** Only the addresses of the Sentinels differ from the lesson's properties. */
