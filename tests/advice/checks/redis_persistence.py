@@ -1,5 +1,4 @@
 """RDB snapshots and the AOF. The tests cannot cut the power, so they use kill -9 and count the calls of fdatasync."""
-import re
 import shutil
 import time
 
@@ -27,13 +26,10 @@ def turning_on_the_aof_keeps_the_data(workspace: Workspace, *blocks: str) -> Non
     for block in blocks:
         redis = Redis(workspace)
         redis.write("before", 100)
-        # The reader repeats the line that shows the state of the rewrite.
-        start = expect_match(r"^.*INFO persistence.*\n", block)
-        redis.shell(block[: start.start()])
-        done = r"aof_rewrite_in_progress:0\naof_rewrite_scheduled:0\n(.*\n)*aof_last_bgrewrite_status:ok"
-        workspace.wait(lambda: re.search(done, redis.shell(start[0])), "the block to show that the rewrite is done")
-        expect("appendonly yes" not in redis.config.read_text(), "the block changes redis.conf before the rewrite is done")
-        redis.shell(block[start.end() :])
+        # Readers paste the whole block, so it has to wait by itself for a rewrite that takes 2 s.
+        redis.call("CONFIG SET rdb-key-save-delay 20000")
+        redis.shell(block)
+        expect_equal((redis.info("aof_rewrite_in_progress"), redis.info("aof_rewrites")), ("0", "1"), "the rewrite when the block ends")
         redis.write("after", 10)
         redis.crash_and_restart()
         expect_equal((redis.keys(), redis.info("aof_enabled")), (110, "1"), "keys and aof_enabled after a crash")
