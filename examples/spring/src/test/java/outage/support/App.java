@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.amqp.RabbitAutoConfiguration;
 import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration;
+import org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration;
 import org.springframework.boot.autoconfigure.session.SessionAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
@@ -21,6 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 public final class App {
     private static final Map<String, Class<?>> CLIENTS = Map.of(
         "spring.datasource.", DataSourceAutoConfiguration.class,
+        "spring.r2dbc.", R2dbcAutoConfiguration.class,
         "spring.data.redis.", RedisAutoConfiguration.class,
         "spring.rabbitmq.", RabbitAutoConfiguration.class,
         "spring.kafka.", KafkaAutoConfiguration.class,
