@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A TCP relay to a port on loopback. While it is silent, it forwards no data and closes no connection, like a host
@@ -20,6 +22,7 @@ public final class Relay implements AutoCloseable {
     private final int target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger accepted = new AtomicInteger();
+    private volatile long requestDelayNanos;
     private boolean requestsHeld;
     private boolean responsesHeld;
 
@@ -36,6 +39,11 @@ public final class Relay implements AutoCloseable {
     /** Returns the number of connections that clients have opened so far. */
     public int accepted() {
         return accepted.get();
+    }
+
+    /** Adds this much to the round trip of each request that fits in one packet. */
+    public void delayRequests(Duration delay) {
+        requestDelayNanos = delay.toNanos();
     }
 
     public void silence() {
@@ -110,6 +118,7 @@ public final class Relay implements AutoCloseable {
             to.setTcpNoDelay(true);
             for (int n = from.getInputStream().read(buffer); n >= 0; n = from.getInputStream().read(buffer)) {
                 awaitOpen(request);
+                if (request) LockSupport.parkNanos(requestDelayNanos);
                 to.getOutputStream().write(buffer, 0, n);
             }
         } catch (IOException broken) {
