@@ -1,0 +1,4 @@
+package outage.lesson10;
+
+public record Position(double latitude, double longitude) {
+}

@@ -1,0 +1,7 @@
+package outage.lesson18;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+public class RetryStormApplication {
+}

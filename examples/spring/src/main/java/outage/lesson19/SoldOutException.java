@@ -1,0 +1,4 @@
+package outage.lesson19;
+
+public class SoldOutException extends RuntimeException {
+}

@@ -1,0 +1,4 @@
+package outage.lesson21;
+
+public record Order(long userId, long amount) {
+}

@@ -1,0 +1,90 @@
+package outage.lesson07;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.http.client.HttpClientProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
+import outage.support.App;
+import outage.support.Relay;
+import reactor.core.publisher.Mono;
+import reactor.netty.resources.ConnectionProvider;
+
+class HandshakeTest {
+    private static ConfigurableApplicationContext app;
+
+    @BeforeAll
+    static void start() {
+        app = App.of(HandshakeApplication.class).load("lesson07/application.properties").web().start();
+    }
+
+    @AfterAll
+    static void stop() {
+        app.close();
+    }
+
+    @Test
+    void onlyAPoolReusesItsConnection() {
+        ConnectionProvider pool = ConnectionProvider.create("api", 1);
+        assertThat(connectionsForTenRequests(Clients.connectionPerRequest())).isEqualTo(10);
+        assertThat(connectionsForTenRequests(Clients.serverClosesFirst())).isEqualTo(10);
+        assertThat(connectionsForTenRequests(Clients.pooled(pool))).isEqualTo(1);
+        pool.dispose();
+    }
+
+    @Test
+    void eachRetryOpensAnotherConnection() {
+        try (Relay relay = new Relay(App.port(app))) {
+            Mono<String> failing = get(Clients.connectionPerRequest(), relay.port(), "/missing");
+            assertThatThrownBy(Clients.withRetries(failing)::block).hasMessageContaining("Retries exhausted");
+            assertThat(relay.accepted()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void readTimeoutEndsTheWaitForASilentServer() {
+        assertThat(app.getBean(HttpClientProperties.class).getReadTimeout()).hasSeconds(2);
+        try (Relay relay = new Relay(App.port(app))) {
+            relay.silence();
+            assertThat(failure(relay.port())).hasStackTraceContaining("ReadTimeoutException");
+        }
+    }
+
+    @Test
+    void connectTimeoutEndsTheWaitForALostSyn() throws IOException {
+        // Linux drops every further SYN once two connections wait in a backlog of one.
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                Socket first = new Socket(server.getInetAddress(), server.getLocalPort());
+                Socket second = new Socket(server.getInetAddress(), server.getLocalPort())) {
+            assertThat(first.isConnected() && second.isConnected()).isTrue();
+            assertThat(failure(server.getLocalPort())).hasStackTraceContaining("timed out after 1000 ms");
+        }
+    }
+
+    /** The properties apply only to clients from Spring Boot's builder, and not to {@code RestClient.create()}. */
+    private static Throwable failure(int port) {
+        RestClient client = app.getBean(RestClient.Builder.class).build();
+        return catchThrowable(() -> client.get().uri("http://127.0.0.1:" + port).retrieve().toBodilessEntity());
+    }
+
+    private static int connectionsForTenRequests(WebClient client) {
+        try (Relay relay = new Relay(App.port(app))) {
+            get(client, relay.port(), "/port").repeat(9).blockLast();
+            return relay.accepted();
+        }
+    }
+
+    private static Mono<String> get(WebClient client, int port, String path) {
+        return client.get().uri("http://127.0.0.1:" + port + path).retrieve().bodyToMono(String.class);
+    }
+}

@@ -1,0 +1,159 @@
+package outage.lesson09;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.http.HttpTimeoutException;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.apache.coyote.AbstractProtocol;
+import org.apache.tomcat.util.modeler.Registry;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.web.ServerProperties;
+import org.springframework.boot.web.context.WebServerApplicationContext;
+import org.springframework.boot.web.embedded.netty.NettyReactiveWebServerFactory;
+import org.springframework.boot.web.embedded.netty.NettyServerCustomizer;
+import org.springframework.boot.web.embedded.tomcat.TomcatWebServer;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.test.util.ReflectionTestUtils;
+import outage.support.App;
+import outage.support.Comparison;
+import outage.support.Lab;
+import outage.support.MySql;
+import reactor.netty.resources.LoopResources;
+
+/** The lesson's limits, scaled down: a tenth of the threads and a hundredth of the connections. */
+class ChatTest {
+    private static final int USERS = 40;
+    private static MySql mysql;
+    private static Lab lab;
+
+    /** Gives Netty the event loops that it has on up to four cores. */
+    static class FourLoops {
+        @Bean
+        org.springframework.boot.web.server.WebServerFactoryCustomizer<NettyReactiveWebServerFactory> fourLoops() {
+            NettyServerCustomizer loops = server -> server.runOn(LoopResources.create("chat", 1, 4, true));
+            return factory -> factory.addServerCustomizers(loops);
+        }
+    }
+
+    @BeforeAll
+    static void createTable() {
+        mysql = new MySql();
+        mysql.jdbc().execute("create table message (id serial, body text)");
+        lab = Lab.world("lesson09/threads.lab");
+    }
+
+    @Test
+    void usersBeyondMaxConnectionsTimeOut() {
+        // real: server.tomcat.max-connections=2000
+        try (var app = tomcat().set("server.tomcat.max-connections", 2000).set("server.tomcat.accept-count", 5).start()) {
+            protocol(app).setMaxConnections(protocol(app).getMaxConnections() / 100);
+            try (Users users = new Users(app, 20)) {
+                var others = Stream.generate(() -> users.connect(Duration.ofSeconds(2))).limit(20).toList();
+                // Those in the backlog and those whose SYN is dropped both hang. Nobody is refused.
+                assertThat(others).allSatisfy(user ->
+                    assertThatThrownBy(user::join).hasCauseInstanceOf(HttpTimeoutException.class));
+
+                double simulated = Lab.world("lesson09/connections.lab").metric("crowd.connections");
+                Comparison.record(9, "users connected of 40, max-connections=20", users.connected(), simulated);
+                assertThat((double) users.connected()).isEqualTo(simulated);
+            }
+        }
+    }
+
+    @Test
+    void tomcatRunsOutOfThreads() throws Exception {
+        // An earlier Tomcat without MBeans has disabled the registry for the whole JVM.
+        ReflectionTestUtils.setField(Registry.class, "registry", null);
+        try (var app = tomcat().set("spring.datasource.hikari.maximum-pool-size", USERS).start();
+                Users users = new Users(app, USERS)) {
+            var defaults = new ServerProperties().getTomcat();
+            assertThat(protocol(app).getMaxConnections()).isEqualTo(defaults.getMaxConnections());
+            assertThat(protocol(app).getAcceptCount()).isEqualTo(defaults.getAcceptCount());
+            assertThat(protocol(app).getMaxThreads()).isEqualTo(defaults.getThreads().getMax());
+            protocol(app).setMaxThreads(protocol(app).getMaxThreads() / 10);
+
+            expectQueriesAtOnce(users, 20, () ->
+                assertThat(app.getBean(MeterRegistry.class).get("tomcat.threads.busy").gauge().value()).isEqualTo(20));
+            compareThroughput("Tomcat with 20 threads", users, "tomcat");
+        }
+    }
+
+    @Test
+    void moreThreadsHelpOnlyWithMoreConnections() throws Exception {
+        try (var app = tomcat().load("lesson09/fixed.properties").start(); Users users = new Users(app, USERS)) {
+            protocol(app).setMaxThreads(protocol(app).getMaxThreads() / 10);
+            HikariDataSource pool = app.getBean(HikariDataSource.class);
+            int fixedSize = pool.getMaximumPoolSize() / 10;
+
+            pool.setMinimumIdle(10);
+            pool.setMaximumPoolSize(10);
+            expectQueriesAtOnce(users, 10, () -> { });
+            pool.setMaximumPoolSize(fixedSize);
+            expectQueriesAtOnce(users, USERS, () -> { });
+        }
+    }
+
+    @Test
+    void jdbcBlocksTheEventLoops() throws Exception {
+        assertThat(LoopResources.DEFAULT_IO_WORKER_COUNT).isEqualTo(Math.max(4, Runtime.getRuntime().availableProcessors()));
+        try (var app = webFlux("webflux-jdbc").with(mysql).start(); Users users = new Users(app, 16)) {
+            expectQueriesAtOnce(users, 4, () -> { });
+            compareThroughput("WebFlux with JDBC", users, "webflux");
+        }
+    }
+
+    @Test
+    void r2dbcHoldsNoThread() throws Exception {
+        String url = mysql.url(mysql.port()).replace("jdbc:", "r2dbc:");
+        try (var app = webFlux("webflux-r2dbc").set("spring.r2dbc.url", url).set("spring.r2dbc.pool.max-size", USERS).start();
+                Users users = new Users(app, USERS)) {
+            expectQueriesAtOnce(users, USERS, () -> { });
+        }
+    }
+
+    /** Locks the table, so that every query that the server can start stays visible in MySQL. */
+    private static void expectQueriesAtOnce(Users users, int expected, Runnable meanwhile) throws Exception {
+        String waiting = "select count(*) from information_schema.processlist"
+            + " where db = database() and state like 'Waiting for table%'";
+        try (Connection blocker = mysql.connect()) {
+            blocker.createStatement().execute("lock tables message write");
+            users.send();
+            await().during(Duration.ofMillis(300)).atMost(Duration.ofSeconds(25)).untilAsserted(() ->
+                assertThat(mysql.jdbc().queryForObject(waiting, Integer.class)).isEqualTo(expected));
+            meanwhile.run();
+        }
+        users.awaitEchoes();
+    }
+
+    private static void compareThroughput(String server, Users users, String variant) throws InterruptedException {
+        double real = users.throughput();
+        double simulated = lab.metric(variant, "crowd.throughput");
+        Comparison.record(9, "messages/s with a 250 ms query, " + server, real, simulated);
+        assertThat(real).isCloseTo(simulated, withinPercentage(50));
+    }
+
+    private static App tomcat() {
+        return App.of(ChatApplication.class).load("lesson09/application.properties").with(mysql)
+            .set("spring.profiles.active", "tomcat").web();
+    }
+
+    private static App webFlux(String profile) {
+        return App.of(ChatApplication.class, FourLoops.class).set("spring.profiles.active", profile)
+            .web(WebApplicationType.REACTIVE);
+    }
+
+    private static AbstractProtocol<?> protocol(ApplicationContext app) {
+        var server = (TomcatWebServer) ((WebServerApplicationContext) app).getWebServer();
+        return (AbstractProtocol<?>) server.getTomcat().getConnector().getProtocolHandler();
+    }
+}
