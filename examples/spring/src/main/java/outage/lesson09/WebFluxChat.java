@@ -9,18 +9,21 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.web.reactive.HandlerMapping;
+import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.reactive.handler.SimpleUrlHandlerMapping;
 import org.springframework.web.reactive.socket.WebSocketHandler;
 import org.springframework.web.reactive.socket.WebSocketMessage;
+import org.springframework.web.reactive.socket.server.WebSocketService;
+import org.springframework.web.reactive.socket.server.support.HandshakeWebSocketService;
+import org.springframework.web.reactive.socket.server.upgrade.ReactorNettyRequestUpgradeStrategy;
 import reactor.core.publisher.Mono;
 
 @Profile({"webflux-jdbc", "webflux-r2dbc"})
 @Configuration
-public class WebFluxChat {
+public class WebFluxChat implements WebFluxConfigurer {
     /** Broken: JDBC blocks the event loop, so only one query per loop can run at a time. */
     @Bean
     @Profile("webflux-jdbc")
-    // real: JdbcTemplate
     HandlerMapping blocking(JdbcTemplate jdbc) {
         return chat(text -> Mono.fromCallable(() -> jdbc.update(Queries.SAVE, text)));
     }
@@ -28,7 +31,6 @@ public class WebFluxChat {
     /** Fixed: a query holds no thread while it waits. */
     @Bean
     @Profile("webflux-r2dbc")
-    // real: R2DBC DatabaseClient
     HandlerMapping nonBlocking(DatabaseClient r2dbc) {
         return chat(text -> r2dbc.sql(Queries.SAVE).bind(0, text).then());
     }
@@ -41,9 +43,14 @@ public class WebFluxChat {
         return new SimpleUrlHandlerMapping(Map.of("/chat", handler), -1);
     }
 
-    /** Spring Boot would prefer Tomcat, which the other examples put on the class path. */
+    /** This and the next method are needed only because the other examples put Tomcat on the class path. */
     @Bean
     NettyReactiveWebServerFactory netty() {
         return new NettyReactiveWebServerFactory();
+    }
+
+    @Override
+    public WebSocketService getWebSocketService() {
+        return new HandshakeWebSocketService(new ReactorNettyRequestUpgradeStrategy());
     }
 }

@@ -9,7 +9,6 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.query.Param;
 
 public interface CouponRepository extends JpaRepository<Coupon, Long> {
-    // real: SET stock=stock-1 ... AND stock>0
     // snippet: 19.2
     @Modifying
     @Query("update Coupon c set c.stock = c.stock - 1"

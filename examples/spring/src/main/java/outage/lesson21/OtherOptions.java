@@ -41,7 +41,6 @@ public class OtherOptions {
     /** The Redis key survives a rollback, so the retry reports success for a payment that was never recorded. */
     @Transactional
     public void redisKeyFirst(String requestId, Order order) {
-        // real: SET paying:42 1 NX EX 600
         // Redis receives SET paying:42 1 NX EX 600 for the request ID 42.
         if (redis.opsForValue().setIfAbsent("paying:" + requestId, "1", Duration.ofSeconds(600))) {
             uniqueKeyFirst(requestId, order);

@@ -3,17 +3,21 @@ package outage.lesson07;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.http.client.HttpClientProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 import outage.support.App;
 import outage.support.Relay;
@@ -56,7 +60,14 @@ class HandshakeTest {
         assertThat(app.getBean(HttpClientProperties.class).getReadTimeout()).hasSeconds(2);
         try (Relay relay = new Relay(App.port(app))) {
             relay.silence();
+            // The properties apply only to clients from Spring Boot's builders.
+            String url = "http://127.0.0.1:" + relay.port() + "/port";
+            var unconfigured = CompletableFuture.supplyAsync(() -> new RestTemplate().getForObject(url, String.class));
+            await().atMost(Duration.ofMinutes(1)).until(() -> relay.accepted() == 1);
+
             assertThat(failure(relay.port())).hasStackTraceContaining("ReadTimeoutException");
+            relay.resume();
+            assertThat(unconfigured.join()).isNotEmpty();
         }
     }
 
@@ -71,7 +82,6 @@ class HandshakeTest {
         }
     }
 
-    /** The properties apply only to clients from Spring Boot's builder, and not to {@code RestClient.create()}. */
     private static Throwable failure(int port) {
         RestClient client = app.getBean(RestClient.Builder.class).build();
         return catchThrowable(() -> client.get().uri("http://127.0.0.1:" + port).retrieve().toBodilessEntity());

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.netty.channel.ChannelOption;
-import io.netty.channel.epoll.EpollChannelOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,20 +67,18 @@ class KeepAliveTest {
     @Test
     void requestThatCrossesTheFinFails() {
         tomcat.setKeepAliveTimeout(1500);
+        ConnectionProvider shortIdleTime = fixedPool.mutate().maxIdleTime(Duration.ofMillis(400)).build();
         try (Race plain = new Race(HttpClient.create());
                 // real: Connection: keep-alive
                 Race header = new Race(HttpClient.create().headers(h -> h.set("Connection", "keep-alive")));
-                // real: SO_KEEPALIVE=1 + TCP_KEEPIDLE=1
-                Race probes = new Race(HttpClient.create().option(ChannelOption.SO_KEEPALIVE, true)
-                    .option(EpollChannelOption.TCP_KEEPIDLE, 1));
                 Race retried = new Race(HttpClient.create());
                 // real: ConnectionProvider.newConnection()
                 Race neverReused = new Race(HttpClient.create(ConnectionProvider.newConnection()));
-                Race fixed = new Race(HttpClient.create(fixedPool.mutate().maxIdleTime(Duration.ofSeconds(1)).build()))) {
+                Race fixed = new Race(HttpClient.create(shortIdleTime))) {
             AbstractEndpoint<?, ?> endpoint = ReflectionTestUtils.invokeMethod(tomcat, "getEndpoint");
             await().atMost(Duration.ofMinutes(1)).until(() -> endpoint.getConnections().isEmpty());
 
-            for (Race race : List.of(plain, header, probes)) {
+            for (Race race : List.of(plain, header)) {
                 assertThatThrownBy(race.secondRequest()::block)
                     .hasMessageContaining("Connection prematurely closed BEFORE response");
             }

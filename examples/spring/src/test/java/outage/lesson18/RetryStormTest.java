@@ -2,6 +2,7 @@ package outage.lesson18;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,6 +33,8 @@ import org.springframework.boot.web.context.WebServerApplicationContext;
 import org.springframework.boot.web.embedded.tomcat.TomcatWebServer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import outage.support.App;
@@ -40,6 +44,7 @@ import outage.support.Lab;
 /** The lesson at a quarter of its size: 5 threads serve 25 orders/s, and 15/s arrive, or 45/s during a 3 s spike. */
 class RetryStormTest {
     private static final int SCALE = 4;
+    private static final ExecutorService USERS = Executors.newCachedThreadPool();
     private static ConfigurableApplicationContext broken;
     private static ConfigurableApplicationContext bounded;
     private static ConfigurableApplicationContext limited;
@@ -59,6 +64,7 @@ class RetryStormTest {
 
     @AfterAll
     static void stop() {
+        USERS.shutdownNow();
         List.of(broken, bounded, limited).forEach(ConfigurableApplicationContext::close);
     }
 
@@ -73,6 +79,16 @@ class RetryStormTest {
         compare("three attempts", storm.join(), lab.metric("storm", "users.throughput"));
         compare("max-queue-capacity=10", queue.join(), lab.metric("queue", "users.throughput"));
         compare("rate limiter", limit.join(), lab.metric("limit", "users.throughput"));
+    }
+
+    @Test
+    void fullQueueClosesTheConnectionInsteadOfSending503() {
+        RestClient client = RestClient.builder().requestFactory(new SimpleClientHttpRequestFactory()).build();
+        Runnable order = () -> client.post().uri(url(bounded).resolve("/orders")).retrieve().toBodilessEntity();
+        var orders = Stream.generate(() -> CompletableFuture.supplyAsync(() -> catchThrowable(order::run), USERS))
+            .limit(60).toList();
+        assertThat(orders.stream().map(CompletableFuture::join).filter(Objects::nonNull))
+            .isNotEmpty().hasOnlyElementsOfType(ResourceAccessException.class);
     }
 
     @Test
@@ -119,18 +135,16 @@ class RetryStormTest {
         }
     }
 
-    /** Sends the spike and then 6 s of normal traffic. Returns how many of the last 4 s of orders succeed per second. */
+    /** Sends the spike and then 6 s of normal traffic, and returns the successful orders per second of the last 4 s. */
     private static CompletableFuture<Double> goodputAfterSpike(Runnable order) {
-        ExecutorService users = Executors.newCachedThreadPool();
         List<CompletableFuture<Integer>> measured = new ArrayList<>();
         for (double second = 0; second < 9; second += 1.0 / (second < 3 ? 45 : 15)) {
-            var arrival = CompletableFuture.delayedExecutor(Math.round(second * 1000), TimeUnit.MILLISECONDS, users);
+            var arrival = CompletableFuture.delayedExecutor(Math.round(second * 1000), TimeUnit.MILLISECONDS, USERS);
             var succeeded = CompletableFuture.runAsync(order, arrival).handle((ok, error) -> error == null ? 1 : 0);
             if (second >= 5) measured.add(succeeded);
         }
         return CompletableFuture.allOf(measured.toArray(CompletableFuture[]::new))
-            .thenApply(done -> measured.stream().mapToInt(CompletableFuture::join).sum() / 4.0)
-            .whenComplete((goodput, error) -> users.shutdown());
+            .thenApply(done -> measured.stream().mapToInt(CompletableFuture::join).sum() / 4.0);
     }
 
     private static void compare(String version, double real, double simulated) {
@@ -139,7 +153,8 @@ class RetryStormTest {
     }
 
     private static App shop() {
-        return App.of(RetryStormApplication.class).load("lesson18/application.properties").web();
+        return App.of(RetryStormApplication.class).load("lesson18/application.properties")
+            .set("server.tomcat.threads.min-spare", 1).web();
     }
 
     private static RateLimiter limiter() {

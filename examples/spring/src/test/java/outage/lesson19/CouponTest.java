@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
@@ -92,7 +93,8 @@ class CouponTest {
         List<Throwable> errors = sale(10, 200, options::serializable);
         assertThat(issued()).isEqualTo(10);
         assertThat(errors).allSatisfy(error -> assertThat(error).hasMessageContaining("Deadlock found"));
-        compare("requests of 200 that fail, SERIALIZABLE", errors.size(), lab.metric("serializable", "users.failed"), 50);
+        double simulated = lab.metric("serializable", "users.failed");
+        compare("requests of 200 that fail, SERIALIZABLE", errors.size(), simulated, 50);
     }
 
     @Test
@@ -106,7 +108,8 @@ class CouponTest {
 
     @Test
     void lockThatLastsUntilTheCommitIssuesExactlyTheStock() {
-        for (LongConsumer issue : List.<LongConsumer>of(options::pessimistic, app.getBean(LockingFacade.class)::issue)) {
+        LockingFacade facade = app.getBean(LockingFacade.class);
+        for (LongConsumer issue : List.<LongConsumer>of(options::pessimistic, facade::issue)) {
             assertThat(sale(10, 50, issue)).isEmpty();
             assertThat(issued()).isEqualTo(10);
         }
@@ -119,7 +122,7 @@ class CouponTest {
         TransactionTemplate transaction = app.getBean(TransactionTemplate.class);
         String insert = "insert into claim values (1)";
         String update = "update coupon set stock = stock - 1 where id = 1";
-        var bothInserted = new java.util.concurrent.Phaser(2);
+        var bothInserted = new Phaser(2);
 
         assertThat(sale(10, 2, user -> transaction.executeWithoutResult(status -> {
             pooled.update(insert);

@@ -4,33 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
+import static outage.support.Program.unchecked;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.web.client.RestTemplate;
 import outage.support.App;
 import outage.support.Comparison;
 import outage.support.Lab;
@@ -55,10 +59,10 @@ class PaymentTest {
     static void start() {
         mysql = new MySql();
         redis = new Redis();
-        cardServer = App.of(CardCompany.class).web().start();
+        cardServer = App.of(CardCompany.class).set("spring.profiles.active", "card-company").web().start();
         card = cardServer.getBean(CardCompany.class);
         shop = App.of(PaymentApplication.class).load("lesson21/application.properties").with(mysql).with(redis)
-            .set("card.url", "http://127.0.0.1:" + App.port(cardServer)).start();
+            .set("card.url", "http://127.0.0.1:" + App.port(cardServer)).web().start();
         broken = shop.getBean(BrokenPaymentService.class);
         fixed = shop.getBean(FixedPaymentService.class);
         options = shop.getBean(OtherOptions.class);
@@ -104,11 +108,17 @@ class PaymentTest {
 
     @Test
     void concurrentAttemptsAllReturnTheSamePayment() {
-        Phaser allAtTheCardCompany = new Phaser(3);
-        card.beforeResponse = allAtTheCardCompany::arriveAndAwaitAdvance;
-        var attempts = Stream.generate(() -> CompletableFuture.supplyAsync(() -> fixed.pay("42", ORDER), THREADS))
-            .limit(3).toList();
-        assertThat(attempts).extracting(attempt -> attempt.join().getChargeId()).containsOnly(card.charges.get("42").id());
+        var pool = shop.getBean(HikariDataSource.class).getHikariPoolMXBean();
+        AtomicInteger connectionsHeld = new AtomicInteger(-1);
+        var allCalling = new CyclicBarrier(3, () -> connectionsHeld.set(pool.getActiveConnections()));
+        card.beforeResponse = () -> unchecked(() -> allCalling.await(1, TimeUnit.MINUTES));
+        Supplier<String> attempt = () -> new RestTemplate()
+            .postForObject("http://127.0.0.1:" + App.port(shop) + "/payments/42", ORDER, String.class);
+
+        var attempts = Stream.generate(() -> CompletableFuture.supplyAsync(attempt, THREADS)).limit(3).toList();
+        List<String> receipts = attempts.stream().map(CompletableFuture::join).toList();
+        assertThat(receipts).containsOnly(card.charges.get("42").id());
+        assertThat(connectionsHeld).hasValue(0);
         assertThat(payments()).isEqualTo(1);
     }
 
@@ -158,8 +168,7 @@ class PaymentTest {
     private static void payWhileCardCallsAreSlow(BiConsumer<String, Order> pay) {
         card.beforeResponse = () -> LockSupport.parkNanos(Duration.ofMillis(2500).toNanos());
         List<Future<?>> attempts = new CopyOnWriteArrayList<>();
-        Retry retry = Retry.of("pay", RetryConfig.custom().maxAttempts(10).waitDuration(Duration.ZERO).build());
-        IntStream.range(0, USERS).mapToObj(user -> CompletableFuture.runAsync(Retry.decorateRunnable(retry, () -> {
+        IntStream.range(0, USERS).mapToObj(user -> CompletableFuture.runAsync(Retry.decorateRunnable(retry(10), () -> {
             var attempt = CompletableFuture.runAsync(() -> pay.accept("request-" + user, ORDER), THREADS);
             attempts.add(attempt);
             attempt.copy().orTimeout(1, TimeUnit.SECONDS).join();
@@ -170,10 +179,13 @@ class PaymentTest {
     /** The shop crashes just before its first commit. Returns the number of users who saw an error. */
     private static long payWithOneCrash(BiConsumer<String, Order> pay, int maxAttempts) {
         CRASH.set(true);
-        Retry retry = Retry.of("pay", RetryConfig.custom().maxAttempts(maxAttempts).waitDuration(Duration.ZERO).build());
         return IntStream.range(0, USERS)
-            .filter(user -> catchThrowable(() -> retry.executeRunnable(() -> pay.accept("request-" + user, ORDER))) != null)
-            .count();
+            .mapToObj(user -> Retry.decorateRunnable(retry(maxAttempts), () -> pay.accept("request-" + user, ORDER)))
+            .filter(request -> catchThrowable(request::run) != null).count();
+    }
+
+    private static Retry retry(int maxAttempts) {
+        return Retry.of("pay", RetryConfig.custom().maxAttempts(maxAttempts).waitDuration(Duration.ZERO).build());
     }
 
     private static int payments() {
