@@ -84,8 +84,9 @@ class ChatTest {
             assertThat(protocol(app).getMaxThreads()).isEqualTo(defaults.getThreads().getMax());
             protocol(app).setMaxThreads(protocol(app).getMaxThreads() / 10);
 
-            Gauge busy = app.getBean(MeterRegistry.class).get("tomcat.threads.busy").gauge();
-            expectQueriesAtOnce(users, 20, () -> assertThat(busy.value()).isEqualTo(20));
+            // Tomcats that have stopped in this JVM leave their gauges behind.
+            var busy = app.getBean(MeterRegistry.class).get("tomcat.threads.busy").gauges();
+            expectQueriesAtOnce(users, 20, () -> assertThat(busy).extracting(Gauge::value).contains(20.0));
             compareThroughput("Tomcat with 20 threads", users, "tomcat");
         }
     }
