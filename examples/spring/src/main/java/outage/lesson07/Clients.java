@@ -30,7 +30,7 @@ public final class Clients {
         return webClient(HttpClient.create(pool));
     }
 
-    /** A retry is no fix, because each attempt needs a connection of its own. */
+    /** A retry is no fix, because each attempt needs its own connection. */
     public static <T> Mono<T> withRetries(Mono<T> request) {
         // real: retryWhen(Retry.max(3))
         return request.retryWhen(Retry.max(3));
