@@ -38,6 +38,7 @@ class Page:
     lesson: str
     blocks: list[Block] = field(default_factory=list)
     real_lines: list[Line] = field(default_factory=list)
+    names_its_command: bool = False
 
 
 def read_page(path: Path) -> Page:
@@ -54,6 +55,8 @@ def read_page(path: Path) -> Page:
                 if step == "work" and fence != "lab":
                     block = Block(path, number, f"{page.lesson}.{len(page.blocks) + 1}", fence, [])
                     page.blocks.append(block)
+            elif step == "work" and f"`./check spring {int(page.lesson)}`" in line:
+                page.names_its_command = True
         elif line.rstrip() == "```":
             fence = block = None
         elif block:

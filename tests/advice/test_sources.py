@@ -31,6 +31,7 @@ term "A" "B"
 ```sh Title
 redis-cli PING
 ```
+`./check spring 7`
 """
 TABLE = "| Spring | Steps |\n| --- | --- |\n| `@Version` | `begin` and `commit` |\n"
 FILES = {

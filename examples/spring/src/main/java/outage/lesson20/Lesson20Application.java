@@ -3,7 +3,6 @@ package outage.lesson20;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.data.redis.RedisProperties;
 import org.springframework.context.annotation.Bean;
@@ -11,10 +10,6 @@ import org.springframework.context.annotation.Bean;
 /** Lesson 20: coupons are issued under a Redis lock. */
 @SpringBootApplication
 public class Lesson20Application {
-    public static void main(String[] args) {
-        SpringApplication.run(Lesson20Application.class, args);
-    }
-
     @Bean(destroyMethod = "shutdown")
     RedissonClient redisson(RedisProperties redis) {
         Config config = new Config();
