@@ -19,6 +19,11 @@ def find_errors(root: Path, checked: dict[str, Line]) -> list[Line]:
     for english, korean in lessons:
         errors += compare_languages(english, korean)
         errors += compare_blocks(root, english, markers, checked)
+        errors += [
+            Line(page.path, page.blocks[0].number, f"At work does not name its command, `./check spring {int(page.lesson)}`")
+            for page in (english, korean)
+            if page.blocks and not page.names_its_command
+        ]
     pages = [english for english, _ in lessons]
     errors += compare_real_lines(pages, markers, checked)
     errors += find_unused_sources(pages, markers, checked)

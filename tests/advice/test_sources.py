@@ -95,6 +95,7 @@ class SourcesTest(unittest.TestCase):
             (KO, "상점을 호출합니다.", "This calls the shop.", ["ko.md:8"]),
             (KO, "```sh", "```sql", ["ko.md:16"]),
             (KO, "```sh Title\nredis-cli PING\n```\n", "", ["en.md:16"]),
+            (KO, "spring 7", "spring 8", ["ko.md:7"]),
             (KO, "save 10", "save 20", ["ko.md:4"]),
             (KO, 'real "save 10 1"\n', "", ["en.md:4"]),
             (JAVA, "done()", "gone()", ["en.md:11"]),
