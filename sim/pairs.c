@@ -13,6 +13,7 @@
 #include "sim/server/server.h"
 
 #define KEY_BYTES 160 /* Spring's property names are long. */
+#define RABBIT    "spring.rabbitmq.listener.simple."
 
 void pairs_give(struct world *world, const struct kind *kind, struct pairs *pairs)
 {
@@ -43,11 +44,25 @@ static int find_in_spring(const struct kind *kind, const char *key)
         {"spring.lifecycle.timeout-per-shutdown-phase", "shutdown_timeout"},
         {"spring.jpa.open-in-view", "open-in-view"},
         {"spring.data.redis.timeout", "cache_timeout"},
-        {"spring.kafka.consumer.group-id", "group"}};
+        {"spring.data.redis.timeout", "calls_timeout"}, /* A worker has no cache. */
+        {"spring.data.redis.client-type", "redis_client"},
+        {"spring.data.redis.lettuce.read-from", "lettuce.read-from"},
+        {"spring.data.redis.lettuce.cluster.refresh.adaptive", "cluster.refresh.adaptive"},
+        {"spring.data.redis.lettuce.cluster.refresh.period", "cluster.refresh.period"},
+        {"spring.kafka.producer.properties.max.block.ms", "max.block.ms"},
+        {"spring.kafka.listener.concurrency", "concurrency"},
+        {"spring.kafka.listener.ack-mode", "commit"},
+        {"spring.kafka.consumer.group-id", "group"},
+        {RABBIT "concurrency", "threads"},
+        {RABBIT "prefetch", "prefetch"},
+        {RABBIT "acknowledge-mode", "ack"},
+        {RABBIT "default-requeue-rejected", "default-requeue-rejected"},
+        {RABBIT "retry.max-attempts", "max-failures"},
+        {RABBIT "retry.initial-interval", "failure-backoff"}};
     static const char *const prefixes[] = {"spring.datasource.hikari.", "server.tomcat.", "server.",
                                            "spring.kafka.consumer.", "spring.kafka.producer."};
     for (size_t i = 0; i < sizeof renamed / sizeof *renamed; i++)
-        if (text_same_letters(key, renamed[i][0]))
+        if (text_same_letters(key, renamed[i][0]) && parameter_find(kind, renamed[i][1]) >= 0)
             return parameter_find(kind, renamed[i][1]);
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
         if (strncmp(key, prefixes[i], strlen(prefixes[i])) == 0) {
@@ -83,6 +98,24 @@ static const char *as_in_database(const struct parameter *row, const char *words
     if (level && value_parse(words, UNIT_BOOLEAN, "off|on", &on, &ignored))
         return on ? "on" : "off";
     return strcmp(row->name, "log_bin") == 0 && strstr(words, "bin") != NULL ? "on" : words;
+}
+
+/* Translates the values for which Spring has another word. */
+static const char *as_in_spring(const struct parameter *row, const char *words)
+{
+    static const char *const values[][3] = {
+        {"redis_client", "jedis", "pool"}, {"commit", "record", "after"}, {"ack", "auto", "after"}};
+    for (size_t i = 0; i < sizeof values / sizeof *values; i++)
+        if (strcmp(row->name, values[i][0]) == 0 && text_same_key(words, values[i][1]))
+            return values[i][2];
+    return words;
+}
+
+bool pair_unsets(const struct parameter *row, const char *pair)
+{
+    const char *value = strchr(pair, '=');
+    return value && strcmp(value + 1, PARAMETER_UNSET) == 0 && row->unit != UNIT_TEXT &&
+           row->initial && *row->initial;
 }
 
 /* Durations that the real program takes as a number of milliseconds. */
@@ -150,7 +183,7 @@ static bool value_read(struct world *world, const struct kind *kind, unsigned ro
     if (row >= probes && row < probes + PROBE_TYPES && words[0] != '/' &&
         strcmp(words, "tcp") != 0 && strcmp(words, "no") != 0)
         return error_set(error, ERROR_NO_PROBE, 0, words);
-    words = as_in_database(&kind->parameters[row], words);
+    words = as_in_spring(&kind->parameters[row], as_in_database(&kind->parameters[row], words));
     if (kind->takes_list && kind->takes_list(row))
         return parameter_parse_list(world, &kind->parameters[row], words, &pairs->values[row],
                                     error);
@@ -187,6 +220,9 @@ bool pair_read(struct world *world, const struct kind *kind, const struct comman
     if (pairs->given[row] && kind->parameters[row].unit == UNIT_TEXT)
         string_give(world, (ref)pairs->values[row]);
     pairs->given[row] = false;
+    pairs->unset[row] = pair_unsets(&kind->parameters[row], words);
+    if (pairs->unset[row])
+        written = kind->parameters[row].initial;
     if (!value_read(world, kind, (unsigned)row, written, pairs, error)) {
         error->word = (uint16_t)word;
         error->byte = (uint16_t)(skipped + bytes + 1);
@@ -326,6 +362,8 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
         }
         value_put(world, kind, component_at(world, id)->file, i, pairs->values[i]);
         parameter_mark_written(world, id, i);
+        if (pairs->unset[i])
+            component_at(world, id)->written[i / 64] &= ~(UINT64_C(1) << i % 64);
         bool words = kind->parameters[i].unit == UNIT_TEXT;
         trace(world, id, TRACE_SET, parameter_number(world, id, i),
               words ? words_digest(string_at(world, (ref)pairs->values[i])) : pairs->values[i]);

@@ -6,9 +6,13 @@
 
 #include "sim/sim.h"
 
+/* As a value, it restores the default as if no command had set the parameter. */
+#define PARAMETER_UNSET "unset"
+
 struct pairs {
     uint64_t values[PARAMETERS_MOST]; /* by the kind's row */
     bool given[PARAMETERS_MOST];
+    bool unset[PARAMETERS_MOST]; /* It was given as PARAMETER_UNSET. */
 };
 
 /* Reads the words from `first` on for a kind; on failure nothing is kept. */
@@ -20,6 +24,8 @@ void pairs_preset(const struct kind *kind, struct pairs *pairs);
 void operation_fit(struct world *world, struct pairs *pairs);
 /* Returns the parameter that `key=value` or `key` names in any accepted spelling, or -1. */
 int parameter_of_pair(const struct kind *kind, const char *pair);
+/* Whether `key=value` unsets this parameter.  For a text, `unset` is an ordinary value. */
+bool pair_unsets(const struct parameter *row, const char *pair);
 /* Reads one pair, which is `words` within the command's word. */
 bool pair_read(struct world *world, const struct kind *kind, const struct command *command,
                unsigned word, const char *words, struct pairs *pairs, struct error *error);
