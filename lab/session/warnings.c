@@ -80,8 +80,12 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
         int row = parameter_in(component_kind(world, id), command_word(command, word), word == 1);
         setting.column = command->words[word].column;
         setting.parameter = (uint32_t)row;
-        if (row >= 0 && strchr(command_word(command, word), '='))
-            note(session, setting, strcmp(verb, "set") == 0);
+        if (row < 0 || !strchr(command_word(command, word), '='))
+            continue;
+        note(session, setting, strcmp(verb, "set") == 0);
+        /* Unsetting cancels the earlier setting, and needs no judging itself. */
+        if (pair_unsets(&component_kind(world, id)->parameters[row], command_word(command, word)))
+            session->touched_count--;
     }
 }
 
