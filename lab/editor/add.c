@@ -4,6 +4,7 @@
 
 #include "lab/editor/add_plans.h"
 #include "lab/editor/calls.h"
+#include "lab/editor/spring.h"
 #include "lab/editor/wiring.h"
 
 static const char *put_visitors(struct plan *plan, const char *to)
@@ -356,6 +357,8 @@ void add_replica(struct plan *plan, uint32_t chosen)
     uint32_t id = database_near(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
     if (id) {
         put_standby(plan, id);
+        if (!plan->is_design)
+            spring_prepare_for_replica(plan, id);
         return;
     }
     const char *master = need_master(plan, chosen, &id);

@@ -14,8 +14,11 @@ static const char *put_worker(struct plan *plan, const char *from, bool log, uin
     bool calls = is_kind(world, chosen, KIND_SERVER) || is_kind(world, chosen, KIND_BALANCER) ||
                  speaks_sql(world, chosen) ||
                  (is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen));
-    snprintf(settings, sizeof settings, "work=4ms threads=4 %s%s%s",
-             log ? "group=mail auto-offset-reset=earliest" : "prefetch=10", calls ? " calls=" : "",
+    /* The settings of a design change threads=, so its workers do not get concurrency=. */
+    const char *listener = plan->is_design ? (log ? "threads=4" : "threads=4 prefetch=10")
+                                           : (log ? "concurrency=6 commit=batch" : "threads=4");
+    snprintf(settings, sizeof settings, "work=4ms %s%s%s%s", listener,
+             log ? " group=mail auto-offset-reset=earliest" : "", calls ? " calls=" : "",
              calls ? name_of(world, master_of(world, chosen)) : "");
     return put_with(plan, "worker", "mail", "worker-1", "from", from, settings);
 }

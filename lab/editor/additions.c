@@ -2,6 +2,7 @@
 #include "lab/editor/add.h"
 
 #include "lab/editor/add_plans.h"
+#include "lab/editor/spring.h"
 #include "lab/editor/wiring.h"
 
 /* clang-format off */
@@ -60,6 +61,7 @@ void plan_add(struct plan *plan, const struct world *world, enum addition_id wha
             id = on;
     plan_begin(plan, world);
     additions[what].plan(plan, id);
+    spring_complete_plan(plan);
 }
 
 unsigned primaries_find(const struct world *world, uint32_t chosen, uint32_t ids[MAX_PRIMARIES])

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "lab/editor/add_plans.h"
+#include "lab/editor/calls.h"
+#include "lab/editor/spring.h"
 #include "lab/editor/wiring.h"
 #include "sim/machine/machine.h"
 
@@ -242,6 +244,43 @@ static void no_retry(struct plan *plan, uint32_t chosen)
     put(plan, caller_of(plan, chosen, retries), "retry", "no", "");
 }
 
+/* --- Lettuce --- */
+
+static bool can_follow_failover(const struct world *world, uint32_t id)
+{
+    return lettuce_failover_edit(world, id) != NULL;
+}
+
+/* A server's other calls keep their timeouts. */
+static void redis_timeout(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t caller = caller_of(plan, chosen, uses_lettuce);
+    char list[LIST_BYTES] = "";
+    struct text timeouts = TEXT(list);
+    struct callees calls;
+    bool has_redis = false;
+    if (!caller)
+        return;
+    callees_read(&calls, world, caller);
+    for (unsigned i = 0; i < calls.count; i++) {
+        bool is_redis = is_kind(world, component_find(world, calls.at[i].name), KIND_STORE);
+        text_printf(&timeouts, "%s%s", i ? "," : "",
+                    is_redis ? "200ms" : calls.at[i].values[CALL_TIMEOUT]);
+        has_redis |= is_redis;
+    }
+    has_redis &= !*setting_text(world, caller, "cache");
+    put(plan, caller, lettuce_timeout_key(world, caller), has_redis ? list : "200ms", "");
+}
+
+static void follow_failover(struct plan *plan, uint32_t chosen)
+{
+    uint32_t caller = caller_of(plan, chosen, can_follow_failover);
+    const struct edit *edit = caller ? lettuce_failover_edit(plan->world, caller) : NULL;
+    if (edit)
+        put(plan, caller, edit->key, edit->values[1], "");
+}
+
 /* --- in who is called ------------------------------------------------------------------------- */
 
 /* What it does in a tenth of a second.  Threads that only wait for a core are a queue, too. */
@@ -356,9 +395,15 @@ static void rollback(struct plan *plan, uint32_t chosen)
 
 /* clang-format off */
 static const char *const caller[] = {"Caller", "호출 측"}, *const callee[] = {"Server", "서버 측"},
-                  *const operations[] = {"Operations", "운영"};
+                  *const lettuce[] = {"Lettuce", "Lettuce"}, *const operations[] = {"Operations", "운영"};
 
 const struct cure cures[] = {
+    {redis_timeout, lettuce, true, {"Redis timeout", "Redis 타임아웃"},
+     {"Waits 200 ms for Redis instead of 60 s.", "Redis 응답을 60초 대신 200 ms만 기다립니다."},
+     {"Trade-off: Redis may still run a command that timed out.", "트레이드오프: 타임아웃된 명령도 Redis에서는 실행될 수 있습니다."}},
+    {follow_failover, lettuce, true, {"Follow failovers", "페일오버 감지"},
+     {"Finds the new master if the old one is silent.", "마스터가 응답하지 않아도 새 마스터로 전환합니다."},
+     {"Trade-off: commands that were sent to the old master still fail.", "트레이드오프: 이전 마스터에 이미 보낸 명령은 실패합니다."}},
     {breaker, caller, true, {"Circuit breaker", "서킷 브레이커"},
      {"Opens for 5 s when half of outgoing calls fail.", "보낸 요청의 절반이 실패하면 5초 동안 차단합니다."},
      {"Trade-off: every call fails while the breaker is open.", "트레이드오프: 차단된 동안에는 모든 요청이 실패합니다."}},
@@ -403,6 +448,15 @@ const struct cure cures[] = {
      {"Trade-off: a rollback takes as long as a deploy.", "트레이드오프: 롤백에도 배포만큼 시간이 걸립니다."}},
     {0}};
 /* clang-format on */
+
+bool cure_is_offered(const struct cure *cure, const struct world *world)
+{
+    for (uint32_t id = 0;
+         cure->group == lettuce && (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (cure->plan == redis_timeout ? uses_lettuce(world, id) : can_follow_failover(world, id))
+            return true;
+    return cure->group != lettuce;
+}
 
 void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
                const char *chosen)

@@ -14,6 +14,8 @@ struct cure {
 };
 extern const struct cure cures[];
 
+/* The menu lists Lettuce's mitigations only in a system where they have an effect. */
+bool cure_is_offered(const struct cure *cure, const struct world *world);
 /* `chosen`: the part that gets it, or else the nearest one that can. */
 void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
                const char *chosen);

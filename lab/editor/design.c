@@ -162,6 +162,7 @@ void design_add(struct plan *plan, const struct world *world, const char *design
     uint32_t id = component_find(world, chosen);
     id = is_kind(world, id, KIND_MACHINE) ? 0 : id;
     plan_begin(plan, world);
+    plan->is_design = true;
     plan->refusal = design_refusal(world, what);
     if (plan->refusal)
         return;

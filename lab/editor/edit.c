@@ -94,7 +94,7 @@ static const struct edit of_producers[EDITS_MOST] = {
     {"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}}, {"acks", {"all", "1", "0"}},
     {"idempotence", {"no", "yes"}}, {"linger", {"0s", "5ms", "100ms"}}};
 static const struct edit of_readers[EDITS_MOST] = {
-    {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"commit", {"auto", "after", "before"}},
+    {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"commit", {"auto", "after", "before", "batch"}},
     {"session-timeout", {"6s", "10s", "45s"}}, {"auto-offset-reset", {"latest", "earliest"}}};
 static const struct edit of_database_callers[EDITS_MOST] = {
     {"maximumPoolSize", {"2", "10", "50", "200"}}, {"connectionTimeout", {"250ms", "2s", "30s"}},

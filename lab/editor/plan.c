@@ -75,6 +75,9 @@ static bool record_line(struct plan *plan)
                                                        : PLAN_ADD_HOST,
                                    .at = plan->used};
     text_add(&TEXT(change->name), command_word(&line.command, adds ? 2 : 1));
+    for (unsigned kind = 1; adds && kind < KIND_COUNT; kind++)
+        if (kind_is_called(catalog[kind], command_word(&line.command, 1)))
+            change->kind = (enum kind_id)kind;
     return true;
 }
 

@@ -18,6 +18,8 @@ struct plan_change {
     enum plan_action action;
     size_t at; /* Where plan_next finds the line. */
     char name[NAME_BYTES];
+    enum kind_id kind; /* This is KIND_NONE unless the line adds a component. */
+    bool is_copy;      /* The component has the settings of an existing one. */
 };
 
 struct plan {
@@ -33,6 +35,7 @@ struct plan {
     struct plan_change changes[PLAN_CHANGES];
     uint32_t change_count;
     bool changes_hosts; /* It may add, remove or resize a host, and so change the cost. */
+    bool is_design;     /* The brief defines the app, so Spring's defaults do not apply. */
 };
 
 void plan_begin(struct plan *plan, const struct world *world);

@@ -8,6 +8,7 @@
 #include "lab/editor/plan.h"
 #include "lab/base/files/grow.h"
 #include "lab/session/language/script.h"
+#include "sim/pairs.h"
 
 enum writing { UNWRITTEN, UNDER_WAY, WRITTEN };
 
@@ -61,17 +62,20 @@ static bool word_push(struct command *command, const char *word)
     return true;
 }
 
-static int row_of(const struct kind *kind, const char *pair)
+/* Whether the pair only unsets a parameter, so that a file can leave it out.  A preset would set
+ * the parameter again. */
+static bool is_omitted(const struct kind *kind, int row, const char *pair)
 {
-    char key[64];
-    snprintf(key, sizeof key, "%.*s", (int)strcspn(pair, "="), pair);
-    return parameter_find(kind, key);
+    for (const struct preset *preset = kind->presets; preset && preset->choice; preset++)
+        if (preset->sets == row)
+            return false;
+    return row >= 0 && pair_unsets(&kind->parameters[row], pair);
 }
 
 /* Setting `pair` undoes what an earlier command gave this row: stack=tomcat sets maxThreads. */
 static bool overrides(const struct kind *kind, const char *pair, int earlier)
 {
-    int row = row_of(kind, pair);
+    int row = parameter_of_pair(kind, pair);
     uint64_t choice;
     struct error error;
     if (row < 0 || earlier < 0 || row == earlier)
@@ -98,15 +102,17 @@ static bool pairs_merge(struct entry *entry, const struct command *pairs)
         const char *word = command_word(&entry->command, i);
         bool stays = true;
         for (unsigned k = 0; k < pairs->count && i >= entry->pairs; k++)
-            stays =
-                stays && !overrides(entry->kind, command_word(pairs, k), row_of(entry->kind, word));
+            stays = stays && !overrides(entry->kind, command_word(pairs, k),
+                                        parameter_of_pair(entry->kind, word));
         if (stays)
             word_push(&merged, word);
     }
     for (unsigned k = 0; k < pairs->count; k++) {
         const char *pair = command_word(pairs, k), *value = strchr(pair, '=');
-        int row = row_of(entry->kind, pair);
+        int row = parameter_of_pair(entry->kind, pair);
         const char *initial = row >= 0 ? entry->kind->parameters[row].initial : NULL;
+        if (is_omitted(entry->kind, row, pair))
+            continue;
         if (!value || value[1] || !initial || *initial) /* calls="" says nothing */
             fits = fits && word_push(&merged, pair);
     }
@@ -230,7 +236,7 @@ static bool list_write(struct recipe *recipe, const char *list)
 
 static bool is_naming(const struct entry *entry, const char *pair)
 {
-    int row = row_of(entry->kind, pair);
+    int row = parameter_of_pair(entry->kind, pair);
     if (row >= 0 && list_has("route,scheduled,references", entry->kind->parameters[row].name))
         return true;
     for (const char *const *key = naming_keys; *key && row >= 0; key++)

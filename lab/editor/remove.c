@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/editor/calls.h"
+#include "lab/editor/spring.h"
 #include "lab/editor/wiring.h"
 #include "sim/route/route.h"
 #include "sim/sentinel/sentinel.h"
@@ -291,4 +292,5 @@ void plan_remove(struct plan *plan, const struct world *world, const char *name)
     for (uint32_t i = 0; i < removal.count; i++)
         if (is_kind(world, removal.gone[i], KIND_MACHINE))
             plan_line(plan, "remove %s", name_of(world, removal.gone[i]));
+    spring_complete_plan(plan);
 }

@@ -156,6 +156,8 @@ const char *put_like(struct plan *plan, uint32_t id, const char *but, const char
     written_add(&text, world, id, but);
     plan_line(plan, "add %s %s on %s%s%s", component_kind(world, id)->name, name, machine, settings,
               more);
+    if (!plan->refusal)
+        plan->changes[plan->change_count - 1].is_copy = true;
     return name;
 }
 

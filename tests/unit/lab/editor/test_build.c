@@ -47,11 +47,12 @@ static void callers_follow_the_sentinels_and_the_file_knows_no_failover(void **s
     add(session, ADD_WEB, "");
     add(session, ADD_CACHE, "web");
     add(session, ADD_SENTINELS, "cache");
+    type(session, "set web calls_timeout=200ms lettuce.read-from=upstream");
     char *built = parts_of(world_of(session)), *before = recipe_write(session, 0, true);
     type(session, "set users rate=20/s");
     type(session, "run 12s");
     type(session, "power-cut redis-1");
-    type(session, "run 10s");
+    type(session, "run 15s");
     assert_all_are_served(session);
     type(session, "set users rate=200/s");
     char *after = recipe_write(session, 0, true);
@@ -76,11 +77,11 @@ static void the_replica_takes_the_place_of_a_master_that_is_removed(void **state
     type(session, "run 1s");
     assert_all_are_served(session);
     char *file = recipe_write(session, 0, true);
-    assert_string_equal(
-        file, "machine app-1\nmachine users-1\nmachine redis-2\n"
-              "add store cache-2 on redis-2\n"
-              "add server web on app-1 service=2ms calls_op=set calls_keys=unique calls=cache-2\n"
-              "add client users on users-1 to=web op=http rate=200/s\n");
+    assert_string_equal(file, "machine app-1\nmachine users-1\nmachine redis-2\n"
+                              "add store cache-2 on redis-2\n"
+                              "add server web on app-1 service=2ms calls_op=set calls_keys=unique "
+                              "redis_client=lettuce calls=cache-2\n"
+                              "add client users on users-1 to=web op=http rate=200/s\n");
     free(file);
     session_close(session);
 }
