@@ -122,9 +122,10 @@ static void fill_add(struct model *model, struct menu *menu)
     menu->plan_row = menu->tab ? plan_mitigation : plan_component;
     menu->choose = menu->design.brief && !menu->tab ? choose_placement : NULL;
     for (int i = 0; menu->tab && cures[i].plan; i++)
-        menu_append(menu, cures[i].group[language], cures[i].name[language],
-                    cures[i].summary[language], i)
-            ->about = cures[i].trade_off[language];
+        if (cure_is_offered(&cures[i], model_world(model)))
+            menu_append(menu, cures[i].group[language], cures[i].name[language],
+                        cures[i].summary[language], i)
+                ->about = cures[i].trade_off[language];
     for (int i = 0; !menu->tab && i < ADDITIONS; i++)
         if (i == ADD_REPLICA)
             append_replicas(model, menu);

@@ -9,6 +9,7 @@
 #include "lab/course/brief/brief.h"
 #include "lab/editor/design.h"
 #include "lab/output/price/price.h"
+#include "lab/editor/spring.h"
 
 enum { ROW_OTHER = -1, ROW_SIZE = -2, ROW_MOVE = -3 };
 
@@ -31,7 +32,7 @@ static unsigned list_edits(const struct model *model, uint32_t id, struct edit e
     unsigned count = edits_of(model_world(model), id, &usual);
     for (unsigned i = 0; i < count; i++)
         edits[i] = usual[i];
-    return count;
+    return count + spring_edits(model_world(model), id, edits + count);
 }
 
 /* The result has no key if the menu's setting has no usual values. */

@@ -126,11 +126,14 @@ static void every_cure_is_listed_whole_and_is_taken(void **state)
         struct lab *lab = open_storm((enum language)language);
         for (const struct cure *cure = cures; cure->plan; cure++) {
             uint32_t before = typed_count(lab->model.session);
+            if (!cure_is_offered(cure, model_world(&lab->model)))
+                continue;
             if (!cure[1].plan) /* A rollback needs a deploy. */
                 menu_run(lab, "a]", cure[-2].name[language]);
             type(lab, "a]");
             for (const struct cure *above = cures; above < cure; above++)
-                press(lab, KEY_CODE_DOWN);
+                if (cure_is_offered(above, model_world(&lab->model)))
+                    press(lab, KEY_CODE_DOWN);
             assert_shows(lab, cure->name[language]);
             assert_shows(lab, cure->summary[language]);
             press(lab, KEY_CODE_ENTER);
