@@ -40,6 +40,9 @@ struct source_line {
 /* The text is the property that sets the timeout.  The number is 1 if that property takes
  * milliseconds without a unit. */
 #define FACT_TIMEOUT_KEY "timeout-key"
+/* Lettuce can miss a failover, and the text is the missing setting.  The number is 1 for a Redis
+ * Cluster and 0 for Sentinels. */
+#define FACT_FAILOVER_KEY "failover-key"
 
 struct fact {
     char component[NAME_BYTES], target[NAME_BYTES];

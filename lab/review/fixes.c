@@ -277,6 +277,24 @@ static void remote_plan(const struct planner *planner, uint32_t caller)
     }
 }
 
+/* By default, Lettuce keeps using a master that has fallen silent, even after a failover. */
+static void failover_plan(const struct planner *planner, uint32_t caller)
+{
+    struct review *review = planner->review;
+    const struct fact *key =
+        review_fact(review, caller, FACT_FAILOVER_KEY, address_of(planner, caller));
+    if (!key)
+        return;
+    const struct fact *timeout_key = review_fact(review, caller, FACT_TIMEOUT_KEY, key->target);
+    struct caller_change follow = {.timeout_ns = 200 * MS_NS,
+                                   .settings = key->number ? "cluster.refresh.period=5s"
+                                                           : "lettuce.read-from=upstream"};
+    char change[REVIEW_TEXT_BYTES];
+    snprintf(change, sizeof change, TR("%s: 200ms, and %s", "%s: 200ms, 그리고 %s"),
+             timeout_key ? timeout_key->text : "commandTimeout", key->text);
+    callers_try(planner, change, follow);
+}
+
 /* --- an instance that fails --- */
 
 static void instance_plan(const struct planner *planner)
@@ -357,6 +375,8 @@ void fixes_plan(struct review *review, uint32_t index)
     /* A probe also fails when no thread is free to answer it. */
     if (origin->harm == HARM_RESTARTS && caller)
         (review_is_sql(planner.world, planner.id) ? database_plan : remote_plan)(&planner, caller);
+    if (caller && (origin->harm == HARM_SPREADS || origin->harm == HARM_FAILURES))
+        failover_plan(&planner, caller);
     if (origin->harm == HARM_SPREADS)
         cite(&planner, origin->trial->saturated, "maxThreads", NULL);
     if (caller && origin->harm != HARM_LOSS)

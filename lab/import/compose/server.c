@@ -1,4 +1,5 @@
 /* The services that are the owner's own programs: what they call, and how. */
+#include "lab/import/spring/clients.h"
 #include "lab/import/spring/redisson.h"
 
 #define CALLS_MOST PARAMETER_LIST_MOST
@@ -133,14 +134,6 @@ static void call_add(struct compose *compose, const struct compose_service *serv
         calls->calls_http || used->part == PART_SERVER || used->part == PART_STAND_IN;
 }
 
-static bool keeps_sessions(const struct compose_service *service)
-{
-    char type[PROPERTY_VALUE_BYTES];
-    compose_variable(service, "SPRING_SESSION_STORE_TYPE");
-    spring_value(service, "spring.session.store-type", type);
-    return type[0] ? import_has(type, "redis") : spring_depends_on(service, "session-data-redis");
-}
-
 static struct source_line redis_evidence(const struct compose_service *service)
 {
     const struct source_line template = spring_feature(service, FEATURE_REDIS_TEMPLATE);
@@ -186,7 +179,7 @@ static void calls_find(struct compose *compose, const struct compose_service *se
         const struct compose_service *used = &compose->services[place];
         bool is_cached = role == OF_CACHE && calls->cache < 0 && !service->works && !used->cluster;
         bool has_sessions = role != OF_NOTHING && used->part == PART_STORE && !service->works &&
-                            calls->sessions < 0 && keeps_sessions(service);
+                            calls->sessions < 0 && spring_keeps_sessions_in_redis(service);
         if (role != OF_NOTHING)
             import_fact(compose->import, FACT_CALL, used->address, service->uses[i].source,
                         TR("%s connects to %s", "%s → %s 연결"), service->name, used->name);
@@ -461,6 +454,10 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
                              ? &compose->services[calls.places[i]]
                              : needs.database;
     runtime_take(compose, service, &given, &needs);
+    spring_calls_take(compose, service, &given, calls.places, calls.count);
+    spring_client_take(compose, service, &given, calls.cache);
+    spring_client_take(compose, service, &given, calls.sessions);
+    spring_broker_take(compose, service, &given, calls.queue, calls.count > 0);
     comments_put(compose, service, &calls, name);
     compose_part_begin(compose, service, catalog[given.kind]->name, name);
     if (service->works && calls.queue >= 0) {

@@ -31,6 +31,11 @@ static const struct {
              {"@FeignClient", FEATURE_FEIGN, false},
              {"ommandTimeout(", FEATURE_REDIS_TIMEOUT, false},
              {"LettuceConnectionFactory(", FEATURE_OWN_LETTUCE, false},
+             {"JedisConnectionFactory(", FEATURE_OWN_JEDIS, false},
+             {".readFrom(ReadFrom.", FEATURE_READ_FROM, false},
+             {".readFrom(REPLICA", FEATURE_READ_FROM, false},
+             {".enablePeriodicRefresh(", FEATURE_PERIODIC_REFRESH, false},
+             {"AdaptiveRefreshTrigger", FEATURE_ADAPTIVE_REFRESH, false},
              {"PESSIMISTIC_WRITE", FEATURE_ROW_LOCK, false}};
 
 bool spring_is_config_name(const char *name)

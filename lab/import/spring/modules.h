@@ -23,6 +23,10 @@ enum spring_feature {
     FEATURE_REDISSON_RETRIES,
     FEATURE_REDIS_HASH,
     FEATURE_OWN_LETTUCE, /* Its own connection factory replaces Spring Boot's. */
+    FEATURE_OWN_JEDIS,
+    FEATURE_READ_FROM,
+    FEATURE_PERIODIC_REFRESH,
+    FEATURE_ADAPTIVE_REFRESH,
     FEATURE_ROW_LOCK,
     FEATURES
 };

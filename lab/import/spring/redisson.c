@@ -5,7 +5,7 @@
 #define RETRIES_MAX     100u
 
 /* Redisson's starter replaces Lettuce, unless the app makes its own connection factory. */
-static bool uses_redisson(const struct compose_service *service)
+bool uses_redisson(const struct compose_service *service)
 {
     bool has_template = spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
                         spring_feature(service, FEATURE_CACHEABLE).file;

@@ -4,6 +4,7 @@
 
 #include "lab/import/spring/runtime.h"
 
+bool uses_redisson(const struct compose_service *service);
 /* Records FACT_REDISSON_RETRIES if the service's Redis calls go through Redisson.  `source` is the
  * evidence for these calls. */
 void redisson_retries_find(struct compose *compose, const struct compose_service *service,

@@ -71,9 +71,9 @@ static void unusable_note(struct compose *compose, const struct property *proper
 }
 
 /* Only a value that the simulator has accepted is shown, so it is a number or a keyword. */
-static void setting_take(struct compose *compose, const struct compose_service *service,
-                         struct given *given, const struct property *property,
-                         const char *parameter, bool is_duration)
+void runtime_setting_take(struct compose *compose, const struct compose_service *service,
+                          struct given *given, const struct property *property,
+                          const char *parameter, bool is_duration)
 {
     char value[PROPERTY_VALUE_BYTES], words[48] = "";
     uint64_t duration_ns;
@@ -155,13 +155,11 @@ static void spring_take(struct compose *compose, const struct compose_service *s
 {
     const struct properties *properties = &service->spring->properties;
     char value[PROPERTY_VALUE_BYTES];
-    bool is_reactive =
-        (compose_is_gateway(service) &&
-         !spring_depends_on(service, "gateway-mvc|gateway-server-webmvc|zuul")) ||
-        (spring_depends_on(service, "webflux") &&
-         !spring_depends_on(service,
-                            "starter-web'|starter-web\"|starter-web<|starter.web)|webmvc") &&
-         spring_depends_on(service, "r2dbc|reactive"));
+    bool is_reactive = (compose_is_gateway(service) &&
+                        !spring_depends_on(service, "gateway-mvc|gateway-server-webmvc|zuul")) ||
+                       (spring_depends_on(service, "webflux") &&
+                        !spring_depends_on(service, SPRING_SERVLET_STARTERS) &&
+                        spring_depends_on(service, "r2dbc|reactive"));
     bool has_virtual_threads =
         strcmp(spring_value(service, "spring.threads.virtual.enabled", value), "true") == 0;
     char prefix[128];
@@ -181,8 +179,8 @@ static void spring_take(struct compose *compose, const struct compose_service *s
         if (property && (need == ALWAYS       ? !service->works
                          : need == WITH_CACHE ? needs->has_cache
                                               : needs->database != NULL))
-            setting_take(compose, service, given, property, spring_settings[i].parameter,
-                         spring_settings[i].is_duration);
+            runtime_setting_take(compose, service, given, property, spring_settings[i].parameter,
+                                 spring_settings[i].is_duration);
     }
     if (needs->database &&
         import_has(spring_value(service, "spring.datasource.type", value), "dbcp|tomcat|druid")) {
@@ -276,9 +274,12 @@ static uint64_t redis_timeout(struct compose *compose, const struct compose_serv
     struct source_line in_code = spring_feature(service, FEATURE_REDISSON_TIMEOUT);
     if (!in_code.file || !(is_redisson || (may_be_redisson && !factory.file)))
         in_code = spring_feature(service, FEATURE_REDIS_TIMEOUT);
-    if (in_code.file)
-        return code_timeout(compose, service, target, in_code,
-                            "redistimeout|commandtimeout|redissontimeout");
+    if (in_code.file) { /* An unknown value must not fall back to Lettuce's 60 s, which the code has
+                           replaced. */
+        uint64_t code_ns = code_timeout(compose, service, target, in_code,
+                                        "redistimeout|commandtimeout|redissontimeout");
+        return code_ns ? code_ns : SECOND_NS;
+    }
     if (factory.file &&
         !is_redisson) { /* Spring Boot applies its properties only to its own factory. */
         spring_timeout_key_add(compose->import, target, factory,

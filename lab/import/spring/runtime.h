@@ -8,7 +8,8 @@
 #include "lab/import/spring/applications.h"
 #include "lab/import/compose/world.h"
 
-#define NO_TIMEOUT_NS (3600 * SECOND_NS) /* calls_timeout has no value for "none". */
+#define NO_TIMEOUT_NS           (3600 * SECOND_NS) /* calls_timeout has no value for "none". */
+#define SPRING_SERVLET_STARTERS "starter-web'|starter-web\"|starter-web<|starter.web)|webmvc"
 
 struct runtime_needs {
     const struct compose_service *database; /* The first that it calls, or NULL. */
@@ -17,6 +18,10 @@ struct runtime_needs {
 
 void runtime_take(struct compose *compose, const struct compose_service *service,
                   struct given *given, const struct runtime_needs *needs);
+/* Gives a Spring property's value to a parameter, or notes why it is unusable. */
+void runtime_setting_take(struct compose *compose, const struct compose_service *service,
+                          struct given *given, const struct property *property,
+                          const char *parameter, bool is_duration);
 /* Returns the timeout of its calls to `used`, or 0 if the files do not tell.  `source` is the
  * evidence for the call. */
 uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_service *service,

@@ -1,24 +1,13 @@
 /* Projects become worlds with the values that Compose, Spring Boot and Kubernetes would use. */
-#include "tests/unit/fixtures/import_fixture.h"
+#include "tests/unit/fixtures/example_fixture.h"
 
 #define APP     "services:\n  app:\n    build: .\n    ports: ['80:8080']\n"
 #define MYSQL   "    depends_on: [db]\n  db: {image: 'mysql:8.0'}\n"
-#define CONFIG  "src/main/resources/application"
 #define THREADS "server.tomcat.threads.max"
-#define IMPORT  "$O import . --with-client"
 #define DEPLOYMENT                                                                                 \
     "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: api}\nspec:\n  replicas: 2\n"         \
     "  template:\n    metadata: {labels: {app: api}}\n    spec:\n      containers:\n"              \
     "      - image: shop/api\n"
-
-struct example {
-    const char *name;
-    const char *files[6]; /* Each name is followed by the file's text. */
-    const char *command;
-    const char
-        *expected; /* Parts of the output, separated by `|`.  A `!` means that it is absent. */
-    int status;
-};
 
 static struct example examples[] = {
     {"gunicorn has one worker",
@@ -369,38 +358,6 @@ static struct example examples[] = {
      "The limit is|outage import . --with-client --one-host|  - cores=2|!service=1ms",
      0},
 };
-
-static void example_check(void **state)
-{
-    const struct example *example = *state;
-    char line[512];
-    assert_int_equal(sh("rm -rf p && mkdir -p p/src/main/resources"), 0);
-    for (size_t i = 0; i < 6 && example->files[i]; i += 2) {
-        snprintf(line, sizeof line, "mkdir -p \"$(dirname 'p/%s')\"", example->files[i]);
-        assert_int_equal(sh(line), 0);
-        snprintf(line, sizeof line, "p/%s", example->files[i]);
-        write_file(line, example->files[i + 1]);
-    }
-    snprintf(line, sizeof line, "cd p && %s", example->command);
-    if (sh(line) != example->status)
-        fail_msg("the status is not %d:\n%s", example->status, output);
-    snprintf(line, sizeof line, "%s", example->expected);
-    for (char *rest, *part = strtok_r(line, "|", &rest); part; part = strtok_r(NULL, "|", &rest))
-        if (part[0] == '!' ? strstr(output, part + 1) != NULL : !strstr(output, part))
-            fail_msg("expected `%s` in:\n%s", part, output);
-}
-
-static int folder_make(void **unused)
-{
-    (void)unused;
-    return mkdtemp(folder) ? 0 : -1;
-}
-
-static int folder_remove(void **unused)
-{
-    (void)unused;
-    return sh("rm -rf p out && rmdir \"$PWD\"");
-}
 
 int main(void)
 {
