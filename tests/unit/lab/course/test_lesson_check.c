@@ -1,4 +1,6 @@
 /* `outage check`: a right lesson is green, and each way to damage it is red at its place. */
+#include <glob.h>
+
 #include "lab/base/paths/places.h"
 #include "tests/unit/fixtures/lesson_copy.h"
 
@@ -329,18 +331,13 @@ static void test_a_question_guards_a_fault(void **state)
 static void test_sources_are_measured(void **state)
 {
     (void)state;
-    char *tables[] = {
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/redis.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/slowdisk.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/net.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/ws.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/queue.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/brokers.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/db.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/cures.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/races.tsv", NULL, &(struct error){0}),
-        reading_file(OUTAGE_SOURCE_DIR "/tests/truth/alarm.tsv", NULL, &(struct error){0})};
-    const size_t table_count = sizeof tables / sizeof *tables;
+    glob_t paths;
+    assert_int_equal(glob(OUTAGE_SOURCE_DIR "/tests/truth/*.tsv", 0, NULL, &paths), 0);
+    const size_t table_count = paths.gl_pathc;
+    char **tables = calloc(table_count, sizeof *tables);
+    for (size_t t = 0; t < table_count; t++)
+        tables[t] = reading_file(paths.gl_pathv[t], NULL, &(struct error){0});
+    globfree(&paths);
     uint32_t count;
     struct content *list = places_in(OUTAGE_SOURCE_DIR "/lessons", SHELF_LESSONS, &count);
     assert_true(count >= 3);
@@ -369,6 +366,7 @@ static void test_sources_are_measured(void **state)
     places_free(list, count);
     for (size_t t = 0; t < table_count; t++)
         free(tables[t]);
+    free(tables);
 }
 
 int main(void)
