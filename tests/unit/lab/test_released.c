@@ -153,6 +153,8 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
         {"0.5.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
         {"0.6.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
         {"0.6.0-worker", "processed by a worker\n", "kill db"},
+        {"0.7.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.7.0-worker", "processed by a worker\n", "kill db"},
         {"0.7.0-route", "900  runs ended with sold-out\n",
          "edit issue replace select \"n = select coupons 1 for update\""},
     };
@@ -288,8 +290,8 @@ static void a_shared_run_of_this_version_keeps_its_digest(void **state)
     assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION ".lab", 0), "");
     assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-worker.lab", 0),
                         "");
-    if (strcmp(OUTAGE_VERSION, "0.7.0") == 0)
-        assert_string_equal(outage(&place, "run --quiet shared-run-0.7.0-route.lab", 0), "");
+    assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-route.lab", 0),
+                        "");
     place_remove(&place);
 }
 
