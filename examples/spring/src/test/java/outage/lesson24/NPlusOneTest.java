@@ -67,7 +67,7 @@ class NPlusOneTest {
         double simulated = lab.metric("lazy", "list.latency_max") / 1e6;
         double real = await().atMost(Duration.ofMinutes(1))
             .until(() -> millis(posts::list), measured -> Math.abs(measured - simulated) <= 0.3 * simulated);
-        Comparison.record(24, "ms for 100 posts with 20 ms round trips, lazy loading", real, simulated);
+        Comparison.record(24, "latency in ms, lazy loading, 20 ms RTT", real, simulated);
     }
 
     @Test

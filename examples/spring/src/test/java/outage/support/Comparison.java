@@ -2,6 +2,7 @@ package outage.support;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
+import static org.springframework.util.StringUtils.capitalize;
 import static outage.support.Program.unchecked;
 
 import java.math.BigDecimal;
@@ -18,7 +19,7 @@ public final class Comparison {
 
     /** Records one figure. Its name says which version ran, and includes the unit unless the figure is a count. */
     public static synchronized void record(int lesson, String figure, double real, double lab) {
-        String row = lesson + "\t" + figure + "\t" + format(real) + "\t" + format(lab) + "\n";
+        String row = lesson + "\t" + capitalize(figure) + "\t" + format(real) + "\t" + format(lab) + "\n";
         unchecked(() -> Files.writeString(FILE, row, CREATE, APPEND));
     }
 
