@@ -96,5 +96,7 @@ install_spring_programs() {
 
 # maven ARGUMENT...: runs Maven quietly on examples/spring.
 maven() {
-    MAVEN_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" mvn --batch-mode --no-transfer-progress -f "$here/examples/spring/pom.xml" "$@"
+    # Debian's Maven would print color resets even into a file.
+    MAVEN_OPTS="-Djansi.noreset=true -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" \
+        mvn --batch-mode --no-transfer-progress -f "$here/examples/spring/pom.xml" "$@"
 }
