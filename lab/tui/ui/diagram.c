@@ -90,6 +90,8 @@ int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *d
     if (per_dot == 1) { /* A pool shows exactly its connections. */
         slots = (int)dots->capacity;
         rows = (slots + across - 1) / across;
+    } else if (dots->is_limit) { /* A spare dot would look like a free connection. */
+        slots = (int)((dots->capacity + per_dot / 2) / per_dot);
     }
     for (int i = 0; i <= UI_DOT_GROUPS; i++) {
         struct ui_dot_group group =

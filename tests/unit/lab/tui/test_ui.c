@@ -79,6 +79,16 @@ static void a_pool_has_one_dot_for_each_connection(void **state)
     assert_int_equal(count_glyph("·"), 5);
 }
 
+static void a_full_pool_has_no_free_dot(void **state)
+{
+    (void)state;
+    begin(5, 15);
+    const struct ui_dots pool = {{{100, STYLE_FLOW}}, .capacity = 100, .is_limit = true};
+    assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &pool), 5);
+    assert_int_equal(count_glyph("●"), 20);
+    assert_int_equal(count_glyph("·"), 0);
+}
+
 static void a_small_loss_gets_a_dot_even_in_a_full_grid(void **state)
 {
     (void)state;
@@ -303,6 +313,7 @@ int main(void)
         cmocka_unit_test(no_word_stands_alone_on_the_last_line),
         cmocka_unit_test(styles_nest_and_last_across_lines),
         cmocka_unit_test(an_ellipsis_never_splits_a_number),
+        cmocka_unit_test(a_full_pool_has_no_free_dot),
         cmocka_unit_test(a_pool_has_one_dot_for_each_connection),
         cmocka_unit_test(a_small_loss_gets_a_dot_even_in_a_full_grid),
         cmocka_unit_test(a_single_row_of_dots_becomes_a_bar),
