@@ -228,7 +228,8 @@ static void data_draw(struct stage *stage, struct canvas *canvas, struct rect ar
     const struct part *keeper = look_part_id(look, look->code.facts[0].keeper);
     struct pool_usage usage = pool_usage_of(stage, 0);
     struct ui_dots dots = {.groups = {{usage.hidden ? 0 : usage.active, usage.style}},
-                           .capacity = usage.size};
+                           .capacity = usage.size,
+                           .is_limit = true};
     const char *pool = pool_text(stage, &usage);
     int count = (int)look->code.fact_count;
     for (int i = 0; i < count; i++)

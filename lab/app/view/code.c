@@ -77,6 +77,7 @@ struct layout {
     int padding, number, lanes, mark, text, spring, requests, mean;
     int count, dots; /* Within the requests: the width of a count, and the dots that fit. */
     int least;       /* The requests of one case need this width, even if lines then wrap. */
+    int rows;        /* The number of visible rows. */
     uint32_t per_dot;
 };
 
@@ -170,8 +171,8 @@ int code_margin_draw(struct canvas *canvas, int row, int column, int number, int
     return column + (lanes > 0);
 }
 
-const char *code_anomaly_noun(const struct stage *stage, const struct code_line *line,
-                              int64_t count)
+static const char *code_anomaly_noun(const struct stage *stage, const struct code_line *line,
+                                     int64_t count)
 {
     static const struct {
         const char *singular, *plural, *ko;
@@ -187,20 +188,29 @@ const char *code_anomaly_noun(const struct stage *stage, const struct code_line 
                nouns[line->anomaly].ko);
 }
 
+const char *code_anomaly_text(struct stage *stage, const struct code_line *line, int64_t count,
+                              const char *number)
+{
+    const char *noun = code_anomaly_noun(stage, line, count);
+    return stage->model->language == LANGUAGE_KO ? stage_print(stage, "%s %s건", noun, number)
+                                                 : stage_print(stage, "%s %s", number, noun);
+}
+
 /* The count needs its noun more than the line needs its requests, and it may reach left as far as
  * `free_from`.  Returns whether the noun fits. */
 static bool anomalies_draw(struct stage *stage, struct canvas *canvas, int row, int free_from,
-                           int column, const struct layout *layout, const struct code_line *line)
+                           int column, const struct layout *layout, const struct code_line *line,
+                           bool is_repeated)
 {
     int64_t count = (int64_t)line->anomalies;
-    const char *number = stage_print(stage, "× " UI_BAD_BOLD("%s"), stage_count(stage, count));
-    const char *words = stage_print(stage, say(stage, "%s %s", "%s건 %s"), number,
-                                    code_anomaly_noun(stage, line, count));
+    const char *number = stage_print(stage, UI_BAD_BOLD("%s"), stage_count(stage, count));
+    const char *words = stage_print(stage, "× %s", code_anomaly_text(stage, line, count, number));
     int end = column + layout->requests, at = column + 1 + layout->count, width = ui_width(words);
     if (width >= end - free_from) {
-        ui_text(canvas, row, column + 1, 0, STYLE_BAD,
-                UI_FIT(layout->requests - 1, number,
-                       stage_print(stage, "×%s", GROUPED(line->anomalies)), "×"));
+        if (!is_repeated)
+            ui_text(canvas, row, column + 1, 0, STYLE_BAD,
+                    UI_FIT(layout->requests - 1, stage_print(stage, "× %s", number),
+                           stage_print(stage, "×%s", GROUPED(line->anomalies)), "×"));
         return false;
     }
     if (line->view.requests && at + 3 + width <= end) {
@@ -316,7 +326,8 @@ static void row_draw(struct stage *stage, struct canvas *canvas, struct rect at,
         if (row->lines[side] && row->lines[side]->anomalies) {
             int free_from = box->sides > 1 || layout->spring ? column : ui_min(end + 1, column);
             bool shown =
-                anomalies_draw(stage, canvas, at.row, free_from, column, layout, row->lines[side]);
+                anomalies_draw(stage, canvas, at.row, free_from, column, layout, row->lines[side],
+                               code_consumer_repeats(box, index, side, layout->rows));
             note_noun(nouns, code_anomaly_noun(stage, row->lines[side], 0), shown);
         } else if (row->lines[side]) {
             requests_draw(stage, canvas, at.row, column, layout, row->lines[side]);
@@ -466,6 +477,7 @@ void code_box_draw(struct stage *stage, struct canvas *canvas, struct rect area,
         return;
     const char *nouns[MAX_NOUNS] = {0};
     int end = ui_min(box->count, box->first + line.rows);
+    layout.rows = line.rows;
     line.rows = 1;
     for (int i = box->first; i < end; i++, line.row++) {
         if (code_row_line(&box->rows[i]))

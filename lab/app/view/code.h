@@ -49,9 +49,12 @@ const char *code_title(struct stage *stage, const struct code_listing *listing);
 /* The processes that are down and the requests that wait for a thread, or "". */
 const char *code_footer(struct stage *stage, const struct code_box *box);
 
-/* What a line's anomalies are called: "lost updates". */
-const char *code_anomaly_noun(const struct stage *stage, const struct code_line *line,
-                              int64_t count);
+/* Names a line's anomalies, where `number` is the count as shown: "100 → 0 lost updates". */
+const char *code_anomaly_text(struct stage *stage, const struct code_line *line, int64_t count,
+                              const char *number);
+/* Whether a row counts duplicate events, and a later one of the `visible` rows has the same count
+ * of duplicates.  If the first count has no room for its noun, the second one is enough. */
+bool code_consumer_repeats(const struct code_box *box, int index, unsigned side, int visible);
 /* "↓ 3 more", or the lines above if there are none `below`. */
 const char *code_hidden_lines(struct stage *stage, const struct code_box *box, int below);
 /* Writes on a border between two columns, as far left or right as it can.  Returns its far end. */

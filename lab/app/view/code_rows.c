@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/app/view/code.h"
+#include "sim/ledger/anomalies.h"
 
 const struct code_listing *code_listing_named(const struct look *look, const char *name)
 {
@@ -59,4 +60,17 @@ void code_box_wrap_at(struct code_box *box, int width)
         row[1].from += bytes + (rest[bytes] == ' ');
         box->selected += box->selected > i + 1;
     }
+}
+
+bool code_consumer_repeats(const struct code_box *box, int index, unsigned side, int visible)
+{
+    const struct code_line *line = box->rows[index].lines[side];
+    if (!line || !line->anomalies || line->anomaly != ANOMALY_DUPLICATE_EVENT)
+        return false;
+    for (int i = index + 1; i < ui_min(box->count, box->first + visible); i++) {
+        const struct code_line *later = box->rows[i].lines[side];
+        if (later && later->anomaly == ANOMALY_DUPLICATE_ROW && later->anomalies == line->anomalies)
+            return true;
+    }
+    return false;
 }

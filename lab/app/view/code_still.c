@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/app/view/code.h"
+#include "sim/ledger/anomalies.h"
 
 enum {
     STILL_PADDING = 2,
@@ -56,7 +57,8 @@ bool code_row_is_changed(const struct stage *stage, const struct code_row *row)
 }
 
 /* Returns the line that shows what became of an anomaly of "No change": one that still has it, or
- * else the same step, a step of the same type, or the last one. */
+ * else the same step, a step of the same type, or the last one.  If several lines still have it,
+ * the most similar one wins.  Overlaps disappear with their lock, so the result may be NULL. */
 static const struct code_line *heir_of(const struct code_listing *listing,
                                        const struct code_line *old)
 {
@@ -64,15 +66,15 @@ static const struct code_line *heir_of(const struct code_listing *listing,
     int best_score = -1;
     for (const struct code_line *line = listing->lines; line < listing->lines + listing->line_count;
          line++) {
-        int score = line->anomalies                      ? (line->anomaly == old->anomaly ? 3 : -2)
-                    : strcmp(line->text, old->text) == 0 ? 2
-                                                         : line->step_type == old->step_type;
+        int score = strcmp(line->text, old->text) == 0 ? 2 : line->step_type == old->step_type;
+        if (line->anomalies)
+            score = line->anomaly == old->anomaly ? score + 3 : -2;
         if (score >= best_score) {
             best = line;
             best_score = score;
         }
     }
-    return best;
+    return best_score == 0 && old->anomaly == ANOMALY_LOCK_OVERLAP ? NULL : best;
 }
 
 /* Returns "100 → 0 lost updates", or "" for a line without anomalies. */
@@ -96,8 +98,7 @@ static const char *note_of(struct stage *stage, const struct code_row *row)
                     stage_count(stage, count));
     if (old_count && old_count != count)
         number = stage_print(stage, "%s → %s", stage_count(stage, old_count), number);
-    return stage_print(stage, tr(stage->model->language, "%s %s", "%s건 %s"), number,
-                       code_anomaly_noun(stage, named, count));
+    return code_anomaly_text(stage, named, count, number);
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -257,10 +258,15 @@ static void still_bottom_draw(struct stage *stage, struct canvas *canvas, struct
                                  stage_print(stage, UI_STRONG("-") " %s  " UI_STRONG("+") " %s",
                                              stage->cases[0], stage->cases[1]),
                                  stage_print(stage, UI_STRONG("+") " %s", stage->cases[1])));
+    bool asks_for_lock = false; /* If no route does, the bar marks the row lock of a write. */
+    for (int i = 0; i < box->count; i++)
+        asks_for_lock |= box->rows[i].listing->asks_for_lock;
     if (layout->lock)
         to = code_border_label(
             canvas, row, from, to, true, STYLE_MUTED,
-            tr(language, UI_FLOW("┃") " holds the lock", UI_FLOW("┃") " 락 보유 구간"));
+            asks_for_lock
+                ? tr(language, UI_FLOW("┃") " holds the lock", UI_FLOW("┃") " 락 보유 구간")
+                : tr(language, UI_FLOW("┃") " row lock", UI_FLOW("┃") " 행 락 구간"));
     code_border_label(canvas, row, from, to, false, STYLE_MUTED,
                       ui_fit(to - from - 2, box->legends[0], CODE_FACTS + 1));
 }
@@ -279,7 +285,8 @@ void code_still_draw(struct stage *stage, struct canvas *canvas, struct rect are
             left_over = still_row_draw(stage, canvas, line, &layout, &box->rows[i]);
         else
             code_heading_draw(stage, canvas, line, box->rows[i].listing);
-        note = note[0] ? note : left_over;
+        if (!note[0] && !code_consumer_repeats(box, i, 0, area.rows - 2))
+            note = left_over;
     }
     still_top_draw(stage, canvas, area, box, &layout);
     still_bottom_draw(stage, canvas, area, box, &layout, note);

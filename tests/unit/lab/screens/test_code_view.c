@@ -3,7 +3,7 @@
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/inspector_fixture.h"
 
-enum { COUPONS = 19 };
+enum { COUPONS = 19, REDIS_LOCK = 20, STALE_CACHE = 22, OUTBOX = 23 };
 
 #define SHOP                                                                                       \
     "machine phones\nmachine app-1\nmachine db-1\n"                                                \
@@ -82,6 +82,37 @@ static void fix_shows_the_resulting_code_and_its_locks(void **state)
     assert_true(is_bold(lab, "n = select"));
     assert_false(is_bold(lab, "insert issued"));
     assert_row(lab, "issued 200", "→ 100");
+    close_lab(lab);
+}
+
+static void fix_compares_each_line_with_its_own_count(void **state)
+{
+    struct lab *lab = open_fix(STALE_CACHE, 120, 40);
+    (void)state;
+    type(lab, "1");
+    assert_row(lab, "price = get cache", "→");
+    assert_row(lab, "price = select", "  2 stale reads");
+    close_lab(lab);
+}
+
+static void fix_drops_the_notes_of_a_removed_lock(void **state)
+{
+    struct lab *lab = open_fix(REDIS_LOCK, 120, 40);
+    (void)state;
+    assert_shows(lab, "┃ holds the lock");
+    type(lab, "6");
+    assert_shows(lab, "┃ row lock");
+    assert_hides(lab, "lock overlaps");
+    close_lab(lab);
+}
+
+static void fix_counts_duplicate_events_once(void **state)
+{
+    struct lab *lab = open_fix(OUTBOX, 120, 40);
+    (void)state;
+    type(lab, "4");
+    assert_row(lab, "insert emails key", " duplicates");
+    assert_hides(lab, " duplicates ─");
     close_lab(lab);
 }
 
@@ -310,6 +341,9 @@ int main(void)
         cmocka_unit_test(the_collision_tab_appears_and_steps_through_pairs),
         cmocka_unit_test(a_variable_named_like_a_step_is_omitted_like_any_other),
         cmocka_unit_test(fix_shows_the_resulting_code_and_its_locks),
+        shipped_lessons_test(fix_compares_each_line_with_its_own_count),
+        shipped_lessons_test(fix_drops_the_notes_of_a_removed_lock),
+        shipped_lessons_test(fix_counts_duplicate_events_once),
         cmocka_unit_test(before_the_guess_a_synchronized_method_hides_its_unlock),
         cmocka_unit_test(a_lookup_without_an_index_is_not_called_find_by_id),
         cmocka_unit_test(every_offered_choice_applies),
