@@ -26,6 +26,9 @@ class Redis:
         self.workspace.wait(lambda: not self.attempt("PING").startswith("LOADING"), "Redis to load its data", self.process)
 
     def crash_and_restart(self) -> None:
+        # On a busy disk, Redis postpones writing its AOF buffer for up to 2 s, and a crash would lose those writes.
+        if self.info("aof_enabled") == "1":
+            self.wait_for(aof_buffer_length=0)
         self.process.kill()
         self.start()
 
