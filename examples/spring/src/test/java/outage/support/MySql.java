@@ -52,7 +52,11 @@ public final class MySql implements Server {
     public Map<String, String> properties() {
         Map<String, String> properties = new HashMap<>(Map.of("spring.datasource.url", url(PORT)));
         // MySQL's driver reports MariaDB as MySQL 5.5, so Hibernate would choose the wrong dialect.
-        if (MARIADB) properties.put("spring.jpa.database-platform", "org.hibernate.dialect.MariaDBDialect");
+        if (MARIADB) {
+            properties.put("spring.jpa.properties.jakarta.persistence.database-product-name", "MariaDB");
+            properties.put("spring.jpa.properties.jakarta.persistence.database-major-version", "10");
+            properties.put("spring.jpa.properties.jakarta.persistence.database-minor-version", "11");
+        }
         return properties;
     }
 
