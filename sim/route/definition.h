@@ -102,6 +102,7 @@ enum step_flag {
     STEP_FOR_SHARE = 1 << 3,
     STEP_SKIP_LOCKED = 1 << 4,
     STEP_NX = 1 << 5,
+    STEP_NO_KEY = 1 << 9, /* It weakens STEP_FOR_UPDATE to FOR NO KEY UPDATE. */
     /* The remaining flags have no syntax, and only the shorthand sets them. */
     STEP_IMPLICIT = 1 << 6,          /* Keys start at 0, and every table and row exists. */
     STEP_COLD = 1 << 7,              /* `cold=` changes how the key is drawn. */
@@ -128,7 +129,12 @@ enum step_option {
     STEP_OPTIONS
 };
 
-enum route_isolation { ROUTE_READ_COMMITTED, ROUTE_REPEATABLE_READ, ROUTE_SERIALIZABLE };
+enum route_isolation {
+    ROUTE_READ_COMMITTED,
+    ROUTE_REPEATABLE_READ,
+    ROUTE_SERIALIZABLE,
+    ROUTE_READ_UNCOMMITTED
+};
 
 struct route_step {
     uint8_t type; /* enum step_type */

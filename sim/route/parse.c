@@ -1,6 +1,7 @@
 /* The parser of routes: lines of text become steps. */
 #include "sim/engine/need.h"
 #include "sim/route/parser.h"
+#include "sim/sql/table.h"
 #include "sim/route/syntax.h"
 
 ROUTE_ERROR(UNKNOWN_OPTION, "this `{1}` has no option `{0}`; `help route` lists the options",
@@ -18,6 +19,10 @@ ROUTE_ERROR(UNKNOWN_ERROR,
             "refused, error 또는 호출한 라우트가 throw하는 이름을 지정하세요");
 ROUTE_ERROR(MISSPELLED_OPTION, "unknown option `{0}`; did you mean `{1}`?",
             "`{0}` 옵션은 없습니다. 혹시 `{1}`인가요?");
+ROUTE_ERROR(
+    NEEDS_POSTGRES,
+    "only PostgreSQL has `for no key update`; on MySQL and MariaDB, write `for update`",
+    "`for no key update`는 PostgreSQL에만 있습니다. MySQL과 MariaDB에서는 `for update`를 쓰세요");
 ROUTE_ERROR(NEEDS_LIMIT,
             "`skip locked` needs `limit`; write `select TABLE limit N for update skip locked`",
             "`skip locked`에는 `limit`이 필요합니다. `select TABLE limit N for update skip "
@@ -35,6 +40,17 @@ ROUTE_ERROR(LISTENER_JOINS,
             "리스너는 이미 커밋된 트랜잭션에 참여할 수 없습니다. `{0} requires-new`로 쓰세요");
 
 /* --- steps --- */
+
+static bool parse_no_key(struct parser *p, struct route_step *step)
+{
+    if (!accept(p, "no"))
+        return true;
+    const uint32_t db = step->target != 0 ? table_database(p->world, step->target) : 0;
+    if (db != 0 && component_at(p->world, db)->kind != KIND_POSTGRES)
+        return parser_fail(p, p->words[p->next - 1], NEEDS_POSTGRES, NULL);
+    step->flags |= STEP_NO_KEY;
+    return parser_expect(p, "key");
+}
 
 static bool parse_select(struct parser *p, struct route_step *step)
 {
@@ -63,7 +79,7 @@ static bool parse_select(struct parser *p, struct route_step *step)
     if (!accept(p, "for"))
         return true;
     step->flags = !limit && accept(p, "share") ? STEP_FOR_SHARE : STEP_FOR_UPDATE;
-    if (step->flags == STEP_FOR_UPDATE && !parser_expect(p, "update"))
+    if (step->flags == STEP_FOR_UPDATE && !(parse_no_key(p, step) && parser_expect(p, "update")))
         return false;
     if (!accept(p, "skip"))
         return true;

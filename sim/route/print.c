@@ -86,7 +86,9 @@ void route_print_step(struct text *text, const struct world *world,
     print_expression(&p, " where ", &step->where);
     if (step->type == STEP_LOCK)
         print_name(&p, " in ", step->targets);
-    text_add(text, step->flags & STEP_FOR_UPDATE ? " for update" : "");
+    text_add(text, step->flags & STEP_NO_KEY       ? " for no key update"
+                   : step->flags & STEP_FOR_UPDATE ? " for update"
+                                                   : "");
     text_add(text, step->flags & STEP_FOR_SHARE ? " for share" : "");
     text_add(text, step->flags & STEP_SKIP_LOCKED ? " skip locked" : "");
     text_add(text, step->flags & STEP_NX ? " nx" : "");

@@ -20,8 +20,9 @@ const struct step_syntax step_syntax[STEP_TYPES] = {
 };
 
 const struct parameter step_options[STEP_OPTIONS] = {
-    {"isolation", UNIT_CHOICE, 0, 0, "", "read-committed|repeatable-read|serializable", false,
-     "Isolation level", "격리 수준"},
+    {"isolation", UNIT_CHOICE, 0, 0, "",
+     "read-committed|repeatable-read|serializable|read-uncommitted", false, "Isolation level",
+     "격리 수준"},
     {"retry", UNIT_COUNT, 0, 10000, "0", NULL, false, "Retries after a failure",
      "실패 후 재시도 횟수"},
     {"retry_delay", UNIT_DURATION, 0, YEAR_NS, "10ms", NULL, false, "Delay before a retry",

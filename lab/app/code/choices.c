@@ -123,7 +123,8 @@ static void offer_select(struct offer *offer)
                    "");
     }
     for (size_t i = 0; i < sizeof locks / sizeof *locks; i++) {
-        line->step.flags &= (uint16_t) ~(STEP_FOR_UPDATE | STEP_FOR_SHARE | STEP_SKIP_LOCKED);
+        line->step.flags &=
+            (uint16_t) ~(STEP_FOR_UPDATE | STEP_FOR_SHARE | STEP_SKIP_LOCKED | STEP_NO_KEY);
         line->step.flags |= locks[i].flag;
         offer_line(offer, locks[i].en, locks[i].ko, "", "");
     }
