@@ -63,7 +63,8 @@ enum sql_isolation {
     SQL_ISOLATION_DEFAULT, /* The database's transaction_isolation applies. */
     SQL_READ_COMMITTED,
     SQL_REPEATABLE_READ,
-    SQL_SERIALIZABLE
+    SQL_SERIALIZABLE,
+    SQL_READ_UNCOMMITTED /* It comes last because saved runs store the numbers of the others. */
 };
 
 /* Which rows a statement refers to. */
@@ -76,7 +77,7 @@ enum sql_scope {
     SQL_NULL_KEY /* The key is NULL, which matches no row. An insert writes it as 0. */
 };
 
-enum sql_locking { SQL_PLAIN, SQL_FOR_SHARE, SQL_FOR_UPDATE, SQL_SKIP_LOCKED };
+enum sql_locking { SQL_PLAIN, SQL_FOR_SHARE, SQL_FOR_NO_KEY_UPDATE, SQL_FOR_UPDATE };
 
 struct sql_query {
     struct sql_expression value; /* What an insert or update writes. NULL is written as 0. */
@@ -89,7 +90,8 @@ struct sql_query {
     uint8_t locking;   /* enum sql_locking, for a select */
     uint8_t isolation; /* enum sql_isolation. Only a transaction's first statement decides it. */
     uint8_t counts;    /* 1: SELECT COUNT(*) */
-    uint64_t has_cpu;
+    uint32_t has_cpu;
+    uint32_t skips_locked; /* 1: SKIP LOCKED */
     int64_t keys[];
 };
 

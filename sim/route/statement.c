@@ -13,7 +13,7 @@
 enum { SCRATCH_KEY, SCRATCH_SCOPE, SCRATCH_VALUE, SCRATCH_EXISTS };
 
 static_assert(ROUTE_READ_COMMITTED + 1 == SQL_READ_COMMITTED &&
-                  ROUTE_SERIALIZABLE + 1 == SQL_SERIALIZABLE,
+                  ROUTE_READ_UNCOMMITTED + 1 == SQL_READ_UNCOMMITTED,
               "The isolation levels have the same order.");
 
 static enum sql_scope scope_of(const struct route_step *step, struct sql_value key)
@@ -69,8 +69,8 @@ void run_statement_prepare(struct world *world, struct run *run, const struct ro
 
 static enum sql_locking locking_of(const struct route_step *step)
 {
-    if ((step->flags & STEP_SKIP_LOCKED) != 0)
-        return SQL_SKIP_LOCKED;
+    if ((step->flags & STEP_NO_KEY) != 0)
+        return SQL_FOR_NO_KEY_UPDATE;
     if ((step->flags & STEP_FOR_UPDATE) != 0)
         return SQL_FOR_UPDATE;
     return (step->flags & STEP_FOR_SHARE) != 0 ? SQL_FOR_SHARE : SQL_PLAIN;
@@ -124,6 +124,7 @@ bool run_statement_build(struct world *world, struct run *run, const struct rout
     query->count = scope == SQL_FIRST ? step->limit : keys;
     query->scope = (uint8_t)scope;
     query->locking = (uint8_t)locking_of(step);
+    query->skips_locked = (step->flags & STEP_SKIP_LOCKED) != 0;
     query->counts = (step->flags & STEP_COUNT_ROWS) != 0;
     if (keys != 0)
         memcpy(query->keys, arena_at(&world->region, (ref)run->variables[step->key.number].source),

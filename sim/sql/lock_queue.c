@@ -5,20 +5,22 @@
 
 #define EXCLUSIVE  MODE_BIT(LOCK_EXCLUSIVE)
 #define ANY_DDL    (EXCLUSIVE | MODE_BIT(LOCK_UPGRADABLE) | MODE_BIT(LOCK_NO_WRITE))
-#define ANY_WRITER (MODE_BIT(LOCK_ROW) | MODE_BIT(LOCK_INTENT_EXCLUSIVE))
+#define ANY_WRITER (MODE_BIT(LOCK_ROW) | MODE_BIT(LOCK_INTENT_EXCLUSIVE) | MODE_BIT(LOCK_NO_KEY))
 #define ANY_READER (MODE_BIT(LOCK_SHARED) | MODE_BIT(LOCK_INTENT_SHARED))
 const uint16_t lock_conflicts[LOCK_MODES] = {
     [LOCK_READ] = EXCLUSIVE,
     [LOCK_WRITE] = EXCLUSIVE | MODE_BIT(LOCK_NO_WRITE) | MODE_BIT(LOCK_READ_ONLY),
     [LOCK_EXCLUSIVE] = UINT8_MAX,
-    [LOCK_ROW] = ANY_WRITER | ANY_READER,
+    [LOCK_ROW] = ANY_WRITER | ANY_READER | MODE_BIT(LOCK_KEY_SHARED),
     [LOCK_UPGRADABLE] = ANY_DDL,
     [LOCK_NO_WRITE] = ANY_DDL | MODE_BIT(LOCK_WRITE),
     [LOCK_READ_ONLY] = EXCLUSIVE | MODE_BIT(LOCK_WRITE),
     [LOCK_SHARED] = ANY_WRITER,
     [LOCK_INTENT_SHARED] = MODE_BIT(LOCK_ROW),
     [LOCK_INTENT_EXCLUSIVE] = MODE_BIT(LOCK_ROW) | MODE_BIT(LOCK_SHARED),
-    [LOCK_INSERT] = MODE_BIT(LOCK_GAP)};
+    [LOCK_INSERT] = MODE_BIT(LOCK_GAP),
+    [LOCK_KEY_SHARED] = MODE_BIT(LOCK_ROW),
+    [LOCK_NO_KEY] = ANY_WRITER | MODE_BIT(LOCK_SHARED)};
 
 struct locker *locker_need(const struct lock_set *set, uint32_t session)
 {
@@ -197,10 +199,11 @@ enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
         return gap_is_held(set, claim) ? CLAIM_HELD : CLAIM_FITS;
     const uint32_t own = mode != LOCK_INSERT ? modes_held(set, session, claim->thing) : 0;
     if ((own & (MODE_BIT(mode) | MODE_BIT(LOCK_ROW))) != 0 ||
-        (own != 0 && mode == LOCK_INTENT_SHARED))
+        (own != 0 && (mode == LOCK_INTENT_SHARED || mode == LOCK_KEY_SHARED)) ||
+        (mode == LOCK_SHARED && (own & MODE_BIT(LOCK_NO_KEY)) != 0))
         return CLAIM_HELD;
-    claim->passes =
-        own != 0 || (mode == LOCK_SHARED && sql_of(set->world, set->id)->dialect == SQL_POSTGRES);
+    claim->passes = own != 0 || (!lock_is_for_writing(mode) &&
+                                 sql_of(set->world, set->id)->dialect == SQL_POSTGRES);
     const uint32_t ahead = claim->passes ? 0 : thing_at(set, claim->thing)->waiters.modes;
     return (ahead & lock_conflicts[mode]) == 0 && claim_fits(set, claim) ? CLAIM_FITS
                                                                          : CLAIM_BLOCKED;
@@ -248,7 +251,7 @@ uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *s
     const struct lock_thing *thing = thing_at(set, wanted->thing);
     /* A session that waits for a tuple lock is blocked by that queue, not by the row's holder. */
     const bool queued = wanted->step == ROW_QUEUED && !wanted->passes;
-    const bool behind = wanted->mode == LOCK_ROW && queued && wanted->before != 0;
+    const bool behind = lock_is_for_writing(wanted->mode) && queued && wanted->before != 0;
     const uint32_t conflicts = lock_conflicts[wanted->mode];
     uint32_t claim = behind || claim_fits(set, wanted) ? 0 : thing->holders.first;
     for (; claim != 0 && count < room; claim = claim_at(set, claim)->next)

@@ -45,7 +45,7 @@ static uint32_t parties_read(const struct lock_set *set, uint32_t claim, struct 
             .pid = session->pid,
             .waits_for = blocker != 0 ? sql_session(set->world, db, blocker)->pid : 0,
             .doing = doing_of(session, entry),
-            .exclusive = entry->mode == LOCK_EXCLUSIVE || entry->mode == LOCK_ROW,
+            .exclusive = entry->mode == LOCK_EXCLUSIVE || lock_is_for_writing(entry->mode),
             .since_ns = entry->since_ns,
             .work_ns = session->statement.type == SQL_ALTER ? session->statement.sql.time_ns : 0};
     }

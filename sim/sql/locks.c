@@ -200,7 +200,7 @@ static bool is_queued_behind(const struct lock_set *set, const struct locker *lo
                              const struct locker *ahead)
 {
     const struct claim *claim = claim_at(set, ahead->wanted);
-    return dialect_of(set) == SQL_POSTGRES && claim->mode == LOCK_ROW &&
+    return dialect_of(set) == SQL_POSTGRES && lock_is_for_writing(claim->mode) &&
            claim->step != ROW_FOLLOWS && locker->wanted != 0 && locker->turn > ahead->turn &&
            !claim_at(set, locker->wanted)->passes &&
            claim_at(set, locker->wanted)->thing == claim->thing;

@@ -26,7 +26,9 @@ enum lock_mode {
     LOCK_INTENT_SHARED, /* These two are taken on LOCK_ALL_ROWS before a row is locked. */
     LOCK_INTENT_EXCLUSIVE,
     LOCK_GAP,
-    LOCK_INSERT, /* An insert intention lock, which waits for a gap lock around its key. */
+    LOCK_INSERT,     /* An insert intention lock, which waits for a gap lock around its key. */
+    LOCK_KEY_SHARED, /* PostgreSQL's FOR KEY SHARE, which a child row takes on its parent. */
+    LOCK_NO_KEY,     /* PostgreSQL's FOR NO KEY UPDATE, which an update takes. */
     LOCK_MODES
 };
 
@@ -35,14 +37,18 @@ static inline bool lock_is_on_rows(unsigned mode)
     return mode == LOCK_ROW || mode >= LOCK_SHARED;
 }
 
-#define LOCK_ALL_ROWS  UINT32_MAX
-#define LOCK_GAPS      (UINT32_MAX - 1)
-#define LOCK_WHOLE_KEY (UINT32_MAX - 2) /* The key itself, which a foreign key depends on. */
+static inline bool lock_is_for_writing(unsigned mode)
+{
+    return mode == LOCK_ROW || mode == LOCK_NO_KEY;
+}
+
+#define LOCK_ALL_ROWS UINT32_MAX
+#define LOCK_GAPS     (UINT32_MAX - 1)
 
 /* What is locked in a declared table. */
 struct lock_target {
     uint32_t table;
-    uint32_t row;      /* The row's serial + 1, or one of the three values above. */
+    uint32_t row;      /* The row's serial + 1, or one of the values above. */
     int64_t key, last; /* They differ only for a gap. */
 };
 

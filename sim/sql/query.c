@@ -27,7 +27,8 @@ struct statement {
 static struct row_view latest(const struct statement *st, const struct table_data *table,
                               bool sees_inserts)
 {
-    return (struct row_view){st->world, st->db, table, SNAPSHOT_LATEST, st->session, sees_inserts};
+    return (struct row_view){st->world,   st->db,       table, SNAPSHOT_LATEST,
+                             st->session, sees_inserts, false};
 }
 
 static struct lock_target row_target(const struct table_data *table, struct row_id row)
@@ -73,7 +74,7 @@ static bool records_write(const struct statement *st, int64_t key)
 
 /* --- foreign keys ----------------------------------------------------------------------------- */
 
-/* InnoDB takes a shared lock on the parent row. PostgreSQL's FOR KEY SHARE only blocks a delete. */
+/* InnoDB takes a shared lock on the parent row. PostgreSQL takes FOR KEY SHARE. */
 static enum sql_error parent_lock(const struct statement *st, int64_t key)
 {
     if (st->declared->parent == 0)
@@ -84,15 +85,14 @@ static enum sql_error parent_lock(const struct statement *st, int64_t key)
         return SQL_NO_PARENT_ROW;
     declared->used = 1;
     const struct row_view view = latest(st, parent, st->innodb);
-    const struct lock_target whole_key = {parent->number, LOCK_WHOLE_KEY, key, key};
     struct row_id row = {.key = key};
-    if (!(st->innodb ? acquire(st, all_rows(parent), LOCK_INTENT_SHARED)
-                     : acquire(st, whole_key, LOCK_SHARED)))
+    if (st->innodb && !acquire(st, all_rows(parent), LOCK_INTENT_SHARED))
         return QUERY_WAITS;
     if (!rows_find(&view, &row, key, 0))
         return SQL_NO_PARENT_ROW;
-    return !st->innodb || acquire(st, row_target(parent, row), LOCK_SHARED) ? SQL_FINE
-                                                                            : QUERY_WAITS;
+    return acquire(st, row_target(parent, row), st->innodb ? LOCK_SHARED : LOCK_KEY_SHARED)
+               ? SQL_FINE
+               : QUERY_WAITS;
 }
 
 /* Counts the committed rows with this value, and corrects that by the transaction's own changes. */
@@ -115,11 +115,8 @@ static uint64_t children_count(const struct statement *st, struct table_data *ch
 
 static enum sql_error children_check(const struct statement *st, int64_t key)
 {
-    const struct lock_target whole_key = {st->table->number, LOCK_WHOLE_KEY, key, key};
     if (st->declared->referenced == 0)
         return SQL_FINE;
-    if (!st->innodb && !acquire(st, whole_key, LOCK_ROW))
-        return QUERY_WAITS;
     for (uint32_t id = 0; (id = component_next(st->world, id, KIND_TABLE)) != 0;) {
         struct table *declared = table_of(st->world, id);
         if (declared->parent == 0 || table_of(st->world, declared->parent) != st->declared ||
@@ -206,11 +203,10 @@ static enum sql_error row_change(const struct statement *st, struct row_id row,
 /* A row that the condition rejects is locked only if gaps are, or if the statement has to wait. */
 static bool passes_over(const struct statement *st, struct row_id row)
 {
-    if (st->query->locking != SQL_SKIP_LOCKED &&
-        (st->locks_gaps || st->query->where.op == SQL_NO_OPERATOR))
+    if (!st->query->skips_locked && (st->locks_gaps || st->query->where.op == SQL_NO_OPERATOR))
         return false;
     const bool available = is_free(st, row_target(st->table, row), st->mode);
-    if (st->query->locking == SQL_SKIP_LOCKED)
+    if (st->query->skips_locked)
         return !available;
     const struct row_view view =
         st->txn->isolation == SQL_READ_COMMITTED ? latest(st, st->table, false) : st->view;
@@ -361,7 +357,7 @@ static enum sql_error execute(const struct statement *st)
         const enum lock_mode mode = scans                  ? st->mode
                                     : st->mode == LOCK_ROW ? LOCK_INTENT_EXCLUSIVE
                                                            : LOCK_INTENT_SHARED;
-        if (st->query->locking == SQL_SKIP_LOCKED && !is_free(st, all_rows(st->table), mode))
+        if (st->query->skips_locked && !is_free(st, all_rows(st->table), mode))
             return SQL_FINE;
         if (!acquire(st, all_rows(st->table), mode))
             return QUERY_WAITS;
@@ -373,7 +369,10 @@ static enum sql_error execute(const struct statement *st)
 
 static enum lock_mode lock_mode_of(const struct statement *st, const struct sql_session *s)
 {
-    if (st->message->type != SQL_SELECT || st->query->locking >= SQL_FOR_UPDATE)
+    if (!st->innodb &&
+        (st->message->type == SQL_UPDATE || st->query->locking == SQL_FOR_NO_KEY_UPDATE))
+        return LOCK_NO_KEY;
+    if (st->message->type != SQL_SELECT || st->query->locking >= SQL_FOR_NO_KEY_UPDATE)
         return LOCK_ROW;
     const bool shares = st->innodb && s->in_transaction && st->txn->isolation == SQL_SERIALIZABLE;
     return shares || st->query->locking == SQL_FOR_SHARE ? LOCK_SHARED : 0;
@@ -384,7 +383,8 @@ static struct row_view view_of(const struct statement *st)
 {
     struct transaction *txn = st->txn;
     struct row_view view = latest(st, st->table, st->innodb && st->mode != 0);
-    if (view.sees_inserts)
+    view.dirty = txn->reads_dirty && st->mode == 0;
+    if (view.sees_inserts || view.dirty)
         return view;
     if (!txn->started && (!txn->has_snapshot || txn->isolation == SQL_READ_COMMITTED))
         txn->snapshot = st->db->tables.order;

@@ -41,7 +41,8 @@ struct transaction {
     struct vector
         accesses; /* What a serializable transaction of PostgreSQL has read and written. */
     uint32_t snapshot;
-    uint8_t isolation; /* enum sql_isolation; 0 before the first query. */
+    uint8_t isolation;   /* enum sql_isolation; 0 before the first query. */
+    uint8_t reads_dirty; /* InnoDB's READ UNCOMMITTED, which otherwise acts as READ COMMITTED. */
     uint8_t has_snapshot;
     uint8_t locked_rows; /* PostgreSQL writes a row lock into the row, and has to flush that. */
     uint8_t committing;

@@ -148,7 +148,7 @@ static const struct sql_record *visible_record(const struct row_view *view,
                                                const struct row_node *node)
 {
     const struct world *world = view->world;
-    if (node->writer != 0 && node->writer == view->session)
+    if (node->writer != 0 && (node->writer == view->session || view->dirty))
         return vector_at(&world->region, &sql_session(world, view->db, node->writer)->changes,
                          node->change - 1);
     for (uint32_t index = node->version; index != 0;) {

@@ -67,6 +67,7 @@ struct row_view {
     uint32_t snapshot;
     uint32_t session;  /* It sees this session's uncommitted changes. */
     bool sees_inserts; /* It also finds rows that others are inserting, as InnoDB's locks do. */
+    bool dirty;        /* It sees the uncommitted changes of every session. */
 };
 
 static inline struct row_node *row_node(const struct world *world, const struct table_data *table,

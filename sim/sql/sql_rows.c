@@ -93,7 +93,7 @@ _Static_assert(PG_END == POSTGRES_PARAMETERS && MY_END == MYSQL_PARAMETERS &&
 
 #define QUERY_ROWS(first, isolation, row_cost)                                                     \
     [(first) + QUERY_ISOLATION] = {"transaction_isolation", UNIT_CHOICE, 0, 0, isolation,          \
-        "read-committed|repeatable-read|serializable", true,                                       \
+        "read-committed|repeatable-read|serializable|read-uncommitted", true,                      \
         "Isolation level of transactions on declared tables, unless `begin` sets another",         \
         "선언한 테이블을 쓰는 트랜잭션의 기본 격리 수준. `begin`에서 따로 지정할 수 있습니다"},    \
     [(first) + QUERY_ROW_COST] = {"row_cost", UNIT_DURATION, 0, SECOND_NS, row_cost, NULL, true,   \

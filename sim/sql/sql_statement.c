@@ -305,7 +305,7 @@ static enum sql_error read_only_error(const struct world *world, const struct sq
     const unsigned type = s->statement.type;
     const unsigned locking = s->querying ? query_of(world, transaction_of(world, s))->locking : 0;
     const bool writes = (type != SQL_SELECT && is_on_table(type)) ||
-                        locking >= (is_postgres(db) ? SQL_FOR_SHARE : SQL_FOR_UPDATE);
+                        locking >= (is_postgres(db) ? SQL_FOR_SHARE : SQL_FOR_NO_KEY_UPDATE);
     if (is_postgres(db)) {
         if (!writes || (db->replication.standby == 0 && (s->read_only == 0 || type == SQL_LOCK)))
             return SQL_FINE;

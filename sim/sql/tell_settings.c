@@ -54,7 +54,8 @@ static void postgres_add(struct text *text, uint64_t value, bool is_time)
 
 static const char *const isolation_levels[][2] = {{"read committed", "READ-COMMITTED"},
                                                   {"repeatable read", "REPEATABLE-READ"},
-                                                  {"serializable", "SERIALIZABLE"}};
+                                                  {"serializable", "SERIALIZABLE"},
+                                                  {"read uncommitted", "READ-UNCOMMITTED"}};
 
 static void parameter_show(const struct tell *tell, unsigned place, struct datum *datum)
 {

@@ -64,6 +64,9 @@ void query_begin(struct world *world, uint32_t id, uint32_t session)
         return;
     txn->isolation = query_of(world, txn)->isolation;
     txn->isolation = txn->isolation != 0 ? txn->isolation : (uint8_t)db->set.isolation;
+    txn->reads_dirty = txn->isolation == SQL_READ_UNCOMMITTED && !is_postgres(db);
+    if (txn->isolation == SQL_READ_UNCOMMITTED)
+        txn->isolation = SQL_READ_COMMITTED;
     /* PostgreSQL takes its snapshot before the first statement waits for anything. */
     txn->snapshot = db->tables.order;
     txn->has_snapshot = is_postgres(db);

@@ -118,8 +118,10 @@ static void query_read(struct message *message, bool counts)
         query->offset = (uint64_t)term().number;
     if (takes("for"))
         query->locking = takes("share")    ? SQL_FOR_SHARE
-                         : takes("update") ? SQL_FOR_UPDATE
-                                           : takes("skip") * SQL_SKIP_LOCKED;
+                         : takes("no-key") ? SQL_FOR_NO_KEY_UPDATE
+                                           : SQL_FOR_UPDATE;
+    takes("update");
+    query->skips_locked = takes("skip");
     if (takes("="))
         query->value = expression();
     if (takes("where"))
