@@ -5,22 +5,20 @@
 
 #define EXCLUSIVE  MODE_BIT(LOCK_EXCLUSIVE)
 #define ANY_DDL    (EXCLUSIVE | MODE_BIT(LOCK_UPGRADABLE) | MODE_BIT(LOCK_NO_WRITE))
-#define ANY_WRITER (MODE_BIT(LOCK_ROW) | MODE_BIT(LOCK_INTENT_EXCLUSIVE) | MODE_BIT(LOCK_NO_KEY))
-#define ANY_READER (MODE_BIT(LOCK_SHARED) | MODE_BIT(LOCK_INTENT_SHARED))
-const uint16_t lock_conflicts[LOCK_MODES] = {
-    [LOCK_READ] = EXCLUSIVE,
-    [LOCK_WRITE] = EXCLUSIVE | MODE_BIT(LOCK_NO_WRITE) | MODE_BIT(LOCK_READ_ONLY),
-    [LOCK_EXCLUSIVE] = UINT8_MAX,
-    [LOCK_ROW] = ANY_WRITER | ANY_READER | MODE_BIT(LOCK_KEY_SHARED),
-    [LOCK_UPGRADABLE] = ANY_DDL,
-    [LOCK_NO_WRITE] = ANY_DDL | MODE_BIT(LOCK_WRITE),
-    [LOCK_READ_ONLY] = EXCLUSIVE | MODE_BIT(LOCK_WRITE),
-    [LOCK_SHARED] = ANY_WRITER,
-    [LOCK_INTENT_SHARED] = MODE_BIT(LOCK_ROW),
-    [LOCK_INTENT_EXCLUSIVE] = MODE_BIT(LOCK_ROW) | MODE_BIT(LOCK_SHARED),
-    [LOCK_INSERT] = MODE_BIT(LOCK_GAP),
-    [LOCK_KEY_SHARED] = MODE_BIT(LOCK_ROW),
-    [LOCK_NO_KEY] = ANY_WRITER | MODE_BIT(LOCK_SHARED)};
+#define ANY_WRITER (MODE_BIT(LOCK_ROW) | MODE_BIT(LOCK_NO_KEY))
+#define ANY_READER (MODE_BIT(LOCK_SHARED) | MODE_BIT(LOCK_KEY_SHARED))
+const uint16_t lock_conflicts[LOCK_MODES] = {[LOCK_READ] = EXCLUSIVE,
+                                             [LOCK_WRITE] = EXCLUSIVE | MODE_BIT(LOCK_NO_WRITE) |
+                                                            MODE_BIT(LOCK_READ_ONLY),
+                                             [LOCK_EXCLUSIVE] = UINT8_MAX,
+                                             [LOCK_ROW] = ANY_WRITER | ANY_READER,
+                                             [LOCK_UPGRADABLE] = ANY_DDL,
+                                             [LOCK_NO_WRITE] = ANY_DDL | MODE_BIT(LOCK_WRITE),
+                                             [LOCK_READ_ONLY] = EXCLUSIVE | MODE_BIT(LOCK_WRITE),
+                                             [LOCK_SHARED] = ANY_WRITER,
+                                             [LOCK_INSERT] = MODE_BIT(LOCK_GAP),
+                                             [LOCK_KEY_SHARED] = MODE_BIT(LOCK_ROW),
+                                             [LOCK_NO_KEY] = ANY_WRITER | MODE_BIT(LOCK_SHARED)};
 
 struct locker *locker_need(const struct lock_set *set, uint32_t session)
 {
@@ -97,6 +95,7 @@ void thing_drop(const struct lock_set *set, uint32_t thing)
     while (*link != thing)
         link = &thing_at(set, *link)->next;
     *link = entry->next;
+    set->locks->scans -= entry->row == LOCK_ALL_ROWS;
     rows_give(set->region, &set->locks->things, sizeof(struct lock_thing), thing);
     set->locks->thing_count--;
 }
@@ -106,7 +105,7 @@ void things_clear(const struct lock_set *set)
     struct locks *locks = set->locks;
     if (locks->buckets != 0)
         arena_give(set->region, locks->buckets, (uint64_t)locks->bucket_count * sizeof(uint32_t));
-    locks->buckets = locks->bucket_count = locks->thing_count = 0;
+    locks->buckets = locks->bucket_count = locks->thing_count = locks->scans = 0;
     rows_clear(set->region, &locks->things, sizeof(struct lock_thing));
     rows_clear(set->region, &locks->claims, sizeof(struct claim));
 }
@@ -115,7 +114,7 @@ uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t thing
 {
     const struct lock_thing *entry = thing_at(set, thing);
     uint32_t modes = 0;
-    if (entry->row != 0 && entry->row != LOCK_ALL_ROWS) {
+    if (entry->row != 0) {
         for (uint32_t c = entry->holders.first; c != 0; c = claim_at(set, c)->next)
             modes |= claim_at(set, c)->session == session ? MODE_BIT(claim_at(set, c)->mode) : 0;
         return modes;
@@ -170,51 +169,86 @@ uint32_t locks_holder(const struct world *world, uint32_t id, uint32_t session)
     return claim != 0 ? claim_at(&set, claim)->session : 0;
 }
 
-static bool gap_is_held(const struct lock_set *set, const struct claim *gap)
+/* Extends a range that the session holds, if the new range touches it. */
+static enum claim_state range_merge(const struct lock_set *set, const struct claim *range)
 {
-    for (uint32_t c = thing_at(set, gap->thing)->holders.first; c != 0;
-         c = claim_at(set, c)->next) {
-        const struct claim *held = claim_at(set, c);
-        if (held->session == gap->session && held->mode == LOCK_GAP && held->key <= gap->key &&
-            gap->last <= held->last)
-            return true;
+    for (uint32_t c = thing_at(set, range->thing)->holders.last; c != 0;
+         c = claim_at(set, c)->before) {
+        struct claim *held = claim_at(set, c);
+        if (held->session != range->session || held->mode != range->mode ||
+            (held->key > range->last && held->key - 1 > range->last) ||
+            (range->key > held->last && range->key - 1 > held->last))
+            continue;
+        held->key = range->key < held->key ? range->key : held->key;
+        held->last = range->last > held->last ? range->last : held->last;
+        return CLAIM_HELD;
     }
-    return false;
+    return CLAIM_FITS;
 }
 
 enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
                                const struct lock_target *target, enum lock_mode mode,
                                struct claim *claim)
 {
+    if (set->locks->scans != 0 && target->row < LOCK_VALUE)
+        scans_convert(set, target);
     *claim =
         (struct claim){.thing = thing_find(set, target->table, target_key(target), target->row),
                        .session = session,
-                       .mode = (uint16_t)mode,
+                       .mode = (uint8_t)mode,
+                       .kind = (uint8_t)target->kind,
                        .since_ns = set->world->now_ns,
                        .key = target->key,
-                       .last = target->last};
+                       .last = target->last,
+                       .shown_key = mode == LOCK_INSERT ? target->position : target->key};
     if (claim->thing == 0)
         return CLAIM_FITS;
-    if (mode == LOCK_GAP)
-        return gap_is_held(set, claim) ? CLAIM_HELD : CLAIM_FITS;
+    if (mode == LOCK_GAP || target->row == LOCK_ALL_ROWS)
+        return range_merge(set, claim);
     const uint32_t own = mode != LOCK_INSERT ? modes_held(set, session, claim->thing) : 0;
     if ((own & (MODE_BIT(mode) | MODE_BIT(LOCK_ROW))) != 0 ||
-        (own != 0 && (mode == LOCK_INTENT_SHARED || mode == LOCK_KEY_SHARED)) ||
+        (own != 0 && mode == LOCK_KEY_SHARED) ||
         (mode == LOCK_SHARED && (own & MODE_BIT(LOCK_NO_KEY)) != 0))
         return CLAIM_HELD;
-    claim->passes = own != 0 || (!lock_is_for_writing(mode) &&
-                                 sql_of(set->world, set->id)->dialect == SQL_POSTGRES);
-    const uint32_t ahead = claim->passes ? 0 : thing_at(set, claim->thing)->waiters.modes;
+    const bool postgres = sql_of(set->world, set->id)->dialect == SQL_POSTGRES;
+    claim->passes = own != 0 || (postgres && !lock_is_for_writing(mode));
+    const uint32_t ahead =
+        claim->passes || postgres ? 0 : thing_at(set, claim->thing)->waiters.modes;
     return (ahead & lock_conflicts[mode]) == 0 && claim_fits(set, claim) ? CLAIM_FITS
                                                                          : CLAIM_BLOCKED;
 }
 
-bool lock_is_free(const struct world *world, uint32_t id, uint32_t session,
+bool lock_is_free(struct world *world, uint32_t id, uint32_t session,
                   const struct lock_target *target, enum lock_mode mode)
 {
     const struct lock_set set = lock_set_of(world, id);
     struct claim claim;
     return claim_prepare(&set, session, target, mode, &claim) != CLAIM_BLOCKED;
+}
+
+uint32_t locked_row_next(const struct lock_set *set, uint32_t table, uint32_t thing)
+{
+    while (++thing <= set->locks->things.used) {
+        const struct lock_thing *entry = thing_at(set, thing);
+        if (entry->holders.first != 0 && entry->table == table && entry->row != 0 &&
+            entry->row < LOCK_VALUE)
+            return thing;
+    }
+    return 0;
+}
+
+void claim_hold(const struct lock_set *set, uint32_t claim)
+{
+    struct claim *entry = claim_at(set, claim);
+    struct locker *locker = locker_at(set, entry->session);
+    struct lock_thing *thing = thing_at(set, entry->thing);
+    uint32_t *held = lock_is_on_rows(entry->mode) ? &locker->rows : &locker->tables;
+    set->locks->scans += thing->row == LOCK_ALL_ROWS && thing->holders.first == 0;
+    claim_insert(set, &thing->holders, claim, 0);
+    entry->since_ns = set->world->now_ns;
+    entry->next_held = *held;
+    *held = claim;
+    locker->row_count += entry->mode == LOCK_ROW;
 }
 
 void claim_insert(const struct lock_set *set, struct claim_list *list, uint32_t claim,
@@ -267,43 +301,4 @@ uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *s
             claim_at(set, claim)->step != ROW_FOLLOWS)
             sessions[count++] = claim_at(set, claim)->session;
     return count;
-}
-
-/* Adds up a waiter and everybody that it blocks, directly or not. With n waiters, a session that
- * has seen more than 2n later waits begin counts n times, so that it cannot starve. */
-static uint64_t schedule_weight(const struct lock_set *set, uint32_t start)
-{
-    const uint64_t waiting = set->locks->row_waiting;
-    struct locker *last = locker_at(set, start);
-    uint64_t weight = 0;
-    last->next_found = 0;
-    for (uint32_t session = start; session != 0; session = locker_at(set, session)->next_found) {
-        const struct locker *locker = locker_at(set, session);
-        weight += locker->row_wait + 2 * waiting < set->locks->row_waits ? waiting : 1;
-        for (uint32_t held = locker->rows; held != 0; held = claim_at(set, held)->next_held) {
-            const struct lock_thing *row = thing_at(set, claim_at(set, held)->thing);
-            uint32_t claim = row->row == 0 ? row->waiters.first : 0; /* Others can be shared. */
-            for (; claim != 0; claim = claim_at(set, claim)->next) {
-                last->next_found = claim_at(set, claim)->session;
-                last = locker_at(set, last->next_found);
-                last->next_found = 0;
-            }
-        }
-    }
-    return weight;
-}
-
-/* This is contention-aware transaction scheduling (CATS). Ties go to the oldest waiter. */
-uint32_t row_heaviest_waiter(const struct lock_set *set, uint32_t thing)
-{
-    uint32_t best = 0;
-    uint64_t max = 0;
-    for (uint32_t c = thing_at(set, thing)->waiters.first; c != 0; c = claim_at(set, c)->next) {
-        if (best != 0 && set->locks->row_waiting == thing_at(set, thing)->waiters.count)
-            break; /* Everybody waits for this one row, so nobody can outweigh the oldest. */
-        const uint64_t weight = schedule_weight(set, claim_at(set, c)->session);
-        best = weight > max ? c : best;
-        max = weight > max ? weight : max;
-    }
-    return best;
 }

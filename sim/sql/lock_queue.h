@@ -36,17 +36,21 @@ struct claim {
     uint32_t before, next; /* among the holders or the waiters */
     uint32_t next_held;    /* of its session */
     uint32_t thing, session;
-    uint16_t mode;  /* enum lock_mode */
+    uint8_t mode;   /* enum lock_mode */
+    uint8_t kind;   /* enum lock_kind */
     uint8_t step;   /* enum row_wait */
     uint8_t passes; /* It does not wait for the claims ahead of it. */
     uint64_t since_ns;
     int64_t key, last; /* As in struct lock_target. */
+    int64_t shown_key; /* For reports: the key of the row, or of the insert that waits for a gap. */
 };
 
 /* A session, as the locks know it. */
 struct locker {
     uint32_t tables, rows; /* lists of the claims that it has */
     uint32_t row_count;
+    uint32_t structures;   /* InnoDB's lock structures, for declared tables. */
+    uint64_t kinds[2];     /* Which of them exist: 16 bits for each table, modulo 8. */
     uint32_t wanted;       /* the claim that waits */
     uint32_t search, from; /* the last search that found it, and through whom */
     uint32_t next_found;
@@ -72,6 +76,11 @@ static inline struct lock_set lock_set_of(const struct world *world, uint32_t id
     return (struct lock_set){owner, &owner->region, &sql_of(world, id)->locks, id};
 }
 
+static inline unsigned dialect_of(const struct lock_set *set)
+{
+    return sql_of(set->world, set->id)->dialect;
+}
+
 static inline struct lock_thing *thing_at(const struct lock_set *set, uint32_t thing)
 {
     return rows_at(set->region, &set->locks->things, sizeof(struct lock_thing), thing);
@@ -89,10 +98,10 @@ static inline struct locker *locker_at(const struct lock_set *set, uint32_t sess
                : NULL;
 }
 
-/* All gaps of a table share one thing, because their ranges overlap. */
+/* All ranges of one type in a table share one thing, because they overlap. */
 static inline uint64_t target_key(const struct lock_target *target)
 {
-    return target->row == LOCK_GAPS ? 0 : (uint64_t)target->key;
+    return target->row >= LOCK_VALUE_GAPS ? 0 : (uint64_t)target->key;
 }
 
 #define MODE_BIT(mode) (1u << (mode))
@@ -126,6 +135,9 @@ enum claim_state { CLAIM_HELD, CLAIM_FITS, CLAIM_BLOCKED };
 enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
                                const struct lock_target *target, enum lock_mode mode,
                                struct claim *claim);
+void claim_hold(const struct lock_set *set, uint32_t claim);
+/* Returns the next locked row of a declared table after this thing; 0 if there is none. */
+uint32_t locked_row_next(const struct lock_set *set, uint32_t table, uint32_t thing);
 /* `before`: a claim of the list; 0: at its end. */
 void claim_insert(const struct lock_set *set, struct claim_list *list, uint32_t claim,
                   uint32_t before);
@@ -135,6 +147,22 @@ void claim_remove(const struct lock_set *set, struct claim_list *list, uint32_t 
  * who stands before it, if they cannot have it together.  At most `room`; returns how many. */
 uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *sessions,
                        uint32_t room);
+
+/* --- deadlock.c ------------------------------------------------------------------------------- */
+
+uint32_t circle_find(const struct lock_set *set, uint32_t start);
+uint32_t circle_victim(const struct lock_set *set, uint32_t start, uint32_t end);
+
+/* --- lock_innodb.c ---------------------------------------------------------------------------- */
+
+/* Gives the sessions whose full scans have passed a row their locks on that row. */
+void scans_convert(const struct lock_set *set, const struct lock_target *target);
+/* Counts the structures for a lock that the session is about to hold or to wait for. */
+void structures_count(const struct lock_set *set, const struct lock_target *target,
+                      const struct claim *claim, enum claim_state state);
+uint64_t locker_weight(const struct lock_set *set, uint32_t session);
+/* Returns the one session that a waiter in a declared table is known to wait for, or 0. */
+uint32_t innodb_blocker(const struct lock_set *set, const struct claim *wanted);
 
 /* The waiter that gets a released row in MySQL. */
 uint32_t row_heaviest_waiter(const struct lock_set *set, uint32_t thing);

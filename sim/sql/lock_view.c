@@ -14,8 +14,9 @@ static enum lock_doing doing_of(const struct sql_session *session, const struct 
                                                      : LOCK_DOING_LOCK;
     if (session->peer == 0)
         return LOCK_DOING_LONG_TRANSACTION;
-    return claim->mode == LOCK_READ || claim->mode == LOCK_SHARED ? LOCK_DOING_SELECT
-                                                                  : LOCK_DOING_WRITE;
+    return claim->mode == LOCK_READ || claim->mode == LOCK_SHARED || claim->mode == LOCK_SCAN_SHARED
+               ? LOCK_DOING_SELECT
+               : LOCK_DOING_WRITE;
 }
 
 /* An ALTER that has or wants the exclusive lock is listed once, under that lock. */
@@ -79,8 +80,8 @@ bool lock_view_line(const struct world *world, uint32_t id, struct lock_line *li
     text_add(&TEXT(line->table), sql_table_name(world, best->table));
     line->is_row = best->row != 0 ? best->row != LOCK_ALL_ROWS : best->key != WHOLE_TABLE;
     line->key = line->is_row ? best->key : 0;
-    if (best->row == LOCK_GAPS && best->waiters.first != 0)
-        line->key = (uint64_t)claim_at(&set, best->waiters.first)->key;
+    if (best->row >= LOCK_VALUE_GAPS && best->waiters.first != 0)
+        line->key = (uint64_t)claim_at(&set, best->waiters.first)->shown_key;
     line->holders = parties_read(&set, best->holders.first, line->holder, LOCK_VIEW_HOLDERS);
     line->waiters = parties_read(&set, best->waiters.first, line->waiter, LOCK_VIEW_WAITERS);
     return true;

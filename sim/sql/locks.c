@@ -1,4 +1,4 @@
-/* Asking for a lock, waiting for it, giving up, and the search for deadlocks. */
+/* Asking for a lock, waiting for it, giving up, and resolving deadlocks. */
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/query.h"
 
@@ -16,11 +16,6 @@ static void events_cancel(const struct lock_set *set, struct locker *locker)
     world_cancel(set->world, locker->end);
     world_cancel(set->world, locker->look);
     locker->end = locker->look = locker->turn = 0;
-}
-
-static unsigned dialect_of(const struct lock_set *set)
-{
-    return sql_of(set->world, set->id)->dialect;
 }
 
 /* The modes of pending requests that a request has to let go first. */
@@ -70,20 +65,6 @@ static bool timer_postponed(const struct lock_set *set, uint32_t session, uint64
     return true;
 }
 
-static void hold(const struct lock_set *set, uint32_t claim)
-{
-    struct claim *entry = claim_at(set, claim);
-    struct locker *locker = locker_at(set, entry->session);
-    struct lock_thing *thing = thing_at(set, entry->thing);
-    uint32_t *held = lock_is_on_rows(entry->mode) && thing->row != LOCK_ALL_ROWS ? &locker->rows
-                                                                                 : &locker->tables;
-    claim_insert(set, &thing->holders, claim, 0);
-    entry->since_ns = set->world->now_ns;
-    entry->next_held = *held;
-    *held = claim;
-    locker->row_count += entry->mode == LOCK_ROW;
-}
-
 static void line_leave(const struct lock_set *set, uint32_t claim)
 {
     const struct claim *entry = claim_at(set, claim);
@@ -107,7 +88,7 @@ static void end_tell(const struct lock_set *set, uint32_t session, enum lock_end
 static void grant(const struct lock_set *set, uint32_t claim)
 {
     line_leave(set, claim);
-    hold(set, claim);
+    claim_hold(set, claim);
     end_tell(set, claim_at(set, claim)->session, LOCK_GRANTED);
 }
 
@@ -162,6 +143,16 @@ static bool declared_advance(const struct lock_set *set, const struct lock_thing
     return thing->waiters.count != waiters;
 }
 
+/* InnoDB's waiters now wait for other holders, which closes a cycle if such a holder waits too. */
+static void holders_recheck(const struct lock_set *set, const struct lock_thing *thing)
+{
+    for (uint32_t c = thing->holders.first; c != 0; c = claim_at(set, c)->next) {
+        struct locker *holder = locker_at(set, claim_at(set, c)->session);
+        if (holder->wanted != 0 && holder->look == 0)
+            holder->look = event_after(set, claim_at(set, c)->session, 0, EVENT_LOOK);
+    }
+}
+
 /* Frees a claim that was taken off its list, and grants the requests that it blocked. */
 static void claim_drop(const struct lock_set *set, uint32_t claim)
 {
@@ -180,6 +171,8 @@ static void claim_drop(const struct lock_set *set, uint32_t claim)
         if (dialect_of(set) == SQL_POSTGRES)
             postgres_row_advance(set, thing, is_free,
                                  is_free && locker_at(set, dropped.session)->committed != 0);
+        else if (thing->row != 0 && sql_of(set->world, set->id)->set.deadlock_detect != 0)
+            holders_recheck(set, thing);
     }
     if (thing->holders.first == 0)
         thing_drop(set, dropped.thing);
@@ -193,65 +186,6 @@ static void give_up(const struct lock_set *set, struct locker *locker)
         return;
     line_leave(set, claim);
     claim_drop(set, claim);
-}
-
-/* A session that is queued for PostgreSQL's tuple lock also waits for those ahead of it. */
-static bool is_queued_behind(const struct lock_set *set, const struct locker *locker,
-                             const struct locker *ahead)
-{
-    const struct claim *claim = claim_at(set, ahead->wanted);
-    return dialect_of(set) == SQL_POSTGRES && lock_is_for_writing(claim->mode) &&
-           claim->step != ROW_FOLLOWS && locker->wanted != 0 && locker->turn > ahead->turn &&
-           !claim_at(set, locker->wanted)->passes &&
-           claim_at(set, locker->wanted)->thing == claim->thing;
-}
-
-/* Whoever stands in a line waits, in the end, for those who have the lock.  Goes that way from
- * `start`; returns who waits for `start` in a circle, from where `from` leads back.  0: none. */
-static uint32_t circle_find(const struct lock_set *set, uint32_t start)
-{
-    struct locker *last = locker_at(set, start);
-    if (last->wanted == 0 || (last->tables == 0 && last->rows == 0))
-        return 0;
-    uint32_t search = ++set->locks->search;
-    last->from = last->next_found = 0;
-    for (uint32_t session = start; session != 0; session = locker_at(set, session)->next_found) {
-        const struct claim *wanted = claim_at(set, locker_at(set, session)->wanted);
-        struct lock_thing *thing = thing_at(set, wanted->thing);
-        if (thing->search == search)
-            continue;
-        const uint32_t modes = modes_awaited(set, wanted);
-        /* The start may hold this itself, and other waiters may wait for other holders. */
-        if (session != start && (thing->holders.modes & ~modes) == 0 && thing->row != LOCK_GAPS)
-            thing->search = search;
-        for (uint32_t c = thing->holders.first; c != 0; c = claim_at(set, c)->next) {
-            uint32_t holder = claim_at(set, c)->session;
-            struct locker *found = locker_at(set, holder);
-            if (!claim_blocks(claim_at(set, c), wanted, modes))
-                continue;
-            if (holder == start || is_queued_behind(set, found, locker_at(set, start)))
-                return session;
-            if (found->wanted == 0 || found->search == search)
-                continue;
-            found->search = search;
-            found->from = session;
-            found->next_found = 0;
-            last->next_found = holder;
-            last = found;
-        }
-    }
-    return 0;
-}
-
-/* InnoDB rolls back the transaction with the fewest changes and locks, counted here as exclusive
- * row locks.  In a tie, the victim is the transaction that closed the cycle. */
-static uint32_t lightest(const struct lock_set *set, uint32_t start, uint32_t end)
-{
-    uint32_t victim = start;
-    for (uint32_t session = end; session != 0; session = locker_at(set, session)->from)
-        if (locker_at(set, session)->row_count < locker_at(set, victim)->row_count)
-            victim = session;
-    return victim;
 }
 
 /* PostgreSQL lets somebody pass who only waits for a turn, when that opens the circle. */
@@ -270,7 +204,7 @@ static void circles_break(const struct lock_set *set, uint32_t start, bool innod
     for (uint32_t end; (end = circle_find(set, start)) != 0;) {
         if (!innodb && let_pass(set, end))
             continue;
-        uint32_t victim = innodb ? lightest(set, start, end) : start;
+        uint32_t victim = innodb ? circle_victim(set, start, end) : start;
         uint32_t awaited = start;
         for (uint32_t session = end; session != victim; session = locker_at(set, session)->from)
             awaited = session;
@@ -335,14 +269,14 @@ static bool ask(const struct lock_set *set, uint32_t session, uint32_t table, ui
     if (claim == 0)
         return false;
     *claim_at(set, claim) = (struct claim){
-        .thing = thing, .session = session, .mode = (uint16_t)mode, .since_ns = set->world->now_ns};
+        .thing = thing, .session = session, .mode = (uint8_t)mode, .since_ns = set->world->now_ns};
     const uint32_t pending = own == 0 ? thing_at(set, thing)->waiters.modes : 0;
     if ((pending != 0 && (pending & yields_to(set, mode)) != 0) ||
         !claim_fits(set, claim_at(set, claim))) {
         line_join(set, claim);
         return false;
     }
-    hold(set, claim);
+    claim_hold(set, claim);
     return true;
 }
 
@@ -365,6 +299,8 @@ bool lock_declared(struct world *world, uint32_t id, uint32_t session,
     const struct lock_set set = lock_set_of(world, id);
     struct claim entry;
     const enum claim_state state = claim_prepare(&set, session, target, mode, &entry);
+    if (dialect_of(&set) != SQL_POSTGRES)
+        structures_count(&set, target, &entry, state);
     if (state == CLAIM_HELD)
         return true;
     if (entry.thing == 0)
@@ -374,7 +310,7 @@ bool lock_declared(struct world *world, uint32_t id, uint32_t session,
     if (claim == 0)
         return false;
     *claim_at(&set, claim) = entry;
-    (state == CLAIM_FITS ? hold : line_join)(&set, claim);
+    (state == CLAIM_FITS ? claim_hold : line_join)(&set, claim);
     return state == CLAIM_FITS;
 }
 
@@ -399,7 +335,7 @@ enum lock_end locks_event(struct world *world, uint32_t id, const struct event *
         return 0;
     if (what == EVENT_LOOK) {
         locker->look = 0;
-        circles_break(&set, *session, false);
+        circles_break(&set, *session, dialect_of(&set) != SQL_POSTGRES);
         return 0;
     }
     locker->end = 0;
@@ -423,6 +359,23 @@ static void held_release(const struct lock_set *set, uint32_t claim)
         claim_remove(set, &thing_at(set, claim_at(set, claim)->thing)->holders, claim);
         claim_drop(set, claim);
     }
+}
+
+void lock_drop(struct world *world, uint32_t id, uint32_t session, const struct lock_target *target,
+               enum lock_mode mode)
+{
+    const struct lock_set set = lock_set_of(world, id);
+    const uint32_t thing = thing_find(&set, target->table, target_key(target), target->row);
+    uint32_t *link = &locker_at(&set, session)->rows;
+    while (*link != 0 &&
+           (claim_at(&set, *link)->thing != thing || claim_at(&set, *link)->mode != mode))
+        link = &claim_at(&set, *link)->next_held;
+    const uint32_t claim = *link;
+    if (claim == 0)
+        return;
+    *link = claim_at(&set, claim)->next_held;
+    claim_at(&set, claim)->next_held = 0;
+    held_release(&set, claim);
 }
 
 void locks_downgrade(struct world *world, uint32_t id, uint32_t session)
@@ -474,7 +427,7 @@ bool locks_wait_of(const struct world *world, uint32_t id, uint32_t session,
     const struct lock_thing *thing = thing_at(&set, wanted->thing);
     *claim = (struct lock_claim){.session = session,
                                  .table = thing->table,
-                                 .key = thing->row != 0 ? (uint64_t)wanted->key : thing->key,
+                                 .key = thing->row != 0 ? (uint64_t)wanted->shown_key : thing->key,
                                  .mode = (enum lock_mode)wanted->mode,
                                  .since_ns = wanted->since_ns};
     return true;

@@ -23,8 +23,10 @@ enum lock_mode {
     LOCK_READ_ONLY,  /* SHARED_READ_ONLY: LOCK TABLES ... READ excludes writers. */
     /* Only declared tables have the following modes, and LOCK_ROW is their exclusive lock. */
     LOCK_SHARED,
-    LOCK_INTENT_SHARED, /* These two are taken on LOCK_ALL_ROWS before a row is locked. */
-    LOCK_INTENT_EXCLUSIVE,
+    /* A full scan holds one of these on a range of LOCK_ALL_ROWS. It becomes a lock on a row when
+     * a session asks for that row. */
+    LOCK_SCAN_SHARED,
+    LOCK_SCAN_EXCLUSIVE,
     LOCK_GAP,
     LOCK_INSERT,     /* An insert intention lock, which waits for a gap lock around its key. */
     LOCK_KEY_SHARED, /* PostgreSQL's FOR KEY SHARE, which a child row takes on its parent. */
@@ -44,12 +46,29 @@ static inline bool lock_is_for_writing(unsigned mode)
 
 #define LOCK_ALL_ROWS UINT32_MAX
 #define LOCK_GAPS     (UINT32_MAX - 1)
+/* InnoDB's index on a foreign key has entries, whose key is the value, and gaps. */
+#define LOCK_VALUE_GAPS (UINT32_MAX - 2)
+#define LOCK_VALUE      (UINT32_MAX - 3)
+
+/* InnoDB keeps one structure for the locks of each kind, and counts these to choose a deadlock's
+ * victim. The lock of an insert is implicit, and needs none until another session asks for it. */
+enum lock_kind {
+    LOCK_RECORD,
+    LOCK_NEXT_KEY,
+    LOCK_GAP_ONLY,
+    LOCK_SECONDARY,
+    LOCK_IMPLICIT,
+    LOCK_CONVERTED /* A full scan has already counted it. */
+};
 
 /* What is locked in a declared table. */
 struct lock_target {
     uint32_t table;
     uint32_t row;      /* The row's serial + 1, or one of the values above. */
-    int64_t key, last; /* They differ only for a gap. */
+    int64_t key, last; /* They differ only for a range. */
+    int64_t position;  /* The row's place in the order of a full scan. */
+    uint32_t kind;     /* enum lock_kind */
+    uint32_t exclusive;
 };
 
 enum lock_end {
@@ -65,6 +84,7 @@ struct locks {
     struct rows things, claims;
     ref buckets; /* u32 things, by table and key */
     uint32_t bucket_count, thing_count;
+    uint32_t scans;               /* How many tables have locks of a full scan. */
     uint32_t search;              /* counts the searches for a circle */
     uint64_t turns;               /* counts the waits */
     uint64_t waiting;             /* sessions, now */
@@ -78,12 +98,15 @@ bool lock_table(struct world *world, uint32_t id, uint32_t session, uint32_t tab
                 enum lock_mode mode);
 bool lock_row(struct world *world, uint32_t id, uint32_t session, uint32_t table, uint64_t key);
 /* These locks are granted in arrival order. A session that already holds a lock on the target goes
- * first, and so does a shared lock in PostgreSQL. */
+ * first, and in PostgreSQL so does any lock that no holder conflicts with. */
 bool lock_declared(struct world *world, uint32_t id, uint32_t session,
                    const struct lock_target *target, enum lock_mode mode);
 /* Would lock_declared succeed without waiting? */
-bool lock_is_free(const struct world *world, uint32_t id, uint32_t session,
+bool lock_is_free(struct world *world, uint32_t id, uint32_t session,
                   const struct lock_target *target, enum lock_mode mode);
+/* Releases one lock before the end of the transaction, if the session holds it. */
+void lock_drop(struct world *world, uint32_t id, uint32_t session, const struct lock_target *target,
+               enum lock_mode mode);
 /* Returns another session that holds what this one waits for; 0 if there is none. */
 uint32_t locks_holder(const struct world *world, uint32_t id, uint32_t session);
 

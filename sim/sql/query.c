@@ -4,154 +4,51 @@
  * A statement that has to wait is resumed at the same row, and asks for its locks again, so every
  * step before a change can be repeated. TRUTH races.step.* are the measurements behind the rules.
  */
-#include "sim/sql/query.h"
+#include "sim/sql/query_state.h"
 
-#include "sim/ledger/anomalies.h"
+/* A locking select locks the rows before its offset too, but the lab locks only the last ones. */
+#define MAX_LOCKED_OFFSET 10000u
 
-struct statement {
-    struct world *world;
-    uint32_t id, session;
-    struct sql *db;
-    const struct message *message;
-    struct transaction *txn;
-    const struct sql_query *query;
-    const struct table *declared;
-    struct table_data *table;
-    struct row_view view; /* It finds its rows in this view. */
-    enum lock_mode mode;  /* 0 for a plain read. */
-    bool innodb, unique, indexed;
-    bool locks_gaps;
-    bool tracks; /* PostgreSQL's SERIALIZABLE has to record what it reads and writes. */
-};
-
-static struct row_view latest(const struct statement *st, const struct table_data *table,
-                              bool sees_inserts)
+bool query_table_open(const struct statement *st, uint32_t component, struct open_table *table)
 {
-    return (struct row_view){st->world,   st->db,       table, SNAPSHOT_LATEST,
-                             st->session, sees_inserts, false};
-}
-
-static struct lock_target row_target(const struct table_data *table, struct row_id row)
-{
-    return (struct lock_target){table->number, row.serial + 1, row.key, row.key};
-}
-
-/* Returns false if the statement has to wait. */
-static bool acquire(const struct statement *st, struct lock_target target, enum lock_mode mode)
-{
-    if (lock_declared(st->world, st->id, st->session, &target, mode))
-        return true;
-    if (request_is_traced(st->world, st->query->origin.request)) {
-        const uint32_t holder = locks_holder(st->world, st->id, st->session);
-        const struct request_event event = {
-            .kind = REQUEST_WAITS_FOR_ROW,
-            .origin = st->query->origin,
-            .other = holder != 0 ? query_origin(st->world, st->id, holder).request : 0,
-            .flags = target.row != LOCK_ALL_ROWS ? REQUEST_EVENT_HAS_KEY : 0,
-            .key = target.key};
-        request_trace(st->world, &event);
-    }
-    return false;
-}
-
-static bool is_free(const struct statement *st, struct lock_target target, enum lock_mode mode)
-{
-    return lock_is_free(st->world, st->id, st->session, &target, mode);
-}
-
-static struct lock_target all_rows(const struct table_data *table)
-{
-    return (struct lock_target){.table = table->number, .row = LOCK_ALL_ROWS};
-}
-
-static bool records_write(const struct statement *st, int64_t key)
-{
-    const uint32_t space = st->table->number | SPACE_WRITES;
-    return !st->tracks ||
-           (transaction_access(st->world, st->db, st->txn, space, key) &&
-            transaction_access(st->world, st->db, st->txn, space | SPACE_ALL_ROWS, 0));
-}
-
-/* --- foreign keys ----------------------------------------------------------------------------- */
-
-/* InnoDB takes a shared lock on the parent row. PostgreSQL takes FOR KEY SHARE. */
-static enum sql_error parent_lock(const struct statement *st, int64_t key)
-{
-    if (st->declared->parent == 0)
-        return SQL_FINE;
-    struct table *declared = table_of(st->world, st->declared->parent);
-    const struct table_data *parent = table_data_need(st->world, st->id, declared->number);
-    if (parent == NULL)
-        return SQL_NO_PARENT_ROW;
+    struct table *declared = table_of(st->world, component);
     declared->used = 1;
-    const struct row_view view = latest(st, parent, st->innodb);
-    struct row_id row = {.key = key};
-    if (st->innodb && !acquire(st, all_rows(parent), LOCK_INTENT_SHARED))
-        return QUERY_WAITS;
-    if (!rows_find(&view, &row, key, 0))
-        return SQL_NO_PARENT_ROW;
-    return acquire(st, row_target(parent, row), st->innodb ? LOCK_SHARED : LOCK_KEY_SHARED)
-               ? SQL_FINE
-               : QUERY_WAITS;
+    *table = (struct open_table){table_data_need(st->world, st->id, declared->number), declared,
+                                 parameter_get(st->world, component, TABLE_UNIQUE) == TABLE_YES,
+                                 parameter_get(st->world, component, TABLE_INDEX) == TABLE_YES};
+    return table->data != NULL;
 }
 
-/* Counts the committed rows with this value, and corrects that by the transaction's own changes. */
-static uint64_t children_count(const struct statement *st, struct table_data *child, int64_t key)
+static bool has_foreign_keys(const struct statement *st)
 {
-    const struct row_view view = latest(st, child, false);
-    uint64_t count = rows_with_value(st->world, st->db, child, key);
-    for (uint32_t i = 0; i < st->txn->undo.count; i++) {
-        const struct undo *undo = vector_at(&st->world->region, &st->txn->undo, i);
-        if (undo->table != child->number || undo->change != 0)
-            continue;
-        const struct row_node *node = row_node(st->world, child, undo->node);
-        const struct sql_value own =
-            row_read(&view, (struct row_id){node->key, node->serial, undo->node});
-        count += own.type != SQL_NULL && own.number == key;
-        count -= node->exists && node->value == key;
-    }
-    return count;
-}
-
-static enum sql_error children_check(const struct statement *st, int64_t key)
-{
-    if (st->declared->referenced == 0)
-        return SQL_FINE;
-    for (uint32_t id = 0; (id = component_next(st->world, id, KIND_TABLE)) != 0;) {
-        struct table *declared = table_of(st->world, id);
-        if (declared->parent == 0 || table_of(st->world, declared->parent) != st->declared ||
-            sql_table_of(st->world, st->id, declared->number).dropped != 0)
-            continue;
-        struct table_data *child = table_data_need(st->world, st->id, declared->number);
-        declared->used = 1;
-        if (child != NULL && children_count(st, child, key) != 0)
-            return SQL_ROW_IS_REFERENCED;
-    }
-    return SQL_FINE;
+    return (st->table.declared->parent | st->table.declared->referenced) != 0;
 }
 
 /* --- INSERT ----------------------------------------------------------------------------------- */
 
-/* InnoDB waits for a duplicate with a shared lock, so two waiters deadlock after a rollback. */
-static enum sql_error duplicate_check(const struct statement *st, int64_t key)
+/* InnoDB waits for a duplicate with a shared lock, so two waiters deadlock after a rollback.
+ * PostgreSQL waits only for a transaction that has changed the row. */
+static enum sql_error duplicate_check(const struct statement *st, int64_t key, bool *has_entry)
 {
-    const struct row_view view = latest(st, st->table, true);
+    struct row_view view = latest_view(st, st->table.data, true);
     struct row_id row = {.key = key};
-    if (!st->unique || !rows_find(&view, &row, key, 0))
+    *has_entry = st->table.unique && rows_find(&view, &row, key, 0);
+    if (!*has_entry)
         return SQL_FINE;
-    const bool changing = row.node != 0 && row_node(st->world, st->table, row.node)->writer != 0;
-    if ((st->innodb || changing) &&
-        !acquire(st, row_target(st->table, row), st->innodb ? LOCK_SHARED : LOCK_ROW))
+    const struct lock_target target = row_target(&st->table, row, LOCK_RECORD);
+    const bool changing = row.node != 0 && row_node(st->world, view.table, row.node)->writer != 0;
+    if (st->innodb ? !query_lock(st, target, LOCK_SHARED)
+                   : changing && !query_await(st, target, LOCK_SHARED))
         return QUERY_WAITS;
-    return records_write(st, key) ? SQL_DUPLICATE_KEY : SQL_SERIALIZATION_FAILURE;
+    return row_read(&view, row).type != SQL_NULL ? SQL_DUPLICATE_KEY : SQL_FINE;
 }
 
 /* A unique key reuses the node of its deleted row, so that no snapshot can see the key twice. */
 static struct row_id insert_position(const struct statement *st, int64_t key)
 {
-    const uint32_t last = row_last_node(st->world, st->table, key);
-    const uint32_t serial = last != 0 ? row_node(st->world, st->table, last)->serial : 0;
-    if (st->unique || (last == 0 && !row_is_initial(st->table, key, 0)))
+    const uint32_t last = row_last_node(st->world, st->table.data, key);
+    const uint32_t serial = last != 0 ? row_node(st->world, st->table.data, last)->serial : 0;
+    if (st->table.unique || (last == 0 && !row_is_initial(st->table.data, key, 0)))
         return (struct row_id){key, serial, last};
     return (struct row_id){key, serial + 1, 0};
 }
@@ -160,22 +57,41 @@ static enum sql_error insert(const struct statement *st)
 {
     const int64_t key = st->txn->cursor.key;
     struct sql_value value = sql_number(sql_evaluate(&st->query->value, NULL).number);
-    enum sql_error error = parent_lock(st, value.number);
-    error = error != SQL_FINE ? error : duplicate_check(st, key);
+    bool has_entry = false;
+    if (st->tracks && !serializable_write(st, key, WRITE_NEW_ROW))
+        return SQL_SERIALIZATION_FAILURE;
+    const enum sql_error error = duplicate_check(st, key, &has_entry);
+    if (st->tracks && error != QUERY_WAITS && !serializable_write(st, key, WRITE_INDEX))
+        return SQL_SERIALIZATION_FAILURE;
     if (error != SQL_FINE)
         return error;
     const struct row_id row = insert_position(st, key);
-    const struct lock_target gap = {st->table->number, LOCK_GAPS, key, key};
-    if ((st->innodb && !is_free(st, gap, LOCK_INSERT) && !acquire(st, gap, LOCK_INSERT)) ||
-        !acquire(st, row_target(st->table, row), LOCK_ROW))
+    if ((st->innodb && !has_entry && !gap_enter(st, key)) ||
+        !query_lock(st, row_target(&st->table, row, LOCK_IMPLICIT), LOCK_ROW))
         return QUERY_WAITS;
-    if (!records_write(st, key))
-        return SQL_SERIALIZATION_FAILURE;
-    const struct row_view view = latest(st, st->table, false);
+    const struct row_view view = latest_view(st, st->table.data, false);
     value.depth = row_read(&view, row).depth;
-    transaction_change(st->world, st->id, st->session, st->table, row, value);
+    transaction_change(st->world, st->id, st->session, st->table.data, row, 0, value);
     st->txn->rows = 1;
+    st->txn->hit = has_entry;
     return SQL_FINE;
+}
+
+/* The row of a failed insert disappears, and so does its lock, or InnoDB turns it into a gap lock.
+ */
+static void insert_unlock(const struct statement *st)
+{
+    const struct undo *undo = vector_at(&st->world->region, &st->txn->undo, st->txn->undo_mark);
+    const struct row_node *node = row_node(st->world, st->table.data, undo->node);
+    const struct lock_target target =
+        row_target(&st->table, (struct row_id){node->key, node->serial, undo->node}, 0);
+    lock_drop(st->world, st->id, st->session, &target, LOCK_ROW);
+    if (st->locks_gaps)
+        gap_lock(st,
+                 st->table.indexed
+                     ? gap_around(st, st->table.data, node->key)
+                     : (struct lock_target){target.table, .key = INT64_MIN, .last = INT64_MAX},
+                 LOCK_GAP_ONLY, LOCK_ROW);
 }
 
 /* --- SELECT, UPDATE and DELETE ---------------------------------------------------------------- */
@@ -184,56 +100,100 @@ static enum sql_error row_change(const struct statement *st, struct row_id row,
                                  const struct sql_value *old)
 {
     struct sql_value value = {.depth = old->depth};
-    enum sql_error error = SQL_FINE;
-    if (st->message->type == SQL_DELETE) {
-        error = children_check(st, row.key);
-    } else {
+    if (st->message->type == SQL_UPDATE) {
         value = sql_evaluate(&st->query->value, old);
         value.depth = (value.source == old->source ? value.depth : old->depth) + 1;
         value.type = SQL_NUMBER;
-        error = value.number != old->number ? parent_lock(st, value.number) : SQL_FINE;
     }
-    if (error == SQL_FINE && !records_write(st, row.key))
-        error = SQL_SERIALIZATION_FAILURE;
-    if (error == SQL_FINE)
-        transaction_change(st->world, st->id, st->session, st->table, row, value);
-    return error;
+    if (st->tracks && !serializable_write(st, row.key, WRITE_EXISTING_ROW))
+        return SQL_SERIALIZATION_FAILURE;
+    transaction_change(st->world, st->id, st->session, st->table.data, row, old->number, value);
+    return SQL_FINE;
 }
 
-/* A row that the condition rejects is locked only if gaps are, or if the statement has to wait. */
-static bool passes_over(const struct statement *st, struct row_id row)
+static bool row_matches(const struct statement *st, const struct row_view *view, struct row_id row)
 {
-    if (!st->query->skips_locked && (st->locks_gaps || st->query->where.op == SQL_NO_OPERATOR))
-        return false;
-    const bool available = is_free(st, row_target(st->table, row), st->mode);
-    if (st->query->skips_locked)
-        return !available;
-    const struct row_view view =
-        st->txn->isolation == SQL_READ_COMMITTED ? latest(st, st->table, false) : st->view;
-    const struct sql_value value = row_read(&view, row);
-    return available && !sql_is_true(&st->query->where, &value);
+    const struct sql_value value = row_read(view, row);
+    return value.type != SQL_NULL && sql_is_true(&st->query->where, &value);
 }
 
 static bool changed_since_snapshot(const struct statement *st, struct row_id row)
 {
-    const struct row_node *node = row.node != 0 ? row_node(st->world, st->table, row.node) : NULL;
+    const struct row_node *node =
+        row.node != 0 ? row_node(st->world, st->table.data, row.node) : NULL;
     return node != NULL && node->version != 0 && node->writer != st->session &&
-           row_version(st->world, st->table, node->version)->order > st->txn->snapshot;
+           row_version(st->world, st->table.data, node->version)->order > st->txn->snapshot;
+}
+
+/* The functions that lock a row return this if the statement ignores the row. */
+#define ROW_SKIPPED (QUERY_WAITS + 1)
+
+/* PostgreSQL locks only a row whose version in the snapshot matches. */
+static unsigned postgres_row_lock(const struct statement *st, struct row_id row)
+{
+    const struct lock_target target = row_target(&st->table, row, LOCK_RECORD);
+    if (st->query->where.op != SQL_NO_OPERATOR && !row_matches(st, &st->view, row))
+        return ROW_SKIPPED;
+    if (st->txn->isolation != SQL_READ_COMMITTED && changed_since_snapshot(st, row))
+        return SQL_CONCURRENT_UPDATE;
+    if (row_is_gone(&st->view, row)) {
+        lock_drop(st->world, st->id, st->session, &target, st->mode);
+        return ROW_SKIPPED;
+    }
+    if (st->query->skips_locked && !lock_is_free(st->world, st->id, st->session, &target, st->mode))
+        return ROW_SKIPPED;
+    return query_lock(st, target, st->mode) ? SQL_FINE : QUERY_WAITS;
+}
+
+/* At READ COMMITTED, InnoDB keeps the lock on a row that does not match only after a wait. An
+ * update that scans the table does not even wait if the committed row does not match. */
+static unsigned innodb_row_lock(const struct statement *st, struct row_id row)
+{
+    struct transaction *txn = st->txn;
+    const bool limited = st->query->scope == SQL_FIRST;
+    const bool next_key = st->locks_gaps && (limited || !st->table.unique);
+    const struct lock_target target =
+        row_target(&st->table, row, next_key ? LOCK_NEXT_KEY : LOCK_RECORD);
+    const int64_t gap_start = txn->gap_start;
+    if (st->scans && !scan_advance(st, target.position))
+        return QUERY_WAITS;
+    if (st->query->skips_locked &&
+        !lock_is_free(st->world, st->id, st->session, &target, st->mode)) {
+        txn->gap_start = row.key;
+        return ROW_SKIPPED;
+    }
+    if (!st->locks_gaps && (st->query->where.op != SQL_NO_OPERATOR || !st->table.indexed) &&
+        !row_matches(st, &st->view, row) &&
+        ((!st->table.indexed && st->message->type == SQL_UPDATE) ||
+         lock_is_free(st->world, st->id, st->session, &target, st->mode)))
+        return ROW_SKIPPED;
+    if (!st->locks_gaps && txn->offset != 0 &&
+        lock_is_free(st->world, st->id, st->session, &target, st->mode))
+        return SQL_FINE;
+    if (next_key && st->table.indexed && row.key != INT64_MIN) {
+        struct lock_target gap = {target.table, .key = gap_start, .last = row.key - 1};
+        gap_lock(st, limited ? gap : gap_around(st, st->table.data, gap.last), LOCK_IMPLICIT,
+                 st->mode);
+    }
+    if (!query_lock(st, target, st->mode))
+        return QUERY_WAITS;
+    txn->gap_start = row.key;
+    return SQL_FINE;
 }
 
 static enum sql_error row_visit(const struct statement *st, struct row_id row)
 {
     struct transaction *txn = st->txn;
-    if (st->mode != 0 && passes_over(st, row))
-        return SQL_FINE;
-    if (st->mode != 0 && !acquire(st, row_target(st->table, row), st->mode))
-        return QUERY_WAITS;
-    if (st->mode != 0 && !st->innodb && txn->isolation != SQL_READ_COMMITTED &&
-        changed_since_snapshot(st, row))
-        return SQL_CONCURRENT_UPDATE;
-    const struct row_view view = st->mode != 0 ? latest(st, st->table, false) : st->view;
+    if (st->tracks && st->table.indexed && !serializable_read(st, st->table.data, row.key))
+        return SQL_SERIALIZATION_FAILURE;
+    const unsigned locked = st->mode == 0 ? SQL_FINE
+                            : st->innodb  ? innodb_row_lock(st, row)
+                                          : postgres_row_lock(st, row);
+    if (locked != SQL_FINE)
+        return locked != ROW_SKIPPED ? (enum sql_error)locked : SQL_FINE;
+    const struct row_view view = st->mode != 0 ? latest_view(st, st->table.data, false) : st->view;
     const struct sql_value value = row_read(&view, row);
-    txn->hit |= value.type != SQL_NULL;
+    txn->hit = 1;
     if (value.type == SQL_NULL || !sql_is_true(&st->query->where, &value))
         return SQL_FINE;
     if (st->message->type != SQL_SELECT) {
@@ -242,6 +202,10 @@ static enum sql_error row_visit(const struct statement *st, struct row_id row)
             return error;
     }
     txn->locked_rows |= st->mode != 0 && !st->innodb;
+    if (txn->offset != 0) {
+        txn->offset--;
+        return SQL_FINE;
+    }
     if (txn->rows++ == 0)
         txn->value = value;
     int64_t *key = st->query->scope == SQL_FIRST
@@ -252,45 +216,44 @@ static enum sql_error row_visit(const struct statement *st, struct row_id row)
     return SQL_FINE;
 }
 
-/* Gap locks never wait, because they conflict only with inserts. */
-static void gap_lock(const struct statement *st, int64_t key)
+/* Counts the rows from the cursor up to a key, without visiting each of them. */
+static enum sql_error range_count(const struct statement *st, int64_t last)
 {
-    struct lock_target gap = {st->table->number, LOCK_GAPS, INT64_MIN, INT64_MAX};
-    const uint64_t below = key != INT64_MIN ? rows_count(&st->view, INT64_MIN, key - 1) : 0;
-    struct row_id before = {.key = INT64_MIN}, after = {.key = key, .serial = UINT32_MAX};
-    if (below != 0 && rows_find(&st->view, &before, key, below - 1))
-        gap.key = before.key + 1;
-    if (rows_find(&st->view, &after, INT64_MAX, 0))
-        gap.last = after.key - 1;
-    acquire(st, gap, LOCK_GAP);
+    struct transaction *txn = st->txn;
+    const struct row_view view = st->mode != 0 ? latest_view(st, st->table.data, false) : st->view;
+    const int64_t first = txn->cursor.key;
+    if (!rows_find(&view, &txn->cursor, last, 0))
+        return SQL_FINE;
+    const uint64_t count =
+        first == last && !view.table->has_serials ? 1 : rows_count(&view, first, last);
+    txn->value = row_read(&view, txn->cursor);
+    txn->rows += count;
+    txn->examined += count;
+    return !st->tracks || first != last || !st->table.indexed ||
+                   serializable_read(st, view.table, last)
+               ? SQL_FINE
+               : SQL_SERIALIZATION_FAILURE;
 }
 
-/* Visits the rows from the cursor up to a key. */
+/* Visits the rows from the cursor up to a key. InnoDB checks foreign keys after each row. */
 static enum sql_error range_visit(const struct statement *st, int64_t last)
 {
     struct transaction *txn = st->txn;
     const bool limited = st->query->scope == SQL_FIRST;
-    const bool all_locked = st->query->scope == SQL_ALL && st->locks_gaps;
-    const bool single = txn->cursor.key == last && !st->table->has_serials;
-    if (!limited && st->message->type == SQL_SELECT && (st->mode == 0 || all_locked)) {
-        const int64_t first = txn->cursor.key;
-        if (!rows_find(&st->view, &txn->cursor, last, 0))
-            return SQL_FINE;
-        const uint64_t count = single ? 1 : rows_count(&st->view, first, last);
-        txn->value = row_read(&st->view, txn->cursor);
-        txn->rows += count;
-        txn->examined += count;
-        return SQL_FINE;
-    }
+    const bool single = txn->cursor.key == last && !st->table.data->has_serials;
+    if (!limited && st->mode == 0)
+        return range_count(st, last);
     while ((!limited || txn->rows < st->query->count) &&
            rows_find(&st->view, &txn->cursor, last, 0)) {
-        const enum sql_error error = row_visit(st, txn->cursor);
+        enum sql_error error = row_visit(st, txn->cursor);
         if (error != SQL_FINE)
             return error;
         txn->examined++;
+        txn->cursor.serial++;
+        if (st->innodb && has_foreign_keys(st) && (error = foreign_keys_check(st)) != SQL_FINE)
+            return error;
         if (single)
             break;
-        txn->cursor.serial++;
     }
     return SQL_FINE;
 }
@@ -299,7 +262,8 @@ static enum sql_error keys_visit(const struct statement *st)
 {
     struct transaction *txn = st->txn;
     const bool list = st->query->scope == SQL_BY_LIST;
-    for (; txn->item < (list ? st->query->count : 1); txn->item++) {
+    const uint32_t count = list ? st->query->count : 1;
+    for (; txn->item < count; txn->item++) {
         const int64_t key = list ? st->query->keys[txn->item] : (int64_t)st->message->sql.key;
         if (txn->item != 0 && key == st->query->keys[txn->item - 1])
             continue; /* A list is sorted, and IN matches a row only once. */
@@ -307,16 +271,52 @@ static enum sql_error keys_visit(const struct statement *st)
             txn->cursor = (struct row_id){.key = key};
             txn->hit = 0;
         }
-        if (st->tracks)
-            transaction_access(st->world, st->db, txn,
-                               st->table->number | (st->indexed ? 0 : SPACE_ALL_ROWS), key);
+        if (st->tracks && !serializable_search(st, &st->view, key, key, st->table.indexed))
+            return SQL_SERIALIZATION_FAILURE;
         const enum sql_error error = range_visit(st, key);
         if (error != SQL_FINE)
             return error;
-        if (st->locks_gaps && st->indexed && !(txn->hit && st->unique))
-            gap_lock(st, key);
+        if (st->locks_gaps && st->table.indexed && !(txn->hit && st->table.unique))
+            gap_lock(st, gap_around(st, st->table.data, key), LOCK_GAP_ONLY, st->mode);
+        if (st->scans && (!list || key == st->query->keys[count - 1]) &&
+            !scan_advance(st, INT64_MAX))
+            return QUERY_WAITS;
     }
     return SQL_FINE;
+}
+
+/* Without an index, the database reads all rows and sorts them before it can apply the limit. */
+static enum sql_error first_visit(const struct statement *st)
+{
+    struct transaction *txn = st->txn;
+    if (st->scans && !scan_advance(st, INT64_MAX))
+        return QUERY_WAITS;
+    const enum sql_error error = range_visit(st, INT64_MAX);
+    const bool at_end = error == SQL_FINE && txn->rows < st->query->count;
+    if (st->tracks && !serializable_search(st, &st->view, INT64_MIN,
+                                           at_end ? INT64_MAX : txn->cursor.key, st->table.indexed))
+        return SQL_SERIALIZATION_FAILURE;
+    if (st->innodb && st->query->skips_locked && !st->table.indexed && txn->hit)
+        scan_hold(st, INT64_MAX);
+    if (at_end && st->locks_gaps)
+        gap_lock(
+            st,
+            (struct lock_target){st->table.data->number, .key = txn->gap_start, .last = INT64_MAX},
+            LOCK_NEXT_KEY, st->mode);
+    return error;
+}
+
+static enum sql_error all_visit(const struct statement *st)
+{
+    if (st->tracks && !serializable_search(st, &st->view, INT64_MIN, INT64_MAX, false))
+        return SQL_SERIALIZATION_FAILURE;
+    if (!st->scans)
+        return range_visit(st, INT64_MAX);
+    const bool counts = st->message->type == SQL_SELECT;
+    if (counts && st->table.declared->parent != 0 ? !value_index_scan(st)
+                                                  : !scan_advance(st, INT64_MAX))
+        return QUERY_WAITS;
+    return counts ? range_count(st, INT64_MAX) : range_visit(st, INT64_MAX);
 }
 
 /* --- the statement ---------------------------------------------------------------------------- */
@@ -333,38 +333,54 @@ static void start(struct statement *st)
                                          : scope == SQL_NULL_KEY ? 0
                                                                  : INT64_MIN};
     if (scope == SQL_NEW_KEY)
-        txn->cursor.key = st->table->last_key += st->table->last_key != INT64_MAX;
-    if (st->tracks && (scope == SQL_FIRST || scope == SQL_ALL))
-        transaction_access(st->world, st->db, txn, st->table->number | SPACE_ALL_ROWS, 0);
-    if (scope != SQL_FIRST || st->query->offset == 0)
+        txn->cursor.key = st->table.data->last_key += st->table.data->last_key != INT64_MAX;
+    txn->scanned = txn->gap_start = INT64_MIN;
+    const uint64_t offset = scope == SQL_FIRST ? st->query->offset : 0;
+    txn->offset = st->mode == 0 && !st->tracks ? 0
+                  : offset < MAX_LOCKED_OFFSET ? offset
+                                               : MAX_LOCKED_OFFSET;
+    if (offset == txn->offset)
         return;
-    const bool found = rows_find(&st->view, &txn->cursor, INT64_MAX, st->query->offset);
-    txn->examined = found ? st->query->offset : rows_count(&st->view, INT64_MIN, INT64_MAX);
+    const bool found = rows_find(&st->view, &txn->cursor, INT64_MAX, offset - txn->offset);
+    txn->examined = found ? offset - txn->offset : rows_count(&st->view, INT64_MIN, INT64_MAX);
     if (!found)
         txn->cursor = (struct row_id){.key = INT64_MAX, .serial = UINT32_MAX};
+}
+
+/* The lock that the statement waited for is granted, but its row may have disappeared. InnoDB then
+ * turns the lock of a duplicate check into a gap lock, and a search locks that gap by itself. A
+ * deleted row keeps its locks. */
+static void resume(const struct statement *st)
+{
+    struct transaction *txn = st->txn;
+    const struct lock_target *target = &txn->awaited;
+    struct row_id row = {target->key, target->row - 1, 0};
+    const bool vanished =
+        st->innodb && target->table == st->table.data->number && target->row < LOCK_VALUE &&
+        !(rows_find(&st->view, &row, row.key, 0) && row.serial == target->row - 1);
+    if (vanished && st->message->type == SQL_INSERT && !awaited_row_changed(st, st->table.data))
+        gap_lock(st, gap_around(st, st->table.data, target->key), LOCK_GAP_ONLY, LOCK_SHARED);
+    else if (txn->only_awaits || (vanished && !awaited_row_changed(st, st->table.data)))
+        lock_drop(st->world, st->id, st->session, target, txn->awaited_mode);
+    txn->only_awaits = 0;
 }
 
 static enum sql_error execute(const struct statement *st)
 {
     const enum sql_scope scope = st->query->scope;
-    const bool inserts = st->message->type == SQL_INSERT;
-    if (scope == SQL_NULL_KEY && !inserts)
-        return SQL_FINE;
-    if (st->innodb && st->mode != 0) {
-        /* One lock on all rows stands for the next-key locks of a full scan. */
-        const bool scans = st->locks_gaps && !inserts &&
-                           (scope == SQL_ALL || (scope != SQL_FIRST && !st->indexed));
-        const enum lock_mode mode = scans                  ? st->mode
-                                    : st->mode == LOCK_ROW ? LOCK_INTENT_EXCLUSIVE
-                                                           : LOCK_INTENT_SHARED;
-        if (st->query->skips_locked && !is_free(st, all_rows(st->table), mode))
-            return SQL_FINE;
-        if (!acquire(st, all_rows(st->table), mode))
-            return QUERY_WAITS;
-    }
-    if (inserts)
-        return insert(st);
-    return scope == SQL_FIRST || scope == SQL_ALL ? range_visit(st, INT64_MAX) : keys_visit(st);
+    const bool inserts = st->message->type == SQL_INSERT, checks = has_foreign_keys(st);
+    enum sql_error error = st->innodb && checks ? foreign_keys_check(st) : SQL_FINE;
+    if (error == SQL_FINE && inserts)
+        error = st->txn->rows == 0 ? insert(st) : SQL_FINE;
+    else if (error == SQL_FINE && scope != SQL_NULL_KEY)
+        error = scope == SQL_FIRST ? first_visit(st)
+                : scope == SQL_ALL ? all_visit(st)
+                                   : keys_visit(st);
+    if (error == SQL_FINE && checks)
+        error = foreign_keys_check(st);
+    if (error == SQL_NO_PARENT_ROW && inserts && !st->txn->hit)
+        insert_unlock(st);
+    return error;
 }
 
 static enum lock_mode lock_mode_of(const struct statement *st, const struct sql_session *s)
@@ -382,7 +398,7 @@ static enum lock_mode lock_mode_of(const struct statement *st, const struct sql_
 static struct row_view view_of(const struct statement *st)
 {
     struct transaction *txn = st->txn;
-    struct row_view view = latest(st, st->table, st->innodb && st->mode != 0);
+    struct row_view view = latest_view(st, st->table.data, st->innodb && st->mode != 0);
     view.dirty = txn->reads_dirty && st->mode == 0;
     if (view.sees_inserts || view.dirty)
         return view;
@@ -401,34 +417,33 @@ enum sql_error query_run(struct world *world, uint32_t id, uint32_t session, uin
     struct transaction *txn = transaction_of(world, s);
     struct statement st = {
         world, id, session, db, &s->statement, txn, .query = query_of(world, txn)};
-    st.table = component != 0 ? table_data_need(world, id, s->statement.sql.table) : NULL;
-    if (st.table == NULL)
+    if (component == 0 || !query_table_open(&st, component, &st.table))
         return SQL_NO_TABLE;
-    struct table *declared = table_of(world, component);
-    declared->used = 1;
-    st.declared = declared;
+    const enum sql_scope scope = st.query->scope;
     st.innodb = !is_postgres(db);
-    st.unique = parameter_get(world, component, TABLE_UNIQUE) == TABLE_YES;
-    st.indexed = parameter_get(world, component, TABLE_INDEX) == TABLE_YES;
     st.mode = lock_mode_of(&st, s);
     st.locks_gaps = st.innodb && st.mode != 0 && txn->isolation != SQL_READ_COMMITTED;
+    st.scans = st.innodb && st.mode != 0 && !st.query->skips_locked &&
+               (st.table.indexed ? st.locks_gaps && scope == SQL_ALL
+                                 : st.locks_gaps || s->statement.type != SQL_UPDATE);
     st.tracks = !st.innodb && txn->isolation == SQL_SERIALIZABLE;
     st.view = view_of(&st);
     if (!txn->started)
         start(&st);
+    else if (txn->awaited_mode != 0)
+        resume(&st);
     const enum sql_error error = execute(&st);
     if (error != SQL_FINE)
         return error;
-    const enum sql_scope scope = st.query->scope;
     const bool by_key = scope == SQL_BY_KEY || scope == SQL_NULL_KEY;
     if (s->statement.type == SQL_INSERT)
         txn->value = sql_number(txn->cursor.key);
     else if (s->statement.type != SQL_SELECT || !by_key || st.query->counts)
         txn->value = sql_number((int64_t)txn->rows);
-    if (!st.indexed && s->statement.type != SQL_INSERT &&
+    if (!st.table.indexed && s->statement.type != SQL_INSERT &&
         (scope == SQL_BY_KEY || scope == SQL_BY_LIST))
-        txn->examined = st.table->rows;
-    declared->rows_examined += txn->examined;
+        txn->examined = st.table.data->rows;
+    table_of(world, component)->rows_examined += txn->examined;
     *cost_ns = (st.query->has_cpu ? st.query->cpu_ns : db->set.statement_ns) +
                txn->examined * db->set.row_ns;
     return SQL_FINE;

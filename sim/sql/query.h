@@ -25,34 +25,44 @@ static inline struct table *table_of(const struct world *world, uint32_t table)
 }
 
 /* These bits, combined with a table's number, select a separate key space of tables_get. */
-#define SPACE_REPLACED   (1u << 16)
-#define SPACE_VALUES     (1u << 17)
-#define SPACE_ACCESSES   (1u << 18) /* The next three combine with this one. */
-#define SPACE_WRITES     (1u << 19)
-#define SPACE_ALL_ROWS   (1u << 20)
-#define SPACE_COMMITTING (1u << 21)
-#define SPACE_NODES      (1u << 22)
+#define SPACE_REPLACED (1u << 16)
+#define SPACE_VALUES   (1u << 17)
+#define SPACE_ACCESSES (1u << 18) /* serializable.c adds bits from 23 on. */
+#define SPACE_NODES    (1u << 22)
 
 /* --- transaction.c ---------------------------------------------------------------------------- */
 
 /* A session allocates this at its first query, and keeps it until it is closed. */
 struct transaction {
     struct vector undo; /* struct undo, one for each change of a row */
-    struct vector
-        accesses; /* What a serializable transaction of PostgreSQL has read and written. */
+    /* PostgreSQL's SERIALIZABLE uses these. The orders are values of the tables' order, or 0. */
+    struct vector conflicts; /* A byte of flags for each other session. */
+    uint32_t accesses;       /* The list of what it has read and written. */
+    uint32_t in_order;       /* The latest committed reader of what it has written. */
+    uint32_t out_order;      /* The earliest committed writer of what it has read. */
+    uint32_t prepared;       /* When its own commit began. */
     uint32_t snapshot;
     uint8_t isolation;   /* enum sql_isolation; 0 before the first query. */
     uint8_t reads_dirty; /* InnoDB's READ UNCOMMITTED, which otherwise acts as READ COMMITTED. */
     uint8_t has_snapshot;
     uint8_t locked_rows; /* PostgreSQL writes a row lock into the row, and has to flush that. */
-    uint8_t committing;
+    uint8_t doomed;      /* It fails at its next access to a row, or at its commit. */
     /* The rest belongs to the current statement, which can wait for a lock at any row. */
     ref query;
     uint32_t query_bytes;
     uint32_t undo_mark, change_mark;
     uint32_t item;         /* The index of the key in the query's list. */
     uint16_t started, hit; /* `hit` is set once that key has a row. */
+    uint32_t checked;      /* The changes before this one satisfy their foreign keys. */
+    uint8_t awaited_mode;  /* The mode of `awaited`; 0 if the statement has not waited. */
+    uint8_t only_awaits;   /* It releases that lock as soon as it is granted. */
+    struct lock_target awaited;
+    uint32_t awaited_order; /* The tables' order when that wait began. */
     struct row_id cursor;
+
+    int64_t scanned;   /* The position that a full scan has reached. */
+    int64_t gap_start; /* The key of the last row that a scan of the index has passed. */
+    uint64_t offset;   /* How many rows it still has to lock and discard. */
     struct sql_value value;
     uint64_t rows, examined;
     struct vector keys;
@@ -60,7 +70,9 @@ struct transaction {
 
 struct undo {
     uint32_t table, node;
-    uint32_t change; /* The row's previous uncommitted change. */
+    uint32_t change;                      /* The row's previous uncommitted change. */
+    uint16_t was_unchanged, is_unchanged; /* As in struct row_node. */
+    int64_t old_value;
 };
 
 static inline struct transaction *transaction_of(const struct world *world,
@@ -78,12 +90,10 @@ static inline struct sql_query *query_of(const struct world *world, const struct
 void query_begin(struct world *world, uint32_t id, uint32_t session);
 /* Adds an uncommitted change of a row, which the session has locked. A NULL value deletes it. */
 void transaction_change(struct world *world, uint32_t id, uint32_t session,
-                        struct table_data *table, struct row_id row, struct sql_value value);
+                        struct table_data *table, struct row_id row, int64_t old_value,
+                        struct sql_value value);
 /* Takes back the changes of a failed statement. */
 void query_undo(struct world *world, uint32_t id, uint32_t session);
-/* Records a read or write for SERIALIZABLE. Returns false if the transaction can never commit. */
-bool transaction_access(struct world *world, const struct sql *db, struct transaction *txn,
-                        uint32_t space, int64_t key);
 /* Prepares the commit, and returns false if it would not be serializable. */
 bool transaction_prepare(struct world *world, uint32_t id, uint32_t session);
 /* Its commit is shown, or it is rolled back. */
@@ -94,6 +104,21 @@ void query_result(struct world *world, const struct sql_session *s, struct messa
 /* Returns the origin of the session's last query. */
 struct origin query_origin(const struct world *world, uint32_t id, uint32_t session);
 void query_deadlocked(struct world *world, uint32_t id, uint32_t victim, uint32_t other);
+
+/* Returns the number of undo records that InnoDB would have written for the transaction. */
+uint32_t query_changes(const struct world *world, uint32_t id, uint32_t session);
+
+/* --- serializable.c --------------------------------------------------------------------------- */
+
+/* Returns false if the transaction must not commit. */
+bool serializable_prepare(struct world *world, struct sql *db, struct transaction *txn);
+void serializable_finish(struct world *world, struct sql *db, uint32_t own);
+void serializable_clear(struct world *world, struct sql *db);
+
+/* --- query_locks.c ---------------------------------------------------------------------------- */
+
+/* Returns InnoDB's trx_rows_locked, which counts the end of an index as a row. */
+uint64_t query_rows_locked(const struct world *world, uint32_t id, uint32_t session);
 
 /* --- query.c ---------------------------------------------------------------------------------- */
 

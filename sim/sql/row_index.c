@@ -148,7 +148,8 @@ static const struct sql_record *visible_record(const struct row_view *view,
                                                const struct row_node *node)
 {
     const struct world *world = view->world;
-    if (node->writer != 0 && (node->writer == view->session || view->dirty))
+    if (node->writer != 0 && (node->writer == view->session || view->dirty) &&
+        (!node->unchanged || view->snapshot >= SNAPSHOT_LATEST))
         return vector_at(&world->region, &sql_session(world, view->db, node->writer)->changes,
                          node->change - 1);
     for (uint32_t index = node->version; index != 0;) {
@@ -180,7 +181,7 @@ struct sql_value row_read(const struct row_view *view, struct row_id row)
 static bool row_exists(const struct row_view *view, uint32_t index)
 {
     const struct row_node *node = row_node(view->world, view->table, index);
-    if (node->in_doubt && view->sees_inserts && node->writer != view->session)
+    if (node->in_doubt && view->sees_inserts)
         return true;
     if (!node->in_doubt && node->appeared <= view->snapshot)
         return node->exists;

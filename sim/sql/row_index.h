@@ -21,7 +21,10 @@ struct row_node {
     uint32_t appeared; /* The order of the commit that last inserted or deleted it. */
     uint32_t writer, change; /* A session, and its uncommitted change, counted from 1. */
     uint16_t exists;
-    uint16_t in_doubt; /* The uncommitted change inserts or deletes the row. */
+    uint8_t in_doubt; /* The uncommitted change inserts or deletes the row. */
+    /* The uncommitted change keeps the value. InnoDB then writes nothing, so the writer's snapshot
+     * does not see it, but the lab needs the change to count lost updates. */
+    uint8_t unchanged;
     /* These cover the subtree. */
     uint32_t newest; /* The greatest `appeared`, or UINT32_MAX if a row is in doubt. */
     int32_t growth;  /* Committed rows minus initial rows. */
@@ -66,7 +69,8 @@ struct row_view {
     const struct table_data *table;
     uint32_t snapshot;
     uint32_t session;  /* It sees this session's uncommitted changes. */
-    bool sees_inserts; /* It also finds rows that others are inserting, as InnoDB's locks do. */
+    bool sees_inserts; /* It also finds rows that are being inserted or deleted, as InnoDB's locks
+                          do. */
     bool dirty;        /* It sees the uncommitted changes of every session. */
 };
 
@@ -102,6 +106,13 @@ uint32_t row_last_node(const struct world *world, const struct table_data *table
 
 /* Returns the row's value, or NULL (with the depth of its history) if the view has no such row. */
 struct sql_value row_read(const struct row_view *view, struct row_id row);
+/* Was the row that the view sees deleted by a later commit? Its key may have a new row by now. */
+static inline bool row_is_gone(const struct row_view *view, struct row_id row)
+{
+    const struct row_node *node =
+        row.node != 0 ? row_node(view->world, view->table, row.node) : NULL;
+    return node != NULL && node->appeared > view->snapshot && node->writer != view->session;
+}
 /* Finds the first row from *row on, after skipping `skip` rows, whose key is at most `last`. */
 bool rows_find(const struct row_view *view, struct row_id *row, int64_t last, uint64_t skip);
 uint64_t rows_count(const struct row_view *view, int64_t first, int64_t last);

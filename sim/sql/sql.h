@@ -160,6 +160,7 @@ struct sql_table {
 struct sql_tables {
     struct vector tables; /* struct sql_table, by number */
     ref versions;         /* u32 places of updates, hashed by table and key */
+    struct rows accesses; /* Of serializable transactions: see serializable.c. */
     uint32_t slots, used;
     uint32_t order; /* Counts the versions that were shown. A snapshot is a value of it. */
     uint64_t bytes; /* of all rows */

@@ -246,7 +246,8 @@ static bool row_lock(struct world *world, uint32_t id, uint32_t session)
     if (s->applier == 0 || update->sql.tag == 0)
         return lock_row(world, id, session, update->sql.table, update->sql.key);
     const int64_t key = (int64_t)update->sql.key;
-    const struct lock_target target = {update->sql.table, update->sql.tag, key, key};
+    const struct lock_target target = {update->sql.table, update->sql.tag, key, key,
+                                       .position = key};
     return lock_declared(world, id, session, &target, LOCK_ROW);
 }
 

@@ -190,6 +190,7 @@ void tables_clear(struct world *world, struct sql *db)
         arena_give(&world->region, data, sizeof *table);
     }
     vector_clear(&world->region, &db->tables.tables);
+    serializable_clear(world, db);
     if (db->tables.slots != 0)
         arena_give(&world->region, db->tables.versions,
                    (uint64_t)db->tables.slots * sizeof(struct version));

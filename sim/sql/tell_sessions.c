@@ -1,5 +1,6 @@
 /* The views of sessions and their locks: pg_stat_activity, pg_locks, processlist, innodb_trx. */
 #include "sim/sql/lock_queue.h"
+#include "sim/sql/query.h"
 #include "sim/sql/tell_inside.h"
 
 enum field {
@@ -221,8 +222,6 @@ static const char *words_of(const struct tell *tell, const struct sql_session *s
 static void session_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     const struct sql_session session = session_of(tell, row);
-    const struct lock_set set = lock_set_of(tell->world, tell->id);
-    const struct locker *locker = locker_at(&set, (uint32_t)row);
     struct lock_claim wait;
     bool works = is_at_work(&session);
     tell->likely = (uint32_t)row;
@@ -249,9 +248,9 @@ static void session_cell(struct tell *tell, uint64_t row, unsigned field, struct
              locks_wait_of(tell->world, tell->id, (uint32_t)row, &wait))
         datum_put(datum, DATUM_TIME, wait.since_ns);
     else if (field == FIELD_ROWS_LOCKED)
-        datum_put(datum, DATUM_NUMBER, locker != NULL ? locker->row_count : 0);
+        datum_put(datum, DATUM_NUMBER, query_rows_locked(tell->world, tell->id, (uint32_t)row));
     else if (field == FIELD_ROWS_CHANGED)
-        datum_put(datum, DATUM_NUMBER, session.changes.count);
+        datum_put(datum, DATUM_NUMBER, query_changes(tell->world, tell->id, (uint32_t)row));
     else
         datum_put_text(datum, words_of(tell, &session, field));
 }

@@ -1,18 +1,8 @@
-/*
- * A transaction on declared tables: its uncommitted changes, and PostgreSQL's SERIALIZABLE.
- *
- * A serializable transaction fails if it has read what a concurrent committed one wrote, and has
- * written what such a transaction read. Each commit therefore stamps the keys that it accessed.
- */
+/* A transaction on declared tables: its current query and its uncommitted changes. */
 #include <string.h>
 
 #include "sim/ledger/anomalies.h"
 #include "sim/sql/query.h"
-
-struct access {
-    uint64_t key;
-    uint64_t space;
-};
 
 static void truncate_to(struct world *world, struct vector *vector, uint32_t count)
 {
@@ -56,9 +46,9 @@ void query_begin(struct world *world, uint32_t id, uint32_t session)
     else
         *query_of(world, txn) = shorthand_query(s);
     s->querying = 1;
-    txn->undo_mark = txn->undo.count;
+    txn->undo_mark = txn->checked = txn->undo.count;
     txn->change_mark = s->changes.count;
-    txn->started = 0;
+    txn->started = txn->awaited_mode = txn->only_awaits = 0;
     truncate_to(world, &txn->keys, 0);
     if (txn->isolation != 0)
         return;
@@ -108,7 +98,8 @@ static void pending_set(struct world *world, struct table_data *table, uint32_t 
 }
 
 void transaction_change(struct world *world, uint32_t id, uint32_t session,
-                        struct table_data *table, struct row_id row, struct sql_value value)
+                        struct table_data *table, struct row_id row, int64_t old_value,
+                        struct sql_value value)
 {
     struct sql_session *s = sql_session(world, sql_of(world, id), session);
     struct transaction *txn = transaction_of(world, s);
@@ -121,7 +112,12 @@ void transaction_change(struct world *world, uint32_t id, uint32_t session,
         record != NULL ? vector_push(&world->region, &txn->undo, sizeof *undo) : NULL;
     if (undo == NULL)
         return;
-    *undo = (struct undo){table->number, node, row_node(world, table, node)->change};
+    struct row_node *changed = row_node(world, table, node);
+    const bool same = s->statement.type == SQL_UPDATE && value.number == old_value &&
+                      !is_postgres(sql_of(world, id));
+    *undo =
+        (struct undo){table->number, node, changed->change, changed->unchanged, same, old_value};
+    changed->unchanged = same && (changed->change == 0 || changed->unchanged);
     *record = (struct sql_record){
         .key = (uint64_t)row.key,
         .bytes = RECORD_BYTES + s->statement.sql.value_bytes,
@@ -144,9 +140,10 @@ static void undo_to(struct world *world, uint32_t id, uint32_t session, uint32_t
         const struct undo *undo = vector_at(&world->region, &txn->undo, i);
         const ref data = sql_table_of(world, id, undo->table).data;
         struct table_data *table = arena_at(&world->region, data);
-        if (data != 0 && undo->node <= table->nodes.count) /* The disk may be gone. */
-            pending_set(world, table, undo->node, session, &s->changes,
-                        restores ? undo->change : 0);
+        if (data == 0 || undo->node > table->nodes.count) /* The disk may be gone. */
+            continue;
+        pending_set(world, table, undo->node, session, &s->changes, restores ? undo->change : 0);
+        row_node(world, table, undo->node)->unchanged = (uint8_t)undo->was_unchanged;
     }
     truncate_to(world, &txn->undo, mark);
 }
@@ -158,65 +155,26 @@ void query_undo(struct world *world, uint32_t id, uint32_t session)
     truncate_to(world, &s->changes, transaction_of(world, s)->change_mark);
 }
 
-/* --- SERIALIZABLE ----------------------------------------------------------------------------- */
-
-/* Has a concurrent transaction committed the opposite kind of access to the same data? */
-static bool is_crossed(const struct world *world, const struct sql *db,
-                       const struct transaction *txn, const struct access *access)
+uint32_t query_changes(const struct world *world, uint32_t id, uint32_t session)
 {
-    const uint32_t space = (uint32_t)access->space ^ SPACE_WRITES;
-    return tables_get(world, db, space, access->key) > txn->snapshot ||
-           tables_get(world, db, space | SPACE_COMMITTING, access->key) != 0;
+    const struct sql_session *s = sql_session(world, sql_of(world, id), session);
+    const struct transaction *txn = s->transaction != 0 ? transaction_of(world, s) : NULL;
+    uint32_t count = s->changes.count;
+    for (uint32_t i = 0; txn != NULL && i < txn->undo.count; i++)
+        count -= count != 0 &&
+                 ((const struct undo *)vector_at(&world->region, &txn->undo, i))->is_unchanged;
+    return count;
 }
 
-static bool any_crossed(const struct world *world, const struct sql *db,
-                        const struct transaction *txn, uint32_t writes)
-{
-    for (uint32_t i = 0; i < txn->accesses.count; i++) {
-        const struct access *access = vector_at(&world->region, &txn->accesses, i);
-        if ((access->space & SPACE_WRITES) == writes && is_crossed(world, db, txn, access))
-            return true;
-    }
-    return false;
-}
-
-bool transaction_access(struct world *world, const struct sql *db, struct transaction *txn,
-                        uint32_t space, int64_t key)
-{
-    struct access *access = vector_push(&world->region, &txn->accesses, sizeof *access);
-    if (access == NULL)
-        return true;
-    *access =
-        (struct access){(space & SPACE_ALL_ROWS) != 0 ? 0 : (uint64_t)key, space | SPACE_ACCESSES};
-    return (space & SPACE_WRITES) == 0 || !is_crossed(world, db, txn, access) ||
-           !any_crossed(world, db, txn, 0);
-}
-
-/* A commit that is not shown yet is concurrent with every snapshot, including later ones. */
-static void accesses_stamp(struct world *world, struct sql *db, struct transaction *txn,
-                           bool committing)
-{
-    txn->committing = committing;
-    db->tables.order++;
-    for (uint32_t i = 0; i < txn->accesses.count; i++) {
-        const struct access *access = vector_at(&world->region, &txn->accesses, i);
-        const uint32_t space = (uint32_t)access->space;
-        const uint32_t count = tables_get(world, db, space | SPACE_COMMITTING, access->key);
-        tables_put(world, db, space | SPACE_COMMITTING, access->key,
-                   committing ? count + 1 : count - (count != 0));
-        tables_put(world, db, space, access->key, db->tables.order);
-    }
-}
+/* --- the end ---------------------------------------------------------------------------------- */
 
 bool transaction_prepare(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
     struct transaction *txn = transaction_of(world, s);
-    if (any_crossed(world, db, txn, 0) && any_crossed(world, db, txn, SPACE_WRITES))
+    if (txn->accesses != 0 && !serializable_prepare(world, db, txn))
         return false;
-    if (txn->accesses.count != 0)
-        accesses_stamp(world, db, txn, true);
     struct sql_record *record = txn->locked_rows && s->changes.count == 0
                                     ? vector_push(&world->region, &s->changes, sizeof *record)
                                     : NULL;
@@ -225,16 +183,13 @@ bool transaction_prepare(struct world *world, uint32_t id, uint32_t session)
     return true;
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
-
 void transaction_finish(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
     struct transaction *txn = transaction_of(world, sql_session(world, db, session));
+    if (txn->isolation == SQL_SERIALIZABLE && is_postgres(db))
+        serializable_finish(world, db, session);
     undo_to(world, id, session, 0, false);
-    if (txn->committing)
-        accesses_stamp(world, db, txn, false);
-    truncate_to(world, &txn->accesses, 0);
     txn->isolation = txn->has_snapshot = txn->locked_rows = 0;
 }
 
@@ -244,7 +199,6 @@ void transaction_free(struct world *world, uint32_t id, uint32_t session)
     struct transaction *txn = transaction_of(world, s);
     transaction_finish(world, id, session);
     vector_clear(&world->region, &txn->undo);
-    vector_clear(&world->region, &txn->accesses);
     vector_clear(&world->region, &txn->keys);
     if (txn->query != 0)
         arena_give(&world->region, txn->query, txn->query_bytes);

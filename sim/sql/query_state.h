@@ -1,0 +1,83 @@
+/* The state of a running statement, which query.c shares with the files that lock and check rows.
+ */
+#ifndef SIM_SQL_QUERY_STATE_H
+#define SIM_SQL_QUERY_STATE_H
+
+#include "sim/sql/query.h"
+
+/* A declared table as one database has it. */
+struct open_table {
+    struct table_data *data;
+    const struct table *declared;
+    bool unique, indexed;
+};
+
+struct statement {
+    struct world *world;
+    uint32_t id, session;
+    struct sql *db;
+    const struct message *message;
+    struct transaction *txn;
+    const struct sql_query *query;
+    struct open_table table;
+    struct row_view view; /* It finds its rows in this view. */
+    enum lock_mode mode;  /* 0 for a plain read. */
+    bool innodb;
+    bool locks_gaps;
+    bool scans;  /* InnoDB has to pass every row, and wait for those that are locked. */
+    bool tracks; /* PostgreSQL's SERIALIZABLE has to record what it reads and writes. */
+};
+
+static inline struct row_view latest_view(const struct statement *st,
+                                          const struct table_data *table, bool sees_inserts)
+{
+    return (struct row_view){st->world,   st->db,       table, SNAPSHOT_LATEST,
+                             st->session, sees_inserts, false};
+}
+
+/* Returns false if the region is full. */
+bool query_table_open(const struct statement *st, uint32_t component, struct open_table *table);
+
+/* --- query_locks.c: the functions that return bool return false if the statement has to wait ---
+ */
+
+struct lock_target row_target(const struct open_table *table, struct row_id row,
+                              enum lock_kind kind);
+bool query_lock(const struct statement *st, struct lock_target target, enum lock_mode mode);
+/* Waits until the lock is available, but does not keep it. */
+bool query_await(const struct statement *st, struct lock_target target, enum lock_mode mode);
+/* Returns the keys that an insert would put into the same gap of the index as this key. */
+struct lock_target gap_around(const struct statement *st, const struct table_data *table,
+                              int64_t key);
+/* Locks the gaps for inserts of the keys `first` to `last`, which never has to wait. */
+void gap_lock(const struct statement *st, struct lock_target gap, enum lock_kind kind,
+              enum lock_mode mode);
+/* Has a commit changed the row that the statement waited for, since that wait began? */
+bool awaited_row_changed(const struct statement *st, const struct table_data *table);
+bool gap_enter(const struct statement *st, int64_t key);
+/* Continues a full scan up to a position, which is that of a lock_target. */
+bool scan_advance(const struct statement *st, int64_t position);
+/* Locks the rows that the scan has passed, which end at this position. */
+void scan_hold(const struct statement *st, int64_t position);
+
+/* --- foreign_keys.c --------------------------------------------------------------------------- */
+
+/* Checks the statement's changes that have not been checked yet. It can return QUERY_WAITS. */
+enum sql_error foreign_keys_check(const struct statement *st);
+
+/* InnoDB counts the rows of a child table in the smaller index on its value, and locks only that.
+ * Returns false if the statement has to wait. */
+bool value_index_scan(const struct statement *st);
+
+/* --- serializable.c: these return false if the transaction has to fail ------------------------ */
+
+/* Records a lookup of the keys `first` to `last`, which scans the table unless `uses_index`. */
+bool serializable_search(const struct statement *st, const struct row_view *view, int64_t first,
+                         int64_t last, bool uses_index);
+/* Records that an index lookup has returned the row with this key. */
+bool serializable_read(const struct statement *st, const struct table_data *table, int64_t key);
+/* An insert writes the table first, and the index once no other insert of its key is pending. */
+enum row_write { WRITE_EXISTING_ROW, WRITE_NEW_ROW, WRITE_INDEX };
+bool serializable_write(const struct statement *st, int64_t key, enum row_write write);
+
+#endif
