@@ -246,7 +246,8 @@ static bool row_lock(struct world *world, uint32_t id, uint32_t session)
     if (s->applier == 0 || update->sql.tag == 0)
         return lock_row(world, id, session, update->sql.table, update->sql.key);
     const int64_t key = (int64_t)update->sql.key;
-    const struct lock_target target = {update->sql.table, update->sql.tag, key, key};
+    const struct lock_target target = {update->sql.table, update->sql.tag, key, key,
+                                       .position = key};
     return lock_declared(world, id, session, &target, LOCK_ROW);
 }
 
@@ -305,7 +306,7 @@ static enum sql_error read_only_error(const struct world *world, const struct sq
     const unsigned type = s->statement.type;
     const unsigned locking = s->querying ? query_of(world, transaction_of(world, s))->locking : 0;
     const bool writes = (type != SQL_SELECT && is_on_table(type)) ||
-                        locking >= (is_postgres(db) ? SQL_FOR_SHARE : SQL_FOR_UPDATE);
+                        locking >= (is_postgres(db) ? SQL_FOR_SHARE : SQL_FOR_NO_KEY_UPDATE);
     if (is_postgres(db)) {
         if (!writes || (db->replication.standby == 0 && (s->read_only == 0 || type == SQL_LOCK)))
             return SQL_FINE;
