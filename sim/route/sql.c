@@ -267,13 +267,16 @@ static void statement_start(struct world *world, struct run *run, const struct r
         return;
     }
     run->phase = run->depth - 1;
-    const struct run_session *session = &run->sessions[run->phase];
-    /* PostgreSQL rejects the statement itself, but MySQL would commit it outside the transaction.
-     */
-    if (session->state == SESSION_BROKEN ||
-        (session->state == SESSION_ABORTED && session->dialect != SQL_POSTGRES)) {
+    struct run_session *session = &run->sessions[run->phase];
+    if (session->state == SESSION_BROKEN) {
         run_fail(world, run, REFUSED_ERROR, NAME_NONE);
         return;
+    }
+    /* PostgreSQL rejects the statement.  MySQL has ended the transaction, and because autocommit is
+     * still off, the statement starts a new one, which COMMIT saves. */
+    if (session->state == SESSION_ABORTED && session->dialect != SQL_POSTGRES) {
+        writes_end(world, run, session, 0, REFUSED_ERROR, NULL);
+        session->state = SESSION_EMPTY;
     }
     timeout_start(world, run, step);
     statement_send(world, run, step);
