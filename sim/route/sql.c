@@ -70,10 +70,16 @@ static void timeout_start(struct world *world, struct run *run, const struct rou
         run_timer_set(world, run, timeout_ns);
 }
 
+/* An endpoint or PgBouncer is only another address of a database, so its tables share a
+ * transaction with those that are reached directly. */
 static bool is_same_database(const struct world *world, uint32_t table, uint32_t other)
 {
-    return table == other || (table_exists(world, other) &&
-                              strcmp(table_target(world, table), table_target(world, other)) == 0);
+    if (table == other || !table_exists(world, other))
+        return table == other;
+    if (strcmp(table_target(world, table), table_target(world, other)) == 0)
+        return true;
+    const uint32_t database = table_database(world, table);
+    return database != 0 && database == table_database(world, other);
 }
 
 static void session_release(struct world *world, struct run *run, struct run_session *session)
@@ -315,7 +321,7 @@ static void sql_start(struct world *world, struct run *run, const struct route_s
     } else {
         /* A transaction that is retried still has its session. */
         if (run->depth == 0 || run->sessions[run->depth - 1].line != run->origin.line)
-            run->sessions[run->depth++].line = (uint8_t)run->origin.line;
+            run->sessions[run->depth++].line = run->origin.line;
         run->phase = run->depth - 1;
         trace_start(world, run, 0);
         session_open(world, run, step);
