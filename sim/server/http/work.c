@@ -323,7 +323,8 @@ HOT void job_call(struct world *world, uint32_t id, uint32_t job)
         actuator_continue(world, id, job);
         return;
     }
-    if (asks_health(j) ||
+    /* A route handles the messages of a WebSocket, and not its handshake. */
+    if (asks_health(j) || (j->type == WS_UPGRADE && (j->route | v->route) != 0) ||
         (j->route == 0 && (!server_has_steps(v) || (only_holds && j->post == 0 && v->route == 0))))
         work_back(world, id, job, 200);
     else
