@@ -51,14 +51,19 @@ uint32_t dns_resolve(struct world *world, uint32_t caller, uint32_t to)
     return target;
 }
 
-bool dns_has_resolved(const struct world *world, uint32_t endpoint, uint32_t caller,
-                      uint32_t target)
+void dns_connected(struct world *world, uint32_t caller, uint32_t to, uint32_t socket)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_ENDPOINT)) != 0;) {
+        struct vector *callers = &((struct dns_record *)component_state(world, id))->callers;
+        if (id == to ? vector_reach(&world->region, callers, socket, sizeof caller)
+                     : socket < callers->count)
+            *(uint32_t *)vector_at(&world->region, callers, socket) = id == to ? caller : 0;
+    }
+}
+
+bool dns_was_used(const struct world *world, uint32_t endpoint, uint32_t caller, uint32_t socket)
 {
     const struct dns_record *record = component_state(world, endpoint);
-    for (uint32_t i = 0; i < record->answers.count; i++) {
-        const struct dns_answer *answer = vector_at(&world->region, &record->answers, i);
-        if (answer->target == target && belongs_to(world, answer, caller))
-            return true;
-    }
-    return false;
+    return socket < record->callers.count &&
+           *(uint32_t *)vector_at(&world->region, &record->callers, socket) == caller;
 }

@@ -21,6 +21,7 @@ struct dns_answer {
 /* The state of an endpoint begins with this. */
 struct dns_record {
     struct vector answers;
+    struct vector callers; /* uint32_t by socket: the process that opened it by this name, or 0. */
 };
 
 /* The name and the component in the record now; 0 if that component was removed. */
@@ -29,8 +30,10 @@ uint32_t dns_target(const struct world *world, uint32_t endpoint);
 
 /* Where the caller's next connection to `to` goes: `to` itself, unless it is an endpoint. */
 uint32_t dns_resolve(struct world *world, uint32_t caller, uint32_t to);
-/* Whether the caller's current process ever got this target from the endpoint. */
-bool dns_has_resolved(const struct world *world, uint32_t endpoint, uint32_t caller,
-                      uint32_t target);
+/* Records that the caller has opened a socket to `to`, the component that it named.  Callers also
+ * report their direct connections to a database, because the numbers of sockets are reused. */
+void dns_connected(struct world *world, uint32_t caller, uint32_t to, uint32_t socket);
+/* Whether the caller opened this socket through the endpoint. */
+bool dns_was_used(const struct world *world, uint32_t endpoint, uint32_t caller, uint32_t socket);
 
 #endif

@@ -81,6 +81,7 @@ void bouncer_server_launch(struct world *world, uint32_t id)
     if (row == 0)
         return;
     uint32_t socket = connector_connect_with(world, id, to, &options);
+    dns_connected(world, id, named, socket);
     *bouncer_server(world, id, row) =
         (struct bouncer_server){.socket = socket, .to = to, .connected_ns = world->now_ns};
     state_enter(world, id, row, SERVER_LOGIN);

@@ -72,10 +72,12 @@ uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
     l->pool = pool;
     l->rules = (uint16_t)p->rules;
     l->number = ++all->opened;
-    l->to = dns_resolve(world, id, component_find(world, p->name));
+    const uint32_t named = component_find(world, p->name);
+    l->to = dns_resolve(world, id, named);
     l->dialect = (uint16_t)(l->to != 0 ? sql_dialect_of(world, l->to) : p->dialect);
     p->dialect = l->dialect;
     l->socket = connector_connect_with(world, id, l->to, &options);
+    dns_connected(world, id, named, l->socket);
     if (l->socket != 0)
         tcp_set_cookie(world, l->socket, id, POOL_COOKIE | line);
     become(world, id, line, POOL_LINE_CONNECTS);
