@@ -178,6 +178,7 @@ static void endpoint_signal(struct world *world, uint32_t id, enum signal signal
 static void endpoint_removed(struct world *world, uint32_t id)
 {
     vector_clear(&world->region, &endpoint_of(world, id)->record.answers);
+    vector_clear(&world->region, &endpoint_of(world, id)->record.callers);
 }
 
 static bool endpoint_check(struct world *world, uint32_t id, const uint64_t *values,
@@ -207,7 +208,7 @@ static uint64_t connections_to(const struct world *world, uint32_t id, uint32_t 
     for (uint32_t i = 1; i <= db->sessions.used; i++) {
         const struct sql_session *s = sql_session(world, db, i);
         count += s->counted && s->socket != 0 && tcp_cookie(world, s->socket, s->peer) != 0 &&
-                 dns_has_resolved(world, id, s->peer, database);
+                 dns_was_used(world, id, s->peer, s->socket);
     }
     return count;
 }
