@@ -103,6 +103,8 @@ static bool dispatch(struct world *world, uint32_t id, uint32_t applied)
     struct copies *c = copies_of(world, id);
     const uint32_t first = c->relay.dispatched + 1, last = transaction_end(world, &c->relay, first);
     bool alone = false;
+    if (errant_is_own(world, id, relay_record(world, &c->relay, first)))
+        return false;
     for (uint32_t place = first; place <= last; place++) {
         const struct sql_record *record = relay_record(world, &c->relay, place);
         if (depends(world, &c->relay, applied, record))
@@ -123,6 +125,19 @@ static bool dispatch(struct world *world, uint32_t id, uint32_t applied)
     return true;
 }
 
+/* Skips the transactions that have come back in a ring, once all earlier ones are in the log. */
+static void skip_own(struct world *world, uint32_t id, uint32_t received)
+{
+    struct relay *relay = &copies_of(world, id)->relay;
+    while (relay->records.count != 0 && relay->dispatched < received &&
+           errant_is_own(world, id, relay_record(world, relay, relay->dispatched + 1)) &&
+           relay_committed(world, id) == relay->dispatched &&
+           errant_skip(world, id, relay_record(world, relay, relay->dispatched + 1)))
+        relay->dispatched++;
+    if (relay->parsed < relay->dispatched)
+        relay->parsed = relay->dispatched;
+}
+
 static void parse(struct world *world, uint32_t id, uint32_t received)
 {
     struct copies *c = copies_of(world, id);
@@ -140,12 +155,17 @@ void apply_next(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     struct copies *c = copies_of(world, id);
+    const uint32_t received = relay_received(world, id, NULL);
+    if (db->log.errant.count != 0 && !c->replay.stopped && sql_serves(db))
+        skip_own(world, id, received);
     const uint32_t before = sql_source_place(world, db, db->log.replayed);
     sql_log_replay(world, id, sql_log_safe(world, id));
     const uint32_t applied = sql_source_place(world, db, db->log.replayed);
-    const uint32_t received = relay_received(world, id, NULL);
-    for (uint32_t place = before + 1; place <= applied && c->replay.workers != 0; place++)
-        c->replay.workers -= relay_record(world, &c->relay, place)->flags & RECORD_COMMITS;
+    for (uint32_t place = before + 1; place <= applied && c->replay.workers != 0; place++) {
+        const struct sql_record *record = relay_record(world, &c->relay, place);
+        if (!errant_is_own(world, id, record))
+            c->replay.workers -= record->flags & RECORD_COMMITS;
+    }
     if (c->replay.workers == 0)
         session_close(world, id);
     /* If the thread has stopped, a promotion discards the rest, as RESET REPLICA ALL does. */

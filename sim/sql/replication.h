@@ -14,8 +14,9 @@
 #define COPY_COOKIE (1ull << 62)
 
 struct replication {
-    ref state;        /* replica_state.h; 0 until the database has to do with copies */
-    uint32_t standby; /* 1: it takes no writes */
+    ref state;             /* replica_state.h; 0 until the database has to do with copies */
+    uint32_t standby;      /* 1: it takes no writes */
+    struct vector skipped; /* The records that came back to it in a ring (sql_errant.c). */
 };
 
 /* --- what the database tells; each covers the backups, too ------------------------------------ */
@@ -41,6 +42,12 @@ void replication_unlocked(struct world *world, uint32_t id, uint32_t session);
 /* Receives the answers of the sessions from sql_applier_open. */
 void replication_answered(struct world *world, uint32_t id, uint32_t session,
                           const struct message *answer);
+
+struct sql_record;
+/* Whether a record of the source is an errant commit of this database, which has come back. */
+bool errant_is_own(const struct world *world, uint32_t id, const struct sql_record *record);
+/* Passes over the source's next record without logging it.  Returns false if the region is full. */
+bool errant_skip(struct world *world, uint32_t id, const struct sql_record *record);
 
 /* --- what the database asks ------------------------------------------------------------------- */
 

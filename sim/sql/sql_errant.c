@@ -1,6 +1,7 @@
 /*
- * Errant transactions: commits that a writable MySQL replica made itself. Its source never gets
- * them, and replication continues around them.
+ * Errant transactions: commits that a writable MySQL replica made itself. Replication continues
+ * around them. In a ring they come back from the source, and the replica skips them, as MySQL skips
+ * the events that have its own server_id.
  */
 #include "sim/sql/sql_inside.h"
 
@@ -9,6 +10,19 @@ struct errant {
     uint32_t place;        /* Its place in the replica's log. */
     uint32_t source_place; /* The number of replicated records before it. */
 };
+
+/* A record of the source's log that takes no place in the replica's. */
+struct skipped {
+    struct sql_record record;
+    uint64_t bytes; /* The size of this skipped record and all earlier ones. */
+    uint32_t place; /* The length of the replica's log when the record was skipped. */
+    uint32_t source_place;
+};
+
+static struct skipped *skipped_at(const struct world *world, const struct sql *db, uint32_t index)
+{
+    return vector_at(&world->region, &db->replication.skipped, index);
+}
 
 static struct errant *errant_at(const struct world *world, const struct sql *db, uint32_t index)
 {
@@ -25,8 +39,33 @@ void errant_add(struct world *world, struct sql *db)
             (struct errant){before + sql_record(world, db, place)->bytes, place, place - index - 1};
 }
 
+bool errant_is_own(const struct world *world, uint32_t id, const struct sql_record *record)
+{
+    const struct sql *db = sql_of(world, id);
+    return record->origin == db->member && db->log.errant.count != 0 &&
+           record->time_ns >= sql_record(world, db, errant_at(world, db, 0)->place)->time_ns;
+}
+
+bool errant_skip(struct world *world, uint32_t id, const struct sql_record *record)
+{
+    struct sql *db = sql_of(world, id);
+    const uint32_t place = db->log.records.count, index = db->replication.skipped.count;
+    const uint64_t before = index != 0 ? skipped_at(world, db, index - 1)->bytes : 0;
+    const struct skipped entry = {*record, before + record->bytes, place,
+                                  sql_source_place(world, db, place) + 1};
+    struct skipped *skipped = vector_push(&world->region, &db->replication.skipped, sizeof entry);
+    if (skipped != NULL)
+        *skipped = entry;
+    return skipped != NULL;
+}
+
 void errant_cut(struct world *world, struct sql *db, uint32_t count)
 {
+    struct vector *skipped = &db->replication.skipped;
+    while (skipped->count != 0 && skipped_at(world, db, skipped->count - 1)->place > count)
+        *skipped_at(world, db, --skipped->count) = (struct skipped){0};
+    if (skipped->count == 0)
+        vector_clear(&world->region, skipped);
     struct vector *list = &db->log.errant;
     while (list->count != 0 && errant_at(world, db, list->count - 1)->place > count)
         *errant_at(world, db, --list->count) = (struct errant){0};
@@ -50,16 +89,37 @@ static uint32_t count_up_to(const struct world *world, const struct sql *db, uin
     return low;
 }
 
+/* The same for the skipped records. */
+static uint32_t skipped_up_to(const struct world *world, const struct sql *db, uint32_t place,
+                              bool of_source)
+{
+    uint32_t low = 0, high = db->replication.skipped.count;
+    while (low < high) {
+        const uint32_t middle = low + (high - low) / 2;
+        const struct skipped *skipped = skipped_at(world, db, middle);
+        if ((of_source ? skipped->source_place : skipped->place) <= place)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
 uint32_t sql_source_place(const struct world *world, const struct sql *db, uint32_t place)
 {
-    return place - count_up_to(world, db, place, false);
+    return place - count_up_to(world, db, place, false) + skipped_up_to(world, db, place, false);
 }
 
 struct sql_record sql_source_record(const struct world *world, const struct sql *db,
                                     uint32_t source_place)
 {
-    const uint32_t count = count_up_to(world, db, source_place, true);
-    struct sql_record record = *sql_record(world, db, source_place + count);
+    const uint32_t skips = skipped_up_to(world, db, source_place, true);
+    const struct skipped *last = skips != 0 ? skipped_at(world, db, skips - 1) : NULL;
+    if (last != NULL && last->source_place == source_place)
+        return last->record;
+    const uint32_t count = count_up_to(world, db, source_place - skips, true);
+    struct sql_record record = *sql_record(world, db, source_place - skips + count);
+    record.end += last != NULL ? last->bytes : 0;
     record.end -= count != 0 ? errant_at(world, db, count - 1)->bytes : 0;
     return record;
 }
