@@ -77,7 +77,7 @@ static inline bool anomaly_is_duplicate(uint32_t kind)
 /* Shorthand has no loops, and uses a write's `iteration` to tell its servers apart. */
 static inline bool anomaly_is_at(const struct anomaly *pair, struct origin origin)
 {
-    return origin.route == pair->at.route && origin.line == pair->at.line &&
+    return origin.route == pair->at.route && origin_site(origin) == origin_site(pair->at) &&
            (origin.route == 0 || origin.iteration == pair->at.iteration);
 }
 

@@ -1,6 +1,8 @@
 /* Counters of wrong data, and the first pairs of requests that collided.  See anomalies.h. */
 #include "sim/ledger/anomalies.h"
 
+#include <string.h>
+
 #include "sim/ledger/ledger_state.h"
 
 #define LINES_BYTES (sizeof(uint64_t) * ANOMALY_LINES_MAX * ANOMALY_KINDS)
@@ -93,6 +95,30 @@ void anomaly_report(struct world *world, const struct anomaly *anomaly, uint64_t
             line_counts(world, row, anomaly->at.line)[anomaly->kind] += amount;
     }
     keep_pair(world, anomaly);
+}
+
+void anomaly_retract(struct world *world, const struct anomaly *anomaly)
+{
+    const uint32_t ids[] = {0, anomaly->at.route, anomaly->process, anomaly->table, anomaly->store};
+    for (unsigned i = 0; i < sizeof ids / sizeof *ids; i++) {
+        struct counters *row = counters_of(world, ids[i]);
+        if (row == NULL || (i != 0 && ids[i] == 0))
+            continue;
+        row->counts[anomaly->kind] -= row->counts[anomaly->kind] != 0;
+        if (i == 1 && anomaly_line_count(world, ids[i], anomaly->at.line, anomaly->kind) != 0)
+            line_counts(world, row, anomaly->at.line)[anomaly->kind]--;
+    }
+    const struct anomaly *pair;
+    uint32_t index = 0;
+    while ((pair = anomaly_pair(world, anomaly->kind, index)) != NULL &&
+           memcmp(&pair->at, &anomaly->at, sizeof pair->at) != 0)
+        index++;
+    if (pair == NULL)
+        return;
+    struct vector *pairs = &anomalies_of(world)->pairs[anomaly->kind];
+    struct anomaly *kept = arena_at(&world->region, pairs->at);
+    memmove(&kept[index], &kept[index + 1], (--pairs->count - index) * sizeof *kept);
+    memset(&kept[pairs->count], 0, sizeof *kept);
 }
 
 uint64_t anomaly_count(const struct world *world, uint32_t component, enum anomaly_kind kind)

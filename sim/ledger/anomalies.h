@@ -37,6 +37,7 @@ struct anomaly {
     uint32_t store;   /* The Redis process that has the shared key or lock, or 0. */
     int64_t key;      /* The key of the row or message. */
     uint64_t age_ns;  /* Of a stale read: the time since the value was replaced. */
+    uint64_t is_gap;  /* In this deadlock, the insert of `key` waited for a gap lock. */
     uint64_t time_ns; /* This is set by anomaly_report. */
     char name[ANOMALY_NAME_BYTES]; /* The Redis key or the lock, such as "prices:7", or "". */
 };
@@ -45,6 +46,8 @@ struct anomaly {
  * table and the store, and keeps the pair if it is among the first of its kind.  Of stale reads,
  * the ones with the greatest age are kept, one for each pair. */
 void anomaly_report(struct world *world, const struct anomaly *anomaly, uint64_t amount);
+/* Takes back one report, whose write was lost. */
+void anomaly_retract(struct world *world, const struct anomaly *anomaly);
 
 /* `component` is a route, process, table or store, or 0 for the whole world.  For a client,
  * ANOMALY_DUPLICATED counts its requests that had any effect more than once. */

@@ -4,8 +4,8 @@
 
 struct request_record {
     uint64_t key : 40; /* A client's `keys=` is at most 10^12. */
-    uint64_t client : 23;
-    uint64_t duplicated : 1; /* The client has already counted this request. */
+    uint64_t client : 18;
+    uint64_t duplicates : 6; /* Its client counts the request unless this is 0. */
     uint32_t user;
     uint32_t effects; /* The head of a list of writes, sorted by site_compare, greatest first. */
 };
@@ -13,8 +13,12 @@ struct request_record {
 struct request_write {
     struct origin origin;
     uint32_t target; /* 0 if repeating the write does no harm. */
-    uint32_t next;   /* In the request's list or in a bucket. */
+    uint32_t next;   /* In the request's list or in a bucket.  A duplicate is in neither. */
 };
+
+#define DUPLICATE_COUNTED UINT32_MAX /* These two are the `next` of a duplicate. */
+#define DUPLICATE_LOST    (UINT32_MAX - 1)
+#define DUPLICATES_MAX    63u /* A request that reaches this count keeps it. */
 
 /* What tells apart the runs that one request causes on purpose. */
 struct run_context {
@@ -91,7 +95,7 @@ uint32_t request_new(struct world *world, uint32_t client, uint64_t key, uint32_
         if (record == NULL)
             return 0;
         *record = (struct request_record){
-            .key = key & 0xffffffffff, .client = client & 0x7fffff, .user = user};
+            .key = key & 0xffffffffff, .client = client & 0x3ffff, .user = user};
     }
     return ++all->last;
 }
@@ -197,9 +201,9 @@ static int site_compare(const struct world *world, const struct request_write *a
                         const struct request_write *b)
 {
     const uint32_t left[] = {a->origin.route, context_of(world, a->origin.run).scope,
-                             a->origin.line, a->origin.iteration, a->target};
+                             origin_site(a->origin), a->origin.iteration, a->target};
     const uint32_t right[] = {b->origin.route, context_of(world, b->origin.run).scope,
-                              b->origin.line, b->origin.iteration, b->target};
+                              origin_site(b->origin), b->origin.iteration, b->target};
     for (unsigned i = 0; i < sizeof left / sizeof *left; i++)
         if (left[i] != right[i])
             return left[i] < right[i] ? -1 : 1;
@@ -211,8 +215,8 @@ static uint32_t *bucket_link(const struct world *world, const struct request_wri
 {
     const struct vector *buckets = &requests_of(world)->buckets;
     const uint32_t parts[] = {
-        row->origin.request, row->origin.route,     context_of(world, row->origin.run).scope,
-        row->origin.line,    row->origin.iteration, row->target};
+        row->origin.request,      row->origin.route,     context_of(world, row->origin.run).scope,
+        origin_site(row->origin), row->origin.iteration, row->target};
     uint64_t hash = 0;
     for (unsigned i = 0; i < sizeof parts / sizeof *parts; i++)
         hash = ((hash ^ hash >> 32) + parts[i]) * 0x9e3779b97f4a7c15ull;
@@ -272,19 +276,41 @@ static bool is_lost_to(const struct world *world, uint32_t member, uint64_t writ
     return state == WRITE_UNKNOWN || state == WRITE_GONE;
 }
 
-static void report_duplicate(struct world *world, const struct request_write *row)
+/* Counts a duplicate, or takes it back because the write was lost. */
+static void duplicate_count(struct world *world, const struct request_write *row, bool exists)
 {
-    const uint32_t request = row->origin.request, client = request_info(world, request).client;
+    struct request_record *record = record_of(world, row->origin.request);
     const bool is_table = component_at(world, row->target)->kind == KIND_TABLE;
-    anomaly_report(world,
-                   &(struct anomaly){.kind = ANOMALY_DUPLICATED,
-                                     .a = request,
-                                     .b = request,
-                                     .process = record_of(world, request)->duplicated ? 0 : client,
-                                     .at = row->origin,
-                                     .table = is_table ? row->target : 0},
-                   1);
-    record_of(world, request)->duplicated = 1;
+    const unsigned before = record->duplicates;
+    if (before != DUPLICATES_MAX)
+        record->duplicates = (exists ? before + 1 : before - 1) & DUPLICATES_MAX;
+    const bool is_only = before == 0 || record->duplicates == 0;
+    const struct anomaly anomaly = {.kind = ANOMALY_DUPLICATED,
+                                    .a = row->origin.request,
+                                    .b = row->origin.request,
+                                    .process = is_only ? (uint32_t)record->client : 0,
+                                    .at = row->origin,
+                                    .table = is_table ? row->target : 0};
+    if (exists)
+        anomaly_report(world, &anomaly, 1);
+    else
+        anomaly_retract(world, &anomaly);
+}
+
+void request_write_recount(struct world *world, uint64_t write)
+{
+    struct request_write *row = write_of(world, write);
+    if (row == NULL || row->next < DUPLICATE_LOST)
+        return;
+    const uint32_t bits = record_at(world, write)->bits;
+    const struct ledger_account *account = account_at(world, RECORD_ACCOUNT(bits));
+    uint32_t member = first_knower(bits, account);
+    while (member != 0 && !fate_is_good(member_keeper(world, member)->fate(world, member, write)))
+        member = next_knower(world, bits, account, member);
+    if ((member != 0) == (row->next == DUPLICATE_COUNTED))
+        return;
+    row->next = member != 0 ? DUPLICATE_COUNTED : DUPLICATE_LOST;
+    duplicate_count(world, row, member != 0);
 }
 
 void request_write_taken(struct world *world, uint32_t member, uint64_t write)
@@ -314,7 +340,9 @@ void request_write_taken(struct world *world, uint32_t member, uint64_t write)
     uint32_t next = *link;
     if (order == 0) {
         if (!is_lost_to(world, member, next)) {
-            report_duplicate(world, row);
+            if (next != write && row->next == 0) /* A write in a list must keep its link. */
+                row->next = DUPLICATE_COUNTED;
+            duplicate_count(world, row, true);
             return;
         }
         next = write_of(world, next)->next;
@@ -327,5 +355,5 @@ void request_write_repeated(struct world *world, uint64_t write)
 {
     const struct request_write *row = write_of(world, write);
     if (row != NULL && row->origin.run == 0 && record_of(world, row->origin.request) != NULL)
-        record_of(world, row->origin.request)->duplicated = 1;
+        record_of(world, row->origin.request)->duplicates = DUPLICATES_MAX;
 }

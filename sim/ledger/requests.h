@@ -15,9 +15,16 @@ struct origin {
     uint32_t request;   /* The `id`, or 0 if no request is involved. */
     uint32_t run;       /* From request_run, because a retry is another run of the same request. */
     uint32_t route;     /* The route's component, or 0 for shorthand. */
-    uint16_t line;      /* The index of the line, from 0. */
+    uint8_t line;       /* The index of the line, from 0. */
+    int8_t site_offset; /* Of the line (sim/route/sites.h).  It is 0 until the route is edited. */
     uint16_t iteration; /* The iteration of `for`, from 0. */
 };
+
+/* Unlike its index, the site of a line stays the same when the route is edited. */
+static inline uint32_t origin_site(struct origin origin)
+{
+    return (uint32_t)(origin.line + origin.site_offset);
+}
 
 struct request_info {
     uint64_t key, user;
@@ -59,6 +66,9 @@ bool request_run_inherits(struct world *world, uint32_t run, uint32_t token, int
  * takes the write (ledger_taken), so they have nothing more to report.  Shorthand passes the
  * component that it calls. */
 void request_write(struct world *world, uint64_t write, struct origin origin, uint32_t effect);
+/* A database calls this when it loses or regains a write, because a duplicate counts only while
+ * some database has it. */
+void request_write_recount(struct world *world, uint64_t write);
 /* Returns all zeros for a write that belongs to no request. */
 struct origin request_of_write(const struct world *world, uint64_t write);
 

@@ -227,6 +227,7 @@ HOT void line_start(struct world *world, struct run *run, struct route_line *lin
     if (run->origin.route != 0 && route_of(world, run->origin.route)->pending.fault != 0 &&
         run_breaks(world, run))
         return;
+    run->origin.site_offset = (int8_t)line->site_offset;
     if (line->condition.left.type != TERM_ABSENT && !run->closing &&
         !condition_holds(world, run, line))
         line_end(world, run, line);
@@ -365,7 +366,7 @@ COLD static bool cleanup_continue(struct world *world, struct run *run, struct r
         }
         unsigned line = cleanup_line(run, lines, depth != 0 ? run->sessions[depth - 1].line : 0);
         if (line != ROUTE_LINES_MAX) {
-            run->origin.line = (uint16_t)line;
+            run->origin.line = (uint8_t)line;
             run->line_started_ns = world->now_ns;
             line_start(world, run, &lines[line]);
             return true;

@@ -63,6 +63,8 @@ static void entry_put(struct world *world, uint32_t member, uint32_t write, uint
     uint32_t *at = vector_at_sized(&world->region, entries, write, 4);
     *at = (*at & ENTRY_OWN) | entry;
     ledger_changed(world, member, write, was, fate(world, member, write));
+    if (was.state == WRITE_GONE || (entry & ENTRY_GONE) != 0)
+        request_write_recount(world, write);
 }
 
 /* --- acked writes by place -------------------------------------------------------------------- */
