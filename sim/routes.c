@@ -4,6 +4,7 @@
 #include "sim/parts.h"
 #include "sim/route/draft.h"
 #include "sim/route/print.h"
+#include "sim/route/sites.h"
 #include "sim/route/syntax.h"
 
 ROUTE_ERROR(TOO_MANY_ROUTES, "at most 256 routes can be defined",
@@ -63,6 +64,8 @@ static bool install(struct world *world, uint32_t id, struct draft *draft)
         definition->lines[i].text = store_text(world, draft->lines[i].text);
         definition->lines[i].stats = draft->lines[i].stats;
     }
+    if (route->definition != 0)
+        route_sites_inherit(world, definition, route_definition_at(world, route->definition));
     definition->route = id;
     definition->older = route->definition;
     ref stored = world->region.full ? 0 : route_definition_store(world, definition);

@@ -168,8 +168,9 @@ struct route_line {
     uint8_t iterator;                  /* the index + 1 of the variable of `for`, or 0 */
     uint8_t variable;                  /* the index + 1 of the variable before `=`, or 0 */
     name_id catches;                   /* NAME_NONE without `catch` */
-    ref text; /* the line as it was written, or 0 if it is printed from its steps */
-    uint32_t listener, unused;       /* enum route_listener */
+    ref text;            /* the line as it was written, or 0 if it is printed from its steps */
+    uint32_t listener;   /* enum route_listener */
+    int32_t site_offset; /* sites.h */
     struct route_step step, handler; /* `handler` is the step after `catch ERROR`. */
     struct route_line_stats stats;
 };

@@ -336,7 +336,7 @@ uint32_t shorthand_direct_start(struct world *world, uint32_t id, const struct r
                                 .view = request->view,
                                 .source = {.request = request->request,
                                            .run = direct->run,
-                                           .line = line,
+                                           .line = (uint8_t)line,
                                            .iteration = shorthand->site}};
     direct->started_ns = world->now_ns;
     direct->lookup = 0;
@@ -371,7 +371,7 @@ enum shorthand_end shorthand_direct_end(struct world *world, uint32_t id, uint32
     lookup_count(world, shorthand, hit);
     if (hit && world->writes != 0) {
         const struct origin at = {.request = request,
-                                  .line = shorthand->stages[stage].first_line + 1};
+                                  .line = (uint8_t)(shorthand->stages[stage].first_line + 1)};
         redis_check_cached_row(world, id, at, direct->started_ns, direct->lookup - 1, result);
     }
     if (hit)
@@ -391,11 +391,11 @@ void shorthand_direct_resume(struct world *world, uint32_t id, uint32_t index,
     if (stage >= shorthand->stage_count)
         return;
     uint16_t first = shorthand->stages[stage].first_line;
-    run->origin.line = first;
+    run->origin.line = (uint8_t)first;
     if (direct->lookup == 0 || definition->lines[first].step.type != STEP_ASSIGN ||
         shorthand->stages[stage].direct_line == 0)
         return;
     run->variables[0] = sql_number((int64_t)(direct->lookup - 1));
     run->result_flags = SHORTHAND_KEYED;
-    run->origin.line = (uint16_t)(first + 2);
+    run->origin.line = (uint8_t)(first + 2);
 }
