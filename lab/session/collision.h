@@ -64,10 +64,13 @@ struct collision {
     struct collision_row rows[COLLISION_ROWS_MAX];
 };
 
+/* Where no pair is found, show both texts, because some races leave no trace in the counters. */
+extern const struct words collision_none, collision_coverage;
+
 /* Lists the kept pairs of a kind that `route` counted, or that any route did if it is 0. */
 uint32_t collision_list(struct world *world, uint32_t route, enum anomaly_kind kind,
                         struct anomaly pairs[ANOMALY_PAIRS_MAX]);
-/* Returns the kind that occurred first, or ANOMALY_KINDS if no requests have collided. */
+/* Returns the kind that occurred first, or ANOMALY_KINDS if none was detected. */
 enum anomaly_kind collision_first_kind(struct world *world, uint32_t route);
 /* Returns the kind that a metric such as "lost_updates" counts, or else ANOMALY_KINDS. */
 enum anomaly_kind collision_kind_of_metric(const char *name);

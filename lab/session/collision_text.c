@@ -6,7 +6,7 @@
 #include "sim/route/definition.h"
 
 /* In the templates, {0} is the row, key or lock, and {1} is the age of a stale value. */
-static const struct {
+static const struct explanation {
     struct words shared, mark, headline, concept, advice;
 } templates[ANOMALY_KINDS] = {
     [ANOMALY_LOST_UPDATE] =
@@ -96,6 +96,39 @@ static const struct {
         {{"A transactional outbox commits the message together with the row, and a relay publishes "
           "it later.",
           "트랜잭셔널 아웃박스는 메시지를 행과 함께 커밋하고, 릴레이가 나중에 발행합니다."}}}};
+
+/* The usual advice for a deadlock would be wrong here, because the locking read is the cause. */
+static const struct explanation gap_deadlock = {
+    {{"row and gap locks", "행 락과 갭 락"}},
+    {{"× deadlock", "× deadlock"}},
+    {{"The insert of {0} waited for a lock on the gap around its key. The waits formed a cycle, so "
+      "the database rolled back A.",
+      "{0} 행의 삽입이 그 키가 들어갈 갭의 락을 기다리다 순환 대기가 생겨 DB가 A를 롤백했습니다."}},
+    {{"This is a gap lock deadlock.", "갭 락(gap lock)으로 인한 데드락입니다."}},
+    {{"Insert without locking first and catch the duplicate-key error, or use READ COMMITTED. Both "
+      "need a unique key to reject duplicates.",
+      "먼저 잠그지 말고 바로 삽입한 뒤 중복 키 에러를 처리하거나, READ COMMITTED를 사용해야 "
+      "합니다. "
+      "두 방법 모두 중복을 막으려면 유니크 키가 필요합니다."}}};
+static const struct words gap_cause = {
+    {"When InnoDB locks a key that has no row or is not unique, it locks the gap between the "
+     "neighboring rows. Several transactions can hold that lock, and each blocks the others' "
+     "inserts.",
+     "행이 없거나 유니크하지 않은 키를 잠그면 InnoDB는 이웃한 행 사이의 갭을 잠급니다. 갭 락은 "
+     "여러 "
+     "트랜잭션이 동시에 잡을 수 있고, 서로의 삽입을 막습니다."}};
+
+const struct words collision_none = {
+    {"No collision has been detected so far.", "아직 감지된 충돌이 없습니다."}};
+const struct words collision_coverage = {
+    {"The lab detects lost updates, duplicate writes and messages, stale reads from a cache or "
+     "replica, overlapping locks, deadlocks, and a row or message that lacks its counterpart. It "
+     "does not detect other check-then-act races or write skew, so check the outcomes and the "
+     "rows.",
+     "갱신 유실, 중복 쓰기와 중복 메시지, 캐시나 레플리카의 오래된 값 읽기, 락 중복 획득, 데드락, "
+     "행과 "
+     "메시지의 불일치를 감지합니다. 그 밖의 check-then-act 경쟁 상태와 쓰기 스큐(write skew)는 "
+     "감지하지 않으므로 요청의 결과와 행을 직접 확인하세요."}};
 
 #define RACES (1u << ANOMALY_LOST_UPDATE | 1u << ANOMALY_DUPLICATED | 1u << ANOMALY_DUPLICATE_ROW)
 
@@ -296,6 +329,7 @@ void collision_explain(struct collision_trace *trace, struct collision *collisio
 {
     const struct anomaly *pair = &trace->pair;
     const enum language language = trace->language;
+    const struct explanation *words = pair->is_gap ? &gap_deadlock : &templates[pair->kind];
     char item[NAME_BYTES + 24], age[32];
     if (trace->label != NULL || pair->name[0] != 0)
         text_add(&TEXT(item), trace->label != NULL ? trace->label : pair->name);
@@ -306,12 +340,12 @@ void collision_explain(struct collision_trace *trace, struct collision *collisio
     if (language == LANGUAGE_KO && strstr(age, " s") != NULL)
         memcpy(strstr(age, " s"), "초", sizeof "초");
     const char *const arguments[4] = {item, age};
-    text_add_template(&TEXT(collision->shared_title), templates[pair->kind].shared.in[language],
-                      arguments);
-    text_add_template(&TEXT(collision->headline), templates[pair->kind].headline.in[language],
-                      arguments);
-    text_add(&TEXT(collision->concept), templates[pair->kind].concept.in[language]);
-    text_add(&TEXT(collision->advice), templates[pair->kind].advice.in[language]);
+    text_add_template(&TEXT(collision->shared_title), words->shared.in[language], arguments);
+    text_add_template(&TEXT(collision->headline), words->headline.in[language], arguments);
+    text_add(&TEXT(collision->concept), words->concept.in[language]);
+    text_add(&TEXT(collision->advice), words->advice.in[language]);
+    if (pair->is_gap)
+        text_add(&TEXT(collision->cause), gap_cause.in[language]);
     const unsigned matched = sides_describe(trace, collision);
     for (unsigned i = 0; i < COLLISION_RULES && collision->cause[0] == 0; i++)
         if ((matched >> i & 1) && (rules[i].kinds >> pair->kind & 1))
@@ -320,7 +354,7 @@ void collision_explain(struct collision_trace *trace, struct collision *collisio
     if (wrong != NULL) {
         wrong->row.wrong = true;
         wrong->row.tone = NOTE_FAILURE;
-        text_add(&TEXT(wrong->row.note), templates[pair->kind].mark.in[language]);
+        text_add(&TEXT(wrong->row.note), words->mark.in[language]);
     }
     if (wrong != NULL && pair->kind == ANOMALY_LOST_UPDATE)
         lost_update_explain(trace, collision, wrong, item);

@@ -147,6 +147,13 @@ static bool is_shared(const struct collision_trace *trace, const struct world *w
            strncmp(item, pair->name, sizeof pair->name - 1) == 0;
 }
 
+static bool finds_no_row(const struct route_step *step, const struct request_event *result)
+{
+    const bool is_value = step->type == STEP_SELECT && !(step->flags & STEP_COUNT_ROWS);
+    return result != NULL && step->type != STEP_INSERT &&
+           (is_value ? !(result->flags & REQUEST_EVENT_HAS_VALUE) : result->value == 0);
+}
+
 /* Describes what a step reads or writes.  `result` is NULL until the step has ended. */
 static void shared_add(struct text *text, const struct collision_trace *trace,
                        const struct world *world, const struct traced_run *run,
@@ -157,6 +164,10 @@ static void shared_add(struct text *text, const struct collision_trace *trace,
     const char *side = run->origin.request == trace->pair.a ? "A" : "B";
     if (kind == ANOMALY_LOCK_OVERLAP) {
         text_add(text, step->type == STEP_LOCK ? side : "-");
+    } else if (trace->pair.is_gap && finds_no_row(step, result)) {
+        char item[NAME_BYTES + 24];
+        item_add(&TEXT(item), world, run, step);
+        text_printf(text, tr(language, "gap at %s %s", "%s 갭 %s"), item, side);
     } else if (kind == ANOMALY_DEADLOCK) {
         item_add(text, world, run, step);
         text_printf(text, " %s%s", side,
@@ -354,7 +365,8 @@ static void step_done(struct collision_trace *trace, const struct world *world,
         note_set(row, NOTE_PLAIN,
                  step->type == STEP_LOCK ? tr(language, "gets the lock", "락 획득")
                                          : tr(language, "done", "완료"));
-    if (!is_void && step->type != STEP_COMMIT && is_shared(trace, world, run, step))
+    if ((!is_void || trace->pair.is_gap) && step->type != STEP_COMMIT &&
+        is_shared(trace, world, run, step))
         shared_used(trace, world, run, event, step, row);
 }
 
@@ -374,7 +386,7 @@ static void step_waits(struct collision_trace *trace, const struct world *world,
         text_printf(&note, tr(language, "waits for %s", "%s의 락 대기"),
                     event->other == pair->a ? "A" : "B");
     else
-        text_add(&note, event->kind == REQUEST_WAITS_FOR_ROW
+        text_add(&note, event->kind == REQUEST_WAITS_FOR_ROW && !pair->is_gap
                             ? tr(language, "waits for a row lock", "행 락 대기")
                             : tr(language, "waits for the lock", "락 대기"));
 }

@@ -239,6 +239,50 @@ static void duplicates_in_a_long_loop(void **state)
     session_close(session);
 }
 
+/* Returns the deadlocks of two requests that sign up with keys in the same gap. */
+static uint64_t sign_up(const char *route, const char *expected)
+{
+    char script[1024];
+    text_printf(&TEXT(script),
+                SHOP "route join \"k = id + 10; %s\"\n" CLIENT(
+                    "people", "to=shop route=join start=1s count=2") "run 3s\n",
+                route);
+    struct session *session = finish(script);
+    const uint64_t deadlocks =
+        anomaly_count(session_variant(session, 0)->world, 0, ANOMALY_DEADLOCK);
+    assert_true(holds(session, expected));
+    if (deadlocks != 0)
+        read_first(session, ANOMALY_DEADLOCK);
+    session_close(session);
+    return deadlocks;
+}
+
+static void gap_deadlock_has_advice_that_works(void **state)
+{
+    (void)state;
+    static const char *const lockers[] = {
+        "begin; select stock k for update; sleep 50ms; insert stock k; commit",
+        "begin; delete stock k; sleep 50ms; insert stock k; commit",
+        "begin isolation=serializable; select stock k; sleep 50ms; insert stock k; commit"};
+    for (size_t i = 0; i < sizeof lockers / sizeof *lockers; i++) {
+        assert_int_equal(sign_up(lockers[i], "stock.rows == 3"), 1);
+        assert_has(collision.concept, "gap lock");
+        assert_has(row_with(COLLISION_A, "stock")->shared, "gap at stock:1");
+        assert_has(collision.advice, "catch the duplicate-key error, or use READ COMMITTED");
+    }
+    assert_int_equal(sign_up("begin isolation=read-committed; select stock k for update; sleep "
+                             "50ms; insert stock k; commit",
+                             "stock.rows == 4"),
+                     0);
+    assert_int_equal(
+        sign_up("begin; insert stock k catch duplicate-key; sleep 50ms; commit", "stock.rows == 4"),
+        0);
+    assert_int_equal(sign_up("begin; select stock 1 for share; sleep 50ms; update stock 1 = 0",
+                             "stock.sum == 40"),
+                     1);
+    assert_string_equal(collision.concept, "This is a deadlock.");
+}
+
 static void a_bad_mix_is_refused_at_its_column(void **state)
 {
     (void)state;
@@ -261,7 +305,7 @@ static void a_bad_mix_is_refused_at_its_column(void **state)
     line(session, "run 1s");
     assert_true(holds(session, "b.runs == 5"));
     line(session, "report collision");
-    assert_has(said, "No requests have collided");
+    assert_has(said, "does not detect other check-then-act races");
     session_close(session);
 }
 
@@ -310,6 +354,7 @@ int main(void)
                                        cmocka_unit_test(row_without_event_of_a_later_route),
                                        cmocka_unit_test(kept_pairs_are_bounded),
                                        cmocka_unit_test(duplicates_in_a_long_loop),
+                                       cmocka_unit_test(gap_deadlock_has_advice_that_works),
                                        cmocka_unit_test(a_bad_mix_is_refused_at_its_column),
                                        cmocka_unit_test(curl_follows_a_route)};
     return cmocka_run_group_tests(tests, NULL, NULL);
