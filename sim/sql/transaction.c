@@ -264,7 +264,12 @@ void query_deadlocked(struct world *world, uint32_t id, uint32_t victim, uint32_
     struct lock_claim wanted;
     if (origin.request == 0 || !locks_wait_of(world, id, victim, &wanted))
         return;
+    struct lock_claim other_wanted;
+    if (wanted.mode != LOCK_INSERT && locks_wait_of(world, id, other, &other_wanted) &&
+        other_wanted.mode == LOCK_INSERT)
+        wanted = other_wanted;
     const struct anomaly anomaly = {.kind = ANOMALY_DEADLOCK,
+                                    .is_gap = wanted.mode == LOCK_INSERT,
                                     .a = origin.request,
                                     .b = query_origin(world, id, other).request,
                                     .at = origin,

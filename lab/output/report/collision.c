@@ -84,8 +84,8 @@ static bool variant_report(struct session *session, uint32_t variant, uint32_t r
     const enum anomaly_kind kind = collision_first_kind(world, route);
     bool done = collision != NULL;
     if (kind == ANOMALY_KINDS || collision_list(world, route, kind, pairs) == 0)
-        text_add(&text, tr(session->options.language, "No requests have collided so far.\n",
-                           "아직 충돌한 요청이 없습니다.\n"));
+        text_printf(&text, "%s\n%s\n", collision_none.in[session->options.language],
+                    collision_coverage.in[session->options.language]);
     else if ((done = done && collision_read(session, variant, &pairs[0], NULL, collision)))
         collision_report(&text, collision, session->options.language);
     free(collision);

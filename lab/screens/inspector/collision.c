@@ -36,9 +36,8 @@ static void draw(struct stage *stage, struct canvas *canvas, struct rect area,
     struct collision_view *view = &inspector_of(stage->model)->collisions;
     (void)part;
     if (view->count == 0) {
-        draw_caption(canvas, &area,
-                     SAY("No requests have collided so far.", "아직 충돌한 요청이 없습니다."),
-                     NULL);
+        draw_caption(canvas, &area, collision_none.in[stage->model->language],
+                     collision_coverage.in[stage->model->language]);
         return;
     }
     const struct collision *collision = collision_view_read(view, stage->model, NULL);
