@@ -67,6 +67,7 @@ class Builder:
     """Each method adds one piece of a backend and returns its address."""
 
     rng: random.Random
+    spring: bool = False  # Without it, no number is drawn for Spring's settings, so the rest of a seed's world stays the same.
     adds: list[str] = field(default_factory=list)
 
     def chance(self, share: float) -> bool:
@@ -80,10 +81,40 @@ class Builder:
 
     def add(self, kind: str, name: str, *settings: str, on: str = "") -> str:
         words = ["add", kind, name, "on", on or f"m-{name}", *settings]
+        if self.spring and kind in ("server", "worker"):
+            words.append(self.spring_clients(kind))
         if kind != "client" and self.chance(0.15):
             words += ["restart=always", "restart_by=" + self.one("docker", "kubernetes")]
         self.adds.append(" ".join(word for word in words if word))
         return name
+
+    def spring_clients(self, kind: str) -> str:
+        """Returns a process's settings for Lettuce, Redisson, JPA and the Kafka producer."""
+        settings = self.some(0.3, "retryAttempts=" + self.one("1", "4"), "max.block.ms=" + self.one("500", "5000"))
+        if kind == "server" and self.chance(0.5):
+            settings += " open-in-view=yes"
+        if self.chance(0.6):
+            settings += " redis_client=lettuce " + self.some(
+                0.3,
+                "lettuce.read-from=upstream",
+                "cluster.refresh.adaptive=yes",
+                "cluster.refresh.period=" + self.one("5s", "30s"),
+                "disconnectedBehavior=reject_commands",
+                "reconnectDelay=1s",
+                "tcpUserTimeout=10s",
+            )
+        return settings.strip()
+
+    def listener(self, broker: str) -> str:
+        """Returns the settings of a @KafkaListener or a @RabbitListener, and adds its dead-letter topic."""
+        if not self.spring:
+            return ""
+        attempts = self.some(0.6, f"max-failures={self.one('1', '3', '10')} failure-backoff={self.one('0s', '100ms', '1s')}")
+        if not broker.startswith("k"):
+            return f"{attempts} {self.some(0.5, 'default-requeue-rejected=' + self.one('yes', 'no'))}".strip()
+        if attempts and self.chance(0.5):
+            attempts += " dead-letter=" + self.add("kafka", "dead")
+        return f"{attempts} {self.some(0.6, 'concurrency=' + self.one('1', '2', '4'), 'commit=batch')}".strip()
 
     def store(self, name: str, *settings: str) -> str:
         files = self.one("", 'save=""', "appendonly=yes", "appendonly=yes appendfsync=always")
@@ -221,6 +252,8 @@ class Builder:
         sending = "op=produce " + self.some(0.3, "acks=1") if log else "op=publish " + self.some(0.6, "confirms=yes")
         self.client("orders", f"to={broker}", sending.strip(), self.some(0.3, "keys=20", "retry=2"))
         options = "group=g auto-offset-reset=earliest commit=" + self.one("auto", "after") if log else "prefetch=10"
+        if listener := self.listener(broker):
+            options = (re.sub(r" commit=\w+", "", options) if "commit=" in listener else options) + " " + listener
         if db and self.chance(0.6):
             options += f" calls={db} table=jobs calls_op={self.one('insert', 'update')} {self.pool()} {self.resilience()}"
         elif self.chance(0.4):
@@ -289,9 +322,9 @@ def episode(rng: random.Random, component: Component, components: list[Component
     return [f"at {start}s {fault}".strip(), *(f"at {start + length}s {repair}" for repair in repairs)]
 
 
-def generate(seed: int) -> World:
+def generate(seed: int, spring: bool) -> World:
     rng = random.Random(seed)
-    b = Builder(rng)
+    b = Builder(rng, spring)
     db, standby = b.database() if b.chance(0.8) else ("", "")
     broker = (b.rabbitmq() if b.chance(0.5) else b.kafka()) if b.chance(0.45) else ""
     if b.chance(0.85) or not broker:

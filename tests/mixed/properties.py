@@ -106,8 +106,11 @@ def check_ledger(world: World, idle: Metrics) -> Iterator[str]:
             rows = int(re.findall(r"\d+", answer)[0])
             if not kept <= rows <= kept + idle[f"{name}.duplicated"] * 2:
                 yield f"ledger: {name} has {kept} kept, but the table has {rows}"
-        elif any(component.kind == "worker" for component in world.components()) and idle[f"{name}.done"] + lost < acked:
-            yield f"done: {name} has {acked} acknowledged, but {idle[f'{name}.done']} done and {lost} lost"
+        elif workers := [component for component in world.components() if component.kind == "worker"]:
+            # A Kafka record that a listener skips stays in the log, so it is neither done nor lost.
+            skipped = sum(idle[f"{w.name}.given_up"] for w in workers if op == "produce" and "max-failures" in w.settings)
+            if idle[f"{name}.done"] + lost + skipped < acked:
+                yield f"done: {name} has {acked} acknowledged, but {idle[f'{name}.done']} done, {skipped} skipped and {lost} lost"
 
 
 def check_idle(world: World, idle: Metrics) -> Iterator[str]:

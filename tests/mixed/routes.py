@@ -104,7 +104,16 @@ class RouteWriter:
         nested = ["begin requires-new", " ".join(self.statement().split()), "commit"] if b.chance(0.1) else []
         level = b.one("read-committed", "repeatable-read", "serializable")
         begin = "begin " + b.some(0.4, f"isolation={level}", "retry=2")
-        return [begin.strip(), *self.block(depth + 1, in_transaction=True), *changes, *nested, "commit"]
+        return [begin.strip(), *self.block(depth + 1, in_transaction=True), *changes, *nested, "commit", *self.listeners()]
+
+    def listeners(self) -> list[str]:
+        b = self.b
+        if not b.spring or b.chance(0.5):
+            return []
+        if b.chance(0.5):
+            return ["after-commit " + self.step()]
+        begin = f"{b.some(0.7, 'after-commit')} begin requires-new {b.some(0.5, 'catch error return')}"
+        return [begin.strip(), " ".join(self.statement().split()), "commit"]
 
     def locked(self, depth: int, in_transaction: bool) -> list[str]:
         b = self.b
@@ -112,6 +121,8 @@ class RouteWriter:
         options = "" if depth == 0 and b.chance(0.5) else " wait=" + b.one("10ms", "1s")
         if b.chance(0.6):
             options = f" in {self.targets.redis}{options} " + b.some(0.25, "lease=" + b.one("20ms", "3s"), "poll=50ms") + b.some(0.05, " replicas=1")
+            if b.spring and "replicas=" not in options:
+                options += b.some(0.5, " replicas=connected")
         return [" ".join(f"lock {item}{options}".split()), *self.block(depth + 1, in_transaction), f"unlock {item}"]
 
     def block(self, depth: int, in_transaction: bool) -> list[str]:
@@ -175,8 +186,8 @@ def add_orders(b: Builder, broker: str) -> None:
     b.add("client", "orders", f"to={broker} keys={KEYS} rate=2/s", "op=produce" if broker.startswith("k") else "op=publish")
 
 
-def generate_routes(seed: int) -> World:
-    b = Builder(random.Random(seed))
+def generate_routes(seed: int, spring: bool) -> World:
+    b = Builder(random.Random(seed), spring)
     db, standby = b.database()
     expire_transactions(b)
     add_tables(b, db, b.one("", "", "unique=no", "index=no"), b.one("", "references=items", "unique=no"))
@@ -193,7 +204,7 @@ def generate_routes(seed: int) -> World:
     schedule = "scheduled=tick fixedDelay=" + b.one("200ms", "1s")
     on_servers = b.chance(0.5)
     front = b.servers("web", f"route=browse {process()} {schedule if on_servers else ''}")
-    b.add("worker", "job", consumer(broker), "route=consume", b.some(0.5, "threads=4"), process())
+    b.add("worker", "job", consumer(broker), "route=consume", b.listener(broker), b.some(0.5, "threads=4"), process())
     if not on_servers:
         b.add("worker", "cron", schedule, process())
     behavior = b.some(0.3, "people=5", "timeout=2s", "skew=1", "retry=2")
