@@ -40,6 +40,7 @@ HOT void enqueue(struct world *world, uint32_t id, struct call_target *target,
     uint32_t index = c->request.target, *link = &calls_of(world, id)->waiting;
     row_list_put_last(outgoing_links(world, id), &target->queue, call);
     c->state = ATTEMPT_QUEUED;
+    c->sequence = 0;
     target->queued++;
     if (target->is_waiting)
         return;
@@ -438,6 +439,7 @@ void calls_gone(struct world *world, uint32_t id)
     for (uint32_t index = 1; index <= calls->targets.count; index++) {
         struct call_target *target = call_target_at(world, id, index);
         slots_forget(world, &target->slots);
+        vector_clear(&world->region, &target->node_pools);
         *target = (struct call_target){.is_reserved = target->is_reserved,
                                        .names = target->names,
                                        .sent = target->sent,

@@ -52,42 +52,96 @@ uint32_t call_cluster_node(const struct world *world, const struct call_target *
                                                         : request->message.command.key);
 }
 
-/* Returns an idle connection to the node, or 0, and counts all connections to it. */
-static uint32_t idle_connection(const struct world *world, uint32_t id, uint32_t target,
-                                uint32_t node, uint32_t *count)
+struct node_pool *call_node_pool(struct world *world, struct call_target *target, uint32_t node)
+{
+    for (uint32_t i = 0; i < target->node_pools.count; i++) {
+        struct node_pool *pool = vector_at(&world->region, &target->node_pools, i);
+        if (pool->node == node)
+            return pool;
+    }
+    struct node_pool *pool = vector_push(&world->region, &target->node_pools, sizeof *pool);
+    if (pool != NULL)
+        *pool = (struct node_pool){.node = node};
+    return pool;
+}
+
+/* A node's first waiter only moves toward the end of the queue, so it passes each call once. */
+void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *target,
+                          uint32_t call)
+{
+    const struct outgoing_call *c = outgoing_at(world, id, call);
+    struct node_pool *pool = call_node_pool(world, target, c->node);
+    if (pool->first_waiter != call)
+        return;
+    pool->first_waiter = 0;
+    while (pool->first_waiter == 0 && (call = c->after) != 0) {
+        c = outgoing_at(world, id, call);
+        if (c->sequence != 0 && c->node == pool->node)
+            pool->first_waiter = call;
+    }
+}
+
+/* Assigns the calls that have joined the queue since the last dispatch to their nodes. */
+static void assign_nodes(struct world *world, uint32_t id, struct call_target *target)
+{
+    uint32_t call = 0, last = target->queue.last;
+    for (; last != 0 && outgoing_at(world, id, last)->sequence == 0;
+         last = outgoing_at(world, id, last)->before)
+        call = last;
+    uint32_t sequence = last != 0 ? outgoing_at(world, id, last)->sequence : 0;
+    for (struct outgoing_call *c; call != 0; call = c->after) {
+        c = outgoing_at(world, id, call);
+        c->node = c->node != 0 ? c->node : call_cluster_node(world, target, c);
+        struct node_pool *pool = call_node_pool(world, target, c->node);
+        if (pool == NULL)
+            return; /* The region is full, so the world stops. */
+        c->sequence = ++sequence;
+        pool->first_waiter = pool->first_waiter != 0 ? pool->first_waiter : call;
+    }
+}
+
+/* Returns an idle connection to the node, or 0. */
+static uint32_t idle_connection(const struct world *world, uint32_t id,
+                                const struct call_target *target, uint32_t node)
 {
     uint32_t found = 0;
-    for (uint32_t index = 1; index <= calls_of(world, id)->connections.used; index++) {
-        const struct call_connection *connection = call_connection_at(world, id, index);
-        if (connection->target != target || connection->node != node || connection->dedicated)
-            continue;
-        ++*count;
-        found = connection->state == CONNECTION_IS_IDLE ? index : found;
-    }
+    for (uint32_t index = target->idle; index != 0;
+         index = call_connection_at(world, id, index)->next)
+        if (index > found && call_connection_at(world, id, index)->node == node)
+            found = index;
     return found;
+}
+
+/* Returns the oldest call whose node has an idle connection or room for another one, or 0. */
+static uint32_t next_sendable(const struct world *world, uint32_t id,
+                              const struct call_target *target)
+{
+    uint32_t oldest = 0;
+    for (uint32_t i = 0; i < target->node_pools.count; i++) {
+        const struct node_pool *pool = vector_at(&world->region, &target->node_pools, i);
+        uint32_t call = pool->first_waiter;
+        if (call == 0 || (oldest != 0 && outgoing_at(world, id, oldest)->sequence <
+                                             outgoing_at(world, id, call)->sequence))
+            continue;
+        if (pool->connections < target->settings.connections ||
+            idle_connection(world, id, target, pool->node) != 0)
+            oldest = call;
+    }
+    return oldest;
 }
 
 void call_cluster_dispatch(struct world *world, uint32_t id, uint32_t index)
 {
     struct call_target *target = call_target_at(world, id, index);
-    uint32_t saturated = 0;
     struct call_result unused;
     if (target->slots.ranges.count == 0) {
         call_cluster_refresh(world, id, index);
         return;
     }
-    for (uint32_t call = target->queue.first, next; call != 0; call = next) {
-        struct outgoing_call *c = outgoing_at(world, id, call);
-        uint32_t count = 0;
-        next = c->after;
-        c->node = c->node != 0 ? c->node : call_cluster_node(world, target, c);
-        if (c->node == saturated)
-            continue;
-        uint32_t connection = idle_connection(world, id, index, c->node, &count);
-        if (connection == 0 && count >= target->settings.connections) {
-            saturated = c->node;
-            continue;
-        }
+    assign_nodes(world, id, target);
+    for (uint32_t call; (call = next_sendable(world, id, target)) != 0;) {
+        uint32_t connection =
+            idle_connection(world, id, target, outgoing_at(world, id, call)->node);
         call_dequeue(world, id, target, call);
         if (connection == 0) {
             call_connection_open(world, id, call);

@@ -37,6 +37,24 @@ static struct connecting connecting_of(const struct world *world, uint32_t id, u
         .cookie = CALL_COOKIE_BIT | index};
 }
 
+static void connections_add(struct world *world, struct call_target *target, uint32_t node,
+                            int change)
+{
+    struct node_pool *pool = node != 0 ? call_node_pool(world, target, node) : NULL;
+    target->connection_count += (uint32_t)change;
+    if (pool != NULL)
+        pool->connections += (uint32_t)change;
+}
+
+/* The limit may have been lowered.  In a cluster, it applies to each node. */
+static bool has_too_many(struct world *world, struct call_target *target, uint32_t node)
+{
+    if (target->connection_count <= target->settings.connections)
+        return false;
+    const struct node_pool *pool = node != 0 ? call_node_pool(world, target, node) : NULL;
+    return pool == NULL || pool->connections > target->settings.connections;
+}
+
 void call_connection_open(struct world *world, uint32_t id, uint32_t call)
 {
     uint32_t index = rows_take(&world->region, &calls_of(world, id)->connections,
@@ -55,7 +73,7 @@ void call_connection_open(struct world *world, uint32_t id, uint32_t call)
                                  .state = CONNECTION_IS_OPENING,
                                  .dedicated = dedicated};
     c->carrier = index;
-    target->connection_count += !dedicated;
+    connections_add(world, target, connection->node, !dedicated);
     busy_time_add(&target->busy, world->now_ns, !dedicated);
     const struct connecting by = connecting_of(world, id, index);
     if (call_is_exchange(world, component_named(world, by.to, 0)))
@@ -86,7 +104,7 @@ COLD void call_connection_close(struct world *world, uint32_t id, uint32_t index
     if (connection->state == CONNECTION_IS_IDLE)
         idle_forget(call_connection_links(world, id), &target->idle, index);
     if (!connection->dedicated) {
-        target->connection_count--;
+        connections_add(world, target, connection->node, -1);
         busy_time_add(&target->busy, world->now_ns, -(connection->call != 0));
     }
     rows_give(&world->region, &calls_of(world, id)->connections, sizeof *connection, index);
@@ -96,7 +114,7 @@ void call_connection_release(struct world *world, uint32_t id, uint32_t index, b
 {
     struct call_connection *connection = call_connection_at(world, id, index);
     struct call_target *target = call_target_at(world, id, connection->target);
-    if (closes || connection->obsolete || target->connection_count > target->settings.connections) {
+    if (closes || connection->obsolete || has_too_many(world, target, connection->node)) {
         call_connection_close(world, id, index);
         return;
     }

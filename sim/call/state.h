@@ -28,7 +28,9 @@ struct outgoing_call {
     uint8_t resends : 7; /* By Redisson, within this attempt. */
     uint8_t is_readable;
     uint32_t retries;
-    uint32_t sequence; /* Its position among the commands on a shared connection. */
+    /* Its position among the commands on a shared connection.  In a queue, it is its position from
+     * 1 once it is assigned to a node_pool, and otherwise 0. */
+    uint32_t sequence;
     event_id timer;
     uint64_t write; /* The attempt's number in the ledger, or 0. */
     struct call_request request;
@@ -48,13 +50,6 @@ static inline struct row_links outgoing_links(const struct world *world, uint32_
 static inline bool call_has(const struct outgoing_call *call, unsigned flags)
 {
     return (call->request.flags & flags) != 0;
-}
-
-static inline void call_dequeue(struct world *world, uint32_t id, struct call_target *target,
-                                uint32_t call)
-{
-    row_list_take_out(outgoing_links(world, id), &target->queue, call);
-    target->queued--;
 }
 
 /* call.c */
@@ -98,6 +93,10 @@ static inline struct row_links call_connection_links(const struct world *world, 
 #define SLOTS_COOKIE_BIT (1ull << 32) /* The lower half of such a cookie is a target. */
 uint32_t call_cluster_node(const struct world *world, const struct call_target *target,
                            const struct outgoing_call *call);
+/* Creates the node's pool if necessary.  Returns NULL if the region is full. */
+struct node_pool *call_node_pool(struct world *world, struct call_target *target, uint32_t node);
+void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *target,
+                          uint32_t call);
 void call_cluster_dispatch(struct world *world, uint32_t id, uint32_t index);
 void call_cluster_refresh(struct world *world, uint32_t id, uint32_t index);
 void call_cluster_silent(struct world *world, uint32_t id, uint32_t index);
@@ -106,5 +105,14 @@ void call_cluster_socket(struct world *world, uint32_t id, uint32_t index, uint3
 /* Returns true if the call follows a MOVED to another node. */
 bool call_cluster_redirect(struct world *world, uint32_t id, uint32_t call,
                            const struct message *response, unsigned why);
+
+static inline void call_dequeue(struct world *world, uint32_t id, struct call_target *target,
+                                uint32_t call)
+{
+    if (outgoing_at(world, id, call)->sequence != 0)
+        call_cluster_dequeue(world, id, target, call);
+    row_list_take_out(outgoing_links(world, id), &target->queue, call);
+    target->queued--;
+}
 
 #endif

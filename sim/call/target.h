@@ -49,6 +49,12 @@ struct call_settings {
     uint64_t keepidle_ns, keepintvl_ns;
 };
 
+/* The share of a target's queue and connections that belongs to one node of a cluster. */
+struct node_pool {
+    uint32_t node, connections;
+    uint32_t first_waiter; /* The oldest call in the target's queue that waits for it, or 0. */
+};
+
 struct call_target {
     struct row_list queue; /* Calls that wait for a connection. */
     uint32_t queued;
@@ -63,6 +69,7 @@ struct call_target {
     struct busy_time busy;
     struct discovery discovery;
     struct slot_map slots;
+    struct vector node_pools;
     struct call_settings settings;
 };
 
