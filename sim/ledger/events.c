@@ -80,19 +80,46 @@ static bool slots_grow(struct world *world, struct event_table *events)
     return true;
 }
 
+struct event_key *events_need_key(struct world *world, struct event_table *events, int64_t key)
+{
+    if (2 * events->keys.count >= events->slots.count && !slots_grow(world, events))
+        return NULL;
+    uint32_t *slot = slot_of(world, events, key);
+    if (*slot == 0) {
+        if (vector_push(&world->region, &events->keys, sizeof(struct event_key)) == NULL)
+            return NULL;
+        *slot = events->keys.count;
+        key_at(world, events, *slot)->key = key;
+    }
+    return key_at(world, events, *slot);
+}
+
+/* Adds the key to the sums, or takes it out with a `sign` of -1. */
+static void sums_add(struct event_table *events, const struct event_key *key, int sign)
+{
+    if (key->kept == 0)
+        events->rows_without_event += (uint32_t)sign * key->inserts;
+    else if (!key->has_row)
+        events->events_without_row += (uint32_t)sign;
+}
+
+void events_set_rows(struct event_table *events, struct event_key *key, uint32_t inserts,
+                     bool has_row)
+{
+    sums_add(events, key, -1);
+    key->inserts = inserts;
+    key->has_row = has_row;
+    sums_add(events, key, 1);
+}
+
 void events_expect(struct world *world, struct event_table *events, int64_t key, uint64_t write,
                    bool unconfirmed)
 {
     struct events *root = root_of(world);
-    if (2 * events->keys.count >= events->slots.count && !slots_grow(world, events))
+    if (events_need_key(world, events, key) == NULL)
         return;
-    uint32_t *slot = slot_of(world, events, key);
-    if (*slot == 0) {
-        if (vector_push(&world->region, &events->keys, sizeof(struct event_key)) == NULL)
-            return;
-        *slot = events->keys.count;
-        key_at(world, events, *slot)->key = key;
-    }
+    const uint32_t *slot = slot_of(world, events, key);
+    events->has_messages = 1;
     root->first_write = root->writes.count == 0 ? write : root->first_write;
     const uint64_t index = write - root->first_write;
     if (write < root->first_write + root->writes.count ||
@@ -117,9 +144,12 @@ void events_changed(struct world *world, uint64_t write, bool exists, bool read)
     struct event_table *events = vector_at(&world->region, &root->tables, row->table);
     struct event_key *key = key_at(world, events, row->key);
     row->kept = !row->kept;
+    sums_add(events, key, -1);
+    key->kept = row->kept ? key->kept + 1 : key->kept - 1;
+    sums_add(events, key, 1);
     if (!row->kept) {
-        events->losses += --key->kept == 0;
-    } else if (key->kept++ == 0) {
+        events->losses += key->kept == 0;
+    } else if (key->kept == 1) {
         key->write = (uint32_t)write;
         key->time_ns = world->now_ns;
     } else {

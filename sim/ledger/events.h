@@ -12,10 +12,11 @@ struct event_key {
     uint32_t kept;  /* Messages that a broker has, or that a worker has processed. */
     uint32_t write; /* The first of these messages, and when it was accepted. */
     uint64_t time_ns;
+    uint32_t inserts, has_row; /* What the table had at its last count (events_set_rows). */
 };
 
 struct event_table {
-    uint32_t table, unused;
+    uint32_t table, has_messages;
     uint32_t published;  /* A current route has a `publish` of this table. */
     uint32_t losses;     /* How often a key has lost its last message. */
     struct vector keys;  /* struct event_key */
@@ -26,6 +27,11 @@ struct event_table {
     uint32_t row_cursor, key_cursor;
     uint32_t cached_losses, compare_in; /* `compare_in` counts messages down to the next update. */
     uint64_t cached_epoch;
+    /* The sums over `keys`.  They are current while the table has this epoch + 1 and this number of
+     * initial rows, because each commit counts its inserts. */
+    uint32_t rows_without_event, events_without_row;
+    uint32_t count_cursor, counted_initial_rows;
+    uint64_t counted_epoch;
 };
 
 /* Returns NULL if no route has ever had a `publish` of the table. */
@@ -33,6 +39,11 @@ struct event_table *events_of(const struct world *world, uint32_t table);
 struct event_table *events_need(struct world *world, uint32_t table);
 const struct event_key *events_find(const struct world *world, const struct event_table *events,
                                     int64_t key);
+/* Adds the key if it is new.  Returns NULL if the region is full. */
+struct event_key *events_need_key(struct world *world, struct event_table *events, int64_t key);
+/* Records the table's side of a key, and updates the sums. */
+void events_set_rows(struct event_table *events, struct event_key *key, uint32_t inserts,
+                     bool has_row);
 
 /* Declares the message before it is sent.  If it is `unconfirmed`, sim/rabbitmq/track.h counts it
  * while it is in the socket, but it becomes an event only when the broker reads it. */
