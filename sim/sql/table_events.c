@@ -1,10 +1,12 @@
 /*
- * Compares a table's inserts with its events.  Publishing updates a cache of what is still
- * unmatched, so that a metric examines only that and the most recent rows, and changes nothing.
+ * Compares a table's inserts with its events.  Commits and messages update the counts that the
+ * metrics read.  Publishing also updates a cache of what is still unmatched, so that a list of the
+ * cases examines only that and the most recent rows.  Reading changes nothing.
  */
 #include "sim/sql/table_events.h"
 
 #include "sim/ledger/events.h"
+#include "sim/sql/query.h"
 #include "sim/sql/table.h"
 
 #define COMPARE_INTERVAL_MIN 64u /* Messages between two updates of the cache. */
@@ -59,6 +61,12 @@ static bool next_row_without_event(struct scan *scan)
 }
 
 /* A row that was deleted later, as in an outbox, still belongs to its event. */
+static bool has_row(const struct world *world, uint32_t table, const struct event_key *key)
+{
+    const struct table_row row = table_row(world, table, key->key);
+    return row.count != 0 || row.request != 0;
+}
+
 static const struct event_key *next_key_without_row(struct scan *scan)
 {
     for (;;) {
@@ -69,8 +77,7 @@ static const struct event_key *next_key_without_row(struct scan *scan)
         }
         const struct event_key *key =
             vector_at(&scan->world->region, &scan->events->keys, scan->found.next);
-        const struct table_row row = table_row(scan->world, scan->events->table, key->key);
-        if (row.count == 0 && row.request == 0)
+        if (!has_row(scan->world, scan->events->table, key))
             return key;
     }
 }
@@ -91,12 +98,50 @@ static uint32_t cache_update(struct world *world, struct event_table *events, bo
     return scan.examined;
 }
 
+static bool counts_are_current(const struct world *world, const struct event_table *events)
+{
+    return events->counted_epoch == table_epoch(world, events->table) + 1 &&
+           events->counted_initial_rows == parameter_get(world, events->table, TABLE_ROWS);
+}
+
+/* Counts the new inserts.  After a failover or a loss of commits, it counts all of them again. */
+static void counts_update(struct world *world, struct event_table *events)
+{
+    if (!counts_are_current(world, events)) {
+        for (uint32_t i = 0; i < events->keys.count; i++) {
+            struct event_key *key = vector_at(&world->region, &events->keys, i);
+            events_set_rows(events, key, 0, has_row(world, events->table, key));
+        }
+        events->count_cursor = 0;
+        events->counted_epoch = table_epoch(world, events->table) + 1;
+        events->counted_initial_rows = (uint32_t)parameter_get(world, events->table, TABLE_ROWS);
+    }
+    struct table_insert insert = {.next = events->count_cursor};
+    while (table_next_insert(world, events->table, &insert)) {
+        struct event_key *key = events_need_key(world, events, insert.key);
+        if (key != NULL)
+            events_set_rows(events, key, key->inserts + 1, true);
+    }
+    events->count_cursor = insert.next;
+}
+
+void table_inserted(struct world *world, uint32_t table)
+{
+    struct event_table *events = events_of(world, table);
+    if (events != NULL)
+        counts_update(world, events);
+}
+
 void table_publish(struct world *world, uint32_t table, int64_t key, uint64_t write,
                    bool unconfirmed)
 {
     struct event_table *events = events_need(world, table);
     if (events == NULL)
         return;
+    counts_update(world, events);
+    struct event_key *entry = events_need_key(world, events, key);
+    if (entry != NULL && !entry->has_row)
+        events_set_rows(events, entry, 0, has_row(world, table, entry));
     events_expect(world, events, key, write, unconfirmed);
     if (events->compare_in-- != 0)
         return;
@@ -111,7 +156,7 @@ void table_publish(struct world *world, uint32_t table, int64_t key, uint64_t wr
 static const struct event_table *observed(const struct world *world, uint32_t table)
 {
     const struct event_table *events = events_of(world, table);
-    return events != NULL && (events->published != 0 || events->keys.count != 0) ? events : NULL;
+    return events != NULL && (events->published != 0 || events->has_messages) ? events : NULL;
 }
 
 /* Returns false after the last case.  `found` has the key, the time and the write of the case. */
@@ -131,10 +176,15 @@ static bool next_unmatched(struct scan *scan, enum anomaly_kind kind)
 static bool read_unmatched(const struct world *world, uint32_t table, enum anomaly_kind kind,
                            struct value *value)
 {
-    if (observed(world, table) == NULL || table_database(world, table) == 0)
+    const struct event_table *events = observed(world, table);
+    const bool rows = kind == ANOMALY_ROW_WITHOUT_EVENT;
+    if (events == NULL || table_database(world, table) == 0)
         return false;
-    struct scan scan =
-        scan_begin(world, events_of(world, table), kind == ANOMALY_ROW_WITHOUT_EVENT);
+    if (counts_are_current(world, events)) {
+        value->number = rows ? events->rows_without_event : events->events_without_row;
+        return true;
+    }
+    struct scan scan = scan_begin(world, events, rows);
     for (value->number = 0; next_unmatched(&scan, kind);)
         value->number++;
     return true;

@@ -7,6 +7,8 @@
 /* Declares that the message with this write number is the event of a row (events_expect). */
 void table_publish(struct world *world, uint32_t table, int64_t key, uint64_t write,
                    bool unconfirmed);
+/* A database calls this whenever an insert into the table has become visible. */
+void table_inserted(struct world *world, uint32_t table);
 
 /* The table's metrics.  They have no value unless a route publishes TABLE:KEY. */
 bool table_rows_without_event(struct world *world, uint32_t table, struct value *value);
