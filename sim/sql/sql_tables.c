@@ -5,6 +5,7 @@
  * tables share one file, which grows with what is inserted.
  */
 #include "sim/sql/query.h"
+#include "sim/sql/table_events.h"
 
 #define FIRST_SLOTS 64u
 
@@ -122,6 +123,8 @@ void tables_show(struct world *world, uint32_t id, uint32_t place)
     if (has_value(record))
         row_show(world, id, place);
     if (record->change == CHANGE_INSERT) {
+        if (world->table_events != 0)
+            table_inserted(world, sql_table_component(world, record->table));
         table->rows++;
         db->tables.bytes += record->bytes;
     } else if (record->change == CHANGE_UPDATE && record->row == 0) {
