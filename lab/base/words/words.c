@@ -104,3 +104,12 @@ int hex_digit(char c)
            : c >= 'A' && c <= 'F' ? c - 'A' + 10
                                   : -1;
 }
+
+size_t pasted_space_bytes(const char *at)
+{
+    static const char *const pasted[] = {"\xC2\xA0", "\xE2\x80\xAF", "\xE3\x80\x80"};
+    for (size_t i = 0; i < sizeof pasted / sizeof pasted[0]; i++)
+        if (strncmp(at, pasted[i], strlen(pasted[i])) == 0)
+            return strlen(pasted[i]);
+    return 0;
+}

@@ -27,6 +27,10 @@ const char *word_price(enum language language, const char *name);
 /* Whether a list that is separated by spaces or commas contains exactly this word. */
 bool word_listed(const char *word, const char *list);
 
+/* Text that was pasted from a page or a chat has no-break spaces (U+00A0, U+202F) and wide ones
+ * (U+3000).  Returns the size of the one at `at`, or 0. */
+size_t pasted_space_bytes(const char *at);
+
 /* The value of a hexadecimal digit, or -1 for any other character. */
 int hex_digit(char c);
 
