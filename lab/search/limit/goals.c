@@ -9,7 +9,6 @@
 #include "sim/net/connector.h"
 #include "sim/worker/worker.h"
 
-#define GROWN_LEAST      50   /* messages: fewer come and go by chance */
 #define UNANSWERED_LEAST 1000 /* requests, of which a tenth without an answer is no chance */
 #define CHANCE_ASKED     50   /* requests that a slow client may have missed by chance so far */
 #define SIGMAS           3    /* A difference of so many standard deviations is not chance. */
@@ -237,8 +236,8 @@ static const char *failure_metric(struct world *world, uint32_t client)
     return most;
 }
 
-static void part_breaks(struct goals_judged *judged, const struct component *part,
-                        const char *metric, enum goal_kind kind, int64_t found, int64_t of)
+void goals_fail(struct goals_judged *judged, const struct component *part, const char *metric,
+                enum goal_kind kind, int64_t found, int64_t of)
 {
     struct goal_broken broken = {.kind = kind, .metric = metric, .found = found, .of = of};
     memcpy(broken.part, part->name, sizeof broken.part);
@@ -266,26 +265,25 @@ static void client_judge(struct world *world, const struct goals_part *part, boo
     int64_t out = goals_left_out(world, part->id);
     int64_t open = metric_by_name(world, part->id, "in_flight");
     if (p99.number > goals_slowest_ns(world, part->id))
-        part_breaks(judged, client, "latency_p99", GOAL_SLOW, p99.number,
-                    goals_slowest_ns(world, part->id));
+        goals_fail(judged, client, "latency_p99", GOAL_SLOW, p99.number,
+                   goals_slowest_ns(world, part->id));
     if (out > 0 && out * GOALS_FAIL_ONE_IN >= people)
-        part_breaks(judged, client, "connections", GOAL_LEFT_OUT, people - out, people);
+        goals_fail(judged, client, "connections", GOAL_LEFT_OUT, people - out, people);
     else if (failed > 0 && failed * GOALS_FAIL_ONE_IN >= asked)
-        part_breaks(judged, client, failure_metric(world, part->id), GOAL_FAILS, failed,
-                    asked > failed ? asked : failed);
+        goals_fail(judged, client, failure_metric(world, part->id), GOAL_FAILS, failed,
+                   asked > failed ? asked : failed);
     if (open > 0 && ((asked > UNANSWERED_LEAST && open > asked / 10) || p99.number < 0))
-        part_breaks(judged, client, "in_flight", GOAL_UNANSWERED, open,
-                    asked > open ? asked : open);
+        goals_fail(judged, client, "in_flight", GOAL_UNANSWERED, open, asked > open ? asked : open);
     if (lost > 0)
-        part_breaks(judged, client, "acked_lost", GOAL_LOST, lost, asked);
+        goals_fail(judged, client, "acked_lost", GOAL_LOST, lost, asked);
 }
 
 /* A queue that grows slowly shows by its length: more than half a second's worth. */
 static bool backlog_grows(int64_t before, int64_t waiting, int64_t a_second)
 {
     int64_t grown = waiting - before;
-    bool fast = grown > GROWN_LEAST && grown * 10 > before * 3;
-    return fast || (grown > 0 && waiting > GROWN_LEAST && waiting > a_second / 2);
+    bool fast = grown > GOALS_GROWTH_MIN && grown * 10 > before * 3;
+    return fast || (grown > 0 && waiting > GOALS_GROWTH_MIN && waiting > a_second / 2);
 }
 
 static void queue_judge(struct world *world, const struct goals_part *part, int64_t a_second,
@@ -293,9 +291,9 @@ static void queue_judge(struct world *world, const struct goals_part *part, int6
 {
     int64_t waiting = goals_waiting(world, part->id);
     if (backlog_grows(part->waiting, waiting, a_second))
-        part_breaks(judged, component_at(world, part->id),
-                    metric_by_name(world, part->id, "ready") ? "ready" : "backlog", GOAL_GROWS,
-                    waiting, part->waiting);
+        goals_fail(judged, component_at(world, part->id),
+                   metric_by_name(world, part->id, "ready") ? "ready" : "backlog", GOAL_GROWS,
+                   waiting, part->waiting);
 }
 
 /* The failure names the publisher with the most unprocessed messages. */
@@ -309,8 +307,8 @@ static void unprocessed_judge(const struct goals_count *count, struct world *wor
     for (uint32_t id = max; (id = component_next(world, id, KIND_CLIENT));)
         if (publisher_unprocessed(world, id) > publisher_unprocessed(world, max))
             max = id;
-    part_breaks(judged, component_at(world, max), "done", GOAL_UNPROCESSED, waiting,
-                count->unprocessed);
+    goals_fail(judged, component_at(world, max), "done", GOAL_UNPROCESSED, waiting,
+               count->unprocessed);
 }
 
 static void own_judge(const struct goals_count *count, uint32_t own, struct session *session,
@@ -357,7 +355,9 @@ void goals_workers_sample(struct goals_count *count, struct world *world)
         if (!component_is_process(world, part->id) || !component_at(world, part->id)->up ||
             component_at(world, part->id)->kind != KIND_WORKER)
             continue;
-        int64_t threads = (int64_t)parameter_get(world, part->id, WORKER_THREADS);
+        /* A listener thread without a partition is no spare capacity. */
+        uint32_t listeners = listeners_wanted(world, part->id);
+        int64_t threads = listeners ? listeners : worker_threads(world, part->id);
         int64_t busy = metric_by_name(world, part->id, "busy");
         part->threads += threads;
         part->busy += busy;
@@ -406,8 +406,8 @@ bool goals_workers_judge(const struct goals_count *count, struct world *world, b
         if (may_continue && done * MIN_HEADROOM * MIN_HEADROOM < chance * chance)
             decided = false;
         else if (part->busy * 100 >= part->threads * (100 - MIN_HEADROOM))
-            part_breaks(judged, component_at(world, part->id), "backlog", GOAL_SATURATED,
-                        part->busy * 100 / part->threads, 100);
+            goals_fail(judged, component_at(world, part->id), "backlog", GOAL_SATURATED,
+                       part->busy * 100 / part->threads, 100);
     }
     return decided || judged->count;
 }

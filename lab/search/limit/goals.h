@@ -15,6 +15,7 @@
 #define GOALS_BROKEN_MAX  6
 #define GOALS_P99_NS      (200 * MS_NS)
 #define GOALS_FAIL_ONE_IN 1000
+#define GOALS_GROWTH_MIN  50 /* A backlog varies by so many messages by chance. */
 
 struct search_goal {
     char condition[200]; /* METRIC OP VALUE */
@@ -29,16 +30,20 @@ struct goals {
 };
 
 enum goal_kind {
-    GOAL_PILES_UP,    /* more comes than it can do; found: how many wait */
-    GOAL_OWN,         /* goals.own[own]; `value` is what was found */
-    GOAL_SLOW,        /* found: p99 in ns */
-    GOAL_FAILS,       /* found of `of` failed */
-    GOAL_LEFT_OUT,    /* only found of `of` are connected */
-    GOAL_UNANSWERED,  /* found of `of` have no answer */
-    GOAL_LOST,        /* found acked writes are gone */
-    GOAL_GROWS,       /* found wait in the part, and more each second */
-    GOAL_UNPROCESSED, /* found: published messages that wait anywhere */
-    GOAL_SATURATED    /* found: the utilization of a worker's threads, in percent */
+    GOAL_PILES_UP,   /* more comes than it can do; found: how many wait */
+    GOAL_OWN,        /* goals.own[own]; `value` is what was found */
+    GOAL_SLOW,       /* found: p99 in ns */
+    GOAL_FAILS,      /* found of `of` failed */
+    GOAL_LEFT_OUT,   /* only found of `of` are connected */
+    GOAL_UNANSWERED, /* found of `of` have no answer */
+    GOAL_LOST,       /* found acked writes are gone */
+    /* The remaining kinds are backlogs. */
+    GOAL_GROWS,         /* found wait in the part, and more each second */
+    GOAL_UNPROCESSED,   /* found: published messages that wait anywhere */
+    GOAL_TABLE_GROWS,   /* found: rows that wait for a relay */
+    GOAL_LAG_GROWS,     /* found: a database replica's lag in ns */
+    GOAL_WRITES_BEHIND, /* found: writes that a Redis replica lacks */
+    GOAL_SATURATED      /* found: the utilization of a worker's threads, in percent */
 };
 
 struct goal_broken {
@@ -88,6 +93,9 @@ void goals_half(struct goals_count *count, struct session *session);
 void goals_judge(const struct goals_count *count, struct session *session,
                  struct goals_judged *judged);
 void goals_end(struct goals_count *count);
+/* Records that a component has missed a default goal. */
+void goals_fail(struct goals_judged *judged, const struct component *part, const char *metric,
+                enum goal_kind kind, int64_t found, int64_t of);
 
 /* goals_step.c: own goals see only the step.  Counters and availability count from goals_base_take
  * on, and latencies from goals_begin on.  goals_step_holds is false when a side has no value. */

@@ -18,6 +18,12 @@ static const char *const broken_words[][LANGUAGES] = {
                     "{0}에 메시지 {1}건이 쌓여 있고 계속 늘어납니다"},
     [GOAL_UNPROCESSED] = {"the backlog of published messages is {1} and keeps growing",
                           "발행된 메시지 {1}건이 처리되지 않은 채 쌓여 있고 계속 늘어납니다"},
+    [GOAL_TABLE_GROWS] = {"{1} rows in {0} wait for the relay, and the backlog keeps growing",
+                          "{0}에서 릴레이를 기다리는 행이 {1}건이고 계속 늘어납니다"},
+    [GOAL_LAG_GROWS] = {"the replication lag of {0} is {1} and keeps growing",
+                        "{0}의 복제 지연이 {1}이고 계속 늘어납니다"},
+    [GOAL_WRITES_BEHIND] = {"the replica {0} is {1} writes behind, and the lag keeps growing",
+                            "레플리카 {0}에 복제되지 않은 쓰기가 {1}건이고 계속 늘어납니다"},
     [GOAL_SATURATED] = {"{0} is saturated: thread utilization is {1}%",
                         "{0}의 스레드 사용률이 {1}%로 포화 상태입니다"}};
 
@@ -50,7 +56,8 @@ void goals_broken_add(struct text *text, const struct goals *goals,
         own_add(text, &goals->own[broken->own], broken, language);
         return;
     }
-    enum unit unit = broken->kind == GOAL_SLOW ? UNIT_DURATION : UNIT_COUNT;
+    enum unit unit =
+        broken->kind == GOAL_SLOW || broken->kind == GOAL_LAG_GROWS ? UNIT_DURATION : UNIT_COUNT;
     number_put(found, sizeof found, unit, broken->found);
     number_put(of, sizeof of, unit, broken->of);
     /* After rounding, a narrow miss would read "p99 is 200 ms (goal: 200 ms)". */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/words/printable.h"
 #include "lab/import/import.h"
 #include "lab/output/export/json.h"
 #include "lab/search/limit/cures.h"
@@ -11,7 +12,6 @@
 #include "sim/engine/text_table.h"
 
 #define LABEL_CELLS 17
-#define PLAIN_WORD  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.,/=%:+@"
 
 /* Starts a row with its label, and returns the cell after the label. */
 static struct text *begin_row(struct text_table *table, const char *en, const char *ko)
@@ -138,14 +138,10 @@ static void cure_rows(struct text_table *table, const struct limit_result *resul
     text_table_end_row(table);
 }
 
-/* As a shell takes it. */
 static void word_add(struct text *text, const char *word)
 {
-    bool plain = word[strspn(word, PLAIN_WORD)] == 0;
-    text_add(text, plain ? " " : " '");
-    for (const char *at = word; *at; at++)
-        *at == '\'' ? text_add(text, "'\\''") : text_add_char(text, *at);
-    text_add(text, plain ? "" : "'");
+    text_add_char(text, ' ');
+    shell_word_append(text, word);
 }
 
 static void set_add(struct text *text, const char *part, const char *key, const char *value)

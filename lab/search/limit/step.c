@@ -160,13 +160,12 @@ static uint64_t plain_run_ns(const struct limit_worker *worker)
     bool waited = broken->kind == GOAL_OWN
                       ? broken->value.unit == UNIT_DURATION
                       : broken->kind == GOAL_PILES_UP || broken->kind == GOAL_SLOW ||
-                            broken->kind == GOAL_GROWS || broken->kind == GOAL_UNPROCESSED ||
-                            broken->kind == GOAL_SATURATED;
+                            broken->kind >= GOAL_GROWS;
     uint64_t from_ns = waited ? session_now(settled->session) : settled->loaded_ns;
     return settled->lead_ns + worker->began_ns - from_ns + worker->planned_ns;
 }
 
-/* Judges the run at its planned end, or doubles its length if a worker may be overloaded. */
+/* Judges the run at its planned end, or doubles its length if a backlog may be growing. */
 static bool finish_or_extend(struct limit_worker *worker)
 {
     struct world *world = world_of(worker->session);
@@ -174,11 +173,17 @@ static bool finish_or_extend(struct limit_worker *worker)
     bool may_continue = worker->planned_ns < EXTEND_MAX_NS &&
                         clients_sum(world, goals_asked) - worker->asked < COUNT_ANSWERS / 2;
     goals_judge(&worker->count, worker->session, judged);
-    if (judged->count || goals_workers_judge(&worker->count, world, may_continue, judged)) {
+    bool is_known =
+        judged->count || goals_workers_judge(&worker->count, world, may_continue, judged);
+    if (!judged->count &&
+        !backlogs_judge(&worker->backlogs, world, worker->verdict.counted_ns, may_continue, judged))
+        is_known = false;
+    if (is_known || judged->count) {
         worker->verdict.held = judged->count == 0;
         return true;
     }
     goals_half(&worker->count, worker->session);
+    backlogs_half(&worker->backlogs);
     worker->planned_ns *= 2;
     return false;
 }
@@ -188,8 +193,12 @@ static void count_tick(struct limit_worker *worker)
     struct limit_verdict *verdict = &worker->verdict;
     if (verdict->counted_ns == COUNT_LEAST_NS / 2)
         time_plan(worker);
-    if (verdict->counted_ns == worker->planned_ns / 2)
+    backlogs_sample(&worker->backlogs, world_of(worker->session), verdict->counted_ns,
+                    worker->planned_ns);
+    if (verdict->counted_ns == worker->planned_ns / 2) {
         goals_half(&worker->count, worker->session);
+        backlogs_half(&worker->backlogs);
+    }
     if (!worker->setup->goals.count)
         goals_workers_sample(&worker->count, world_of(worker->session));
     bool over = ends_early(worker);
@@ -281,6 +290,8 @@ static void count_begin(struct limit_worker *worker)
     if (!goals_begin(&worker->count, &setup->goals, worker->session))
         abort();
     worker->count.base = &worker->base;
+    if (!setup->goals.count)
+        backlogs_begin(&worker->backlogs, world_of(worker->session));
     outcomes_count(worker, -1);
     look(worker);
     if (setup->raised_is_load && setup->raised.unit != LIMIT_PEOPLE)
@@ -335,6 +346,7 @@ static void time_is_up(struct limit_worker *worker)
 static void step_end(struct limit_worker *worker)
 {
     goals_end(&worker->count);
+    backlogs_end(&worker->backlogs);
     usage_reset(worker);
     if (worker->session)
         worker->spent = worker->session;

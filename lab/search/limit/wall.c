@@ -154,11 +154,13 @@ static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall
     if (answer != BREAKS)
         return answer == HOLDS;
     const struct wall_signs *as_it_is = naming->signs;
+    const struct goals_judged *missed = &naming->last->judged;
     for (struct wall_group *group = groups->list; group < groups->list + groups->count; group++)
         group->hint = wall_signs_show(as_it_is, groups, group) ? group->row->hint : HINT_NONE;
     naming->enough_ns = queued_at_once(naming->last) ? ENOUGH_NS : 0;
     answer = raise_enough(naming);
-    if (answer == BREAKS && !wall_words_of_signs(wall, groups, naming->signs))
+    if (answer == BREAKS && !wall_words_of_backlog(wall, missed) &&
+        !wall_words_of_signs(wall, groups, naming->signs))
         (void)wall_words_of_signs(wall, groups, as_it_is);
     if (answer != HOLDS)
         return answer == BREAKS;

@@ -1,8 +1,10 @@
 /* The table of all that can be a wall: how much more of it is tried, and how it is said. */
 #include "lab/search/limit/wall_table.h"
 
+#include "lab/search/limit/backlogs.h"
 #include "sim/net/sql.h"
 #include "sim/walls.h"
+#include "sim/worker/worker.h"
 
 static bool has_loops(const struct world *world, uint32_t id)
 {
@@ -17,6 +19,25 @@ static bool has_threads(const struct world *world, uint32_t id)
 static bool is_database(const struct world *world, uint32_t id)
 {
     return sql_is_database(component_at(world, id)->kind);
+}
+
+/* `concurrency` replaces `threads`, but only for Kafka. */
+static bool has_listeners(const struct world *world, uint32_t id)
+{
+    uint32_t broker = component_named(world, parameter_text(world, id, WORKER_FROM), 0);
+    return broker && component_at(world, broker)->kind == KIND_KAFKA &&
+           parameter_get(world, id, WORKER_CONCURRENCY) != 0;
+}
+
+static bool has_worker_threads(const struct world *world, uint32_t id)
+{
+    return !has_listeners(world, id);
+}
+
+static bool is_replica(const struct world *world, uint32_t id)
+{
+    int row = parameter_find(component_kind(world, id), "replicaof");
+    return is_database(world, id) && parameter_text(world, id, (unsigned)row)[0] != 0;
 }
 
 static bool asks(const struct world *world, uint32_t id, bool a_database)
@@ -105,7 +126,12 @@ const struct wall_row wall_rows[] = {
     {KIND_SERVER, "maxThreads", 2, 1, .hint = HINT_SOFT, .counts = has_threads, .words = THREADS},
     {KIND_SERVER, "loops", 2, 1, .hint = HINT_SOFT, .counts = has_loops,
      .words = {"event loops of {0}", "{0}의 이벤트 루프"}},
-    {KIND_WORKER, "threads", 2, 1, .hint = HINT_SOFT, .words = THREADS},
+    {KIND_WORKER, "threads", 2, 1, .hint = HINT_SOFT, .counts = has_worker_threads, .words = THREADS},
+    {KIND_WORKER, "concurrency", 2, 1, "threads", HINT_SOFT, .counts = has_listeners,
+     .words = {"the listener threads of {0}", "{0}의 리스너 스레드"}},
+    {KIND_NONE, "fixedDelay", 1, 2, .counts = backlogs_has_relay, .words = {"the relay of {0}", "{0}의 릴레이"}},
+    {KIND_NONE, "replica_parallel_workers", 2, 1, .counts = is_replica,
+     .words = {"the replication applier threads of {0}", "{0}의 복제 적용 스레드"}},
     {KIND_NONE, "maximumPoolSize", 2, 1, .hint = HINT_SOFT, .counts = wall_has_pool,
      .words = {"the connection pool of {0}", "{0}의 커넥션 풀"}},
     {KIND_SERVER, "calls_connections", 2, 1, .hint = HINT_SOFT, .counts = has_lines,
@@ -141,6 +167,7 @@ const struct wall_row wall_rows[] = {
      .words = {"fsync latency on {0}", "{0}의 fsync 지연 시간"}},
     {KIND_MACHINE, "disk-bandwidth", 4, 1, WALL_DISK, HINT_HARD, .counts = serves,
      .words = {"disk throughput on {0}", "{0}의 디스크 처리량"}},
+    {KIND_NONE, "recovery_speed", 2, 1, .counts = is_replica, .words = {"log replay on {0}", "{0}의 로그 재생 속도"}},
     {KIND_SERVER, "external", 1, 2, .words = {"the external API that {0} calls", "{0}의 외부 API"}},
     {.key = NULL}};
 /* clang-format on */

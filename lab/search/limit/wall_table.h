@@ -76,6 +76,8 @@ bool wall_signs_show(const struct wall_signs *signs, const struct wall_groups *g
 /* Of the groups that are raised. */
 void wall_words_of_groups(struct limit_wall *wall, const struct wall_groups *groups,
                           const struct wall_signs *signs);
+/* No setting helps a relay or a replica to keep up.  Returns false if another goal was missed. */
+bool wall_words_of_backlog(struct limit_wall *wall, const struct goals_judged *judged);
 /* No setting helps: what is full.  False: nothing is. */
 bool wall_words_of_signs(struct limit_wall *wall, const struct wall_groups *groups,
                          const struct wall_signs *signs);

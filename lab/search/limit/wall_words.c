@@ -126,6 +126,21 @@ void wall_words_of_groups(struct limit_wall *wall, const struct wall_groups *gro
     }
 }
 
+bool wall_words_of_backlog(struct limit_wall *wall, const struct goals_judged *judged)
+{
+    const struct goal_broken *broken = judged->broken;
+    bool is_table = broken->kind == GOAL_TABLE_GROWS;
+    if (judged->count == 0 ||
+        (!is_table && broken->kind != GOAL_LAG_GROWS && broken->kind != GOAL_WRITES_BEHIND))
+        return false;
+    for (enum language language = 0; language < LANGUAGES; language++)
+        text_printf(&TEXT(wall->words[language]),
+                    is_table ? tr(language, "the relay that drains %s", "%s 테이블의 릴레이")
+                             : tr(language, "replication to %s", "%s의 복제"),
+                    broken->part);
+    return true;
+}
+
 /* First what has no setting, then what is surely full.  Threads and pools would have helped. */
 bool wall_words_of_signs(struct limit_wall *wall, const struct wall_groups *groups,
                          const struct wall_signs *signs)

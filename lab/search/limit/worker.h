@@ -2,6 +2,7 @@
 #ifndef LAB_SEARCH_LIMIT_WORKER_H
 #define LAB_SEARCH_LIMIT_WORKER_H
 
+#include "lab/search/limit/backlogs.h"
 #include "lab/search/limit/bench.h"
 
 #define TICK_NS   (100 * MS_NS) /* between two looks at what waits */
@@ -56,6 +57,7 @@ struct limit_worker {
     int64_t asked;
     struct goals_base base;
     struct goals_count count;
+    struct backlogs backlogs;
     struct wave wave;
     struct usage_sum {
         int now, total;         /* in percent */
