@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/cli/outputs.h"
@@ -85,7 +86,7 @@ static void on_expect(void *user, const struct expectation *expectation)
     FILE *file = run->form == FORM_TEXT ? stdout : stderr;
     if (expectation->held)
         return;
-    fprintf(file, "%s:%u:1: ", run->file, expectation->line);
+    fprintf(file, "%s:%u:1: ", PRINTABLE(run->file), expectation->line);
     if (name[0])
         fprintf(file, "[%s] ", name);
     fprintf(file, tr(run->language, "expected %s; found %s", "기대: %s, 실제: %s"),
@@ -350,7 +351,7 @@ static bool invariants_hold(struct run *run)
         text_clear(&text);
         if (world_check(session_variant(run->session, i)->world, &text))
             continue;
-        fprintf(stderr, "outage: %s: defect: %s\n", run->file, why);
+        fprintf(stderr, "outage: %s: defect: %s\n", PRINTABLE(run->file), why);
         return false;
     }
     return true;
@@ -403,7 +404,7 @@ static void say_link(const struct run *run)
     if (link.url[0])
         fprintf(run->form == FORM_TEXT ? stdout : stderr, "%s\n", link.url);
     if (link.words[0])
-        fprintf(stderr, "%s: %s\n", run->outputs.paths[OUTPUT_share], link.words);
+        fprintf(stderr, "%s: %s\n", PRINTABLE(run->outputs.paths[OUTPUT_share]), link.words);
 }
 
 static int run_script(struct run *run, const char *script, size_t bytes)

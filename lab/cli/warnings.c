@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/cli/batch.h"
+#include "lab/base/words/printable.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/session.h"
 
@@ -9,7 +10,7 @@ void batch_warning(const char *file, const struct warning *warning, enum languag
 {
     fflush(stdout);
     if (warning->line)
-        fprintf(stderr, "%s:%u:%u: ", file, warning->line, warning->column);
+        fprintf(stderr, "%s:%u:%u: ", PRINTABLE(file), warning->line, warning->column);
     fprintf(stderr, "%s%s: %s\n",
             warning->line ? "" : "outage: --set: ", tr(language, "warning", "경고"), warning->text);
 }
@@ -57,7 +58,7 @@ void batch_say_skipped(const char *file, const struct session *session, enum lan
         fprintf(stderr,
                 tr(language, "%s: expect lines skipped because they come after --until: %u\n",
                    "%s: --until 이후에 있어 검사하지 않은 expect: %u개\n"),
-                file, left);
+                PRINTABLE(file), left);
 }
 
 /* One that holds before anything was done says nothing. */
@@ -73,7 +74,7 @@ void batch_say_early(const char *file, const struct session *session, enum langu
                    "%s:%u:1: this expect was checked at 0 s because it precedes the first run; "
                    "move it after run\n",
                    "%s:%u:1: 첫 run보다 앞에 있는 expect는 0초에 검사합니다. run 뒤로 옮기세요\n"),
-                file, first->line);
+                PRINTABLE(file), first->line);
 }
 
 void batch_say_older(const char *file, const struct session *session, enum language language)
@@ -84,5 +85,5 @@ void batch_say_older(const char *file, const struct session *session, enum langu
     fprintf(stderr,
             tr(language, "%s: this run was saved by outage %s, so its results may differ now.\n",
                "%s: outage %s에서 저장한 실행 기록이므로 결과가 그때와 다를 수 있습니다.\n"),
-            file, version);
+            PRINTABLE(file), version);
 }

@@ -8,6 +8,8 @@
 #include <unistd.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/words/printable.h"
+#include "lab/base/words/secrets.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/base/files/output_file.h"
@@ -17,16 +19,28 @@
 
 #define LINE_BYTES 1024
 
-void batch_error(const char *file, const struct command *command, const struct error *error,
+/* An error often quotes a file name. */
+static struct error printable_error(const struct error *error)
+{
+    struct error copy = *error;
+    for (size_t i = 0; i < sizeof copy.arguments / sizeof *copy.arguments; i++)
+        make_printable(copy.arguments[i]);
+    return copy;
+}
+
+void batch_error(const char *path, const struct command *command, const struct error *error,
                  enum language language)
 {
     char line[LINE_BYTES];
     struct text text = TEXT_CLEARED(line);
+    const struct printable name = printable_copy(path);
+    const struct error shown = printable_error(error);
+    const char *file = name.text;
     bool option = strncmp(file, "--", 2) == 0, placed = !option && (command || error->line);
     if (placed)
-        language_error(&text, file, command, error, language);
+        language_error(&text, file, command, &shown, language);
     else
-        error_add(&text, error, language);
+        error_add(&text, &shown, language);
     if (!placed && strcmp(file, "outage") != 0 && !strstr(line, file))
         fprintf(stderr, "%s%s: ", option ? "outage: " : "", file);
     else if (!placed)
@@ -41,6 +55,7 @@ static void plain_error(const struct error_code *id, const char *const arguments
     char line[LINE_BYTES];
     struct error error;
     error_set(&error, id, 0, arguments[0], arguments[1], arguments[2]);
+    error = printable_error(&error);
     error_add(&TEXT_CLEARED(line), &error, language);
     const char *name = command ? command->name : "", *blank = *name ? " " : "";
     fprintf(stderr, "outage%s%s: %s", blank, name, line);
@@ -61,11 +76,12 @@ int batch_misuse(const struct error_code *id, const char *a, const char *b, cons
 static int option_unknown(const char *word, const struct manual_row *command,
                           enum language language)
 {
-    char name[64];
+    char name[64], shown[64];
     const char *dashes = word + strspn(word, "-");
     snprintf(name, sizeof name, "%.*s", (int)strcspn(dashes, "="), dashes);
     const char *best = manual_nearest_option(name, command);
-    const char *const arguments[] = {word, best, NULL};
+    name_without_value_append(&TEXT_CLEARED(shown), word);
+    const char *const arguments[] = {shown, best, NULL};
     plain_error(best ? ERROR_OPTION_NEAR : ERROR_UNKNOWN_OPTION, arguments, command, language);
     return STATUS_WRONG;
 }
@@ -126,7 +142,7 @@ char *batch_read(const char *word, size_t *bytes, enum language language)
     char note[2 * PLACE_BYTES];
     struct text text = TEXT(note);
     if (places_collision(word, language, &text))
-        fprintf(stderr, "outage: %s\n", note);
+        fprintf(stderr, "outage: %s\n", make_printable(note));
     char *path = places_world(word, &error);
     char *script = path ? batch_read_file(path, bytes, language) : NULL;
     if (!path)

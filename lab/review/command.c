@@ -8,6 +8,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/file_system.h"
 #include "lab/base/files/output_file.h"
+#include "lab/base/words/printable.h"
 #include "lab/cli/manual.h"
 #include "lab/import/import.h"
 #include "lab/review/report.h"
@@ -121,7 +122,7 @@ static int corrections_create(const struct review *review)
     }
     printf(tr(language, "Created %s. Edit it, and run outage review again.\n",
               "%s 파일을 만들었습니다. 수정한 뒤 outage review를 다시 실행하세요.\n"),
-           path);
+           make_printable(path));
     return STATUS_HELD;
 }
 

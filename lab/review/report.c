@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/ioctl.h>
 
+#include "lab/base/words/printable.h"
 #include "lab/import/folder.h"
 #include "lab/tui/canvas/canvas.h"
 
@@ -56,6 +57,7 @@ __attribute__((format(printf, 4, 5))) static void say(struct writer *writer, enu
     for (char *at = line; *at; at++)
         if ((unsigned char)*at < ' ' || *at == 0x7F)
             *at = ' ';
+    make_printable(line);
     if (!writer->is_markdown) {
         fputs(block == HEADING ? "\n" : "", writer->to);
         writer->prefix = prefix;
@@ -239,27 +241,40 @@ static void remarks_write(struct writer *writer, enum remark_type type)
     }
 }
 
+/* In Markdown the command is one code span, whose delimiter is longer than any backticks in it. */
+static void command_write(struct writer *writer, const char *label, const char *before,
+                          const char *after)
+{
+    char command[LINE_BYTES], ticks[LINE_BYTES];
+    struct text text = TEXT_CLEARED(command), delimiter = TEXT_CLEARED(ticks);
+    text_add(&text, before);
+    shell_word_append(&text, writer->review->options.folder);
+    text_add(&text, after);
+    do
+        text_add_char(&delimiter, '`');
+    while (strstr(command, ticks));
+    if (writer->is_markdown)
+        fprintf(writer->to, "- %s %s%s%s\n", label, ticks, command, ticks);
+    else
+        say(writer, ITEM, "  ", "%s %s", label, command);
+}
+
 static void next_steps_write(struct writer *writer)
 {
     const struct review *review = writer->review;
     const struct review_options *options = &review->options;
-    const char *folder = options->folder, *quote = strpbrk(folder, " ()&;$") ? "'" : "";
     /* `outage FOLDER N` takes no options, so with these it would number other findings. */
     bool is_replayable = !options->files && !options->profile && !options->load &&
                          !options->cpu_ns && !options->k6_summary;
     say(writer, HEADING, "", "%s", TR("Next steps", "다음 단계"));
     if (review->finding_count > 0 && is_replayable)
-        say(writer, ITEM, "  ",
-            TR("Replay finding 1: outage %s%s%s 1", "1번 재현: outage %s%s%s 1"), quote, folder,
-            quote);
+        command_write(writer, TR("Replay finding 1:", "1번 재현:"), "outage ", " 1");
     if (variables_find(&review->facts.files, CORRECTIONS_FILE))
         say(writer, ITEM, "  ", TR("Correct the assumptions in %s", "가정 수정: %s 편집"),
             CORRECTIONS_FILE);
     else
-        say(writer, ITEM, "  ",
-            TR("Correct the assumptions: outage review %s%s%s --init",
-               "가정 수정: outage review %s%s%s --init"),
-            quote, folder, quote);
+        command_write(writer, TR("Correct the assumptions:", "가정 수정:"), "outage review ",
+                      " --init");
 }
 
 static void report_write(struct writer *writer)

@@ -1,6 +1,7 @@
 /* The stages of a review: calibration, a run without faults, the faults and capacity, and the
  * fixes. */
 #include "lab/import/import.h"
+#include "lab/base/words/printable.h"
 #include "lab/import/plan.h"
 #include "lab/import/yaml.h"
 #include "lab/review/search.h"
@@ -304,6 +305,7 @@ static bool k6_read(struct review *review)
     struct yaml *yaml =
         text && import_text_good(&import, text, import.bytes) ? yaml_open(&import, text) : NULL;
     free(text);
+    facts_free(&import.facts);
     if (!yaml)
         return false;
     yaml_value requests = yaml_path(yaml, yaml_root(yaml), "metrics.http_reqs");
@@ -319,7 +321,7 @@ static bool k6_read(struct review *review)
                    "--summary-export=FILE\n",
                    "%s: 요청 처리량이 담긴 k6 요약 파일이 아닙니다. k6 run --summary-export=FILE "
                    "명령으로 만드세요\n"),
-                import.file);
+                PRINTABLE(import.file));
     return review->search->measured_rate != 0;
 }
 
@@ -350,7 +352,7 @@ static bool project_import(struct review *review)
             stderr,
             TR("%s: no component of this project receives requests; add a client in outage.lab\n",
                "%s: 요청을 받는 구성 요소가 없습니다. outage.lab에 클라이언트를 추가하세요\n"),
-            options->folder);
+            PRINTABLE(options->folder));
     return search->client != 0;
 }
 

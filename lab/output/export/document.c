@@ -7,6 +7,7 @@
 
 #include "lab/output/export/json.h"
 #include "sim/warnings/warnings.h"
+#include "sim/engine/controls.h"
 
 #define FULL_BYTES (NAME_BYTES + 64)
 
@@ -134,19 +135,38 @@ static bool words_need_quotes(const char *words)
     return words[strcspn(words, ",\"\r\n")] != 0;
 }
 
+static bool is_number(const char *words)
+{
+    words += *words == '-' || *words == '+';
+    words += strspn(words, "0123456789");
+    words += *words == '.' ? 1 + strspn(words + 1, "0123456789") : 0;
+    return words[*words == '%'] == 0;
+}
+
+/* Leading apostrophes are skipped, so that a cell which already has one can be read back too. */
+static bool looks_like_formula(const char *words)
+{
+    words += strspn(words, "' \t\n");
+    return *words && strchr("=+-@", *words) && !is_number(words);
+}
+
 void document_csv_words(FILE *file, const char *words)
 {
-    if (!words_need_quotes(words)) {
-        fputs(words, file);
-        return;
-    }
-    putc('"', file);
+    const char *quote = words_need_quotes(words) ? "\"" : "";
+    fprintf(file, "%s%s", quote, looks_like_formula(words) ? "'" : "");
     for (; *words; words++) {
+        bool is_masked = is_control(words);
+        words += is_masked && (unsigned char)*words == 0xC2; /* A C1 control has two bytes. */
         if (*words == '"')
             putc('"', file);
-        putc(*words, file);
+        putc(is_masked ? '?' : *words, file);
     }
-    putc('"', file);
+    fputs(quote, file);
+}
+
+char *document_csv_unescape(char *cell)
+{
+    return cell + (cell[0] == '\'' && looks_like_formula(cell));
 }
 
 static void row_put(FILE *file, struct session *session, uint32_t i, const char *watched)

@@ -17,5 +17,8 @@ void document_json(FILE *file, struct session *session, const char *name);
 void document_csv_head(FILE *file);
 void document_csv_rows(FILE *file, struct session *session, const char *metric);
 void document_csv_words(FILE *file, const char *words); /* one cell, in quotes if it needs them */
+/* A cell that a spreadsheet would run as a formula is written with a leading apostrophe.  This
+ * returns the cell without it. */
+char *document_csv_unescape(char *cell);
 
 #endif

@@ -4,17 +4,23 @@
 #include "lab/output/export/json.h"
 
 #include <inttypes.h>
+#include <unistr.h>
 
 static void string_put(FILE *file, const char *words)
 {
     putc('"', file);
-    for (const unsigned char *c = (const unsigned char *)words; *c; c++) {
-        if (*c == '"' || *c == '\\')
-            fprintf(file, "\\%c", *c);
-        else if (*c < 0x20)
-            fprintf(file, "\\u%04x", *c);
+    for (const uint8_t *at = (const uint8_t *)words; *at;) {
+        ucs4_t code;
+        int bytes = u8_strmbtouc(&code, at);
+        if (bytes < 0) /* JSON must be UTF-8, but a file name can be in any encoding. */
+            fputs("\\ufffd", file);
+        else if (code == '"' || code == '\\')
+            fprintf(file, "\\%c", *at);
+        else if (code < 0x20 || (code >= 0x7F && code < 0xA0))
+            fprintf(file, "\\u%04x", (unsigned)code);
         else
-            putc(*c, file);
+            fwrite(at, 1, (size_t)bytes, file);
+        at += bytes < 0 ? 1 : bytes;
     }
     putc('"', file);
 }

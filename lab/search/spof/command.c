@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/import/import.h"
@@ -311,7 +312,7 @@ static int two_find(struct search *search, const char *script)
     bool found = sets && (search->json ? sets_and_parts_find(search, sets) : worst_find(sets));
     fputs(search->tells ? WIPE : "", stderr);
     if (!found)
-        fprintf(stderr, "%s\n", worst->trouble);
+        fprintf(stderr, "%s\n", PRINTABLE(worst->trouble));
     else if (search->json)
         document_put(search->spof, search->options.file, script, worst, &options);
     else

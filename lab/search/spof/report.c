@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "lab/output/export/json.h"
+#include "lab/base/words/printable.h"
 #include "lab/search/spof/worst.h"
 
-#define PLAIN_WORD  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:/%@"
 #define WORDS_BYTES 262144 /* of one set: its command has each --set */
 
 static char words[WORDS_BYTES];
@@ -28,11 +28,8 @@ static void fault_add(struct text *text, const struct worst_fault *fault)
 /* As a shell takes it. */
 static void word_add(struct text *text, const char *before, const char *word)
 {
-    bool plain = word[strspn(word, PLAIN_WORD)] == 0;
-    text_printf(text, "%s%s", before, plain ? "" : "'");
-    for (const char *at = word; *at; at++)
-        *at == '\'' ? text_add(text, "'\\''") : text_add_char(text, *at);
-    text_add(text, plain ? "" : "'");
+    text_add(text, before);
+    shell_word_append(text, word);
 }
 
 static void repeat_add(struct text *text, const struct worst_set *set,

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/words/printable.h"
 #include "lab/search/sweep/sweep_plan.h"
 #include "lab/session/runner.h"
 
@@ -143,7 +144,7 @@ static void say_error(struct sweep *sweep, const struct sweep_run *run, const ch
 {
     char words[4096];
     sweep_command_add(&TEXT(words), &sweep->results.columns, run);
-    fprintf(stderr, "%s%s\n  %s\n", sweep->plan.tells ? "\r\033[K" : "", said, words);
+    fprintf(stderr, "%s%s\n  %s\n", sweep->plan.tells ? "\r\033[K" : "", PRINTABLE(said), words);
 }
 
 /* The runs of one number: a line each, at once, or kept for the table. */

@@ -5,6 +5,8 @@
  * units, so that lines can be joined, sorted and split without their header.
  */
 #include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/printable.h"
 #include "lab/search/sweep/sweep.h"
 
 #include <inttypes.h>
@@ -48,19 +50,28 @@ void sweep_header_put(FILE *file, const struct sweep_columns *columns)
         putc(',', file);
         document_csv_words(file, columns->settings[i]);
     }
-    for (uint32_t i = 0; i < columns->metric_count; i++)
-        fprintf(file, ",%s", columns->metrics[i].name);
+    for (uint32_t i = 0; i < columns->metric_count; i++) {
+        putc(',', file);
+        document_csv_words(file, columns->metrics[i].name);
+    }
     fputs("," LAST "\n", file);
 }
 
 /* "cache.appendfsync= orders.acked_lost:count": the settings first. */
-static void columns_put(FILE *file, const struct sweep_columns *columns)
+static void columns_put(FILE *to, const struct sweep_columns *columns)
 {
+    char *cell;
+    size_t bytes;
+    FILE *file = or_abort(open_memstream(&cell, &bytes));
     for (uint32_t i = 0; i < columns->setting_count; i++)
         fprintf(file, "%s= ", columns->settings[i]);
     for (uint32_t i = 0; i < columns->metric_count; i++)
         fprintf(file, "%s%s:%s%s", i ? " " : "", columns->metrics[i].name,
                 unit_name(columns->metrics[i].unit), direction_suffix(&columns->metrics[i]));
+    if (fclose(file) != 0)
+        abort();
+    document_csv_words(to, cell);
+    free(cell);
 }
 
 static void value_put(FILE *file, const struct sweep_metric *metric, int64_t number)
@@ -90,7 +101,9 @@ void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struc
     }
     fprintf(file, "%" PRIu32 ",", run->expects_failed);
     document_csv_words(file, run->error ? run->error : "");
-    fprintf(file, ",%016" PRIx64 ",%s,", run->digest, group->labels[SWEEP_VERSION]);
+    fprintf(file, ",%016" PRIx64 ",", run->digest);
+    document_csv_words(file, group->labels[SWEEP_VERSION]);
+    putc(',', file);
     columns_put(file, columns);
     putc('\n', file);
 }
@@ -117,6 +130,7 @@ static uint32_t cells_cut(char *line, char *cells[CELLS_MAX])
         }
         bool more = *from == ',';
         *to = 0;
+        cells[count - 1] = document_csv_unescape(cells[count - 1]);
         if (quoted)
             return 0;
         if (!more)
@@ -135,7 +149,7 @@ static bool metric_read_name(struct sweep_metric *metric, const char *word, size
         return false;
     size_t of_unit = bytes - (size_t)(colon + 1 - word);
     memcpy(metric->name, word, (size_t)(colon - word));
-    metric->sense = metric_name_of(metric->name).sense;
+    metric->sense = metric_name_of(make_printable(metric->name)).sense;
     if (colon[of_unit] == '+' || colon[of_unit] == '-')
         metric->sense = colon[of_unit--] == '+' ? SENSE_BENEFIT : SENSE_NEUTRAL;
     for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
@@ -264,16 +278,43 @@ static bool line_read(struct sweep_results *results, char *line, struct error *e
     return run != NULL;
 }
 
+static bool has_open_quote(const char *text)
+{
+    bool is_open = false;
+    for (; (text = strchr(text, '"')) != NULL; text++)
+        is_open = !is_open;
+    return is_open;
+}
+
+/* Reads like getline, but continues while a quoted cell contains a line break. */
+static ssize_t record_read(char **record, size_t *room, FILE *file, uint32_t *lines)
+{
+    char *line = NULL;
+    size_t line_room = 0;
+    ssize_t bytes = getline(record, room, file), more;
+    bool is_open = bytes > 0 && has_open_quote(*record);
+    for (*lines = 1; is_open && (more = getline(&line, &line_room, file)) > 0; ++*lines) {
+        if ((size_t)(bytes + more) >= *room)
+            *record = xrealloc(*record, *room = 2 * (size_t)(bytes + more));
+        memcpy(*record + bytes, line, (size_t)more + 1);
+        bytes += more;
+        is_open = !has_open_quote(line);
+    }
+    free(line);
+    return bytes;
+}
+
 bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *error)
 {
     char *line = NULL;
     size_t room = 0;
     ssize_t bytes;
-    uint32_t number = 0;
+    uint32_t number = 0, next = 1, lines;
     bool right = true;
-    while (right && (bytes = getline(&line, &room, file)) > 0) {
+    while (right && (bytes = record_read(&line, &room, file, &lines)) > 0) {
         char *at = line;
-        number++;
+        number = next;
+        next += lines;
         while (bytes > 0 && (line[bytes - 1] == '\n' || line[bytes - 1] == '\r'))
             line[--bytes] = 0;
         if (number == 1 && strncmp(at, "\xEF\xBB\xBF", 3) == 0)

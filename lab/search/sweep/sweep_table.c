@@ -9,30 +9,14 @@
 
 #include "sim/engine/text_table.h"
 
+#include "lab/base/words/printable.h"
+
 #define CELLS      11 /* of a number */
 #define LINE_BYTES 4096
 
 static const char *const names[SWEEP_SETTINGS] = {"file", "variant", "until", "version"};
 
 /* --- words ------------------------------------------------------------------------------------ */
-
-/* A word as a shell reads it back. */
-static void shell_add(struct text *text, const char *words)
-{
-    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                "_./:=,%+@-~";
-    if (words[0] && words[0] != '~' && words[strspn(words, plain)] == 0) {
-        text_add(text, words);
-        return;
-    }
-    text_add_char(text, '\'');
-    for (; *words; words++)
-        if (*words == '\'')
-            text_add(text, "'\\''");
-        else
-            text_add_char(text, *words);
-    text_add_char(text, '\'');
-}
 
 void sweep_command_add(struct text *text, const struct sweep_columns *columns,
                        const struct sweep_run *run)
@@ -41,11 +25,11 @@ void sweep_command_add(struct text *text, const struct sweep_columns *columns,
     char words[LINE_BYTES];
     struct text setting = TEXT(words);
     text_add(text, "outage run ");
-    shell_add(text, labels[SWEEP_FILE]);
+    shell_word_append(text, labels[SWEEP_FILE]);
     text_printf(text, " --seed %" PRIu64, run->seed);
     if (labels[SWEEP_UNTIL][0]) {
         text_add(text, " --until ");
-        shell_add(text, labels[SWEEP_UNTIL]);
+        shell_word_append(text, labels[SWEEP_UNTIL]);
     }
     for (uint32_t i = 0; i < columns->setting_count; i++) {
         text_clear(&setting);
@@ -53,7 +37,7 @@ void sweep_command_add(struct text *text, const struct sweep_columns *columns,
         text_add_char(&setting, '=');
         text_add(&setting, labels[SWEEP_SETTINGS + i]);
         text_add(text, " --set ");
-        shell_add(text, words);
+        shell_word_append(text, words);
     }
 }
 
@@ -102,6 +86,7 @@ static void labels_add(struct text *text, const struct table *table,
         else
             label_add(text, label_name(table->results, i), group->labels[i]);
     }
+    make_printable(text->at);
 }
 
 static void append_group_name(struct text_table *out, const struct table *table,
