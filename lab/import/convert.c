@@ -6,6 +6,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
 
 /* The lab's machines have a larger receive window than Linux gives them. */
@@ -48,7 +49,7 @@ static char *world_compose(struct import *import, const char *world)
     fprintf(to,
             tr(language, "# Imported from %s by outage import\n",
                "# %s 파일에서 가져옴 (outage import)\n"),
-            import_printable(file));
+            make_printable(file));
     fputs(world, to);
     windows_write(world, to);
     if (strstr(world, "add server ")) {
@@ -91,7 +92,7 @@ char *import_text_to_world(struct import *import, const char *as)
     FILE *stream = or_abort(open_memstream(&world, &bytes));
     import->world = stream;
     import->world_text = &world;
-    import->facts.main_file = import_printable(xstrdup(import->file));
+    import->facts.main_file = make_printable(xstrdup(import->file));
     if (import->text[strspn(import->text, " \t\r\n")] == 0 && !(import->project && as))
         import_refuse(import, 1, ERROR_IMPORT_NO_TEXT, NULL);
     else
@@ -100,6 +101,9 @@ char *import_text_to_world(struct import *import, const char *as)
         abort();
     import->world = NULL;
     import->world_text = NULL;
+    /* The notes may explain the errors, and there is no world to hold them. */
+    for (uint32_t i = 0; import->wrong > 0 && i < import->facts.notes.count; i++)
+        fprintf(stderr, "%s\n", import->facts.notes.rows[i].name);
     char *script = import->wrong == 0 ? world_compose(import, world) : NULL;
     free(world);
     return script;

@@ -2,6 +2,7 @@
 #include "lab/import/facts.h"
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/printable.h"
 #include "lab/import/plan.h"
 #include "lab/import/project.h"
 #include "lab/output/export/json.h"
@@ -10,17 +11,6 @@
 
 static const char *const assumed[LANGUAGES] = {
     [LANGUAGE_EN] = "# Assumed: ", [LANGUAGE_KO] = "# 가정: "};
-
-char *import_printable(char *text)
-{
-    for (unsigned char *at = (unsigned char *)text; *at; at++) {
-        if (at[0] == 0xC2 && at[1] >= 0x80 && at[1] < 0xA0)
-            at[0] = at[1] = '?';
-        else if (*at < ' ' || *at == 0x7F)
-            *at = '?';
-    }
-    return text;
-}
 
 const char *import_short_path(const struct import *import, const char *path)
 {
@@ -44,9 +34,9 @@ struct fact *import_fact(struct import *import, const char *key, const char *tar
     text_add(&TEXT(fact->component), import->component ? import->component : "");
     text_add(&TEXT(fact->target), target ? target : "");
     fact->key = xstrdup(key);
-    fact->text = import_printable(xstrdup(text));
+    fact->text = make_printable(xstrdup(text));
     fact->file =
-        source.file ? import_printable(xstrdup(import_short_path(import, source.file))) : NULL;
+        source.file ? make_printable(xstrdup(import_short_path(import, source.file))) : NULL;
     fact->line = source.line;
     return fact;
 }
@@ -58,7 +48,7 @@ void import_flag(struct import *import, const char *key)
 
 static void add_once(struct variables *list, char *text, const char *value)
 {
-    if (!variables_find(list, import_printable(text)))
+    if (!variables_find(list, make_printable(text)))
         variables_add(list, text, value);
 }
 

@@ -94,9 +94,6 @@ void import_assume_setting(struct import *import, const char *parameter, const c
 /* A note says what was not read, and what the user can do about it. */
 void import_note(struct import *import, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Replaces control characters in place, so that a name from the user's files can neither end a
- * comment nor send escape sequences to a terminal. */
-char *import_printable(char *text);
 /* The path as the user should see it. */
 const char *import_short_path(const struct import *import, const char *path);
 

@@ -119,6 +119,12 @@ static char *file_to_world(struct import *import, const char *as, char **typed)
     struct error error;
     char *script = NULL;
     import->is_typed = typed != NULL;
+    import_allow(import, typed ? "" : import->file);
+    for (uint32_t i = 0; i < import->more_files.count; i++)
+        import_allow(import, import->more_files.rows[i].name);
+    for (size_t i = 1; typed && typed[i]; i++)
+        if (file_type_of(typed[i]) != FILE_TYPE_MISSING)
+            import_allow(import, typed[i]);
     char *text = typed ? command_line_join(typed, &import->bytes)
                        : text_file_read(import->file, &import->bytes, &error);
     import->text = text;
@@ -131,6 +137,7 @@ static char *file_to_world(struct import *import, const char *as, char **typed)
     if (!text || is_lab_file)
         batch_error(import->file, NULL, &error, import->language);
     free(text);
+    variables_free(&import->allowed);
     return script;
 }
 

@@ -8,7 +8,8 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/base/files/file_system.h"
+#include "lab/base/words/printable.h"
+#include "lab/base/words/secrets.h"
 #include "lab/cli/batch.h"
 #include "lab/import/plan.h"
 #include "lab/import/project.h"
@@ -41,9 +42,9 @@ void import_wrong(struct import *import, uint32_t line, uint32_t column, const s
     struct error placed = *error;
     placed.line = line;
     placed.column = column;
-    char file[FILE_PATH_BYTES];
-    snprintf(file, sizeof file, "%s", import->file);
-    batch_error(import_printable(file), NULL, &placed, import->language);
+    if (import_has(error->arguments[0], "pas|pwd|secret|token|auth") && error->id != ERROR_NO_FILE)
+        name_without_value_append(&TEXT_CLEARED(placed.arguments[0]), error->arguments[0]);
+    batch_error(import->file, NULL, &placed, import->language);
     import->wrong++;
 }
 
@@ -51,9 +52,7 @@ void import_refuse(struct import *import, uint32_t line, const struct error_code
                    const char *what)
 {
     struct error error;
-    char shown[256];
-    snprintf(shown, sizeof shown, "%s", what ? what : "");
-    error_set(&error, id, 0, import_printable(shown));
+    error_set(&error, id, 0, what);
     import_wrong(import, line, 1, &error);
 }
 
@@ -66,12 +65,13 @@ static void remark_add(struct import *import, enum remark_type type, uint32_t li
                        const char *name, const char *reason)
 {
     struct remarks *remarks = &import->facts.remarks[type];
+    char shown[2048];
+    name_without_value_append(&TEXT_CLEARED(shown), name);
     remarks->rows = plan_more(remarks->rows, remarks->count, sizeof *remarks->rows);
-    remarks->rows[remarks->count++] =
-        (struct remark){.file = import_printable(xstrdup(import->file)),
-                        .name = import_printable(xstrdup(name)),
-                        .reason = import_printable(xstrdup(reason)),
-                        .line = line};
+    remarks->rows[remarks->count++] = (struct remark){.file = make_printable(xstrdup(import->file)),
+                                                      .name = make_printable(xstrdup(shown)),
+                                                      .reason = make_printable(xstrdup(reason)),
+                                                      .line = line};
 }
 
 void import_left(struct import *import, uint32_t line, const char *name, const char *reason)
@@ -86,10 +86,11 @@ void import_changed(struct import *import, uint32_t line, const char *name, cons
 
 /* --- texts ------------------------------------------------------------------------------------ */
 
-bool import_is_file(const struct import *import, const char *path)
+bool import_is_file(struct import *import, const char *path)
 {
     struct stat status;
     return stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
+           !import_skips_link(import, path) &&
            (!import->project || path_is_below(import->project->root, path));
 }
 

@@ -21,6 +21,8 @@ struct import {
     const char *profile;         /* --profile, or NULL. */
     const struct project
         *project; /* The folder that is reviewed, or NULL.  Nothing outside it is read. */
+    struct variables allowed; /* Without a project, the real paths that import_allow has added. */
+    unsigned skipped_links;   /* Counts the times that import_skips_link has returned true. */
     bool one_host;
     const char *component; /* The subject of import_fact. */
     struct facts facts;
@@ -76,7 +78,11 @@ void import_changed(struct import *import, uint32_t line, const char *name, cons
 
 /* Another file's text may name a device, or a pipe that never ends: is it a plain file, and
  * inside the project if there is one? */
-bool import_is_file(const struct import *import, const char *path);
+bool import_is_file(struct import *import, const char *path);
+/* Allows the import to read a path that the user has named, and anything in its folder. */
+void import_allow(struct import *import, const char *path);
+/* Returns true, and adds a note, if a symbolic link leads the path out of the allowed folders. */
+bool import_skips_link(struct import *import, const char *path);
 /* Is it text, in lines of a reasonable length?  False: import_wrong was called.  Bytes of an older
  * encoding become `?`: they stand in comments. */
 bool import_text_good(struct import *import, char *text, size_t bytes);

@@ -127,6 +127,10 @@ static bool walk(struct project *project, struct import *import, const char *fol
                      stat(path, &status) == 0)) &&
                    S_ISREG(status.st_mode)) {
             file_add(project, import, path, (uint64_t)status.st_size);
+        } else if (exists && S_ISLNK(status.st_mode) && stat(path, &status) == 0 &&
+                   (S_ISDIR(status.st_mode) ? !is_skipped(folder + strlen(project->prefix), name)
+                                            : is_readable_type(name))) {
+            (void)import_skips_link(import, path);
         }
         free(path);
         fits =

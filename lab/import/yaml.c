@@ -14,6 +14,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/import/plan.h"
+#include "lab/import/yaml_mistakes.h"
 
 #define DEEPEST     64u    /* lists and maps in one another */
 #define VALUES_MOST 50000u /* with each alias written out */
@@ -55,18 +56,30 @@ struct level {
 
 struct builder {
     struct yaml *yaml;
+    const char *text;
     struct level levels[DEEPEST + 1];
     uint32_t depth;
 };
+
+/* Reports the mistake that has caused the error instead, if there is one. */
+static bool refuse_at(const struct builder *builder, uint32_t line, uint32_t column,
+                      const struct error *error)
+{
+    struct error cause;
+    if (yaml_mistake_find(builder->text, line, &cause))
+        import_wrong(builder->yaml->import, cause.line, cause.column, &cause);
+    else
+        import_wrong(builder->yaml->import, line, column, error);
+    return false;
+}
 
 static bool refuse(const struct builder *builder, const yaml_event_t *event,
                    const struct error_code *id, const char *what)
 {
     struct error error;
     error_set(&error, id, 0, what);
-    import_wrong(builder->yaml->import, (uint32_t)event->start_mark.line + 1,
-                 (uint32_t)event->start_mark.column + 1, &error);
-    return false;
+    return refuse_at(builder, (uint32_t)event->start_mark.line + 1,
+                     (uint32_t)event->start_mark.column + 1, &error);
 }
 
 static bool refuse_number(const struct builder *builder, const yaml_event_t *event,
@@ -244,7 +257,8 @@ static bool event_take(struct builder *builder, const yaml_event_t *event, bool 
 }
 
 /* libyaml says what is wrong in English only. */
-static bool refuse_text(struct yaml *yaml, const yaml_parser_t *parser, const char *text)
+static bool refuse_text(const struct builder *builder, const yaml_parser_t *parser,
+                        const char *text)
 {
     struct error error;
     uint32_t line = (uint32_t)parser->problem_mark.line + 1;
@@ -257,8 +271,7 @@ static bool refuse_text(struct yaml *yaml, const yaml_parser_t *parser, const ch
         }
     }
     error_set(&error, ERROR_YAML, 0, parser->problem ? parser->problem : "");
-    import_wrong(yaml->import, line, column, &error);
-    return false;
+    return refuse_at(builder, line, column, &error);
 }
 
 static bool document_read(struct builder *builder, const char *text)
@@ -272,7 +285,7 @@ static bool document_read(struct builder *builder, const char *text)
     while (good && !end) {
         yaml_event_t event;
         if (!yaml_parser_parse(&parser, &event)) {
-            good = refuse_text(builder->yaml, &parser, text);
+            good = refuse_text(builder, &parser, text);
             break;
         }
         good = event_take(builder, &event, &end);
@@ -300,10 +313,18 @@ struct yaml *yaml_open(struct import *import, const char *text)
 
 bool yaml_add(struct yaml *yaml, const char *text, yaml_value *root)
 {
-    struct builder builder = {.yaml = yaml};
+    struct builder builder = {.yaml = yaml, .text = text};
     uint32_t before = yaml->value_count;
 
     bool good = document_read(&builder, text);
+    struct error mistake;
+    if (good && yaml_mistake_find(text, 0, &mistake)) { /* It parses, but not as it was meant. */
+        struct import *import = yaml->import;
+        char sentence[256];
+        error_add(&TEXT_CLEARED(sentence), &mistake, import->language);
+        import_note(import, "%s:%u: %s", import_short_path(import, import->file), mistake.line,
+                    sentence);
+    }
     *root = good && yaml->value_count > before ? before + 1 : 0;
     return good;
 }

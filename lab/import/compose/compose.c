@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
+#include "lab/base/words/secrets.h"
 #include "lab/cli/batch.h"
 #include "lab/import/spring/applications.h"
 #include "lab/import/compose/world.h"
@@ -82,7 +83,7 @@ static void names_add(struct names *names, const char *name)
         return;
     }
     text_add(&names->text, names->text.used == names->begin ? ": " : " ");
-    text_add(&names->text, name);
+    text_add_bytes(&names->text, name, name_length(name));
 }
 
 static void names_left(struct names *names, const struct compose *compose,

@@ -107,7 +107,7 @@ char *document_text(const struct compose *compose, yaml_value value, const char 
     struct error error;
     size_t bytes;
     if (!import_is_file(import, path)) {
-        if (!silent)
+        if (!silent && !import_skips_link(import, path))
             document_missing(compose, value, name, path);
         return NULL;
     }

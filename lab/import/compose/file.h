@@ -66,7 +66,7 @@ struct compose_mount {
 };
 
 struct compose_service {
-    const struct import *import;
+    struct import *import;
     char *name;
     yaml_value value; /* 0 unless a Compose file defines it. */
     uint32_t line;

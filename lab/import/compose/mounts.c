@@ -365,7 +365,7 @@ char *compose_config_read(const struct compose *compose, const struct compose_se
                           const char *path)
 {
     char *text = path ? document_text(compose, service->value, service->name, path, true) : NULL;
-    if (!text)
+    if (!text && !(path && import_skips_link(compose->import, path)))
         compose_left(compose, service->line, service->name,
                      "its configuration file was not found next to the Compose file",
                      "Compose 파일이 있는 폴더에서 설정 파일을 찾지 못했습니다");

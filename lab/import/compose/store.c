@@ -177,7 +177,9 @@ static int settings_read(struct compose *compose, const struct compose_service *
             flags[first].words = path;
         } else {
             free(path);
-            first++;
+            /* Redis takes one file, so a further word may be the value of a mistyped option. */
+            while (first < count && flags[first].words[0] != '-')
+                first++;
         }
         free(text);
     }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/import/compose/documents.h"
 #include "lab/import/spring/applications.h"
 #include "sim/monitor/promql.h"
 
@@ -128,20 +129,53 @@ bool compose_files_take(const struct compose *compose, const struct compose_serv
     return any;
 }
 
-/* deploy.restart_policy counts before `restart`; NULL: a dead container stays dead. */
-static const char *restart_of(const struct compose *compose, const struct compose_service *service)
+/* deploy.restart_policy counts before `restart`. */
+static yaml_value restart_value(const struct compose *compose,
+                                const struct compose_service *service, bool *has_policy)
 {
     const struct yaml *yaml = compose->yaml;
     yaml_value policy = yaml_at(yaml, compose_at(compose, service, "deploy"), "restart_policy");
-    const char *words = yaml_text(yaml, policy ? yaml_at(yaml, policy, "condition")
-                                               : compose_at(compose, service, "restart"));
+    *has_policy = policy != 0;
+    return policy ? yaml_at(yaml, policy, "condition") : compose_at(compose, service, "restart");
+}
+
+/* NULL: a dead container stays dead. */
+static const char *restart_of(const struct compose *compose, const struct compose_service *service)
+{
+    bool has_policy;
+    const char *words = yaml_text(compose->yaml, restart_value(compose, service, &has_policy));
     if (!words)
-        return policy ? "always" : NULL;
+        return has_policy ? "always" : NULL;
     if (strcmp(words, "always") == 0 || strcmp(words, "any") == 0)
         return "always";
-    return strncmp(words, "on-failure", 10) == 0  ? "on-failure"
-           : strcmp(words, "unless-stopped") == 0 ? words
-                                                  : NULL;
+    if (strncmp(words, "on-failure", 10) == 0 && (!words[10] || words[10] == ':'))
+        return "on-failure";
+    return strcmp(words, "unless-stopped") == 0 ? words : NULL;
+}
+
+/* Records why a dead container stays dead. */
+static void no_restart_record(const struct compose *compose, const struct compose_service *service)
+{
+    struct import *import = compose->import;
+    bool has_policy;
+    yaml_value value = restart_value(compose, service, &has_policy);
+    const char *words = yaml_text(compose->yaml, value);
+    if (!words || !words[0] || strcmp(words, "no") == 0 || strcmp(words, "none") == 0) {
+        import_fact(import, "restart", NULL, service->source, "%s",
+                    tr(import->language, "no restart policy", "restart 정책 없음"));
+        return;
+    }
+    const struct source_line source = {document_of(compose, value)->path,
+                                       yaml_line(compose->yaml, value)};
+    import_fact(
+        import, "restart", NULL, source,
+        tr(import->language, "invalid restart policy `%.60s`", "잘못된 restart 정책 `%.60s`"),
+        words);
+    import_note(import,
+                tr(import->language, "%s:%u: `%.60s` is not a restart policy; write one of: %s",
+                   "%s:%u: `%.60s` 값은 restart 정책이 아닙니다. 다음 중 하나를 쓰세요: %s"),
+                import_short_path(import, source.file), source.line, words,
+                has_policy ? "none, on-failure, any" : "no, always, on-failure, unless-stopped");
 }
 
 /* on-failure:5, or max_attempts; 0: without end. */
@@ -274,8 +308,7 @@ static void facts_add(const struct compose *compose, const struct compose_servic
     if (service->copies || (service->in_replica_url && !service->in_primary_url))
         import_flag(import, FACT_READ_REPLICA);
     if (service->value && !restart_of(compose, service))
-        import_fact(import, "restart", NULL, service->source, "%s",
-                    tr(language, "no restart policy", "restart 정책 없음"));
+        no_restart_record(compose, service);
     if (service->ephemeral.file)
         import_fact(import, "storage", NULL, service->ephemeral, "%s",
                     service->pod ? tr(language, "no persistent volume", "퍼시스턴트 볼륨 없음")

@@ -53,8 +53,10 @@ static void mysql_take(struct given *given, uint32_t line, const char *name, con
     given_take(given, line, name, !value[0] || text_same_key(name, "log_bin") ? "on" : value);
 }
 
-void database_take(struct given *given, uint32_t line, const char *name, const char *value)
+void database_take(struct given *given, uint32_t line, const char *written, const char *value)
 {
+    char name[256]; /* A quoted option may contain its value after a space. */
+    text_add_bytes(&TEXT_CLEARED(name), written, strcspn(written, " \t"));
     if (name[0] == '!' || strncmp(name, "include", 7) == 0)
         plan_say(given->plan, line, name, "includes are not followed; import that file separately",
                  "include는 읽지 않습니다. 해당 파일을 따로 가져오세요");

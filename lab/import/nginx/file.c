@@ -72,7 +72,9 @@ static void files_take(struct nginx_file *file, const char *pattern, uint32_t li
     struct import *import = file->import;
     struct variables files = {0};
     const char *outer = import->file;
+    unsigned skipped_links = import->skipped_links; /* A link has its own note. */
     if (!file->find(file->user, pattern, &files) && line > 0 &&
+        import->skipped_links == skipped_links &&
         !import_has(pattern, "mime.types|_params|fastcgi.conf|modules"))
         plan_say(file->plan, line, pattern,
                  "the file was not found in the same folder, so its settings were not imported",

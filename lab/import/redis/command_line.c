@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
 #include "lab/import/redis/conf.h"
 #include "lab/session/language/text_file.h"
 
@@ -90,15 +92,10 @@ static void quoted_take(struct scan *scan)
         step(scan);
 }
 
-/* How many bytes the blank at `at` takes; 0: there is no blank.  Text that was pasted from a page
- * or a chat has no-break spaces (U+00A0, U+202F) and wide ones (U+3000). */
+/* How many bytes the blank at `at` takes; 0: there is no blank. */
 static size_t blank_bytes(const char *at)
 {
-    static const char *const pasted[] = {"\xC2\xA0", "\xE2\x80\xAF", "\xE3\x80\x80"};
-    for (size_t i = 0; i < sizeof pasted / sizeof pasted[0]; i++)
-        if (strncmp(at, pasted[i], strlen(pasted[i])) == 0)
-            return strlen(pasted[i]);
-    return *at == ' ' || *at == '\t' || *at == '\r';
+    return *at == ' ' || *at == '\t' || *at == '\r' ? 1 : pasted_space_bytes(at);
 }
 
 /* Blanks, and a backslash before the end of a line. */
@@ -262,6 +259,10 @@ static bool sentinel_take(struct import *import, const struct flag *flags, uint3
     if (!is || count < 2 || flags[1].words[0] == '-')
         return false;
     const struct flag *path = &flags[1];
+    if (import_skips_link(import, path->words)) {
+        import_refuse(import, path->line, ERROR_IMPORT_LINK, path->words);
+        return true;
+    }
     char *text = text_file_read(path->words, &import->bytes, &error);
     if (!text) {
         import_wrong(import, path->line, path->column, &error);

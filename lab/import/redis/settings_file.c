@@ -114,10 +114,13 @@ void include_take(struct settings *settings, const struct directive *directive)
 {
     const char *path = command_word(directive->command, 1);
     uint32_t index = directive->index;
+    unsigned skipped_links = settings->import->skipped_links;
     settings->save_is_over = false;
     bool found = files_take(settings, path, directive->command) ||
                  beside_take(settings, path, directive->command);
     settings->save_is_over = true;
+    found =
+        found || settings->import->skipped_links != skipped_links; /* A link has its own note. */
     struct entry *entry = &settings->entries[index]; /* there may be more of them now */
     entry->fate = found ? FATE_READ : FATE_MISSING;
     if (!found)
@@ -132,7 +135,10 @@ void settings_take_file(struct settings *settings, const struct flag *path)
     command.line = path->line;
     command.words[0].column = (uint16_t)(path->column < UINT16_MAX ? path->column : UINT16_MAX);
     settings->save_is_over = false;
-    if (files_take(settings, path->words, &command) || beside_take(settings, path->words, &command))
+    unsigned skipped_links = settings->import->skipped_links;
+    if (files_take(settings, path->words, &command) ||
+        beside_take(settings, path->words, &command) ||
+        settings->import->skipped_links != skipped_links)
         return;
     if (settings->import->is_typed) {
         error_set(&error, ERROR_NO_FILE, 0, path->words, strerror(ENOENT));

@@ -1,0 +1,143 @@
+/* File names, CSV cells, links and mistyped options from a user stay text, and reveal nothing. */
+#include "tests/unit/fixtures/import_fixture.h"
+
+#define WORLD "machine a\nadd store s on a\nadd client c on a to=s rate=5/s\nrun 1s\n"
+#define APP   "services:\n  app:\n    image: example/shop:1\n    ports: [\"8080:8080\"]\n"
+#define SWEEP " --seeds 1..2 --metric c.acked"
+
+static void assert_has(const char *part)
+{
+    if (!strstr(output, part))
+        fail_msg("no `%s` in:\n%s", part, output);
+}
+
+static void assert_lacks(const char *part)
+{
+    if (strstr(output, part))
+        fail_msg("`%s` in:\n%s", part, output);
+}
+
+static void a_file_name_sends_no_escape_sequence(void **unused)
+{
+    (void)unused;
+    write_file("e\033[31m.lab", "wrong\n");
+    write_file("g\033[31m.lab", "expect 1\n" WORLD);
+    write_file("h\033[31m.lab", WORLD "expect c.acked < 0\n");
+    sh("for c in run check spof limit sweep rules import merge review; do "
+       "for f in [eg]*31m.lab; do $O $c \"$f\" </dev/null; $O $c \"$f.x\"; done; done");
+    assert_has("e?[31m.lab:1:1");
+    assert_lacks("\033");
+    sh("for c in run check spof; do $O $c h*31m.lab; done; $O sweep h*31m.lab" SWEEP);
+    assert_has("outage run 'h'$'\\033''[31m.lab' --seed");
+    assert_lacks("\033");
+}
+
+static void json_is_valid_utf8(void **unused)
+{
+    (void)unused;
+    write_file("cp\xC7\xD1.lab", WORLD);
+    assert_int_equal(sh("$O run cp*.lab --json"), 0);
+    assert_has("cp\\ufffd\\ufffd.lab");
+}
+
+static void csv_has_no_formula_and_is_read_back(void **unused)
+{
+    (void)unused;
+    write_file("=1+1\n.lab", WORLD);
+    assert_int_equal(sh("$O sweep =1*.lab" SWEEP " --csv >a.csv && $O merge a.csv --csv | "
+                        "cmp - a.csv && cat a.csv && $O merge a.csv --json"),
+                     0);
+    assert_has("\n\"'=1+1\n.lab\",");
+    assert_has("\"=1+1\\u000a.lab\"");
+    write_file("n.lab", WORLD);
+    assert_int_equal(sh("$O sweep n.lab" SWEEP " --csv | sed 's/^n.lab/-1.5/' | $O merge - --csv"),
+                     0);
+    assert_has("\n-1.5,");
+}
+
+static void a_link_out_of_the_folder_is_named_and_not_read(void **unused)
+{
+    (void)unused;
+    assert_int_equal(sh("mkdir q && ln -s ../out.conf q/redis.conf"), 0);
+    write_file("out.conf", "maxmemory 77mb\n");
+    write_file("q/compose.yml",
+               APP "  redis:\n    image: redis:7\n    command: redis-server /r.conf\n"
+                   "    volumes: [\"./redis.conf:/r.conf\"]\n");
+    for (int i = 0; i < 2; i++) {
+        assert_int_equal(sh(i ? "$O import q" : "$O import q/compose.yml"), 0);
+        assert_has("redis.conf is a symbolic link");
+        assert_lacks("77");
+        assert_lacks("not found");
+    }
+    assert_int_equal(sh("$O import q/redis.conf"), 0);
+    assert_has("maxmemory=77");
+}
+
+static void a_markdown_command_is_one_code_span(void **unused)
+{
+    (void)unused;
+    assert_int_equal(sh("mkdir 'p <b>d&'"), 0);
+    write_file("p <b>d&/compose.yml", APP "    restart: ALWAYS\n");
+    sh("$O review p\\ * --markdown");
+    assert_has("`outage review 'p <b>d&' --init`");
+    assert_has("ALWAYS");
+}
+
+static void a_mistyped_option_shows_no_password(void **unused)
+{
+    static const char *const options[] = {
+        "--requirepass=canary", "--masterauth:canary", "--requirepasscanary",
+        "--requirpas=canary",   "requirepass canary",  "--appendonly --requirepass=canary"};
+    (void)unused;
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
+        char text[256];
+        snprintf(text, sizeof text, APP "  r:\n    image: redis:7\n    command: redis-server %s\n",
+                 options[i]);
+        import_as("compose.yml", text, "");
+        assert_true(output[0] != 0);
+        assert_lacks("canary");
+    }
+}
+
+static void yaml_mistakes_are_named_on_their_line(void **unused)
+{
+    static const char *const rows[][2] = {
+        {APP "    restart: ALWAYS\n", "compose.yml:5: `ALWAYS` is not a restart policy"},
+        {APP "\trestart: always\n",
+         "compose.yml:5:1: invalid YAML: this line is indented with a tab"},
+        {"```yaml\n" APP "```\n",
+         "compose.yml:1:1: invalid YAML: this line is a Markdown code fence"},
+        {APP "```\n", "compose.yml:5:1: invalid YAML: this line is a Markdown code fence"},
+        {"services:\n  app:\n    image:\xC2\xA0nginx\n    restart: always\n",
+         "compose.yml:3:11: invalid YAML: this is a no-break or full-width space (U+00A0)"}};
+    (void)unused;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        import_as("compose.yml", rows[i][0], "");
+        assert_has(rows[i][1]);
+    }
+}
+
+static int folder_make(void **unused)
+{
+    (void)unused;
+    return mkdtemp(folder) ? 0 : 1;
+}
+
+static int folder_remove(void **unused)
+{
+    (void)unused;
+    return sh("rm -r \"$PWD\"");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_file_name_sends_no_escape_sequence),
+        cmocka_unit_test(json_is_valid_utf8),
+        cmocka_unit_test(csv_has_no_formula_and_is_read_back),
+        cmocka_unit_test(a_link_out_of_the_folder_is_named_and_not_read),
+        cmocka_unit_test(a_markdown_command_is_one_code_span),
+        cmocka_unit_test(a_mistyped_option_shows_no_password),
+        cmocka_unit_test(yaml_mistakes_are_named_on_their_line)};
+    return cmocka_run_group_tests(tests, folder_make, folder_remove);
+}
