@@ -149,7 +149,7 @@ static bool world_to(struct session *session, uint32_t i, uint64_t until_ns, uin
         enum world_stop stop = history_run(variant->history, world, stop_ns, stop_at - before,
                                            on_due, &session->places[i]);
         struct error error;
-        if (stop == WORLD_FULL && !need_room(world, &error))
+        if (stop == WORLD_FULL && !session_world_full(session, world, &error))
             return fail_with(session, &error);
         if (!session_memory_lasts(session, world->events - before, &error))
             return fail_with(session, &error);

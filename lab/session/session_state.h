@@ -266,6 +266,9 @@ void session_world_close(struct session *session, struct world *world);
  * nearly full, and the kernel would end the program. */
 uint64_t session_memory_budget(const struct session *session);
 bool session_memory_lasts(struct session *session, uint64_t events, struct error *error);
+/* Like need_room, but the error also says whether `ulimit -v` has lowered the limit. */
+bool session_world_full(const struct session *session, const struct world *world,
+                        struct error *error);
 void session_world_listen(struct session *session, uint32_t variant); /* who hears its records */
 /* Opens its history. */
 bool session_world_remember(struct session *session, uint32_t variant, struct error *error);
