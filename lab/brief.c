@@ -1,5 +1,6 @@
 /* outage brief [NAME] [DESIGN]: the list of briefs, one of them, or a design in its trials. */
 #include "lab/base/errors.h"
+#include "lab/base/words/printable.h"
 #include "lab/lab.h"
 
 #include <stdlib.h>
@@ -250,7 +251,7 @@ static int design_try(const struct brief *brief, const char *file, struct asked 
     if (strlen(design) != bytes) {
         batch_error(file, NULL, &(struct error){.id = ERROR_ZERO_BYTE}, language);
     } else if (!brief_try(brief, design, &asked->options, &result, &why)) {
-        fprintf(stderr, "%s\n", line);
+        fprintf(stderr, "%s\n", PRINTABLE(line));
     } else if (asked->replay) {
         replay_put(brief, design, &result);
     } else {
@@ -267,7 +268,7 @@ static int design_try(const struct brief *brief, const char *file, struct asked 
             tr(language,
                "%s:%u: faults in the design were ignored, because the trials inject their own\n",
                "%s:%u: 장애는 과제의 테스트가 주입하므로 설계에 적힌 장애는 무시했습니다\n"),
-            file, result.left_out);
+            PRINTABLE(file), result.left_out);
     return status;
 }
 
@@ -316,7 +317,7 @@ int brief_command(int argc, char **argv, enum language language)
     struct brief *brief = brief_open(folder, language, &why);
     int status = STATUS_WRONG;
     if (!brief) {
-        fprintf(stderr, "%s\n", line);
+        fprintf(stderr, "%s\n", PRINTABLE(line));
     } else if (first + 1 < argc) {
         batch_guard();
         status = design_try(brief, argv[first + 1], &asked);

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "lab/app/open/open.h"
+#include "lab/base/words/printable.h"
 #include "lab/bridge.h"
 #include "lab/open.h"
 #include "lab/review/report.h"
@@ -161,7 +162,7 @@ static void on_ended(void *user)
     if (app->link[0])
         printf("%s\n", app->link);
     if (unsaved)
-        fprintf(stderr, "outage: %s\n", app->screen.model.message);
+        fprintf(stderr, "outage: %s\n", PRINTABLE(app->screen.model.message));
 }
 
 static int run_screen(struct app *app, const struct lab_options *options)
@@ -229,7 +230,7 @@ static int lab_run(const struct lab_options *options, const struct address *addr
     if (open_first(&app->screen.model, options, address, told))
         status = options->plain ? plain_run(&app->screen.model) : run_screen(app, options);
     else if (app->screen.model.message[0])
-        fprintf(stderr, "outage: %s\n", app->screen.model.message);
+        fprintf(stderr, "outage: %s\n", PRINTABLE(app->screen.model.message));
     model_release(&app->screen.model);
     progress_close(progress);
     free(app);

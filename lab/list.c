@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/words/printable.h"
 #include "lab/screens/sandbox/worlds.h"
 #include "lab/cli/batch.h"
 #include "lab/course/brief/brief.h"
@@ -68,7 +69,7 @@ static void put_lessons(enum language language)
         if (lesson)
             put(SHELF_LESSONS, lesson->id, lesson->text[language].title, lessons[i].own, language);
         else
-            fprintf(stderr, "%s\n", words);
+            fprintf(stderr, "%s\n", PRINTABLE(words));
         lesson_close(lesson);
     }
     places_free(lessons, count);
@@ -109,7 +110,7 @@ void list_briefs(enum language language)
         if (brief)
             put(SHELF_BRIEFS, brief->id, brief->text[language].title, briefs[i].own, language);
         else
-            fprintf(stderr, "%s\n", words);
+            fprintf(stderr, "%s\n", PRINTABLE(words));
         brief_close(brief);
     }
     places_free(briefs, count);

@@ -12,6 +12,7 @@
 #include "lab/app/compare/twins_words.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
+#include "lab/base/words/printable.h"
 #include "lab/session/language/commands.h"
 #include "lab/app/plain/plain_say.h"
 
@@ -131,7 +132,7 @@ enum plain_way plain_commands(struct model *model, unsigned offers,
 enum plain_way plain_world(struct model *model)
 {
     enum plain_way way;
-    printf("%s\n", model->look.title[0] ? model->look.title : model->file);
+    printf("%s\n", PRINTABLE(model->look.title[0] ? model->look.title : model->file));
     do
         way = plain_commands(model, 0, NULL);
     while (way == PLAIN_LINE);

@@ -1,6 +1,7 @@
 /* outage seal, outage open: from a folder or a world to one text for a friend, and back. */
 #include "lab/base/errors.h"
 #include "lab/base/files/file_system.h"
+#include "lab/base/words/printable.h"
 #include "lab/course/incident/seal.h"
 
 #include <errno.h>
@@ -90,7 +91,7 @@ static bool world_alone(const char *path, struct incident_files *files, enum lan
 static void report_line(void *user, const char *line)
 {
     (void)user;
-    fprintf(stderr, "%s\n", line);
+    fprintf(stderr, "%s\n", PRINTABLE(line));
 }
 
 static bool seal_files(const char *path, struct incident_files *files, enum language language)
@@ -130,7 +131,7 @@ int seal_command(int argc, char **argv, enum language language)
         sealed = file_end(file, path, language);
     }
     if (sealed && !printed)
-        puts(path);
+        puts(PRINTABLE(path));
     incident_close(incident);
     incident_files_release(&files);
     free(place);
@@ -150,7 +151,7 @@ static bool file_make(const char *folder, const char *name, const char *words,
     fputs(words, file->stream);
     if (!file_end(file, path, language))
         return false;
-    puts(path);
+    puts(PRINTABLE(path));
     return true;
 }
 

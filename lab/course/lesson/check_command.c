@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "lab/base/files/file_system.h"
+#include "lab/base/words/printable.h"
 #include "lab/cli/manual.h"
 #include "lab/session/language/text_file.h"
 #include "lab/course/lesson/authoring.h"
@@ -27,12 +28,12 @@ struct tally {
 static void report_line(void *user, const char *line)
 {
     (void)user;
-    puts(line);
+    puts(PRINTABLE(line));
 }
 
 static void note(struct tally *tally, const char *path, bool passed)
 {
-    printf("%s: %s\n", path,
+    printf("%s: %s\n", PRINTABLE(path),
            passed ? tr(tally->language, "passed", "통과") : tr(tally->language, "failed", "실패"));
     fflush(stdout);
     tally->passed += passed;

@@ -1,6 +1,7 @@
 /* `outage new lesson|incident|brief|world NAME` copies a skeleton under a name that is still free.
  */
 #include "lab/base/errors.h"
+#include "lab/base/words/printable.h"
 #include "lab/course/lesson/authoring.h"
 
 #include <errno.h>
@@ -46,9 +47,9 @@ static bool fail(const struct making *making, const char *path, const struct err
     error_set(&error, id, 0, a, b);
     error_add(&TEXT_CLEARED(words), &error, making->language);
     if (path)
-        fprintf(stderr, "outage: %s: %s\n", path, words);
+        fprintf(stderr, "outage: %s: %s\n", PRINTABLE(path), PRINTABLE(words));
     else
-        fprintf(stderr, "outage: %s\n", words);
+        fprintf(stderr, "outage: %s\n", PRINTABLE(words));
     return false;
 }
 
@@ -227,19 +228,9 @@ static bool parent_check(struct making *making, bool elsewhere)
 /* A word as a shell reads it back. */
 static void put_word(const char *word)
 {
-    static const char plain[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./+@:,=";
-    if (!word[strspn(word, plain)]) {
-        fputs(word, stdout);
-        return;
-    }
-    putchar('\'');
-    for (; *word; word++)
-        if (*word == '\'')
-            fputs("'\\''", stdout);
-        else
-            putchar(*word);
-    putchar('\'');
+    char quoted[4 * PATH_BYTES];
+    shell_word_append(&TEXT_CLEARED(quoted), word);
+    fputs(quoted, stdout);
 }
 
 static void put_line(const char *subcommand, const char *folder)
@@ -256,9 +247,9 @@ static void report(const struct making *making)
 {
     bool is_world = making->kind == &world_kind;
     if (is_world)
-        puts(making->folder);
+        puts(PRINTABLE(making->folder));
     for (unsigned i = 0; !is_world && i < file_count(making); i++)
-        printf("%s/%s\n", making->folder, files[i]);
+        printf("%s/%s\n", PRINTABLE(making->folder), files[i]);
     puts(tr(making->language, "Next:", "다음 단계:"));
     put_line(is_world ? "run " : "check ", making->folder);
     put_line(making->kind->shelf == SHELF_BRIEFS ? "brief " : "", making->folder);

@@ -7,6 +7,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/output_file.h"
+#include "lab/base/words/printable.h"
 #include "lab/tui/term/wall.h"
 #include "lab/base/paths/places.h"
 #include "lab/course/progress/progress.h"
@@ -108,7 +109,7 @@ static int import_from(const char *path, enum language language)
         putchar('\n');
     } else if (progress && why.used) {
         bool place = line[0] >= '0' && line[0] <= '9';
-        fprintf(stderr, "%s:%s%s\n", place ? path : "outage", place ? "" : " ", line);
+        fprintf(stderr, "%s:%s%s\n", PRINTABLE(place ? path : "outage"), place ? "" : " ", line);
     } else if (progress && !told) {
         batch_usage("import", "progress", language);
     }
