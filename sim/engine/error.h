@@ -39,7 +39,7 @@ struct error {
     uint16_t word;         /* which word of the command is wrong, from 0 */
     uint16_t byte;         /* and from which byte of that word on (the value of key=value, say) */
     uint32_t line, column; /* from 1, filled in by whoever knows the text; 0 unknown */
-    char arguments[4][64];
+    char arguments[4][128]; /* The longest usage must fit. */
 };
 
 /* Fills an error in from one to four arguments, which may be NULL.  Returns false, so that
