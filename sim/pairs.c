@@ -211,8 +211,8 @@ bool pair_read(struct world *world, const struct kind *kind, const struct comman
     }
     uint16_t skipped = (uint16_t)(words - command_word(command, word));
     if (row < 0) {
-        /* An error's argument has no room for the whole of a long property. */
-        bool is_long = bytes >= sizeof error->arguments[0] && strchr(key, '.');
+        /* Only the last part of a long property is near enough to a parameter's name. */
+        bool is_long = bytes >= 64 && strchr(key, '.');
         need_parameter(kind, is_long ? strrchr(key, '.') + 1 : key, word, error);
         error->byte = skipped;
         return false;
