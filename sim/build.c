@@ -180,13 +180,20 @@ static bool add_table(struct world *world, const struct command *command, struct
         .message = {
             {"`{0}` is not a database; a table must be on a PostgreSQL, MySQL or MariaDB server",
              "`{0}`: 데이터베이스가 아닙니다. 테이블은 postgres, mysql, mariadb에 추가하세요"}}};
+    static const struct error_code on_proxy = {
+        .message = {{"`{0}` only forwards statements; add the table to the database behind it: "
+                     "`add table {1} on DATABASE to={0}`",
+                     "`{0}` 구성 요소는 쿼리를 전달하기만 합니다. 테이블은 그 뒤의 데이터베이스에 "
+                     "추가하세요: `add table {1} on DATABASE to={0}`"}}};
     if (!need_count(command, 5, COMMAND_WORDS, usage, error))
         return false;
     if (strcmp(command_word(command, 3), "on") != 0)
         return error_set(error, ERROR_MISSING_WORD, 3, command_word(command, 2), usage);
     const uint32_t database = need_component(world, command, 4, error);
     if (database != 0 && !sql_is_database(component_at(world, database)->kind))
-        return error_set(error, &no_database, 4, command_word(command, 4));
+        return error_set(
+            error, sql_is_spoken(component_at(world, database)->kind) ? &on_proxy : &no_database, 4,
+            command_word(command, 4), command_word(command, 2));
     return database != 0 && build(world, KIND_TABLE, database, command, 2, 5, error) != 0;
 }
 

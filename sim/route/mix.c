@@ -8,6 +8,9 @@
 static const struct error_code unknown_route = {
     .message = {{"there is no route named {0}; define it first: route {0} \"work 1ms\"",
                  "{0} 라우트가 없습니다. 먼저 정의하세요: route {0} \"work 1ms\""}}};
+static const struct error_code route_is_path = {
+    .message = {{"a route has a name, not a URL path; remove the slash from {0}",
+                 "라우트는 URL 경로가 아니라 이름으로 지정합니다. {0}에서 슬래시를 지우세요"}}};
 static const struct error_code bad_share = {
     .message = {{"each route in a mix needs a share from 0% to 100%: route=browse:90%,buy:10%",
                  "라우트마다 0%부터 100%까지의 비율이 필요합니다: route=browse:90%,buy:10%"}}};
@@ -43,7 +46,8 @@ bool route_mix_parse(const struct world *world, const char *text, uint16_t param
         text_printf(&TEXT(name), "%.*s", (int)(colon - at), text + at);
         const uint32_t route = component_find(world, name);
         if (route == 0 || component_at(world, route)->kind != KIND_ROUTE)
-            return refuse(error, &unknown_route, parameter, at, name);
+            return refuse(error, strchr(name, '/') ? &route_is_path : &unknown_route, parameter, at,
+                          name);
         for (uint32_t i = 0; i < mix->count; i++)
             if (mix->routes[i] == route)
                 return refuse(error, &repeated_route, parameter, at, name);
