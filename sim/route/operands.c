@@ -11,8 +11,9 @@ ROUTE_ERROR(UNKNOWN_STEP, "unknown step `{0}`; `help route` lists the steps",
             "`{0}` 단계는 없습니다. `help route`에서 단계 목록을 확인하세요");
 ROUTE_ERROR(MISSPELLED, "unknown step `{0}`; did you mean `{1}`?",
             "`{0}` 단계는 없습니다. 혹시 `{1}`인가요?");
-ROUTE_ERROR(UNASSIGNED, "no earlier step assigns the variable `{0}`",
-            "앞선 단계에서 `{0}` 변수에 값을 대입하지 않았습니다");
+const struct error_code ROUTE_UNASSIGNED[1] = {
+    {.message = {{"no earlier step assigns the variable `{0}`",
+                  "앞선 단계에서 `{0}` 변수에 값을 대입하지 않았습니다"}}}};
 ROUTE_ERROR(BAD_VARIABLE,
             "`{0}` cannot be a variable; use up to 31 characters (a-z, 0-9, _) and avoid keywords",
             "`{0}` 이름은 변수로 쓸 수 없습니다. 키워드를 피해 a-z, 0-9, _로 최대 31자까지 쓰세요");
@@ -207,7 +208,8 @@ static bool parse_term_of(struct parser *p, const char *word, enum shape shape, 
         parsed = parse_number(p, word, word, INT64_MIN, INT64_MAX, &term->number);
     } else if (term->type == TERM_ABSENT) {
         return parser_fail_word(
-            p, word, consists_of(word, LOWER DIGITS "_") ? UNASSIGNED : ERROR_EXTRA_WORD, p->usage);
+            p, word, consists_of(word, LOWER DIGITS "_") ? ROUTE_UNASSIGNED : ERROR_EXTRA_WORD,
+            p->usage);
     }
     if (term->type == TERM_VALUE && !has_row)
         return parser_fail(p, word, NO_ROW_VALUE, NULL);
@@ -242,6 +244,7 @@ bool parse_expression(struct parser *p, bool is_condition, bool has_row,
                    (!is_condition || !accept_conjunction(p) ||
                     parser_fail(p, p->words[p->next - 1], ONE_COMPARISON, NULL));
         }
+    p->expects_comparison = is_condition;
     if (is_condition)
         p->usage = "TERM ==|!=|<|<=|>|>= TERM";
     return !is_condition || parser_unexpected(p);

@@ -1,8 +1,8 @@
 /* The parser of routes: lines of text become steps. */
 #include "sim/engine/need.h"
 #include "sim/route/parser.h"
-#include "sim/sql/table.h"
 #include "sim/route/syntax.h"
+#include "sim/sql/table.h"
 
 ROUTE_ERROR(UNKNOWN_OPTION, "this `{1}` has no option `{0}`; `help route` lists the options",
             "이 `{1}` 단계에는 `{0}` 옵션이 없습니다. `help route`에서 옵션 목록을 확인하세요");
@@ -27,12 +27,15 @@ ROUTE_ERROR(NEEDS_LIMIT,
             "`skip locked` needs `limit`; write `select TABLE limit N for update skip locked`",
             "`skip locked`에는 `limit`이 필요합니다. `select TABLE limit N for update skip "
             "locked`처럼 쓰세요");
-ROUTE_ERROR(
-    NOT_SQL,
-    "columns and `from` are not supported; write `select TABLE KEY`, `select TABLE limit N` or "
-    "`select count TABLE`",
-    "컬럼과 `from`은 지원하지 않습니다. `select TABLE KEY`, `select TABLE limit N`, "
-    "`select count TABLE` 중 하나로 쓰세요");
+const struct error_code ROUTE_NOT_SQL[1] = {
+    {.message = {{"columns and `from` are not supported; write `select TABLE KEY`, `select TABLE "
+                  "limit N` or "
+                  "`select count TABLE`",
+                  "컬럼과 `from`은 지원하지 않습니다. `select TABLE KEY`, `select TABLE limit N`, "
+                  "`select count TABLE` 중 하나로 쓰세요"}}}};
+ROUTE_ERROR(STEP_ON_NEXT_LINE,
+            "missing step after `{0}`; a route has no blocks, so write `{1}` on one line",
+            "`{0}` 뒤에 단계가 없습니다. 라우트에는 블록이 없으므로 `{1}` 형식으로 한 줄에 쓰세요");
 ROUTE_ERROR(NO_COMMIT, "`{0}` needs the `commit` of the outermost transaction before it",
             "`{0}` 앞에는 가장 바깥쪽 트랜잭션의 `commit`이 있어야 합니다");
 ROUTE_ERROR(LISTENER_JOINS,
@@ -57,7 +60,7 @@ static bool parse_select(struct parser *p, struct route_step *step)
     int64_t limit = 0;
     if (strchr(peek(p, 0), '*') ||
         (strcmp(peek(p, 1), "from") == 0 && !component_find(p->world, peek(p, 0))))
-        return parser_fail(p, peek(p, 0), NOT_SQL, NULL);
+        return parser_fail(p, peek(p, 0), ROUTE_NOT_SQL, NULL);
     if (accept(p, "count")) {
         step->flags = STEP_COUNT_ROWS;
         return parse_target(p, KIND_TABLE, step) &&
@@ -278,7 +281,7 @@ static bool parse_line(struct parser *p, struct route_line *line)
             return false;
     }
     if (p->next == p->count)
-        return parser_unexpected(p);
+        return parser_fail(p, p->words[p->count - 1], STEP_ON_NEXT_LINE, p->usage);
     p->draft->lines[p->line].step_at = (uint8_t)(peek(p, 0) - p->text);
     if (strcmp(peek(p, 1), "=") == 0 ? !parse_assignment(p, after, line)
                                      : !parse_step(p, after, &line->step))
@@ -319,21 +322,28 @@ static bool mark_listeners(struct draft *draft)
     return true;
 }
 
+void parser_split(struct parser *p)
+{
+    memcpy(p->text, p->draft->lines[p->line].text, sizeof p->text);
+    p->count = p->next = 0;
+    for (char *at = p->text; *at;) {
+        p->words[p->count++] = at;
+        at += strcspn(at, BLANKS);
+        size_t blanks = strspn(at, BLANKS);
+        memset(at, 0, blanks);
+        at += blanks;
+    }
+}
+
 bool draft_parse(struct draft *draft)
 {
     struct parser p = {.draft = draft, .world = draft->world, .error = draft->error};
     for (; p.line < draft->count; p.line++) {
-        memcpy(p.text, draft->lines[p.line].text, sizeof p.text);
-        p.count = p.next = 0;
-        for (char *at = p.text; *at;) {
-            p.words[p.count++] = at;
-            at += strcspn(at, BLANKS);
-            size_t blanks = strspn(at, BLANKS);
-            memset(at, 0, blanks);
-            at += blanks;
-        }
-        if (!parse_line(&p, &draft->definition.lines[p.line]))
+        parser_split(&p);
+        if (!parse_line(&p, &draft->definition.lines[p.line])) {
+            parser_explain(&p);
             return false;
+        }
     }
     draft->definition.line_count = draft->count;
     return mark_listeners(draft);

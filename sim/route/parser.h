@@ -18,6 +18,7 @@ struct parser {
     unsigned line;
     enum shape shapes[ROUTE_VARIABLES_MAX]; /* ANY_SHAPE as long as only nil is assigned */
     const char *usage;
+    bool expects_comparison;     /* The line has failed where a condition needs its operator. */
     char text[DRAFT_LINE_BYTES]; /* the line, with a NUL after each word */
     const char *words[DRAFT_LINE_BYTES / 2];
     unsigned count, next;
@@ -46,6 +47,12 @@ static inline bool step_ends(const struct parser *p)
     return p->next == p->count || strcmp(peek(p, 0), "catch") == 0 || is_option(peek(p, 0));
 }
 
+extern const struct error_code ROUTE_NOT_SQL[1], ROUTE_UNASSIGNED[1];
+
+/* Splits the current line into words, and starts at the first. */
+void parser_split(struct parser *p);
+/* Replaces the error of the current line if a habit from another language explains it. */
+void parser_explain(struct parser *p);
 /* `at` points into the line's text. */
 bool parser_place_error(const struct parser *p, const char *at);
 bool parser_fail(const struct parser *p, const char *at, const struct error_code *code,
