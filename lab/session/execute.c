@@ -10,11 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/language/habits.h"
 #include "lab/session/link.h"
 #include "lab/tui/term/host.h"
 #include "sim/engine/controls.h"
 #include "sim/engine/need.h"
 #include "sim/redis/query/query.h"
+
+static const struct error_code lone_joint = {
+    .message = {{"`&&` needs a command on each side", "`&&` 양쪽에는 명령이 있어야 합니다"}}};
 
 static bool unknown_command(const char *name, unsigned word, struct error *error)
 {
@@ -22,6 +26,8 @@ static bool unknown_command(const char *name, unsigned word, struct error *error
     unsigned distance = 99;
     if (strncmp(name, "//", 2) == 0 || strncmp(name, "--", 2) == 0 || name[0] == ';')
         return error_set(error, ERROR_OTHER_COMMENT, (uint16_t)word, name);
+    if (strcmp(name, "&&") == 0)
+        return error_set(error, &lone_joint, (uint16_t)word, NULL);
     for (const struct verb *verb = verbs; verb->name; verb++)
         nearest_try(name, verb->name, &best, &distance);
     for (const struct lab_command *row = lab_commands; row->name; row++)
@@ -194,6 +200,8 @@ static bool verb_execute(struct session *session, struct call *call)
     const char *name = command_word(call->command, 0);
     if (strcmp(name, "seed") == 0 && session->seeded && call->source == SOURCE_FILE)
         return true;
+    if (strcmp(name, "edit") == 0)
+        warnings_judge_steps(session);
     if (!hidden_tell(session, call->command, call->error) || !session_try(session, call, verb_try))
         return false;
     for (uint32_t i = 0; i < session->variant_count; i++) {
@@ -276,6 +284,8 @@ static bool call_execute(struct session *session, struct call *call)
     bool done = row               ? row_execute(session, row, call)
                 : verb_find(name) ? verb_execute(session, call)
                                   : unknown_command(name, 0, call->error);
+    if (!done && !row)
+        habit_explain(call->command, call->error);
     if (!done && parts)
         branch_undo(session);
     if (!done)

@@ -4,6 +4,9 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
+#include "lab/session/forward.h"
+#include "lab/session/language/chain.h"
+#include "lab/session/language/habits.h"
 #include "lab/session/snapshot.h"
 
 #include <stdlib.h>
@@ -21,12 +24,45 @@ static bool has_settings(const char *file)
     return dot && word_listed(dot, ".conf .cfg .yml .yaml");
 }
 
+static bool follows_route(const struct session *session)
+{
+    return session->line_count != 0 &&
+           strcmp(command_packed_word(session->lines[session->line_count - 1], 0), "route") == 0;
+}
+
+static bool file_command_read(struct session *session, const struct command *command,
+                              uint32_t *limit, struct error *error)
+{
+    bool taken = false;
+    if (!command_check(command, 0, false, error) || !habit_check_braces(command, error) ||
+        !shared_read(session, command, &taken, error)) {
+        if (follows_route(session))
+            habit_explain_step(command, error);
+        if (session->line_count == 0 && has_settings(session->options.file))
+            error_set(error, ERROR_SETTINGS_FILE, 0, session->options.file);
+        session->failed_command = *command;
+        error->line = command->line;
+        return false;
+    }
+    if (is(command, "heard"))
+        return true;
+    peaks_scan(session, command);
+    if (is(command, "run"))
+        session->has_run = true;
+    if (taken)
+        return true;
+    struct command_packed *packed = xmalloc(command_packed_bytes(command->count, command->used));
+    command_pack(packed, command);
+    session->lines = array_grow(session->lines, session->line_count, limit, sizeof packed);
+    session->lines[session->line_count++] = packed;
+    return true;
+}
+
 /* One line of the script: `bytes` of it, without its end. */
 static bool line_read(struct session *session, const char *at, size_t bytes, uint32_t number,
                       uint32_t *limit, struct error *error)
 {
-    struct command command;
-    bool taken = false;
+    struct command command, part;
     char *line = xstrndup(at, bytes);
     bool whole = strlen(line) == bytes; /* a NUL byte is no text */
     bool split = language_split(&command, line, number, error);
@@ -40,27 +76,9 @@ static bool line_read(struct session *session, const char *at, size_t bytes, uin
     free(line);
     if (!split || !whole)
         return false;
-    if (command.count == 0)
-        return true;
-    if (!command_check(&command, 0, false, error) ||
-        !shared_read(session, &command, &taken, error)) {
-        if (session->line_count == 0 && has_settings(session->options.file))
-            error_set(error, ERROR_SETTINGS_FILE, 0, session->options.file);
-        session->failed_command = command;
-        error->line = number;
-        return false;
-    }
-    if (is(&command, "heard"))
-        return true;
-    peaks_scan(session, &command);
-    if (is(&command, "run"))
-        session->has_run = true;
-    if (taken)
-        return true;
-    struct command_packed *packed = xmalloc(command_packed_bytes(command.count, command.used));
-    command_pack(packed, &command);
-    session->lines = array_grow(session->lines, session->line_count, limit, sizeof packed);
-    session->lines[session->line_count++] = packed;
+    for (struct command_chain chain = {.line = &command}; command_chain_next(&chain, &part);)
+        if (!file_command_read(session, &part, limit, error))
+            return false;
     return true;
 }
 
@@ -122,8 +140,7 @@ static void lines_carry(struct session *session, bool building)
             warnings_judge(session);
         if (building && is(&command, "run"))
             return;
-        session->cursor++;
-        if (!session_execute(session, &command, UINT32_MAX, SOURCE_FILE, &error) &&
+        if (!line_execute_next(session, &command, &error) &&
             !session_goes_on(session, &command, &error))
             return;
     }

@@ -2,6 +2,7 @@
  * Variants: the world is forked, one of them is closed or kept, the fork is taken back.
  */
 #include "lab/base/errors.h"
+#include "lab/session/language/chain.h"
 #include "lab/session/session_state.h"
 
 #include <stdlib.h>
@@ -31,10 +32,17 @@ int32_t variant_find(const struct session *session, const char *name, size_t byt
 bool variant_unknown(const struct session *session, const char *name, size_t bytes, unsigned word,
                      struct error *error)
 {
+    static const struct error_code several = {
+        .message = {{"`{0}` lists several variants, but a command takes only one; repeat the "
+                     "command for each variant",
+                     "`{0}`: 명령 하나에는 변형을 하나만 지정할 수 있습니다. 변형마다 명령을 따로 "
+                     "쓰세요"}}};
     char copy[64];
     const char *best = NULL;
     unsigned distance = 99;
     text_add_bytes(&TEXT(copy), name, bytes);
+    if (memchr(name, ',', bytes))
+        return error_set(error, &several, (uint16_t)word, copy);
     for (uint32_t i = 0; session->forked && i < session->variant_count; i++)
         nearest_try(copy, session->variants[i].name, &best, &distance);
     return error_set(error, best ? ERROR_UNKNOWN_VARIANT : ERROR_NO_VARIANT, (uint16_t)word, copy,
@@ -148,7 +156,7 @@ static void fork_undo(struct session *session)
 
 static bool change_carry(struct session *session, struct call *call, uint32_t i)
 {
-    struct command *change = &session->changes[i];
+    struct command *change = &session->changes[i], part;
     struct text text = TEXT(session->variants[i].change);
     change->count = 0;
     if (call->command->count == 2)
@@ -156,10 +164,14 @@ static bool change_carry(struct session *session, struct call *call, uint32_t i)
     command_tail(change, call->command, 2);
     text_clear(&text);
     language_join(&text, change);
-    if (session_execute(session, change, 1u << i, SOURCE_DUE, call->error))
-        return true;
-    call->error->word = (uint16_t)(call->error->word + 2);
-    return false;
+    for (struct command_chain chain = {.line = change}; command_chain_next(&chain, &part);) {
+        if (command_check(&part, 0, true, call->error) &&
+            session_execute(session, &part, 1u << i, SOURCE_DUE, call->error))
+            continue;
+        call->error->word = (uint16_t)(2 + command_chain_word(&chain, &part, call->error->word));
+        return false;
+    }
+    return true;
 }
 
 bool act_variant(struct session *session, struct call *call)
@@ -272,7 +284,7 @@ static void variant_close(struct session *session, uint32_t i)
     pair_shift(session, i);
 }
 
-static void change_again(struct world *world, const struct command *command)
+static void part_again(struct world *world, const struct command *command)
 {
     struct error error;
     char nothing[1];
@@ -284,6 +296,13 @@ static void change_again(struct world *world, const struct command *command)
         schedule_in(world, command, &error);
     else if (row->act == act_mark)
         world_reset_peaks(world);
+}
+
+static void change_again(struct world *world, const struct command *command)
+{
+    struct command part;
+    for (struct command_chain chain = {.line = command}; command_chain_next(&chain, &part);)
+        part_again(world, &part);
 }
 
 /* Marks before the fork stay, unless a later one has their name. */

@@ -1,12 +1,17 @@
 /*
- * Warnings about settings (sim/warnings).  Commands are noted as they act, and judged only when no
- * further line can act at the same instant, because a later line may make a setting effective.
+ * Warnings about settings (sim/warnings) and routes.  Commands are noted as they act, and judged
+ * only when no further line can act at the same instant, because a later line may make a setting
+ * effective.
  */
 #include "lab/session/session_state.h"
 
 #include <string.h>
 
+#include "lab/session/language/chain.h"
+#include "lab/session/language/script.h"
+#include "lab/session/route_warnings.h"
 #include "sim/pairs.h"
+#include "sim/route/route.h"
 #include "sim/warnings/warnings.h"
 
 #define WARNINGS_MAX 1000 /* A generated world may repeat one mistake on every line. */
@@ -56,10 +61,65 @@ static void note_rewiring(struct session *session, uint32_t variant, const struc
         const char *word = command_word(command, i);
         rewires |= strstr(word, "to=") || strstr(word, "calls=") || strstr(word, "replicaof=");
     }
-    struct touched_setting setting = {0, variant, command->line, command->words[0].column, 0, true};
+    struct touched_setting setting = {0, variant, command->line, command->words[0].column,
+                                      0, true,    false};
     while (rewires && (setting.id = component_next(world, setting.id, KIND_NONE)) != 0)
         if (warning_wired_setting(world, setting.id, &setting.parameter))
             note(session, setting, false);
+}
+
+/* Notes each line of a route at its place in the file.  An edit has only the command's place. */
+static void note_route(struct session *session, uint32_t variant, const struct command *command)
+{
+    const bool is_edit = strcmp(command_word(command, 0), "edit") == 0;
+    const char *source = command_word(command, 2), *at = source;
+    struct touched_setting step = {
+        component_find(session->variants[variant].world, command_word(command, 1)),
+        variant,
+        command->line,
+        command->words[0].column,
+        ROUTE_LINES_MAX,
+        is_edit,
+        false};
+    for (uint32_t i = 0; i < session->touched_count; i++) {
+        struct touched_setting *old = &session->touched[i];
+        if (!is_edit && old->id == step.id && old->variant == variant)
+            old->id = 0;
+    }
+    if (!is_edit && command->line != 0) /* At the prompt, a route is defined before its use. */
+        note(session, step, false);
+    uint32_t line = 0, indentation = UINT32_MAX;
+    for (step.parameter = 0; step.parameter < ROUTE_LINES_MAX; step.parameter++) {
+        if (!is_edit) {
+            if (*(at += strspn(at, " \t\r;\n")) == 0)
+                break;
+            const struct error place = {.word = 2, .byte = (uint16_t)(at - source)};
+            step.line = command->line ? language_line(command, &place) : 0;
+            step.column = language_column(command, &place);
+            step.is_indented = step.line != line && step.column > indentation;
+            indentation = step.line != line ? step.column : indentation;
+            line = step.line;
+            at += strcspn(at, ";\n");
+        }
+        note(session, step, false);
+    }
+}
+
+static void report(struct session *session, const struct warning *warning, bool indirect);
+
+/* The key of `long-transaction` defaults to 0, which only an implicit table has. */
+static void judge_long_transaction(struct session *session, const struct world *world,
+                                   const struct command *command)
+{
+    const char *key = command_value_of(command, "key"), *op = command_value_of(command, "op");
+    struct warning warning = {command->line, command->words[0].column,
+                              component_find(world, command_word(command, 2)), ROUTE_RULE_KEY_ZERO,
+                              ""};
+    struct text text = TEXT(warning.text);
+    text_add(&text, "long-transaction: ");
+    if ((key ? strcmp(key, "0") == 0 : op && strcmp(op, "update") == 0) &&
+        key_zero_warning(world, warning.component, &text, session->options.language))
+        report(session, &warning, false);
 }
 
 void warnings_note(struct session *session, uint32_t variant, const struct command *command)
@@ -69,11 +129,15 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
     if (!session->options.output.warning)
         return;
     note_rewiring(session, variant, command);
+    if (word_listed(verb, "route edit"))
+        note_route(session, variant, command);
+    if (strcmp(verb, "long-transaction") == 0)
+        judge_long_transaction(session, world, command);
     uint32_t id = target_of(world, command, 0);
     if (id == 0 || strcmp(verb, "tell") == 0)
         return;
     struct touched_setting setting = {
-        id, variant, command->line, command->words[0].column, SETTING_DEPLOY, false};
+        id, variant, command->line, command->words[0].column, SETTING_DEPLOY, false, false};
     if (strcmp(verb, "deploy") == 0)
         note(session, setting, false);
     for (unsigned word = 1; word < command->count; word++) {
@@ -116,14 +180,16 @@ static void plan(struct subject *subject, const struct command *command)
 /* Marks what the rest of the file, another variant or a scheduled command sets. */
 static void find_plans(const struct session *session, struct subject *subject)
 {
-    struct command command;
+    struct command command, held;
     uint64_t time_ns;
     for (uint32_t i = 0; i < session->line_count; i++) {
         const char *first = command_packed_word(session->lines[i], 0);
         if (i < session->cursor && strcmp(first, "variant") != 0 && !strchr(first, ':'))
             continue;
         command_unpack(&command, session->lines[i]);
-        plan(subject, &command);
+        command_tail(&held, &command, strcmp(first, "variant") == 0 ? 2 : 0);
+        for (struct command_chain chain = {.line = &held}; command_chain_next(&chain, &command);)
+            plan(subject, &command);
     }
     for (uint32_t i = 0; i < subject->world->schedule.count; i++) {
         const struct command_packed *scheduled = world_scheduled_at(subject->world, i, &time_ns);
@@ -175,8 +241,32 @@ static void judge(struct session *session, const struct touched_setting *setting
     }
 }
 
+/* Judges the noted routes, or only their lines, and removes them from the list. */
+static void judge_routes(struct session *session, bool only_lines)
+{
+    for (uint32_t i = 0; i < session->touched_count; i++) {
+        struct touched_setting *touched = &session->touched[i];
+        struct warning warning = {touched->line, touched->column, touched->id, 0, ""};
+        if (touched->id == 0 || touched->variant >= session->variant_count ||
+            component_at(session->variants[touched->variant].world, touched->id)->kind !=
+                KIND_ROUTE ||
+            (only_lines && touched->parameter == ROUTE_LINES_MAX))
+            continue;
+        if (session->warning_count < WARNINGS_MAX && session->options.output.warning &&
+            (warning.rule = route_warning(session, touched, &TEXT(warning.text))) != 0)
+            report(session, &warning, touched->indirect);
+        touched->id = 0;
+    }
+}
+
+void warnings_judge_steps(struct session *session)
+{
+    judge_routes(session, true);
+}
+
 void warnings_judge(struct session *session)
 {
+    judge_routes(session, false);
     for (uint32_t i = 0, end; i < session->touched_count; i = end) {
         const struct touched_setting *first = &session->touched[i], *all = session->touched;
         for (end = i + 1; first->id && end < session->touched_count; end++)

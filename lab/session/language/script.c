@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/session/language/chain.h"
 #include "lab/session/language/commands.h"
 
 static enum script_timing timing_of(const char *word)
@@ -126,8 +127,11 @@ const char *line_text_after(const char *text, const char *name)
     return after_blanks(text + bytes);
 }
 
+static bool line_runs(const struct command *line, const char *name, const char *argument);
+
 static bool command_runs(const struct command *command, const char *name, const char *argument)
 {
+    struct command held;
     for (unsigned i = 0; i < command->count;) {
         const char *word = command_word(command, i);
         const struct lab_command *row = lab_command_find(word);
@@ -136,7 +140,20 @@ static bool command_runs(const struct command *command, const char *name, const 
         if (!names_a_variant(word) && !(row && row->holds))
             return false;
         i += row ? row->holds : 1;
+        if (strcmp(word, "variant") == 0) {
+            command_tail(&held, command, i);
+            return line_runs(&held, name, argument);
+        }
     }
+    return false;
+}
+
+static bool line_runs(const struct command *line, const char *name, const char *argument)
+{
+    struct command command;
+    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &command);)
+        if (command_runs(&command, name, argument))
+            return true;
     return false;
 }
 
@@ -147,7 +164,7 @@ bool script_runs(const char *script, const char *name, const char *argument)
         size_t bytes = language_line_bytes(text);
         /* A recorded run may have a million lines, so only the candidates are split. */
         if (memmem(text, bytes, name, strlen(name)) && script_parse_line(&line, text) &&
-            command_runs(&line.whole, name, argument))
+            line_runs(&line.whole, name, argument))
             return true;
         text += bytes;
     }

@@ -9,7 +9,7 @@
 
 #include "sim/engine/controls.h"
 
-#define BYTES_OF_SENTENCE 512
+#define BYTES_OF_SENTENCE 1024
 
 /* Length in bytes of the UTF-8 character at `at` (RFC 3629: no surrogates, nothing overlong), 0
  * when it is none. */
