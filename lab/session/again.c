@@ -29,7 +29,7 @@ static void word_copy(struct command *to, const struct command *from, unsigned w
     to->used = (uint16_t)(to->used + bytes + 1);
 }
 
-/* Splits the line at each ; that is a word or ends one.  Returns how many commands there are. */
+/* Splits the line at each && or ; that is or ends a word.  Returns the number of commands. */
 static unsigned changes_read(const struct command *line, struct change changes[CHANGES_MOST])
 {
     unsigned count = 0;
@@ -38,6 +38,10 @@ static unsigned changes_read(const struct command *line, struct change changes[C
         size_t bytes = strlen(command_word(line, word));
         bool ends = bytes > 0 && command_word(line, word)[bytes - 1] == ';';
         bytes -= ends;
+        if (strcmp(command_word(line, word), "&&") == 0 && !line->words[word].quoted) {
+            open = false;
+            continue;
+        }
         if (!open && bytes > 0 && count == CHANGES_MOST)
             return CHANGES_MOST + 1;
         if (!open && bytes > 0) {

@@ -8,6 +8,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/session/arrays.h"
+#include "lab/session/language/chain.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/controls.h"
 
@@ -185,6 +186,29 @@ bool session_approach(struct session *session, uint64_t until_ns, uint64_t budge
     return there || stopped(session);
 }
 
+/* Checks or executes the commands of a line, up to the first that fails. */
+static bool chain_carry(struct session *session, const struct command *line, bool executes,
+                        struct error *error)
+{
+    static const struct error_code run_not_last = {
+        .message = {
+            {"`run` must be the last command of the line, because the clock runs after it",
+             "시뮬레이션은 줄을 다 읽은 뒤에 진행되므로 `run`은 마지막 명령이어야 합니다"}}};
+    struct command part;
+    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);) {
+        bool waits = session->options.later && chain.next < line->count &&
+                     strcmp(command_word(&part, 0), "run") == 0;
+        if (waits      ? error_set(error, &run_not_last, 0, NULL)
+            : executes ? stopped(session) ||
+                             session_execute(session, &part, UINT32_MAX, SOURCE_TYPED, error)
+                       : command_check(&part, 0, false, error))
+            continue;
+        error->word = (uint16_t)command_chain_word(&chain, &part, error->word);
+        return false;
+    }
+    return true;
+}
+
 bool session_command(struct session *session, const struct command *command, struct error *error)
 {
     memset(error, 0, sizeof *error);
@@ -195,8 +219,7 @@ bool session_command(struct session *session, const struct command *command, str
         return false;
     }
     session->failed = session->over = false;
-    if (!command_check(command, 0, false, error) ||
-        !session_execute(session, command, UINT32_MAX, SOURCE_TYPED, error))
+    if (!chain_carry(session, command, false, error) || !chain_carry(session, command, true, error))
         return false;
     if (session->touched_count)
         warnings_forget_typed(session);
