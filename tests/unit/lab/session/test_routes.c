@@ -117,7 +117,7 @@ static const char *const refusals[][2] = {
     {"n = 1; update t 1 = ^n-1", "`n - 1`"},
     {"set cache ^k=5", "`k = 5`"},
     {"if key ^return", "TERM ==|"},
-    {"if key == ^1", "missing argument"},
+    {"if key == ^1", "missing step"},
     {"select ^nothing 1", "unknown name"},
     {"select ^cache 1", "a table is required"},
     {"select ^t", "missing argument"},
@@ -157,7 +157,7 @@ static const char *const refusals[][2] = {
     {"set cache k = 1 ttl=^0s", "out of range"},
     {"^set cache k = 1 jitter=5%", "needs `ttl`"},
     {"lock c ^lease=1s", "no option"},
-    {"begin isolation=^read-uncommitted", "read-committed"},
+    {"begin isolation=^snapshot", "read-committed"},
     {"publish ^cache k", "rabbitmq or kafka"},
     {"call ^proxy", "one server"},
     {"call card ^t", "one route"},
@@ -209,6 +209,21 @@ static void bad_routes_are_refused_at_their_column(void **state)
     assert_refused(session, "set u value=^-1", "from 0 to");
     assert_refused(session, "route ^db \"work 1ms\"", "already in use");
     assert_refused(session, "route ^R \"work 1ms\"", "invalid name");
+    session_close(session);
+}
+
+static void typed_commands_can_be_joined(void **state)
+{
+    struct session *session = built(SYSTEM);
+    (void)state;
+    refused(session, "kill card && kil cache", ERROR_UNKNOWN_COMMAND, 14);
+    assert_true(holds(session, "card.up == 1"));
+    line(session, "tell cache RPUSH l a && b && tell cache LLEN l");
+    assert_non_null(strstr(said, "3"));
+    line(session, "run 1s && variant a kill card && kill cache");
+    line(session, "variant b");
+    line(session, "run 1s && keep a && run 1s && rewind 1.5s");
+    assert_true(holds(session, "card.up == 0") && holds(session, "cache.up == 0"));
     session_close(session);
 }
 
@@ -300,7 +315,7 @@ static void blocks_fold_and_errors_point_into_them(void **state)
     assert_file_error("seed 1\nroute r\n  n = 1 # one\n\n# two\n    if n<=0 return\n",
                       "f:6:8: operators");
     assert_file_error("route r\n  work 1ms\n\n  work 1ms\n\nkill nobody\n", "f:6:6: unknown name");
-    assert_file_error("route r\nmachine m\n", "f:1:7: missing argument");
+    assert_file_error("route r\nmachine m\n", "f:1:7: the route `r` has no steps");
 }
 
 static void on_candidate(void *user, const char *word, const char *help)
@@ -401,6 +416,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_form_prints_back_from_its_steps),
         cmocka_unit_test(bad_routes_are_refused_at_their_column),
+        cmocka_unit_test(typed_commands_can_be_joined),
         cmocka_unit_test(edits_change_the_lines),
         cmocka_unit_test(calls_cannot_form_a_cycle_and_used_components_stay),
         cmocka_unit_test(blocks_fold_and_errors_point_into_them),
