@@ -146,10 +146,9 @@ static const char *const accepted[] = {
     ROUTE("call bank catch declined return poor\n  insert later") TRAFFIC
     "machine far\nroute pay \"throw declined\"\nadd server bank on far route=pay\n"
     "add table later on pg\nrun 3s\nexpect book.poor == 3",
-    ROUTE("call own inner") "route inner \"insert sales\"\nadd server own on m route=book "
-                            "stack=tomcat\n"
-                            "add client c on m to=own rate=5/s count=2\nrun 3s\n"
-                            "expect sales.rows == 2",
+    "route book \"call bank\"\nroute back \"call own inner\"\nroute inner \"insert sales\"\n"
+    "add server own on m route=book stack=tomcat\nadd server bank on m route=back stack=tomcat\n"
+    "add client c on m to=own rate=5/s count=2\nrun 3s\nexpect sales.rows == 2",
 };
 
 static void correct_worlds_run_without_a_message(void **unused)
