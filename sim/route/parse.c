@@ -69,7 +69,8 @@ static bool parse_select(struct parser *p, struct route_step *step)
     if (!parse_target(p, KIND_TABLE, step))
         return false;
     if (accept(p, "limit")) {
-        p->usage = "select TABLE limit N [offset TERM] [for update [skip locked]]";
+        p->usage =
+            "select TABLE limit N [offset TERM] [for share|for [no key] update [skip locked]]";
         const char *word = peek(p, 0);
         if (word[0] == 0 || !parse_number(p, word, word, 1, ROUTE_LIMIT_MAX, &limit))
             return word[0] == 0 && parser_unexpected(p);
@@ -81,7 +82,7 @@ static bool parse_select(struct parser *p, struct route_step *step)
         return false;
     if (!accept(p, "for"))
         return true;
-    step->flags = !limit && accept(p, "share") ? STEP_FOR_SHARE : STEP_FOR_UPDATE;
+    step->flags = accept(p, "share") ? STEP_FOR_SHARE : STEP_FOR_UPDATE;
     if (step->flags == STEP_FOR_UPDATE && !(parse_no_key(p, step) && parser_expect(p, "update")))
         return false;
     if (!accept(p, "skip"))
