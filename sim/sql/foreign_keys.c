@@ -88,20 +88,34 @@ static bool child_find(const struct row_view *view, int64_t key, struct row_id *
     return found;
 }
 
+/* Has another transaction locked a child? That is rare, and cheaper to find than the first child.
+ */
+static bool child_is_locked(const struct statement *st, const struct row_view *view, int64_t key)
+{
+    const struct lock_set set = lock_set_of(st->world, st->id);
+    for (uint32_t i = 0; (i = locked_row_next(&set, view->table->number, i)) != 0;) {
+        const struct lock_thing *thing = thing_at(&set, i);
+        struct row_id row = {(int64_t)thing->key, thing->row - 1, 0};
+        row.node = row_node_find(view, row.key, row.serial);
+        if ((thing->holders.count > 1 ||
+             claim_at(&set, thing->holders.first)->session != st->session) &&
+            has_value(view, row, key))
+            return true;
+    }
+    return false;
+}
+
 /* The search stops at the first child. It waits if another transaction is removing that child, or
  * in PostgreSQL has locked it FOR UPDATE. */
 static bool child_await(const struct statement *st, const struct open_table *child, int64_t key)
 {
-    const struct lock_set set = lock_set_of(st->world, st->id);
     const struct row_view view = latest_view(st, child->data, false);
     struct row_view dirty = view;
     struct row_id row;
     dirty.dirty = true;
-    if (locked_row_next(&set, child->data->number, 0) == 0 && child->indexed)
+    if (!child_is_locked(st, &view, key) || !child_find(&view, key, &row) ||
+        (st->innodb && has_value(&dirty, row, key)))
         return true;
-    if (!child_find(&view, key, &row) || (st->innodb && has_value(&dirty, row, key)))
-        return true;
-
     return query_await(st, row_target(child, row, LOCK_SECONDARY),
                        st->innodb ? LOCK_SHARED : LOCK_KEY_SHARED);
 }

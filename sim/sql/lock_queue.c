@@ -127,7 +127,8 @@ uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t thing
 /* Returns a claim that blocks this one, or 0. */
 static uint32_t holder_find(const struct lock_set *set, const struct claim *wanted, uint32_t modes)
 {
-    uint32_t claim = thing_at(set, wanted->thing)->holders.first;
+    const struct claim_list *holders = &thing_at(set, wanted->thing)->holders;
+    uint32_t claim = (holders->modes & modes) != 0 ? holders->first : 0;
     while (claim != 0 && !claim_blocks(claim_at(set, claim), wanted, modes))
         claim = claim_at(set, claim)->next;
     return claim;

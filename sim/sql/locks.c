@@ -126,13 +126,22 @@ static void postgres_row_advance(const struct lock_set *set, const struct lock_t
     }
 }
 
+/* This spares a walk along the whole queue whenever a hot row changes hands. FOR NO KEY UPDATE
+ * still admits FOR KEY SHARE, and its own holder's upgrade. */
+static bool blocks_all_waiters(const struct lock_thing *thing)
+{
+    return (thing->holders.modes & MODE_BIT(LOCK_ROW)) != 0 ||
+           ((thing->holders.modes & MODE_BIT(LOCK_NO_KEY)) != 0 &&
+            (thing->waiters.modes & (MODE_BIT(LOCK_KEY_SHARED) | MODE_BIT(LOCK_ROW))) == 0);
+}
+
 /* Grants what can be granted in a declared table, and returns whether there was anything. */
 static bool declared_advance(const struct lock_set *set, const struct lock_thing *thing)
 {
     const uint32_t waiters = thing->waiters.count;
     uint32_t ahead = 0;
-    for (uint32_t claim = thing->waiters.first, next;
-         claim != 0 && (thing->holders.modes & MODE_BIT(LOCK_ROW)) == 0; claim = next) {
+    for (uint32_t claim = thing->waiters.first, next; claim != 0 && !blocks_all_waiters(thing);
+         claim = next) {
         const struct claim *entry = claim_at(set, claim);
         next = entry->next;
         if ((entry->passes || (ahead & lock_conflicts[entry->mode]) == 0) && claim_fits(set, entry))

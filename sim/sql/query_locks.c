@@ -104,8 +104,8 @@ bool gap_enter(const struct statement *st, int64_t key)
 /* Finds the first row that is stored at this position or later. */
 static bool row_from(const struct statement *st, int64_t position, struct row_id *row)
 {
-    const struct table_data *table = st->table.data;
-    const int64_t initial = (int64_t)table->initial_rows;
+    struct table_data *table = st->table.data;
+    const int64_t initial = (int64_t)table->initial_rows, dead = (int64_t)table->dead_nodes;
     *row = (struct row_id){.key = position};
     if (st->table.indexed)
         return rows_find(&st->view, row, INT64_MAX, 0);
@@ -113,11 +113,13 @@ static bool row_from(const struct statement *st, int64_t position, struct row_id
          row->serial = UINT32_MAX)
         if (row->serial == 0)
             return true;
-    for (int64_t i = position > initial ? position - initial : 1; i <= table->nodes.count; i++) {
+    for (int64_t i = position > initial + dead ? position - initial : dead + 1;
+         i <= table->nodes.count; i++) {
         const struct row_node *node = row_node(st->world, table, (uint32_t)i);
         *row = (struct row_id){node->key, node->serial, (uint32_t)i};
         if ((node->exists || node->writer != 0) && !row_is_initial(table, row->key, row->serial))
             return true;
+        table->dead_nodes += (uint64_t)i == table->dead_nodes + 1;
     }
     return false;
 }

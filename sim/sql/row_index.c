@@ -70,6 +70,8 @@ static void tree_insert(const struct world *world, struct table_data *table, uin
 void row_existence_changed(const struct world *world, struct table_data *table, uint32_t index)
 {
     const struct row_node *node = row_node(world, table, index);
+    if (index <= table->dead_nodes && !row_is_initial(table, node->key, node->serial))
+        table->dead_nodes = index - 1;
     if (node->parent == 0 && table->root != index)
         tree_insert(world, table, index);
     summarize(world, table, index);

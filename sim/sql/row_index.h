@@ -52,6 +52,7 @@ struct table_data {
     uint32_t number, root;
     uint32_t has_serials;   /* Some key has had more than one row. */
     uint32_t counts_values; /* The rows are counted by value, for a foreign key. */
+    uint64_t dead_nodes; /* A full scan can skip these first nodes, which hold no inserted row. */
 };
 
 struct row_id {

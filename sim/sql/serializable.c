@@ -29,13 +29,13 @@ enum { CONFLICT_IN = 1, CONFLICT_OUT = 2 };
 
 /* A predicate lock, or a write. Writes remain after their commit, newest first. */
 struct access {
-    uint32_t next;     /* With the same space and key. */
-    uint32_t next_own; /* Of the same transaction. */
+    uint32_t before, next; /* With the same space and key. */
+    uint32_t next_own;     /* Of the same transaction. */
     uint32_t space, session;
+    uint32_t is_pivot;
     uint64_t key;
     int64_t detail;           /* The key of a written row, or the page of a row that was read. */
     uint32_t prepared, shown; /* When its commit began and ended. */
-    uint64_t is_pivot;
 };
 
 static struct access *access_at(const struct world *world, const struct sql *db, uint32_t access)
@@ -61,15 +61,24 @@ static bool access_add(const struct statement *st, uint32_t space, uint64_t key,
     struct world *world = st->world;
     const uint32_t first = tables_get(world, st->db, space, key);
     const bool repeats = space >> 16 == (ON_TABLE | ACCESS_WRITES) >> 16;
-    for (uint32_t i = repeats ? 0 : first; i != 0; i = access_at(world, st->db, i)->next)
-        if (access_at(world, st->db, i)->session == st->session)
+    /* An earlier access would be in both lists, so the search ends with the shorter one. */
+    for (uint32_t i = repeats ? 0 : first, own = st->txn->accesses; i != 0 && own != 0;) {
+        const struct access *same_key = access_at(world, st->db, i);
+        const struct access *same_session = access_at(world, st->db, own);
+        if (same_key->session == st->session ||
+            (same_session->space == space && same_session->key == key))
             return false;
+        i = same_key->next;
+        own = same_session->next_own;
+    }
     const uint32_t access =
         rows_take(&world->region, &st->db->tables.accesses, sizeof(struct access));
     if (access == 0)
         return false;
-    *access_at(world, st->db, access) =
-        (struct access){first, st->txn->accesses, space, st->session, key, .detail = detail};
+    *access_at(world, st->db, access) = (struct access){
+        0, first, st->txn->accesses, space, st->session, .key = key, .detail = detail};
+    if (first != 0)
+        access_at(world, st->db, first)->before = access;
     st->txn->accesses = access;
     tables_put(world, st->db, space, key, access);
     return true;
@@ -234,15 +243,12 @@ bool serializable_prepare(struct world *world, struct sql *db, struct transactio
 static void access_unlink(struct world *world, struct sql *db, uint32_t index)
 {
     const struct access *access = access_at(world, db, index);
-    uint32_t before = tables_get(world, db, access->space, access->key);
-    if (before == index) {
+    if (access->next != 0)
+        access_at(world, db, access->next)->before = access->before;
+    if (access->before != 0)
+        access_at(world, db, access->before)->next = access->next;
+    else
         tables_put(world, db, access->space, access->key, access->next);
-        return;
-    }
-    while (before != 0 && access_at(world, db, before)->next != index)
-        before = access_at(world, db, before)->next;
-    if (before != 0)
-        access_at(world, db, before)->next = access->next;
 }
 
 void serializable_finish(struct world *world, struct sql *db, uint32_t own)
