@@ -132,7 +132,7 @@ static const char *const refusals[][2] = {
     {"insert t catch duplicate-key return ^refused", "`throw refused`"},
     {"select t 1 ^2", "unexpected"},
     {"select t limit ^1001", "from 1 to 1000"},
-    {"select t limit 5 for ^share", "unexpected"},
+    {"select t limit 5 for share ^update", "unexpected"},
     {"select t ^random(0)", "out of range"},
     {"n = ^9223372036854775808", "out of range"},
     {"select t ^n", "no earlier step"},
