@@ -92,7 +92,8 @@ void gap_lock(const struct statement *st, struct lock_target gap, enum lock_kind
 bool gap_enter(const struct statement *st, int64_t key)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
-    if (thing_find(&set, st->table.data->number, 0, LOCK_GAPS) == 0)
+    const uint32_t gaps = thing_find(&set, st->table.data->number, 0, LOCK_GAPS);
+    if (gaps == 0 || (thing_at(&set, gaps)->holders.modes & MODE_BIT(LOCK_GAP)) == 0)
         return true;
     struct lock_target gap = gap_around(st, st->table.data, key);
     gap.position = key;
