@@ -275,7 +275,9 @@ static void variant_close(struct session *session, uint32_t i)
         session->outsides[k] = session->outsides[k + 1];
         session->variants[k].world->outside = &session->outsides[k];
         session_world_listen(session, k);
-        history_replay_due(session->variants[k].history, session_due_again, &session->places[k]);
+        if (session->variants[k].history)
+            history_replay_due(session->variants[k].history, session_due_again,
+                               &session->places[k]);
     }
     session->variant_count--;
     memset(&session->variants[session->variant_count], 0, sizeof *session->variants);
