@@ -54,6 +54,7 @@ bool model_command(struct model *model, const char *line)
         snprintf(model->last_command, sizeof model->last_command, "%s", line);
         return true;
     }
+    bool was_forked = session_forked(model->session);
     model->drive.typing = true;
     bool done = session_line(model->session, line, &error);
     model->drive.typing = false;
@@ -73,7 +74,8 @@ bool model_command(struct model *model, const char *line)
     model->scroll = 0;
     twins_follow(model);
     drive_moved(model, before_ns);
-    if (done && session_forked(model->session) && session_variants(model->session) == 1)
+    if (done && !was_forked && session_forked(model->session) &&
+        session_variants(model->session) == 1)
         model_tell(model, "%s",
                    tr(model->language,
                       "There is only one variant so far. Enter `variant a` to compare it with the "
