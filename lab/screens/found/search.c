@@ -21,6 +21,7 @@ static const struct topic {
 } topics[] = {
 #define TOPIC(names, lessons, pages)           {names, lessons, pages, {{NULL, NULL}}},
 #define MISSING(names, lessons, pages, en, ko) {names, lessons, pages, {{en, ko}}},
+#define SHOWN                                  MISSING
 #include "lab/screens/found/topics.def"
 };
 

@@ -132,12 +132,32 @@ static void a_topic_that_is_not_simulated_says_so(void **state)
     close_lab(lab);
 }
 
+static void an_isolation_anomaly_names_its_world(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {{"dirty read", "`outage dirty-read`"},
+                                           {"non-repeatable read", "`outage non-repeatable-read`"},
+                                           {"phantom", "`outage phantom-read`"},
+                                           {"팬텀 리드", "`outage phantom-read`"},
+                                           {"write skew", "`outage write-skew`"},
+                                           {"gap locks", "`outage phantom-read`"}};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_true(search(&lab->model, cases[i][0], &found));
+        assert_non_null(found.note);
+        assert_non_null(strstr(found.note, cases[i][1]));
+        assert_true(has_page("transaction_isolation"));
+    }
+    close_lab(lab);
+}
+
 static void every_topic_points_at_lessons_and_pages_that_exist(void **state)
 {
     (void)state;
     static const char *const targets[][2] = {
 #define TOPIC(names, lessons, pages)           {lessons, pages},
 #define MISSING(names, lessons, pages, en, ko) {lessons, pages},
+#define SHOWN                                  MISSING
 #include "lab/screens/found/topics.def"
     };
     for (size_t i = 0; i < 2 * (sizeof targets / sizeof *targets); i++) {
@@ -224,6 +244,7 @@ int main(void)
         cmocka_unit_test(words_match_whole),
         shipped_lessons_test(usual_terms_find_their_lesson_or_page),
         cmocka_unit_test(a_topic_that_is_not_simulated_says_so),
+        shipped_lessons_test(an_isolation_anomaly_names_its_world),
         shipped_lessons_test(every_topic_points_at_lessons_and_pages_that_exist),
         cmocka_unit_test(help_searches_for_a_word_without_a_page),
         cmocka_unit_test(results_open_with_one_click),
