@@ -3,15 +3,21 @@
 ADVICE_TOOLS="python3 curl iproute2 procps strace tzdata"
 # The unpacked programs need these libraries, none of which starts a service.
 ADVICE_LIBRARIES="libpcre2-8-0 libssl3 liblua5.3-0 libopentracing-c-wrapper0 libsensors5 libsystemd-shared
-    libglib2.0-0 libmnl0 libnftnl11 libnl-genl-3-200 libsnmp40
-    libgssapi-krb5-2 libicu72 libldap-2.5-0 libpq5 libreadline8 libxml2"
+    libglib2.0-0 libmnl0 libnftnl11 libnl-genl-3-200 libsnmp40"
+POSTGRESQL_LIBRARIES="libssl3 libgssapi-krb5-2 libicu72 libldap-2.5-0 libpq5 libreadline8 libxml2"
+
+install_postgresql() {
+    # shellcheck disable=SC2086
+    install_packages tzdata $POSTGRESQL_LIBRARIES
+    unpack_packages postgresql-15 postgresql-client-15
+}
 
 install_advice_programs() {
     local program alertmanager="$OUTAGE_SERVERS/debian/usr/bin/prometheus-alertmanager"
     # shellcheck disable=SC2086
     install_packages $ADVICE_TOOLS $ADVICE_LIBRARIES
-    unpack_packages nginx haproxy keepalived sysstat systemd postgresql-15 postgresql-client-15 \
-        prometheus prometheus-alertmanager prometheus-blackbox-exporter
+    install_postgresql
+    unpack_packages nginx haproxy keepalived sysstat systemd prometheus prometheus-alertmanager prometheus-blackbox-exporter
     for program in sbin/{nginx,haproxy,keepalived} lib/postgresql/15/bin/psql \
         bin/{iostat,systemd-analyze,prometheus,promtool,amtool,prometheus-blackbox-exporter}; do
         provide "${program##*/}" 'exec "$servers/debian/usr/'"$program"'" "$@"'
