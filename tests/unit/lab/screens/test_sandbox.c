@@ -38,6 +38,8 @@ static void the_list_previews_a_world_and_one_click_runs_it(void **state)
         assert_hides(lab, "no preview");
         page_assert_nothing_cut(lab);
     }
+    while (sandbox_of(&lab->model)->cursor > 0) /* The list has scrolled. */
+        press(lab, KEY_CODE_UP);
     page_click_on(lab, "One web server");
     assert_shows(lab, "one-web.lab");
     assert_true(lab->model.drive.playing);
