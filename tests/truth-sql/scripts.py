@@ -130,8 +130,7 @@ class Generator:
         if step.verb == "count":
             return replace(step, key=self.random.choice(["", step.key]))
         if step.verb == "limit":
-            # Routes have no `limit ... for share`.
-            lock = self.lock(4).replace("share", "update")
+            lock = self.lock(4)
             lock += " skip locked" * (lock.endswith("update") and self.random.random() < 0.5)
             return Step(session, "select", table, limit=self.random.randint(1, 4), offset=int(self.random.random() < 0.2), lock=lock)
         if step.verb == "insert":
