@@ -103,6 +103,20 @@ static void mysql_shows_who_waits(void **state)
     plain_close(world);
 }
 
+/* InnoDB also counts the lock on the end of the index. */
+static void a_scan_reports_every_row_that_it_locks(void **state)
+{
+    struct world *world = open_with("mysql", "");
+    (void)state;
+    plain_say(world, "add table orders on db rows=700 index=no");
+    plain_say(world, "route pay \"begin; select orders 5 for update; sleep 5s; commit\"");
+    plain_say(world, "add server web on n");
+    plain_say(world, "add client users on n to=web route=pay rate=1/s count=1 arrival=constant");
+    run_more_ms(world, 2000);
+    says(world, "SELECT trx_rows_locked FROM information_schema.innodb_trx", " 701 |");
+    plain_close(world);
+}
+
 static void either_of_the_two_can_be_ended(void **state)
 {
     static const struct {
@@ -413,6 +427,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(psql_shows_who_waits_for_whom),
         cmocka_unit_test(mysql_shows_who_waits),
+        cmocka_unit_test(a_scan_reports_every_row_that_it_locks),
         cmocka_unit_test(refused_statements_work_with_a_note),
         cmocka_unit_test(super_read_only_and_read_only_follow_each_other),
         cmocka_unit_test(either_of_the_two_can_be_ended),
