@@ -7,6 +7,7 @@
 
 #include "lab/editor/plan.h"
 #include "lab/base/files/grow.h"
+#include "lab/session/language/chain.h"
 #include "lab/session/language/script.h"
 #include "sim/pairs.h"
 
@@ -323,21 +324,31 @@ static void watched_write(const struct recipe *recipe, const struct session *ses
     fputs(count ? "\n" : "", recipe->out);
 }
 
-static void session_fold(struct recipe *recipe, struct session *session, const char *variant,
-                         bool own)
+/* A variant's change can be several commands, joined with `&&`. */
+static void chain_fold(struct recipe *recipe, const struct command *line)
 {
+    struct command part;
+    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);)
+        if (command_builds(&part))
+            fold(recipe, &part);
+}
+
+static void session_fold(struct recipe *recipe, struct session *session, uint32_t variant, bool own)
+{
+    const char *name = session_variant(session, variant)->name;
     struct command command;
     struct typed typed;
     bool building;
-    for (uint32_t i = 0; session_file_line(session, i, &command, &building); i++)
-        if (command_builds(&command) || (building && is(&command, "at,after,every,ramp,tell")))
+    for (uint32_t i = 0; session_file_line(session, variant, i, &command, &building); i++)
+        if (building && is(&command, "at,after,every,ramp,tell"))
             fold(recipe, &command);
+        else
+            chain_fold(recipe, &command);
     typed_take(&typed, session);
     for (uint32_t i = 0; i < typed.count; i++) {
         const struct typed_line *line = &typed.lines[i];
-        if (command_builds(&line->command) && !line->of_guest && typed_is_for(line, variant) &&
-            (own || line->repeated))
-            fold(recipe, &line->command);
+        if (!line->of_guest && typed_is_for(line, name) && (own || line->repeated))
+            chain_fold(recipe, &line->command);
     }
     typed_release(&typed);
 }
@@ -370,7 +381,7 @@ static char *recipe_text(struct recipe *recipe, const struct session *session)
 char *recipe_write(struct session *session, uint32_t variant, bool own)
 {
     struct recipe recipe = {0};
-    session_fold(&recipe, session, session_variant(session, variant)->name, own);
+    session_fold(&recipe, session, variant, own);
     return recipe_text(&recipe, session);
 }
 

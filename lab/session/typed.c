@@ -127,12 +127,26 @@ bool typed_undo(struct session *session, struct text *what)
     return went;
 }
 
-bool session_file_line(const struct session *session, uint32_t i, struct command *command,
-                       bool *building)
+/* Reduces `variant NAME COMMAND` and `NAME: COMMAND` to the command, if NAME is this variant. */
+static void variant_unwrap(const struct session *session, uint32_t variant, struct command *command)
+{
+    struct command line = *command;
+    unsigned prefix = strcmp(command_word(&line, 0), "variant") == 0 ? 2 : 1;
+    const char *word = command_word(&line, prefix - 1);
+    const char *name = session->forked ? session->variants[variant].name : session->kept;
+    size_t length = strlen(name);
+    if (length && line.count > prefix && strncmp(word, name, length) == 0 &&
+        strcmp(word + length, prefix == 1 ? ":" : "") == 0)
+        command_tail(command, &line, prefix);
+}
+
+bool session_file_line(const struct session *session, uint32_t variant, uint32_t i,
+                       struct command *command, bool *building)
 {
     if (i >= session->cursor)
         return false;
     command_unpack(command, session->lines[i]);
+    variant_unwrap(session, variant, command);
     *building = session->batch_count == 0 || i < session->batches[0].cursor;
     return true;
 }

@@ -34,9 +34,9 @@ void typed_join(struct session *session, uint32_t first);
 bool typed_undo(struct session *session, struct text *what);
 
 /* A line of the file that was carried out, from 0 on; false at the end.  `*building`: it stands
- * before the first `run`. */
-bool session_file_line(const struct session *session, uint32_t i, struct command *command,
-                       bool *building);
+ * before the first `run`.  A line that is only for `variant` is returned without its prefix. */
+bool session_file_line(const struct session *session, uint32_t variant, uint32_t i,
+                       struct command *command, bool *building);
 /* When a shared run does the next thing that somebody typed; TIME_NEVER: nothing is to come. */
 uint64_t session_next_action(struct session *session);
 

@@ -171,6 +171,13 @@ static void play(const char *script, uint64_t seed, unsigned keys)
     char why[400] = "";
     struct session *session = opened(script);
     snprintf(story, sizeof story, "# seed %u\n%s", (unsigned)seed, script);
+    if (session_forked(session)) {
+        /* A plan is made for one variant, and the others may have other kinds of components. */
+        char keep[64];
+        snprintf(keep, sizeof keep, "keep %s",
+                 session_variant(session, dice(&seed, session_variants(session)))->name);
+        type(session, keep);
+    }
     for (unsigned i = 0; i < keys; i++) {
         any_key(session, &seed);
         if (dice(&seed, 2))
@@ -206,6 +213,20 @@ static void so_it_is_in_each_world_of_the_sandbox(void **state)
         free(script);
     }
     places_free(worlds, count);
+}
+
+static void the_file_keeps_the_changes_of_its_variant(void **state)
+{
+    (void)state;
+    struct session *session = opened("machine m\nadd mysql db on m\n"
+                                     "variant small set db max_connections=10\n"
+                                     "variant other remove db && add postgres db on m\n"
+                                     "other: set db max_connections=20\n"
+                                     "at 9s stop db\n");
+    assert_file_builds_the_same(session);
+    type(session, "keep other");
+    assert_file_builds_the_same(session);
+    session_close(session);
 }
 
 static void so_it_is_in_a_world_with_routes(void **state)
@@ -411,6 +432,7 @@ int main(void)
         cmocka_unit_test(either_redis_can_be_removed_after_a_failover),
         cmocka_unit_test(any_keys_leave_a_world_that_runs_and_can_be_kept),
         cmocka_unit_test(so_it_is_in_each_world_of_the_sandbox),
+        cmocka_unit_test(the_file_keeps_the_changes_of_its_variant),
         cmocka_unit_test(so_it_is_in_a_world_with_routes),
         cmocka_unit_test(each_value_of_the_table_can_be_set),
         cmocka_unit_test(the_file_keeps_what_was_typed_by_hand),
