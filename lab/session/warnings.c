@@ -166,6 +166,10 @@ static void plan(struct subject *subject, const struct command *command)
             strstr(pair, "route=") || strstr(pair, "scheduled=") ||
             (sets && strstr(pair, "to=") && component_next(subject->world, 0, KIND_ROUTE));
     }
+    if (strcmp(command_word(command, verb), "add") == 0 &&
+        word_listed(command_word(command, verb + 1), "server worker") &&
+        component_find(subject->world, command_word(command, verb + 4)) == subject->id)
+        subject->planned[SETTING_TENANT] = true;
     if (target_of(subject->world, command, verb) != subject->id)
         return;
     subject->planned[SETTING_DEPLOY] |= strcmp(command_word(command, verb), "deploy") == 0;

@@ -160,6 +160,14 @@ static bool routes_call(const struct world *world, uint32_t id, const char *kind
     return false;
 }
 
+static bool hosts_kind(const struct world *world, uint32_t machine, enum kind_id kind)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
+        if (component_at(world, id)->machine == machine)
+            return true;
+    return false;
+}
+
 /* Evaluates a term that begins with @. */
 static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
 {
@@ -172,6 +180,8 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
         return component_next(world, 0, KIND_ROUTE) != 0;
     if (strcmp(fact, "@route_sql") == 0 || strcmp(fact, "@route_calls") == 0)
         return routes_call(world, id, strcmp(fact, "@route_sql") == 0 ? "sql" : NULL);
+    if (strcmp(fact, "@runs_routes") == 0)
+        return hosts_kind(world, id, KIND_SERVER) || hosts_kind(world, id, KIND_WORKER);
     if (strcmp(fact, "@labels") == 0)
         return monitor_labels_are_valid(world, id);
     if (strcmp(fact, "@deployment") == 0)
@@ -255,9 +265,10 @@ static bool term_holds(const struct subject *subject, char *term, bool hopeful)
     bool or_equal = right - sign == 2;
     *sign = 0;
     int row = parameter_find(component_kind(subject->world, subject->id), term);
-    int planned = strcmp(term, "@deployment") == 0 ? SETTING_DEPLOY
-                  : strcmp(term, "@relayed") == 0  ? SETTING_RELAY
-                                                   : row;
+    int planned = strcmp(term, "@deployment") == 0    ? SETTING_DEPLOY
+                  : strcmp(term, "@relayed") == 0     ? SETTING_RELAY
+                  : strcmp(term, "@runs_routes") == 0 ? SETTING_TENANT
+                                                      : row;
     if (hopeful && ((planned >= 0 && subject->planned[planned]) ||
                     (subject->routes_planned && strncmp(term, "@route_", 7) == 0) ||
                     (strcmp(term, "op") == 0 && client_is_undecided(subject->world, subject->id))))
