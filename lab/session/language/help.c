@@ -153,11 +153,13 @@ static void route_steps_add(struct text *text, enum language language)
 {
     text_add(text, "  [after-commit] [if CONDITION | for NAME in LIST] [NAME =] STEP "
                    "[OPTION=VALUE ...] [catch ERROR [STEP]]\n");
-    text_add(text, tr(language,
-                      "  A term is a number, a variable, nil, key, user, id or random(N). "
-                      "Operators need spaces.\n steps\n",
-                      "  항은 숫자, 변수, nil, key, user, id, random(N)입니다. 연산자 양쪽에는 "
-                      "공백이 필요합니다.\n 단계\n"));
+    text_add(
+        text,
+        tr(language,
+           "  A term is a number, a variable, nil, key, user, id, now (in ms) or random(N). "
+           "Operators need spaces.\n steps\n",
+           "  항은 숫자, 변수, nil, key, user, id, now(밀리초), random(N)입니다. 연산자 양쪽에는 "
+           "공백이 필요합니다.\n 단계\n"));
     for (enum step_type type = 0; type < STEP_TYPES; type++) {
         const struct step_syntax *step = &step_syntax[type];
         if (type == STEP_ABSENT || step_has_trait(type, TRAIT_OVERLOAD))
