@@ -447,6 +447,11 @@ static const struct parameter parameters[] = {
         {"cpu-speed", UNIT_PERCENT, SHARE_ALL / CPU_SLOWEST_TIMES, 10 * SHARE_ALL, "100%", NULL,
          true, "Relative CPU speed. Work takes twice as long at 50% and half as long at 200%",
          "CPU의 상대 속도. 50%이면 처리 시간이 두 배가 되고, 200%이면 절반이 됩니다"},
+    [MACHINE_CLOCK_OFFSET] = {"clock_offset", UNIT_DURATION, 0, 24 * HOUR_NS, "0s", NULL, true,
+                              "How far the clock is ahead. Only `now` in routes reads it. For a "
+                              "slow clock, set the other hosts ahead",
+                              "시계가 앞서 있는 시간. 라우트의 `now`에만 반영됩니다. 느린 시계는 "
+                              "다른 호스트의 시계를 앞당겨 표현합니다"},
 };
 
 _Static_assert(sizeof parameters / sizeof *parameters == MACHINE_PARAMETERS,

@@ -6,6 +6,14 @@ static const struct sql_value *operand(const struct sql_value *term, const struc
     return term->type == SQL_COLUMN && row != NULL ? row : term;
 }
 
+/* C leaves INT64_MIN / -1 undefined, so a division by -1 is a negation that wraps around. */
+static int64_t divide(int64_t dividend, int64_t divisor, bool wants_remainder)
+{
+    if (divisor == -1)
+        return wants_remainder ? 0 : (int64_t)(0 - (uint64_t)dividend);
+    return wants_remainder ? dividend % divisor : dividend / divisor;
+}
+
 struct sql_value sql_evaluate(const struct sql_expression *value, const struct sql_value *row)
 {
     const struct sql_value *left = operand(&value->left, row), *right = operand(&value->right, row);
@@ -13,8 +21,15 @@ struct sql_value sql_evaluate(const struct sql_expression *value, const struct s
         return *left;
     const uint64_t a = (uint64_t)left->number, b = (uint64_t)right->number;
     struct sql_value result = right == row || left->source == 0 ? *right : *left;
-    result.number = (int64_t)(value->op == SQL_PLUS ? a + b : a - b);
     result.type = SQL_NUMBER;
+    if (value->op == SQL_PLUS)
+        result.number = (int64_t)(a + b);
+    else if (value->op <= SQL_TIMES)
+        result.number = (int64_t)(value->op == SQL_MINUS ? a - b : a * b);
+    else if (b != 0)
+        result.number = divide(left->number, right->number, value->op == SQL_REMAINDER);
+    else
+        result = (struct sql_value){.source = result.source, .depth = result.depth};
     return result;
 }
 

@@ -40,6 +40,9 @@ enum sql_operator {
     SQL_NO_OPERATOR, /* A value is its left operand, and a condition is true. */
     SQL_PLUS,
     SQL_MINUS,
+    SQL_TIMES,
+    SQL_DIVIDE,
+    SQL_REMAINDER,
     SQL_EQUAL,
     SQL_NOT_EQUAL,
     SQL_LESS,
@@ -53,9 +56,10 @@ struct sql_expression {
     uint64_t op; /* enum sql_operator */
 };
 
-/* `row` replaces SQL_COLUMN, and may be NULL if no operand has that type. NULL counts as 0 in a sum
- * or difference, which wraps around and keeps the source of `row` or else of its first operand that
- * has one. NULL equals only NULL, and is neither less nor greater than anything. */
+/* `row` replaces SQL_COLUMN, and may be NULL if no operand has that type. Arithmetic rounds and
+ * wraps around like Java's long, and NULL counts as 0 in it, but dividing by 0 gives NULL. The
+ * result keeps the source of `row` or else of its first operand that has one. NULL equals only
+ * NULL, and is neither less nor greater than anything. */
 struct sql_value sql_evaluate(const struct sql_expression *value, const struct sql_value *row);
 bool sql_is_true(const struct sql_expression *condition, const struct sql_value *row);
 

@@ -24,6 +24,7 @@ enum term_type {
     TERM_KEY,
     TERM_USER,
     TERM_ID,
+    TERM_NOW,
     TERM_RANDOM,
     TERM_VALUE /* the row's own value, in `update` and `delete` */
 };
@@ -38,6 +39,9 @@ enum route_operator {
     OPERATOR_NONE,
     OPERATOR_ADD,
     OPERATOR_SUBTRACT,
+    OPERATOR_MULTIPLY,
+    OPERATOR_DIVIDE,
+    OPERATOR_REMAINDER,
     OPERATOR_EQUAL,
     OPERATOR_NOT_EQUAL,
     OPERATOR_LESS,
@@ -109,7 +113,8 @@ enum step_flag {
     STEP_SKIP_AFTER_FAILURE = 1 << 8 /* No cache fill follows a failed optional call. */
 };
 
-/* Durations are in nanoseconds, `jitter` counts in PERCENT_ONE, and `by` is an int64_t. */
+/* Durations are in nanoseconds, `jitter` counts in PERCENT_ONE, and `by` is in the step's `value`.
+ */
 enum step_option {
     OPTION_ISOLATION, /* enum route_isolation */
     OPTION_RETRY,

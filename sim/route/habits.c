@@ -35,11 +35,8 @@ ROUTE_ERROR(HABIT_TYPE, "variables have no declared type; remove `{0}`",
 ROUTE_ERROR(HABIT_COMPOUND,
             "there is no `++`, `--`, `+=` or `-=`; write the whole assignment, as in `{1}`",
             "`++`, `--`, `+=`, `-=` 연산자는 없습니다. `{1}`처럼 대입식을 모두 쓰세요");
-ROUTE_ERROR(HABIT_OPERATOR, "`{0}` is not supported; the only arithmetic operators are + and -",
-            "`{0}` 연산은 지원하지 않습니다. 산술 연산자는 +와 -뿐입니다");
-ROUTE_ERROR(HABIT_ARITHMETIC,
-            "`{0}` cannot be used here; compute the value on an earlier line, as in `m = n + 1`",
-            "여기에는 `{0}` 연산을 쓸 수 없습니다. `m = n + 1`처럼 앞 줄에서 먼저 계산하세요");
+ROUTE_ERROR(HABIT_OPERATOR, "`{0}` is not supported; the arithmetic operators are +, -, *, / and %",
+            "`{0}` 연산은 지원하지 않습니다. 산술 연산자는 +, -, *, /, %입니다");
 ROUTE_ERROR(HABIT_COMPARISON, "`{0}` is not a comparison operator; write `{1}`",
             "`{0}` 기호는 비교 연산자가 아닙니다. `{1}` 연산자를 쓰세요");
 ROUTE_ERROR(HABIT_SQL, "a step is not an SQL statement; write `{1}`",
@@ -168,15 +165,18 @@ static bool check_operators(const struct parser *p, const char *word)
         (word == peek(p, 0) && is_among(peek(p, 1), "+= -= ++")))
         return parser_fail(p, word, HABIT_COMPOUND,
                            updates ? "update TABLE KEY = value - 1" : "n = n - 1");
+    if (is_among(word == peek(p, 0) ? peek(p, 1) : word, "*= /= %="))
+        return parser_fail(p, word == peek(p, 0) ? peek(p, 1) : word, HABIT_OTHER_NAME,
+                           updates ? "update TABLE KEY = value * 2" : "n = n * 2");
     if (word[0] == '(' || (strchr(word, '(') && is_among(word, "if for")))
         return parser_fail(p, word, HABIT_PARENTHESES, NULL);
     if (p->expects_comparison && is_among(word, "= === is <>"))
         return parser_fail(p, word, HABIT_COMPARISON, word[0] == '<' ? "!=" : "==");
     if (p->error->id != ERROR_EXTRA_WORD)
         return true;
-    if (strpbrk(word, "*/%"))
+    if (is_among(word, "** ^ & | << >> >>> mod div"))
         return parser_fail(p, word, HABIT_OPERATOR, NULL);
-    return !is_among(word, "+ -") || parser_fail(p, word, HABIT_ARITHMETIC, NULL);
+    return !is_among(word, "+ - * / %") || parser_fail(p, word, ROUTE_NO_ARITHMETIC, NULL);
 }
 
 static bool check_word(const struct parser *p, const char *word)
@@ -186,6 +186,9 @@ static bool check_word(const struct parser *p, const char *word)
         return true;
     if (is_among(word, "null none"))
         return parser_fail(p, word, HABIT_OTHER_NAME, "nil");
+    if (is_among(word, "now current_timestamp system.currenttimemillis instant.now") &&
+        strcmp(word, "now") != 0)
+        return parser_fail(p, word, HABIT_OTHER_NAME, "now");
     if (is_among(word, "true false"))
         return parser_fail(p, word, HABIT_OTHER_NAME, is_among(word, "true") ? "1" : "0");
     text_add_lower(&TEXT_CLEARED(lower), word);

@@ -1,4 +1,5 @@
 /* The operands of steps: terms, variables, components, items and outcomes. */
+#include "sim/engine/ascii.h"
 #include "sim/engine/need.h"
 #include "sim/kafka/log.h"
 #include "sim/rabbitmq/broker.h"
@@ -61,6 +62,15 @@ ROUTE_ERROR(ONE_COMPARISON,
             "line, as in `if a != 1 return; if b == 2 STEP`",
             "조건에는 비교식을 하나만 쓸 수 있으며 `{0}` 연산자는 지원하지 않습니다. `if a != 1 "
             "return; if b == 2 STEP`처럼 줄마다 `if`를 하나씩 쓰세요");
+const struct error_code ROUTE_NO_ARITHMETIC[1] = {
+    {.message = {
+         {"`{0}` cannot be used here; compute the value on an earlier line, as in `m = n + 1`",
+          "여기에는 `{0}` 연산을 쓸 수 없습니다. `m = n + 1`처럼 앞 줄에서 먼저 계산하세요"}}}};
+ROUTE_ERROR(NEGATED_TERM,
+            "only a number can have a minus sign; compute `m = 0 - {1}` first and use `m`",
+            "음수 부호는 숫자에만 붙일 수 있습니다. `m = 0 - {1}`처럼 먼저 계산한 뒤 `m`을 쓰세요");
+ROUTE_ERROR(ZERO_DIVISOR, "division by zero; use another divisor",
+            "0으로 나눌 수 없습니다. 다른 수로 나누세요");
 ROUTE_ERROR(TOO_MANY_NAMES, "the routes of this world have used too many different names",
             "이 시나리오의 라우트에서 사용한 이름이 너무 많습니다");
 
@@ -81,6 +91,13 @@ bool parser_fail(const struct parser *p, const char *at, const struct error_code
     return parser_place_error(p, at);
 }
 
+/* A minus between an operator and a digit belongs to the number, as in `n*-2`. */
+static bool is_sign(const char *signs, const char *word, const char *c)
+{
+    return strchr(signs, *c) &&
+           !(*c == '-' && c > word && strchr(signs, c[-1]) && ascii_is_digit(c[1]));
+}
+
 /* Reports a word that does not fit.  The usual cause is an operator without spaces. */
 static bool parser_fail_word(const struct parser *p, const char *word,
                              const struct error_code *code, const char *other)
@@ -88,13 +105,13 @@ static bool parser_fail_word(const struct parser *p, const char *word,
     char spaced[2 * DRAFT_LINE_BYTES];
     struct text text = TEXT(spaced);
     const char *signs =
-        code == BAD_ITEM || (code == UNKNOWN_STEP && !strchr(word, '=')) ? "=" : "<>=!+-";
+        code == BAD_ITEM || (code == UNKNOWN_STEP && !strchr(word, '=')) ? "=" : "<>=!+-*/%";
     if (word[0] == 0)
         return parser_fail(p, p->words[p->count - 1], ERROR_MISSING_WORD, p->usage);
     if (strcmp(word, "else") == 0)
         return parser_fail(p, word, NO_ELSE, NULL);
     for (const char *c = word; *c; c++) {
-        if (c > word && !strchr(signs, *c) != !strchr(signs, c[-1]))
+        if (c > word && is_sign(signs, word, c) != is_sign(signs, word, c - 1))
             text_add_char(&text, ' ');
         text_add_char(&text, *c);
     }
@@ -206,6 +223,10 @@ static bool parse_term_of(struct parser *p, const char *word, enum shape shape, 
     } else if (magnitude[0] && magnitude[strspn(magnitude, DIGITS ",")] == 0) {
         term->type = TERM_NUMBER;
         parsed = parse_number(p, word, word, INT64_MIN, INT64_MAX, &term->number);
+    } else if (magnitude != word &&
+               (term_named(magnitude) ||
+                variable_find(p, magnitude) < p->draft->definition.variable_count)) {
+        return parser_fail(p, word, NEGATED_TERM, magnitude);
     } else if (term->type == TERM_ABSENT) {
         return parser_fail_word(
             p, word, consists_of(word, LOWER DIGITS "_") ? ROUTE_UNASSIGNED : ERROR_EXTRA_WORD,
@@ -224,6 +245,23 @@ bool parse_term(struct parser *p, enum shape shape, bool has_row, struct route_t
     return parse_term_of(p, word, shape, has_row, term);
 }
 
+bool parse_increment(struct parser *p, const char *word, struct route_term *term)
+{
+    const char *magnitude = word + (word[0] == '-');
+    if (magnitude[0] && strpbrk(magnitude + 1, "+-*/%"))
+        return parser_fail(p, word, ROUTE_NO_ARITHMETIC, NULL);
+    if (consists_of(magnitude, LOWER DIGITS "_()") || strncmp(word, "random(", 7) == 0)
+        return parse_term_of(p, word, NUMBER_SHAPE, false, term);
+    term->type = TERM_NUMBER;
+    return parse_number(p, word, word, INT64_MIN, INT64_MAX, &term->number);
+}
+
+static bool divides_by_zero(const struct route_expression *value)
+{
+    return (value->op == OPERATOR_DIVIDE || value->op == OPERATOR_REMAINDER) &&
+           value->right.type == TERM_NUMBER && value->right.number == 0;
+}
+
 /* `and` and `or` are valid names for a variable that the step assigns. */
 static bool accept_conjunction(struct parser *p)
 {
@@ -234,13 +272,15 @@ static bool accept_conjunction(struct parser *p)
 bool parse_expression(struct parser *p, bool is_condition, bool has_row,
                       struct route_expression *expression)
 {
-    unsigned last = is_condition ? OPERATOR_GREATER_EQUAL : OPERATOR_SUBTRACT;
+    unsigned last = is_condition ? OPERATOR_GREATER_EQUAL : OPERATOR_REMAINDER;
     if (!parse_term(p, ANY_SHAPE, has_row, &expression->left))
         return false;
     for (unsigned op = is_condition ? OPERATOR_EQUAL : OPERATOR_ADD; op <= last; op++)
         if (accept(p, route_operators[op])) {
             expression->op = op;
             return parse_term(p, ANY_SHAPE, has_row, &expression->right) &&
+                   (!divides_by_zero(expression) ||
+                    parser_fail(p, p->words[p->next - 1], ZERO_DIVISOR, NULL)) &&
                    (!is_condition || !accept_conjunction(p) ||
                     parser_fail(p, p->words[p->next - 1], ONE_COMPARISON, NULL));
         }
@@ -258,8 +298,10 @@ bool parser_assign(struct parser *p, const char *word, enum shape shape,
     char spaced[DRAFT_LINE_BYTES + 2];
     unsigned i = variable_find(p, word);
     text_printf(&TEXT(spaced), " %s ", word);
+    /* A variable may hide `now`, because routes used that name before it was a term. */
     if (!consists_of(word, LOWER DIGITS "_") || consists_of(word, DIGITS) ||
-        strstr(keywords, spaced) || step_named(word) || term_named(word))
+        strstr(keywords, spaced) || step_named(word) ||
+        (term_named(word) && term_named(word) != TERM_NOW))
         return parser_fail(p, word, BAD_VARIABLE, NULL);
     if (i == ROUTE_VARIABLES_MAX)
         return parser_fail(p, word, TOO_MANY_VARIABLES, NULL);

@@ -111,12 +111,12 @@ static bool parse_option_value(struct parser *p, const char *value, enum step_op
                                struct route_step *step)
 {
     uint64_t number = 0;
-    int64_t by = 0;
-    if (option == OPTION_BY
-            ? !parse_number(p, value, value, INT64_MIN, INT64_MAX, &by)
-            : !parameter_parse(NULL, &step_options[option], value, &number, p->error))
+    if (option == OPTION_BY && !parse_increment(p, value, &step->value.left))
+        return false;
+    if (option != OPTION_BY &&
+        !parameter_parse(NULL, &step_options[option], value, &number, p->error))
         return parser_place_error(p, value);
-    step_set_option(step, option, option == OPTION_BY ? (uint64_t)by : number);
+    step_set_option(step, option, number);
     p->next++;
     return true;
 }

@@ -47,7 +47,7 @@ static inline bool step_ends(const struct parser *p)
     return p->next == p->count || strcmp(peek(p, 0), "catch") == 0 || is_option(peek(p, 0));
 }
 
-extern const struct error_code ROUTE_NOT_SQL[1], ROUTE_UNASSIGNED[1];
+extern const struct error_code ROUTE_NOT_SQL[1], ROUTE_UNASSIGNED[1], ROUTE_NO_ARITHMETIC[1];
 
 /* Splits the current line into words, and starts at the first. */
 void parser_split(struct parser *p);
@@ -65,6 +65,8 @@ bool parser_unknown_step(const struct parser *p);
 bool parse_number(struct parser *p, const char *word, const char *digits, int64_t min, int64_t max,
                   int64_t *number);
 bool parse_term(struct parser *p, enum shape shape, bool has_row, struct route_term *term);
+/* `word` is the value of `by=`. */
+bool parse_increment(struct parser *p, const char *word, struct route_term *term);
 bool parse_expression(struct parser *p, bool is_condition, bool has_row,
                       struct route_expression *expression);
 /* Declares the variable if it is new, and stores its index + 1. */

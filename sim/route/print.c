@@ -43,8 +43,9 @@ static void print_name(const struct printer *p, const char *before, name_id name
         text_printf(p->text, "%s%s", before, name_text(p->world, name));
 }
 
-static void print_options(struct text *text, const struct route_step *step)
+static void print_options(const struct printer *p, const struct route_step *step)
 {
+    struct text *text = p->text;
     for (unsigned i = 0; i < STEP_OPTIONS; i++) {
         if (!step_has(step, i))
             continue;
@@ -52,7 +53,7 @@ static void print_options(struct text *text, const struct route_step *step)
         if (!step_has_trait(step->type, TRAIT_DURATION))
             text_printf(text, "%s=", step_options[i].name);
         if (i == OPTION_BY)
-            text_add_i64(text, (int64_t)step->options[i]);
+            print_term(p, "", &step->value.left);
         else
             value_add_exact(text, step->options[i], step_options[i].unit, step_options[i].named);
     }
@@ -82,7 +83,8 @@ void route_print_step(struct text *text, const struct world *world,
     if (step->limit != 0)
         text_printf(text, " limit %u", step->limit);
     print_term(&p, step->limit ? " offset " : step_is_sql(step) ? " " : ":", &step->key);
-    print_expression(&p, step->type == STEP_ASSIGN ? "" : " = ", &step->value);
+    if (step->type != STEP_INCR)
+        print_expression(&p, step->type == STEP_ASSIGN ? "" : " = ", &step->value);
     print_expression(&p, " where ", &step->where);
     if (step->type == STEP_LOCK)
         print_name(&p, " in ", step->targets);
@@ -92,7 +94,7 @@ void route_print_step(struct text *text, const struct world *world,
     text_add(text, step->flags & STEP_FOR_SHARE ? " for share" : "");
     text_add(text, step->flags & STEP_SKIP_LOCKED ? " skip locked" : "");
     text_add(text, step->flags & STEP_NX ? " nx" : "");
-    print_options(text, step);
+    print_options(&p, step);
 }
 
 void route_print_line(struct text *text, const struct world *world,

@@ -266,7 +266,8 @@ static void redis_start(struct world *world, struct run *run, const struct route
         command.depth = value.depth;
     } else if (step->type == STEP_INCR) {
         command.operation = OPERATION_INCR;
-        command.value = (int64_t)step_option(step, OPTION_BY, 1);
+        command.value =
+            step_has(step, OPTION_BY) ? run_term(world, run, &step->value.left).number : 1;
     }
     run->scratch[SCRATCH_KEY] = (uint64_t)item.key;
     run->scratch[SCRATCH_VALUE] = (uint64_t)command.value;

@@ -29,10 +29,11 @@ static enum sql_scope scope_of(const struct route_step *step, struct sql_value k
 
 static bool term_is_known(const struct route_term *term)
 {
-    return term->type != TERM_RANDOM && term->type != TERM_VALUE;
+    return term->type != TERM_RANDOM && term->type != TERM_NOW && term->type != TERM_VALUE;
 }
 
-/* Tracing must not draw a random number, because that would change the run. */
+/* Tracing must not draw a random number, because that would change the run.  It does not read
+ * `now` either, because the statement reads it later, when it has a connection. */
 COLD static void trace_start(struct world *world, struct run *run, const struct route_step *step)
 {
     struct request_event event = {.kind = REQUEST_STEP_STARTED,

@@ -29,8 +29,9 @@ const struct parameter step_options[STEP_OPTIONS] = {
      "재시도 전 대기 시간"},
     {"sync", UNIT_BOOLEAN, 0, 1, "no", NULL, false, "One request per process loads a missing key",
      "캐시 미스 시 프로세스당 요청 하나만 값을 채움"},
-    {"by", UNIT_COUNT, 0, 0, "1", NULL, false, "Increment, which may be negative",
-     "증가량 (음수 가능)"},
+    {"by", UNIT_COUNT, 0, 0, "1", NULL, false,
+     "Increment: any term, which may be negative; nil is 0",
+     "증가량. 항이나 음수도 쓸 수 있으며 nil은 0"},
     {"ttl", UNIT_DURATION, MS_NS, YEAR_NS, "", NULL, false, "Time until the key expires",
      "키가 만료될 때까지의 시간"},
     {"jitter", UNIT_PERCENT, 0, 100 * PERCENT_ONE, "0%", NULL, false, "Random variation of the TTL",
@@ -54,5 +55,6 @@ const struct parameter step_options[STEP_OPTIONS] = {
      "응답 최대 대기 시간"},
 };
 
-const char *const route_operators[] = {"", "+", "-", "==", "!=", "<", "<=", ">", ">="};
-const char *const route_terms[] = {"", "", "", "nil", "key", "user", "id", "", "value"};
+const char *const route_operators[] = {"",   "+",  "-", "*",  "/", "%",
+                                       "==", "!=", "<", "<=", ">", ">="};
+const char *const route_terms[] = {"", "", "", "nil", "key", "user", "id", "now", "", "value"};

@@ -1,4 +1,5 @@
 /* The evaluation of terms, values and items. */
+#include "sim/machine/machine.h"
 #include "sim/route/interpreter.h"
 
 static_assert((int)OPERATOR_ADD == SQL_PLUS && (int)OPERATOR_GREATER_EQUAL == SQL_GREATER_OR_EQUAL,
@@ -27,6 +28,8 @@ struct sql_value run_term(struct world *world, struct run *run, const struct rou
         return sql_number((int64_t)request_info(world, request).user);
     case TERM_ID:
         return sql_number(request);
+    case TERM_NOW:
+        return sql_number(machine_clock_ms(world, run->process, world->now_ns));
     case TERM_RANDOM:
         return sql_number(1 + (int64_t)stream_below(&runs_of(world, run->process)->random,
                                                     (uint64_t)term->number));

@@ -321,6 +321,17 @@ static enum sql_error all_visit(const struct statement *st)
 
 /* --- the statement ---------------------------------------------------------------------------- */
 
+/* Counting by 1 is the common case, and it needs no division. */
+static int64_t new_key(const struct statement *st)
+{
+    struct table_data *table = st->table.data;
+    const struct auto_increment settings =
+        sql_session(st->world, st->db, st->session)->auto_increment;
+    if ((settings.increment | table->generated_increment) == 1)
+        return table->last_key += table->last_key != INT64_MAX;
+    return auto_increment_next(st->world, st->id, table, settings);
+}
+
 static void start(struct statement *st)
 {
     struct transaction *txn = st->txn;
@@ -333,7 +344,7 @@ static void start(struct statement *st)
                                          : scope == SQL_NULL_KEY ? 0
                                                                  : INT64_MIN};
     if (scope == SQL_NEW_KEY)
-        txn->cursor.key = st->table.data->last_key += st->table.data->last_key != INT64_MAX;
+        txn->cursor.key = new_key(st);
     txn->scanned = txn->gap_start = INT64_MIN;
     const uint64_t offset = scope == SQL_FIRST ? st->query->offset : 0;
     txn->offset = st->mode == 0 && !st->tracks ? 0

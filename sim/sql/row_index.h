@@ -46,13 +46,16 @@ struct table_data {
     uint64_t initial_rows;
     int64_t initial_value;
     uint64_t untouched; /* Initial rows that have no version. */
-    int64_t last_key;   /* For AUTO_INCREMENT. */
+    int64_t last_key;   /* The highest key so far, even if its insert was rolled back. */
     uint64_t rows, sum, duplicates;
     uint64_t lost_updates; /* All updates minus those that the rows' values reflect. */
     uint32_t number, root;
     uint32_t has_serials;   /* Some key has had more than one row. */
     uint32_t counts_values; /* The rows are counted by value, for a foreign key. */
     uint64_t dead_nodes; /* A full scan can skip these first nodes, which hold no inserted row. */
+    /* The last generated key, its increment, and the process's life then (auto_increment.c). */
+    int64_t generated_key;
+    uint32_t generated_increment, generated_life;
 };
 
 struct row_id {
@@ -117,6 +120,15 @@ static inline bool row_is_gone(const struct row_view *view, struct row_id row)
 /* Finds the first row from *row on, after skipping `skip` rows, whose key is at most `last`. */
 bool rows_find(const struct row_view *view, struct row_id *row, int64_t last, uint64_t skip);
 uint64_t rows_count(const struct row_view *view, int64_t first, int64_t last);
+
+/* --- auto_increment.c ------------------------------------------------------------------------- */
+
+/* Returns the key that a session with these settings would get next from the database `id`. */
+int64_t auto_increment_peek(const struct world *world, uint32_t id, const struct table_data *table,
+                            struct auto_increment settings);
+/* Returns the same key and uses it up. */
+int64_t auto_increment_next(const struct world *world, uint32_t id, struct table_data *table,
+                            struct auto_increment settings);
 
 /* --- row_versions.c --------------------------------------------------------------------------- */
 

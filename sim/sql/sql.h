@@ -15,6 +15,11 @@
 
 /* --- settings (sql_rows.c) -------------------------------------------------------------------- */
 
+/* auto_increment_increment and auto_increment_offset.  PostgreSQL counts by 1, so both are 1. */
+struct auto_increment {
+    uint32_t increment, offset;
+};
+
 /* The parameters of all dialects in one form; what a dialect lacks is 0 or "". */
 struct sql_settings {
     uint64_t max_connections, reserved_connections;
@@ -40,6 +45,7 @@ struct sql_settings {
     uint64_t after_commit;               /* 1: others see a commit while it waits for its replica */
     uint64_t isolation;                  /* enum sql_isolation */
     uint64_t row_ns;
+    struct auto_increment auto_increment;
 };
 
 /* Parameters that are texts. */
@@ -213,6 +219,7 @@ struct sql_session {
     uint64_t opened_ns, transaction_ns, statement_ns, state_ns; /* since when */
     uint64_t deadline_ns, timer_ns;
     event_id timer, sleep;
+    struct auto_increment auto_increment; /* The global values when it connected. */
 };
 
 /* --- the process (sql.c, sql_life.c) ---------------------------------------------------------- */

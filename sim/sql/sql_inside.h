@@ -36,7 +36,7 @@ static inline uint64_t until_next(const struct world *world, uint64_t since_ns, 
 /* --- sql_rows.c, sql_metrics.c ---------------------------------------------------------------- */
 
 #define POSTGRES_PARAMETERS 27
-#define MYSQL_PARAMETERS    25
+#define MYSQL_PARAMETERS    27
 #define MARIADB_PARAMETERS  (MYSQL_PARAMETERS - 1)
 extern const unsigned sql_metric_count;
 extern const struct parameter postgres_parameters[], mysql_parameters[], mariadb_parameters[];

@@ -19,7 +19,9 @@ enum {
     ARCHIVE_TO,
     COMMON
 };
-enum { QUERY_ISOLATION, QUERY_ROW_COST, QUERY_PARAMETERS }; /* These end each dialect's own rows. */
+/* These groups end the dialects' own rows, because the numbers of older rows enter the digest. */
+enum { QUERY_ISOLATION, QUERY_ROW_COST, QUERY_PARAMETERS };
+enum { KEY_INCREMENT, KEY_OFFSET, KEY_PARAMETERS };
 enum {
     PG_RESERVED = COMMON,
     PG_SYNCHRONOUS_COMMIT,
@@ -59,10 +61,12 @@ enum {
     MY_CONNECT_RETRY,
     MY_READ_ONLY,
     MARIADB_QUERY_ROWS,
-    MARIADB_END = MARIADB_QUERY_ROWS + QUERY_PARAMETERS,
+    MARIADB_KEY_ROWS = MARIADB_QUERY_ROWS + QUERY_PARAMETERS,
+    MARIADB_END = MARIADB_KEY_ROWS + KEY_PARAMETERS,
     MY_SUPER_READ_ONLY = MARIADB_QUERY_ROWS,
     MY_QUERY_ROWS,
-    MY_END = MY_QUERY_ROWS + QUERY_PARAMETERS
+    MY_KEY_ROWS = MY_QUERY_ROWS + QUERY_PARAMETERS,
+    MY_END = MY_KEY_ROWS + KEY_PARAMETERS
 };
 _Static_assert(PG_END == POSTGRES_PARAMETERS && MY_END == MYSQL_PARAMETERS &&
                    MARIADB_END == MARIADB_PARAMETERS,
@@ -217,6 +221,14 @@ const struct parameter postgres_parameters[] = {
         "Rejects writes from applications with error 1290. It is off by default even on a replica", \
         "애플리케이션의 쓰기를 1290 에러로 거절합니다. 레플리카에서도 기본값은 off입니다"}
 
+#define KEY_ROWS(first)                                                                            \
+    [(first) + KEY_INCREMENT] = {"auto_increment_increment", UNIT_COUNT, 1, 65535, "1", NULL, true, \
+        "Interval between AUTO_INCREMENT keys. A change applies only to new connections",          \
+        "AUTO_INCREMENT 키의 간격. 변경한 값은 새 커넥션에만 적용됩니다"},                         \
+    [(first) + KEY_OFFSET] = {"auto_increment_offset", UNIT_COUNT, 1, 65535, "1", NULL, true,      \
+        "First AUTO_INCREMENT key. It should not exceed auto_increment_increment",                 \
+        "AUTO_INCREMENT 키의 시작 값. auto_increment_increment 이하로 지정합니다"}
+
 const struct parameter mysql_parameters[] = {
     COMMON_ROWS("151", "0.1MB", "3MB/s", "1s"),
     INNODB_ROWS("yes", "1", "100MB", "on", "31536000", "4"),
@@ -224,12 +236,14 @@ const struct parameter mysql_parameters[] = {
         "Enables read_only and also applies it to administrators, so alter-table and drop-table fail",
         "read_only를 켜고 관리자에게도 적용하므로 alter-table과 drop-table도 실패합니다"},
     QUERY_ROWS(MY_QUERY_ROWS, "repeatable-read", "0.35us"),
+    KEY_ROWS(MY_KEY_ROWS),
     RESTART_PARAMETER_ROWS(MY_END),
 };
 const struct parameter mariadb_parameters[] = {
     COMMON_ROWS("151", "0.1MB", "16MB/s", "0.3s"),
     INNODB_ROWS("no", "0", "96MB", "off", "86400", "0"),
     QUERY_ROWS(MARIADB_QUERY_ROWS, "repeatable-read", "0.35us"),
+    KEY_ROWS(MARIADB_KEY_ROWS),
     RESTART_PARAMETER_ROWS(MARIADB_END),
 };
 /* clang-format on */
@@ -288,6 +302,7 @@ static void postgres_read(struct sql_settings *set, const uint64_t *values)
     set->standby_feedback = values[PG_STANDBY_FEEDBACK];
     set->slot_keep_bytes = values[PG_SLOT_KEEP];
     set->read_only = values[PG_READ_ONLY];
+    set->auto_increment = (struct auto_increment){1, 1};
     set->archive_mode = values[PG_ARCHIVE_MODE];
     set->archive_timeout_ns = values[PG_ARCHIVE_TIMEOUT];
 }
@@ -312,6 +327,9 @@ static void innodb_read(struct sql_settings *set, const uint64_t *values, bool m
     set->connect_retry_ns = values[MY_CONNECT_RETRY];
     set->read_only = values[MY_READ_ONLY];
     set->super_read_only = !mariadb && values[MY_SUPER_READ_ONLY] != 0;
+    const uint64_t *keys = values + (mariadb ? MARIADB_KEY_ROWS : MY_KEY_ROWS);
+    set->auto_increment =
+        (struct auto_increment){(uint32_t)keys[KEY_INCREMENT], (uint32_t)keys[KEY_OFFSET]};
 }
 
 static uint64_t *values_of(const struct world *world, uint32_t id, bool file)
@@ -353,9 +371,11 @@ void sql_settings_read(struct world *world, uint32_t id)
     db->set.connection_bytes = values[CONNECTION_MEMORY];
     db->set.recovery_speed = values[RECOVERY_SPEED];
     db->set.startup_ns = values[STARTUP];
-    const uint64_t *last = values + restart_first_row(component_kind(world, id)) - QUERY_PARAMETERS;
-    db->set.isolation = SQL_READ_COMMITTED + last[QUERY_ISOLATION];
-    db->set.row_ns = last[QUERY_ROW_COST];
+    const uint64_t *query = values + (is_postgres(db)              ? PG_QUERY_ROWS
+                                      : db->dialect == SQL_MARIADB ? MARIADB_QUERY_ROWS
+                                                                   : MY_QUERY_ROWS);
+    db->set.isolation = SQL_READ_COMMITTED + query[QUERY_ISOLATION];
+    db->set.row_ns = query[QUERY_ROW_COST];
     if (is_postgres(db))
         postgres_read(&db->set, values);
     else

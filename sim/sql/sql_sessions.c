@@ -224,6 +224,7 @@ static uint32_t session_new(struct world *world, uint32_t id)
         return 0;
     struct sql_session *s = sql_session(world, db, session);
     s->pid = ++db->pids;
+    s->auto_increment = db->set.auto_increment;
     s->opened_ns = world->now_ns;
     session_set(world, db, s, SESSION_LOGS_IN);
     return session;

@@ -93,6 +93,15 @@ struct table_row table_row(const struct world *world, uint32_t table, int64_t ke
     return found;
 }
 
+int64_t table_next_key(const struct world *world, uint32_t table)
+{
+    struct table_data empty;
+    const struct row_view view = table_view(world, table, &empty);
+    return view.db == NULL ? 1
+                           : auto_increment_peek(world, table_database(world, table), view.table,
+                                                 view.db->set.auto_increment);
+}
+
 bool table_version_of(const struct world *world, uint32_t table, int64_t key,
                       struct sql_value *value)
 {

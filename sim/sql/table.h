@@ -36,6 +36,8 @@ struct table_row {
     uint32_t request; /* The request that wrote or deleted it last; 0 for an initial row. */
 };
 struct table_row table_row(const struct world *world, uint32_t table, int64_t key);
+/* Returns the AUTO_INCREMENT key that an insert on a new connection would get. */
+int64_t table_next_key(const struct world *world, uint32_t table);
 
 /* Finds the newest committed version of the row that had `value->number`, and sets the value's
  * source and depth to it.  Returns false if there is none. */

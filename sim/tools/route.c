@@ -7,6 +7,7 @@
 
 #include "sim/call/target.h"
 #include "sim/ledger/requests.h"
+#include "sim/machine/machine.h"
 #include "sim/redis/store.h"
 #include "sim/route/route.h"
 #include "sim/route/run.h"
@@ -40,6 +41,9 @@ static struct sql_value term_value(struct dry_run *run, const struct route_term 
         return sql_number(request_last(run->world) + 1);
     case TERM_KEY:
         return sql_number(1);
+    case TERM_NOW:
+        return sql_number(machine_clock_ms(run->world, run->server,
+                                           run->world->now_ns + run->request->probe->took_ns));
     case TERM_RANDOM:
         return sql_number(
             1 + (int64_t)stream_below(&run->request->probe->draws, (uint64_t)term->number));
@@ -72,7 +76,7 @@ static name_id statement(struct dry_run *run, const struct route_step *step)
     struct value rows = {0};
     metric_read(run->world, table, (unsigned)metric_find(&table_kind, "rows"), &rows);
     if (step->type == STEP_INSERT) {
-        run->result = sql_number(has_key ? key : rows.number + 1);
+        run->result = sql_number(has_key ? key : table_next_key(run->world, table));
         const bool is_unique = /* The first choice is "yes". */
             !parameter_get(run->world, table, (unsigned)parameter_find(&table_kind, "unique")) &&
             !parameter_get(run->world, table, (unsigned)parameter_find(&table_kind, "index"));
@@ -100,8 +104,9 @@ static name_id command(struct dry_run *run, const struct route_step *step, uint3
     if (redis_refuses(run->world, store, step->type != STEP_GET))
         return NAME_REFUSED;
     const bool exists = store_peek_number(run->world, store, name, &number);
+    const int64_t by = step_has(step, OPTION_BY) ? term_value(run, &step->value.left).number : 1;
     if (step->type == STEP_INCR)
-        run->result = sql_number((int64_t)((uint64_t)number + step_option(step, OPTION_BY, 1)));
+        run->result = sql_number((int64_t)((uint64_t)number + (uint64_t)by));
     else if (step->type != STEP_GET)
         run->result =
             sql_number(step->type == STEP_DEL ? exists : !exists || !(step->flags & STEP_NX));

@@ -90,7 +90,8 @@ static struct sql_value term(void)
 
 static struct sql_expression expression(void)
 {
-    static const char *const signs[] = {"", "+", "-", "==", "!=", "<", "<=", ">", ">="};
+    static const char *const signs[] = {"",   "+",  "-", "*",  "/", "%",
+                                        "==", "!=", "<", "<=", ">", ">="};
     struct sql_expression result = {.left = term()};
     for (unsigned op = SQL_PLUS; op <= SQL_GREATER_OR_EQUAL && result.op == 0; op++)
         if (takes(signs[op])) {
