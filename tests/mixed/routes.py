@@ -48,6 +48,18 @@ class RouteWriter:
     b: Builder
     targets: Targets
     name: str
+    arithmetic: bool = False  # Without it, no number is drawn for these steps, so the rest of a seed's world stays the same.
+
+    def calculation(self) -> str:
+        """`n` may be nil or 0, so some divisions have no result, and the large factor overflows."""
+        one = self.b.one
+        operation = f"{one('*', '/', '%')} {one('n', '-1', '3', 'now', 'random(3)', '4611686018427387904')}"
+        return one(
+            f"n = {one('n', 'now', 'key', '-9223372036854775808')} {operation}",
+            f"n = now % {KEYS}",
+            f"n = update items {self.key()} = {one('value', 'n')} {operation} {one('', 'where value < now')}",
+            f"n = incr {self.targets.redis} hits:{self.key()} by={one('n', 'key', 'now', 'nil', 'random(5)')}",
+        ).strip()
 
     def key(self) -> str:
         return self.b.one("1", f"random({KEYS})", f"random({KEYS + 3})", "key", "key", "user", "n")
@@ -81,6 +93,8 @@ class RouteWriter:
 
     def step(self, may_return: bool = True) -> str:
         b = self.b
+        if self.arithmetic and b.chance(0.2):
+            return self.calculation()
         if b.chance(0.2):
             return b.one("work 1ms", "sleep 5ms", "sleep 40ms", "n = n + 1", "if random(8) == 1 throw oops", *["if random(8) == 1 return early"] * may_return)
         step = (self.statement() if b.chance(0.55) else self.remote()) + b.some(0.15, " timeout=" + b.one("2ms", "30ms", "1s"))
@@ -178,6 +192,15 @@ def expire_transactions(b: Builder) -> None:
     b.adds = [f"{line} {timeouts.get(line.split()[1], '')}".strip() for line in b.adds]
 
 
+def skip_keys(b: Builder) -> None:
+    settings = f"auto_increment_increment={b.one('1', '2', '10')} auto_increment_offset={b.one('1', '2')}"
+    b.adds = [f"{line} {settings}" if line.split()[1] in ("mysql", "mariadb") else line for line in b.adds]
+
+
+def clock_steps(b: Builder, machine: str) -> list[str]:
+    return [f"at {second}s set {machine} clock_offset={b.one('0s', '2s', '24h')}" for second in sorted(b.rng.sample(range(CALM_S + 1, 65), 2))]
+
+
 def consumer(broker: str) -> str:
     return f"from={broker} " + ("group=g auto-offset-reset=earliest" if broker.startswith("k") else "prefetch=10")
 
@@ -186,10 +209,12 @@ def add_orders(b: Builder, broker: str) -> None:
     b.add("client", "orders", f"to={broker} keys={KEYS} rate=2/s", "op=produce" if broker.startswith("k") else "op=publish")
 
 
-def generate_routes(seed: int, spring: bool) -> World:
+def generate_routes(seed: int, spring: bool, arithmetic: bool = False) -> World:
     b = Builder(random.Random(seed), spring)
     db, standby = b.database()
     expire_transactions(b)
+    if arithmetic:
+        skip_keys(b)
     add_tables(b, db, b.one("", "", "unique=no", "index=no"), b.one("", "references=items", "unique=no"))
     redis = add_redis(b, b.rng.choice(range(4)))
     broker = b.rabbitmq() if b.chance(0.5) else b.kafka()
@@ -198,7 +223,7 @@ def generate_routes(seed: int, spring: bool) -> World:
         return " ".join(f"{b.pool()} {b.resilience()} {b.some(0.3, 'read_from=' + standby) if standby else ''}".split())
 
     targets = Targets(redis, broker.split(",")[0], b.servers("api", process()))
-    writers = [RouteWriter(b, targets, name) for name in ("inner", "browse", "buy", "consume", "tick")]
+    writers = [RouteWriter(b, targets, name, arithmetic) for name in ("inner", "browse", "buy", "consume", "tick")]
     routes = [writer.route() for writer in writers]
     b.adds += [define(writer.name, steps) for writer, steps in zip(writers, routes)]
     schedule = "scheduled=tick fixedDelay=" + b.one("200ms", "1s")
@@ -215,6 +240,8 @@ def generate_routes(seed: int, spring: bool) -> World:
     for writer, steps, owner in zip(writers, routes, ("api", "web", "web", "job", "web" if on_servers else "cron")):
         if b.chance(0.4):
             episodes.append(writer.change(steps, [c.name for c in components if c.kind in ("server", "worker") and c.name.startswith(owner)]))
+    if arithmetic:
+        episodes += [clock_steps(b, c.machine) for c in components if c.kind in ("server", "worker") and b.chance(0.3)]
     return finish(World(seed, b.adds, episodes), targets)
 
 
