@@ -87,6 +87,8 @@ static void every_form_prints_back_from_its_steps(void **state)
         "value > 0; select count u; v = -9223372036854775808",
         "v = get s1,s2 p:key sync=yes; if v == nil set proxy p:key = 1 nx ttl=5s jitter=10%; "
         "incr cache n by=-1 ttl=1s; delete cache p:7 timeout=1s catch error work 1ms",
+        "a = now / 1000; a = a % -7; update t 1 = value * a where value < now; incr cache w:now by=a; "
+        "now = incr cache n by=random(3) ttl=1s; incr cache n by=now",
         "lock a wait=0s catch lock-timeout throw busy; lock b:id in cache lease=3s poll=5ms "
         "replicas=1; sleep 1s; unlock a; unlock b:id",
         "publish broker t:id confirms=yes; call card; r = call lb charge retry=2 catch declined "
@@ -115,6 +117,15 @@ static const char *const refusals[][2] = {
     {"n = 1; if n ^<=0 return", "`<= 0`"},
     {"^n=select t 1", "`n = select`"},
     {"n = 1; update t 1 = ^n-1", "`n - 1`"},
+    {"a = 1; b = ^a*2", "`a * 2`"},
+    {"a = 1; b = ^a/-2", "`a / -2`"},
+    {"a = 1; b = a ^%2", "`% 2`"},
+    {"update t 1 = value % ^0", "division by zero"},
+    {"l = select t limit 2; incr cache k by=^l", "is a list"},
+    {"incr cache k by=^n", "no earlier step"},
+    {"incr cache k by=^1.5", "whole number"},
+    {"incr cache k by=^value", "exists only"},
+    {"n = 1; incr cache k by=^n*2", "earlier line"},
     {"set cache ^k=5", "`k = 5`"},
     {"if key ^return", "TERM ==|"},
     {"if key == ^1", "missing step"},
