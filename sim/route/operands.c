@@ -224,7 +224,7 @@ static bool parse_term_of(struct parser *p, const char *word, enum shape shape, 
         term->type = TERM_NUMBER;
         parsed = parse_number(p, word, word, INT64_MIN, INT64_MAX, &term->number);
     } else if (magnitude != word &&
-               (term_named(magnitude) ||
+               (term_named(magnitude) || strncmp(magnitude, "random(", 7) == 0 ||
                 variable_find(p, magnitude) < p->draft->definition.variable_count)) {
         return parser_fail(p, word, NEGATED_TERM, magnitude);
     } else if (term->type == TERM_ABSENT) {
@@ -250,7 +250,10 @@ bool parse_increment(struct parser *p, const char *word, struct route_term *term
     const char *magnitude = word + (word[0] == '-');
     if (magnitude[0] && strpbrk(magnitude + 1, "+-*/%"))
         return parser_fail(p, word, ROUTE_NO_ARITHMETIC, NULL);
-    if (consists_of(magnitude, LOWER DIGITS "_()") || strncmp(word, "random(", 7) == 0)
+    /* A word such as `1k` is more likely a mistyped number than an unassigned variable. */
+    if (variable_find(p, magnitude) < p->draft->definition.variable_count ||
+        strncmp(magnitude, "random(", 7) == 0 ||
+        (consists_of(magnitude, LOWER DIGITS "_()") && !ascii_is_digit(magnitude[0])))
         return parse_term_of(p, word, NUMBER_SHAPE, false, term);
     term->type = TERM_NUMBER;
     return parse_number(p, word, word, INT64_MIN, INT64_MAX, &term->number);

@@ -67,6 +67,8 @@ static void the_suggested_value_works(void **unused)
         {HOSTS "add store r on a appendfsync=no", "appendonly=yes"},
         {HOSTS "add store r on a RestartSec=3", "restart=always"},
         {HOSTS "add mysql m on a log_bin=off sync_binlog=0", "log_bin=on"},
+        {HOSTS "add mysql m on a auto_increment_offset=2", "auto_increment_increment=2"},
+        {HOSTS "machine idle clock_offset=2s", NULL},
         {HOSTS "add mariadb m on a innodb_log_writer_threads=off", NULL},
         {HOSTS "add postgres p on a max_connections=3", "max_connections=4"},
         {KAFKA "add kafka l on b join=k replication.factor=4", "replication.factor=2"},

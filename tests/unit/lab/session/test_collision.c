@@ -309,6 +309,21 @@ static void a_bad_mix_is_refused_at_its_column(void **state)
     session_close(session);
 }
 
+static void curl_reads_the_clock_and_the_key_series(void **state)
+{
+    (void)state;
+    struct session *session =
+        finish("machine a clock_offset=2s\nmachine b\nadd store kv on b\n"
+               "add mysql db on b auto_increment_increment=10\nadd table t on db rows=3\n"
+               "route r \"s = now / 1000; n = incr kv k by=s; if n != 3 throw clock; "
+               "k = insert t; if k == 11 return right\"\n"
+               "add server web on a route=r\nrun 1s\n");
+    said[said_used = 0] = 0;
+    line(session, "tell b curl web/r");
+    assert_has(said, "200 OK\nright");
+    session_close(session);
+}
+
 static void curl_follows_a_route(void **state)
 {
     (void)state;
@@ -356,6 +371,7 @@ int main(void)
                                        cmocka_unit_test(duplicates_in_a_long_loop),
                                        cmocka_unit_test(gap_deadlock_has_advice_that_works),
                                        cmocka_unit_test(a_bad_mix_is_refused_at_its_column),
+                                       cmocka_unit_test(curl_reads_the_clock_and_the_key_series),
                                        cmocka_unit_test(curl_follows_a_route)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

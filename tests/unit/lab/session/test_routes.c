@@ -124,6 +124,8 @@ static const char *const refusals[][2] = {
     {"l = select t limit 2; incr cache k by=^l", "is a list"},
     {"incr cache k by=^n", "no earlier step"},
     {"incr cache k by=^1.5", "whole number"},
+    {"incr cache k by=^1k", "whole number"},
+    {"incr cache k by=^-random(3)", "`m = 0 - random(3)`"},
     {"incr cache k by=^value", "exists only"},
     {"n = 1; incr cache k by=^n*2", "earlier line"},
     {"set cache ^k=5", "`k = 5`"},
