@@ -221,6 +221,22 @@ static void amount_add(const struct map_box *box, const struct fact_row *fact, c
                      &(struct amount){line, fact->metric, format, count, fact->style, true});
 }
 
+/* Whether the server's CPU is saturated while another server's is not. */
+static bool is_hot_spot(const struct map_box *box)
+{
+    const struct look *look = box->look;
+    bool is_saturated = false, has_idler_peer = false;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        const struct part *host =
+            part->kind == KIND_SERVER ? look_part_id(look, part->machine) : NULL;
+        const bool is_busy =
+            host && ui_utilization_style(host->percent[RESOURCE_CPU], 100) == STYLE_BAD;
+        is_saturated |= is_busy && part == box->part;
+        has_idler_peer |= host && !is_busy && part->up;
+    }
+    return is_saturated && has_idler_peer && !look->status.hidden[STATUS_CAPACITY];
+}
+
 static void fact_add(const struct map_box *box, const struct fact_row *fact)
 {
     const char *value = UI_HIDDEN;
@@ -249,6 +265,9 @@ static void fact_add(const struct map_box *box, const struct fact_row *fact)
     map_topic_add(box,
                   fact->style == STYLE_BAD && fact->kind == KIND_CLIENT ? UI_TOPIC_TOTAL : topic,
                   fact->style, value, fact->words[box->language], fact->short_words[box->language]);
+    /* With one row each, the reader compares the servers' CPU, which also explains this queue. */
+    if (at == 0 && strcmp(fact->metric, "queued") == 0 && is_hot_spot(box))
+        box->node->warns = false;
     if (count > 0 && at < UI_BOX_LINES)
         amount_add(box, fact, box->node->box.lines[at], count);
 }

@@ -6,6 +6,18 @@
 #include "lab/session/snapshot/tracks.h"
 #include "sim/net/sql.h"
 
+/* Whether a balancer has a setting that only nginx has. */
+static bool is_nginx(const struct map_box *box)
+{
+    static const char *const settings[] = {"limit_req", "limit_conn", "max_fails",
+                                           "proxy_next_upstream"};
+    for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
+        if (look_setting(box->look, box->part, settings[i]))
+            return true;
+    const uint64_t connections = look_setting(box->look, box->part, "worker_connections");
+    return connections != 0 && connections != UINT64_MAX;
+}
+
 static const char *kind_label(const struct map_box *box)
 {
     static const char *const products[KIND_COUNT] = {[KIND_STORE] = "Redis",
@@ -27,6 +39,8 @@ static const char *kind_label(const struct map_box *box)
                : stack == STACK_NETTY ? "Netty"
                : stack == STACK_NODE  ? "Node.js"
                                       : tr(box->language, "server", "서버");
+    if (box->part->kind == KIND_BALANCER && is_nginx(box))
+        return "nginx";
     if (box->part->kind == KIND_WORKER)
         return tr(box->language, "worker", "워커");
     return part_is_user(box->part)     ? NULL

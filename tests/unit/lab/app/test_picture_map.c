@@ -177,12 +177,49 @@ static void a_subscription_is_shown(void **state)
     assert_shows("× hub");
 }
 
+static void a_balancer_with_a_setting_of_nginx_is_nginx(void **state)
+{
+    static const char *const settings[][2] = {
+        {"limit_req=rate=10r/s", "limit_req=\"\""},
+        {"proxy_next_upstream=error", "proxy_next_upstream=\"\""},
+        {"limit_conn=5", "limit_conn=no"},
+        {"max_fails=1", "max_fails=0"},
+        {"worker_connections=512", "worker_connections=unlimited"}};
+    (void)state;
+    sampled_do(&run, CHAT);
+    for (size_t i = 0; i < 2 * (sizeof settings / sizeof *settings); i++) {
+        char command[80];
+        text_printf(&TEXT(command), "set lb %s", settings[i / 2][i % 2]);
+        sampled_do(&run, command);
+        stage_until(100 * (i + 1), NULL);
+        draw(114, 9, NULL);
+        assert_shows(i % 2 ? "HAProxy" : "nginx");
+    }
+}
+
+static void the_one_saturated_server_shows_its_cpu_like_the_others(void **state)
+{
+    (void)state;
+    sampled_do(&run,
+               "machine h cores=1; add server hot on h maxThreads=20 stack=tomcat service=10ms;"
+               "add server w1 on b; add server w2 on b; add server w3 on c;"
+               "add balancer lb on c to=hot,w1,w2,w3;"
+               "add client users on a to=lb op=http rate=800/s connections=2000");
+    stage_until(5000, NULL);
+    assert_true(plain_metric(run.world, "hot.queued") >= 10);
+    draw(94, 7, NULL);
+    assert_shows("100%");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(a_dead_server_and_a_late_balancer_are_visible, close_world),
         cmocka_unit_test_teardown(every_candidate_has_its_checkbox_from_a_phone_on, close_world),
         cmocka_unit_test_teardown(components_beyond_the_snapshot_are_not_undercounted, close_world),
+        cmocka_unit_test_teardown(a_balancer_with_a_setting_of_nginx_is_nginx, close_world),
+        cmocka_unit_test_teardown(the_one_saturated_server_shows_its_cpu_like_the_others,
+                                  close_world),
         cmocka_unit_test_teardown(a_subscription_is_shown, close_world),
         cmocka_unit_test_teardown(a_hidden_metric_is_a_question_mark, close_world),
         cmocka_unit_test_teardown(the_total_of_failures_stays_and_says_that_it_is_one, close_world),
