@@ -87,17 +87,23 @@ static void add_location(struct text *text, const struct spot *spot)
     text_printf(text, "%s:%u:%u: ", spot->path, line, column);
 }
 
-void check_warn(struct check *check, struct spot spot, const struct error_code *id, const char *a,
-                const char *b)
+void check_warn_text(struct check *check, struct spot spot, const char *warning)
 {
     char message[1024];
     struct text text = TEXT(message);
+    add_location(&text, &spot);
+    text_printf(&text, "%s%s", tr(check->language, "warning: ", "경고: "), warning);
+    check->report(check->user, message);
+}
+
+void check_warn(struct check *check, struct spot spot, const struct error_code *id, const char *a,
+                const char *b)
+{
+    char warning[1024];
     struct error error;
     error_set(&error, id, 0, a, b);
-    add_location(&text, &spot);
-    text_add(&text, tr(check->language, "warning: ", "경고: "));
-    error_add(&text, &error, check->language);
-    check->report(check->user, message);
+    error_add(&TEXT(warning), &error, check->language);
+    check_warn_text(check, spot, warning);
 }
 
 void check_fail_listing(struct check *check, struct spot spot, const struct error *error,

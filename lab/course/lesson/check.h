@@ -59,6 +59,7 @@ void check_fail_listing(struct check *check, struct spot spot, const struct erro
 /* Reports something that the author should see, but that does not fail the check. */
 void check_warn(struct check *check, struct spot spot, const struct error_code *id, const char *a,
                 const char *b);
+void check_warn_text(struct check *check, struct spot spot, const char *warning);
 
 /* The word of a line at which an error stands, from the wrong byte on; "" when it has none. */
 const char *check_word(char words[COMMAND_BYTES], const char *line, const struct error *error);

@@ -38,7 +38,8 @@ struct session *scene_built(struct check *check, const struct scene *scene, uint
                              .file = check->lesson->world_path,
                              .language = check->language,
                              .seed = seed,
-                             .events_max = LESSON_EVENTS_A_WAIT};
+                             .events_max = LESSON_EVENTS_A_WAIT,
+                             .keeps_warnings = seed == 0};
     struct error error;
     struct session *session = lesson_run_built(&run, &error);
     if (!session) {
@@ -119,11 +120,25 @@ static struct session *scene_run(struct check *check, const struct scene *scene,
 
 /* --- scenes ----------------------------------------------------------------------------------- */
 
+/* A fence may turn off a feature of world.lab on purpose, so only the first scene reports the
+ * warnings about that file's lines. */
+static void scene_warn(struct check *check, const struct scene *scene)
+{
+    const struct warning *warning;
+    for (uint32_t i = 0; scene->run && (warning = session_warning(scene->run, i)); i++) {
+        struct spot spot = scene_spot(check, scene, warning->line);
+        spot.column = warning->column;
+        if (scene == check->scenes || spot.path != check->lesson->world_path)
+            check_warn_text(check, spot, warning->text);
+    }
+}
+
 static void scene_add(struct check *check, enum lesson_step step, uint32_t part)
 {
     struct scene *scene = &check->scenes[check->scene_count++];
     *scene = (struct scene){.step = step, .part = part};
     scene->run = scene_run(check, scene, 0, 0, false);
+    scene_warn(check, scene);
     scene->told = scene->run ? scene->run : scene_built(check, scene, 0, 0);
     if (!scene->told || session_state(scene->told) != SESSION_FAILED)
         return;

@@ -14,12 +14,19 @@ bool lesson_apply(struct session *session, const char *line, struct error *error
     return true;
 }
 
+static void ignore_warning(void *user, const struct warning *warning)
+{
+    (void)user, (void)warning;
+}
+
 struct session *lesson_run_built(const struct lesson_run *run, struct error *error)
 {
     struct session_options options = {.language = run->language,
                                       .seed = run->seed,
                                       .events_max = run->events_max,
                                       .file = run->file};
+    /* A session looks for warnings only if it has a listener. */
+    options.output.warning = run->keeps_warnings ? ignore_warning : NULL;
     struct session *session = session_open(run->script, strlen(run->script), &options, error);
     if (!session)
         return NULL;

@@ -14,6 +14,7 @@ struct lesson_run {
     uint64_t seed;              /* 0: what the script says */
     uint64_t events_max;        /* 0: any number */
     const char *const *changes; /* lines that act when the building is done; NULL-ended, or NULL */
+    bool keeps_warnings;        /* They are then available from session_warning. */
 };
 
 /* Executes the commands of a line, which `&&` may join, and stops at the first error. */

@@ -206,6 +206,17 @@ static void long_text_and_dependent_options_are_only_warnings(void **state)
     assert_non_null(strstr(copy.found, "warning: this option depends on another option"));
 }
 
+static void a_setting_without_effect_is_a_warning(void **state)
+{
+    (void)state;
+    damage(&copy, WORLD, "watch orders.acked", "machine idle clock_offset=1s\nwatch orders.acked");
+    look(&copy, 2, LANGUAGE_EN);
+    assert_int_equal(copy.failed, 0);
+    const char *warning = strstr(copy.found, ":14: warning: idle: clock_offset has no effect");
+    assert_non_null(warning);
+    assert_null(strstr(warning + 1, ":14: warning: idle:"));
+}
+
 #define TEN_WORDS "a b c d e f g h i {orders.rate} "
 
 static void each_budget_has_its_warning(void **state)
@@ -245,6 +256,7 @@ int main(void)
         WITH_SKELETON(the_accessors_return_what_the_file_says),
         WITH_SKELETON(an_option_has_a_label_commands_and_a_reason),
         WITH_SKELETON(an_explanation_has_a_cause_callouts_and_a_concept),
+        WITH_SKELETON(a_setting_without_effect_is_a_warning),
         WITH_SKELETON(each_budget_has_its_warning),
         cmocka_unit_test(mistakes_are_reported_with_line_and_column),
         WITH_SKELETON(chart_with_a_file_is_still_a_command),
