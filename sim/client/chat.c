@@ -6,6 +6,7 @@
  */
 #include "sim/client/crowd.h"
 #include "sim/client/sight.h"
+#include "sim/sql/history.h"
 
 /* ns between two messages of a connection; a rate above 0. */
 static uint64_t interval_of(uint64_t rate)
@@ -42,6 +43,8 @@ void chat_opened(struct world *world, uint32_t id, uint32_t number)
     struct client *c = client_of(world, id);
     member_at(world, c, number)->left = (uint32_t)(stream_next(&c->arrivals) >> 32);
     wait_for_next(world, id, number);
+    if (world->history != 0)
+        recovery_opened(world, id, number);
 }
 
 #define ASKED_MOST 16u
@@ -57,7 +60,11 @@ static void ask_room(const struct world *world, const struct client *c, struct w
 void chat_due(struct world *world, uint32_t id, uint32_t number)
 {
     struct client *c = client_of(world, id);
-    const struct member *m = member_at(world, c, number);
+    struct member *m = member_at(world, c, number);
+    if (world->history != 0 && recovery_holds_back(world, id, number)) {
+        m->left = 0; /* The message stays due if the rate changes. */
+        return;
+    }
     tcp_ask_socket(world, m->socket);
     uint32_t host = seat_host(world, id), seat = seat_number(world, id, number);
     struct ws_room room = seat_room(world, host, seat);
@@ -77,6 +84,8 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
     if (room.first == 1)
         sight_said(world, host, seat, text.ws.number);
     trace(world, host, TRACE_MESSAGE_SENT, text.ws.number, seat);
+    if (world->history != 0)
+        recovery_sent(world, id, number, &text);
     if (!tcp_send(world, m->socket, id, &text))
         deliveries_missed(world, who.client, MISSED_DROPPED, room.count);
     if (c->crowd.send_rate != 0)
@@ -85,23 +94,30 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
 
 /* --- what comes ----------------------------------------------------------------------------- */
 
+void chat_record_latency(struct world *world, uint32_t id, uint64_t sent_ns)
+{
+    struct client *c = client_of(world, id);
+    histogram_record(&world->region, &c->latency, world->now_ns - sent_ns);
+    recent_add(world, &c->recent, world->now_ns - sent_ns);
+}
+
 /* It counts for the client that sent it. */
 static void delivered(struct world *world, uint32_t id, uint32_t number,
                       const struct message *message)
 {
-    struct client *c = client_of(world, id);
     uint32_t sender = ws_client_of(world, message->ws.who.client);
-    uint64_t latency_ns = world->now_ns - message->ws.sent_ns;
     if (sender != 0)
         deliveries_made(world, sender);
-    histogram_record(&world->region, &c->latency, latency_ns);
-    recent_add(world, &c->recent, latency_ns);
     uint32_t host = seat_host(world, id),
              seat = host == id ? number : seat_number(world, id, number);
     struct followed *said = &client_of(world, host)->crowd.followed;
     if (message->ws.number == said->number && seat <= SIGHT_SEATS)
         said->got |= (uint64_t)1 << (seat - 1);
     trace(world, host, TRACE_MESSAGE_DELIVERED, message->ws.number, seat);
+    if (world->history == 0 || history_receive_live(world, host, message->ws.who.number, message))
+        chat_record_latency(world, id, message->ws.sent_ns);
+    if (world->history != 0)
+        recovery_check_gap(world, id, number);
 }
 
 void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct message *message)
@@ -111,6 +127,12 @@ void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct 
     switch (message->type) {
     case WS_DELIVERY:
         delivered(world, id, number, message);
+        break;
+    case WS_ACK:
+        recovery_acknowledged(world, id, number, message);
+        break;
+    case WS_PAGE:
+        recovery_page(world, id, number, message);
         break;
     case WS_PING:
         tcp_send(world, m->socket, id, &pong);

@@ -118,6 +118,7 @@ static void client_gone(struct world *world, uint32_t id)
     client_of(world, id)->state = CLIENT_DOWN;
     arrival_end(world, id);
     crowd_end(world, id);
+    recovery_end(world, id);
     produce_forget(world, id);
     request_end_all(world, id);
     cures_gone(world, id);
@@ -138,6 +139,7 @@ static void client_freeze(struct world *world, uint32_t id)
         crowd_freeze(world, id);
     else
         arrival_freeze(world, id);
+    recovery_freeze(world, id);
     c->state = CLIENT_FROZEN;
 }
 
@@ -146,6 +148,7 @@ static void client_thaw(struct world *world, uint32_t id)
     quic_process_resumed(world, id);
     if (client_of(world, id)->is_crowd) {
         crowd_thaw(world, id);
+        recovery_thaw(world, id);
     } else {
         arrival_thaw(world, id);
         request_thaw(world, id);
@@ -213,6 +216,9 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
         break;
     case CLIENT_EVENT_CURE:
         cures_event(world, id, event);
+        break;
+    case CLIENT_EVENT_RESEND:
+        recovery_timeout(world, id, event->payload.u32[0]);
         break;
     case CLIENT_EVENT_MEMBER:
         crowd_member(world, id, event->payload.u32[0]);

@@ -86,6 +86,8 @@ enum client_parameter {
     CLIENT_ROUTE = CLIENT_CURE + CURE_PARAMETERS,
     CLIENT_SKEW,
     CLIENT_PLACEHOLDER, /* Only the editor reads it. */
+    CLIENT_CATCH_UP,    /* enum client_catch_up */
+    CLIENT_RESEND,
     CLIENT_PARAMETERS
 };
 
@@ -106,6 +108,7 @@ const struct operation *client_operation(uint64_t op);
 /* Who says where to go, in place of `to`; "": nobody, or its operation goes to no store. */
 const char *client_via(const struct world *world, uint32_t id);
 enum client_mode { CLIENT_POLLS, CLIENT_POLLS_LONG, CLIENT_IS_TOLD };
+enum client_catch_up { CATCH_UP_NO, CATCH_UP_RECONNECT, CATCH_UP_GAP };
 enum client_arrival { CLIENT_POISSON, CLIENT_CONSTANT };
 enum client_close { CLIENT_CLOSES, SERVER_CLOSES };
 enum client_resume { CLIENT_NO_RESUME, CLIENT_RESUMES, CLIENT_EARLY_DATA };
@@ -255,13 +258,15 @@ enum client_event {
     CLIENT_EVENT_MEMBER, /* u32[0]: its number in the crowd */
     CLIENT_EVENT_READS,  /* u32: the number of a slow one, its socket */
     CLIENT_EVENT_POOL,
-    CLIENT_EVENT_CURE
+    CLIENT_EVENT_CURE,
+    CLIENT_EVENT_RESEND /* u32[0] is the member's number. */
 };
 
 static inline struct client *client_of(const struct world *world, uint32_t id)
 {
     return (struct client *)component_state(world, id);
 }
+bool client_read_recovered(struct world *world, uint32_t id, struct value *value);
 static inline bool client_closed_loop(const struct world *world, uint32_t id)
 {
     return parameter_get(world, id, CLIENT_RATE) == CLIENT_RATE_MAX;

@@ -243,6 +243,18 @@ const struct parameter client_parameters[] = {
          "백엔드에 트래픽을 주려고 추가 메뉴가 만든 임시 클라이언트라는 표시. rate를 바꾸지 "
          "않았다면 "
          "메뉴에서 첫 웹 서버를 추가할 때 제거됩니다"},
+    [CLIENT_CATCH_UP] =
+        {"catch_up", UNIT_CHOICE, 0, 0, "no", "no|reconnect|gap", true,
+         "When stored messages are fetched. reconnect: after each connection, above "
+         "the highest ID; gap: also when an ID is skipped, above the highest "
+         "contiguous ID (op=ws)",
+         "저장된 메시지를 조회하는 시점. reconnect는 접속할 때마다 가장 큰 ID 이후를, "
+         "gap은 ID가 건너뛸 때에도 연속된 마지막 ID 이후를 조회합니다(op=ws)"},
+    [CLIENT_RESEND] = {"resend", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+                       "Resends an unacknowledged message after each timeout and reconnection. "
+                       "The next message waits for the acknowledgment (op=ws)",
+                       "ACK를 받지 못한 메시지를 타임아웃과 재접속 때마다 재전송합니다. 다음 "
+                       "메시지는 ACK를 받을 때까지 기다립니다(op=ws)"},
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
 _Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==

@@ -19,7 +19,7 @@ static bool read_unacked_kept(struct world *world, uint32_t id, struct value *va
 
 static bool read_duplicated(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, ledger_duplicated(world, id));
+    return metric_result(value, ledger_duplicated(world, id) + deliveries_of(world, id).duplicated);
 }
 
 static bool read_unreachable(struct world *world, uint32_t id, struct value *value)
@@ -35,13 +35,32 @@ static bool read_sent(struct world *world, uint32_t id, struct value *value)
 
 static bool read_deliveries(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, deliveries_of(world, id).delivered);
+    const struct delivery_sums sums = deliveries_of(world, id);
+    return metric_result(value, deliveries_completed(&sums));
 }
 
 static bool read_missed(struct world *world, uint32_t id, struct value *value)
 {
     const struct delivery_sums sums = deliveries_of(world, id);
-    return metric_result(value, deliveries_missed_all(&sums));
+    return metric_result(value, deliveries_still_missed(&sums));
+}
+
+static uint64_t first_misses(const struct world *world, uint32_t id)
+{
+    const struct delivery_sums sums = deliveries_of(world, id);
+    const uint64_t missed = deliveries_missed_all(&sums);
+    return missed > sums.missed_max ? missed : sums.missed_max;
+}
+
+bool client_read_recovered(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, deliveries_of(world, id).recovered);
+}
+
+static uint64_t all_recoveries(const struct world *world, uint32_t id)
+{
+    const struct delivery_sums sums = deliveries_of(world, id);
+    return sums.recovered + sums.recoveries_undone;
 }
 
 static bool read_updates(struct world *world, uint32_t id, struct value *value)
@@ -85,7 +104,8 @@ static bool read_done_twice(struct world *world, uint32_t id, struct value *valu
 
 static bool read_out_of_order(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, ledger_work(world, id).late);
+    return metric_result(value,
+                         ledger_work(world, id).late + deliveries_of(world, id).out_of_order);
 }
 
 /* A crowd's is of deliveries. */
@@ -93,9 +113,10 @@ static bool read_availability(struct world *world, uint32_t id, struct value *va
 {
     const struct client *c = client_of(world, id);
     const struct delivery_sums sums = deliveries_of(world, id);
-    uint64_t ended = sums.delivered + deliveries_missed_all(&sums);
+    uint64_t delivered = deliveries_completed(&sums),
+             ended = delivered + deliveries_still_missed(&sums);
     if (c->is_crowd)
-        return ended != 0 && metric_result(value, sums.delivered * 100 * PERCENT_ONE / ended);
+        return ended != 0 && metric_result(value, delivered * 100 * PERCENT_ONE / ended);
     uint64_t finished = c->acked + c->refused + c->timed_out;
     return finished != 0 && metric_result(value, c->acked * 100 * PERCENT_ONE / finished);
 }
@@ -284,10 +305,11 @@ const struct metric client_metrics[] = {
      .sense = SENSE_HARM, .needs = {"op!=http|ws|location"}},
     {"duplicated", UNIT_COUNT, METRIC_COUNTER, 0, read_duplicated,
      "Writes applied more than once because of retries. With op=http, this counts requests "
-     "whose insert, update or incr took effect more than once",
+     "whose insert, update or incr took effect more than once. With op=ws, it counts messages "
+     "shown to a recipient again",
      "재시도로 중복 반영된 쓰기 수. op=http에서는 insert, update, incr가 두 번 이상 반영된 요청 "
-     "수",
-     .sense = SENSE_HARM, .needs = {"op!=ws|location", "op!=http @tracked"}},
+     "수, op=ws에서는 수신자에게 다시 표시된 메시지 수",
+     .sense = SENSE_HARM, .needs = {"op!=location", "op!=ws @history", "op!=http @tracked"}},
     {"unreachable", UNIT_COUNT, METRIC_GAUGE, 0, read_unreachable,
      "Acknowledged writes stored in a service that is currently unavailable",
      "성공 응답을 받았지만 서비스 장애로 지금은 읽을 수 없는 쓰기 수", .sense = SENSE_BACKLOG},
@@ -357,8 +379,10 @@ const struct metric client_metrics[] = {
      "Messages delivered, counted once per recipient", "전달된 메시지 수(수신자별로 집계)",
      .sense = SENSE_BENEFIT},
     {"missed", UNIT_COUNT, METRIC_COUNTER, 0, read_missed,
-     "Messages never delivered, counted once per recipient",
-     "전달되지 못한 메시지 수(수신자별로 집계)", .sense = SENSE_HARM},
+     "Messages never delivered, counted once per recipient. A recovery lowers it, except in "
+     "Prometheus",
+     "전달되지 못한 메시지 수(수신자별로 집계). 복구되면 줄어들지만 Prometheus에서는 줄지 않습니다",
+     .sense = SENSE_HARM, .read_monotonic = first_misses},
     {"done", UNIT_COUNT, METRIC_COUNTER, 0, read_done,
      "Messages from this client that a worker processed (op=publish)",
      "이 클라이언트가 보낸 메시지 중 워커가 처리한 수(op=publish)", .sense = SENSE_BENEFIT,
@@ -367,9 +391,11 @@ const struct metric client_metrics[] = {
      "Messages processed more than once (op=publish)", "중복 처리된 메시지 수(op=publish)",
      .sense = SENSE_HARM, .needs = {"op=publish|produce"}},
     {"out_of_order", UNIT_COUNT, METRIC_COUNTER, 0, read_out_of_order,
-     "Messages processed after a later message with the same key (op=publish, keys=)",
-     "키가 같은 후속 메시지보다 늦게 처리된 메시지 수(op=publish, keys=)", .sense = SENSE_HARM,
-     .needs = {"op=publish|produce"}},
+     "Messages processed after a later message with the same key (op=publish, keys=), or shown "
+     "after one with a higher ID (op=ws)",
+     "키가 같은 후속 메시지보다 늦게 처리된 메시지 수(op=publish, keys=), 또는 ID가 더 큰 "
+     "메시지보다 늦게 표시된 메시지 수(op=ws)",
+     .sense = SENSE_HARM, .needs = {"op=publish|produce|ws", "op!=ws @history"}},
     {"latency_bucket", UNIT_COUNT, METRIC_COUNTER, offsetof(struct client, latency), read_answers,
      "Latency histogram, for histogram_quantile in alerts",
      "응답 시간 히스토그램. 알림 규칙의 histogram_quantile에 사용합니다", .sense = SENSE_NEUTRAL},
@@ -397,6 +423,14 @@ const struct metric client_metrics[] = {
     {"logged_out", UNIT_COUNT, COUNTED(logged_out),
      "Lost sessions: 401 responses that force a new login (op=http)",
      "세션이 없어 401을 받고 다시 로그인한 횟수(op=http)", .sense = SENSE_HARM},
+    {"recovered", UNIT_COUNT, METRIC_COUNTER, 0, client_read_recovered,
+     "Deliveries that only a catch-up or a resend made (op=ws)",
+     "누락 메시지 조회나 재전송으로만 전달된 수(op=ws)", .sense = SENSE_NEUTRAL, .needs = {"op=ws"},
+     .read_monotonic = all_recoveries},
+    {"resends", UNIT_COUNT, COUNTED(crowd.resends),
+     "Messages sent again, not included in sent (op=ws)",
+     "재전송한 메시지 수. sent에는 포함되지 않습니다(op=ws)", .sense = SENSE_NEUTRAL,
+     .needs = {"op=ws"}},
     POOL_METRIC_ROWS(SENDS_SQL, SENDS_SQL),
     CURE_METRIC_ROWS,
     RESTART_METRIC_ROWS,

@@ -111,5 +111,24 @@ void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct 
 /* It says goodbye. */
 void chat_leave(struct world *world, uint32_t id, uint32_t number);
 void chat_rate_changed(struct world *world, uint32_t id);
+/* A member has been shown a message for the first time. */
+void chat_record_latency(struct world *world, uint32_t id, uint64_t sent_ns);
+
+/* --- recovery.c: catch_up= and resend= -------------------------------------------------------- */
+
+/* Call these three only in a world that has a history. */
+void recovery_opened(struct world *world, uint32_t id, uint32_t number);
+void recovery_sent(struct world *world, uint32_t id, uint32_t number, const struct message *text);
+void recovery_check_gap(struct world *world, uint32_t id, uint32_t number);
+/* Returns true if the next message must wait for an acknowledgment, after which chat_due runs. */
+bool recovery_holds_back(const struct world *world, uint32_t id, uint32_t number);
+void recovery_acknowledged(struct world *world, uint32_t id, uint32_t number,
+                           const struct message *ack);
+void recovery_page(struct world *world, uint32_t id, uint32_t number, const struct message *page);
+void recovery_timeout(struct world *world, uint32_t id, uint32_t number);
+void recovery_freeze(struct world *world, uint32_t id);
+void recovery_thaw(struct world *world, uint32_t id);
+/* The process has ended, and its unacknowledged messages are lost with it. */
+void recovery_end(struct world *world, uint32_t id);
 
 #endif

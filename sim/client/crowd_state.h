@@ -26,6 +26,10 @@ struct crowd {
     struct tenths opened, expected; /* connections; deliveries that its messages are to make */
     struct followed followed;
 
+    /* recovery.c */
+    struct vector recoveries; /* By member. */
+    uint64_t resends;
+
     /* location.c */
     ref views;                /* struct view[limit] */
     uint64_t requests, bytes; /* of HTTP and of frames, without the handshake of a WebSocket */

@@ -86,6 +86,9 @@ struct metric {
     /* Unless all these conditions on the settings hold (sim/warnings/condition.h), the component
      * cannot measure the metric, and a 0 is reported as no value. */
     const char *needs[METRIC_NEEDS_MAX];
+    /* A counter that can fall has this function.  It returns a count that never falls, which is
+     * exported instead, because PromQL takes any decrease for a reset. */
+    uint64_t (*read_monotonic)(const struct world *world, uint32_t id);
 };
 
 /* What happens to a process (or to a machine's power). */

@@ -52,6 +52,8 @@ void counted_begin(struct world *world, uint32_t id)
     for (unsigned i = 0; i < kind_metric_count(kind) && counted->before != 0; i++) {
         struct value value;
         bool known = kind->metrics[i].type == METRIC_COUNTER && metric_read(world, id, i, &value);
+        if (kind->metrics[i].read_monotonic != NULL)
+            value.number = (int64_t)kind->metrics[i].read_monotonic(world, id);
         int64_t *before = arena_at(&world->region, counted->before);
         before[i] = known ? value.number : 0;
         if (metric_is_histogram(&kind->metrics[i]))

@@ -71,6 +71,9 @@ static bool is_unused(const struct world *world, uint32_t part, const struct met
         return !restart_is_set(world, part);
     if (is_of_probes(row))
         return !restart_is_probed(world, part);
+    if (kind == KIND_CLIENT && (row->read == client_read_recovered ||
+                                row->offset == offsetof(struct client, crowd.resends)))
+        return world->history == 0;
     if (kind == KIND_CLIENT && row->offset == offsetof(struct client, logged_out))
         return client_of(world, part)->people.count == 0;
     return (kind == KIND_SERVER && server_keeps_quiet(world, part, row)) ||
@@ -91,6 +94,8 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
         return export_buckets(world, part, metric, values);
     if (is_unused(world, part, row) || !metric_read(world, part, metric, &value))
         return 0;
+    if (row->read_monotonic != NULL)
+        value.number = (int64_t)row->read_monotonic(world, part);
     /* Restarts and probes are counted outside the process, so they outlive it. */
     if (row->type == METRIC_COUNTER && !is_of_restarts(row) && !is_of_probes(row))
         value.number -= counted_before(world, part, metric, 0);

@@ -33,6 +33,18 @@ uint64_t deliveries_missed_all(const struct delivery_sums *sums)
     return all;
 }
 
+uint64_t deliveries_still_missed(const struct delivery_sums *sums)
+{
+    uint64_t missed = deliveries_missed_all(sums);
+    return missed > sums->recovered ? missed - sums->recovered : 0;
+}
+
+struct delivery_sums *deliveries_edit(struct world *world, uint32_t client_key)
+{
+    uint32_t client = ws_client_of(world, client_key);
+    return client == 0 ? NULL : sums_need(world, client);
+}
+
 void deliveries_sent(struct world *world, uint32_t client, uint64_t expected)
 {
     struct delivery_sums *sums = sums_need(world, client);
@@ -49,16 +61,17 @@ void deliveries_made(struct world *world, uint32_t client)
 
 void deliveries_missed(struct world *world, uint32_t client_key, enum missed why, uint64_t count)
 {
-    uint32_t client = ws_client_of(world, client_key);
-    struct delivery_sums *sums = client == 0 ? NULL : sums_need(world, client);
-    if (sums != NULL)
-        sums->missed[why] += count;
+    struct delivery_sums *sums = deliveries_edit(world, client_key);
+    if (sums == NULL)
+        return;
+    sums->missed[why] += count;
+    if (world->history != 0 && sums->missed_max < deliveries_missed_all(sums))
+        sums->missed_max = deliveries_missed_all(sums);
 }
 
 void deliveries_posted(struct world *world, uint32_t client_key, int64_t more)
 {
-    uint32_t client = ws_client_of(world, client_key);
-    struct delivery_sums *sums = client == 0 ? NULL : sums_need(world, client);
+    struct delivery_sums *sums = deliveries_edit(world, client_key);
     if (sums != NULL)
         sums->posted += (uint64_t)more;
 }
@@ -131,21 +144,28 @@ static const char *const cause_words[MISSED_CAUSES][2] = {
                           "수신자의 서버에 전달되지 않음"},
     [MISSED_BUS] = {"publishing to the message bus failed", "메시지 버스에 발행 실패"},
     [MISSED_BEHIND] = {"the bus disconnected the server as a slow subscriber",
-                       "수신이 느린 서버를 버스가 차단"}};
+                       "수신이 느린 서버를 버스가 차단"},
+    [MISSED_RETURNED] = {"the route returned without broadcasting the message",
+                         "라우트가 메시지를 브로드캐스트하지 않고 종료"}};
 
 static void client_report(const struct world *world, struct text *text, enum language language,
                           uint32_t client)
 {
     const struct delivery_sums sums = deliveries_of(world, client);
     unsigned ko = language == LANGUAGE_KO;
-    uint64_t missed = deliveries_missed_all(&sums);
+    uint64_t missed = deliveries_still_missed(&sums), delivered = deliveries_completed(&sums);
     text_printf(text, "%s\n", component_at(world, client)->name);
     text_add_count(text, sums.expected,
                    ko ? "전달 대상(메시지 수 x 방 인원)"
                       : "expected deliveries (messages x room size)");
-    text_add_count(text, sums.delivered, ko ? "전달 완료" : "delivered");
-    text_add_count(text, sums.expected - sums.delivered - missed, ko ? "전송 중" : "in flight");
+    text_add_count(text, delivered, ko ? "전달 완료" : "delivered");
+    text_add_count(text, sums.expected - delivered - missed, ko ? "전송 중" : "in flight");
     text_add_count(text, missed, ko ? "전달 실패" : "missed");
+    if (world->history != 0)
+        text_add_count(text, sums.recovered, ko ? "복구됨(전달 완료에 포함)" : "recovered");
+    if (sums.recovered != 0) /* The causes add up to this line. */
+        text_add_count(text, deliveries_missed_all(&sums),
+                       ko ? "첫 전송에서 실패" : "failed on the first attempt");
     for (unsigned i = 0; i < MISSED_CAUSES; i++) {
         if (sums.missed[i] == 0)
             continue;

@@ -23,6 +23,7 @@ enum missed {
     MISSED_ELSEWHERE, /* it was connected to another server, which never heard of it */
     MISSED_BUS,       /* no bus took it */
     MISSED_BEHIND,    /* the bus cut its server off, which read too slowly */
+    MISSED_RETURNED,  /* The route ended with `return NAME`, so it was only acknowledged. */
     MISSED_CAUSES
 };
 
@@ -31,11 +32,24 @@ struct delivery_sums {
     uint64_t delivered;
     uint64_t missed[MISSED_CAUSES];
     uint64_t posted; /* under way by a bus: sim/net/post.h */
+    /* The members above count first transmissions only, and sim/sql/history.h counts these. */
+    uint64_t recovered, duplicated, out_of_order;
+    uint64_t recoveries_undone; /* The original arrived after all, so `recovered` was lowered. */
+    uint64_t missed_max;        /* A bus can still deliver a message that was counted as missed. */
 };
 
 /* Of a client's messages; all zero when it never sent one. */
 struct delivery_sums deliveries_of(const struct world *world, uint32_t client);
+/* Returns the missed first transmissions, whether or not they were recovered later. */
 uint64_t deliveries_missed_all(const struct delivery_sums *sums);
+/* These two are the metrics `missed` and `deliveries`, which take recoveries into account. */
+uint64_t deliveries_still_missed(const struct delivery_sums *sums);
+static inline uint64_t deliveries_completed(const struct delivery_sums *sums)
+{
+    return sums->delivered + sums->recovered;
+}
+/* Returns NULL if the client was removed or the region is full. */
+struct delivery_sums *deliveries_edit(struct world *world, uint32_t client_key);
 
 /* A client sent a message that `expected` should get. */
 void deliveries_sent(struct world *world, uint32_t client, uint64_t expected);

@@ -144,6 +144,11 @@ struct message {
             struct ws_who who;
         } ws;
 
+        /* WS_CATCH_UP and WS_PAGE (sim/sql/history.h).  A page's payload lists its IDs. */
+        struct {
+            uint32_t room, after, until, count;
+        } page;
+
         /* PROTOCOL_POSITION, and the upgrade of who wants to be told */
         struct {
             uint64_t every_ns; /* between two moves */

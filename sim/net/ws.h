@@ -20,6 +20,9 @@ enum ws_type {
     WS_PONG,
     WS_CLOSE,
     WS_POSITION, /* message.position: it has moved */
+    WS_ACK,      /* The server has processed the WS_TEXT with this number. */
+    WS_CATCH_UP, /* The client requests stored messages. */
+    WS_PAGE,     /* The reply to WS_CATCH_UP. */
     WS_TYPES_END
 };
 enum position_type {
@@ -33,8 +36,11 @@ enum position_type {
 #define WS_SWITCHED_BYTES      129u /* what ws and Netty write */
 #define WS_SWITCHED_DATE_BYTES 147u /* Tomcat, with a Date */
 #define WS_PING_BYTES          2u
-#define WS_PONG_BYTES          6u   /* masked */
-#define WS_CLOSE_BYTES         4u   /* with its code */
+#define WS_PONG_BYTES          6u /* masked */
+#define WS_CLOSE_BYTES         4u /* with its code */
+#define WS_ACK_BYTES           16u
+#define WS_CATCH_UP_BYTES      32u
+#define WS_PAGE_DATA_BYTES     16u  /* A page has these in addition to its messages. */
 #define POSITION_ASK_BYTES     439u /* a browser's headers, with a cookie */
 #define POSITION_HEAD_BYTES    219u
 #define POSITION_BYTES         88u /* {"id":...,"lat":...,"lng":...,"t":...} */

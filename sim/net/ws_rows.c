@@ -22,6 +22,13 @@ static void number_words(struct text *text, const struct message *message)
     text_printf(text, " #%" PRIu64, message->ws.number);
 }
 
+static void page_words(struct text *text, const struct message *message)
+{
+    text_printf(text, " after ID %u", message->page.after);
+    if (message->type == WS_PAGE)
+        text_printf(text, ", count %u", message->page.count);
+}
+
 /* --- heads of HTTP ---------------------------------------------------------------------------- */
 
 /* The begin, as many letters as it takes to have so many bytes, and the end. */
@@ -65,7 +72,7 @@ static void position_spell(struct spelling *to, const struct message *message, c
 /* What is said by a client is masked; a close is by its length one or the other's. */
 static bool is_masked(const struct message *message)
 {
-    return message->type == WS_TEXT || message->type == WS_PONG ||
+    return message->type == WS_TEXT || message->type == WS_PONG || message->type == WS_CATCH_UP ||
            (message->type == WS_CLOSE && message->bytes > WS_CLOSE_BYTES);
 }
 
@@ -109,6 +116,9 @@ static const struct message_row ws_rows[] = {
     [WS_PONG & 0xff] = {"pong", MESSAGE_ASKS, NULL, frame_spell, "\xa"},
     [WS_CLOSE & 0xff] = {"close", MESSAGE_EITHER, NULL, frame_spell, "\x8"},
     [WS_POSITION & 0xff] = {"position", MESSAGE_ANSWERS, NULL, frame_spell, "\x1"},
+    [WS_ACK & 0xff] = {"ack", MESSAGE_ANSWERS, number_words, frame_spell, "\x1"},
+    [WS_CATCH_UP & 0xff] = {"catch-up", MESSAGE_ASKS, page_words, frame_spell, "\x1"},
+    [WS_PAGE & 0xff] = {"page", MESSAGE_ANSWERS, page_words, frame_spell, "\x1"},
 };
 
 static const struct message_row position_rows[] = {

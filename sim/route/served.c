@@ -66,6 +66,7 @@ uint32_t routes_served(const struct world *world, uint32_t id, uint32_t routes[R
             search.at[search.count++].route = route;
     for (size_t k = 0; search.count != 0 && k < sizeof kinds / sizeof kinds[0]; k++) {
         int scheduled = parameter_find(catalog[kinds[k]], "scheduled");
+        int history = parameter_find(catalog[kinds[k]], "history_route");
         for (uint32_t at = 0; (at = component_next(world, at, kinds[k])) != 0;) {
             struct route_mix mix = route_mix_of(world, at);
             for (uint32_t i = 0; i < mix.count; i++)
@@ -74,6 +75,9 @@ uint32_t routes_served(const struct world *world, uint32_t id, uint32_t routes[R
                 route_mark(&search,
                            component_find(world, parameter_text(world, at, (unsigned)scheduled)),
                            at);
+            if (history >= 0)
+                route_mark(&search,
+                           component_find(world, parameter_text(world, at, (unsigned)history)), at);
         }
     }
     for (uint32_t i = 0; i < search.count; i++)

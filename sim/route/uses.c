@@ -169,6 +169,8 @@ uint32_t route_user(const struct world *world, uint32_t id)
         if (component_at(world, user)->kind == KIND_ROUTE
                 ? route_uses(world, user, id)
                 : parameter_names(world, user, "route", used->name) ||
+                      parameter_names(world, user, "history", used->name) ||
+                      parameter_names(world, user, "history_route", used->name) ||
                       parameter_names(world, user, "scheduled", used->name))
             return user;
     return 0;

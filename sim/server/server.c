@@ -117,7 +117,7 @@ static bool server_values(struct world *world, uint32_t id, const uint64_t *valu
     static const uint16_t rows[] = {SERVER_MODEL, SERVER_LOOPS};
     const struct server *v = server_of(world, id);
     if (!calls_check(world, id, values, error) || !bus_check(world, id, values, error) ||
-        !sessions_check(world, id, values, error) ||
+        !sessions_check(world, id, values, error) || !catch_up_check(world, id, values, error) ||
         !cures_check(world, values, SERVER_CURES, error))
         return false;
     if (!component_at(world, id)->up || (v->connections == 0 && work_idle(world, id)))
@@ -158,6 +158,7 @@ static void usual_read(struct world *world, uint32_t id)
     v->usual.open_in_view = parameter_get(world, id, SERVER_OPEN_IN_VIEW) != 0 &&
                             parameter_get(world, id, SERVER_MODEL) != SERVER_EVENTLOOP;
     v->may_accept = 1; /* its limits may be others */
+    catch_up_configure(world, id, false);
 }
 
 static void server_start(struct world *world, uint32_t id)
@@ -377,6 +378,7 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
 static void server_removed(struct world *world, uint32_t id)
 {
     server_gone(world, id);
+    catch_up_configure(world, id, true);
     shorthand_removed(world, id);
     calls_removed(world, id);
     histogram_release(&world->region, &server_of(world, id)->latency);

@@ -323,6 +323,15 @@ const struct parameter server_parameters[] = {
          "요청이 처음 빌린 DB 커넥션을 끝날 때까지 점유합니다(OSIV). JPA를 쓰는 Spring Boot에서는 "
          "spring.jpa.open-in-view 설정이 기본으로 켜져 있습니다"},
     LETTUCE_PARAMETER_ROWS(SERVER_LETTUCE),
+    [SERVER_HISTORY] = {"history", UNIT_TEXT, 0, 0, "", NULL, true,
+                        "Table that stores chat messages. A row whose key is a message's id gets "
+                        "the next message ID of its room",
+                        "채팅 메시지를 저장하는 테이블. 키가 메시지의 id인 행은 그 채팅방의 다음 "
+                        "메시지 ID를 받습니다"},
+    [SERVER_HISTORY_ROUTE] = {"history_route", UNIT_TEXT, 0, 0, "", NULL, true,
+                              "Route that runs for each catch-up request. If it fails, the "
+                              "connection is closed",
+                              "누락 메시지 조회 요청마다 실행할 라우트. 실패하면 연결을 끊습니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

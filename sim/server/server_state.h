@@ -119,6 +119,9 @@ struct job {
     union {
         uint64_t tag;      /* of a request */
         struct ws_who who; /* of a WebSocket, or of who asks where something is */
+        struct {
+            uint32_t room, after;
+        } catch_up; /* The fields of a WS_CATCH_UP. */
     };
     uint64_t since_ns; /* when the request was read */
     uint64_t left;     /* bytes of the answer that the kernel was not given */
@@ -128,15 +131,18 @@ struct job {
                           process stood still */
     uint64_t wrote; /* the last write behind its answer: a call's, or of a server that it called */
     struct shorthand_direct direct;
-    uint32_t run, call;    /* Its run, or its own call (enum job_stage); 0 for none. */
-    uint32_t indicator;    /* The next one of a health check. */
+    uint32_t run, call; /* Its run, or its own call (enum job_stage); 0 for none. */
+    union {
+        uint32_t indicator; /* The next one of a health check. */
+        ref page; /* The reply to a WS_CATCH_UP, from the end of its route until it is sent. */
+    };
     uint32_t request;      /* Its `id` (sim/ledger/requests.h). */
     uint32_t heap_bytes;   /* what it has allocated */
     uint32_t audience;     /* of a message: row of the client whose numbers the room's are */
     ref post;              /* of a message that a bus takes: sim/net/post.h; 0 none */
     struct ws_who visitor; /* of an HTTP request */
     uint32_t login;        /* that it has, or that it begins; 0 none */
-    name_id failure;       /* The name under which its route has failed. */
+    name_id failure;       /* The name that its route has thrown, or has returned for a WS_TEXT. */
     uint8_t degraded;      /* An optional call or a health indicator has failed. */
     uint8_t worked;        /* 1: a thread has begun it */
     uint32_t in_flight; /* requests under way when it was let in; 0: the limit does not count it */
@@ -415,11 +421,27 @@ void fanout_fail(struct world *world, uint32_t id, uint32_t job);
 /* The kernel takes frames again: what is kept leaves, who waits goes on. */
 void fanout_writable(struct world *world, uint32_t id, uint32_t channel);
 void fanout_stuck(struct world *world, uint32_t id, uint32_t job); /* send_timeout is over */
+/* Closes the connection of a slow consumer. */
+void fanout_close_slow(struct world *world, uint32_t id, uint32_t channel);
 /* The connection is gone: nobody waits for it, nothing is kept for it. */
 void fanout_forget(struct world *world, uint32_t id, uint32_t channel);
 void fanout_end(struct world *world, uint32_t id); /* the process is gone with what it holds */
 /* Does a frame with this message wait for the channel's reader? */
 bool kept_has(const struct world *world, const struct server *v, uint32_t channel, uint64_t number);
+
+/* --- catch_up.c: reliable chat ---------------------------------------------------------------- */
+
+bool catch_up_check(const struct world *world, uint32_t id, const uint64_t *values,
+                    struct error *error);
+/* Updates the world's history table after a server has started, changed or been removed. */
+void catch_up_configure(struct world *world, uint32_t id, bool is_removed);
+void catch_up_frame_read(struct world *world, uint32_t id, struct job *j,
+                         const struct message *frame);
+/* The CPU time of a WS_CATCH_UP, or of its reply, is spent. */
+void catch_up_worked(struct world *world, uint32_t id, uint32_t job);
+/* Acknowledges a message or answers a WS_CATCH_UP.  Returns false if the job continues as usual. */
+bool catch_up_route_ended(struct world *world, uint32_t id, uint32_t job, uint32_t status);
+void catch_up_free(struct world *world, struct job *j);
 
 /* --- position.c: where it is ------------------------------------------------------------------ */
 

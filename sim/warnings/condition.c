@@ -14,6 +14,7 @@
 #include "sim/net/sql.h"
 #include "sim/route/served.h"
 #include "sim/server/server.h"
+#include "sim/sql/history.h"
 
 #define TERM_BYTES 160
 #define MAX_HOPS   4 /* Servers may call each other in a cycle. */
@@ -160,6 +161,17 @@ static bool routes_call(const struct world *world, uint32_t id, const char *kind
     return false;
 }
 
+/* Whether a server that the client can reach answers catch-up requests. */
+static bool serves_history(const struct world *world, uint32_t client)
+{
+    uint32_t to = component_find(world, names_in(world, client, "to"));
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (names_in(world, id, "history")[0] && names_in(world, id, "history_route")[0] &&
+            (to == 0 || to == id || reaches(world, to, id, MAX_HOPS)))
+            return true;
+    return false;
+}
+
 /* Evaluates a term that begins with @. */
 static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
 {
@@ -168,6 +180,10 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
     const struct fleet *fleet = target ? fleet_with(world, target) : NULL;
     if (strcmp(fact, "@tracked") == 0)
         return requests_are_tracked(world);
+    if (strcmp(fact, "@history") == 0)
+        return history_table(world) != 0;
+    if (strcmp(fact, "@history_route") == 0)
+        return serves_history(world, id);
     if (strcmp(fact, "@routes") == 0)
         return component_next(world, 0, KIND_ROUTE) != 0;
     if (strcmp(fact, "@route_sql") == 0 || strcmp(fact, "@route_calls") == 0)
@@ -260,6 +276,7 @@ static bool term_holds(const struct subject *subject, char *term, bool hopeful)
                                                    : row;
     if (hopeful && ((planned >= 0 && subject->planned[planned]) ||
                     (subject->routes_planned && strncmp(term, "@route_", 7) == 0) ||
+                    (subject->history_planned && pattern_matches("@history*", term)) ||
                     (strcmp(term, "op") == 0 && client_is_undecided(subject->world, subject->id))))
         return true;
     if (relation == '<' || relation == '>') {

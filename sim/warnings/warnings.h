@@ -16,6 +16,7 @@ struct subject {
     bool planned[PARAMETERS_MOST]; /* A later command sets it, which may enable a feature. */
     bool later[PARAMETERS_MOST];   /* A later command has set it at the same instant. */
     bool routes_planned;           /* A later command may change which steps a process runs. */
+    bool history_planned;          /* A later command gives a server history= or history_route=. */
 };
 
 /* Tries the rules from *rule on, starting at 0.  If one is violated, it writes the warning and the

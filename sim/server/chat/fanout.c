@@ -117,7 +117,7 @@ static bool frame_send(struct world *world, uint32_t id, uint32_t channel,
     return true;
 }
 
-static void close_slow(struct world *world, uint32_t id, uint32_t channel)
+void fanout_close_slow(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
     struct channel *s = channel_at(world, v, channel);
@@ -143,7 +143,7 @@ static void frame_waits(struct world *world, uint32_t id, uint32_t channel,
         return;
     s->flags |= CHANNEL_CHOKED;
     if (slow == SERVER_SLOW_CLOSE)
-        close_slow(world, id, channel);
+        fanout_close_slow(world, id, channel);
 }
 
 /* The write waits, and its thread with it. */
@@ -324,7 +324,7 @@ void fanout_stuck(struct world *world, uint32_t id, uint32_t job)
     if (server_stands(world, id))
         server_of(world, id)->late++;
     else
-        close_slow(world, id, j->blocks);
+        fanout_close_slow(world, id, j->blocks);
 }
 
 void fanout_forget(struct world *world, uint32_t id, uint32_t channel)

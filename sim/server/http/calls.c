@@ -120,10 +120,10 @@ uint32_t job_run_continue(struct world *world, uint32_t id, uint32_t job)
         j->wrote = result.write != 0 ? result.write : j->wrote;
         j->degraded |= j->part != 0 && (result.flags & SHORTHAND_DEGRADED) != 0;
         j->run = 0;
-        if (result.status != 200) {
+        if (result.status != 200 || j->type == WS_TEXT)
             j->failure = j->part == 0 ? result.outcome : 0;
+        if (result.status != 200)
             return result.status;
-        }
         if (j->part != 0 && v->shorthand.parts[j->part] != 0)
             part_start(world, id, v, j, job);
     } while (j->run != 0);

@@ -215,7 +215,7 @@ static void channel_frame(struct world *world, uint32_t id, uint32_t channel,
                           const struct message *frame)
 {
     channel_at(world, server_of(world, id), channel)->heard_ns = world->now_ns;
-    if (frame->type == WS_TEXT || frame->type == WS_PONG)
+    if (frame->type == WS_TEXT || frame->type == WS_PONG || frame->type == WS_CATCH_UP)
         work_request(world, id, channel, frame);
     else
         channel_goodbye(world, id, channel);

@@ -36,6 +36,8 @@ static void request_got(struct world *world, uint32_t id, struct job *j, struct 
 COLD static void frame_got(struct world *world, uint32_t id, struct job *j,
                            const struct message *message)
 {
+    if (world->history != 0)
+        catch_up_frame_read(world, id, j, message);
     if (message->type != WS_TEXT)
         return;
     j->number = message->ws.number;

@@ -54,9 +54,11 @@ void work_end(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     fanout_end(world, id);
-    for (uint32_t job = 1; job <= v->jobs.used; job++)
+    for (uint32_t job = 1; job <= v->jobs.used; job++) {
         if (job_at(world, v, job)->state != 0 && job_at(world, v, job)->event != 0)
             world_cancel(world, job_at(world, v, job)->event);
+        catch_up_free(world, job_at(world, v, job));
+    }
     rows_clear(&world->region, &v->jobs, sizeof(struct job));
     if (v->loops != 0)
         arena_give(&world->region, v->loops, v->loop_count * sizeof(struct loop));
@@ -120,6 +122,7 @@ HOT uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
     case RESP_PUSHED: /* from the bus */
         return fanout_slice(world, id, job);
     case WS_PONG:
+    case WS_CATCH_UP:
         return parameter_get(world, id, SERVER_MESSAGE_COST);
     case WS_POSITION: /* as a message to one */
         return parameter_get(world, id, SERVER_MESSAGE_COST) +
@@ -187,6 +190,9 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
         status == 200 && job_direct_continue(world, id, job))
         return;
     if (j->run != 0 && (status = job_run_continue(world, id, job)) == 0)
+        return;
+    if (j->type != HTTP_REQUEST && world->history != 0 &&
+        catch_up_route_ended(world, id, job, status))
         return;
     if (j->degraded && status == 200 && j->stage <= STAGE_DIRECT)
         server_of(world, id)->served_without++;
@@ -340,6 +346,10 @@ void work_worked(struct world *world, uint32_t id, uint32_t job)
     }
     if (j->type == WS_POSITION) {
         position_write(world, id, job);
+        return;
+    }
+    if (j->type == WS_CATCH_UP) {
+        catch_up_worked(world, id, job);
         return;
     }
     if (j->type == RESP_PUSHED || (j->type == WS_TEXT && j->at != 0)) {

@@ -1,0 +1,202 @@
+/* A server's part in reliable chat: it acknowledges messages and answers catch-up requests. */
+#include "sim/kubernetes/fleet.h"
+#include "sim/net/payload.h"
+#include "sim/net/post.h"
+#include "sim/route/served.h"
+#include "sim/server/server_state.h"
+#include "sim/sql/history.h"
+
+/* --- settings --------------------------------------------------------------------------------- */
+
+static const struct error_code not_a_table = {
+    .message = {{"`{0}` is of kind {1}, but history= requires a table",
+                 "`{0}`의 종류는 {1}입니다. history=에는 테이블을 지정하세요"}}};
+static const struct error_code second_history = {
+    .message = {{"{0} already has history={1}, and all servers must use the same table",
+                 "{0} 서버에 이미 history={1} 설정이 있습니다. 모든 서버가 같은 테이블을 써야 "
+                 "합니다"}}};
+
+bool catch_up_check(const struct world *world, uint32_t id, const uint64_t *values,
+                    struct error *error)
+{
+    const char *name = string_at(world, (ref)values[SERVER_HISTORY]);
+    if (!route_parameter_check(world, values, SERVER_HISTORY_ROUTE, error))
+        return false;
+    if (name[0] == 0)
+        return true;
+    const uint32_t table = component_find(world, name);
+    if (table == 0)
+        return error_set(error, ERROR_NOTHING_NAMED, SERVER_HISTORY, name);
+    if (component_at(world, table)->kind != KIND_TABLE)
+        return error_set(error, &not_a_table, SERVER_HISTORY, name,
+                         component_kind(world, table)->name);
+    if (strcmp(name, parameter_text(world, id, SERVER_HISTORY)) == 0)
+        return true;
+    /* The pods of a Deployment get a new value one after another. */
+    const struct fleet *fleet = fleet_with(world, id);
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_SERVER)) != 0;) {
+        const uint64_t *file = arena_at(&world->region, component_at(world, other)->file);
+        const char *used = string_at(world, (ref)file[SERVER_HISTORY]);
+        if (other != id && used[0] != 0 && strcmp(used, name) != 0 &&
+            (fleet == NULL || fleet != fleet_with(world, other)))
+            return error_set(error, &second_history, SERVER_HISTORY,
+                             component_at(world, other)->name, used);
+    }
+    return true;
+}
+
+static uint32_t table_named_by(const struct world *world, uint32_t id)
+{
+    const char *name = parameter_text(world, id, SERVER_HISTORY);
+    const uint32_t table = name[0] != 0 ? component_find(world, name) : 0;
+    return table != 0 && component_at(world, table)->kind == KIND_TABLE ? table : 0;
+}
+
+void catch_up_configure(struct world *world, uint32_t id, bool is_removed)
+{
+    uint32_t table = is_removed ? 0 : table_named_by(world, id);
+    for (uint32_t other = 0; table == 0 && history_table(world) != 0 &&
+                             (other = component_next(world, other, KIND_SERVER)) != 0;)
+        table = other != id ? table_named_by(world, other) : 0;
+    history_set_table(world, table);
+}
+
+/* --- messages --------------------------------------------------------------------------------- */
+
+static uint32_t host_key_of(const struct world *world, uint32_t id, const struct job *j)
+{
+    return audience_at(world, server_of(world, id), j->audience)->client;
+}
+
+void catch_up_frame_read(struct world *world, uint32_t id, struct job *j,
+                         const struct message *frame)
+{
+    if (frame->type == WS_CATCH_UP) {
+        j->catch_up.room = frame->page.room;
+        j->catch_up.after = frame->page.after;
+    } else if (frame->type == WS_TEXT) {
+        uint32_t message = history_message(world, host_key_of(world, id, j), frame->ws.number);
+        j->request = message != 0 ? history_request(world, message) : 0;
+    }
+}
+
+/* Returns true if the job is over, because its route has returned a name instead of `ok`. */
+static bool message_acknowledge(struct world *world, uint32_t id, uint32_t job)
+{
+    const struct server *v = server_of(world, id);
+    const struct job *j = job_at(world, v, job);
+    const uint32_t host_key = host_key_of(world, id, j);
+    const uint32_t socket = channel_at(world, v, j->channel)->socket;
+    if (history_message(world, host_key, j->number) == 0)
+        return false; /* It was sent while no server had a history. */
+    const struct message ack = {.bytes = WS_ACK_BYTES, .type = WS_ACK, .ws = {.number = j->number}};
+    if (socket != 0)
+        tcp_send(world, socket, id, &ack); /* If the buffer is full, the client resends. */
+    if (j->failure <= NAME_OK) {
+        history_broadcast(world, host_key, j->number);
+        return false;
+    }
+    if (j->post != 0)
+        post_fails(world, j->post, MISSED_RETURNED);
+    else
+        deliveries_missed(world, j->who.client, MISSED_RETURNED, j->room.count);
+    work_over(world, id, job);
+    return true;
+}
+
+/* --- catch-up requests ------------------------------------------------------------------------ */
+
+void catch_up_free(struct world *world, struct job *j)
+{
+    if (j->type != WS_CATCH_UP || j->page == 0)
+        return;
+    arena_give(&world->region, j->page, sizeof(struct history_page));
+    j->page = 0;
+}
+
+/* Returns false if the reply does not fit into the connection's send buffer. */
+static bool page_send(struct world *world, uint32_t id, const struct job *j)
+{
+    struct server *v = server_of(world, id);
+    const struct channel *s = channel_at(world, v, j->channel);
+    const struct history_page *page = arena_at(&world->region, j->page);
+    const uint64_t bytes = ws_frame_bytes(WS_PAGE_DATA_BYTES + page->bytes, false);
+    if (bytes > INT32_MAX || (s->flags & CHANNEL_FULL) != 0 || s->kept.first != 0)
+        return false;
+    struct message reply = {
+        .bytes = (uint32_t)bytes,
+        .type = WS_PAGE,
+        .page = {j->catch_up.room, j->catch_up.after, page->until, page->count}};
+    const uint32_t id_bytes = page->count * (uint32_t)sizeof page->ids[0];
+    void *ids = page->count != 0 ? payload_write(world, &reply, id_bytes) : NULL;
+    if (ids != NULL)
+        memcpy(ids, page->ids, id_bytes);
+    if (world->region.full || !tcp_send(world, s->socket, id, &reply))
+        return false;
+    v->deliveries += page->count;
+    return true;
+}
+
+/* Sends the page.  Without a page, the route has failed, and the connection is closed. */
+static void request_end(struct world *world, uint32_t id, uint32_t job)
+{
+    struct server *v = server_of(world, id);
+    struct job *j = job_at(world, v, job);
+    const struct channel *s = channel_at(world, v, j->channel);
+    if (s->socket != 0 && j->page == 0)
+        channel_close(world, id, j->channel);
+    else if (s->socket != 0 && !page_send(world, id, j))
+        fanout_close_slow(world, id, j->channel);
+    catch_up_free(world, job_at(world, v, job));
+    work_over(world, id, job);
+}
+
+/* The page is fixed now, and is sent after its CPU time. */
+static void page_prepare(struct world *world, uint32_t id, uint32_t job, uint32_t max)
+{
+    struct job *j = job_at(world, server_of(world, id), job);
+    uint64_t cost_ns = 0;
+    j->page = arena_take(&world->region, sizeof(struct history_page));
+    if (j->page != 0) {
+        struct history_page *page = arena_at(&world->region, j->page);
+        history_page_read(world, j->catch_up.room, j->catch_up.after, max, page);
+        cost_ns = page->count * parameter_get(world, id, SERVER_DELIVERY_COST);
+    }
+    j->state = JOB_WORKS;
+    if (cost_ns != 0)
+        cpu_run(world, id, cost_ns, SERVER_EVENT_WORKED, &(struct payload){.u32 = {job}});
+    else
+        request_end(world, id, job);
+}
+
+void catch_up_worked(struct world *world, uint32_t id, uint32_t job)
+{
+    const struct server *v = server_of(world, id);
+    struct job *j = job_at(world, v, job);
+    if (j->page != 0) {
+        request_end(world, id, job);
+        return;
+    }
+    if (table_named_by(world, id) != 0)
+        j->route = component_find(world, parameter_text(world, id, SERVER_HISTORY_ROUTE));
+    if (j->route == 0) {
+        page_prepare(world, id, job, 0);
+        return;
+    }
+    j->request =
+        history_new_request(world, j->catch_up.room, channel_at(world, v, j->channel)->member);
+    job_run_start(world, id, job);
+}
+
+bool catch_up_route_ended(struct world *world, uint32_t id, uint32_t job, uint32_t status)
+{
+    const struct job *j = job_at(world, server_of(world, id), job);
+    if (j->type != WS_CATCH_UP)
+        return j->type == WS_TEXT && j->stage == STAGE_NONE && status == 200 &&
+               message_acknowledge(world, id, job);
+    if (status == 200)
+        page_prepare(world, id, job, HISTORY_PAGE_MAX);
+    else
+        request_end(world, id, job);
+    return true;
+}

@@ -1,0 +1,102 @@
+/*
+ * Chat history: the messages of each room, their stored rows, and what each member has been shown.
+ *
+ * A committed row of the `history=` table whose key is a message's `id` is a stored copy of that
+ * message, and gets the next message ID of its room.  Each transmission of a message, including a
+ * resend, has its own `number`, which the history maps to the message and to the ID that it was
+ * broadcast under.  Frames and buses therefore carry nothing new.
+ *
+ * `host` is the client component that numbers the seats and messages (heard_host).  Rooms and
+ * messages are indexes from 1, and 0 means none or that the region is full.
+ */
+#ifndef SIM_SQL_HISTORY_H
+#define SIM_SQL_HISTORY_H
+
+#include "sim/net/deliveries.h"
+
+#define HISTORY_PAGE_MAX 100u
+
+/* Returns the table of the servers' `history=`, or 0 if no server has one. */
+uint32_t history_table(const struct world *world);
+void history_set_table(struct world *world, uint32_t table);
+
+/* --- for screens; these change nothing -------------------------------------------------------- */
+
+enum history_source { HISTORY_LIVE, HISTORY_RESEND, HISTORY_CATCH_UP };
+
+/* What one recipient has been shown of one message.  The times, `recovered_by` and `duplicates`
+ * cover the last 65,536 recoveries and duplicates of the world, and are 0 for older ones. */
+struct history_receipt {
+    bool shown;
+    bool recovered; /* It becomes false again if the original live copy arrives after all. */
+    enum history_source recovered_by;
+    uint64_t recovered_ns;
+    uint32_t duplicates;    /* How often it was shown again, under another ID or none. */
+    uint64_t duplicated_ns; /* The last of those times. */
+    uint32_t id;            /* Of the message's newest row, or 0 if it was never stored. */
+    uint32_t resends;       /* Of the message, by its sender. */
+};
+/* `number` is that of TRACE_MESSAGE_SENT.  The result is all zeros for an unknown message. */
+struct history_receipt history_receipt_of(const struct world *world, uint32_t host, uint64_t number,
+                                          uint32_t seat);
+
+struct history_gap {
+    uint32_t highest; /* The highest ID that the member has received. */
+    uint32_t open;    /* IDs below it that the member lacks and that no catch-up has closed. */
+    uint32_t behind;  /* IDs of the room above it, which the member cannot know about. */
+};
+struct history_gap history_gap_of(const struct world *world, uint32_t host, uint32_t seat);
+
+/* --- sending ---------------------------------------------------------------------------------- */
+
+/* Returns the room of a seat.  A change of `room_size` starts new rooms with empty histories. */
+uint32_t history_seat_room(struct world *world, uint32_t host, uint32_t room_size, uint32_t seat);
+/* Records the first transmission, a WS_TEXT, and gives the message its `id`. */
+uint32_t history_send(struct world *world, uint32_t host, uint32_t room, uint32_t seat,
+                      const struct message *text);
+/* Fills in another transmission of a message, under a new number.  Returns the first number. */
+uint64_t history_resend(struct world *world, uint32_t host, uint32_t message, uint64_t number,
+                        struct message *text);
+uint32_t history_room_of(const struct world *world, uint32_t message);
+
+/* --- serving; `host_key` is the ws_client_key of the host ------------------------------------- */
+
+uint32_t history_message(const struct world *world, uint32_t host_key, uint64_t number);
+/* Returns the message's `id` for routes (sim/ledger/requests.h). */
+uint32_t history_request(const struct world *world, uint32_t message);
+/* Returns a new `id` for routes, with the room's number as `key` and the seat as `user`. */
+uint32_t history_new_request(struct world *world, uint32_t room, uint32_t seat);
+/* From now on, this transmission is delivered under the ID of its message's newest row. */
+void history_broadcast(struct world *world, uint32_t host_key, uint64_t number);
+
+struct history_page {
+    uint64_t bytes; /* Of the messages' bodies. */
+    uint32_t until; /* The last ID of a full page, and otherwise the room's newest ID. */
+    uint32_t count;
+    uint32_t ids[HISTORY_PAGE_MAX];
+};
+/* Lists up to `max` stored messages above the ID `after`, without deleted and lost rows. */
+void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max,
+                       struct history_page *page);
+
+/* --- receiving -------------------------------------------------------------------------------- */
+
+/* Counts a WS_DELIVERY.  Returns false if the recipient had already been shown the message. */
+bool history_receive_live(struct world *world, uint32_t host, uint32_t seat,
+                          const struct message *delivery);
+/* Counts one message of a page.  Returns true, with the time when the message was sent, if it was
+ * addressed to the recipient and had not been shown yet. */
+bool history_receive_stored(struct world *world, uint32_t room, uint32_t seat, uint32_t id,
+                            uint64_t *sent_ns);
+/* A page has covered the IDs above `after`, up to and including `until`. */
+void history_close_gap(struct world *world, uint32_t room, uint32_t seat, uint32_t after,
+                       uint32_t until);
+
+struct history_position {
+    uint32_t contiguous; /* Every ID up to this one was received, or skipped by a page. */
+    uint32_t highest;
+};
+struct history_position history_position_of(const struct world *world, uint32_t room,
+                                            uint32_t seat);
+
+#endif

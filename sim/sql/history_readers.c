@@ -1,0 +1,229 @@
+/*
+ * What each member of a room has received.  It is kept here and not in the client's process,
+ * because a phone stores its messages and still has them after a restart.
+ */
+#include "sim/sql/history_state.h"
+
+#define EVENTS_MAX 65536u
+
+struct history_reader {
+    struct history_position position;
+    struct vector ids; /* uint64_t: one bit for each ID that it has. */
+};
+
+/* A recovery or a duplicate.  Only screens read these. */
+struct history_event {
+    uint64_t time_ns;
+    uint32_t previous; /* The message's previous event. */
+    uint32_t seat : 29, source : 2, is_duplicate : 1;
+};
+
+/* --- IDs -------------------------------------------------------------------------------------- */
+
+static struct history_reader *reader_find(const struct world *world, uint32_t room, uint32_t seat)
+{
+    const struct history_room *entry = history_room_at(world, room);
+    const uint32_t index = seat - entry->first_seat;
+    return index < entry->readers.count ? vector_at(&world->region, &entry->readers, index) : NULL;
+}
+
+static struct history_reader *reader_need(struct world *world, uint32_t room, uint32_t seat)
+{
+    struct history_room *entry = history_room_at(world, room);
+    assert(seat >= entry->first_seat);
+    vector_reach(&world->region, &entry->readers, seat - entry->first_seat,
+                 sizeof(struct history_reader));
+    return reader_find(world, room, seat);
+}
+
+static uint64_t *id_word(const struct world *world, const struct history_reader *reader,
+                         uint32_t id)
+{
+    return vector_at(&world->region, &reader->ids, id / 64);
+}
+
+static bool reader_has(const struct world *world, const struct history_reader *reader, uint32_t id)
+{
+    return id / 64 < reader->ids.count && (*id_word(world, reader, id) >> id % 64 & 1) != 0;
+}
+
+static void reader_advance(const struct world *world, struct history_reader *reader)
+{
+    while (reader_has(world, reader, reader->position.contiguous + 1))
+        reader->position.contiguous++;
+}
+
+/* Returns false if the reader already has the ID. */
+static bool reader_add(struct world *world, struct history_reader *reader, uint32_t id)
+{
+    if (reader_has(world, reader, id) ||
+        !vector_reach(&world->region, &reader->ids, id / 64, sizeof(uint64_t)))
+        return false;
+    *id_word(world, reader, id) |= (uint64_t)1 << id % 64;
+    if (reader->position.highest < id)
+        reader->position.highest = id;
+    reader_advance(world, reader);
+    return true;
+}
+
+void history_close_gap(struct world *world, uint32_t room, uint32_t seat, uint32_t after,
+                       uint32_t until)
+{
+    struct history_reader *reader = reader_need(world, room, seat);
+    if (reader == NULL || after > reader->position.contiguous ||
+        until <= reader->position.contiguous)
+        return;
+    reader->position.contiguous = until;
+    reader_advance(world, reader);
+}
+
+struct history_position history_position_of(const struct world *world, uint32_t room, uint32_t seat)
+{
+    const struct history_reader *reader = reader_find(world, room, seat);
+    return reader != NULL ? reader->position : (struct history_position){0};
+}
+
+/* --- receipts --------------------------------------------------------------------------------- */
+
+static enum receipt receipt_get(const struct world *world, const struct history_message *message,
+                                uint32_t index)
+{
+    if (message->receipts == 0)
+        return RECEIPT_DELIVERED;
+    const uint8_t *bytes = arena_at(&world->region, message->receipts);
+    return (enum receipt)(bytes[index / 4] >> index % 4 * 2 & 3);
+}
+
+static void receipt_set(struct world *world, struct history_message *message, uint32_t index,
+                        enum receipt receipt)
+{
+    uint8_t *byte = (uint8_t *)arena_at(&world->region, message->receipts) + index / 4;
+    const uint32_t shift = index % 4 * 2;
+    *byte = (uint8_t)((*byte & ~(3u << shift)) | (unsigned)receipt << shift);
+    if (receipt != RECEIPT_DELIVERED || --message->unsettled != 0)
+        return;
+    arena_give(&world->region, message->receipts, receipts_bytes(message->recipients));
+    message->receipts = 0;
+}
+
+static struct history_event *event_at(const struct world *world, uint32_t event)
+{
+    return vector_at(&world->region, &history_of(world)->events, (event - 1) % EVENTS_MAX);
+}
+
+static void event_add(struct world *world, struct history_message *message, uint32_t seat,
+                      enum history_source source, bool is_duplicate)
+{
+    struct history *history = history_of(world);
+    const uint32_t host = ws_client_of(world, history_room_at(world, message->room)->host_key);
+    if (host != 0)
+        trace(world, host, is_duplicate ? TRACE_MESSAGE_DUPLICATED : TRACE_MESSAGE_RECOVERED,
+              message->number, seat);
+    if (!vector_reach(&world->region, &history->events, history->last_event % EVENTS_MAX,
+                      sizeof(struct history_event)))
+        return;
+    *event_at(world, ++history->last_event) = (struct history_event){
+        world->now_ns, message->last_event, seat & 0x1fffffff, source & 3, is_duplicate};
+    message->last_event = history->last_event;
+}
+
+/* Returns true if an intended recipient is shown the message for the first time. */
+static bool receive(struct world *world, struct history_transmission copy, uint32_t seat,
+                    enum history_source source)
+{
+    struct history_message *message = history_message_at(world, copy.message);
+    struct history_reader *reader = reader_need(world, message->room, seat);
+    const uint32_t index = seat - history_room_at(world, message->room)->first_seat;
+    const bool is_shown = reader != NULL && (copy.id == 0 || reader_add(world, reader, copy.id));
+    if (index >= message->recipients) /* The member joined the room after the message was sent. */
+        return false;
+    const enum receipt before = receipt_get(world, message, index);
+    struct delivery_sums ignored = {0}, *sums = deliveries_edit(world, message->sender_key);
+    sums = sums != NULL ? sums : &ignored;
+    if (source == HISTORY_LIVE && before != RECEIPT_DELIVERED) {
+        sums->recovered -= before == RECEIPT_RECOVERED;
+        sums->recoveries_undone += before == RECEIPT_RECOVERED;
+        receipt_set(world, message, index, RECEIPT_DELIVERED);
+    }
+    if (!is_shown)
+        return false;
+    sums->out_of_order += copy.id != 0 && copy.id < reader->position.highest;
+    if (before != RECEIPT_NONE) {
+        sums->duplicated++;
+        event_add(world, message, seat, source, true);
+    } else if (source != HISTORY_LIVE) {
+        sums->recovered++;
+        receipt_set(world, message, index, RECEIPT_RECOVERED);
+        event_add(world, message, seat, source, false);
+    }
+    return before == RECEIPT_NONE;
+}
+
+bool history_receive_live(struct world *world, uint32_t host, uint32_t seat,
+                          const struct message *delivery)
+{
+    const struct history_transmission *copy =
+        history_transmission_find(world, ws_client_key(world, host), delivery->ws.number);
+    /* A copy that a bus repeats has no client either, so it is treated like a resend. */
+    return copy == NULL || receive(world, *copy, seat,
+                                   delivery->ws.who.client != 0 ? HISTORY_LIVE : HISTORY_RESEND);
+}
+
+bool history_receive_stored(struct world *world, uint32_t room, uint32_t seat, uint32_t id,
+                            uint64_t *sent_ns)
+{
+    const uint32_t message = history_row_at(world, room, id)->message;
+    *sent_ns = history_message_at(world, message)->sent_ns;
+    return receive(world, (struct history_transmission){message, id}, seat, HISTORY_CATCH_UP);
+}
+
+/* --- for screens ------------------------------------------------------------------------------ */
+
+struct history_receipt history_receipt_of(const struct world *world, uint32_t host, uint64_t number,
+                                          uint32_t seat)
+{
+    const uint32_t found = history_message(world, ws_client_key(world, host), number);
+    if (found == 0)
+        return (struct history_receipt){0};
+    const struct history_message *message = history_message_at(world, found);
+    const uint32_t index = seat - history_room_at(world, message->room)->first_seat;
+    const enum receipt state =
+        index < message->recipients ? receipt_get(world, message, index) : RECEIPT_NONE;
+    struct history_receipt receipt = {.shown = state != RECEIPT_NONE,
+                                      .recovered = state == RECEIPT_RECOVERED,
+                                      .id = message->last_id,
+                                      .resends = message->resends};
+    for (uint32_t at = message->last_event;
+         at != 0 && history_of(world)->last_event - at < EVENTS_MAX;
+         at = event_at(world, at)->previous) {
+        const struct history_event *event = event_at(world, at);
+        if (event->seat != seat)
+            continue;
+        if (event->is_duplicate && receipt.duplicates++ == 0)
+            receipt.duplicated_ns = event->time_ns;
+        if (!event->is_duplicate && receipt.recovered) {
+            receipt.recovered_by = (enum history_source)event->source;
+            receipt.recovered_ns = event->time_ns;
+        }
+    }
+    return receipt;
+}
+
+struct history_gap history_gap_of(const struct world *world, uint32_t host, uint32_t seat)
+{
+    const struct history_host *entry = history_host_find(world, ws_client_key(world, host));
+    const uint32_t index = entry != NULL ? (seat - 1) / entry->room_size : 0;
+    const uint32_t room = entry != NULL && index < entry->rooms.count
+                              ? *(uint32_t *)vector_at(&world->region, &entry->rooms, index)
+                              : 0;
+    if (room == 0)
+        return (struct history_gap){0};
+    const struct history_position at = history_position_of(world, room, seat);
+    const uint32_t known = at.highest > at.contiguous ? at.highest : at.contiguous;
+    struct history_gap gap = {.highest = at.highest,
+                              .behind = history_room_at(world, room)->rows.count - known};
+    const struct history_reader *reader = reader_find(world, room, seat);
+    for (uint32_t id = at.contiguous + 1; id < at.highest; id++)
+        gap.open += !reader_has(world, reader, id);
+    return gap;
+}

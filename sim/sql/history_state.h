@@ -1,0 +1,84 @@
+/* The state that history.c and history_readers.c share. */
+#ifndef SIM_SQL_HISTORY_STATE_H
+#define SIM_SQL_HISTORY_STATE_H
+
+#include "sim/sql/history.h"
+
+struct history {
+    uint32_t table;
+    uint32_t cursor;      /* For table_next_insert. */
+    uint64_t table_epoch; /* That the cursor belongs to. */
+    uint32_t scan;        /* Counts how often the table was read from its beginning. */
+    uint32_t last_event;  /* Events are numbered from 1, and only the latest ones are kept. */
+    struct vector hosts, rooms, messages, events;
+};
+
+struct history_host {
+    uint32_t key, room_size;
+    uint64_t first_number;
+    struct vector transmissions; /* By number, from first_number on. */
+    struct vector rooms;         /* uint32_t, by the room's number minus 1. */
+};
+
+struct history_transmission {
+    uint32_t message;
+    uint32_t id; /* That it was broadcast under, or 0. */
+};
+
+struct history_room {
+    uint32_t host_key, number, first_seat, unused;
+    struct vector rows;    /* By ID minus 1. */
+    struct vector readers; /* By seat minus first_seat. */
+};
+
+struct history_row {
+    uint64_t identity; /* It is the same in every database that has the row. */
+    uint32_t message;
+    uint32_t previous; /* The ID of the message's previous row. */
+    uint32_t scan;    /* The last scan that found it.  It is lost unless that is the current one. */
+    uint32_t ordinal; /* Among the message's rows in that scan, from 1. */
+};
+
+struct history_message {
+    uint64_t number, sent_ns; /* Of the first transmission. */
+    uint32_t request;         /* Its `id`.  The messages are sorted by it. */
+    uint32_t sender_key, room, recipients, frame_bytes, resends;
+    uint32_t last_id, rows;           /* Its newest row, and how many it has ever had. */
+    uint32_t scan, found, last_found; /* The rows that this scan has found, and the last ID. */
+    uint32_t unsettled;               /* Recipients that are not RECEIPT_DELIVERED. */
+    ref receipts;                     /* Two bits per recipient; freed when none is unsettled. */
+    uint32_t last_event;
+};
+
+enum receipt { RECEIPT_NONE, RECEIPT_RECOVERED, RECEIPT_DELIVERED };
+
+static inline uint64_t receipts_bytes(uint32_t recipients)
+{
+    return (recipients + 3) / 4;
+}
+
+static inline struct history *history_of(const struct world *world)
+{
+    return arena_at(&world->region, world->history);
+}
+static inline struct history_room *history_room_at(const struct world *world, uint32_t room)
+{
+    return vector_at(&world->region, &history_of(world)->rooms, room - 1);
+}
+static inline struct history_message *history_message_at(const struct world *world,
+                                                         uint32_t message)
+{
+    return vector_at(&world->region, &history_of(world)->messages, message - 1);
+}
+static inline struct history_row *history_row_at(const struct world *world, uint32_t room,
+                                                 uint32_t id)
+{
+    return vector_at(&world->region, &history_room_at(world, room)->rows, id - 1);
+}
+
+/* These return NULL if the history does not know the host or the number. */
+struct history_host *history_host_find(const struct world *world, uint32_t key);
+struct history_transmission *history_transmission_find(const struct world *world, uint32_t host_key,
+                                                       uint64_t number);
+
+#endif
