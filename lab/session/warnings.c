@@ -162,6 +162,7 @@ static void plan(struct subject *subject, const struct command *command)
     for (unsigned word = verb; word < command->count; word++) {
         const char *pair = command_word(command, word);
         subject->planned[SETTING_RELAY] |= strstr(pair, "subscribe=") != NULL;
+        subject->history_planned |= strstr(pair, "history=") || strstr(pair, "history_route=");
         subject->routes_planned |=
             strstr(pair, "route=") || strstr(pair, "scheduled=") ||
             (sets && strstr(pair, "to=") && component_next(subject->world, 0, KIND_ROUTE));
