@@ -173,7 +173,7 @@ static int64_t interpolate(struct chart_point before, struct chart_point after, 
 
 /* Replaces a counter's total with its growth in the last second, which is the status bar's window.
  * A counter that is younger than that is scaled to a second. */
-static bool take_rate(const struct look *look, struct track *track)
+static bool take_rate(const struct look *look, struct track *track, bool can_fall)
 {
     const struct chart *chart = track->chart;
     uint64_t step_ns = chart->step_ns, first_ns = chart->first ? (chart->first + 1) * step_ns : 0;
@@ -190,8 +190,8 @@ static bool take_rate(const struct look *look, struct track *track)
     for (const struct chart_point *point = chart->recent; point < chart->recent + 4; point++)
         if (point->time_ns > before.time_ns && point->time_ns < after.time_ns)
             *(point->time_ns <= from_ns ? &before : &after) = *point;
-    if (before.value < 0 || after.value < before.value) /* Its process restarted in between. */
-        before.value = 0;
+    if (before.value < 0 || (after.value < before.value && !can_fall))
+        before.value = 0; /* Its process restarted in between. */
     int64_t start = interpolate(before, after, from_ns);
     int64_t aligned = interpolate(before, after, look->status.window_start_ns);
     if (from_ns > before.time_ns && status_is_noise(aligned - start, after.value - before.value))
@@ -213,7 +213,7 @@ static bool track_open(const struct look *look, const struct part *part, const c
     const struct metric *metric = &kind->metrics[row];
     track->grows = metric->type == METRIC_COUNTER;
     track->unit = track->grows && metric->unit != UNIT_SIZE ? UNIT_PER_SECOND : metric->unit;
-    if (track->grows && !(track->known = take_rate(look, track)))
+    if (track->grows && !(track->known = take_rate(look, track, metric->read_monotonic != NULL)))
         track->now = 0;
     return true;
 }
