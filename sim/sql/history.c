@@ -198,11 +198,17 @@ static void insert_note(struct world *world, uint32_t index, const struct table_
     message->last_found = id;
 }
 
+/* While the table's target leads to no database, the rows are as they were last read. */
+static bool table_is_reachable(const struct world *world)
+{
+    return history_table(world) != 0 && table_database(world, history_table(world)) != 0;
+}
+
 /* After a failover or a loss of commits, the whole table is read again. */
 static void inserts_read(struct world *world)
 {
     struct history *history = history_of(world);
-    if (history->table == 0)
+    if (!table_is_reachable(world))
         return;
     const uint64_t epoch = table_epoch(world, history->table);
     if (history->table_epoch != epoch)
@@ -222,8 +228,9 @@ static bool row_exists(const struct world *world, const struct history_row *row)
 {
     const struct history *history = history_of(world);
     const struct history_message *message = history_message_at(world, row->message);
-    return row->scan == history->scan &&
-           message->found - row->ordinal < table_row(world, history->table, message->request).count;
+    if (row->scan != history->scan || !table_is_reachable(world))
+        return row->scan == history->scan;
+    return message->found - row->ordinal < table_row(world, history->table, message->request).count;
 }
 
 void history_broadcast(struct world *world, uint32_t host_key, uint64_t number)

@@ -164,9 +164,13 @@ bool history_receive_live(struct world *world, uint32_t host, uint32_t seat,
 {
     const struct history_transmission *copy =
         history_transmission_find(world, ws_client_key(world, host), delivery->ws.number);
+    /* After `join=` has changed, a late delivery can bear the number of another room's message. */
+    if (copy == NULL ||
+        seat < history_room_at(world, history_room_of(world, copy->message))->first_seat)
+        return true;
     /* A copy that a bus repeats has no client either, so it is treated like a resend. */
-    return copy == NULL || receive(world, *copy, seat,
-                                   delivery->ws.who.client != 0 ? HISTORY_LIVE : HISTORY_RESEND);
+    return receive(world, *copy, seat,
+                   delivery->ws.who.client != 0 ? HISTORY_LIVE : HISTORY_RESEND);
 }
 
 bool history_receive_stored(struct world *world, uint32_t room, uint32_t seat, uint32_t id,

@@ -114,14 +114,19 @@ void catch_up_free(struct world *world, struct job *j)
     j->page = 0;
 }
 
-/* Returns false if the reply does not fit into the connection's send buffer. */
+/* Returns false if the reply does not fit.  The kernel takes any single message while it has room,
+ * so a page that is larger than both the kernel's buffer and the server's is rejected here. */
 static bool page_send(struct world *world, uint32_t id, const struct job *j)
 {
     struct server *v = server_of(world, id);
     const struct channel *s = channel_at(world, v, j->channel);
     const struct history_page *page = arena_at(&world->region, j->page);
     const uint64_t bytes = ws_frame_bytes(WS_PAGE_DATA_BYTES + page->bytes, false);
-    if (bytes > INT32_MAX || (s->flags & CHANNEL_FULL) != 0 || s->kept.first != 0)
+    const uint64_t capacity =
+        parameter_get(world, component_at(world, id)->machine, MACHINE_TCP_WMEM) +
+        parameter_get(world, id, SERVER_SEND_BUFFER);
+    if (bytes > capacity || bytes > INT32_MAX || (s->flags & CHANNEL_FULL) != 0 ||
+        s->kept.first != 0)
         return false;
     struct message reply = {
         .bytes = (uint32_t)bytes,
