@@ -266,6 +266,8 @@ static inline struct client *client_of(const struct world *world, uint32_t id)
 {
     return (struct client *)component_state(world, id);
 }
+/* Returns how many members cannot send, because they wait for an acknowledgment (resend=yes). */
+uint32_t client_unacknowledged(const struct world *world, uint32_t id);
 bool client_read_recovered(struct world *world, uint32_t id, struct value *value);
 static inline bool client_closed_loop(const struct world *world, uint32_t id)
 {

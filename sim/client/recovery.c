@@ -1,5 +1,5 @@
 /*
- * A client's part in reliable chat: `catch_up=` fetches stored messages, and `resend=` repeats a
+ * The client side of reliable chat: `catch_up=` fetches stored messages, and `resend=` repeats a
  * message until the server acknowledges it.  The IDs that a member has are in sim/sql/history.h.
  */
 #include "sim/client/crowd.h"
@@ -121,6 +121,14 @@ bool recovery_holds_back(const struct world *world, uint32_t id, uint32_t number
     const struct recovery *recovery = recovery_find(world, id, number);
     return recovery != NULL && recovery->unacknowledged != 0 &&
            setting_of(world, id, CLIENT_RESEND) != 0;
+}
+
+uint32_t client_unacknowledged(const struct world *world, uint32_t id)
+{
+    uint32_t count = 0;
+    for (uint32_t number = 1; recovery_find(world, id, number) != NULL; number++)
+        count += recovery_holds_back(world, id, number);
+    return count;
 }
 
 void recovery_sent(struct world *world, uint32_t id, uint32_t number, const struct message *text)

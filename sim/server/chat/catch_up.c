@@ -1,4 +1,4 @@
-/* A server's part in reliable chat: it acknowledges messages and answers catch-up requests. */
+/* The server side of reliable chat: it acknowledges messages and answers catch-up requests. */
 #include "sim/kubernetes/fleet.h"
 #include "sim/net/payload.h"
 #include "sim/net/post.h"
