@@ -146,7 +146,8 @@ void heard_clients(struct world *world, struct heard_client *clients, uint32_t c
         clients[i] = (struct heard_client){
             .well = one.acked,
             .ended = one.acked + one.refused + one.timed_out + (hang > 0 ? hang : 0),
-            .waiting = one.in_flight,
+            .waiting =
+                one.in_flight + (is_websocket(world, id) ? client_unacknowledged(world, id) : 0),
             .connected = is_websocket(world, id) ? number_of(world, id, CONNECTIONS) : 0};
     }
     for (uint32_t id = 0; i < count && (id = component_next(world, id, KIND_ROUTE)) != 0; i++) {
