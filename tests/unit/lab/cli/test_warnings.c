@@ -12,6 +12,8 @@
 #define MONITOR  HOSTS "add monitor m on a scrape_interval=20s scrape_timeout=15s\n"
 #define MARIADB  HOSTS "add mariadb p on a log_bin=on\n"
 #define BALANCED WEB "add balancer lb on b to=web\n"
+#define CHAT     DATABASE "add table t on db\nroute r \"insert t id\"\nadd server s on a websocket=yes "
+#define PHONES   "\nadd client u on b to=s op=ws connections=2 "
 #define SCALED   BALANCED "add hpa h on b target=web\nadd client u on b to=lb rate=5/s\n"
 
 /* Returns the exit status.  `output` has standard output and standard error. */
@@ -55,6 +57,11 @@ static void the_suggested_value_works(void **unused)
         {WEB "add client u on b to=web waitDuration=1s exponentialBackoffMultiplier=3",
          "enableExponentialBackoff=true"},
         {WEB "add client u on b to=web persistent=no", NULL},
+        {CHAT "scheduled=r history=t", NULL},
+        {CHAT "route=r history_route=r", NULL},
+        {CHAT "route=r" PHONES "catch_up=gap resend=yes", NULL},
+        {CHAT "route=r history=t" PHONES "catch_up=gap", NULL},
+        {CHAT "route=r history=t\nadd client u on b to=s resend=yes", "op=ws"},
         {WEB "add balancer lb on b to=web fail_timeout=3s", "max_fails=1"},
         {DATABASE "add server api on b calls=db maxLifetime=29s", NULL},
         {DATABASE "add server api on b calls=db pool=plain maxLifetime=1min", "pool=hikari"},
@@ -103,6 +110,7 @@ static void a_later_line_may_enable_the_feature(void **unused)
     (void)unused;
     static const char *const worlds[] = {
         BREAKER "set u breaker=yes\nrun 1s",
+        CHAT "route=r" PHONES "catch_up=gap\nat 1s set s history=t history_route=r\nrun 2s",
         SCALED "at 1s remove web\nrun 2s",
         BREAKER "at 1s set u.breaker=yes\nrun 2s",
         BREAKER "run 1s\nset u breaker=yes\nrun 1s\nset u breaker=no\nrun 1s",
