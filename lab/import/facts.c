@@ -38,7 +38,23 @@ struct fact *import_fact(struct import *import, const char *key, const char *tar
     fact->file =
         source.file ? make_printable(xstrdup(import_short_path(import, source.file))) : NULL;
     fact->line = source.line;
+    fact->basis = source.file ? BASIS_READ : BASIS_ASSUMED;
     return fact;
+}
+
+void fact_explain(const struct import *import, struct fact *fact, struct source_line related,
+                  const char *detail)
+{
+    fact->detail = make_printable(xstrdup(detail));
+    fact->related_file =
+        related.file ? make_printable(xstrdup(import_short_path(import, related.file))) : NULL;
+    fact->related_line = related.line;
+}
+
+void import_unknown_fact(struct import *import, const char *key, const char *target,
+                         struct source_line source, const char *reason)
+{
+    import_fact(import, key, target, source, "%s", reason)->basis = BASIS_UNKNOWN;
 }
 
 void import_flag(struct import *import, const char *key)
@@ -97,7 +113,20 @@ const struct fact *facts_find(const struct facts *facts, const char *component, 
     for (uint32_t i = facts->count; i-- > 0;) {
         const struct fact *fact = &facts->rows[i];
         if (strcmp(fact->component, component) == 0 && strcmp(fact->key, key) == 0 &&
-            (!target || strcmp(fact->target, target) == 0))
+            (!target || strcmp(fact->target, target) == 0) && fact->basis != BASIS_UNKNOWN)
+            return fact;
+    }
+    return NULL;
+}
+
+const struct fact *facts_find_unknown(const struct facts *facts, const char *component,
+                                      const char *key, const char *target)
+{
+    for (uint32_t i = 0; i < facts->count; i++) {
+        const struct fact *fact = &facts->rows[i];
+        if (fact->basis == BASIS_UNKNOWN && strcmp(fact->component, component) == 0 &&
+            strcmp(fact->key, key) == 0 &&
+            (!target || !fact->target[0] || strcmp(fact->target, target) == 0))
             return fact;
     }
     return NULL;
@@ -130,9 +159,14 @@ void facts_free(struct facts *facts)
         free(facts->rows[i].key);
         free(facts->rows[i].text);
         free(facts->rows[i].file);
+        free(facts->rows[i].detail);
+        free(facts->rows[i].related_file);
     }
     free(facts->rows);
     variables_free(&facts->files);
+    variables_free(&facts->deployment);
+    variables_free(&facts->other_deployments);
+    variables_free(&facts->unmatched_modules);
     variables_free(&facts->assumptions);
     variables_free(&facts->notes);
     variables_free(&facts->corrected);

@@ -44,12 +44,52 @@ struct source_line {
  * Cluster and 0 for Sentinels. */
 #define FACT_FAILOVER_KEY "failover-key"
 
+/* As the key of an unknown fact, it stands for every property of a Spring app. */
+#define FACT_ANY_PROPERTY "any-property"
+
+/* --- The deployment. --- */
+
+#define FACT_UNMATCHED "unmatched" /* It runs the owner's code, but its sources were not found. */
+#define FACT_NO_VOLUME "no-volume" /* A database whose data is in no named volume or bind mount.   \
+                                    */
+
+/* --- Spring's properties. --- */
+
+/* The text is the release, such as "3.3", and the number is 100 * major + minor. */
+#define FACT_BOOT_VERSION "boot-version"
+/* The place is a setting that the app ignores, and the text is its name and value.  `detail` says
+ * why and what to write instead, and `related` is the build file's version or the bean. */
+#define FACT_NO_EFFECT "no-effect"
+
+/* --- Java and Kotlin sources.  Each has a target. --- */
+
+/* The place is a call that blocks on Redis, and the number is how long in milliseconds, or 0 if
+ * that is unknown.  A timeout must stay above it. */
+#define FACT_BLOCKING_READ "blocking-read"
+/* The place is a request that may change something, such as a POST.  It may succeed although it
+ * has timed out. */
+#define FACT_UNSAFE_CALL "unsafe-call"
+/* Only background threads make the call, so no request waits for it. */
+#define FACT_BACKGROUND_CALL "background-call"
+/* The app uses this Redis for nothing but @Cacheable. */
+#define FACT_CACHE_ONLY "cache-only"
+
+enum fact_basis {
+    BASIS_READ,    /* A line of the project says so. */
+    BASIS_DEFAULT, /* Nothing sets it, and this is the default of a known version. */
+    BASIS_ASSUMED,
+    BASIS_UNKNOWN /* An unread file, a hand-built bean or a config server could change it. */
+};
+
 struct fact {
+    enum fact_basis basis;
     char component[NAME_BYTES], target[NAME_BYTES];
     char *key, *text;
     char *file; /* Relative to the project's folder, or NULL. */
     uint32_t line;
-    uint32_t number; /* It is 0 unless the key gives it a meaning. */
+    uint32_t number;             /* It is 0 unless the key gives it a meaning. */
+    char *detail, *related_file; /* Both are NULL unless fact_explain has set them. */
+    uint32_t related_line;
 };
 
 enum remark_type { REMARK_CHANGED, REMARK_LEFT_OUT, REMARK_TYPES };
@@ -73,14 +113,25 @@ struct facts {
     struct variables corrected; /* Its names are the parameters that were set after the import. */
     struct remarks remarks[REMARK_TYPES];
     char *main_file; /* The file with which the import began. */
+    /* The names are paths for --file: those that were reviewed, and other deployments. */
+    struct variables deployment, other_deployments;
+    struct variables unmatched_modules; /* The names are folders of apps that no service runs. */
 };
 
 struct import;
 /* `target` may be NULL.  The import's current component is the subject.  The result is
- * valid until the next fact is added. */
+ * valid until the next fact is added.  Its basis is BASIS_READ if `source` has a file, and
+ * otherwise BASIS_ASSUMED. */
 struct fact *import_fact(struct import *import, const char *key, const char *target,
                          struct source_line source, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
+/* Adds a sentence and a second place, whose file may be NULL. */
+void fact_explain(const struct import *import, struct fact *fact, struct source_line related,
+                  const char *detail);
+/* Records that the value of this key cannot be determined.  `source` is what could change it, and
+ * `reason` says so in a short sentence.  Only facts_find_unknown returns such a fact. */
+void import_unknown_fact(struct import *import, const char *key, const char *target,
+                         struct source_line source, const char *reason);
 /* Adds a fact that has no target, text or place. */
 void import_flag(struct import *import, const char *key);
 void import_file_read(struct import *import, const char *path);
@@ -100,6 +151,9 @@ const char *import_short_path(const struct import *import, const char *path);
 /* Returns the last such fact, or NULL.  `target` may be NULL. */
 const struct fact *facts_find(const struct facts *facts, const char *component, const char *key,
                               const char *target);
+/* Returns why this fact is unknown, or NULL.  An unknown fact without a target matches any. */
+const struct fact *facts_find_unknown(const struct facts *facts, const char *component,
+                                      const char *key, const char *target);
 /* Records that a command after the import has set this parameter of some component. */
 void facts_correct(struct facts *facts, const char *parameter);
 bool facts_is_corrected(const struct facts *facts, const char *parameter);

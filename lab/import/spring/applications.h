@@ -14,6 +14,9 @@ struct spring {
 
 /* Gives each Spring service its properties, and adds the apps that no deployment file mentions. */
 void compose_spring_attach(struct compose *compose);
+/* Makes the service a Spring app.  `module` is NULL if only its image is known. */
+void spring_load(struct compose *compose, struct compose_service *service,
+                 struct spring_module *module);
 void spring_free(struct spring *spring);
 /* The resolved value of a property, or "".  The service may be no Spring app. */
 const char *spring_value(const struct compose_service *service, const char *name,
