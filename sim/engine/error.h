@@ -36,9 +36,9 @@ extern const struct error_code *const sim_errors[];
 
 struct error {
     const struct error_code *id;
-    uint16_t word;         /* which word of the command is wrong, from 0 */
-    uint16_t byte;         /* and from which byte of that word on (the value of key=value, say) */
-    uint32_t line, column; /* from 1, filled in by whoever knows the text; 0 unknown */
+    uint16_t word;          /* which word of the command is wrong, from 0 */
+    uint16_t byte;          /* and from which byte of that word on (the value of key=value, say) */
+    uint32_t line, column;  /* from 1, filled in by whoever knows the text; 0 unknown */
     char arguments[4][128]; /* The longest usage must fit. */
 };
 
