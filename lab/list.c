@@ -58,19 +58,42 @@ static void put(enum shelf shelf, const char *id, const char *title, bool own,
     printf("%s%s%s\n", title, own ? "  " : "", own ? tr(language, "yours", "직접 만듦") : "");
 }
 
+static void put_lesson(const struct content *place, enum language language)
+{
+    char words[1024];
+    struct text why = TEXT(words);
+    struct lesson *lesson = lesson_look(place->path, language, &why);
+    if (lesson)
+        put(SHELF_LESSONS, lesson->id, lesson->text[language].title, place->own, language);
+    else
+        fprintf(stderr, "%s\n", PRINTABLE(words));
+    lesson_close(lesson);
+}
+
 static void put_lessons(enum language language)
 {
     uint32_t count;
     struct content *lessons = places_list(SHELF_LESSONS, &count);
-    for (uint32_t i = 0; i < count; i++) {
-        char words[1024];
-        struct text why = TEXT(words);
-        struct lesson *lesson = lesson_look(lessons[i].path, language, &why);
-        if (lesson)
-            put(SHELF_LESSONS, lesson->id, lesson->text[language].title, lessons[i].own, language);
-        else
-            fprintf(stderr, "%s\n", PRINTABLE(words));
-        lesson_close(lesson);
+    for (uint32_t i = 0; i < count; i++)
+        put_lesson(&lessons[i], language);
+    places_free(lessons, count);
+}
+
+static void put_chapters(enum language language)
+{
+    static struct book book;
+    uint32_t count;
+    struct content *lessons = places_list(SHELF_LESSONS, &count);
+    places_book(lessons, count, &book);
+    puts(book.count ? book.title[language]
+                    : tr(language, "These lessons have no list of chapters.",
+                         "이 강의들에는 장 목록이 없습니다."));
+    for (const struct chapter *chapter = book.chapters; chapter < book.chapters + book.count;
+         chapter++) {
+        printf(tr(language, "\nChapter %u: %s\n", "\n%u장 %s\n"), chapter->number,
+               chapter->name[language]);
+        for (uint32_t i = 0; i < chapter->count; i++)
+            put_lesson(&lessons[chapter->lessons[i]], language);
     }
     places_free(lessons, count);
 }
@@ -118,8 +141,13 @@ void list_briefs(enum language language)
 
 int list_command(int argc, char **argv, enum language language)
 {
-    if (argc > 1)
-        return batch_usage(argv[1], "list", language);
+    bool chapters = argc > 1 && strcmp(argv[1], "--chapters") == 0;
+    if (argc > 1 + chapters)
+        return batch_usage(argv[1 + chapters], "list", language);
+    if (chapters) {
+        put_chapters(language);
+        return batch_flush(STATUS_HELD, language);
+    }
     put_lessons(language);
     put_worlds(language);
     put_incidents(language);

@@ -38,8 +38,14 @@ void home_read(struct model *model)
     home->lessons = calloc(HOME_LESSONS, sizeof *home->lessons);
     for (uint32_t i = 0; home->lessons && i < count; i++) {
         struct text why = TEXT(home->trouble);
-        lesson_add(model, &places[i], &why);
+        if (!lesson_add(model, &places[i], &why))
+            continue;
+        /* The book's indexes must skip the lessons that could not be read. */
+        struct content added = places[i];
+        places[i] = places[home->lesson_count - 1];
+        places[home->lesson_count - 1] = added;
     }
+    places_book(places, home->lesson_count, &home->book);
     places_free(places, count);
 }
 

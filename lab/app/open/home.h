@@ -3,6 +3,7 @@
 #define LAB_APP_HOME_H
 
 #include "lab/app/model/model.h"
+#include "lab/base/paths/places.h"
 
 #define HOME_LESSONS 64
 
@@ -15,6 +16,9 @@ struct home {
     bool due[HOME_LESSONS];      /* Its review is due. */
     uint8_t topic[HOME_LESSONS]; /* index + 1 into `topics`; 0: "Your lessons" */
     struct topics *topics;       /* of lessons/order; may be NULL */
+    struct book book;            /* Its lessons are indexes into `lessons`. */
+    bool by_chapter;
+    uint8_t chapter;        /* Tells the rows of a lesson apart if it is in several chapters. */
     uint32_t go_on, review; /* place + 1 of the lesson to go on with, and of the one due; 0 none */
     uint64_t review_due_ms;
     bool half_done;                         /* a meeting was left so ... */
@@ -25,6 +29,28 @@ struct home {
 struct home *home_of(const struct model *model);
 
 #define HOME_MEETING 1002u /* home.cursor of an unfinished meeting */
+
+#define HOME_NO_LESSON UINT8_MAX /* The only row of an empty chapter. */
+#define HOME_ROWS      (MAX_CHAPTERS * MAX_CHAPTER_LESSONS + HOME_LESSONS)
+
+struct home_row {
+    uint8_t lesson;
+    uint8_t chapter; /* The index + 1 into book.chapters; 0 outside the chapters. */
+};
+
+/* Lists the rows of the chosen view, and returns their number. */
+uint32_t home_rows(const struct home *home, struct home_row rows[HOME_ROWS]);
+/* Returns the row that is selected if the cursor is on this lesson, or `count` if there is none. */
+uint32_t home_row_of(const struct home *home, const struct home_row *rows, uint32_t count,
+                     uint32_t lesson);
+/* Moves `by` lessons through the chosen view, and stops at its ends. Returns the lessons passed. */
+uint32_t home_move(struct home *home, uint32_t *cursor, int by);
+/* Returns the row after this lesson in the chosen view. Its lesson is HOME_NO_LESSON at the end. */
+struct home_row home_after(const struct home *home, uint32_t lesson);
+
+bool home_has_book(const struct model *model);
+void home_switch_view(struct model *model); /* Also stores the choice. */
+void home_restore_view(struct model *model);
 
 /* Reads the list of lessons; one with an error is left out, and home.trouble says why. */
 void home_read(struct model *model);

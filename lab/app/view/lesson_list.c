@@ -8,7 +8,38 @@
 #include "lab/app/view/page.h"
 #include "lab/base/paths/places.h"
 
-enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12, MAX_ITEMS = HOME_LESSONS + 1 };
+enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12, MAX_ITEMS = HOME_ROWS + 1 };
+enum { NUMBER_COLUMNS = 3, CHAPTER_COLUMNS = 16 }; /* A chapter's columns include its number. */
+
+static const char *other_view_words(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    bool large = model->columns >= CANVAS_LARGE_COLUMNS;
+    if (home_of(model)->by_chapter)
+        return tr(model->language, large ? "list by topic" : "topics",
+                  large ? "주제별 보기" : "주제별");
+    return tr(model->language, large ? "list by book chapter" : "chapters",
+              large ? "책의 장별 보기" : "장별");
+}
+
+/* On a phone, Tab opens the menu. */
+static bool tab_switches_view(const struct model *model)
+{
+    return home_has_book(model) && model->columns >= CANVAS_PHONE_COLUMNS;
+}
+
+const struct action lesson_list_keys[] = {{"Tab",
+                                           ON_LINE,
+                                           {"list by topic or chapter", "주제별, 장별 보기"},
+                                           .call = home_switch_view,
+                                           .here = tab_switches_view,
+                                           .says = other_view_words},
+                                          {"b",
+                                           UNLISTED,
+                                           {"list by topic or chapter", "주제별, 장별 보기"},
+                                           .call = home_switch_view,
+                                           .here = home_has_book},
+                                          {0}};
 
 void home_header(const struct model *model, struct canvas *canvas, enum home_tab current)
 {
@@ -37,6 +68,12 @@ void home_header(const struct model *model, struct canvas *canvas, enum home_tab
     int other = ui_right(canvas, 1, menu - 3, STYLE_TEXT, tr(language, "한국어", "English"));
     canvas_spot(canvas, 0, other - 1, TAP_ROWS, menu - other, spot_key("L"));
     canvas_spot(canvas, 0, menu - 1, TAP_ROWS, canvas->columns, spot_key("Tab"));
+    if (!home_has_book(model))
+        return;
+    int view = ui_right(canvas, 1, other - 3, STYLE_TEXT,
+                        home_of(model)->by_chapter ? tr(language, "Topics", "주제별")
+                                                   : tr(language, "Chapters", "장별"));
+    canvas_spot(canvas, 0, view - 1, TAP_ROWS, other - view, spot_key("b"));
 }
 
 struct rect home_body(const struct canvas *canvas)
@@ -52,8 +89,10 @@ enum list_form { LIST_WIDE, LIST_NARROW, LIST_PHONE };
 
 struct item {
     const char *topic, *mark, *title, *hook, *note;
-    bool starts_topic;
+    const struct chapter *chapter; /* May be NULL. */
+    bool starts_topic, empty;      /* An empty chapter has one row, which cannot be selected. */
     int hook_rows;
+    int lessons_before; /* The rows above it that can be selected. */
 };
 
 struct layout {
@@ -62,11 +101,13 @@ struct layout {
     struct item items[MAX_ITEMS];
     bool ruled;          /* There is room for a rule between the topics of a wide list. */
     int count, selected; /* `selected` is -1 if no row is. */
+    int lessons, topic_columns;
+    bool by_chapter;
 };
 
 static int text_column(const struct layout *layout)
 {
-    return layout->area.column + (layout->form == LIST_WIDE    ? TOPIC_COLUMNS + 4
+    return layout->area.column + (layout->form == LIST_WIDE    ? layout->topic_columns + 4
                                   : layout->form == LIST_PHONE ? 4
                                                                : 3);
 }
@@ -85,12 +126,23 @@ static int hook_columns(const struct layout *layout)
 static void add_item(struct layout *layout, struct item item, bool selected)
 {
     const struct item *before = layout->count ? &layout->items[layout->count - 1] : NULL;
-    item.starts_topic = !before || strcmp(before->topic, item.topic) != 0;
-    if (layout->form == LIST_PHONE || (layout->form == LIST_NARROW && selected))
+    item.starts_topic =
+        !before || before->chapter != item.chapter || strcmp(before->topic, item.topic) != 0;
+    item.lessons_before = layout->lessons;
+    layout->lessons += !item.empty;
+    if (!item.empty && (layout->form == LIST_PHONE || (layout->form == LIST_NARROW && selected)))
         item.hook_rows = ui_min(3, ui_paragraph_rows(hook_columns(layout), item.hook));
     if (selected)
         layout->selected = layout->count;
     layout->items[layout->count++] = item;
+}
+
+static const char *topic_of(const struct home *home, uint32_t lesson, enum language language)
+{
+    if (!home->topic[lesson])
+        return tr(language, "Your lessons", "내 강의");
+    return home->by_chapter ? tr(language, "Other lessons", "그 밖의 강의")
+                            : home->topics->names[home->topic[lesson] - 1][language];
 }
 
 static void take_items(struct layout *layout, const struct model *model,
@@ -104,18 +156,37 @@ static void take_items(struct layout *layout, const struct model *model,
                                tr(language, "Unfinished meeting", "끝나지 않은 모임"),
                                .hook = list->meeting},
                  list->selected == HOME_MEETING);
-    for (uint32_t i = 0; i < home->lesson_count; i++) {
-        const struct lesson_text *text = &home->lessons[i]->text[language];
-        add_item(layout,
-                 (struct item){.topic = home->topic[i]
-                                            ? home->topics->names[home->topic[i] - 1][language]
-                                            : tr(language, "Your lessons", "내 강의"),
-                               .mark = list->marks[i] ? list->marks[i] : UI_LINE("○"),
-                               .title = text->title,
-                               .hook = list->hooks[i] ? list->hooks[i] : text->asks,
-                               .note = list->notes[i]},
-                 list->selected == i);
+    struct home_row rows[HOME_ROWS];
+    uint32_t count = home_rows(home, rows),
+             selected = home_row_of(home, rows, count, list->selected);
+    for (uint32_t row = 0; row < count; row++) {
+        uint32_t i = rows[row].lesson;
+        struct item item = {.mark = "",
+                            .title = tr(language, "No lesson yet", "아직 강의 없음"),
+                            .hook = "",
+                            .empty = i == HOME_NO_LESSON};
+        if (!item.empty) {
+            const struct lesson_text *text = &home->lessons[i]->text[language];
+            item = (struct item){.topic = topic_of(home, i, language),
+                                 .mark = list->marks[i] ? list->marks[i] : UI_LINE("○"),
+                                 .title = text->title,
+                                 .hook = list->hooks[i] ? list->hooks[i] : text->asks,
+                                 .note = list->notes[i]};
+        }
+        if (rows[row].chapter) {
+            item.chapter = &home->book.chapters[rows[row].chapter - 1];
+            item.topic = item.chapter->name[language];
+        }
+        add_item(layout, item, row == selected);
     }
+}
+
+/* In a wide list, a chapter's name may take two rows beside its lessons. */
+static bool name_wraps(const struct layout *layout, int index, int first)
+{
+    const struct item *item = &layout->items[index];
+    return item->chapter && (item->starts_topic || index == first) &&
+           ui_width(item->topic) > CHAPTER_COLUMNS - NUMBER_COLUMNS;
 }
 
 /* The rows above an item's title. The first visible item always names its topic. */
@@ -123,7 +194,9 @@ static int heading_rows(const struct layout *layout, int index, int first)
 {
     bool starts_topic = layout->items[index].starts_topic;
     if (layout->form == LIST_WIDE)
-        return starts_topic && index > first ? 1 + 2 * layout->ruled : 0;
+        return starts_topic && index > first
+                   ? 1 + 2 * layout->ruled + name_wraps(layout, index - 1, first)
+                   : 0;
     return starts_topic || index == first ? 1 + (layout->form == LIST_PHONE) : 0;
 }
 
@@ -163,8 +236,8 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
     bool selected = index == layout->selected, wide = layout->form == LIST_WIDE,
          phone = layout->form == LIST_PHONE;
     int column = text_column(layout), end = column + text_columns(layout);
-    struct rect area = {row, layout->area.column + (wide ? TOPIC_COLUMNS : 0), 1 + item->hook_rows,
-                        0};
+    struct rect area = {row, layout->area.column + (wide ? layout->topic_columns : 0),
+                        1 + item->hook_rows, 0};
     enum style hook_style = selected ? STYLE_TEXT : STYLE_MUTED;
     area.columns = end - area.column;
     if (selected) {
@@ -172,26 +245,59 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
         ui_selection(canvas, area);
     }
     ui_text(canvas, row, column - 2, 0, STYLE_TEXT, item->mark);
-    int hook_column = column + TITLE_COLUMNS + 3, title_end = wide ? hook_column - 2 : end;
+    int hook_column = column + TITLE_COLUMNS + 3 - layout->by_chapter,
+        title_end = wide ? hook_column - 2 : end;
     int used = wide ? hook_column + HOOK_COLUMNS : column + ui_width(item->title);
     if (item->note && used + 2 + ui_width(item->note) < end)
         end = ui_right(canvas, row, end - 1, STYLE_MUTED, item->note) - 1;
-    ui_text_ellipsis(canvas, row, column, title_end, selected ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT,
+    ui_text_ellipsis(canvas, row, column, title_end,
+                     selected      ? STYLE_YOU | STYLE_BOLD
+                     : item->empty ? STYLE_MUTED
+                                   : STYLE_TEXT,
                      item->title);
+    if (item->empty)
+        return;
     if (wide)
         ui_text_ellipsis(canvas, row, hook_column, end, hook_style, item->hook);
     else
         ui_paragraph(canvas, (struct rect){row + 1, column, item->hook_rows, hook_columns(layout)},
                      0, hook_style, item->hook);
-    canvas_spot(canvas, row, area.column, area.rows + phone, area.columns,
-                spot_row(index - ui_max(0, layout->selected)));
+    canvas_spot(
+        canvas, row, area.column, area.rows + phone, area.columns,
+        spot_row(item->lessons_before - layout->items[ui_max(0, layout->selected)].lessons_before));
+}
+
+static void draw_topic(struct canvas *canvas, const struct layout *layout, const struct item *item,
+                       int row)
+{
+    char name[80] = "";
+    int column = layout->area.column;
+    enum style style = item->empty ? STYLE_MUTED : STYLE_STRONG;
+    if (layout->form != LIST_WIDE) {
+        struct text text = TEXT(name);
+        if (item->chapter)
+            text_printf(&text, "%u ", item->chapter->number);
+        text_add(&text, item->topic);
+        ui_heading(canvas, row, column, layout->area.columns, name, NULL);
+    } else if (item->chapter) {
+        ui_printf(canvas, row, column, 0, item->empty ? STYLE_MUTED : STYLE_TEXT, "%2u",
+                  item->chapter->number);
+        ui_paragraph(
+            canvas,
+            (struct rect){row, column + NUMBER_COLUMNS, 2, CHAPTER_COLUMNS - NUMBER_COLUMNS}, 0,
+            style, item->topic);
+    } else {
+        ui_text_ellipsis(canvas, row, column + (layout->by_chapter ? NUMBER_COLUMNS : 0),
+                         column + layout->topic_columns, style, item->topic);
+    }
 }
 
 static void draw_hidden_count(struct canvas *canvas, const struct layout *layout, int first,
                               int end, enum language language)
 {
     int row = layout->area.row + layout->area.rows + (layout->form == LIST_WIDE);
-    int column = text_column(layout), below = layout->count - end, count = below ? below : first;
+    int below = end < layout->count ? layout->lessons - layout->items[end].lessons_before : 0;
+    int column = text_column(layout), count = below ? below : layout->items[first].lessons_before;
     if (!count)
         return;
     if (layout->form == LIST_PHONE) {
@@ -212,18 +318,36 @@ static void draw_hidden_count(struct canvas *canvas, const struct layout *layout
     canvas_spot(canvas, row, column, 1, after - column, spot_key(below ? "PgDn" : "PgUp"));
 }
 
+/* The book's title has the right end of the last row, and the marks are explained if they fit. */
+static void draw_legend(const struct model *model, struct canvas *canvas,
+                        const struct layout *layout, int row, const char *marks)
+{
+    const char *title = home_of(model)->book.title[model->language];
+    int start = text_column(layout) + 20, end = layout->area.column + layout->area.columns;
+    char book[160];
+    text_printf(&TEXT(book),
+                tr(model->language, "Chapters of " UI_TEXT("%s"), UI_TEXT("%s") "의 장 순서"),
+                title);
+    if (layout->by_chapter && title[0] && ui_width(book) <= end - start)
+        end = ui_right(canvas, row, end, STYLE_MUTED, book) - 3;
+    if (layout->form == LIST_WIDE && ui_width(marks) <= end - start)
+        ui_right(canvas, row, end, STYLE_MUTED, marks);
+}
+
 void lesson_list_draw(const struct model *model, struct canvas *canvas, int top, int end,
                       const struct lesson_list *list)
 {
+    static struct layout layout; /* It is too large for the stack. */
     struct rect body = home_body(canvas);
-    bool wide = canvas->columns >= CANVAS_LARGE_COLUMNS;
-    struct layout layout = {.form = wide            ? LIST_WIDE
-                                    : canvas->phone ? LIST_PHONE
-                                                    : LIST_NARROW,
-                            .area = {top, body.column,
-                                     end - top - (canvas->phone ? TAP_ROWS : 1 + wide),
-                                     body.columns - 2},
-                            .selected = -1};
+    bool wide = canvas->columns >= CANVAS_LARGE_COLUMNS, by_chapter = home_of(model)->by_chapter;
+    bool scrollbar = !wide || !by_chapter; /* The chapters' names need its columns. */
+    memset(&layout, 0, sizeof layout);
+    layout.form = wide ? LIST_WIDE : canvas->phone ? LIST_PHONE : LIST_NARROW;
+    layout.area = (struct rect){top, body.column, end - top - (canvas->phone ? TAP_ROWS : 1 + wide),
+                                body.columns - (scrollbar ? 2 : -1)};
+    layout.selected = -1;
+    layout.by_chapter = by_chapter;
+    layout.topic_columns = by_chapter ? CHAPTER_COLUMNS : TOPIC_COLUMNS;
     take_items(&layout, model, list);
     layout.ruled = wide;
     layout.ruled = wide && visible_end(&layout, 0) == layout.count;
@@ -233,18 +357,17 @@ void lesson_list_draw(const struct model *model, struct canvas *canvas, int top,
     for (int i = first, row = top; i < last; row += item_rows(&layout, i++, first)) {
         const struct item *item = &layout.items[i];
         int above = heading_rows(&layout, i, first);
-        if (wide && (item->starts_topic || i == first))
-            ui_text_ellipsis(canvas, row + above, body.column, body.column + TOPIC_COLUMNS,
-                             STYLE_STRONG, item->topic);
-        else if (above)
-            ui_heading(canvas, row, body.column, layout.area.columns, item->topic, NULL);
+        if (item->starts_topic || i == first)
+            draw_topic(canvas, &layout, item, wide ? row + above : row);
         if (layout.ruled && above)
-            ui_rule(canvas, row + 1, body.column, layout.area.columns);
+            ui_rule(canvas, row + above - 2, body.column, layout.area.columns);
         draw_item(canvas, &layout, i, row + above);
     }
-    ui_scrollbar(canvas, top, body.column + body.columns - 1, layout.area.rows, first, last - first,
-                 layout.count);
+    if (scrollbar)
+        ui_scrollbar(canvas, top, body.column + body.columns - 1, layout.area.rows, first,
+                     last - first, layout.count);
     draw_hidden_count(canvas, &layout, first, last, model->language);
-    if (wide)
-        ui_right(canvas, end - 1, body.column + layout.area.columns, STYLE_MUTED, list->legend);
+    layout.area.columns -= !scrollbar;
+    if (!canvas->phone)
+        draw_legend(model, canvas, &layout, end - 1, list->legend);
 }

@@ -2,6 +2,7 @@
 #ifndef LAB_APP_VIEW_LESSON_LIST_H
 #define LAB_APP_VIEW_LESSON_LIST_H
 
+#include "lab/app/model/actions.h"
 #include "lab/app/model/model.h"
 #include "lab/app/open/home.h"
 #include "lab/tui/ui/text.h"
@@ -13,6 +14,9 @@ void home_header(const struct model *model, struct canvas *canvas, enum home_tab
 
 /* Returns the page's body, which is centered on a wide screen as that of a lesson is. */
 struct rect home_body(const struct canvas *canvas);
+
+/* They switch between the list by topic and the list by chapter. */
+extern const struct action lesson_list_keys[];
 
 /* All strings may be styled. */
 struct lesson_list {
@@ -26,7 +30,7 @@ struct lesson_list {
     const char *meeting; /* The hook of a row above the lessons, HOME_MEETING. May be NULL. */
 };
 
-/* Draws the lessons by topic in the columns of home_body, from row `top` to before row `end`. The
+/* Draws the lessons in the columns of home_body, from row `top` to before row `end`. The
  * last row counts the hidden lessons. A row's spot is its distance from the selected one. */
 void lesson_list_draw(const struct model *model, struct canvas *canvas, int top, int end,
                       const struct lesson_list *list);

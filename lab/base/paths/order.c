@@ -1,4 +1,5 @@
-/* The order in which the places of a shelf are offered: the file `order` in the shelf's folder. */
+/* Reads the files `order` and `book`, which arrange the places of a shelf by topic and by chapter.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,15 +42,20 @@ static void copy_name(char *to, size_t bytes, const char *name)
     text_printf(&(struct text){.at = to, .bytes = bytes}, "%.*s", (int)length, name);
 }
 
-/* A topic with one name has it in both languages. */
-static void add_topic(struct topics *topics, const char *heading)
+/* A heading with one name has it in both languages. */
+static const char *korean_name(const char *heading)
 {
     const char *bar = strchr(heading, '|');
+    return bar ? bar + 1 : heading;
+}
+
+static void add_topic(struct topics *topics, const char *heading)
+{
     if (topics->count == MAX_TOPICS)
         return;
     copy_name(topics->names[topics->count][LANGUAGE_EN], sizeof **topics->names, heading);
     copy_name(topics->names[topics->count][LANGUAGE_KO], sizeof **topics->names,
-              bar ? bar + 1 : heading);
+              korean_name(heading));
     topics->count++;
 }
 
@@ -83,21 +89,77 @@ static void read_line(struct ordering *ordering, char *line)
         place_next(ordering, id);
 }
 
+/* Returns NULL if the program's own folder has no such file. The caller frees the text. */
+static char *read_index(enum shelf shelf, const char *name)
+{
+    char folder[PLACE_BYTES], path[PLACE_BYTES + sizeof "/order"];
+    size_t bytes;
+    if (!places_home(shelf, folder))
+        return NULL;
+    snprintf(path, sizeof path, "%s/%s", folder, name);
+    return input_file_read(path, order_bytes_most, &bytes);
+}
+
 void places_order(enum shelf shelf, struct content *places, uint32_t count, struct topics *topics)
 {
-    char folder[PLACE_BYTES], path[PLACE_BYTES + sizeof "/order"], *rest = NULL;
-    size_t bytes;
+    char *order = read_index(shelf, "order"), *rest = order;
     struct topics unused;
     struct ordering ordering = {
         .places = places, .count = count, .topics = topics ? topics : &unused};
     ordering.topics->count = 0;
-    if (!places_home(shelf, folder))
-        return;
-    snprintf(path, sizeof path, "%s/order", folder);
-    char *order = input_file_read(path, order_bytes_most, &bytes);
-    if (!order)
-        return;
-    for (char *line = strtok_r(order, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
-        read_line(&ordering, line);
+    while (rest)
+        read_line(&ordering, strsep(&rest, "\r\n"));
     free(order);
+}
+
+static void add_chapter_lesson(struct chapter *chapter, uint32_t lesson)
+{
+    for (uint32_t i = 0; i < chapter->count; i++)
+        if (chapter->lessons[i] == lesson)
+            return;
+    if (chapter->count < MAX_CHAPTER_LESSONS)
+        chapter->lessons[chapter->count++] = lesson;
+}
+
+/* Returns false if the book has no room for the chapter that this line starts. */
+static bool read_book_line(struct book *book, char *line, const struct content *lessons,
+                           uint32_t count)
+{
+    static const char title[] = "title ";
+    char *rest = NULL, *name = NULL;
+    line[strcspn(line, "#")] = 0;
+    if (strncmp(line, title, strlen(title)) == 0) {
+        line += strlen(title);
+        copy_name(book->title[LANGUAGE_EN], sizeof *book->title, line);
+        copy_name(book->title[LANGUAGE_KO], sizeof *book->title, korean_name(line));
+        return true;
+    }
+    char *colon = strrchr(line, ':');
+    if (colon && book->count == MAX_CHAPTERS)
+        return false;
+    if (colon) {
+        struct chapter *chapter = &book->chapters[book->count++];
+        *colon = 0;
+        chapter->number = (uint32_t)strtoul(line, &name, 10);
+        if (name == line) /* A chapter without a number follows the previous one. */
+            chapter->number = book->count > 1 ? chapter[-1].number + 1 : 1;
+        copy_name(chapter->name[LANGUAGE_EN], sizeof *chapter->name, name);
+        copy_name(chapter->name[LANGUAGE_KO], sizeof *chapter->name, korean_name(name));
+        line = colon + 1;
+    }
+    for (char *id = strtok_r(line, " \t", &rest); id; id = strtok_r(NULL, " \t", &rest)) {
+        uint32_t lesson = called(lessons, 0, count, id);
+        if (book->count && lesson < count)
+            add_chapter_lesson(&book->chapters[book->count - 1], lesson);
+    }
+    return true;
+}
+
+void places_book(const struct content *lessons, uint32_t count, struct book *book)
+{
+    char *text = read_index(SHELF_LESSONS, "book"), *rest = text;
+    memset(book, 0, sizeof *book);
+    while (rest && read_book_line(book, strsep(&rest, "\r\n"), lessons, count))
+        continue;
+    free(text);
 }

@@ -38,12 +38,29 @@ struct topics {
     uint32_t count;
 };
 
+#define MAX_CHAPTERS        32
+#define MAX_CHAPTER_LESSONS 16
+struct chapter {
+    uint32_t number, count;
+    char name[LANGUAGES][64];
+    uint32_t lessons[MAX_CHAPTER_LESSONS]; /* Indexes into the list that places_book was given. */
+};
+
+struct book {
+    char title[LANGUAGES][96];
+    struct chapter chapters[MAX_CHAPTERS];
+    uint32_t count; /* 0 if there is no book. */
+};
+
 /* All of a shelf: the program's own by number and name, then the user's.  The caller frees. */
 struct content *places_list(enum shelf shelf, uint32_t *count);
 /* Sorts such a list by the file `order` in the program's own folder. A line is `English | Korean:
  * id id ...`, or ids that join the topic above. Places that it does not name follow unchanged.
  * `topics` may be NULL; it receives the topics that have a place. */
 void places_order(enum shelf shelf, struct content *places, uint32_t count, struct topics *topics);
+/* Reads the file `book` beside the lessons' `order`. Its lines are `title English | Korean` and
+ * `NUMBER English | Korean: id id ...`. A chapter may be empty, and chapters may share a lesson. */
+void places_book(const struct content *lessons, uint32_t count, struct book *book);
 /* Returns the new name of a built-in file that was renamed, or NULL. The old file is not listed. */
 const char *places_new_name(const char *name);
 /* Those of one folder. */

@@ -8,6 +8,31 @@
 #include "lab/app/plain/plain_say.h"
 #include "lab/screens/home/words.h"
 
+static void say_lessons(const struct home *home, enum language language)
+{
+    struct home_row rows[HOME_ROWS];
+    uint32_t count = home_rows(home, rows);
+    if (home->by_chapter && home->book.title[language][0])
+        puts(home->book.title[language]);
+    for (uint32_t i = 0; i < count; i++) {
+        bool starts_chapter = rows[i].chapter != (i ? rows[i - 1].chapter : 0);
+        if (starts_chapter && rows[i].chapter) {
+            const struct chapter *chapter = &home->book.chapters[rows[i].chapter - 1];
+            printf(tr(language, "Chapter %u: %s\n", "%u장 %s\n"), chapter->number,
+                   chapter->name[language]);
+        } else if (starts_chapter) {
+            puts(tr(language, "Other lessons", "그 밖의 강의"));
+        }
+        if (rows[i].lesson == HOME_NO_LESSON) {
+            printf("  %s\n", tr(language, "No lesson yet", "아직 강의 없음"));
+            continue;
+        }
+        const struct lesson *lesson = home->lessons[rows[i].lesson];
+        printf("%s%u  %s\n", home->by_chapter ? "  " : "", lesson->number,
+               lesson->text[language].title);
+    }
+}
+
 static void say_home(const struct model *model)
 {
     const struct home *home = home_of(model);
@@ -16,10 +41,19 @@ static void say_home(const struct model *model)
         printf("r  %s %u %s\n", tr(model->language, "Review", "복습"),
                home->lessons[home->review - 1]->number,
                home->lessons[home->review - 1]->text[model->language].title);
-    for (uint32_t i = 0; i < home->lesson_count; i++)
-        printf("%u  %s\n", home->lessons[i]->number, home->lessons[i]->text[model->language].title);
+    say_lessons(home, model->language);
+    if (home_has_book(model))
+        printf("b  %s\n", home->by_chapter
+                              ? tr(model->language, "List by topic", "주제별 보기")
+                              : tr(model->language, "List by book chapter", "책의 장별 보기"));
     printf("d  %s\n", model_say(model, WORD_BRIEFS));
     printf("s  %s\n", tr(model->language, "Sandbox", "샌드박스"));
+}
+
+static void switch_list(struct model *model)
+{
+    home_switch_view(model);
+    say_home(model);
 }
 
 /* Opens what the line names, else says what would be right. */
@@ -28,7 +62,9 @@ static void open_line(struct model *model, const char *line)
     int64_t number = 0;
     uint32_t at;
     bool numbered = lesson_guess_number(line, &number);
-    if (strcmp(line, "s") == 0)
+    if (strcmp(line, "b") == 0 && home_has_book(model))
+        switch_list(model);
+    else if (strcmp(line, "s") == 0)
         screen_enter(model, "sandbox", 0);
     else if (strcmp(line, "d") == 0)
         screen_enter(model, "briefs", 0);

@@ -7,6 +7,7 @@
 #include "lab/app/open/home.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
+#include "lab/app/view/lesson_list.h"
 #include "lab/base/errors.h"
 #include "lab/base/paths/places.h"
 #include "lab/screens/home/preview.h"
@@ -38,19 +39,28 @@ static void press_file(struct model *model)
 static void select_step(struct model *model, int by)
 {
     struct home *home = home_of(model);
-    uint32_t above = home->half_done;
     if (!home->lesson_count)
         return;
     if (model->columns < CANVAS_PHONE_COLUMNS && (by == 10 || by == -10))
         by = by / 5; /* A page must not skip a lesson. */
-    uint32_t row = home->cursor < home->lesson_count ? home->cursor + above : 0;
-    row = step_within(row, by, home->lesson_count + above - 1);
-    home->cursor = row < above ? HOME_MEETING : row - above;
+    if (home->cursor >= home->lesson_count) {
+        home->cursor = 0;
+        home_move(home, &home->cursor, -HOME_ROWS);
+        by -= home->half_done;
+    }
+    if ((int)home_move(home, &home->cursor, by) < -by && home->half_done)
+        home->cursor = HOME_MEETING;
 }
 
 static bool has_lessons(const struct model *model)
 {
     return home_of(model)->lesson_count > 0;
+}
+
+/* The card's button shows Enter too, so it leaves the key line to make room for Tab. */
+static bool has_room_for_enter(const struct model *model)
+{
+    return has_lessons(model) && !home_has_book(model);
 }
 
 static bool is_review_due(const struct model *model)
@@ -120,7 +130,8 @@ static void open_search(struct model *model)
     screen_enter(model, "found", 0);
 }
 
-static const struct listener listener = {.closed = preview_close,
+static const struct listener listener = {.restored = home_restore_view,
+                                         .closed = preview_close,
                                          .language = preview_language,
                                          .moves = preview_moves,
                                          .time = preview_time,
@@ -165,16 +176,23 @@ const struct screen file_field = {
 static const struct action keys[] = {
     {.also = select_keys, .here = has_lessons},
     {"Enter",
+     IN_HELP,
+     {"start", "시작"},
+     .call = open_selected,
+     .here = home_has_book,
+     .says = open_words},
+    {"Enter",
      ON_LINE,
      {"start", "시작"},
      .call = open_selected,
-     .here = has_lessons,
+     .here = has_room_for_enter,
      .says = open_words},
     {"R",
      IN_HELP,
      {"open the whole lesson", "강의 전체 열기"},
      .call = open_lesson,
      .here = is_review_due},
+    {.also = lesson_list_keys},
     {"/", ON_LINE, {"search", "검색"}, .call = open_search, .group = KEYS_GENERAL},
     {"o", ON_LINE, {"open a file", "파일 열기"}, .call = press_file, .says = file_words},
     {"Space",

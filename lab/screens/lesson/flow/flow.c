@@ -26,7 +26,7 @@ uint32_t flow_lesson_index(const struct model *model)
 
 const struct lesson *flow_after(const struct model *model)
 {
-    uint32_t next = flow_lesson_index(model) + 1;
+    uint32_t next = home_after(home_of(model), flow_lesson_index(model)).lesson;
     return next < home_of(model)->lesson_count ? home_of(model)->lessons[next] : NULL;
 }
 
@@ -187,9 +187,10 @@ static void open_next_lesson(struct model *model)
     uint32_t index = flow_lesson_index(model);
     bool has_next = flow_after(model) != NULL, opens_next = has_next && !flow_of(model)->plain;
     model_home(model);
-    home_of(model)->cursor = index + has_next;
+    home_move(home_of(model), &index, 1);
+    home_of(model)->cursor = index;
     if (opens_next)
-        flow_open(model, index + 1);
+        flow_open(model, index);
 }
 
 void flow_next(struct model *model)

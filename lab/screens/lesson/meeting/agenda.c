@@ -5,12 +5,12 @@
 
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
+#include "lab/app/view/lesson_list.h"
 #include "lab/screens/lesson/meeting/acts.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
-#define USUAL_PEOPLE  3
-#define USUAL_LESSONS 3
+#define USUAL_PEOPLE 3
 
 uint32_t agenda_position(const struct agenda *agenda, const char *id)
 {
@@ -33,14 +33,48 @@ static void append_lesson(struct agenda *plan, const struct lesson *lesson)
     memcpy(plan->lessons[plan->lesson_count++], lesson->id, SAVED_LESSON_BYTES);
 }
 
-/* Proposes the first lessons that the group has not played, and then those that it has. */
-static void propose(struct model *model)
+uint32_t agenda_proposal(const struct model *model, const struct chapter *chapter,
+                         uint32_t lessons[USUAL_LESSONS])
+{
+    uint32_t count = 0, candidates = chapter ? chapter->count : home_of(model)->lesson_count;
+    for (int played = 0; played < 2; played++)
+        for (uint32_t i = 0; i < candidates && count < USUAL_LESSONS; i++) {
+            uint32_t lesson = chapter ? chapter->lessons[i] : i;
+            if (meeting_of(model)->played[lesson] == (played == 1))
+                lessons[count++] = lesson;
+        }
+    return count;
+}
+
+static void propose(struct model *model, const struct chapter *chapter)
 {
     struct meeting *meeting = meeting_of(model);
-    for (int played = 0; played < 2; played++)
-        for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
-            if (meeting->played[i] == (played == 1) && meeting->plan.lesson_count < USUAL_LESSONS)
-                append_lesson(&meeting->plan, home_of(model)->lessons[i]);
+    uint32_t lessons[USUAL_LESSONS], count = agenda_proposal(model, chapter, lessons);
+    meeting->plan.lesson_count = 0;
+    for (uint32_t i = 0; i < count; i++)
+        append_lesson(&meeting->plan, home_of(model)->lessons[lessons[i]]);
+}
+
+void agenda_plan_chapter(struct model *model, uint32_t chapter)
+{
+    struct home *home = home_of(model);
+    propose(model, &home->book.chapters[chapter]);
+    meeting_of(model)->cursor = meeting_find_lesson(model, meeting_of(model)->plan.lessons[0]);
+    home->chapter = (uint8_t)(chapter + 1);
+    if (!home->by_chapter) /* The chapter's other lessons are then next to the planned ones. */
+        home_switch_view(model);
+    store_plan(model);
+}
+
+static void choose_chapter(struct model *model)
+{
+    const struct home *home = home_of(model);
+    struct home_row rows[HOME_ROWS];
+    uint32_t count = home_rows(home, rows);
+    uint32_t row = home_row_of(home, rows, count, meeting_of(model)->cursor);
+    meeting_of(model)->picked_chapter =
+        row < count && rows[row].chapter ? rows[row].chapter - 1u : 0;
+    model->asking = &chapter_picker;
 }
 
 static void open_agenda(struct model *model)
@@ -56,7 +90,7 @@ static void open_agenda(struct model *model)
         home_open(model, i);
     meeting_recall_last(model);
     if (!meeting->plan.lesson_count)
-        propose(model);
+        propose(model, NULL);
     uint32_t first = meeting_find_lesson(model, meeting->plan.lessons[0]);
     meeting->cursor = first < home_of(model)->lesson_count ? first : 0;
     model->message[0] = 0;
@@ -179,9 +213,7 @@ static void start(struct model *model)
 
 static void move_cursor(struct model *model, int by)
 {
-    if (home_of(model)->lesson_count)
-        meeting_of(model)->cursor =
-            step_within(meeting_of(model)->cursor, by, home_of(model)->lesson_count - 1);
+    home_move(home_of(model), &meeting_of(model)->cursor, by);
 }
 
 /* --- Names ------------------------------------------------------------------------------------ */
@@ -287,6 +319,12 @@ static const struct action planning_keys[] = {
     {"e", ON_LINE, {"edit names", "이름 편집"}, .call = edit_names},
     {"/", ON_LINE, {"search", "검색"}, .call = open_search},
     {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = meeting_share_link},
+    {"p",
+     IN_HELP,
+     {"plan by chapter", "장 골라서 계획"},
+     .call = choose_chapter,
+     .here = home_has_book},
+    {.also = lesson_list_keys},
     {0}};
 static const struct action unfinished_keys[] = {
     {"Enter", ON_LINE, {"resume", "이어서 하기"}, .call = meeting_resume},

@@ -4,7 +4,9 @@
 
 #include "lab/screens/lesson/meeting/meeting.h"
 
-extern const struct screen names_field, act_picker;
+#define USUAL_LESSONS 3
+
+extern const struct screen names_field, act_picker, chapter_picker;
 
 /* Returns agenda->lesson_count if the lesson is not on the agenda. */
 uint32_t agenda_position(const struct agenda *agenda, const char *id);
@@ -12,8 +14,15 @@ uint32_t agenda_position(const struct agenda *agenda, const char *id);
 void agenda_plan_selected(struct model *model, uint32_t act);
 /* Returns the act that the meeting asks of a lesson, or would ask if the lesson were added. */
 uint32_t agenda_act(const struct agenda *agenda, const struct lesson *lesson);
+/* Chooses the first lessons that the group has not played, and then those that it has. Without a
+ * chapter it chooses among all lessons. Returns their number. */
+uint32_t agenda_proposal(const struct model *model, const struct chapter *chapter,
+                         uint32_t lessons[USUAL_LESSONS]);
+/* Replaces the planned lessons with the proposal for this index into book.chapters. */
+void agenda_plan_chapter(struct model *model, uint32_t chapter);
 bool agenda_has_summary(const struct model *model); /* Of the last meeting. */
 void act_picker_draw(const struct model *model, struct canvas *canvas);
+void chapter_picker_draw(const struct model *model, struct canvas *canvas);
 void agenda_draw(const struct model *model, struct canvas *canvas);
 
 #endif

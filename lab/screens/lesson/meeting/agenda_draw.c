@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "lab/app/view/lesson_list.h"
+#include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
 #include "lab/screens/lesson/meeting/acts.h"
 #include "lab/screens/lesson/meeting/records.h"
@@ -123,6 +124,18 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
     ui_button(canvas, row, ui_button(canvas, row, column, &go) + 2, &other);
 }
 
+/* A phone has a row for it above the buttons, and other screens use the card's lower border. */
+static void draw_chapter_key(const struct model *model, struct canvas *canvas, struct rect inside)
+{
+    int row = inside.row + inside.rows - (canvas->phone ? 3 : 0);
+    int column = inside.column - 1 + !canvas->large * !canvas->phone;
+    int end = ui_text(canvas, row, column, 0, STYLE_TEXT,
+                      tr(model->language, " " UI_YOU("p") " plan by chapter ",
+                         " " UI_YOU("p") " 장 골라서 계획 "));
+    canvas_spot(canvas, row - canvas->phone, column, canvas->phone ? TAP_ROWS : 1, end - column,
+                spot_key("p"));
+}
+
 /* Returns the row below the card. */
 static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
@@ -140,7 +153,10 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
                     "질문 %u개, %u분"),
                  count, agenda_minutes(shown_agenda(model)));
     int listed = ui_max(3, (int)count);
-    area.rows = canvas->large ? 4 + 2 * listed : canvas->phone ? 6 + listed : 3 + listed;
+    bool offers_chapters = home_has_book(model) && !unfinished && !model->asking;
+    area.rows = canvas->large   ? 4 + 2 * listed
+                : canvas->phone ? 6 + listed + 2 * offers_chapters
+                                : 3 + listed;
     const char *legend = agenda_has_summary(model) && !model->asking
                              ? tr(model->language, UI_YOU("r") " last meeting's summary",
                                   UI_YOU("r") " 지난 모임 요약")
@@ -157,6 +173,8 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
         canvas_spot(canvas, area.row + area.rows - 1,
                     area.column + area.columns - 3 - ui_width(legend), 1, ui_width(legend),
                     spot_key("r"));
+    if (offers_chapters)
+        draw_chapter_key(model, canvas, in);
     int top = in.row + canvas->large, left = canvas->large ? in.columns / 2 - 2 : in.columns / 2;
     struct rect people = {top, in.column, 2, canvas->phone ? in.columns : left - 2};
     struct rect lessons = {top, in.column + left, listed, in.columns - left};
@@ -202,6 +220,10 @@ void agenda_draw(const struct model *model, struct canvas *canvas)
     home_header(model, canvas, TAB_STUDY_GROUP);
     if (model->asking == &act_picker) {
         act_picker_draw(model, canvas);
+        return;
+    }
+    if (model->asking == &chapter_picker) {
+        chapter_picker_draw(model, canvas);
         return;
     }
     int top = draw_card(model, canvas, body) + canvas->large;

@@ -53,6 +53,7 @@ struct meeting {
     bool played[HOME_LESSONS];
     uint32_t cursor;     /* The selected row of the lesson list. */
     uint32_t picked_act; /* The selected row of the list of that lesson's questions. */
+    uint32_t picked_chapter;
 
     struct agenda agenda; /* The unfinished meeting, or else the last one. */
     uint64_t started_ms;  /* 0 if no meeting is unfinished. */
