@@ -6,11 +6,27 @@
 #include "lab/app/compare/twins_words.h"
 #include "lab/screens/world/panels.h"
 
+enum { MAX_OTHER_VARIANTS = 3 };
+
+/* A file's first watched metric is what its variants are about. The costs already cover clients. */
+static const char *watched_difference(struct stage *stage)
+{
+    const struct look *a = stage->looks[0], *b = stage->looks[1];
+    const struct part *part = a->chart_count ? look_part_of(a, a->charts[0].name) : NULL;
+    if (stage->model->guide || !a->chart_count || !b->chart_count || (part && part_is_user(part)))
+        return "";
+    const char *before = watched_value(stage, a, a->charts),
+               *after = watched_value(stage, b, b->charts);
+    return strcmp(before, after) == 0 ? ""
+                                      : stage_print(stage, "A → B: " UI_MUTED("%s") " %s → %s",
+                                                    a->charts[0].name, before, after);
+}
+
 /* The measurements that differ most come first, and as many follow as fit in one row. */
 static const char *differences(struct stage *stage, int columns)
 {
     struct twins_item items[TWINS_ITEMS];
-    const char *text = "";
+    const char *text = watched_difference(stage);
     for (unsigned i = 0, count = twins_costs(stage->model, items); i < count; i++) {
         const struct twins_item *item = &items[i];
         const char *longer = stage_print(stage, "%s%s " UI_MUTED("%s") " %s → %s%s%s%s",
@@ -62,11 +78,37 @@ static void caption_draw(struct stage *stage, struct canvas *canvas, struct rect
                    "Shift-B") "를 누르세요."));
 }
 
+/* Shows the first watched metric of every variant, in two columns. */
+static void variant_table_draw(struct stage *stage, struct canvas *canvas, struct rect *body)
+{
+    const struct model *model = stage->model;
+    int count = (int)session_variants(model->session), rows = (count + 1) / 2;
+    struct rect area = live_take_last_rows(body, 1 + rows);
+    int columns = (area.columns - 4) / 2;
+    ui_heading(canvas, area.row, area.column, area.columns, stage->looks[0]->charts[0].name,
+               tr(model->language, UI_CODE(":twins NAME NAME") " compares two variants",
+                  UI_CODE(":twins 이름 이름") "으로 두 변형 비교"));
+    for (int i = 0; i < count; i++) {
+        const struct look *look = &model->twins.looks[i];
+        int row = area.row + 1 + i % rows, column = area.column + i / rows * (columns + 4);
+        int start = ui_right(canvas, row, column + ui_min(columns, 37), STYLE_STRONG,
+                             watched_value(stage, look, look->charts));
+        ui_text_ellipsis(canvas, row, column, start - 1, STYLE_TEXT,
+                         session_variant(model->session, (uint32_t)i)->name);
+    }
+}
+
 /* A file may have more variants than the two that are compared. */
 static void other_variants_draw(struct stage *stage, struct canvas *canvas, struct rect *body)
 {
     const struct model *model = stage->model;
-    for (uint32_t i = session_variants(model->session), shown = 0; i-- > 0 && shown < 3;) {
+    if (session_variants(model->session) > STAGE_SIDES + MAX_OTHER_VARIANTS &&
+        stage->looks[0]->chart_count) {
+        variant_table_draw(stage, canvas, body);
+        return;
+    }
+    for (uint32_t i = session_variants(model->session), shown = 0;
+         i-- > 0 && shown < MAX_OTHER_VARIANTS;) {
         if (i == stage->variants[0] || i == stage->variants[1])
             continue;
         const int64_t *values = model->twins.looks[i].status.values;

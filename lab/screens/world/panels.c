@@ -57,8 +57,7 @@ static const char *watched_name(struct stage *stage, const struct look *look,
                        chart->name);
 }
 
-static const char *watched_value(struct stage *stage, const struct look *look,
-                                 const struct chart *chart)
+const char *watched_value(struct stage *stage, const struct look *look, const struct chart *chart)
 {
     const struct figure *figure = look_figure(look, chart->name);
     struct track track = {.chart = chart, .unit = chart->unit};

@@ -17,6 +17,7 @@ void panels_draw_compact(struct stage *stage, struct canvas *canvas, struct rect
 int panels_compact_rows(const struct stage *stage);
 /* The metrics that the file watches, with a heading.  Returns the rows that it used. */
 int panels_watched(struct stage *stage, unsigned side, struct canvas *canvas, struct rect area);
+const char *watched_value(struct stage *stage, const struct look *look, const struct chart *chart);
 
 /* Draws both variants below the title row. */
 void compare_draw(struct stage *stage, struct canvas *canvas, struct rect body);
