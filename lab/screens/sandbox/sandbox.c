@@ -5,6 +5,8 @@
 #include "lab/screens/sandbox/screen.h"
 #include "lab/tui/ui/table.h"
 
+enum { SANDBOX_TOPIC_COLUMNS = 14 };
+
 static enum map_knowledge name_only(void *user, const struct part *part)
 {
     (void)user;
@@ -87,15 +89,51 @@ static void row_draw(struct stage *stage, struct canvas *canvas, struct rect are
     if (selected)
         ui_selection(canvas, area);
     if (index < 10)
-        ui_printf(canvas, area.row, area.column + 3, 0, STYLE_YOU | STYLE_BOLD, "%d", index);
-    int end = ui_right(canvas, area.row, area.column + area.columns - 2, STYLE_MUTED,
-                       index < SANDBOX_FIRST_FILE ? tr(language, "empty", "빈 샌드박스")
+        ui_printf(canvas, area.row, area.column + 2, 0, STYLE_YOU | STYLE_BOLD, "%d", index);
+    const char *note = index < SANDBOX_FIRST_FILE ? tr(language, "empty", "빈 샌드박스")
                        : world->own ? tr(language, "saved by you", "내가 저장한 파일")
-                                    : count);
-    ui_text_ellipsis(canvas, area.row, area.column + 6, end - 2,
-                     selected ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, world->title[language]);
+                                    : count;
+    int end = area.column + area.columns - 1;
+    int used =
+        ui_text_ellipsis(canvas, area.row, area.column + 5, end,
+                         selected ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, world->title[language]);
+    if (canvas->large || world->own || index < SANDBOX_FIRST_FILE)
+        ui_right(canvas, area.row, end, STYLE_MUTED, UI_FIT(end - used - 2, note));
     canvas_spot(canvas, area.row, area.column, 1, area.columns,
                 spot_row(index - (int)sandbox->cursor));
+}
+
+/* Returns the world's row in the whole list. A large screen has a blank row between the topics. */
+static int list_row(const struct sandbox *sandbox, const struct canvas *canvas, int index)
+{
+    int row = index;
+    for (int i = 0; canvas->large && i <= index; i++)
+        row += sandbox_starts_topic(sandbox, (uint32_t)i);
+    return row;
+}
+
+static void list_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    const struct sandbox *sandbox = sandbox_of(stage->model);
+    enum language language = stage->model->language;
+    int count = (int)sandbox->count, total = list_row(sandbox, canvas, count - 1) + 1;
+    struct rect last = live_take_last_rows(&area, total > area.rows);
+    int top = ui_max(0, ui_min(list_row(sandbox, canvas, (int)sandbox->cursor) - area.rows / 2,
+                               total - area.rows));
+    int column = area.column + SANDBOX_TOPIC_COLUMNS, above = 0, below = 0;
+    for (int i = 0; i < count; i++) {
+        int row = list_row(sandbox, canvas, i) - top;
+        above += row < 0;
+        below += row >= area.rows;
+        if (row < 0 || row >= area.rows)
+            continue;
+        if (i == above || sandbox_starts_topic(sandbox, (uint32_t)i))
+            ui_text_ellipsis(canvas, area.row + row, area.column, column - 1, STYLE_STRONG,
+                             sandbox_topic(sandbox, (uint32_t)i, language));
+        row_draw(stage, canvas,
+                 (struct rect){area.row + row, column, 1, area.columns - SANDBOX_TOPIC_COLUMNS}, i);
+    }
+    ui_hidden_rows(canvas, last.row, column + 5, above, below, language);
 }
 
 void view_sandbox(const struct model *model, struct canvas *canvas)
@@ -115,10 +153,5 @@ void view_sandbox(const struct model *model, struct canvas *canvas)
     ui_heading(canvas, live_take_rows(&body, 1).row, body.column, body.columns,
                tr(language, "Systems", "시스템"),
                tr(language, "choose a system to experiment with", "실험할 시스템을 고르세요"));
-    struct rect last = live_take_last_rows(&body, count > body.rows);
-    int first = ui_max(0, ui_min((int)sandbox->cursor - body.rows / 2, count - body.rows));
-    for (int i = first; i < count && i < first + body.rows; i++)
-        row_draw(&stage, canvas, (struct rect){body.row + i - first, body.column, 1, body.columns},
-                 i);
-    ui_hidden_rows(canvas, last.row, last.column + 6, first, count - first - body.rows, language);
+    list_draw(&stage, canvas, body);
 }

@@ -47,8 +47,11 @@ static enum plain_way choose_world(struct model *model)
     struct sandbox *sandbox = sandbox_of(model);
     char line[LINE_BYTES];
     int64_t number = 0;
-    for (uint32_t i = 0; i < sandbox->count; i++)
+    for (uint32_t i = 0; i < sandbox->count; i++) {
+        if (sandbox_starts_topic(sandbox, i))
+            puts(sandbox_topic(sandbox, i, model->language));
         printf("%u  %s\n", i, sandbox->worlds[i].title[model->language]);
+    }
     for (;;) {
         enum plain_way way = plain_read(model, line, sizeof line, PLAIN_AT_HOME);
         if (way != PLAIN_LINE || !line[0])

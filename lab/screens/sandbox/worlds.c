@@ -23,7 +23,6 @@ static void read_titles(struct sandbox_world *world)
             text_add(&TEXT(world->title[LANGUAGE_KO]), line + strlen(TITLE_KO));
         else if (script_line_is_plain(&parsed, "world") && parsed.command.count > 1)
             text_add(&TEXT(world->title[LANGUAGE_EN]), command_word(&parsed.command, 1));
-        world->last |= strcmp(line, "# Listed last.") == 0;
         world->parts += script_line_is_plain(&parsed, "add");
     }
     if (file)
@@ -32,40 +31,41 @@ static void read_titles(struct sandbox_world *world)
         memcpy(korean, title, sizeof world->title[0]);
 }
 
-/* A world with one component is idle until an outside app connects, so it is a poor first one. */
-static uint32_t rank_of(const struct sandbox_world *world)
-{
-    return world->last ? UINT32_MAX : world->parts > 1 ? world->parts : UINT32_MAX - 1;
-}
-
-static int compare_worlds(const void *a, const void *b)
-{
-    const struct sandbox_world *x = a, *y = b;
-    if (x->own != y->own)
-        return x->own ? 1 : -1;
-    if (rank_of(x) != rank_of(y))
-        return rank_of(x) < rank_of(y) ? -1 : 1;
-    return strcmp(x->name, y->name);
-}
-
 void sandbox_read(struct sandbox *sandbox)
 {
     uint32_t count;
     struct content *places = places_list(SHELF_WORLDS, &count);
+    places_order(SHELF_WORLDS, places, count, &sandbox->topics);
     sandbox->worlds[0] = (struct sandbox_world){.title = {"Start from scratch", "처음부터 만들기"}};
     sandbox->count = SANDBOX_FIRST_FILE;
     for (uint32_t i = 0; i < count && sandbox->count < SANDBOX_MAX; i++) {
         struct sandbox_world *world = &sandbox->worlds[sandbox->count++];
-        *world = (struct sandbox_world){.own = places[i].own};
+        *world = (struct sandbox_world){.own = places[i].own, .topic = places[i].topic};
         text_add(&TEXT(world->name), strrchr(places[i].path, '/') + 1);
         text_add(&TEXT(world->path), places[i].path);
         read_titles(world);
     }
     places_free(places, count);
-    qsort(sandbox->worlds + SANDBOX_FIRST_FILE, sandbox->count - SANDBOX_FIRST_FILE,
-          sizeof *sandbox->worlds, compare_worlds);
     if (sandbox->cursor >= sandbox->count)
         sandbox->cursor = 0;
+}
+
+const char *sandbox_topic(const struct sandbox *sandbox, uint32_t index, enum language language)
+{
+    const struct sandbox_world *world = &sandbox->worlds[index];
+    if (index < SANDBOX_FIRST_FILE)
+        return "";
+    if (world->topic)
+        return sandbox->topics.names[world->topic - 1][language];
+    return world->own ? tr(language, "Your systems", "내 시스템") : tr(language, "Other", "기타");
+}
+
+bool sandbox_starts_topic(const struct sandbox *sandbox, uint32_t index)
+{
+    const struct sandbox_world *world = &sandbox->worlds[index];
+    return index == SANDBOX_FIRST_FILE ||
+           (index > SANDBOX_FIRST_FILE &&
+            (world->topic != world[-1].topic || world->own != world[-1].own));
 }
 
 bool sandbox_open(struct model *model, uint32_t index)
@@ -84,7 +84,7 @@ bool sandbox_open(struct model *model, uint32_t index)
 static bool is_not_structure(void *user, const struct command *command)
 {
     (void)user;
-    return !word_listed(command_word(command, 0), "machine add set link cluster network");
+    return !word_listed(command_word(command, 0), "machine add set link cluster network route");
 }
 
 void sandbox_step(struct model *model, int by)

@@ -1,29 +1,35 @@
 /*
  * The list of worlds that `s` opens.  A file's title is that of its `world` line, and a line
- * `# ko: ...` before it gives the Korean one.  A line `# Listed last.` puts it after the others.
+ * `# ko: ...` before it gives the Korean one.  worlds/order arranges them by topic.
  */
 #ifndef LAB_SCREENS_SANDBOX_WORLDS_H
 #define LAB_SCREENS_SANDBOX_WORLDS_H
 
 #include "lab/app/model/screens.h"
+#include "lab/base/paths/places.h"
 
 #define SANDBOX_MAX        256
 #define SANDBOX_FIRST_FILE 1 /* The row before it starts from scratch. */
 
 struct sandbox_world {
     char name[40], path[LINE_BYTES], title[LANGUAGES][96];
-    bool last, own;
+    bool own;
+    uint8_t topic;  /* The index + 1 into sandbox.topics, or 0. */
     uint32_t parts; /* The number of components that it adds. */
 };
 
 struct sandbox {
     struct sandbox_world worlds[SANDBOX_MAX];
+    struct topics topics;
     uint32_t count, cursor;
     struct look preview; /* The selected world before it runs; empty if it cannot be built. */
 };
 
-/* Lists the built-in worlds, the smallest first, and then the user's. */
+/* Lists the built-in worlds by topic, and then the user's. */
 void sandbox_read(struct sandbox *sandbox);
+/* Returns "" for the first row. */
+const char *sandbox_topic(const struct sandbox *sandbox, uint32_t index, enum language language);
+bool sandbox_starts_topic(const struct sandbox *sandbox, uint32_t index);
 void sandbox_step(struct model *model, int by);
 /* Returns false with the reason in model->message. */
 bool sandbox_open(struct model *model, uint32_t index);

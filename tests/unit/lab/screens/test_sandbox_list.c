@@ -1,0 +1,78 @@
+/* The sandbox's list of worlds: its topics, and how its worlds look when they are opened. */
+#include "tests/unit/fixtures/page_fixture.h"
+
+#include "lab/app/commands/command.h"
+#include "lab/screens/sandbox/screen.h"
+
+static void every_world_has_a_topic_and_a_korean_title(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    type(lab, "s");
+    const struct sandbox *sandbox = sandbox_of(&lab->model);
+    uint32_t topics = 0;
+    for (uint32_t i = SANDBOX_FIRST_FILE; i < sandbox->count; i++) {
+        const struct sandbox_world *world = &sandbox->worlds[i];
+        if (!world->topic)
+            fail_msg("worlds/order does not name %s", world->name);
+        assert_string_not_equal(world->title[LANGUAGE_KO], world->title[LANGUAGE_EN]);
+        topics += sandbox_starts_topic(sandbox, i);
+        press(lab, KEY_CODE_DOWN);
+        for (int language = 0; language < LANGUAGES; language++, type(lab, "L")) {
+            assert_shows(lab, sandbox_topic(sandbox, i, lab->model.language));
+            assert_shows(lab, world->title[lab->model.language]);
+            assert_hides(lab, "no preview");
+            page_assert_nothing_cut(lab);
+        }
+    }
+    assert_int_equal(topics, sandbox->topics.count);
+    close_lab(lab);
+}
+
+static void a_click_opens_a_world_of_a_later_topic(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    type(lab, "s");
+    press(lab, KEY_CODE_END);
+    assert_int_equal(page_find(lab, "Isolation  ").row, page_find(lab, "dirty read").row);
+    page_click_on(lab, "write skew");
+    assert_shows(lab, "write-skew.lab");
+    close_lab(lab);
+}
+
+/* The difference between the variants is the point of these worlds, so it must be on the screen. */
+static void a_small_screen_shows_the_first_watched_metric(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {
+        {"db-connect", "p50"},         {"gap-lock", "sign-up.deadlock"},
+        {"likes", "likes.sum"},        {"presence", "redis.keys 200 → 0"},
+        {"quorums", "read.stale"},     {"requires-new", "audit.rows"},
+        {"saga", "reserved.rows"},     {"waiting-room", "shop.useless"},
+        {"write-skew", "b.write-skew"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char path[PLACE_BYTES];
+        struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+        snprintf(path, sizeof path, OUTAGE_SOURCE_DIR "/worlds/%s.lab", cases[i][0]);
+        assert_true(model_open_file(&lab->model, path));
+        model_show(&lab->model, PLACE_WORLD);
+        assert_true(model_command(&lab->model, "run 22s"));
+        pass_all(lab);
+        assert_shows(lab, cases[i][1]);
+        page_assert_nothing_cut(lab);
+        type(lab, "L");
+        page_assert_nothing_cut(lab);
+        close_lab(lab);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_world_has_a_topic_and_a_korean_title),
+        cmocka_unit_test(a_click_opens_a_world_of_a_later_topic),
+        cmocka_unit_test(a_small_screen_shows_the_first_watched_metric),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
