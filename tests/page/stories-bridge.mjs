@@ -58,6 +58,15 @@ export default {
     assert.equal(await tab.page.evaluate(() => globalThis.changes), 0);
   },
 
+  async 'bridge: Tab lists the lessons by chapter, and a reload keeps the choice'({open}) {
+    const tab = await open();
+    await tab.shows('list by book chapter');
+    await tab.press('Tab', 'list by topic');
+    await tab.stored();
+    await tab.page.reload();
+    await tab.shows('Chapters of System Design Interview');
+  },
+
   async 'bridge: the sandbox shares its run, and the theme follows the system'({open, profile}) {
     const tab = await open('#list=sandbox', await profile({...CLIPBOARD, colorScheme: 'dark'}));
     await reads(tab, 'Sandbox');
