@@ -151,6 +151,36 @@ static void an_isolation_anomaly_names_its_world(void **state)
     close_lab(lab);
 }
 
+static void the_terms_of_system_design_lead_to_a_world_or_a_lesson(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *terms[LANGUAGES], *world;
+        uint32_t lesson;
+    } cases[] = {
+        {{[LANGUAGE_EN] = "write skew", [LANGUAGE_KO] = "쓰기 스큐"}, "outage write-skew", 0},
+        {{[LANGUAGE_EN] = "phantom", [LANGUAGE_KO] = "팬텀"}, "outage phantom-read", 0},
+        {{[LANGUAGE_EN] = "gap lock", [LANGUAGE_KO] = "갭 락"}, "outage gap-lock", 0},
+        {{[LANGUAGE_EN] = "presence", [LANGUAGE_KO] = "접속 상태"}, "outage presence", 0},
+        {{[LANGUAGE_EN] = "waiting room", [LANGUAGE_KO] = "대기실"}, "outage waiting-room", 0},
+        {{[LANGUAGE_EN] = "token bucket", [LANGUAGE_KO] = "토큰 버킷"}, NULL, 25},
+        {{[LANGUAGE_EN] = "sliding window", [LANGUAGE_KO] = "슬라이딩 윈도우"}, NULL, 25},
+        {{[LANGUAGE_EN] = "Snowflake", [LANGUAGE_KO] = "스노우플레이크"}, NULL, 27}};
+    for (int language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_lab((enum language)language);
+        for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+            const char *term = cases[i].terms[language];
+            if (!search(&lab->model, term, &found) ||
+                (cases[i].world
+                     ? !found.note || !strstr(found.note, cases[i].world)
+                     : found.rows[0].kind != FOUND_LESSON ||
+                           found.rows[0].lesson != lesson_numbered(lab, cases[i].lesson)))
+                fail_msg("`%s` does not lead to its world or lesson", term);
+        }
+        close_lab(lab);
+    }
+}
+
 static void every_topic_points_at_lessons_and_pages_that_exist(void **state)
 {
     (void)state;
@@ -245,6 +275,7 @@ int main(void)
         shipped_lessons_test(usual_terms_find_their_lesson_or_page),
         cmocka_unit_test(a_topic_that_is_not_simulated_says_so),
         shipped_lessons_test(an_isolation_anomaly_names_its_world),
+        shipped_lessons_test(the_terms_of_system_design_lead_to_a_world_or_a_lesson),
         shipped_lessons_test(every_topic_points_at_lessons_and_pages_that_exist),
         cmocka_unit_test(help_searches_for_a_word_without_a_page),
         cmocka_unit_test(results_open_with_one_click),
