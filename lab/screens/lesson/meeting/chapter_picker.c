@@ -28,7 +28,16 @@ static void accept_chapter(struct model *model)
 }
 
 static const struct action chapter_keys[] = {
-    {.also = select_keys},
+    {"Down",
+     ON_LINE,
+     {"select", "선택"},
+     .step = move_chapter,
+     .by = 1,
+     .second = 'j',
+     .shown = "↑↓"},
+    {"Up", UNLISTED, .step = move_chapter, .by = -1, .second = 'k'},
+    {"Home", UNLISTED, .step = move_chapter, .by = -MAX_CHAPTERS},
+    {"End", UNLISTED, .step = move_chapter, .by = MAX_CHAPTERS},
     {"Enter", ON_LINE, {"plan this chapter", "이 장으로"}, .call = accept_chapter},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
     {0}};

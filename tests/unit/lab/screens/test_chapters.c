@@ -169,9 +169,10 @@ static void an_untidy_book_and_a_broken_lesson_are_harmless(void **state)
     assert_int_equal(book->chapters[1].number, 4);
     assert_string_equal(book->chapters[1].name[LANGUAGE_KO], "Four");
     close_lab(lab);
-    assert_int_equal(book_shell("for n in $(seq 99); do echo $n Topic:; ls lessons; done > book && "
-                                "mv book lessons"),
-                     0);
+    assert_int_equal(
+        book_shell("for n in $(seq 99); do echo $n Topic:; ls lessons | cut -c4-; done > book && "
+                   "mv book lessons"),
+        0);
     lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_TAB);
     assert_int_equal(home_of(&lab->model)->book.count, MAX_CHAPTERS);
