@@ -15,8 +15,6 @@ static const char *watched_difference(struct stage *stage)
     const struct part *part = a->chart_count ? look_part_of(a, a->charts[0].name) : NULL;
     if (stage->model->guide || !a->chart_count || !b->chart_count || (part && part_is_user(part)))
         return "";
-    if (a->status.values[STATUS_LOST] != b->status.values[STATUS_LOST])
-        return ""; /* The losses are then the result, and the status bar shows them. */
     const char *before = watched_value(stage, a, a->charts),
                *after = watched_value(stage, b, b->charts);
     return strcmp(before, after) == 0 ? ""
