@@ -6,6 +6,8 @@
  * so only the clients near a new backend's points move.  The rings are those of HAProxy's
  * `hash-type consistent` and nginx's `hash $remote_addr consistent` (TRUTH net.lb.consistent).
  */
+#include "sim/balancer/hashing.h"
+
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
@@ -206,12 +208,11 @@ static uint32_t pick_nearest(const struct world *world, uint32_t id, uint32_t ha
 }
 
 /* nginx takes the next point clockwise whose backend can have the request. */
-static uint32_t pick_clockwise(const struct world *world, uint32_t id, const struct front *front)
+static uint32_t pick_clockwise(const struct world *world, uint32_t id, const struct front *front,
+                               uint32_t hash)
 {
     const struct balancer *b = balancer_of(world, id);
-    struct text key = TEXT((char[16]){0});
-    text_add_ip(&key, (uint32_t)front->address);
-    uint32_t position = ring_search(world, b, crc32_append(0, key.at, key.used));
+    uint32_t position = ring_search(world, b, hash);
     for (uint32_t tries = 0; tries <= HASH_TRIES; tries++) {
         uint32_t index = (uint32_t)ring_point(world, b, position + tries);
         if (nginx_may_pick(world, id, front, index))
@@ -220,14 +221,66 @@ static uint32_t pick_clockwise(const struct world *world, uint32_t id, const str
     return 0;
 }
 
+uint32_t balancer_ring_hash(const struct world *world, uint32_t id, uint32_t address)
+{
+    if (!balancer_of(world, id)->ring_is_nginx)
+        return avalanche(address);
+    struct text key = TEXT((char[16]){0});
+    text_add_ip(&key, address);
+    return crc32_append(0, key.at, key.used);
+}
+
 COLD uint32_t pick_consistent(const struct world *world, uint32_t id, struct front *front,
                               uint32_t avoid)
 {
     const struct balancer *b = balancer_of(world, id);
     if (b->ring.count == 0)
         return 0;
+    uint32_t hash = balancer_ring_hash(world, id, (uint32_t)front->address);
     if (b->ring_is_nginx)
-        return pick_clockwise(world, id, front);
+        return pick_clockwise(world, id, front, hash);
     front->flags = (uint16_t)(front->flags | FRONT_STUCK);
-    return pick_nearest(world, id, avalanche((uint32_t)front->address), avoid);
+    return pick_nearest(world, id, hash, avoid);
+}
+
+/* --- lookups without a request ---------------------------------------------------------------- */
+
+static uint32_t picked_component(const struct world *world, uint32_t id, uint32_t pick)
+{
+    return pick != 0 ? balancer_of(world, id)->backends[pick - 1].component : 0;
+}
+
+COLD uint32_t balancer_ring_owner(const struct world *world, uint32_t id, uint32_t hash)
+{
+    const struct balancer *b = balancer_of(world, id);
+    if (b->ring.count == 0)
+        return 0;
+    return picked_component(world, id,
+                            b->ring_is_nginx ? pick_clockwise(world, id, &(struct front){0}, hash)
+                                             : pick_nearest(world, id, hash, 0));
+}
+
+COLD uint32_t balancer_ring_point(const struct world *world, uint32_t id, uint32_t hash,
+                                  uint32_t index)
+{
+    const struct balancer *b = balancer_of(world, id);
+    if (b->ring.count == 0)
+        return 0;
+    uint64_t point = ring_point(world, b, ring_search(world, b, hash) + index);
+    return b->backends[(uint32_t)point].component;
+}
+
+COLD uint32_t balancer_address_owner(const struct world *world, uint32_t id, uint32_t address)
+{
+    switch (parameter_get(world, id, BALANCER_POLICY)) {
+    case BALANCER_SOURCE:
+        return picked_component(world, id, pick_source(world, id, address));
+    case BALANCER_HASH:
+        return picked_component(world, id,
+                                pick_hash(world, id, &(struct front){.address = address}));
+    case BALANCER_CONSISTENT:
+        return balancer_ring_owner(world, id, balancer_ring_hash(world, id, address));
+    default:
+        return 0;
+    }
 }

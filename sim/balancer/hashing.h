@@ -1,0 +1,16 @@
+/* Looks up where a balancer would send a client now.  Nothing in the world changes. */
+#ifndef SIM_BALANCER_HASHING_H
+#define SIM_BALANCER_HASHING_H
+
+#include "sim/engine/world.h"
+
+/* Returns the server's component, or 0 if none is usable or the policy does not hash addresses. */
+uint32_t balancer_address_owner(const struct world *world, uint32_t id, uint32_t address);
+
+/* For policy=consistent: the position of an address on the ring, and the owner of a position. */
+uint32_t balancer_ring_hash(const struct world *world, uint32_t id, uint32_t address);
+uint32_t balancer_ring_owner(const struct world *world, uint32_t id, uint32_t hash);
+/* Returns the server of the point `index` steps clockwise from a position, even if it is down. */
+uint32_t balancer_ring_point(const struct world *world, uint32_t id, uint32_t hash, uint32_t index);
+
+#endif
