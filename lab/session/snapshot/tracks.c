@@ -110,6 +110,7 @@ void tracks_sample(struct tracks *tracks, struct world *world)
 {
     uint32_t next = 0;
     status_history_sample(&tracks->status, world);
+    ring_history_sample(&tracks->ring, world);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct over_time *rows = component_kind(world, id)->over_time;
         const char *const *extra = extra_counters[component_at(world, id)->kind];
@@ -123,6 +124,7 @@ void tracks_sample(struct tracks *tracks, struct world *world)
 void tracks_back(struct tracks *tracks, uint64_t time_ns)
 {
     status_history_rewind(&tracks->status, time_ns);
+    ring_history_rewind(&tracks->ring, time_ns);
     for (uint32_t i = 0; i < tracks->count; i++)
         chart_back(&tracks->all[i], time_ns);
 }
@@ -130,6 +132,7 @@ void tracks_back(struct tracks *tracks, uint64_t time_ns)
 void tracks_copy(struct tracks *to, const struct tracks *from)
 {
     status_history_copy(&to->status, &from->status);
+    to->ring = from->ring;
     to->count = 0;
     if (!from->count || !make_room(to, from->count))
         return;
