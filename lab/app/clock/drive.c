@@ -6,6 +6,7 @@
 
 #include "lab/app/history/before.h"
 #include "lab/app/history/ladders.h"
+#include "lab/app/history/request_log.h"
 #include "lab/app/history/rooms.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/history/past.h"
@@ -156,6 +157,7 @@ void drive_heard(void *user, int variant, struct world *world, const struct reco
     struct model *model = user;
     if (variant < 0 || (uint32_t)variant == twins_focus(model))
         rooms_heard(model, world, record);
+    request_logs_add(model, variant, world, record);
     bool beginning =
         record->time_ns == 0 && (record->what == TRACE_STARTED || record->what == TRACE_READY);
     unsigned roles = trace_roles(record->what);

@@ -28,7 +28,7 @@ enum {
 };
 
 /* What a screen needs to be recorded while it is open. */
-enum { RECORDS_WIRE = 1 << 0, RECORDS_ROOM = 1 << 1 };
+enum { RECORDS_WIRE = 1 << 0, RECORDS_ROOM = 1 << 1, RECORDS_REQUESTS = 1 << 2 };
 
 enum way_back { TO_THE_SHELL, TO_HOME, TO_BELOW }; /* where `q` leads */
 

@@ -4,6 +4,7 @@
 #include "lab/app/diagram/system.h"
 #include "lab/app/history/ladders.h"
 #include "lab/app/history/past.h"
+#include "lab/app/history/request_log.h"
 #include "lab/app/history/rooms.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/snapshot/twins_look.h"
@@ -44,6 +45,7 @@ void model_look(struct model *model)
         system_begin(model);
     ladders_look(model);
     rooms_look(model);
+    request_logs_update(model);
     model->drive.since_look_ns = 0;
     model->redraw = true;
 }

@@ -33,6 +33,7 @@ struct amount {
 struct ladder_side;
 struct picture;
 struct prices;
+struct request_log;
 struct stage {
     const struct model *model;
     const struct look *looks[STAGE_SIDES];
@@ -46,7 +47,8 @@ struct stage {
     bool recorded;
     const char *goal_table; /* A goal of that run is `goal_rows` rows here, or NULL. */
     int64_t goal_rows;
-    const struct ladder_side *capture; /* The packets of that run, or NULL. */
+    const struct ladder_side *capture;  /* The packets of that run, or NULL. */
+    const struct request_log *requests; /* The requests of that run, or NULL. */
     struct asked asks[STAGE_SIDES]; /* of each case its own; of one world the one that is asked */
     struct asked now;               /* that is asked, or was asked first */
     bool open;                      /* one of this part of the lesson is */

@@ -76,6 +76,7 @@ static bool stage_of(struct stage *stage, const struct model *model, const struc
     stage->news = snapshot->news;
     stage->news_count = snapshot->news_count;
     stage->capture = snapshot->capture;
+    stage->requests = snapshot->requests;
     stage->ended = trial->recordings[variant].frozen;
     stage->fault_ns = fix_of(model)->table->fault_ns;
     stage->beat =

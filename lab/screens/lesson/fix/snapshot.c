@@ -5,12 +5,13 @@
 #include <string.h>
 
 #include "lab/app/history/before.h"
+#include "lab/app/model/screens.h"
 #include "lab/base/files/alloc.h"
 #include "lab/session/snapshot/tracks.h"
 
 /* --- Recording -------------------------------------------------------------------------------- */
 
-struct recorder *recorder_open(struct session *session, uint32_t variant, bool hears_packets)
+struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned records)
 {
     struct recorder *recorder = xcalloc(1, sizeof *recorder);
     struct world *world = session_variant(session, variant)->world;
@@ -23,7 +24,9 @@ struct recorder *recorder_open(struct session *session, uint32_t variant, bool h
         world_read(world, metric, &value);
         look_chart(&recorder->live.look, name, value.unit, false);
     }
-    if (hears_packets) {
+    if (records & RECORDS_REQUESTS)
+        recorder->live.requests = xcalloc(1, sizeof *recorder->live.requests);
+    if (records & RECORDS_WIRE) {
         struct ladder_side *capture = xcalloc(1, sizeof *capture);
         capture->world = ladder_listen(&capture->record, world) ? world : NULL;
         recorder->live.capture = capture;
@@ -38,6 +41,7 @@ static void fix_snapshot_release(struct fix_snapshot *snapshot)
     if (snapshot->capture)
         ladder_release(&snapshot->capture->record);
     free(snapshot->capture);
+    free(snapshot->requests);
 }
 
 void recorder_close(struct recorder *recorder)
@@ -67,6 +71,8 @@ void recorder_hear(struct recorder *recorder, struct world *world, const struct 
 {
     struct fix_snapshot *live = &recorder->live;
     unsigned roles = trace_roles(record->what);
+    if (live->requests)
+        request_log_add(live->requests, world, record);
     if ((roles & TRACE_IS_FAULT) &&
         (!live->has_fault || world->now_ns - recorder->fault_ns >= BEFORE_BURST_NS)) {
         look_take(&live->before, world, NULL, NULL);
@@ -139,6 +145,8 @@ void fix_snapshot_take(struct fix_snapshot **snapshot, const struct recorder *re
     memcpy(to->news, live->news, live->news_count * sizeof *live->news);
     if (live->capture)
         copy_capture(to, live->capture, session);
+    free(to->requests);
+    to->requests = duplicate(live->requests, live->requests != NULL, sizeof *live->requests);
 }
 
 void fix_snapshot_free(struct fix_snapshot *snapshot)

@@ -8,6 +8,7 @@
 #define LAB_SCREENS_LESSON_FIX_SNAPSHOT_H
 
 #include "lab/app/history/ladders.h"
+#include "lab/app/history/request_log.h"
 #include "lab/app/model/model.h"
 
 struct fix_snapshot {
@@ -16,7 +17,8 @@ struct fix_snapshot {
     bool has_fault;
     struct news news[NEWS_KEPT];
     uint32_t news_count;
-    struct ladder_side *capture; /* NULL unless the picture shows packets. */
+    struct ladder_side *capture;  /* NULL unless the picture shows packets. */
+    struct request_log *requests; /* NULL unless the picture shows requests over time. */
 };
 
 /* The recorder of one variant. */
@@ -26,7 +28,7 @@ struct recorder {
 };
 
 /* The recorder must be closed before the session is. */
-struct recorder *recorder_open(struct session *session, uint32_t variant, bool hears_packets);
+struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned records);
 void recorder_close(struct recorder *recorder); /* Accepts NULL. */
 void recorder_sample(struct recorder *recorder, struct world *world);
 void recorder_hear(struct recorder *recorder, struct world *world, const struct record *record);

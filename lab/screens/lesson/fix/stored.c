@@ -40,7 +40,7 @@ struct fix_table *fix_table_open(const struct model *model)
     struct fix_table *table = table_open(flow->lesson, fault);
     table->fault_ns = fault[0] ? flow->fault_ns : first_fault_ns(&flow->schedule);
     table->ends_on_condition = flow->schedule.open_ended;
-    table->hears_packets = lesson_records(model) & RECORDS_WIRE;
+    table->records = lesson_records(model);
     return table;
 }
 

@@ -101,7 +101,7 @@ struct fix_table {
     uint64_t moment_ns;
     uint64_t fault_ns;      /* When the scenario's first fault happens, or 0. */
     bool ends_on_condition; /* A `run until` ends it, so a downtime is meant up to then. */
-    bool hears_packets;     /* The picture shows packets. */
+    unsigned records;       /* What the picture needs, such as RECORDS_WIRE. */
     char places[FIX_MAX_PLACES][FIX_NAME_BYTES]; /* The {places} of `why` and `miss` lines. */
     uint32_t place_count;
     /* "No change" comes first, then option i at index i, then the added rows. */

@@ -75,7 +75,7 @@ static void open_recorders(struct worker *worker)
     for (uint32_t i = 0; i < session_variants(worker->session); i++) {
         if (worker->recorders[i] || worker->trial->recordings[i].frozen)
             continue;
-        worker->recorders[i] = recorder_open(worker->session, i, worker->table->hears_packets);
+        worker->recorders[i] = recorder_open(worker->session, i, worker->table->records);
         take_snapshot(worker, i);
     }
 }

@@ -153,7 +153,7 @@ unsigned lesson_records(const struct model *model)
     for (size_t i = 0; view && i < sizeof views / sizeof *views; i++)
         if (strcmp(view, views[i]) == 0)
             return RECORDS_WIRE;
-    return 0;
+    return view && strcmp(view, "window") == 0 ? RECORDS_REQUESTS : 0;
 }
 
 static void open_lesson(struct model *model, uint64_t index)

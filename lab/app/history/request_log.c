@@ -1,0 +1,145 @@
+/* Counts the results of HTTP requests over time, and keeps a log for each variant on the screen. */
+#include "lab/app/history/request_log.h"
+
+#include <string.h>
+
+#include "lab/app/model/screens.h"
+#include "lab/app/model/variants.h"
+
+#define BURST_GAP_NS (50 * MS_NS) /* Requests that are further apart do not date an expiry. */
+
+static enum request_result result_of_record(const struct record *record)
+{
+    if (record->what == TRACE_REQUEST_DONE)
+        return record->b < REQUEST_LOG_SLOW_NS ? RESULT_PASSED : RESULT_DELAYED;
+    if (record->b >= REFUSED_BREAKER && record->b <= REFUSED_BULKHEAD)
+        return RESULT_UNSENT;
+    return record->b == REFUSED_STATUS || record->b == REFUSED_THROWN ? RESULT_REJECTED
+                                                                      : RESULT_FAILED;
+}
+
+static void bins_widen(struct request_log *log)
+{
+    for (size_t i = 0; i < REQUEST_LOG_BINS; i++)
+        for (int result = 0; result < REQUEST_RESULTS; result++)
+            log->bins[i][result] = i < REQUEST_LOG_BINS / 2
+                                       ? log->bins[2 * i][result] + log->bins[(2 * i) + 1][result]
+                                       : 0;
+    log->doublings++;
+}
+
+static void logged_client_add(struct request_log *log, const struct record *record,
+                              enum request_result result)
+{
+    int index = 0;
+    while (index < log->client_count && log->clients[index].id != record->who)
+        index++;
+    if (index == REQUEST_LOG_CLIENTS)
+        return;
+    struct logged_client *client = &log->clients[index];
+    if (index == log->client_count) {
+        log->client_count++;
+        *client = (struct logged_client){.id = record->who, .first_ns = record->time_ns};
+    }
+    client->counts[result]++;
+    if (result > RESULT_DELAYED)
+        return;
+    client->first_passed_ns = client->last_passed_ns ? client->first_passed_ns : record->time_ns;
+    client->last_passed_ns = record->time_ns;
+    client->max_latency_ns =
+        record->b > client->max_latency_ns ? record->b : client->max_latency_ns;
+}
+
+static void store_metric_find(const struct world *world, uint32_t store, const char *metric,
+                              struct metric_ref *to)
+{
+    char name[2 * NAME_BYTES];
+    text_printf(&TEXT(name), "%s.%s", component_at(world, store)->name, metric);
+    world_metric(world, name, to, &(struct error){0});
+}
+
+/* The trace has no record of an expiry, so Redis's counter is read after each request. */
+static void expiry_note(struct request_log *log, struct world *world)
+{
+    uint32_t store = component_next(world, 0, KIND_STORE);
+    struct value expired, keys;
+    if (store && store != log->keys.component) {
+        store_metric_find(world, store, "keys", &log->keys);
+        store_metric_find(world, store, "expired_keys", &log->expired_keys);
+    }
+    if (!store || !world_read(world, log->expired_keys, &expired))
+        return;
+    if (expired.number > log->expired && world->now_ns - log->last_ns < BURST_GAP_NS &&
+        log->expiry_count < REQUEST_LOG_EXPIRIES && world_read(world, log->keys, &keys) &&
+        keys.number <= 1)
+        log->expiries_ns[log->expiry_count++] = world->now_ns;
+    log->expired = expired.number;
+}
+
+void request_log_add(struct request_log *log, struct world *world, const struct record *record)
+{
+    log->has_gap |= world->records != log->records + 1;
+    log->records = world->records;
+    log->digest = trace_digest(world);
+    if (record->what != TRACE_REQUEST_DONE && record->what != TRACE_REQUEST_FAILED)
+        return;
+    enum request_result result = result_of_record(record);
+    while (record->time_ns / request_log_bin_ns(log) >= REQUEST_LOG_BINS)
+        bins_widen(log);
+    log->bins[record->time_ns / request_log_bin_ns(log)][result]++;
+    logged_client_add(log, record, result);
+    expiry_note(log, world);
+    log->last_ns = record->time_ns;
+}
+
+/* --- The logs of the model's session ---------------------------------------------------------- */
+
+struct request_logs {
+    struct request_log *variants; /* NULL while no screen needs them. */
+};
+
+static struct request_logs *request_logs_of(const struct model *model)
+{
+    static const struct state_type type = {sizeof(struct request_logs)};
+    return model_state(model, &type);
+}
+
+const struct request_log *request_log_of(const struct model *model, uint32_t variant)
+{
+    const struct request_log *logs = request_logs_of(model)->variants;
+    return logs ? &logs[variant] : NULL;
+}
+
+void request_logs_add(struct model *model, int variant, struct world *world,
+                      const struct record *record)
+{
+    struct request_log *logs = request_logs_of(model)->variants;
+    if (logs)
+        request_log_add(&logs[variant < 0 ? 0 : variant], world, record);
+}
+
+static void replayed_record_add(void *user, struct world *world, const struct record *record)
+{
+    request_log_add(user, world, record);
+}
+
+void request_logs_update(struct model *model)
+{
+    static const struct state_type type = {VARIANTS_MAX * sizeof(struct request_log)};
+    struct request_log *logs =
+        screen_records(model, RECORDS_REQUESTS) ? model_state(model, &type) : NULL;
+    request_logs_of(model)->variants = logs;
+    for (uint32_t i = 0; logs && i < session_variants(model->session); i++) {
+        const struct variant *variant = session_variant(model->session, i);
+        struct request_log *log = &logs[i];
+        if (!log->has_gap && log->digest == trace_digest(variant->world))
+            continue;
+        memset(log, 0, sizeof *log);
+        if (variant->history)
+            history_replay(variant->history, variant->world, history_start(variant->history),
+                           replayed_record_add, log);
+        log->has_gap = false;
+        log->records = variant->world->records;
+        log->digest = trace_digest(variant->world);
+    }
+}

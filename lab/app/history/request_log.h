@@ -1,0 +1,68 @@
+/*
+ * When the HTTP requests of a world's clients ended, and how.  The log is made from the trace.
+ *
+ * A screen that needs it listens while the world runs.  After a rewind or a jump, the log is made
+ * again from a replay.
+ */
+#ifndef LAB_APP_HISTORY_REQUEST_LOG_H
+#define LAB_APP_HISTORY_REQUEST_LOG_H
+
+#include "sim/engine/trace.h"
+#include "sim/sim.h"
+
+#define REQUEST_LOG_BINS     2048
+#define REQUEST_LOG_CLIENTS  4
+#define REQUEST_LOG_EXPIRIES 8
+#define REQUEST_LOG_SLOW_NS  (SECOND_NS / 2)
+
+enum request_result {
+    RESULT_PASSED,
+    RESULT_DELAYED,  /* It passed, but took at least REQUEST_LOG_SLOW_NS. */
+    RESULT_REJECTED, /* The response had an error status. */
+    RESULT_FAILED,   /* There was no response. */
+    RESULT_UNSENT,   /* The client's own rate limiter, breaker or bulkhead stopped it. */
+    REQUEST_RESULTS
+};
+
+struct logged_client {
+    uint32_t id;
+    uint32_t counts[REQUEST_RESULTS];
+    uint64_t first_ns; /* When its first request ended. */
+    uint64_t first_passed_ns, last_passed_ns, max_latency_ns;
+};
+
+/* A zeroed log is empty. */
+struct request_log {
+    uint32_t bins[REQUEST_LOG_BINS][REQUEST_RESULTS]; /* They cover the run from 0 s. */
+    unsigned doublings;                               /* How often the bins have been widened. */
+    /* Further clients are counted only in the bins. */
+    struct logged_client clients[REQUEST_LOG_CLIENTS];
+    int client_count;
+    /* When the only key of the first Redis expired between two requests of a burst. */
+    uint64_t expiries_ns[REQUEST_LOG_EXPIRIES];
+    int expiry_count;
+    struct metric_ref keys, expired_keys; /* Their component is 0 without a Redis. */
+    int64_t expired;
+    uint64_t last_ns;
+    uint64_t records, digest; /* Of the world at the last record. */
+    bool has_gap;             /* It has missed a record. */
+};
+
+static inline uint64_t request_log_bin_ns(const struct request_log *log)
+{
+    return (5 * MS_NS) << log->doublings;
+}
+
+void request_log_add(struct request_log *log, struct world *world, const struct record *record);
+
+struct model;
+
+/* Passes a record of the model's session to the log of its variant, if a screen needs the logs. */
+void request_logs_add(struct model *model, int variant, struct world *world,
+                      const struct record *record);
+/* Replays each variant whose log does not end where its world stands. */
+void request_logs_update(struct model *model);
+/* Returns NULL if no screen needs the logs. */
+const struct request_log *request_log_of(const struct model *model, uint32_t variant);
+
+#endif

@@ -1,0 +1,280 @@
+/* `view: window`: requests over time, with those that passed above the axis and the others below.
+ */
+#include "lab/app/history/request_log.h"
+#include "lab/app/pictures/endpoints.h"
+#include "lab/tui/ui/chart.h"
+
+#define WINDOW_MAX_BAR_ROWS 3
+#define WINDOW_MIN_ROWS     5 /* Two rows of labels, two of bars, and the axis. */
+
+struct window_plot {
+    struct stage *stage;
+    struct canvas *canvas;
+    const struct look *look;
+    const struct request_log *log;
+    uint64_t start_ns, span_ns, tick_ns;
+    int axis_row, rows_above, rows_below;
+};
+
+/* What the bins of a column hold, as a rate, because columns differ in their number of bins. */
+struct window_column {
+    uint64_t per_second[REQUEST_RESULTS], passed, stopped;
+};
+
+static uint32_t passed_count(const struct logged_client *client)
+{
+    return client->counts[RESULT_PASSED] + client->counts[RESULT_DELAYED];
+}
+
+static uint32_t stopped_count(const struct logged_client *client)
+{
+    return client->counts[RESULT_REJECTED] + client->counts[RESULT_FAILED] +
+           client->counts[RESULT_UNSENT];
+}
+
+/* A single request, such as the one that opens a window, must not keep the plot from zooming in. */
+static bool is_plotted(const struct logged_client *client)
+{
+    return passed_count(client) + stopped_count(client) > 1;
+}
+
+/* The plot starts at a tick before the first burst, and zooms out in steps as time passes. */
+static void window_range_choose(struct window_plot *plot)
+{
+    static const uint64_t spans[] = {4, 6, 8, 12, 16, 20};
+    uint64_t now_ns = plot->look->now_ns, first_ns = now_ns;
+    for (int i = plot->log->client_count; i-- > 0;)
+        if (is_plotted(&plot->log->clients[i]))
+            first_ns = plot->log->clients[i].first_ns;
+    for (int64_t tick_ms = 500;; tick_ms = ui_round_up(tick_ms + 1)) {
+        plot->tick_ns = (uint64_t)tick_ms * MS_NS;
+        plot->start_ns = first_ns / plot->tick_ns * plot->tick_ns;
+        for (size_t i = 0; i < sizeof spans / sizeof *spans; i++) {
+            plot->span_ns = spans[i] * plot->tick_ns;
+            if (plot->start_ns + plot->span_ns >= now_ns)
+                return;
+        }
+    }
+}
+
+static int window_column_at(const struct window_plot *plot, uint64_t time_ns)
+{
+    uint64_t offset_ns = time_ns > plot->start_ns ? time_ns - plot->start_ns : 0;
+    int columns = plot->canvas->columns;
+    return ui_min((int)(offset_ns * (uint64_t)columns / plot->span_ns), columns - 1);
+}
+
+static struct window_column window_column_read(const struct window_plot *plot, int column)
+{
+    struct window_column sums = {0};
+    uint64_t bin_ns = request_log_bin_ns(plot->log), columns = (uint64_t)plot->canvas->columns;
+    uint64_t first = (plot->start_ns + (plot->span_ns * (uint64_t)column / columns)) / bin_ns;
+    uint64_t end = (plot->start_ns + (plot->span_ns * (uint64_t)(column + 1) / columns)) / bin_ns;
+    end = end > first ? end : first + 1;
+    for (int result = 0; result < REQUEST_RESULTS; result++) {
+        uint64_t count = 0, width_ns = (end - first) * bin_ns;
+        for (uint64_t bin = first; bin < end && bin < REQUEST_LOG_BINS; bin++)
+            count += plot->log->bins[bin][result];
+        sums.per_second[result] = ((count * SECOND_NS) + width_ns - 1) / width_ns;
+        *(result <= RESULT_DELAYED ? &sums.passed : &sums.stopped) += sums.per_second[result];
+    }
+    return sums;
+}
+
+/* Rounds up, so that a single request is visible. */
+static int window_bar_steps(uint64_t value, uint64_t max, int steps)
+{
+    return (int)(((value * (uint64_t)steps) + max - 1) / max);
+}
+
+static void window_bars_draw(const struct window_plot *plot)
+{
+    static const char *const eighths[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
+    struct canvas *canvas = plot->canvas;
+    uint64_t max = 1;
+    for (int column = 0; column < canvas->columns; column++) {
+        struct window_column sums = window_column_read(plot, column);
+        max = sums.passed + sums.stopped > max ? sums.passed + sums.stopped : max;
+    }
+    for (int column = 0; column < canvas->columns; column++) {
+        struct window_column sums = window_column_read(plot, column);
+        int up = window_bar_steps(sums.passed, max, 8 * plot->rows_above);
+        int down = window_bar_steps(sums.stopped, max, 2 * plot->rows_below);
+        for (int i = 0; 8 * i < up; i++)
+            ui_text(canvas, plot->axis_row - 1 - i, column, 0,
+                    sums.per_second[RESULT_DELAYED] ? STYLE_WARN : STYLE_FLOW,
+                    eighths[ui_min(up - (8 * i), 8) - 1]);
+        for (int i = 0; 2 * i < down; i++)
+            ui_text(canvas, plot->axis_row + 1 + i, column, 0,
+                    sums.per_second[RESULT_UNSENT] == sums.stopped ? STYLE_WARN : STYLE_BAD,
+                    down - (2 * i) > 1 ? "█" : "▀");
+    }
+}
+
+static void window_axis_draw(const struct window_plot *plot)
+{
+    struct canvas *canvas = plot->canvas;
+    uint64_t step_ns = plot->tick_ns;
+    while (step_ns * (uint64_t)canvas->columns / plot->span_ns < 14 && step_ns < plot->span_ns)
+        step_ns *= 2;
+    ui_repeat(canvas, plot->axis_row, 0, canvas->columns, STYLE_LINE, "─");
+    for (uint64_t offset_ns = 0; offset_ns < plot->span_ns; offset_ns += step_ns) {
+        char time[24];
+        int column = window_column_at(plot, plot->start_ns + offset_ns);
+        ui_format_time(time, sizeof time, plot->start_ns + offset_ns, plot->stage->model->language);
+        if (column + ui_width(time) + 3 <= canvas->columns)
+            ui_printf(canvas, plot->axis_row, column, 0, STYLE_MUTED, UI_LINE("┼") " %s ", time);
+    }
+}
+
+/* The line runs through the bars, and the first one is labelled at the bottom. */
+static void window_expiries_draw(const struct window_plot *plot)
+{
+    struct stage *stage = plot->stage;
+    struct canvas *canvas = plot->canvas;
+    int rows = plot->rows_above + 1 + plot->rows_below, top = plot->axis_row - plot->rows_above;
+    for (int i = 0; i < plot->log->expiry_count; i++) {
+        int column = window_column_at(plot, plot->log->expiries_ns[i]);
+        for (int row = top; row < top + rows; row++)
+            if (row != plot->axis_row)
+                ui_text(canvas, row, column, 0, STYLE_STRONG, "│");
+        if (i > 0)
+            continue;
+        const char *label = SAY("key expires", "키 만료");
+        int first = column - ui_width(label) - 1;
+        struct window_column before = window_column_read(plot, ui_max(0, column - 2));
+        if (first >= 0 && !before.passed && !window_column_read(plot, first).passed)
+            ui_text(canvas, top, first, 0, STYLE_STRONG, label);
+        ui_parts_add(canvas, (struct rect){top, column, rows, 1}, "expiry", NULL);
+    }
+}
+
+static const char *passed_label(struct stage *stage, const struct logged_client *client, int room)
+{
+    const char *count = styled_count(stage, passed_count(client), STYLE_FLOW);
+    const char *brief = PRINT("%s passed", "%s건 통과", count);
+    if (!passed_count(client))
+        return UI_FIT(room, brief, count);
+    uint64_t span_ns = client->last_passed_ns - client->first_passed_ns;
+    const char *whole =
+        client->counts[RESULT_DELAYED]
+            ? PRINT("%s, waited up to " UI_WARN("%s"), "%s, 최대 " UI_WARN("%s") " 대기", brief,
+                    PRINT("%.1f s", "%.1f초", (double)client->max_latency_ns / SECOND_NS))
+            : PRINT("%s in %.1f s", "%s (%.1f초 동안)", brief, (double)span_ns / SECOND_NS);
+    return UI_FIT(room, whole, brief, count);
+}
+
+static const char *stopped_label(struct stage *stage, const struct logged_client *client, int room)
+{
+    uint32_t unsent = client->counts[RESULT_UNSENT], errors = stopped_count(client) - unsent;
+    const char *count = styled_count(stage, errors, STYLE_BAD);
+    const char *brief = client->counts[RESULT_FAILED] ? PRINT("%s failed", "%s건 실패", count)
+                                                      : PRINT("%s rejected", "%s건 거절", count);
+    if (!unsent)
+        return UI_FIT(room, brief, count);
+    const char *kept =
+        PRINT("%s not sent", "%s건 보내지 않음", styled_count(stage, unsent, STYLE_WARN));
+    return UI_FIT(room, stage_print(stage, "%s, %s", brief, kept), errors ? brief : kept);
+}
+
+/* Each client's totals start where its requests do, unless the previous label needs the room. */
+static void window_labels_draw(const struct window_plot *plot, int row, bool passed)
+{
+    const struct logged_client *clients[REQUEST_LOG_CLIENTS];
+    int count = 0, free_column = 0, columns = plot->canvas->columns;
+    for (int i = 0; i < plot->log->client_count; i++)
+        if (is_plotted(&plot->log->clients[i]))
+            clients[count++] = &plot->log->clients[i];
+    for (int i = 0; i < count; i++) {
+        const struct logged_client *client = clients[i];
+        const struct part *part = look_part_id(plot->look, client->id);
+        const char *name = count > 1 && part ? stage_print(plot->stage, "%s: ", part->name) : "";
+        int room = (columns - free_column - (2 * (count - i - 1))) / (count - i);
+        name = UI_FIT(room - 10, name);
+        const char *label =
+            (passed ? passed_label : stopped_label)(plot->stage, client, room - ui_width(name));
+        int width = ui_width(name) + ui_width(label);
+        uint64_t from_ns =
+            passed && passed_count(client) ? client->first_passed_ns : client->first_ns;
+        int column = ui_min(window_column_at(plot, from_ns), free_column + room - width);
+        if (*label)
+            free_column = 2 + ui_printf(plot->canvas, row, ui_max(column, free_column), 0,
+                                        STYLE_MUTED, "%s%s", name, label);
+    }
+}
+
+/* A callout points at the columns that have bars, from the first to the last. */
+static void window_parts_add(const struct window_plot *plot, bool passed)
+{
+    int first = -1, last = 0;
+    for (int column = 0; column < plot->canvas->columns; column++) {
+        struct window_column sums = window_column_read(plot, column);
+        if (!(passed ? sums.passed : sums.stopped))
+            continue;
+        first = first < 0 ? column : first;
+        last = column;
+    }
+    first = ui_max(first, 0);
+    struct rect area = {passed ? 0 : plot->axis_row + 1, first,
+                        1 + (passed ? plot->rows_above : plot->rows_below), last - first + 1};
+    ui_parts_add(plot->canvas, area, passed ? "passed" : "rejected", NULL);
+}
+
+static void window_question_draw(struct stage *stage, unsigned side, struct canvas *canvas,
+                                 const struct endpoints *ends)
+{
+    struct ui_node nodes[] = {
+        {.box = endpoint_box(stage, side, ends->client, NULL, SAY("client", "클라이언트")),
+         .columns = 30,
+         .drop_order = 1},
+        {.box = endpoint_box(stage, side, ends->server, NULL, SAY("rate limiter", "처리율 제한")),
+         .columns = 30}};
+    nodes[0].box.lines[0] = SAY("one user", "사용자 1명");
+    if (look_setting(ends->look, ends->client, "people") != 1)
+        nodes[0].box.lines[0] = ends->client->name;
+    nodes[1].box.lines[0] = SAY(UI_HIDDEN " passed", UI_HIDDEN "건 통과");
+    nodes[1].box.lines[1] = SAY(UI_HIDDEN " rejected", UI_HIDDEN "건 거절");
+    nodes[1].wire =
+        (struct ui_wire){endpoints_are_busy(ends) ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat};
+    ui_chain(canvas, ui_whole(canvas), nodes, 2);
+}
+
+static void window_draw(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct endpoints ends;
+    if (!endpoints_or_default(stage, side, canvas, &ends))
+        return;
+    struct window_plot plot = {.stage = stage,
+                               .canvas = canvas,
+                               .look = ends.look,
+                               .log = stage->recorded
+                                          ? stage->requests
+                                          : request_log_of(stage->model, stage->variants[side])};
+    if (stage->open || !plot.log) {
+        window_question_draw(stage, side, canvas, &ends);
+        return;
+    }
+    window_range_choose(&plot);
+    if (canvas->rows >= WINDOW_MIN_ROWS) {
+        plot.rows_below = ui_min((canvas->rows - 3) / 2, WINDOW_MAX_BAR_ROWS);
+        plot.rows_above = ui_min(canvas->rows - 3 - plot.rows_below, WINDOW_MAX_BAR_ROWS);
+        plot.axis_row = 1 + plot.rows_above;
+    } else if (canvas->rows > 2) { /* The bars of the requests that passed replace the axis. */
+        plot.rows_above = canvas->rows - 2;
+        plot.axis_row = 1 + plot.rows_above;
+    }
+    window_bars_draw(&plot);
+    if (plot.rows_below) {
+        window_axis_draw(&plot);
+        window_expiries_draw(&plot);
+    } else if (plot.rows_above) {
+        plot.axis_row--;
+    }
+    window_labels_draw(&plot, 0, true);
+    if (canvas->rows > 1)
+        window_labels_draw(&plot, plot.axis_row + plot.rows_below + 1, false);
+    window_parts_add(&plot, true);
+    window_parts_add(&plot, false);
+}
+
+const struct picture picture_window = {.name = "window", .draw = window_draw};
