@@ -1,0 +1,7 @@
+package outage.lesson25;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+public class RateLimitApplication {
+}

@@ -1,0 +1,43 @@
+"""Rate limits in nginx and Redis."""
+import http.client
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from redis_server import Redis
+from registry import check
+from web_servers import Backend, request, start_nginx
+from workspace import LOOPBACK, Workspace, expect, expect_equal
+
+
+@check("25.2", "25 limit_req burst=100 nodelay", "25 limit_req burst=100")
+def nginx_rejects_or_queues_a_burst(workspace: Workspace, block: str, token_bucket: str, leaky_bucket: str) -> None:
+    app = Backend(workspace)
+    zone, _, server = workspace.fill(block, {"127.0.0.1:8080": app.address}).partition("server {")
+    location = server.rpartition("}")[0]
+    nodelay, queued = (line.removeprefix("limit_req ") for line in (token_bucket, leaky_bucket))
+    expect(nodelay in location, "the block is not the token bucket of the Fix step")
+
+    def get(port: int) -> http.client.HTTPResponse:
+        with workspace.connect(port) as connection:
+            return request(connection, "/search")
+
+    port, start = start_nginx(workspace, location, zone), time.monotonic()
+    statuses = [get(port).status for _ in range(300)]
+    refilled = 10 * (time.monotonic() - start)
+    expect_equal(statuses[:101], [200] * 101, "the statuses of the burst")
+    expect_equal(set(statuses), {200, 429}, "the statuses")
+    expect(statuses.count(200) <= 102 + refilled, f"{statuses.count(200)} requests passed")
+    expect_equal(get(start_nginx(workspace, location, zone)).status, 200, "the status from a second instance")
+
+    port, start = start_nginx(workspace, location.replace(nodelay, queued), zone), time.monotonic()
+    with ThreadPoolExecutor(30) as threads:
+        expect_equal([response.status for response in threads.map(get, [port] * 30)], [200] * 30, "the statuses with a queue")
+    expect(time.monotonic() - start >= 2.8, "nginx forwarded more than 10 requests per second")
+
+
+@check("25 EXPIRE quota:1 1 NX")
+def later_requests_do_not_extend_the_window(workspace: Workspace, command: str) -> None:
+    redis = Redis(workspace)
+    replies = workspace.run("redis-cli", "-h", LOOPBACK, "-p", redis.port, answer=f"MULTI\nINCR quota:1\n{command}\nINCR quota:1\n{command}\nEXEC\n")
+    expect_equal(replies.split()[-4:], ["1", "1", "2", "0"], "the replies to two requests")
+    workspace.wait(lambda: redis.keys() == 0, "the key to expire")
