@@ -12,7 +12,9 @@ from workspace import LOOPBACK, Workspace, expect, expect_equal
 @check("25.2", "25 limit_req burst=100 nodelay", "25 limit_req burst=100")
 def nginx_rejects_or_queues_a_burst(workspace: Workspace, block: str, token_bucket: str, leaky_bucket: str) -> None:
     app = Backend(workspace)
-    zone, _, server = workspace.fill(block, {"127.0.0.1:8080": app.address}).partition("server {")
+    # This line is a placeholder, because it belongs in nginx's http block and its size looks like a port.
+    zone = "limit_req_zone $binary_remote_addr zone=api:10m rate=10r/s;"
+    server = workspace.fill(block, {zone: "", "127.0.0.1:8080": app.address}).partition("server {")[2]
     location = server.rpartition("}")[0]
     nodelay, queued = (line.removeprefix("limit_req ") for line in (token_bucket, leaky_bucket))
     expect(nodelay in location, "the block is not the token bucket of the Fix step")
