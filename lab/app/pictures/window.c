@@ -6,6 +6,7 @@
 
 #define WINDOW_MAX_BAR_ROWS 3
 #define WINDOW_MIN_ROWS     5 /* Two rows of labels, two of bars, and the axis. */
+#define WINDOW_LONG_NS      (20 * SECOND_NS)
 
 struct window_plot {
     struct stage *stage;
@@ -13,7 +14,8 @@ struct window_plot {
     const struct look *look;
     const struct request_log *log;
     uint64_t start_ns, span_ns, tick_ns;
-    int axis_row, rows_above, rows_below;
+    int rows_above, rows_below;
+    int axis_row, below_row; /* They are equal if there is no room for the axis. */
 };
 
 /* What the bins of a column hold, as a rate, because columns differ in their number of bins. */
@@ -68,8 +70,15 @@ static struct window_column window_column_read(const struct window_plot *plot, i
 {
     struct window_column sums = {0};
     uint64_t bin_ns = request_log_bin_ns(plot->log), columns = (uint64_t)plot->canvas->columns;
-    uint64_t first = (plot->start_ns + (plot->span_ns * (uint64_t)column / columns)) / bin_ns;
-    uint64_t end = (plot->start_ns + (plot->span_ns * (uint64_t)(column + 1) / columns)) / bin_ns;
+    uint64_t from_ns = plot->start_ns + (plot->span_ns * (uint64_t)column / columns);
+    uint64_t to_ns = plot->start_ns + (plot->span_ns * (uint64_t)(column + 1) / columns);
+    /* A long plot shows whole seconds, because parts of a second make a steady load look uneven. */
+    if (plot->span_ns >= WINDOW_LONG_NS) {
+        from_ns -= from_ns % SECOND_NS;
+        to_ns -= to_ns % SECOND_NS;
+        to_ns = to_ns > from_ns ? to_ns : from_ns + SECOND_NS;
+    }
+    uint64_t first = from_ns / bin_ns, end = to_ns / bin_ns;
     end = end > first ? end : first + 1;
     for (int result = 0; result < REQUEST_RESULTS; result++) {
         uint64_t count = 0, width_ns = (end - first) * bin_ns;
@@ -105,7 +114,7 @@ static void window_bars_draw(const struct window_plot *plot)
                     sums.per_second[RESULT_DELAYED] ? STYLE_WARN : STYLE_FLOW,
                     eighths[ui_min(up - (8 * i), 8) - 1]);
         for (int i = 0; 2 * i < down; i++)
-            ui_text(canvas, plot->axis_row + 1 + i, column, 0,
+            ui_text(canvas, plot->below_row + i, column, 0,
                     sums.per_second[RESULT_UNSENT] == sums.stopped ? STYLE_WARN : STYLE_BAD,
                     down - (2 * i) > 1 ? "█" : "▀");
     }
@@ -116,7 +125,7 @@ static void window_axis_draw(const struct window_plot *plot)
     struct canvas *canvas = plot->canvas;
     uint64_t step_ns = plot->tick_ns;
     while (step_ns * (uint64_t)canvas->columns / plot->span_ns < 14 && step_ns < plot->span_ns)
-        step_ns *= 2;
+        step_ns = (uint64_t)ui_round_up((int64_t)step_ns + 1);
     ui_repeat(canvas, plot->axis_row, 0, canvas->columns, STYLE_LINE, "─");
     for (uint64_t offset_ns = 0; offset_ns < plot->span_ns; offset_ns += step_ns) {
         char time[24];
@@ -127,16 +136,16 @@ static void window_axis_draw(const struct window_plot *plot)
     }
 }
 
-/* The line runs through the bars, and the first one is labelled at the bottom. */
+/* The bars are drawn over these lines, so that no request is hidden. */
 static void window_expiries_draw(const struct window_plot *plot)
 {
     struct stage *stage = plot->stage;
     struct canvas *canvas = plot->canvas;
-    int rows = plot->rows_above + 1 + plot->rows_below, top = plot->axis_row - plot->rows_above;
+    int top = 1, rows = plot->below_row + plot->rows_below - top;
     for (int i = 0; i < plot->log->expiry_count; i++) {
         int column = window_column_at(plot, plot->log->expiries_ns[i]);
         for (int row = top; row < top + rows; row++)
-            if (row != plot->axis_row)
+            if (row < plot->axis_row || row >= plot->below_row)
                 ui_text(canvas, row, column, 0, STYLE_STRONG, "│");
         if (i > 0)
             continue;
@@ -190,7 +199,7 @@ static void window_labels_draw(const struct window_plot *plot, int row, bool pas
         const struct part *part = look_part_id(plot->look, client->id);
         const char *name = count > 1 && part ? stage_print(plot->stage, "%s: ", part->name) : "";
         int room = (columns - free_column - (2 * (count - i - 1))) / (count - i);
-        name = UI_FIT(room - 10, name);
+        name = UI_FIT(room - ui_width(passed ? "000 passed" : "000 rejected"), name);
         const char *label =
             (passed ? passed_label : stopped_label)(plot->stage, client, room - ui_width(name));
         int width = ui_width(name) + ui_width(label);
@@ -215,8 +224,9 @@ static void window_parts_add(const struct window_plot *plot, bool passed)
         last = column;
     }
     first = ui_max(first, 0);
-    struct rect area = {passed ? 0 : plot->axis_row + 1, first,
-                        1 + (passed ? plot->rows_above : plot->rows_below), last - first + 1};
+    /* Both areas reach the last row, so that no callout separates the bars from their axis. */
+    int top = passed ? 0 : plot->below_row;
+    struct rect area = {top, first, plot->below_row + plot->rows_below + 1 - top, last - first + 1};
     ui_parts_add(plot->canvas, area, passed ? "passed" : "rejected", NULL);
 }
 
@@ -255,24 +265,20 @@ static void window_draw(struct stage *stage, unsigned side, struct canvas *canva
         return;
     }
     window_range_choose(&plot);
-    if (canvas->rows >= WINDOW_MIN_ROWS) {
-        plot.rows_below = ui_min((canvas->rows - 3) / 2, WINDOW_MAX_BAR_ROWS);
-        plot.rows_above = ui_min(canvas->rows - 3 - plot.rows_below, WINDOW_MAX_BAR_ROWS);
-        plot.axis_row = 1 + plot.rows_above;
-    } else if (canvas->rows > 2) { /* The bars of the requests that passed replace the axis. */
-        plot.rows_above = canvas->rows - 2;
-        plot.axis_row = 1 + plot.rows_above;
-    }
-    window_bars_draw(&plot);
-    if (plot.rows_below) {
+    bool has_axis = canvas->rows >= WINDOW_MIN_ROWS;
+    int bar_rows = ui_max(canvas->rows - 2 - has_axis, 0);
+    plot.rows_below = ui_min(bar_rows / 2, WINDOW_MAX_BAR_ROWS);
+    plot.rows_above = ui_min(bar_rows - plot.rows_below, WINDOW_MAX_BAR_ROWS);
+    plot.axis_row = 1 + plot.rows_above;
+    plot.below_row = plot.axis_row + has_axis;
+    if (has_axis)
         window_axis_draw(&plot);
+    if (bar_rows)
         window_expiries_draw(&plot);
-    } else if (plot.rows_above) {
-        plot.axis_row--;
-    }
+    window_bars_draw(&plot);
     window_labels_draw(&plot, 0, true);
     if (canvas->rows > 1)
-        window_labels_draw(&plot, plot.axis_row + plot.rows_below + 1, false);
+        window_labels_draw(&plot, plot.below_row + plot.rows_below, false);
     window_parts_add(&plot, true);
     window_parts_add(&plot, false);
 }
