@@ -136,7 +136,7 @@ static void window_axis_draw(const struct window_plot *plot)
     }
 }
 
-/* The bars are drawn over these lines, so that no request is hidden. */
+/* Each expiry is a vertical line, and the first one has a label. */
 static void window_expiries_draw(const struct window_plot *plot)
 {
     struct stage *stage = plot->stage;
@@ -154,7 +154,7 @@ static void window_expiries_draw(const struct window_plot *plot)
         struct window_column before = window_column_read(plot, ui_max(0, column - 2));
         if (first >= 0 && !before.passed && !window_column_read(plot, first).passed)
             ui_text(canvas, top, first, 0, STYLE_STRONG, label);
-        ui_parts_add(canvas, (struct rect){top, column, rows, 1}, "expiry", NULL);
+        ui_parts_add(canvas, (struct rect){top, ui_max(column - 2, 0), rows, 3}, "expiry", NULL);
     }
 }
 
@@ -223,7 +223,7 @@ static void window_parts_add(const struct window_plot *plot, bool passed)
         first = first < 0 ? column : first;
         last = column;
     }
-    first = ui_max(first, 0);
+    first = ui_max(first - 1, 0); /* A label may start one column before the bars. */
     /* Both areas reach the last row, so that no callout separates the bars from their axis. */
     int top = passed ? 0 : plot->below_row;
     struct rect area = {top, first, plot->below_row + plot->rows_below + 1 - top, last - first + 1};
@@ -273,9 +273,12 @@ static void window_draw(struct stage *stage, unsigned side, struct canvas *canva
     plot.below_row = plot.axis_row + has_axis;
     if (has_axis)
         window_axis_draw(&plot);
+    window_bars_draw(&plot);
     if (bar_rows)
         window_expiries_draw(&plot);
-    window_bars_draw(&plot);
+    /* A wide column may hold most of a burst, which a line must not hide. */
+    if (plot.log->expiry_count && plot.span_ns > (uint64_t)canvas->columns * 100 * MS_NS)
+        window_bars_draw(&plot);
     window_labels_draw(&plot, 0, true);
     if (canvas->rows > 1)
         window_labels_draw(&plot, plot.below_row + plot.rows_below, false);

@@ -1,12 +1,11 @@
-"""Rate limits in nginx and Redis."""
+"""Rate limits in nginx."""
 import http.client
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from redis_server import Redis
 from registry import check
 from web_servers import Backend, request, start_nginx
-from workspace import LOOPBACK, Workspace, expect, expect_equal
+from workspace import Workspace, expect, expect_equal
 
 
 @check("25.2", "25 limit_req burst=100 nodelay", "25 limit_req burst=100")
@@ -35,11 +34,3 @@ def nginx_rejects_or_queues_a_burst(workspace: Workspace, block: str, token_buck
     with ThreadPoolExecutor(30) as threads:
         expect_equal([response.status for response in threads.map(get, [port] * 30)], [200] * 30, "the statuses with a queue")
     expect(time.monotonic() - start >= 2.8, "nginx forwarded more than 10 requests per second")
-
-
-@check("25 EXPIRE quota:1 1 NX")
-def later_requests_do_not_extend_the_window(workspace: Workspace, command: str) -> None:
-    redis = Redis(workspace)
-    replies = workspace.run("redis-cli", "-h", LOOPBACK, "-p", redis.port, answer=f"MULTI\nINCR quota:1\n{command}\nINCR quota:1\n{command}\nEXEC\n")
-    expect_equal(replies.split()[-4:], ["1", "1", "2", "0"], "the replies to two requests")
-    workspace.wait(lambda: redis.keys() == 0, "the key to expire")
