@@ -116,11 +116,12 @@ static int picture_rows_wanted(struct stage *stage, const struct canvas *canvas,
     return rows;
 }
 
-/* A tap on code opens its editor, because a phone has no `e`.  The bottom border scrolls. */
+/* A tap on the picture opens the editor, because a phone has no `e`.  The bottom border scrolls. */
 static void fix_picture_draw(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     int rows = picture_draw_compared(stage, baseline_of(stage), 0, canvas, area);
-    if (stage->picture->rows && fix_has_code(stage->model) && !fix_of(stage->model)->combining)
+    if ((stage->picture->rows || canvas->phone) && fix_has_code(stage->model) &&
+        !fix_of(stage->model)->combining)
         canvas_spot(canvas, area.row, area.column, rows - 1, area.columns, spot_key("e"));
 }
 
