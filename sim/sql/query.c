@@ -63,6 +63,9 @@ static enum sql_error insert(const struct statement *st)
     const enum sql_error error = duplicate_check(st, key, &has_entry);
     if (st->tracks && error != QUERY_WAITS && !serializable_write(st, key, WRITE_INDEX))
         return SQL_SERIALIZATION_FAILURE;
+    if (error == SQL_DUPLICATE_KEY)
+        table_record_rejected(st->world, sql_table_component(st->world, st->message->sql.table),
+                              key);
     if (error != SQL_FINE)
         return error;
     const struct row_id row = insert_position(st, key);

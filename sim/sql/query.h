@@ -12,9 +12,11 @@ enum { TABLE_YES, TABLE_NO };
 
 struct table {
     uint64_t rows_examined;
-    uint32_t host, target; /* The database after `on`, and the component that `to` names. */
-    uint32_t parent;       /* The table that it references. */
-    uint32_t referenced;   /* How many tables reference it. */
+    uint64_t rejected_count;
+    struct vector rejected; /* A ring of the latest struct table_insert with a duplicate key. */
+    uint32_t host, target;  /* The database after `on`, and the component that `to` names. */
+    uint32_t parent;        /* The table that it references. */
+    uint32_t referenced;    /* How many tables reference it. */
     uint32_t number;
     uint32_t used; /* A statement has run on it, so its initial rows are fixed. */
 };
@@ -23,6 +25,8 @@ static inline struct table *table_of(const struct world *world, uint32_t table)
 {
     return component_state(world, table);
 }
+
+void table_record_rejected(struct world *world, uint32_t id, int64_t key);
 
 /* These bits, combined with a table's number, select a separate key space of tables_get. */
 #define SPACE_REPLACED (1u << 16)

@@ -172,6 +172,36 @@ bool table_next_insert(const struct world *world, uint32_t table, struct table_i
     return false;
 }
 
+struct table_insert table_recent_inserts(const struct world *world, uint32_t table, uint32_t count)
+{
+    struct table_data empty;
+    const uint32_t versions = table_view(world, table, &empty).table->versions.count;
+    return (struct table_insert){.next = versions > count ? versions - count : 0};
+}
+
+void table_record_rejected(struct world *world, uint32_t id, int64_t key)
+{
+    struct table *table = table_of(world, id);
+    const uint32_t index = (uint32_t)(table->rejected_count % TABLE_MAX_REJECTED);
+    if (!vector_reach(&world->region, &table->rejected, index, sizeof(struct table_insert)))
+        return;
+    struct table_insert *slot = vector_at(&world->region, &table->rejected, index);
+    *slot = (struct table_insert){.key = key, .time_ns = world->now_ns};
+    table->rejected_count++;
+}
+
+bool table_next_rejected(const struct world *world, uint32_t table, struct table_insert *insert)
+{
+    const struct table *state = table_of(world, table);
+    const uint32_t count = state->rejected.count, next = insert->next;
+    if (next >= count)
+        return false;
+    const uint32_t index = (uint32_t)((state->rejected_count + next) % count);
+    *insert = *(const struct table_insert *)vector_at(&world->region, &state->rejected, index);
+    insert->next = next + 1;
+    return true;
+}
+
 uint64_t table_epoch(const struct world *world, uint32_t table)
 {
     const uint32_t id = table_database(world, table);
@@ -354,6 +384,7 @@ static void table_init(struct world *world, uint32_t id)
 static void table_removed(struct world *world, uint32_t id)
 {
     parent_set(world, table_of(world, id), 0);
+    vector_clear(&world->region, &table_of(world, id)->rejected);
     sql_table_retire(world, table_number(world, id));
 }
 

@@ -65,6 +65,11 @@ struct table_insert {
     uint32_t next; /* The cursor. */
 };
 bool table_next_insert(const struct world *world, uint32_t table, struct table_insert *insert);
+/* Returns a cursor that skips all but the latest `count` changes of the table. */
+struct table_insert table_recent_inserts(const struct world *world, uint32_t table, uint32_t count);
+/* Iterates in the same way over the latest inserts that failed with a duplicate key. */
+#define TABLE_MAX_REJECTED 8192u
+bool table_next_rejected(const struct world *world, uint32_t table, struct table_insert *insert);
 /* This changes whenever commits are lost or the table leads to another database. */
 uint64_t table_epoch(const struct world *world, uint32_t table);
 
