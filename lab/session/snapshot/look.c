@@ -161,6 +161,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     look_take_calls(look, world);
     sight_take(world, &look->crowd);
     server_walls_take(world, &look->walls);
+    look_ids_take(&look->ids, world);
     look_waits_take(&look->waits, world, hidden, user);
     look_code_take(&look->code, world, hidden, user);
     status_take_visiting(&look->status, world, &look->tracks.status,

@@ -6,6 +6,7 @@
 #define LAB_SESSION_SNAPSHOT_LOOK_H
 
 #include "lab/session/snapshot/look_code.h"
+#include "lab/session/snapshot/look_ids.h"
 #include "lab/session/snapshot/look_waits.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
@@ -111,6 +112,7 @@ struct look {
     /* Hidden by nothing: who draws them asks the metrics that say the same. */
     struct crowd_sight crowd;
     struct server_walls walls;
+    struct look_ids ids;
     struct look_waits waits;
     struct look_code code;
 };
