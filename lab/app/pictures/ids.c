@@ -86,10 +86,17 @@ static void id_marks_draw(struct canvas *canvas, const struct id_plot *plot, enu
             continue;
         last = id_column(plot, i);
         first = first < 0 ? last : first;
-        ui_text(canvas, id_row(plot, id_value(plot, sample)), last, 0, id_styles[id_class],
+        int row = id_row(plot, id_value(plot, sample));
+        /* A small distance must not round to 0, because the mark would cover the highest ID. */
+        if (plot->relative && id_class == ID_OUT_OF_ORDER && plot->area.rows > 1)
+            row = ui_max(row, plot->area.row + 1);
+        ui_text(canvas, row, last, 0, id_styles[id_class],
                 plot->relative && id_class != ID_DUPLICATE ? id_source_marks[sample->source]
                                                            : id_class_marks[id_class]);
     }
+    /* Only the legend explains the colors of several sources, so a callout must not dim it. */
+    if (plot->relative && first >= 0)
+        first = plot->area.column;
     if (first >= 0)
         ui_parts_add(canvas, (struct rect){0, first, canvas->rows, last - first + 1},
                      id_part_names[id_class], NULL);
@@ -153,7 +160,8 @@ static void id_legend_draw(struct stage *stage, struct canvas *canvas, const str
     }
     if (ids->source_count == 1 && !stage->bare)
         id_legend_add(canvas, column, SAY("╌ highest stored ID", "╌ 저장된 최대 ID"));
-    for (uint32_t i = 0; ids->source_count > 1 && i < ids->source_count; i++) {
+    /* The sources were found from the route's last line upwards. */
+    for (uint32_t i = ids->source_count; ids->source_count > 1 && i-- > 0;) {
         const struct part *database = look_part_id(look, ids->databases[i]);
         if (database)
             column = id_legend_add(canvas, column,
@@ -165,8 +173,7 @@ static void ids_draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
     const struct look_ids *ids = &look->ids;
-    /* Before a guess, the plot is shown only if it is a plain rising line, which reveals nothing.
-     */
+    /* Before a guess, only a plain rising line is shown, because it reveals nothing. */
     const bool is_plain = ids->source_count == 1 && ids->counts[ID_IN_ORDER] != 0 &&
                           ids->counts[ID_OUT_OF_ORDER] + ids->counts[ID_DUPLICATE] == 0;
     if (ids->source_count == 0 || (stage->open && !is_plain)) {
