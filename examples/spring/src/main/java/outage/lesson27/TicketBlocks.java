@@ -20,7 +20,7 @@ public class TicketBlocks {
 
     // snippet: 27.1
     // Call this before the order's transaction begins, because
-    // it needs a connection and a commit of its own.
+    // it needs its own connection and its own commit.
     public synchronized long nextId() {
         if (last == end) {
             end = requiresNew.execute(status -> {
