@@ -7,6 +7,7 @@
 
 #include "lab/session/snapshot/look_code.h"
 #include "lab/session/snapshot/look_ring.h"
+#include "lab/session/snapshot/look_ids.h"
 #include "lab/session/snapshot/look_waits.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
@@ -114,6 +115,7 @@ struct look {
     struct crowd_sight crowd;
     struct server_walls walls;
     struct look_ring ring;
+    struct look_ids ids;
     struct look_waits waits;
     struct look_code code;
 };
