@@ -1,0 +1,55 @@
+package outage.lesson28;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.task.SyncTaskExecutor;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.listener.ChannelTopic;
+import org.springframework.data.redis.listener.RedisMessageListenerContainer;
+import org.springframework.data.redis.serializer.Jackson2JsonRedisSerializer;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.simp.config.MessageBrokerRegistry;
+import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
+import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
+import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
+
+/** A chat server that forwards every message from Redis Pub/Sub to the WebSockets of its room. */
+@SpringBootApplication
+@EnableWebSocketMessageBroker
+public class ChatApplication implements WebSocketMessageBrokerConfigurer {
+    static final String CHANNEL = "chat";
+
+    @Override
+    public void registerStompEndpoints(StompEndpointRegistry registry) {
+        registry.addEndpoint("/live");
+    }
+
+    @Override
+    public void configureMessageBroker(MessageBrokerRegistry registry) {
+        registry.setPreservePublishOrder(true).enableSimpleBroker("/rooms");
+    }
+
+    /** By default, PUBLISH would block its request thread for up to a minute while Redis is down. */
+    @Bean
+    LettuceClientOptionsBuilderCustomizer failFast() {
+        return options -> options.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
+    }
+
+    @Bean
+    RedisMessageListenerContainer subscriber(RedisConnectionFactory redis, SimpMessagingTemplate phones,
+                                             ObjectMapper json) {
+        var serializer = new Jackson2JsonRedisSerializer<>(json, Message.class);
+        var container = new RedisMessageListenerContainer();
+        container.setConnectionFactory(redis);
+        // The default executor starts a thread for each message, which can reorder them.
+        container.setTaskExecutor(new SyncTaskExecutor());
+        container.addMessageListener((published, pattern) -> {
+            Message message = serializer.deserialize(published.getBody());
+            phones.convertAndSend("/rooms/" + message.room(), message);
+        }, new ChannelTopic(CHANNEL));
+        return container;
+    }
+}

@@ -1,0 +1,55 @@
+package outage.lesson28;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Phones send and fetch over HTTP. A real chat must also check that the user is a member of the room. */
+@RestController
+@RequestMapping("/rooms/{room}/messages")
+class ChatController {
+    private static final Logger LOG = LoggerFactory.getLogger(ChatController.class);
+
+    private final MessageStore store;
+    private final StringRedisTemplate redis;
+    private final ObjectMapper json;
+
+    ChatController(MessageStore store, StringRedisTemplate redis, ObjectMapper json) {
+        this.store = store;
+        this.redis = redis;
+        this.json = json;
+    }
+
+    /** The response is the acknowledgment. It says that the message is stored, and not that anybody received it. */
+    @PostMapping
+    void send(@PathVariable long room, @RequestBody Draft draft) throws JsonProcessingException {
+        Message message;
+        try {
+            message = store.store(room, draft);
+        } catch (DuplicateKeyException resend) {
+            return;
+        }
+        try {
+            redis.convertAndSend(ChatApplication.CHANNEL, json.writeValueAsString(message));
+        } catch (DataAccessException e) {
+            LOG.warn("Message {} of room {} was not published: {}", message.seq(), room, e.getMessage());
+        }
+    }
+
+    @GetMapping
+    List<Message> after(@PathVariable long room, @RequestParam long after) {
+        return store.after(room, after);
+    }
+}
