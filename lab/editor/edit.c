@@ -120,6 +120,40 @@ unsigned edits_of(const struct world *world, uint32_t id, const struct edit **ed
     return id && (*edits)[0].key ? EDITS_MOST : 0;
 }
 
+/* The values are "" and the first components of the kind. */
+static struct edit name_edit(const struct world *world, const char *key, enum kind_id kind)
+{
+    struct edit edit = {key, {""}};
+    uint32_t id = 0;
+    for (unsigned i = 1; i < EDIT_VALUES_MOST && (id = component_next(world, id, kind)) != 0; i++)
+        edit.values[i] = name_of(world, id);
+    return edit;
+}
+
+static bool has_history(const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (*setting_text(world, id, "history"))
+            return true;
+    return false;
+}
+
+unsigned history_edits(const struct world *world, uint32_t id, struct edit edits[HISTORY_EDITS_MAX])
+{
+    if (is_kind(world, id, KIND_CLIENT) && setting_is(world, id, "op", "ws") &&
+        has_history(world)) {
+        edits[0] = (struct edit){"catch_up", {"no", "reconnect", "gap"}};
+        edits[1] = (struct edit){"resend", {"no", "yes"}};
+        return 2;
+    }
+    if (!is_kind(world, id, KIND_SERVER) || !setting_is(world, id, "websocket", "yes") ||
+        !*setting_text(world, id, "route") || !component_next(world, 0, KIND_TABLE))
+        return 0;
+    edits[0] = name_edit(world, "history", KIND_TABLE);
+    edits[1] = name_edit(world, "history_route", KIND_ROUTE);
+    return *setting_text(world, id, "history") ? 2 : 1;
+}
+
 uint32_t edit_owner(const struct world *world, uint32_t id)
 {
     bool broker = is_kind(world, id, KIND_RABBITMQ) || is_kind(world, id, KIND_KAFKA);

@@ -16,6 +16,11 @@ struct edit {
 
 /* Those of a part; returns how many there are. */
 unsigned edits_of(const struct world *world, uint32_t id, const struct edit **edits);
+/* Writes the settings of a chat with stored messages, if they can have an effect on the component,
+ * and returns their number.  Names among the values are valid until the world changes. */
+#define HISTORY_EDITS_MAX 2
+unsigned history_edits(const struct world *world, uint32_t id,
+                       struct edit edits[HISTORY_EDITS_MAX]);
 /* Whose settings count: the brokers of a cluster have one queue or topic, the first one's. */
 uint32_t edit_owner(const struct world *world, uint32_t id);
 /* However it is written: 2mb is 2097152. */

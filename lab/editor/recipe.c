@@ -237,7 +237,8 @@ static bool list_write(struct recipe *recipe, const char *list)
 static bool is_naming(const struct entry *entry, const char *pair)
 {
     int row = parameter_of_pair(entry->kind, pair);
-    if (row >= 0 && list_has("route,scheduled,references", entry->kind->parameters[row].name))
+    if (row >= 0 && list_has("route,scheduled,references,history,history_route",
+                             entry->kind->parameters[row].name))
         return true;
     for (const char *const *key = naming_keys; *key && row >= 0; key++)
         if (strcmp(entry->kind->parameters[row].name, *key) == 0)

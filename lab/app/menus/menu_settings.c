@@ -32,6 +32,7 @@ static unsigned list_edits(const struct model *model, uint32_t id, struct edit e
     unsigned count = edits_of(model_world(model), id, &usual);
     for (unsigned i = 0; i < count; i++)
         edits[i] = usual[i];
+    count += history_edits(model_world(model), id, edits + count);
     return count + spring_edits(model_world(model), id, edits + count);
 }
 
