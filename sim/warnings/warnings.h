@@ -5,6 +5,8 @@
 #include "sim/engine/world.h"
 
 #define WARNING_BYTES  640
+#define SETTING_TENANT (PARAMETERS_MOST - 3) /* Planned only: a machine gets a server or worker.   \
+                                              */
 #define SETTING_RELAY  (PARAMETERS_MOST - 2) /* Planned only: some server gets subscribe=. */
 #define SETTING_DEPLOY (PARAMETERS_MOST - 1) /* Rules name the command `deploy` like a setting. */
 
@@ -16,6 +18,7 @@ struct subject {
     bool planned[PARAMETERS_MOST]; /* A later command sets it, which may enable a feature. */
     bool later[PARAMETERS_MOST];   /* A later command has set it at the same instant. */
     bool routes_planned;           /* A later command may change which steps a process runs. */
+    bool history_planned;          /* A later command gives a server history= or history_route=. */
 };
 
 /* Tries the rules from *rule on, starting at 0.  If one is violated, it writes the warning and the
