@@ -73,6 +73,7 @@ static void room_take(const struct world *world, uint32_t id, struct room_sight 
     room->sender = said->sender;
     for (uint32_t i = 0; i < room->seats; i++) {
         room->servers[i] = seat_is_open(world, id, i + 1) ? heard_server(world, id, i + 1) : 0;
+        seat_socket(world, id, i + 1, &room->clients[i]);
         room->has[i] = (said->got >> i & 1) != 0 ? SEAT_GOT : SEAT_NOTHING;
     }
     if (said->said_ns != 0)

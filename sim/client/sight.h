@@ -30,6 +30,7 @@ enum seat_has { SEAT_NOTHING, SEAT_WAITS, SEAT_GOT };
 struct room_sight {
     uint32_t seats, rooms;
     uint32_t servers[SIGHT_SEATS]; /* where each is connected now; 0: nowhere */
+    uint32_t clients[SIGHT_SEATS]; /* The client component that each belongs to. */
     uint64_t said_ns;              /* of the message that is followed; 0: nobody has said one */
     uint32_t sender;               /* a seat, from 0 */
     uint8_t has[SIGHT_SEATS];      /* enum seat_has */

@@ -152,7 +152,7 @@ uint32_t history_request(const struct world *world, uint32_t message)
 
 /* --- stored rows ------------------------------------------------------------------------------ */
 
-static uint32_t message_with_id(const struct world *world, int64_t key)
+uint32_t history_message_with_id(const struct world *world, int64_t key)
 {
     uint32_t low = 1, high = history_of(world)->messages.count;
     while (low <= high) {
@@ -210,7 +210,7 @@ static void inserts_read(struct world *world)
     history->table_epoch = epoch;
     struct table_insert insert = {.next = history->cursor};
     while (table_next_insert(world, history->table, &insert)) {
-        const uint32_t message = message_with_id(world, insert.key);
+        const uint32_t message = history_message_with_id(world, insert.key);
         if (message != 0 && history_message_at(world, message)->sent_ns <= insert.time_ns)
             insert_note(world, message, &insert);
     }

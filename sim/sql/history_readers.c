@@ -47,6 +47,12 @@ static bool reader_has(const struct world *world, const struct history_reader *r
     return id / 64 < reader->ids.count && (*id_word(world, reader, id) >> id % 64 & 1) != 0;
 }
 
+bool history_has_id(const struct world *world, uint32_t room, uint32_t seat, uint32_t id)
+{
+    const struct history_reader *reader = reader_find(world, room, seat);
+    return reader != NULL && reader_has(world, reader, id);
+}
+
 static void reader_advance(const struct world *world, struct history_reader *reader)
 {
     while (reader_has(world, reader, reader->position.contiguous + 1))

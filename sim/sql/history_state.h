@@ -80,5 +80,8 @@ static inline struct history_row *history_row_at(const struct world *world, uint
 struct history_host *history_host_find(const struct world *world, uint32_t key);
 struct history_transmission *history_transmission_find(const struct world *world, uint32_t host_key,
                                                        uint64_t number);
+/* Returns the message whose `id` is this key of the table, or 0. */
+uint32_t history_message_with_id(const struct world *world, int64_t key);
+bool history_has_id(const struct world *world, uint32_t room, uint32_t seat, uint32_t id);
 
 #endif

@@ -1,0 +1,40 @@
+/* The latest messages of a client's first room, for screens.  Nothing here changes the world. */
+#ifndef SIM_SQL_HISTORY_VIEW_H
+#define SIM_SQL_HISTORY_VIEW_H
+
+#include "sim/engine/world.h"
+
+#define HISTORY_VIEW_ENTRIES 24u
+#define HISTORY_VIEW_SEATS   64u
+
+enum history_mark {
+    HISTORY_DELIVERED,
+    HISTORY_RECOVERED,
+    HISTORY_DUPLICATE,
+    HISTORY_PENDING,
+    HISTORY_MISSING,
+    HISTORY_MARKS
+};
+
+/* A stored row, or a message that has none. */
+struct history_entry {
+    uint32_t id; /* The message ID, or 0 without a row. */
+    /* A bit for each seat.  A seat has no mark if it joined later, or if it was shown the message
+     * only under another ID. */
+    uint64_t seats[HISTORY_MARKS];
+};
+
+struct history_view {
+    uint32_t database; /* That has the history table; 0 if the world has no history. */
+    uint32_t count;
+    struct history_entry entries[HISTORY_VIEW_ENTRIES]; /* In the order of their IDs. */
+    uint32_t highest[HISTORY_VIEW_SEATS];               /* The highest ID of each seat. */
+};
+
+/* `host` is the client that numbers the seats, or 0. */
+void history_view_take(const struct world *world, uint32_t host, struct history_view *view);
+
+/* Whether a committed row holds the message with this number of TRACE_MESSAGE_SENT. */
+bool history_is_stored(const struct world *world, uint32_t host, uint64_t number);
+
+#endif
