@@ -8,6 +8,7 @@
 #include "lab/app/model/variants.h"
 #include "sim/client/client.h"
 #include "sim/client/heard.h"
+#include "sim/sql/history_view.h"
 
 #define BEFORE_NS      (3 * SECOND_NS)
 #define SILENT_NS      (30 * SECOND_NS) /* so far back a first message is looked for */
@@ -117,6 +118,22 @@ uint32_t room_chosen(const struct room *room)
     return room->count ? room->count - 1 : 0;
 }
 
+static void take_receipts(const struct world *world, const struct room *room, uint32_t at)
+{
+    struct room_message *message = room_message_at(room, at);
+    message->has_history =
+        history_message(world, ws_client_key(world, room->client), message->number) != 0;
+    message->is_stored = history_is_stored(world, room->client, message->number);
+    for (uint32_t i = 0; message->has_history && i < room->seats.count; i++) {
+        const struct history_receipt receipt =
+            history_receipt_of(world, room->client, message->number, room->seats.first + i);
+        room_readers(room, at)[i].source = receipt.recovered_by;
+        room_readers(room, at)[i].duplicates = receipt.duplicates;
+        message->id = receipt.id;
+        message->resends = receipt.resends;
+    }
+}
+
 /* Whether more of the room may get the message is asked of the world as it is now. */
 static void take_waits(struct model *model)
 {
@@ -131,6 +148,7 @@ static void take_waits(struct model *model)
     for (uint32_t i = 0; i < room->seats.count; i++)
         room_readers(room, at)[i].waits = waits[i];
     free(waits);
+    take_receipts(model_world(model), room, at);
 }
 
 void rooms_look(struct model *model)

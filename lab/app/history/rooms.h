@@ -11,6 +11,7 @@
 #include "sim/engine/trace.h"
 #include "sim/net/ws.h"
 #include "sim/server/server.h"
+#include "sim/sql/history.h"
 
 #define ROOM_SERVERS 16u
 #define ROOM_HOPS    6u
@@ -22,6 +23,9 @@ struct room_reader {
     bool again;      /* a packet to it was lost and sent again */
     bool dropped;    /* its server threw the message away: too much waited for it */
     bool waits;      /* as of the last look: the message may still come */
+    /* These are as of the last look too, and need a world with `history=`. */
+    enum history_source source; /* Of the first copy that the member was shown. */
+    uint32_t duplicates;
 };
 
 /* A server of the room's people. */
@@ -54,6 +58,9 @@ struct room_message {
     uint32_t stood;       /* a part on its way that was paused until stood_ns; 0 none */
     uint64_t stood_ns;
     uint32_t got; /* so many of the room have it */
+    /* These are as of the last look. */
+    bool has_history, is_stored;
+    uint32_t id, resends; /* The ID is 0 until a server has read it. */
 };
 
 struct room {
@@ -91,7 +98,7 @@ void rooms_message_after(struct model *model);
 void room_hear(struct room *room, const struct world *world, const struct record *record);
 
 /* The i-th oldest, and its people. */
-const struct room_message *room_message_at(const struct room *room, uint32_t i);
+struct room_message *room_message_at(const struct room *room, uint32_t i);
 struct room_reader *room_readers(const struct room *room, uint32_t i);
 /* Returns the index of the shown message, or room->count when no message is shown. */
 uint32_t room_chosen(const struct room *room);
@@ -105,6 +112,9 @@ enum room_state room_state(const struct room_message *message, const struct room
  * room.  Returns TIME_NEVER when no reader has the message. */
 uint64_t room_late_ns(const struct room_message *message, const struct room_reader *readers,
                       uint32_t count);
+
+/* Whether the member got the message live, on time and only once. */
+bool room_is_plain(const struct room_reader *reader, uint64_t late_ns);
 
 /* Why some have not got it, and why some got it late: one sentence a cause, at most `limit` or
  * ROOM_TOLD; how many there are. */

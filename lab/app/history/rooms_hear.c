@@ -9,7 +9,7 @@ static uint32_t slot(const struct room *room, uint32_t i)
     return (room->first + i) % room->limit;
 }
 
-const struct room_message *room_message_at(const struct room *room, uint32_t i)
+struct room_message *room_message_at(const struct room *room, uint32_t i)
 {
     return &room->messages[slot(room, i)];
 }
@@ -187,6 +187,7 @@ void room_hear(struct room *room, const struct world *world, const struct record
             hear_sent(room, world, record);
         return;
     case TRACE_MESSAGE_DELIVERED:
+    case TRACE_MESSAGE_RECOVERED:
         if (record->who == room->client)
             hear_delivered(room, world, record);
         return;

@@ -27,6 +27,12 @@ uint64_t room_late_ns(const struct room_message *message, const struct room_read
     return message->sent_ns + (late_ns > LATE_NS ? late_ns : LATE_NS);
 }
 
+bool room_is_plain(const struct room_reader *reader, uint64_t late_ns)
+{
+    return reader->got_ns && reader->got_ns < late_ns && reader->source == HISTORY_LIVE &&
+           !reader->duplicates;
+}
+
 /* --- causes ----------------------------------------------------------------------------------- */
 
 static const struct room_server *server_at(const struct room_message *message, uint32_t id)
@@ -60,6 +66,11 @@ enum reason {
     UNREAD,
     SENT_AGAIN,
     STOOD,
+    NOT_STORED,
+    NOT_PUBLISHED,
+    FETCHED,
+    RESENT,
+    DUPLICATED,
     LATE
 };
 
@@ -96,6 +107,15 @@ static const char *const sentences[][LANGUAGES] = {
                     "패킷 재전송 때문에 늦게 도착했습니다."},
     [STOOD] = {"The message was late because %s was frozen.",
                "%s 프로세스가 멈춰 있어 늦게 도착했습니다."},
+    [NOT_STORED] = {"Server %s did not store the message.",
+                    "%s 서버가 메시지를 저장하지 못했습니다."},
+    [NOT_PUBLISHED] = {"Server %s stored the message but did not send it on.",
+                       "%s 서버가 메시지를 저장만 하고 전달하지 않았습니다."},
+    [FETCHED] = {"A catch-up request recovered the message.",
+                 "저장된 메시지를 조회해서 복구했습니다."},
+    [RESENT] = {"A resend recovered the message.", "재전송으로 복구했습니다."},
+    [DUPLICATED] = {"The message was shown again, because its copies have no common ID.",
+                    "ID로 중복을 가려낼 수 없어 같은 메시지가 다시 표시됐습니다."},
     [LATE] = {"The message was late.", "메시지가 늦게 도착했습니다."},
 };
 
@@ -112,6 +132,8 @@ static struct cause never_had(const struct room_message *message, const struct r
         return (struct cause){NO_BUS_AT, message->by};
     if (!message->bus && message->failed)
         return (struct cause){message->timed_out ? BUS_SILENT : BUS_UNREACHABLE, message->failed};
+    if (!message->bus && message->is_stored)
+        return (struct cause){NOT_PUBLISHED, message->by};
     if (!message->bus)
         return (struct cause){NO_WAY, message->by};
     if (server->bus == BUS_HEARS)
@@ -141,6 +163,10 @@ static struct cause cause_of(const struct world *world, const struct room *room,
 {
     const struct room_server *server = server_at(message, reader->server);
     enum room_state state = room_state(message, reader);
+    if (reader->duplicates)
+        return (struct cause){DUPLICATED, 0};
+    if (reader->source != HISTORY_LIVE)
+        return (struct cause){reader->source == HISTORY_RESEND ? RESENT : FETCHED, 0};
     if (state == ROOM_GOT && message->stood && reader->got_ns >= message->stood_ns)
         return (struct cause){STOOD, message->stood};
     if (state == ROOM_GOT)
@@ -149,6 +175,9 @@ static struct cause cause_of(const struct world *world, const struct room *room,
         return waits_for(world, room, message, reader, seat);
     if (!server)
         return (struct cause){UNCONNECTED, 0};
+    if (message->has_history && message->by && !message->is_stored && !message->bus &&
+        !message->got)
+        return (struct cause){NOT_STORED, message->by};
     if (message->failed && !message->passed_on && !message->got)
         return (struct cause){CALL_FAILED, message->failed};
     if (reader->dropped)
@@ -190,7 +219,7 @@ uint32_t room_tell(const struct room *room, const struct world *world, uint32_t 
     struct group groups[ROOM_TOLD];
     uint32_t count = 0;
     for (uint32_t i = 0; i < room->seats.count; i++) {
-        if (readers[i].got_ns && readers[i].got_ns < late_ns)
+        if (room_is_plain(&readers[i], late_ns))
             continue;
         const struct cause cause =
             cause_of(world, room, message, &readers[i], room->seats.first + i);

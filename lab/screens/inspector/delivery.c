@@ -24,7 +24,7 @@ static const char *delay_text(struct stage *stage, const struct delivery *delive
 
 static bool is_on_time(const struct delivery *delivery, uint32_t member)
 {
-    return delivery->readers[member].got_ns && delivery->readers[member].got_ns < delivery->late_ns;
+    return room_is_plain(&delivery->readers[member], delivery->late_ns);
 }
 
 static const char *route_text(struct stage *stage, const struct delivery *delivery)
@@ -46,6 +46,20 @@ static const char *route_text(struct stage *stage, const struct delivery *delive
                                  "%s → PUBLISH 수신 구독자 %u개", text, message->subscribers);
 }
 
+static const char *storage_text(struct stage *stage, const struct room_message *message)
+{
+    if (!message->has_history)
+        return NULL;
+    const char *text = !message->is_stored ? SAY("Not stored.", "저장되지 않았습니다.")
+                       : message->id
+                           ? PRINT("Stored with ID %u.", "ID %u번으로 저장됐습니다.", message->id)
+                           : SAY("Stored.", "저장됐습니다.");
+    return !message->resends
+               ? text
+               : PRINT(message->resends == 1 ? "%s Resent once." : "%s Resent %u times.",
+                       "%s %u회 재전송했습니다.", text, message->resends);
+}
+
 static const char *member_text(struct stage *stage, const struct delivery *delivery,
                                uint32_t member)
 {
@@ -53,6 +67,10 @@ static const char *member_text(struct stage *stage, const struct delivery *deliv
     enum room_state state = room_state(delivery->message, reader);
     const char *text =
         state == ROOM_NEVER ? SAY(UI_BAD("× missed"), UI_BAD("× 미수신"))
+        : reader->duplicates
+            ? PRINT(UI_WARN("■ %u times"), UI_WARN("■ %u번 표시"), reader->duplicates + 1)
+        : reader->source != HISTORY_LIVE
+            ? stage_print(stage, UI_FLOW("↓ %s"), delay_text(stage, delivery, reader->got_ns))
         : state == ROOM_NOT_YET
             ? SAY(UI_WARN("pending"), UI_WARN("대기 중"))
             : stage_print(stage, is_on_time(delivery, member) ? UI_GOOD("✓ %s") : UI_WARN("✓ %s"),
@@ -142,6 +160,7 @@ static void draw(struct stage *stage, struct canvas *canvas, struct rect area,
     uint32_t at = room_chosen(room);
     struct delivery delivery = {room, room_message_at(room, at), .readers = room_readers(room, at)};
     delivery.late_ns = room_late_ns(delivery.message, delivery.readers, room->seats.count);
+    place = joined(stage, place, " ", storage_text(stage, delivery.message));
     draw_caption(canvas, &area,
                  PRINT("The message sent at %s s reached %u of %u members.",
                        "%s초에 보낸 메시지를 %u명이 받았습니다(전체 %u명).",
