@@ -1,5 +1,5 @@
 /* `view: phones`: the members of one chat room on their servers, and who got its last message. */
-#include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/phones_history.h"
 
 enum phone_state {
     PHONE_IDLE,
@@ -141,6 +141,10 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     const struct part *sender = count && look_setting(look, servers[0], "bus") ? servers[0] : NULL;
     const struct part *kafka = look_broker(look, sender, KIND_KAFKA);
     const struct part *broker = kafka ? kafka : look_broker(look, sender, KIND_STORE);
+    if (count && room->seats && look->history.database) {
+        phones_history_draw(stage, side, canvas, broker);
+        return;
+    }
     if (!count || !room->seats || (broker && count != 2)) {
         picture_map.draw(stage, side, canvas);
         return;

@@ -160,6 +160,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     }
     look_take_calls(look, world);
     sight_take(world, &look->crowd);
+    history_view_take(world, look->crowd.client, &look->history);
     server_walls_take(world, &look->walls);
     look_waits_take(&look->waits, world, hidden, user);
     look_code_take(&look->code, world, hidden, user);

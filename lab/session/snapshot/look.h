@@ -14,6 +14,7 @@
 #include "sim/server/server.h"
 #include "sim/sim.h"
 #include "sim/client/sight.h"
+#include "sim/sql/history_view.h"
 
 #define LOOK_PARTS   256
 #define LOOK_CALLS   512
@@ -110,6 +111,7 @@ struct look {
     struct system_status status;
     /* Hidden by nothing: who draws them asks the metrics that say the same. */
     struct crowd_sight crowd;
+    struct history_view history;
     struct server_walls walls;
     struct look_waits waits;
     struct look_code code;
