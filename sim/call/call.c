@@ -152,8 +152,7 @@ COLD static bool attempt_is_retried(struct world *world, uint32_t id, uint32_t c
     if (why == 0)
         return false;
     trace(world, id, TRACE_CALL_FAILED, c->request.number, why);
-    if (c->write != 0)
-        ledger_end(world, c->write, why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
+    call_writes_failed(world, c, why);
     if (retried) {
         attempt_reset(world, c);
         return true;
@@ -179,6 +178,8 @@ bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why
     result->caller = c->request.caller;
     result->why = why;
     result->tries = c->retries + 1;
+    if (call_has(c, CALL_PIPELINED))
+        result->write = pipeline_free(world, c);
     call_free(world, id, c, call);
     return true;
 }
@@ -211,6 +212,8 @@ void call_cancel(struct world *world, uint32_t id, uint32_t call)
         cure_drop(world, id, c->cure);
     if (c->write != 0)
         ledger_end(world, c->write, LEDGER_TIMED_OUT);
+    if (call_has(c, CALL_PIPELINED))
+        pipeline_free(world, c);
     call_free(world, id, c, call);
 }
 
@@ -432,6 +435,8 @@ void calls_gone(struct world *world, uint32_t id)
             ledger_end(world, c->write, LEDGER_TIMED_OUT);
         if (owns_payload(c))
             payload_drop(world, &c->request.message);
+        if (call_has(c, CALL_PIPELINED))
+            pipeline_free(world, c);
     }
     lettuce_gone(world, id);
     rows_clear(&world->region, &calls->calls, sizeof(struct outgoing_call));
@@ -466,7 +471,9 @@ void calls_removed(struct world *world, uint32_t id)
 uint64_t calls_payloads(const struct world *world, uint32_t id)
 {
     uint64_t count = 0;
-    for (uint32_t call = 1; call <= calls_of(world, id)->calls.used; call++)
-        count += owns_payload(outgoing_at(world, id, call));
+    for (uint32_t call = 1; call <= calls_of(world, id)->calls.used; call++) {
+        const struct outgoing_call *c = outgoing_at(world, id, call);
+        count += call_has(c, CALL_PIPELINED) ? pipeline_payloads(world, c) : owns_payload(c);
+    }
     return count;
 }

@@ -72,19 +72,23 @@ enum call_flag {
     CALL_SUBSCRIBES = 512,
     /* As in a worker's released digests, the trace has the call after its write, also for SQL. */
     CALL_TRACED_LAST = 1024,
-    CALL_SHARED = 2048 /* A route's Redis command, which may use Lettuce's shared connection. */
+    CALL_SHARED = 2048,   /* A route's Redis command, which may use Lettuce's shared connection. */
+    CALL_PIPELINED = 4096 /* It sends `pipeline` instead of `message` (sim/call/pipeline.h). */
 };
 
 struct call_request {
     uint32_t target;
-    uint32_t caller;      /* The origin's own number, which the result returns. */
-    uint16_t origin;      /* enum call_origin */
-    uint16_t flags;       /* enum call_flag */
-    uint32_t slot;        /* With CALL_HAS_SLOT. */
-    uint64_t timeout_ns;  /* Of each attempt, including the wait for a connection; 0 for none. */
-    uint64_t number;      /* The request's number in the trace. */
-    uint64_t since_ns;    /* The trace measures a write from this time; 0 for the call's start. */
-    uint64_t key;         /* With CALL_HAS_KEY. */
+    uint32_t caller;     /* The origin's own number, which the result returns. */
+    uint16_t origin;     /* enum call_origin */
+    uint16_t flags;      /* enum call_flag */
+    uint32_t slot;       /* With CALL_HAS_SLOT. */
+    uint64_t timeout_ns; /* Of each attempt, including the wait for a connection; 0 for none. */
+    uint64_t number;     /* The request's number in the trace. */
+    uint64_t since_ns;   /* The trace measures a write from this time; 0 for the call's start. */
+    union {
+        uint64_t key;      /* With CALL_HAS_KEY. */
+        uint64_t pipeline; /* With CALL_PIPELINED, a ref. */
+    };
     struct origin source; /* With `effect`, what request_write records for each write. */
     uint32_t effect;
     uint32_t view; /* With open-in-view (pools_end_view), and otherwise 0. */

@@ -195,15 +195,15 @@ COLD static bool error_received(struct world *world, uint32_t id, uint32_t index
 
 /* A nil reply to a write means that its condition, such as NX, has prevented it. */
 uint64_t call_write_answered(struct world *world, uint32_t id, const struct outgoing_call *c,
-                             const struct call_result *result)
+                             uint64_t write, const struct call_result *result)
 {
     if (result->response.type == RESP_NIL) {
-        ledger_end(world, c->write, LEDGER_REFUSED);
+        ledger_end(world, write, LEDGER_REFUSED);
         return 0;
     }
-    ledger_ack(world, c->write, result->to, result->response.reply.position);
-    trace(world, id, TRACE_WRITE_ACKED, c->write, world->now_ns - c->request.since_ns);
-    return c->write;
+    ledger_ack(world, write, result->to, result->response.reply.position);
+    trace(world, id, TRACE_WRITE_ACKED, write, world->now_ns - c->request.since_ns);
+    return write;
 }
 
 HOT bool response_received(struct world *world, uint32_t id, uint32_t index,
@@ -217,6 +217,8 @@ HOT bool response_received(struct world *world, uint32_t id, uint32_t index,
         return false;
     uint32_t call = connection->call;
     const struct outgoing_call *c = outgoing_at(world, id, call);
+    if (call_has(c, CALL_PIPELINED) && !pipeline_receive(world, id, c, connection->on.to, result))
+        return false;
     unsigned why = !http                         ? resp_refusal((enum resp_type)response->type)
                    : response->http.status < 400 ? 0
                                                  : REFUSED_STATUS;
@@ -227,7 +229,7 @@ HOT bool response_received(struct world *world, uint32_t id, uint32_t index,
     if (http)
         result->write = response->http.wrote;
     else if (c->write != 0)
-        result->write = call_write_answered(world, id, c, result);
+        result->write = call_write_answered(world, id, c, c->write, result);
     call_connection_release(world, id, index, http && (response->flags & HTTP_FLAG_CLOSE) != 0);
     return call_complete(world, id, call, 0, result);
 }
@@ -306,6 +308,9 @@ COLD static bool other_event(struct world *world, uint32_t id, uint32_t index,
         connection->is_pooled = !connection->dedicated;
         return request_send(world, id, index, result);
     }
+    if (what == SOCKET_WRITABLE && connection->state == CONNECTION_IS_BUSY &&
+        call_has(outgoing_at(world, id, connection->call), CALL_PIPELINED))
+        pipeline_send(world, id, outgoing_at(world, id, connection->call), connection->on.socket);
     if (what == SOCKET_READABLE && connection->dedicated &&
         !outgoing_at(world, id, connection->call)->is_readable) {
         outgoing_at(world, id, connection->call)->is_readable = 1;

@@ -54,7 +54,8 @@ void lettuce_retire(struct world *world, uint32_t id, uint32_t target)
         return;
     for (uint32_t index = 1; index <= lettuce_of(world, id)->endpoints.used; index++) {
         struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
-        if (endpoint->target != 0 && (target == 0 || endpoint->target == target)) {
+        if (endpoint->target != 0 && (target == 0 || endpoint->target == target) &&
+            endpoint->role != ENDPOINT_PIPELINE) {
             endpoint->is_retired = 1;
             calls_of(world, id)->lettuce_has_work = 1;
         }
@@ -114,13 +115,17 @@ void lettuce_withdraw(struct world *world, uint32_t id, uint32_t call)
                       c->state == ATTEMPT_BUFFERED ? &endpoint->buffered : &endpoint->in_flight,
                       call);
     c->state = ATTEMPT_GATED;
-    calls_of(world, id)->lettuce_has_work |= endpoint->is_retired;
+    calls_of(world, id)->lettuce_has_work |=
+        endpoint->is_retired || endpoint->role == ENDPOINT_PIPELINE;
 }
 
 /* TRUTH lettuce.shared: a command does not wait for the replies to earlier ones. */
 static void commands_flush(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint)
 {
     struct call_target *target = call_target_at(world, id, endpoint->target);
+    if (endpoint->role == ENDPOINT_PIPELINE && endpoint->in_flight.first != 0)
+        pipeline_send(world, id, outgoing_at(world, id, endpoint->in_flight.first),
+                      endpoint->on.socket);
     for (uint32_t call; (call = endpoint->buffered.first) != 0;) {
         if (!tcp_writable(world, endpoint->on.socket, id))
             return;
@@ -144,7 +149,11 @@ static bool command_fail(struct world *world, uint32_t id, uint32_t call, unsign
 static bool reply_received(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint,
                            struct call_result *result)
 {
-    uint32_t call = endpoint->in_flight.first, sequence = endpoint->received++;
+    const uint32_t call = endpoint->in_flight.first;
+    if (endpoint->role == ENDPOINT_PIPELINE && call != 0 &&
+        !pipeline_receive(world, id, outgoing_at(world, id, call), endpoint->on.to, result))
+        return false;
+    const uint32_t sequence = endpoint->received++;
     if (call == 0 || outgoing_at(world, id, call)->sequence != sequence)
         return false;
     struct outgoing_call *c = outgoing_at(world, id, call);
@@ -161,7 +170,8 @@ static bool reply_received(struct world *world, uint32_t id, struct lettuce_endp
         return false;
     }
     result->to = endpoint->on.to;
-    result->write = why == 0 && c->write != 0 ? call_write_answered(world, id, c, result) : 0;
+    result->write =
+        why == 0 && c->write != 0 ? call_write_answered(world, id, c, c->write, result) : 0;
     if (why != 0)
         failure_log(world, id, &endpoint->on, (enum refusal)why, &result->response);
     return call_complete(world, id, call, why, result);
@@ -176,6 +186,8 @@ static void commands_rebuffer(struct world *world, uint32_t id, struct lettuce_e
         row_list_take_out(outgoing_links(world, id), &endpoint->in_flight, call);
         row_list_put_first(outgoing_links(world, id), &endpoint->buffered, call);
         c->state = ATTEMPT_BUFFERED;
+        if (call_has(c, CALL_PIPELINED))
+            pipeline_rewind(world, c, LEDGER_TIMED_OUT);
         if (c->write == 0 || endpoint->is_retired)
             continue;
         uint16_t flags = c->request.flags;
@@ -252,13 +264,17 @@ static bool closed_next(struct world *world, uint32_t id, uint32_t index,
 static bool endpoint_next(struct world *world, uint32_t id, uint32_t index,
                           struct call_result *result)
 {
-    if (!lettuce_endpoint_at(world, id, index)->is_retired)
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    if (endpoint->role == ENDPOINT_PIPELINE &&
+        (endpoint->in_flight.first | endpoint->buffered.first) == 0)
+        lettuce_close(world, id, index, 0);
+    if (!endpoint->is_retired)
         lettuce_maintain(world, id, index);
     if (replies_next(world, id, index, result) ||
         (lettuce_endpoint_at(world, id, index)->has_ended &&
          socket_ended(world, id, index, result)))
         return true;
-    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    endpoint = lettuce_endpoint_at(world, id, index);
     if (endpoint->state == ENDPOINT_CLOSED)
         return closed_next(world, id, index, result);
     if (endpoint->is_retired)

@@ -3,7 +3,8 @@
  *
  * All commands for a target share one connection, and Redis answers them in order.  While that
  * connection is down, commands wait in a buffer and the client reconnects with a backoff.  A
- * timeout never closes the connection.  Locks and a chat's bus do not use this client.
+ * timeout never closes the connection.  Each pipeline opens a connection of its own.  Locks and a
+ * chat's bus do not use this client.
  *
  * The owner has LETTUCE_PARAMETER_ROWS in its table, and calls lettuce_configure before it sets
  * its targets.

@@ -137,7 +137,7 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     if (endpoint->last == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS) {
         /* TRUTH lettuce.first-connect: nothing is buffered before the first connection. */
-        if (endpoint->role == ENDPOINT_COMMANDS)
+        if (endpoint_has_commands(endpoint))
             component_log_often(world, id,
                                 "RedisConnectionFailureException: Unable to connect to Redis");
         lettuce_close(world, id, index, REFUSED_CONNECT);
@@ -199,7 +199,7 @@ void lettuce_socket(struct world *world, uint32_t id, uint32_t index, uint32_t s
     } else if (what == SOCKET_CLOSED) {
         endpoint->has_ended = 1;
     } else if (what == SOCKET_FAILED || what == SOCKET_RESET) {
-        if (endpoint->role == ENDPOINT_COMMANDS)
+        if (endpoint_has_commands(endpoint))
             failure_log(world, id, &endpoint->on,
                         endpoint->state == ENDPOINT_CONNECTING ? REFUSED_CONNECT : REFUSED_BROKEN,
                         NULL);
@@ -212,7 +212,7 @@ static void reconnect_log(struct world *world, uint32_t id, const struct lettuce
                           const char *event)
 {
     char line[160];
-    if (endpoint->role != ENDPOINT_COMMANDS || !component_is_process(world, endpoint->last))
+    if (!endpoint_has_commands(endpoint) || !component_is_process(world, endpoint->last))
         return;
     text_printf(&TEXT(line), "%s %s:%u", event,
                 component_at(world, component_at(world, endpoint->last)->machine)->name,

@@ -20,6 +20,7 @@ struct lettuce {
 
 enum endpoint_role {
     ENDPOINT_COMMANDS,
+    ENDPOINT_PIPELINE,        /* It carries one pipeline, and closes when that call has ended. */
     ENDPOINT_SENTINEL_EVENTS, /* read-from=upstream subscribes to the Sentinel `node`. */
     ENDPOINT_MASTER_LOOKUP,   /* It replaces the connection for commands if the master has moved. */
     ENDPOINT_SLOT_LOOKUP      /* It reloads the slot map, and holds commands until there is one. */
@@ -66,6 +67,11 @@ static inline struct lettuce_endpoint *lettuce_endpoint_at(const struct world *w
 {
     return rows_at(&world->region, &lettuce_of(world, id)->endpoints,
                    sizeof(struct lettuce_endpoint), index);
+}
+
+static inline bool endpoint_has_commands(const struct lettuce_endpoint *endpoint)
+{
+    return endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_PIPELINE;
 }
 
 /* A route's target also carries locks, which stay in the pool as Redisson's do. */

@@ -130,7 +130,7 @@ void lettuce_activated(struct world *world, uint32_t id, uint32_t index)
         events_subscribe(world, id, endpoint->on.socket);
         return;
     }
-    if (!follows_sentinels(world, id, endpoint->target))
+    if (endpoint->role == ENDPOINT_PIPELINE || !follows_sentinels(world, id, endpoint->target))
         return;
     if (endpoint->role == ENDPOINT_MASTER_LOOKUP) {
         uint32_t current = lettuce_find(world, id, endpoint->target, ENDPOINT_COMMANDS, 0);
@@ -153,6 +153,11 @@ uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c
     const uint32_t target = c->request.target;
     const struct call_target *to = call_target_at(world, id, target);
     uint32_t index, node = 0;
+    if (call_has(c, CALL_PIPELINED)) { /* TRUTH lettuce.pipeline */
+        if ((index = lettuce_create(world, id, target, ENDPOINT_PIPELINE, 0)) != 0)
+            lettuce_connect(world, id, index);
+        return index;
+    }
     if (to->settings.lookup == LOOKUP_CLUSTER) {
         index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
         if (index == 0 && (index = lettuce_create(world, id, target, ENDPOINT_SLOT_LOOKUP, 0)) != 0)

@@ -7,7 +7,6 @@
 #include "sim/call/redisson.h"
 
 #include "sim/call/state.h"
-#include "sim/ledger/ledger.h"
 #include "sim/net/resp_step.h"
 #include "sim/net/resp_target.h"
 
@@ -23,7 +22,7 @@ static bool is_repeatable(struct world *world, const struct outgoing_call *call,
 {
     if (call_has(call, CALL_GENERATED))
         return settings->op != CALL_OP_INCR || call_has(call, CALL_HEALTH);
-    if (call->request.message.type != RESP_STEP)
+    if (call->request.message.type != RESP_STEP) /* This includes a pipeline, which is a batch. */
         return true;
     const struct resp_step *step = payload_of(world, &call->request.message);
     /* With Sentinel or Cluster, a lock's script travels in a batch, and every batch is resent. */
@@ -65,8 +64,7 @@ bool redisson_resends(struct world *world, uint32_t id, uint32_t call, unsigned 
     if (c->state == ATTEMPT_QUEUED)
         call_dequeue(world, id, target, call);
     trace(world, id, TRACE_CALL_FAILED, c->request.number, why);
-    if (c->write != 0)
-        ledger_end(world, c->write, why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED);
+    call_writes_failed(world, c, why);
     world_cancel_timer(world, &c->timer);
     c->timer = world_after(world, redisson_delay_ns(world, id, c->resends++), id,
                            (uint8_t)calls->event, &(struct payload){.u32 = {call}});

@@ -97,6 +97,10 @@ bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_
     if (call_has(c, CALL_HEALTH))
         return health_send(world, id, index, result);
     target->sent++;
+    if (call_has(c, CALL_PIPELINED)) {
+        pipeline_send(world, id, c, connection->on.socket);
+        return false;
+    }
     if (connection->is_redis && connection->node == 0)
         request_prepare(world, id, c, target);
     if (call_has(c, CALL_GENERATED) && connection->is_redis) {
@@ -128,6 +132,10 @@ void request_send_redis(struct world *world, uint32_t id, const struct outgoing_
         message = generated_command(c, &target->settings);
     target->sent += !call_has(c, CALL_HEALTH);
     trace(world, id, TRACE_CALLED, c->request.number, on->to);
+    if (call_has(c, CALL_PIPELINED)) {
+        pipeline_send(world, id, c, on->socket);
+        return;
+    }
     if (c->write != 0) {
         message.command.write = c->write;
         trace(world, id, TRACE_WRITE_SENT, c->write, message.command.key);

@@ -5,6 +5,7 @@
 
 #include "sim/call/target.h"
 #include "sim/engine/hot.h"
+#include "sim/ledger/ledger.h"
 
 enum attempt_state {
     ATTEMPT_GATED = 1, /* It waits in sim/resilience. */
@@ -81,12 +82,41 @@ bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
                               struct call_result *result);
 /* Records the reply to a write, and returns the write's number if it was acknowledged. */
 uint64_t call_write_answered(struct world *world, uint32_t id, const struct outgoing_call *call,
-                             const struct call_result *result);
+                             uint64_t write, const struct call_result *result);
 bool call_subscription_next(struct world *world, uint32_t id, struct call_result *result);
 
 static inline struct row_links call_connection_links(const struct world *world, uint32_t id)
 {
     return ROW_LINKS(struct call_connection, next, call_connection_at(world, id, 1));
+}
+
+/* pipeline.c, for a call with CALL_PIPELINED */
+/* Sends the unsent commands until the socket is full, in which case SOCKET_WRITABLE follows. */
+void pipeline_send(struct world *world, uint32_t id, const struct outgoing_call *call,
+                   uint32_t socket);
+/* Takes the reply in `result`.  After the last one it returns true, and `result` has the reply that
+ * decides the attempt. */
+bool pipeline_receive(struct world *world, uint32_t id, const struct outgoing_call *call,
+                      uint32_t from, struct call_result *result);
+/* Both end the unanswered writes.  After a rewind only those are sent again, and otherwise all. */
+void pipeline_rewind(struct world *world, const struct outgoing_call *call,
+                     enum ledger_outcome outcome);
+void pipeline_reset(struct world *world, const struct outgoing_call *call,
+                    enum ledger_outcome outcome);
+/* Returns the last acknowledged write, or 0. */
+uint64_t pipeline_free(struct world *world, const struct outgoing_call *call);
+uint32_t pipeline_payloads(const struct world *world, const struct outgoing_call *call);
+
+/* Records in the ledger that an attempt has failed. */
+static inline void call_writes_failed(struct world *world, const struct outgoing_call *call,
+                                      unsigned why)
+{
+    const enum ledger_outcome outcome =
+        why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED;
+    if (call->write != 0)
+        ledger_end(world, call->write, outcome);
+    else if (call_has(call, CALL_PIPELINED))
+        pipeline_reset(world, call, outcome);
 }
 
 /* cluster.c */

@@ -250,7 +250,8 @@ static uint64_t draw_ttl_ms(struct world *world, const struct run *run,
     return ttl_ms == 0 ? 1 : ttl_ms;
 }
 
-static void redis_start(struct world *world, struct run *run, const struct route_step *step)
+struct call_request redis_step_request(struct world *world, struct run *run,
+                                       const struct route_step *step)
 {
     struct run_item item = run_item(world, run, step);
     uint32_t table = item.has_key ? component_find(world, name_text(world, item.name)) : 0;
@@ -291,6 +292,16 @@ static void redis_start(struct world *world, struct run *run, const struct route
     /* A cached row can be read from its table again, so losing it is not a loss of data. */
     if (step->type == STEP_INCR || (step->type != STEP_GET && table == 0))
         request.flags |= CALL_WRITES;
+    return request;
+}
+
+static void redis_start(struct world *world, struct run *run, const struct route_step *step)
+{
+    if (step_is_pipelined(step)) {
+        redis_pipeline_start(world, run, step);
+        return;
+    }
+    const struct call_request request = redis_step_request(world, run, step);
     call_start(world, run->process, &request);
 }
 
@@ -302,11 +313,12 @@ static void redis_result(struct world *world, struct run *run, const struct rout
     if (step->type == STEP_SET && run->flight != 0 &&
         (result->why == 0 || catches == NAME_ERROR || catches == name_of_refusal(result->why)))
         share_value(world, run, step, result);
+    if (result->why == 0 || step_is_pipelined(step)) /* A pipeline may have succeeded in part. */
+        run_wrote(world, run, result->write);
     if (result->why != 0) {
         run_fail(world, run, result->why, NAME_NONE);
         return;
     }
-    run_wrote(world, run, result->write);
     struct sql_value value = resp_reply_version(reply, resp_reply_value(reply));
     if (step->type == STEP_GET)
         value = with_row_version(world, run, value);

@@ -21,6 +21,11 @@ struct call_request redis_request(struct world *world, const struct run *run,
                                   const struct route_step *step, struct run_item item,
                                   struct resp_step command);
 
+/* Evaluates a get, set, incr or delete for the current iteration, and traces its start. */
+struct call_request redis_step_request(struct world *world, struct run *run,
+                                       const struct route_step *step);
+void redis_pipeline_start(struct world *world, struct run *run, const struct route_step *step);
+
 static inline uint64_t redis_round_up_ms(uint64_t duration_ns)
 {
     return duration_ns == 0 ? 1 : (duration_ns - 1) / MS_NS + 1;
