@@ -123,6 +123,7 @@ enum step_option {
     OPTION_POLL,
     OPTION_REPLICAS,
     OPTION_CONFIRMS,
+    OPTION_PIPELINE,
     OPTION_CPU,
     OPTION_TIME, /* also the D of `work D` and `sleep D` */
     OPTION_TIMEOUT,
@@ -229,6 +230,12 @@ static inline uint64_t step_option(const struct route_step *step, enum step_opti
                                    uint64_t otherwise)
 {
     return step_has(step, option) ? step->options[option] : otherwise;
+}
+
+/* Such a step is a Redis command directly after `for`. */
+static inline bool step_is_pipelined(const struct route_step *step)
+{
+    return step_option(step, OPTION_PIPELINE, 0) != 0;
 }
 
 static inline void step_set_option(struct route_step *step, enum step_option option, uint64_t value)

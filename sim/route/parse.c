@@ -1,5 +1,6 @@
 /* The parser of routes: lines of text become steps. */
 #include "sim/engine/need.h"
+#include "sim/net/slot_map.h"
 #include "sim/route/parser.h"
 #include "sim/route/syntax.h"
 #include "sim/sql/table.h"
@@ -9,6 +10,18 @@ ROUTE_ERROR(UNKNOWN_OPTION, "this `{1}` has no option `{0}`; `help route` lists 
 ROUTE_ERROR(OPTION_TWICE, "the option `{0}` is given twice", "`{0}` 옵션이 두 번 지정되었습니다");
 ROUTE_ERROR(NEEDS_TTL, "`jitter` varies the TTL, so it needs `ttl`",
             "`jitter`는 TTL을 바꾸므로 `ttl`과 함께 써야 합니다");
+ROUTE_ERROR(PIPELINE_NEEDS_FOR,
+            "`pipeline=yes` sends the commands of a loop together, so the step must follow `for "
+            "NAME in LIST`",
+            "`pipeline=yes`는 반복문의 명령을 한꺼번에 보내므로 `for NAME in LIST` 바로 뒤의 "
+            "단계에만 쓸 수 있습니다");
+ROUTE_ERROR(PIPELINE_UNSUPPORTED, "`pipeline=yes` is not supported with {1}",
+            "{1}에는 `pipeline=yes`를 지원하지 않습니다");
+ROUTE_ERROR(
+    PIPELINE_CACHED_ROW,
+    "`pipeline=yes` is not supported for cached rows; give the key another name than the table "
+    "`{1}`",
+    "캐시된 행에는 `pipeline=yes`를 지원하지 않습니다. 키에 `{1}` 테이블과 다른 이름을 붙이세요");
 ROUTE_ERROR(NO_RESULT, "`{0}` has no result to assign", "`{0}` 단계에는 대입할 결과가 없습니다");
 ROUTE_ERROR(NOT_AFTER, "`{0}` cannot follow `{1}`; give it a line of its own",
             "`{0}` 단계는 `{1}` 뒤에 올 수 없습니다. 별도의 줄에 쓰세요");
@@ -185,6 +198,26 @@ static bool parse_option(struct parser *p, struct route_step *step)
                        best ? best : step_syntax[step->type].keyword);
 }
 
+/* Checks the options that depend on each other.  `word` is the step's keyword. */
+static bool check_options(const struct parser *p, const char *word, const char *after,
+                          const struct route_step *step)
+{
+    if (step_has(step, OPTION_JITTER) && !step_has(step, OPTION_TTL))
+        return parser_fail(p, word, NEEDS_TTL, NULL);
+    if (!step_is_pipelined(step))
+        return true;
+    if (after == NULL || strcmp(after, "for") != 0)
+        return parser_fail(p, word, PIPELINE_NEEDS_FOR, NULL);
+    const uint32_t table = component_find(p->world, name_text(p->world, step->name));
+    if (step_option(step, OPTION_SYNC, 0) != 0)
+        return parser_fail(p, word, PIPELINE_UNSUPPORTED, "`sync=yes`");
+    if (step->key.type != TERM_ABSENT && table != 0 &&
+        component_at(p->world, table)->kind == KIND_TABLE)
+        return parser_fail(p, word, PIPELINE_CACHED_ROW, name_text(p->world, step->name));
+    return !slots_are_asked(p->world, name_text(p->world, step->targets)) ||
+           parser_fail(p, word, PIPELINE_UNSUPPORTED, "Redis Cluster");
+}
+
 /* `after` is the keyword before the step, or NULL. */
 static bool parse_step(struct parser *p, const char *after, struct route_step *step)
 {
@@ -209,8 +242,7 @@ static bool parse_step(struct parser *p, const char *after, struct route_step *s
         if (type == STEP_SET && accept(p, "nx"))
             step->flags |= STEP_NX;
         else if (!is_option(peek(p, 0)))
-            return !step_has(step, OPTION_JITTER) || step_has(step, OPTION_TTL) ||
-                   parser_fail(p, word, NEEDS_TTL, NULL);
+            return check_options(p, word, after, step);
         else if (!parse_option(p, step))
             return false;
     }

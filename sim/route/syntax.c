@@ -3,6 +3,7 @@
 
 #define HAS(option)       (1u << OPTION_##option)
 #define STATEMENT_OPTIONS (HAS(CPU) | HAS(TIME) | HAS(TIMEOUT))
+#define REDIS_OPTIONS     (HAS(PIPELINE) | HAS(TIMEOUT))
 #define RETRY_OPTIONS     (HAS(RETRY) | HAS(RETRY_DELAY) | HAS(TIMEOUT))
 #define YEAR_NS           (SECOND_NS * 365 * 24 * 3600)
 
@@ -46,6 +47,9 @@ const struct parameter step_options[STEP_OPTIONS] = {
      "락에 필요한 복제 ACK 수 (WAIT). connected는 Redisson의 방식"},
     {"confirms", UNIT_BOOLEAN, 0, 1, "no", NULL, false, "Wait for the broker's acknowledgment",
      "브로커의 ack를 기다림"},
+    {"pipeline", UNIT_BOOLEAN, 0, 1, "no", NULL, false,
+     "Send all commands of a `for` without waiting for each reply",
+     "`for`의 모든 명령을 응답을 기다리지 않고 전송"},
     {"cpu", UNIT_DURATION, 0, YEAR_NS, "", NULL, false,
      "Database CPU time instead of statement_cost", "statement_cost 대신 사용할 DB CPU 시간"},
     {"time", UNIT_DURATION, 0, YEAR_NS, "0s", NULL, false, "Extra wait time for the statement",
