@@ -402,6 +402,15 @@ static void write_unconfirmed(struct collision_trace *trace, const struct world 
     write_commit(trace, run, row);
 }
 
+/* A pipeline starts all its commands at once, and reports only the end of the last one. */
+static void command_pipelined(struct collision_trace *trace, const struct world *world,
+                              struct traced_run *run, const struct route_step *step)
+{
+    struct traced_row *row = step_end(trace, world, run, step);
+    if ((step->type == STEP_SET || step->type == STEP_DEL) && is_shared(trace, world, run, step))
+        shared_used(trace, world, run, NULL, step, row);
+}
+
 static void step_event(struct collision_trace *trace, const struct world *world,
                        struct traced_run *run, const struct request_event *event)
 {
@@ -409,6 +418,8 @@ static void step_event(struct collision_trace *trace, const struct world *world,
         &route_definition_at(world, event->definition)->lines[event->origin.line];
     const struct route_step *step =
         event->flags & REQUEST_EVENT_CAUGHT ? &line->handler : &line->step;
+    if (event->kind == REQUEST_STEP_STARTED && run->step != NULL && step_is_pipelined(step))
+        command_pipelined(trace, world, run, step);
     run->origin = event->origin;
     run->scope = request_run_scope(world, event->origin.run);
     if (step->type == STEP_ABSENT)

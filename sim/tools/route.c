@@ -209,7 +209,7 @@ static name_id line_run(struct dry_run *run, const struct route_line *line)
     }
     if (line->variable != 0)
         run->variables[line->variable - 1] = run->result;
-    if (error == NAME_NONE && run->outcome == NAME_NONE)
+    if (error == NAME_NONE && run->outcome == NAME_NONE && !step_is_pipelined(&line->step))
         probe->took_ns += (probe->took_ns - began_ns) * (uint64_t)(iterations - 1);
     return error;
 }

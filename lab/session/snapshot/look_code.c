@@ -93,6 +93,7 @@ static const char *spring_name(const struct world *world, const struct route_lin
     return step->flags & STEP_REQUIRES_NEW                    ? "REQUIRES_NEW"
            : step->flags & (STEP_FOR_UPDATE | STEP_FOR_SHARE) ? "@Lock"
            : step->flags & STEP_COUNT_ROWS                    ? "count"
+           : step_is_pipelined(step)                          ? "executePipelined"
            : step->flags & STEP_NX                            ? "setIfAbsent"
            : step->type == STEP_LOCK && step->targets         ? "RLock.lock"
            : step->type == STEP_SELECT && step->limit         ? "findAll"
