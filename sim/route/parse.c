@@ -208,13 +208,14 @@ static bool check_options(const struct parser *p, const char *word, const char *
         return true;
     if (after == NULL || strcmp(after, "for") != 0)
         return parser_fail(p, word, PIPELINE_NEEDS_FOR, NULL);
-    const uint32_t table = component_find(p->world, name_text(p->world, step->name));
+    const char *item = draft_name(p->draft, step->name);
+    const uint32_t table = component_find(p->world, item);
     if (step_option(step, OPTION_SYNC, 0) != 0)
         return parser_fail(p, word, PIPELINE_UNSUPPORTED, "`sync=yes`");
     if (step->key.type != TERM_ABSENT && table != 0 &&
         component_at(p->world, table)->kind == KIND_TABLE)
-        return parser_fail(p, word, PIPELINE_CACHED_ROW, name_text(p->world, step->name));
-    return !slots_are_asked(p->world, name_text(p->world, step->targets)) ||
+        return parser_fail(p, word, PIPELINE_CACHED_ROW, item);
+    return !slots_are_asked(p->world, draft_name(p->draft, step->targets)) ||
            parser_fail(p, word, PIPELINE_UNSUPPORTED, "Redis Cluster");
 }
 
