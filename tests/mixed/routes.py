@@ -49,6 +49,12 @@ class RouteWriter:
     targets: Targets
     name: str
     arithmetic: bool = False  # Without it, no number is drawn for these steps, so the rest of a seed's world stays the same.
+    pipelines: bool = False
+
+    def pipeline(self) -> str:
+        one, redis = self.b.one, self.targets.redis
+        command = one(f"n = get {redis} feed:k", f"set {redis} feed:k = id {one('', 'nx', 'ttl=2s')}", f"n = incr {redis} feed:k", f"delete {redis} feed:k")
+        return " ".join(f"for k in batch {command} pipeline=yes {one('', '', 'timeout=2ms')} {one('', 'catch error', 'catch refused sleep 1ms')}".split())
 
     def calculation(self) -> str:
         """`n` may be nil or 0, so some divisions have no result, and the large factor overflows."""
@@ -95,6 +101,8 @@ class RouteWriter:
         b = self.b
         if self.arithmetic and b.chance(0.2):
             return self.calculation()
+        if self.pipelines and b.chance(0.15):
+            return self.pipeline()
         if b.chance(0.2):
             return b.one("work 1ms", "sleep 5ms", "sleep 40ms", "n = n + 1", "if random(8) == 1 throw oops", *["if random(8) == 1 return early"] * may_return)
         step = (self.statement() if b.chance(0.55) else self.remote()) + b.some(0.15, " timeout=" + b.one("2ms", "30ms", "1s"))
@@ -223,7 +231,8 @@ def generate_routes(seed: int, spring: bool, arithmetic: bool = False) -> World:
         return " ".join(f"{b.pool()} {b.resilience()} {b.some(0.3, 'read_from=' + standby) if standby else ''}".split())
 
     targets = Targets(redis, broker.split(",")[0], b.servers("api", process()))
-    writers = [RouteWriter(b, targets, name, arithmetic) for name in ("inner", "browse", "buy", "consume", "tick")]
+    pipelines = arithmetic and not any("cluster-enabled=yes" in line for line in b.adds)
+    writers = [RouteWriter(b, targets, name, arithmetic, pipelines) for name in ("inner", "browse", "buy", "consume", "tick")]
     routes = [writer.route() for writer in writers]
     b.adds += [define(writer.name, steps) for writer, steps in zip(writers, routes)]
     schedule = "scheduled=tick fixedDelay=" + b.one("200ms", "1s")
