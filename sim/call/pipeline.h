@@ -1,7 +1,7 @@
 /*
  * A Redis pipeline is one call that sends many commands without waiting for their replies.
  *
- * The call ends after the last reply, with the first error if there was one (TRUTH pipeline.error).
+ * The call ends after the last reply, with the first error, if any (TRUTH redis.pipeline.2).
  * Its timeout and its retries cover all commands, but each command that is sent is a write of its
  * own in the ledger.  The result's `write` leads to all acknowledged ones, also after a failure.
  */

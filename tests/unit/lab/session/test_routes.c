@@ -87,7 +87,8 @@ static void every_form_prints_back_from_its_steps(void **state)
         "value > 0; select count u; v = -9223372036854775808",
         "v = get s1,s2 p:key sync=yes; if v == nil set proxy p:key = 1 nx ttl=5s jitter=10%; "
         "incr cache n by=-1 ttl=1s; delete cache p:7 timeout=1s catch error work 1ms",
-        "a = now / 1000; a = a % -7; update t 1 = value * a where value < now; incr cache w:now by=a; "
+        "a = now / 1000; a = a % -7; update t 1 = value * a where value < now; incr cache w:now "
+        "by=a; "
         "now = incr cache n by=random(3) ttl=1s; incr cache n by=now",
         "lock a wait=0s catch lock-timeout throw busy; lock b:id in cache lease=3s poll=5ms "
         "replicas=1; sleep 1s; unlock a; unlock b:id",
@@ -169,6 +170,10 @@ static const char *const refusals[][2] = {
     {"get cache k timeout=1s ^timeout=2s", "twice"},
     {"set cache k = 1 ttl=^0s", "out of range"},
     {"^set cache k = 1 jitter=5%", "needs `ttl`"},
+    {"^get cache k pipeline=yes", "must follow `for"},
+    {"l = select t limit 2; for k in l ^get cache fresh:k sync=yes pipeline=yes", "`sync=yes`"},
+    {"l = select t limit 2; for k in l ^delete cache t:k pipeline=yes", "cached rows"},
+    {"l = select t limit 2; for k in l delete t k ^pipeline=yes", "no option"},
     {"lock c ^lease=1s", "no option"},
     {"begin isolation=^snapshot", "read-committed"},
     {"publish ^cache k", "rabbitmq or kafka"},
