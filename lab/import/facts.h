@@ -50,8 +50,9 @@ struct source_line {
 /* --- The deployment. --- */
 
 #define FACT_UNMATCHED "unmatched" /* It runs the owner's code, but its sources were not found. */
-#define FACT_NO_VOLUME "no-volume" /* A database whose data is in no named volume or bind mount.   \
-                                    */
+#define FACT_NO_VOLUME                                                                             \
+    "no-volume" /* A database whose data is in no named volume or bind mount.                      \
+                 */
 
 /* --- Spring's properties. --- */
 

@@ -4,8 +4,9 @@
 
 #include "sim/engine/world.h"
 
-#define WARNING_BYTES  640
-#define SETTING_TENANT (PARAMETERS_MOST - 3) /* Planned only: a machine gets a server or worker.   \
+#define WARNING_BYTES 640
+#define SETTING_TENANT                                                                             \
+    (PARAMETERS_MOST - 3)                    /* Planned only: a machine gets a server or worker.   \
                                               */
 #define SETTING_RELAY  (PARAMETERS_MOST - 2) /* Planned only: some server gets subscribe=. */
 #define SETTING_DEPLOY (PARAMETERS_MOST - 1) /* Rules name the command `deploy` like a setting. */
