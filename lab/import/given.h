@@ -32,7 +32,7 @@ void given_lines(struct given *given, const char *text, const char *sections, gi
 /* --- database_conf.c -------------------------------------------------------------------------- */
 
 /* One setting of a database, and all of its file. */
-void database_take(struct given *given, uint32_t line, const char *name, const char *value);
+void database_take(struct given *given, uint32_t line, const char *written, const char *value);
 void database_text_take(struct given *given, const char *text);
 void bouncer_text_take(struct given *given, const char *text);
 /* The host in host=db, -h db or SOURCE_HOST='db', from `text` on; "": none. */
