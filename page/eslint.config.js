@@ -20,6 +20,6 @@ export default [
   {files: ['page/main/*.js'], languageOptions: {globals: globals.browser}},
   {files: ['page/worker.js'], languageOptions: {sourceType: 'script', globals: globals.worker}},
   {files: ['page/service-worker.js'], languageOptions: {sourceType: 'script', globals: globals.serviceworker}},
-  {files: ['page/shorten.js', 'page/version.js', 'page/site/*.js'], languageOptions: {globals: globals.node}},
+  {files: ['page/shorten.js', 'page/split-program.js', 'page/version.js', 'page/site/*.js'], languageOptions: {globals: globals.node}},
   {files: ['tests/page/*.mjs'], languageOptions: {globals: {...globals.node, ...globals.browser}}},
 ];

@@ -191,8 +191,9 @@ function request(text) {
 
 /** Unpacks while it downloads. @param {Promise<{packedBytes: number}>} glue */
 async function compile(glue) {
-  const [response, { XzReadableStream }, { packedBytes }] = await Promise.all([
-    fetch(new URL(PROGRAM, location.href)), import(new URL('xz.js', location.href).href), glue]);
+  const [response, { XzReadableStream }, { joinStreams }, { packedBytes }] = await Promise.all([
+    fetch(new URL(PROGRAM, location.href)), import(new URL('xz.js', location.href).href),
+    import(new URL('wasm-streams.js', location.href).href), glue]);
   if (!response.ok || !response.body) throw new Error(`${PROGRAM}: ${response.status} ${response.statusText}`);
   let done = 0;
   const counted = new TransformStream({
@@ -202,7 +203,8 @@ async function compile(glue) {
       stream.enqueue(piece);
     },
   });
-  return WebAssembly.compile(await new Response(new XzReadableStream(response.body.pipeThrough(counted))).arrayBuffer());
+  const streams = await new Response(new XzReadableStream(response.body.pipeThrough(counted))).arrayBuffer();
+  return WebAssembly.compile(joinStreams(new Uint8Array(streams)));
 }
 
 /** @param {Record<string, string>} env */

@@ -2,6 +2,7 @@
 import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
+import {joinStreams} from '../wasm-streams.js';
 
 const ENV = {HOME: '/tmp', OUTAGE_DATA: '/usr/share/outage', OUTAGE_PROGRESS: '', LANG: 'C'};
 const MAX_PROGRAM_BYTES = 1 << 26;
@@ -11,7 +12,7 @@ Object.assign(globalThis, {self: {location: {href: import.meta.url}}});
 
 /** @param {string} folder a built page */
 export function compile(folder) {
-  return WebAssembly.compile(new Uint8Array(execFileSync('xz', ['-dc', join(folder, 'outage.xz')], {maxBuffer: MAX_PROGRAM_BYTES})));
+  return WebAssembly.compile(joinStreams(execFileSync('xz', ['-dc', join(folder, 'outage.xz')], {maxBuffer: MAX_PROGRAM_BYTES})));
 }
 
 export class Program {
