@@ -260,13 +260,13 @@ COLD uint32_t balancer_ring_owner(const struct world *world, uint32_t id, uint32
                                              : pick_nearest(world, id, hash, 0));
 }
 
-COLD uint32_t balancer_ring_point(const struct world *world, uint32_t id, uint32_t hash,
-                                  uint32_t index)
+COLD uint32_t balancer_ring_point(const struct world *world, uint32_t id, uint32_t hash, int index)
 {
     const struct balancer *b = balancer_of(world, id);
     if (b->ring.count == 0)
         return 0;
-    uint64_t point = ring_point(world, b, ring_search(world, b, hash) + index);
+    uint64_t point =
+        ring_point(world, b, ring_search(world, b, hash) + b->ring.count + (uint32_t)index);
     return b->backends[(uint32_t)point].component;
 }
 

@@ -11,6 +11,6 @@ uint32_t balancer_address_owner(const struct world *world, uint32_t id, uint32_t
 uint32_t balancer_ring_hash(const struct world *world, uint32_t id, uint32_t address);
 uint32_t balancer_ring_owner(const struct world *world, uint32_t id, uint32_t hash);
 /* Returns the server of the point `index` steps clockwise from a position, even if it is down. */
-uint32_t balancer_ring_point(const struct world *world, uint32_t id, uint32_t hash, uint32_t index);
+uint32_t balancer_ring_point(const struct world *world, uint32_t id, uint32_t hash, int index);
 
 #endif

@@ -37,8 +37,13 @@ static void hot_key_take(struct look_ring *ring, const struct world *world, uint
     ring->hot.client = client;
     ring->hot.hash = balancer_ring_hash(world, ring->balancer, address);
     ring->hot.server = balancer_ring_owner(world, ring->balancer, ring->hot.hash);
-    for (uint32_t i = 0; i < RING_NEXT_POINTS; i++)
-        ring->hot.next[i] = balancer_ring_point(world, ring->balancer, ring->hot.hash, i);
+    /* HAProxy takes the nearest point, which may precede the hash. */
+    const bool owner_precedes =
+        balancer_ring_point(world, ring->balancer, ring->hot.hash, 0) != ring->hot.server &&
+        balancer_ring_point(world, ring->balancer, ring->hot.hash, -1) == ring->hot.server;
+    for (int i = 0; i < RING_NEXT_POINTS; i++)
+        ring->hot.next[i] =
+            balancer_ring_point(world, ring->balancer, ring->hot.hash, i - owner_precedes);
 }
 
 static void keys_take(struct look_ring *ring, struct world *world)

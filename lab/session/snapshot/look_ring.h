@@ -29,7 +29,7 @@ struct look_ring {
     /* On a ring, the client with the highest rate among those that have a single address. */
     struct {
         uint32_t client, server, hash;   /* `client` is 0 if there is none. */
-        uint32_t next[RING_NEXT_POINTS]; /* The servers of the points that follow the hash. */
+        uint32_t next[RING_NEXT_POINTS]; /* The servers of the points from its owner's on. */
     } hot;
 };
 

@@ -66,7 +66,7 @@ static void the_hot_key_is_marked_on_the_saturated_server(void **state)
     /* The explanation quotes these points. */
     const struct look *six = current_stage(lab)->looks[1];
     for (int i = 0; i < RING_NEXT_POINTS; i++)
-        assert_string_equal(look_part_id(six, six->ring.hot.next[i])->name, i < 2 ? "a" : "f");
+        assert_string_equal(look_part_id(six, six->ring.hot.next[i])->name, i == 0 ? "f" : "a");
     lab->model.language = LANGUAGE_KO;
     assert_draws(lab, "office: 키 하나");
     close_lab(lab);
