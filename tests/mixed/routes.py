@@ -123,10 +123,15 @@ class RouteWriter:
                 [" ".join(self.statement().split())],
             )
         )
-        nested = ["begin requires-new", " ".join(self.statement().split()), "commit"] if b.chance(0.1) else []
+        nested = self.nested_transaction() if b.chance(0.1) else []
         level = b.one("read-committed", "repeatable-read", "serializable")
         begin = "begin " + b.some(0.4, f"isolation={level}", "retry=2")
         return [begin.strip(), *self.block(depth + 1, in_transaction=True), *changes, *nested, "commit", *self.listeners()]
+
+    def nested_transaction(self) -> list[str]:
+        """The statement may wait for a lock of the outer transaction. Without a short timeout, runs queue up for hours."""
+        statement = " ".join(self.statement().split())
+        return ["begin requires-new", statement if "timeout=" in statement else f"{statement} timeout=100ms", "commit"]
 
     def listeners(self) -> list[str]:
         b = self.b
