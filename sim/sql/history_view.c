@@ -109,6 +109,17 @@ static uint64_t pending_max(const struct world *world, const struct history_host
     return missed == 0 ? UINT64_MAX : (in_transit + host->rooms.count - 1) / host->rooms.count;
 }
 
+/* If some of a message's rows were deleted, the remaining ones are the newest. */
+static bool is_stored(const struct world *world, const struct listing *list, uint32_t at)
+{
+    const uint32_t message = list->items[at].message;
+    uint32_t newer = 0;
+    for (uint32_t i = at + 1; i < list->count; i++)
+        newer += list->items[i].message == message;
+    return list->items[at].id != 0 &&
+           table_row(world, history_table(world), history_request(world, message)).count > newer;
+}
+
 void history_view_take(const struct world *world, uint32_t host, struct history_view *view)
 {
     memset(view, 0, sizeof *view);
@@ -129,6 +140,7 @@ void history_view_take(const struct world *world, uint32_t host, struct history_
     for (uint32_t at = list.count; at-- > 0;) {
         const uint32_t recipients = history_message_at(world, list.items[at].message)->recipients;
         view->entries[at].id = list.items[at].id;
+        view->entries[at].is_stored = is_stored(world, &list, at);
         for (uint32_t i = 0; i < recipients && i < HISTORY_VIEW_SEATS; i++) {
             enum history_mark mark = mark_of(world, host, &list, at, i + 1);
             if (mark == HISTORY_MISSING && pending > 0) {

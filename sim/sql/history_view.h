@@ -18,7 +18,8 @@ enum history_mark {
 
 /* A stored row, or a message that has none. */
 struct history_entry {
-    uint32_t id; /* The message ID, or 0 without a row. */
+    uint32_t id;    /* The message ID, or 0 if it never had a row. */
+    bool is_stored; /* False also if the row was deleted or lost. */
     /* A bit for each seat.  A seat has no mark if it joined later, or if it was shown the message
      * only under another ID. */
     uint64_t seats[HISTORY_MARKS];

@@ -3,7 +3,7 @@
 
 enum {
     MAX_GROUPS = MAX_CHAT_SERVERS + 1,
-    LATEST_COLUMNS = 14,
+    MIN_NUMBERED = 14, /* With fewer entries, a gap would soon scroll out of view. */
     BROKER_COLUMNS = 13,
     MARGIN_COLUMNS = 19, /* For the totals, the broker and its wires. */
     NO_MARK = HISTORY_MARKS
@@ -38,7 +38,7 @@ struct grid {
     struct phone_group groups[MAX_GROUPS];
     int group_count;
     int column, step, first; /* The first cell's column, a cell's width, and its entry. */
-    bool hidden;
+    bool hidden, numbered;
 };
 
 /* A disconnected phone stays with the server that it connects to, unless a balancer chooses it. */
@@ -89,11 +89,17 @@ static const char *total_text(const struct grid *grid, int mark)
                                       styled_count(stage, total, marks[mark].style)));
 }
 
+/* The oldest entries make room for the IDs.  On a narrow screen, the IDs become dots instead. */
 static void cells_place(struct grid *grid, int column, int columns)
 {
+    const struct history_view *view = &grid->look->history;
+    int step = 3;
+    for (uint32_t i = 0; i < view->count; i++)
+        step = ui_max(step, ui_width(stage_print(grid->stage, " %u", view->entries[i].id)));
+    grid->numbered = columns / step >= MIN_NUMBERED;
     grid->column = column;
-    grid->step = ui_max(1, ui_min(4, columns / (int)HISTORY_VIEW_ENTRIES));
-    grid->first = ui_max(0, (int)grid->look->history.count - ui_max(0, columns) / grid->step);
+    grid->step = grid->numbered ? step : ui_max(1, columns / (int)HISTORY_VIEW_ENTRIES);
+    grid->first = ui_max(0, (int)view->count - ui_max(0, columns) / grid->step);
 }
 
 /* Returns the column of an entry's glyph, and of the last digit of its ID. */
@@ -102,19 +108,15 @@ static int cell_column(const struct grid *grid, int entry)
     return grid->column + (entry - grid->first + 1) * grid->step - 1;
 }
 
-/* IDs become dots if they are too long for their cells. */
 static void ids_draw(const struct grid *grid, struct canvas *canvas, int row)
 {
     const struct history_view *view = &grid->look->history;
-    bool fit = grid->step > 2;
-    for (uint32_t i = 0; i < view->count; i++)
-        fit = fit && view->entries[i].id < (grid->step == 3 ? 100 : 1000);
     for (int i = grid->first; i < (int)view->count; i++)
         ui_right(canvas, row, cell_column(grid, i) + 1,
-                 view->entries[i].id ? STYLE_TEXT : STYLE_LINE,
-                 !view->entries[i].id ? "○"
-                 : fit                ? stage_print(grid->stage, "%u", view->entries[i].id)
-                                      : "●");
+                 view->entries[i].is_stored ? STYLE_TEXT : STYLE_WARN,
+                 !view->entries[i].is_stored ? "○"
+                 : grid->numbered            ? stage_print(grid->stage, "%u", view->entries[i].id)
+                                             : "●");
 }
 
 /* Draws a group's marks, and names the first run of each kind for callouts. */
@@ -147,14 +149,15 @@ static const char *marks_text(const struct grid *grid, const struct phone_group 
     struct text text = TEXT(buffer);
     for (int i = 0; i < (int)grid->look->history.count; i++) {
         int mark = group ? group_mark(grid, group, i) : NO_MARK;
-        const char *stored = grid->look->history.entries[i].id ? "●" : "○";
+        const char *stored = grid->look->history.entries[i].is_stored ? "●" : "○";
         text_printf(&text, UI_STYLED("%s"), UI_LETTER(group ? marks[mark].style : STYLE_TEXT),
                     group ? marks[mark].glyph : stored);
     }
     return stage_print(grid->stage, "%s", buffer);
 }
 
-static void broker_draw(const struct grid *grid, struct canvas *canvas, const struct part *broker)
+static void broker_draw(const struct grid *grid, struct canvas *canvas, int row,
+                        const struct part *broker)
 {
     struct stage *stage = grid->stage;
     bool kafka = broker->kind == KIND_KAFKA;
@@ -162,48 +165,78 @@ static void broker_draw(const struct grid *grid, struct canvas *canvas, const st
         endpoint_box(stage, grid->side, broker, "broker", kafka ? "Kafka" : "Redis");
     box.tag = NULL;
     box.lines[0] = kafka ? SAY("topic", "토픽") : "Pub/Sub";
-    ui_box(canvas, (struct rect){3, 0, 3 * grid->group_count, BROKER_COLUMNS}, &box);
+    ui_box(canvas, (struct rect){row, 0, 3 * grid->group_count, BROKER_COLUMNS}, &box);
     for (int i = 0; i < grid->group_count; i++) {
         const struct part *server = grid->groups[i].server;
         bool down = box.state || !server || stage_state(stage, grid->side, server);
-        ui_wire(canvas, 4 + 3 * i, BROKER_COLUMNS, MARGIN_COLUMNS - BROKER_COLUMNS,
+        ui_wire(canvas, row + 1 + 3 * i, BROKER_COLUMNS, MARGIN_COLUMNS - BROKER_COLUMNS,
                 &(struct ui_wire){down ? WIRE_FAILING : WIRE_FLOWING, .beat = stage->beat});
     }
 }
 
+static const char *group_title(struct stage *stage, const struct phone_group *group)
+{
+    return group->server ? PRINT("server %s", "서버 %s", group->server->name)
+                         : SAY("offline", "미접속");
+}
+
+/* Starts a row that has no box. */
+static void label_draw(const struct grid *grid, struct canvas *canvas, int row, const char *label,
+                       const struct part *part, const char *name)
+{
+    ui_text_ellipsis(canvas, row, 0, grid->column,
+                     stage_state(grid->stage, grid->side, part) ? STYLE_BAD : STYLE_STRONG, label);
+    ui_parts_add(canvas, (struct rect){row, 0, 1, canvas->columns}, name, part ? part->name : NULL);
+}
+
+static void totals_draw(const struct grid *grid, struct canvas *canvas, int row, int column)
+{
+    for (int mark = HISTORY_MARKS; mark-- > 0 && row < canvas->rows;) {
+        const char *total = UI_FIT(canvas->columns - column, total_text(grid, mark));
+        if (*total)
+            column = ui_text(canvas, row, column, 0, STYLE_MUTED, total) + 3;
+    }
+}
+
+/* If one row is missing, the database has no box, and the totals move to the bottom. */
 static void boxes_draw(struct grid *grid, struct canvas *canvas, const struct part *broker,
                        struct rect *runs)
 {
     struct stage *stage = grid->stage;
+    const struct part *database = look_part_id(grid->look, grid->look->history.database);
+    bool tall = canvas->rows >= 3 + 3 * grid->group_count;
     struct rect area = {0, MARGIN_COLUMNS, 3, canvas->columns - MARGIN_COLUMNS};
-    cells_place(grid, area.column + 2 + LATEST_COLUMNS, area.columns - 4 - LATEST_COLUMNS);
-    struct ui_box box =
-        endpoint_box(stage, grid->side, look_part_id(grid->look, grid->look->history.database),
-                     "stored", database_title(grid));
-    box.lines[0] = SAY("message ID", "메시지 ID");
+    cells_place(grid, area.column + 1, area.columns - 3);
+    struct ui_box box = endpoint_box(stage, grid->side, database, "stored", database_title(grid));
+    box.lines[0] = "";
     box.lines[1] = marks_text(grid, NULL);
     box.tag = grid->look->crowd.room.rooms > 1
-                  ? PRINT("one of %s rooms", "방 %s개 중 하나",
+                  ? PRINT("IDs in one of %s rooms", "방 %s개 중 하나의 ID",
                           stage_count(stage, grid->look->crowd.room.rooms))
-                  : NULL;
-    ui_box(canvas, area, &box);
-    ids_draw(grid, canvas, 1);
-    for (const struct phone_group *group = grid->groups; group < grid->groups + grid->group_count;
-         group++) {
-        area.row += area.rows;
-        box = endpoint_box(stage, grid->side, group->server, "receiver",
-                           group->server ? PRINT("server %s", "서버 %s", group->server->name)
-                                         : SAY("offline", "미접속"));
-        box.tag = PRINT(group->count == 1 ? "%d phone" : "%d phones", "휴대폰 %d대", group->count);
-        box.lines[0] =
-            PRINT("latest " UI_STRONG("%u"), "마지막 " UI_STRONG("%u"), group->latest_id);
+                  : SAY("message IDs", "메시지 ID");
+    if (tall)
+        ui_box(canvas, area, &box);
+    else
+        label_draw(grid, canvas, 0, PRINT("IDs in %s", "%s의 ID", box.title), database, "stored");
+    ids_draw(grid, canvas, tall);
+    area.row = tall ? 3 : 1;
+    if (broker)
+        broker_draw(grid, canvas, area.row, broker);
+    for (int i = 0; i < grid->group_count; i++, area.row += area.rows) {
+        const struct phone_group *group = &grid->groups[i];
+        box = endpoint_box(stage, grid->side, group->server, "receiver", group_title(stage, group));
+        box.tag =
+            PRINT("%s, latest ID " UI_STRONG("%u"), "%s, 마지막 ID " UI_STRONG("%u"),
+                  PRINT(group->count == 1 ? "%d phone" : "%d phones", "휴대폰 %d대", group->count),
+                  group->latest_id);
+        box.lines[0] = "";
         box.lines[1] = marks_text(grid, group);
         ui_box(canvas, area, &box);
         marks_draw(grid, canvas, (struct rect){area.row + 1, .rows = 2}, group, runs);
     }
-    if (broker)
-        broker_draw(grid, canvas, broker);
-    for (int mark = HISTORY_MARKS, row = 0; mark-- > 0;) {
+    if (!tall)
+        totals_draw(grid, canvas, area.row, grid->column + 1);
+    for (int mark = HISTORY_MARKS, row = 0; tall && mark-- > 0;) {
         const char *total = UI_FIT(MARGIN_COLUMNS - 1, total_text(grid, mark));
         if (*total)
             ui_text(canvas, row++, 0, 0, STYLE_MUTED, total);
@@ -212,30 +245,17 @@ static void boxes_draw(struct grid *grid, struct canvas *canvas, const struct pa
 
 static void rows_draw(struct grid *grid, struct canvas *canvas, struct rect *runs)
 {
-    struct stage *stage = grid->stage;
-    int label_columns = canvas->columns < 60 ? 9 : 12, row = 0;
-    int groups = ui_min(grid->group_count, canvas->rows - 1);
+    int label_columns = canvas->columns < 60 ? 9 : 11, row = 1;
     cells_place(grid, label_columns, canvas->columns - label_columns);
-    for (int i = -1; i < groups; i++, row++) {
-        const struct part *part =
-            i < 0 ? look_part_id(grid->look, grid->look->history.database) : grid->groups[i].server;
-        const char *label = i < 0  ? database_title(grid)
-                            : part ? PRINT("server %s", "서버 %s", part->name)
-                                   : SAY("offline", "미접속");
-        ui_text_ellipsis(canvas, row, 0, label_columns - 1,
-                         stage_state(stage, grid->side, part) ? STYLE_BAD : STYLE_STRONG, label);
-        ui_parts_add(canvas, (struct rect){row, 0, 1, canvas->columns},
-                     i < 0 ? "stored" : "receiver", part ? part->name : NULL);
-        if (i < 0)
-            ids_draw(grid, canvas, row);
-        else
-            marks_draw(grid, canvas, (struct rect){row, .rows = 1}, &grid->groups[i], runs);
+    label_draw(grid, canvas, 0, database_title(grid),
+               look_part_id(grid->look, grid->look->history.database), "stored");
+    ids_draw(grid, canvas, 0);
+    for (; row <= grid->group_count && row < canvas->rows; row++) {
+        const struct phone_group *group = &grid->groups[row - 1];
+        label_draw(grid, canvas, row, group_title(grid->stage, group), group->server, "receiver");
+        marks_draw(grid, canvas, (struct rect){row, .rows = 1}, group, runs);
     }
-    for (int mark = HISTORY_MARKS, column = 0; mark-- > 0 && row < canvas->rows;) {
-        const char *total = UI_FIT(canvas->columns - column, total_text(grid, mark));
-        if (*total)
-            column = ui_text(canvas, row, column, 0, STYLE_MUTED, total) + 3;
-    }
+    totals_draw(grid, canvas, row, 0);
 }
 
 void phones_history_draw(struct stage *stage, unsigned side, struct canvas *canvas,
@@ -249,8 +269,8 @@ void phones_history_draw(struct stage *stage, unsigned side, struct canvas *canv
             marks[mark].metric &&
             metric_is_hidden(look, look_part_id(look, look->crowd.client), marks[mark].metric);
     groups_find(&grid);
-    if (canvas->rows >= 3 + 3 * grid.group_count &&
-        canvas->columns >= MARGIN_COLUMNS + LATEST_COLUMNS + 4 + (int)HISTORY_VIEW_ENTRIES)
+    if (canvas->rows >= 2 + 3 * grid.group_count &&
+        canvas->columns >= MARGIN_COLUMNS + 3 + 3 * MIN_NUMBERED)
         boxes_draw(&grid, canvas, broker, runs);
     else
         rows_draw(&grid, canvas, runs);
