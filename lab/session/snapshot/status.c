@@ -62,9 +62,11 @@ const char *const wrong_metrics[STATUS_UNITS] = {[STATUS_LOST_UPDATES] = "lost_u
 
 static int64_t wrong_total(struct world *world, enum status_unit unit)
 {
-    int64_t sum = 0, max = 0;
+    int64_t sum = 0, max = 0, shown = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         unsigned kind = component_at(world, id)->kind;
+        if (unit == STATUS_DUPLICATES && kind == KIND_CLIENT && client_of(world, id)->is_crowd)
+            shown += metric_by_name(world, id, wrong_metrics[unit]);
         if (kind != KIND_ROUTE && kind != KIND_TABLE && kind != KIND_STORE)
             continue;
         int64_t count = metric_by_name(world, id, wrong_metrics[unit]);
@@ -73,8 +75,9 @@ static int64_t wrong_total(struct world *world, enum status_unit unit)
         sum += count;
         max = count > max ? count : max;
     }
-    /* One repeated request is a duplicate in every route that it passes through. */
-    return unit == STATUS_DUPLICATES ? max : sum;
+    /* One repeated request is a duplicate in every route that it passes through.  A chat counts
+     * its duplicates for each recipient, as it does its losses. */
+    return unit != STATUS_DUPLICATES ? sum : shown != 0 ? shown : max;
 }
 
 static void take_wrong(struct system_status *status, struct world *world)
