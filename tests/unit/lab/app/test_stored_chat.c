@@ -1,0 +1,172 @@
+/* A chat with stored messages: the picture `phones`, the status bar, the inspector and the menu. */
+#include "tests/unit/fixtures/inspector_fixture.h"
+#include "tests/unit/fixtures/menu_fixture.h"
+#include "tests/unit/fixtures/network_pictures.h"
+
+#include "lab/app/history/rooms.h"
+
+#define LESSON 28
+
+#define CHAT                                                                                       \
+    "machine m\nmachine phones\nadd mysql db on m\nadd table messages on db\n"                     \
+    "add store hub on m save=\"\"\n"                                                               \
+    "route send \"insert messages id; sleep 1ms\"\nroute sync \"select messages limit 100\"\n"     \
+    "add server a on m websocket=yes bus=hub route=send history=messages history_route=sync\n"     \
+    "add client users on phones to=a op=ws connections=2 room=2 send=0/s timeout=1s\n"             \
+    "at 1s set users send=0.5/s\n"
+
+static int count_marks(const struct history_view *view, enum history_mark mark)
+{
+    int count = 0;
+    for (uint32_t i = 0; i < view->count; i++)
+        count += __builtin_popcountll(view->entries[i].seats[mark]);
+    return count;
+}
+
+static void assert_marks_match_metrics(struct lab *lab)
+{
+    const struct history_view *view = &current_stage(lab)->looks[0]->history;
+    assert_int_equal(count_marks(view, HISTORY_MISSING), metric(lab, "users.missed"));
+    assert_int_equal(count_marks(view, HISTORY_RECOVERED), metric(lab, "users.recovered"));
+    assert_int_equal(count_marks(view, HISTORY_DUPLICATE), metric(lab, "users.duplicated"));
+}
+
+static void a_gap_stays_and_has_ids_at_80_columns(void **state)
+{
+    (void)state;
+    struct lab *lab = open_at(LANGUAGE_EN, LESSON);
+    assert_omits(lab, "missing");
+    watch_until(lab, 19000);
+    assert_marks_match_metrics(lab);
+    assert_draws_metric(lab, "users.missed", "missing");
+    assert_int_equal(times_drawn(lab, "✓  ×  ×  ×  ×  ×  ✓"), 2);
+    set_size(lab, 24, 80);
+    assert_shows(lab, "9 10 11 12 13 14 15");
+    close_lab(lab);
+}
+
+static void every_figure_counts_duplicates_for_each_phone(void **state)
+{
+    (void)state;
+    struct lab *lab = open_at(LANGUAGE_EN, LESSON);
+    skip_to_question(lab, 1);
+    watch_until(lab, 17000);
+    assert_marks_match_metrics(lab);
+    assert_int_equal(metric(lab, "send.duplicated"), 2);
+    assert_draws(lab, "20 duplicated");
+    assert_shows(lab, "wrong 20 duplicates");
+    close_lab(lab);
+}
+
+static void only_the_phones_that_reconnect_recover(void **state)
+{
+    (void)state;
+    struct lab *lab = open_at(LANGUAGE_EN, LESSON);
+    skip_to_question(lab, 2);
+    watch_until(lab, 19000);
+    assert_marks_match_metrics(lab);
+    assert_int_equal(times_drawn(lab, "✓  ↓  ✓"), 1);
+    assert_int_equal(times_drawn(lab, "✓  ×  ✓"), 1);
+    assert_draws(lab, "5 recovered");
+    lab->model.language = LANGUAGE_KO;
+    assert_draws(lab, "복구 5건");
+    close_lab(lab);
+}
+
+static void a_deleted_row_is_not_stored(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script(LANGUAGE_EN, CHAT);
+    run(lab, "run 5s");
+    model_look(&lab->model);
+    const struct history_view *view = &lab->model.look.history;
+    const uint32_t kept = view->count;
+    run(lab, "edit send add \"delete messages id\"");
+    run(lab, "run 5s");
+    model_look(&lab->model);
+    assert_in_range(kept, 1, view->count - 1);
+    for (uint32_t i = 0; i < view->count; i++) {
+        assert_int_equal(view->entries[i].id, i + 1);
+        assert_int_equal(view->entries[i].is_stored, i < kept);
+    }
+    close_lab(lab);
+}
+
+/* Opens the Delivery tab at the latest message that a member did not simply receive live. */
+static struct lab *open_unusual_message(const char *script)
+{
+    struct lab *lab = open_script(LANGUAGE_EN, script);
+    run(lab, "run 12s");
+    inspect(lab, "users", INSPECT_DELIVERY);
+    for (int i = 0; i < 12; i++, press(lab, KEY_CODE_LEFT)) {
+        model_look(&lab->model);
+        const struct room *room = room_of(&lab->model);
+        if (!room_is_plain(room_readers(room, room_chosen(room)), UINT64_MAX))
+            return lab;
+    }
+    fail_msg("every message arrived live");
+    return lab;
+}
+
+static void the_inspector_says_what_became_of_a_message(void **state)
+{
+    (void)state;
+    static const char *const cases[][4] = {
+        {CHAT "at 5s restart hub after 2s\n", "× missed", "Stored with ID", "0 of 2"},
+        {CHAT "set users catch_up=gap\nat 5s restart hub after 2s\n", "↓ ", "Stored with ID",
+         "A catch-up request recovered"},
+        {CHAT
+         "set users resend=yes\nset a connectionTimeout=250ms\nat 6s kill db\nat 8s start db\n",
+         "↓ ", "Resent", "A resend recovered"},
+        {CHAT "set a connectionTimeout=250ms\nat 6s kill db\nat 8s start db\n", "× missed",
+         "Not stored.", "did not store"},
+        {CHAT "set users resend=yes\nset messages unique=no\nat 6s break send sleep sleep 2.5s\n",
+         "■ 3 times", "Resent 2 times.", "shown again"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct lab *lab = open_unusual_message(cases[i][0]);
+        for (int words = 1; words < 4; words++)
+            assert_shows(lab, cases[i][words]);
+        assert_no_flaw(lab);
+        lab->model.language = LANGUAGE_KO;
+        assert_no_flaw(lab);
+        close_lab(lab);
+    }
+}
+
+static void the_menu_offers_the_settings_that_have_an_effect(void **state)
+{
+    (void)state;
+    struct lab *lab = open_script(LANGUAGE_EN, CHAT "set a history=\"\" history_route=\"\"\n");
+    run(lab, "run 1s");
+    tab_to(lab, "users");
+    type(lab, "e");
+    assert_hides(lab, "catch_up");
+    press(lab, KEY_CODE_ESCAPE);
+    static const char *const steps[][4] = {
+        {"a", "history", "messages", "set a history=messages"},
+        {"a", "history_route", "sync", "set a history_route=sync"},
+        {"users", "catch_up", "gap", "set users catch_up=gap"},
+        {"users", "resend", "yes", "set users resend=yes"},
+    };
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        tab_to(lab, steps[i][0]);
+        menu_run(lab, "e", steps[i][1]);
+        menu_run(lab, "", steps[i][2]);
+        assert_string_equal(lab->model.last_command, steps[i][3]);
+    }
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        shipped_lessons_test(a_gap_stays_and_has_ids_at_80_columns),
+        shipped_lessons_test(every_figure_counts_duplicates_for_each_phone),
+        shipped_lessons_test(only_the_phones_that_reconnect_recover),
+        cmocka_unit_test(a_deleted_row_is_not_stored),
+        cmocka_unit_test(the_inspector_says_what_became_of_a_message),
+        cmocka_unit_test(the_menu_offers_the_settings_that_have_an_effect),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
