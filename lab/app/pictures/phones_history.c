@@ -181,10 +181,10 @@ static const char *group_title(struct stage *stage, const struct phone_group *gr
 }
 
 /* Starts a row that has no box. */
-static void label_draw(const struct grid *grid, struct canvas *canvas, int row, const char *label,
-                       const struct part *part, const char *name)
+static void label_draw(const struct grid *grid, struct canvas *canvas, int row, int column,
+                       const char *label, const struct part *part, const char *name)
 {
-    ui_text_ellipsis(canvas, row, 0, grid->column,
+    ui_text_ellipsis(canvas, row, column, grid->column,
                      stage_state(grid->stage, grid->side, part) ? STYLE_BAD : STYLE_STRONG, label);
     ui_parts_add(canvas, (struct rect){row, 0, 1, canvas->columns}, name, part ? part->name : NULL);
 }
@@ -216,8 +216,9 @@ static void boxes_draw(struct grid *grid, struct canvas *canvas, const struct pa
                   : SAY("message IDs", "메시지 ID");
     if (tall)
         ui_box(canvas, area, &box);
-    else
-        label_draw(grid, canvas, 0, PRINT("IDs in %s", "%s의 ID", box.title), database, "stored");
+    else /* The indent leaves room for a callout's number. */
+        label_draw(grid, canvas, 0, MARGIN_COLUMNS - 1 - ui_width(box.title), box.title, database,
+                   "stored");
     ids_draw(grid, canvas, tall);
     area.row = tall ? 3 : 1;
     if (broker)
@@ -247,12 +248,13 @@ static void rows_draw(struct grid *grid, struct canvas *canvas, struct rect *run
 {
     int label_columns = canvas->columns < 60 ? 9 : 11, row = 1;
     cells_place(grid, label_columns, canvas->columns - label_columns);
-    label_draw(grid, canvas, 0, database_title(grid),
+    label_draw(grid, canvas, 0, 0, database_title(grid),
                look_part_id(grid->look, grid->look->history.database), "stored");
     ids_draw(grid, canvas, 0);
     for (; row <= grid->group_count && row < canvas->rows; row++) {
         const struct phone_group *group = &grid->groups[row - 1];
-        label_draw(grid, canvas, row, group_title(grid->stage, group), group->server, "receiver");
+        label_draw(grid, canvas, row, 0, group_title(grid->stage, group), group->server,
+                   "receiver");
         marks_draw(grid, canvas, (struct rect){row, .rows = 1}, group, runs);
     }
     totals_draw(grid, canvas, row, 0);
