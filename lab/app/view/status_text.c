@@ -21,7 +21,7 @@ const char *status_wrong_words(enum status_unit unit, int64_t count, bool brief,
     /* English has a plural, a singular and a brief form, and Korean a full and a brief one. */
     static const char *const words[STATUS_UNITS][5] = {
         [STATUS_LOST_UPDATES] = {" lost updates", " lost update", " updates", "건 갱신 유실", "건"},
-        [STATUS_DUPLICATES] = {" duplicates", " duplicate", " twice", "건 중복 처리", "건 중복"},
+        [STATUS_DUPLICATES] = {" duplicates", " duplicate", " repeats", "건 중복 처리", "건 중복"},
         [STATUS_STALE_READS] = {" stale reads", " stale read", " stale", "건(오래된 값)", "건"},
         [STATUS_ROWS_WITHOUT_EVENT] = {" without event", " without event", " no event",
                                        "건 이벤트 누락", "건 누락"},
