@@ -166,8 +166,10 @@ def check_routes(world: World) -> Iterator[str]:
     yield from check_ranges(world, {key: value for key, value in idle.items() if not key.endswith((".sum", ".min"))})
     yield from check_idle(world, idle)
     for route in world.routes():
-        if idle[f"{route}.blocked"] or not idle[f"{route}.probed"]:
+        if idle[f"{route}.blocked"]:
             yield f"locks: {idle[f'{route}.blocked']} probes of {route} were blocked, and {idle[f'{route}.probed']} passed"
+        elif not idle[f"{route}.probed"]:
+            yield f"probes: no probe of {route} ran"
     yield from check_tables(world, idle)
 
 

@@ -148,6 +148,9 @@ class RouteWriter:
         options = "" if depth == 0 and b.chance(0.5) else " wait=" + b.one("10ms", "1s")
         if b.chance(0.6):
             options = f" in {self.targets.redis}{options} " + b.some(0.25, "lease=" + b.one("20ms", "3s"), "poll=50ms") + b.some(0.05, " replicas=1")
+            # Without a replica, each attempt holds the lock until WAIT times out, so an unbounded queue would outlast the run.
+            if "replicas=1" in options and "wait=" not in options:
+                options += " wait=1s"
             if b.spring and "replicas=" not in options:
                 options += b.some(0.5, " replicas=connected")
         return [" ".join(f"lock {item}{options}".split()), *self.block(depth + 1, in_transaction), f"unlock {item}"]
