@@ -72,8 +72,25 @@ static bool scans_table(const struct world *world, const struct route_step *step
     return table && parameter_is_set_to(world, table, "index", "no");
 }
 
-static const char *spring_name(const struct world *world, const struct route_line *line,
-                               enum language language)
+/* Spring's cache annotations fit only the steps of `cache=` and keys that are named after a table.
+ * A read is @Cacheable only if a later line fills the cache. */
+static bool uses_spring_cache(const struct world *world, const struct route_definition *definition,
+                              unsigned index)
+{
+    const struct route_step *step = &definition->lines[index].step;
+    uint32_t table = step->key.type ? component_find(world, name_text(world, step->name)) : 0;
+    if (!(step->flags & STEP_SKIP_AFTER_FAILURE) &&
+        (!table || component_at(world, table)->kind != KIND_TABLE))
+        return false;
+    for (unsigned i = index + 1; i < definition->line_count; i++)
+        if (definition->lines[i].step.type == STEP_SET &&
+            definition->lines[i].step.name == step->name)
+            return true;
+    return step->type != STEP_GET;
+}
+
+static const char *spring_name(const struct world *world, const struct route_definition *definition,
+                               unsigned index, enum language language)
 {
     static const char *const names[STEP_TYPES] = {
         [STEP_BEGIN] = "@Transactional", [STEP_SELECT] = "findById", [STEP_INSERT] = "save",
@@ -81,20 +98,30 @@ static const char *spring_name(const struct world *world, const struct route_lin
         [STEP_SET] = "cache put",        [STEP_INCR] = "increment",  [STEP_DEL] = "@CacheEvict",
         [STEP_LOCK] = "synchronized",    [STEP_PUBLISH] = "send",    [STEP_CALL] = "RestClient",
         [STEP_THROW] = "throw"};
+    const struct route_line *line = &definition->lines[index];
     const struct route_step *step = &line->step;
+    const bool is_plain_redis = step_class_of(step->type) == STEP_CLASS_REDIS &&
+                                step->type != STEP_INCR &&
+                                !uses_spring_cache(world, definition, index);
     if (step->type == STEP_COMMIT)
         return tr(language, "proxy commits", "프록시가 커밋");
     if (step->type == STEP_UNLOCK)
         return step->targets ? "RLock.unlock" : tr(language, "method returns", "메서드 반환");
     if (step->type == STEP_UPDATE && step->value.left.type == TERM_VALUE)
         return "@Modifying";
-    if (step->type == STEP_UPDATE && step->where.op == OPERATOR_EQUAL)
+    if (step->type == STEP_UPDATE && step->where.op == OPERATOR_EQUAL &&
+        (step->where.left.type == TERM_VARIABLE || step->where.right.type == TERM_VARIABLE))
         return "@Version";
+    /* An entity's setter and delete() have no condition, and return no row count. */
+    if ((step->type == STEP_UPDATE || step->type == STEP_DELETE) &&
+        (step->where.left.type != TERM_ABSENT || line->variable))
+        return "@Modifying";
     return step->flags & STEP_REQUIRES_NEW                    ? "REQUIRES_NEW"
            : step->flags & (STEP_FOR_UPDATE | STEP_FOR_SHARE) ? "@Lock"
            : step->flags & STEP_COUNT_ROWS                    ? "count"
            : step_is_pipelined(step)                          ? "executePipelined"
            : step->flags & STEP_NX                            ? "setIfAbsent"
+           : is_plain_redis                                   ? "RedisTemplate"
            : step->type == STEP_LOCK && step->targets         ? "RLock.lock"
            : step->type == STEP_SELECT && step->limit         ? "findAll"
            : step->type == STEP_SELECT && step->key.is_list   ? "findAllById"
@@ -176,8 +203,7 @@ void code_listing_print(struct code_listing *listing, const struct world *world,
         listing->lines[i].step_type = definition->lines[i].step.type;
         listing->lines[i].loops = definition->lines[i].iterator != 0;
         for (enum language language = 0; language < LANGUAGES; language++)
-            listing->lines[i].spring[language] =
-                spring_name(world, &definition->lines[i], language);
+            listing->lines[i].spring[language] = spring_name(world, definition, i, language);
     }
     take_brackets(listing, definition);
     take_locks(listing, definition);
