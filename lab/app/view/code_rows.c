@@ -37,7 +37,8 @@ void code_box_add(struct code_box *box, const struct code_listing *listing,
         *row = (struct code_row){.listing = named};
         row->lines[0] = added ? NULL : &a->lines[i++];
         row->lines[1] = added || same ? &b->lines[k++] : NULL;
-        row->number = (int)(added ? k : i);
+        /* After an inserted line, a shared line must not repeat that line's number. */
+        row->number = (int)(added || (same && k > i) ? k : i);
     }
 }
 

@@ -152,6 +152,34 @@ static void a_lookup_without_an_index_is_not_called_find_by_id(void **state)
     close_lab(lab);
 }
 
+static void a_spring_label_appears_only_where_it_is_true(void **state)
+{
+    static const char *const labels[][2] = {{"n = get redis likes:1", "@Cacheable"},
+                                            {"set redis likes:1 = 5", "cache put"},
+                                            {"delete redis likes:2", "@CacheEvict"},
+                                            {"get redis likes:3", "RedisTemplate"},
+                                            {"get redis feed:1", "RedisTemplate"},
+                                            {"set redis feed:1 = 5", "RedisTemplate"},
+                                            {"delete redis feed:2", "RedisTemplate"},
+                                            {"update likes 1 = 2", "setter, flush"},
+                                            {"update likes 1 = 3 where value == n", "@Version"},
+                                            {"update likes 1 = 4 where value == 0", "@Modifying"},
+                                            {"update likes 1 = 5 where value < n", "@Modifying"},
+                                            {"changed = update likes 1 = 6", "@Modifying"},
+                                            {"delete likes 1 where value > 9", "@Modifying"}};
+    char script[2048];
+    struct text text = TEXT(script);
+    (void)state;
+    text_add(&text, SHOP "machine redis-1\nadd store redis on redis-1\nroute mixed\n");
+    for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+        text_printf(&text, "    %s\n", labels[i][0]);
+    text_add(&text, "set shop route=mixed\n");
+    struct lab *lab = open_code(script);
+    for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+        assert_row(lab, labels[i][0], labels[i][1]);
+    close_lab(lab);
+}
+
 /* Whatever a list offers must be a command that the system accepts. */
 static void every_offered_choice_applies(void **state)
 {
@@ -285,6 +313,18 @@ static void routes_servers_and_variants_share_the_picture(void **state)
     close_lab(lab);
 }
 
+static void a_line_after_an_inserted_line_has_its_own_number(void **state)
+{
+    struct lab *lab = open_script(LANGUAGE_EN, SHOP "route read \"select likes 1; work 1ms\"\n"
+                                                    "set shop route=read\n");
+    (void)state;
+    run(lab, "variant plain");
+    run(lab, "variant slow edit read add \"sleep 1s\" after 1");
+    assert_true(picture_has(lab, "2 + sleep 1s", ""));
+    assert_true(picture_has(lab, "3   work 1ms", ""));
+    close_lab(lab);
+}
+
 static void the_collision_tab_appears_and_steps_through_pairs(void **state)
 {
     struct lab *lab = open_code(SHOP "route like \"n = select likes 1; update likes 1 = n + 1\"\n"
@@ -346,9 +386,11 @@ int main(void)
         shipped_lessons_test(fix_counts_duplicate_events_once),
         cmocka_unit_test(before_the_guess_a_synchronized_method_hides_its_unlock),
         cmocka_unit_test(a_lookup_without_an_index_is_not_called_find_by_id),
+        cmocka_unit_test(a_spring_label_appears_only_where_it_is_true),
         cmocka_unit_test(every_offered_choice_applies),
         cmocka_unit_test(a_typed_line_is_checked_and_applies_while_running),
         cmocka_unit_test(the_first_edit_of_shorthand_writes_a_route),
+        cmocka_unit_test(a_line_after_an_inserted_line_has_its_own_number),
         cmocka_unit_test(routes_servers_and_variants_share_the_picture)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
