@@ -173,7 +173,7 @@ static const struct fact_row {
      0,
      {"#/s processed", "처리 #/s"},
      {"#/s", "#/s"}},
-    {KIND_WORKER, "lag", STYLE_TEXT, 0, {"backlog #", "대기 #건"}, {"lag #"}},
+    {KIND_WORKER, "lag", STYLE_TEXT, 0, {"backlog #", "대기 #건"}, {"lag #", "#건"}},
     {KIND_WORKER, "done_twice", STYLE_WARN, 1, {"# duplicates", "중복 처리 #건"}, {0}},
     {KIND_WORKER, "done", STYLE_TEXT, 0, {"# done", "누적 #건"}, {0}},
     {KIND_SENTINEL, "sentinels", STYLE_TEXT, 0, {"# Sentinels", "Sentinel #개"}, {0}},
@@ -273,6 +273,15 @@ static void fact_add(const struct map_box *box, const struct fact_row *fact)
         amount_add(box, fact, box->node->box.lines[at], count);
 }
 
+/* Whether messages wait for a worker that has finished none lately. */
+static bool is_stalled_worker(const struct map_box *box)
+{
+    struct track done;
+    return box->part->kind == KIND_WORKER && look_number(box->look, box->part, "lag") > 0 &&
+           track_named(box->look, box->part, "done+done_twice", &done) && done.known &&
+           done.now == 0;
+}
+
 /* The warnings are the rows up to the first client row, which counts the failures. */
 void map_metrics_add(const struct map_box *box, bool warnings)
 {
@@ -281,8 +290,13 @@ void map_metrics_add(const struct map_box *box, bool warnings)
                                                      : box->part->kind;
     bool is_warning = true;
     for (const struct fact_row *fact = facts; fact < facts + sizeof facts / sizeof *facts; fact++) {
-        if (is_warning == warnings && (fact->kind == kind || fact->kind == ANY_KIND))
-            fact_add(box, fact);
+        struct fact_row row = *fact;
+        /* In a group, a worker has only one line, which would otherwise hide its backlog. */
+        const bool is_stall = strcmp(row.metric, "lag") == 0 && is_stalled_worker(box);
+        if (is_stall)
+            row.style = STYLE_WARN;
+        if ((is_warning || is_stall) == warnings && (row.kind == kind || row.kind == ANY_KIND))
+            fact_add(box, &row);
         is_warning = is_warning && fact->kind != KIND_CLIENT;
     }
 }

@@ -278,6 +278,17 @@ static void tab_prefers_unhealthy_components_and_arrows_reach_hosts(void **state
     }
 }
 
+static void a_stalled_worker_shows_its_backlog_in_a_single_line(void **state)
+{
+    (void)state;
+    run(HOSTS "add rabbitmq mq on q;add worker w1 on a from=mq work=1ms;"
+              "add worker w2 on a from=mq work=1ms;add worker w3 on a from=mq work=1ms;"
+              "add worker w4 on a from=mq work=1ms;add worker w5 on a from=mq work=1min prefetch=7;"
+              "add client users on u to=mq rate=50/s;run 5s");
+    assert_non_null(strstr(screen, "backlog 6"));
+    assert_null(strstr(screen, "backlog 0"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -287,6 +298,7 @@ int main(void)
         cmocka_unit_test_teardown(a_server_and_its_client_count_the_same_second, teardown),
         cmocka_unit_test_teardown(callers_of_a_dns_endpoint_connect_to_the_database, teardown),
         cmocka_unit_test_teardown(a_cached_database_shows_its_reads_and_writes, teardown),
+        cmocka_unit_test_teardown(a_stalled_worker_shows_its_backlog_in_a_single_line, teardown),
         cmocka_unit_test_teardown(a_failover_moves_no_box, teardown),
         cmocka_unit_test_teardown(the_wire_goes_to_the_standby_that_took_over, teardown),
         cmocka_unit_test_teardown(dots_move_only_with_traffic, teardown),
