@@ -30,6 +30,7 @@ static const struct {
     {"packets", "packet", "개"},
     {"keys", "key", "개"},
     {"deliveries", "delivery", "건"},
+    {"posts", "post", "건"},
     {"queries", "query", "번"},
     {"reconnections", "reconnection", "번"},
     {"seconds", "second", "초"},
