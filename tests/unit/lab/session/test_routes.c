@@ -204,6 +204,16 @@ static const char *const refusals[][2] = {
     {"l = select t limit 2; for k in l ^lock c:k", "cannot follow `for`"},
 };
 
+static void a_pipeline_on_redis_cluster_is_refused(void **state)
+{
+    struct session *session = built(SYSTEM "add store node on n cluster-enabled=yes\n");
+    (void)state;
+    assert_refused(session,
+                   "route r \"l = select t limit 2; for k in l ^get node c:k pipeline=yes\"",
+                   "not supported with Redis Cluster");
+    session_close(session);
+}
+
 static void bad_routes_are_refused_at_their_column(void **state)
 {
     struct session *session = built(SYSTEM);
@@ -433,6 +443,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_form_prints_back_from_its_steps),
+        cmocka_unit_test(a_pipeline_on_redis_cluster_is_refused),
         cmocka_unit_test(bad_routes_are_refused_at_their_column),
         cmocka_unit_test(typed_commands_can_be_joined),
         cmocka_unit_test(edits_change_the_lines),
