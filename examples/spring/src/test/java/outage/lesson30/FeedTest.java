@@ -49,10 +49,12 @@ class FeedTest {
     void postsWaitInTheBufferOfABusyConsumer() {
         String concurrency = "spring.rabbitmq.listener.simple.concurrency";
         // real: prefetch: 250
-        int byDefault = waiting(rabbit().set(concurrency, 4), 10); // The default prefetch is 250.
+        int byDefault = waiting(rabbit().set(concurrency, 4), 40, 10);
+        // The buffer holds 250 messages by default, and one of them is the celebrity's.
+        waiting(rabbit().set(concurrency, 4), 1500, 249);
         // real: concurrency: 5
-        waiting(rabbit().set("spring.rabbitmq.listener.simple.concurrency", 5), 8);
-        int fixed = waiting(rabbit().set(concurrency, 4).load("lesson30/application.properties"), 0);
+        waiting(rabbit().set("spring.rabbitmq.listener.simple.concurrency", 5), 1500, 249);
+        int fixed = waiting(rabbit().set(concurrency, 4).load("lesson30/application.properties"), 40, 0);
         Lab lab = Lab.world("../../../../../tests/truth/brokers/rabbit.busy-consumer.1.lab");
         Comparison.record(30, "posts of 40 behind a celebrity's, prefetch 250", byDefault,
             40 - lab.metric("spring", "job.ok"));
@@ -63,8 +65,8 @@ class FeedTest {
         return App.of(RabbitAutoConfiguration.class);
     }
 
-    /** Blocks one consumer, sends 40 posts, and returns how many of them stay unprocessed. */
-    private int waiting(App app, int expected) {
+    /** Blocks one consumer, sends the posts, and returns how many of them stay unprocessed. */
+    private int waiting(App app, int posts, int expected) {
         try (var context = app.with(RabbitMq.shared()).start()) {
             String queue = "posts-" + UUID.randomUUID();
             var admin = context.getBean(RabbitAdmin.class);
@@ -82,10 +84,11 @@ class FeedTest {
                 var template = context.getBean(RabbitTemplate.class);
                 template.convertAndSend(queue, "");
                 await().atMost(Program.TIMEOUT).until(celebrity::hasQueuedThreads);
-                for (int i = 0; i < 40; i++) template.convertAndSend(queue, "post");
-                await().atMost(Program.TIMEOUT).during(Duration.ofMillis(300)).until(() -> done.get() == 40 - expected);
+                for (int i = 0; i < posts; i++) template.convertAndSend(queue, "post");
+                await().atMost(Program.TIMEOUT).during(Duration.ofMillis(300))
+                    .until(() -> done.get() == posts - expected);
                 assertThat(admin.getQueueInfo(queue).getMessageCount()).isZero();
-                return 40 - done.get();
+                return posts - done.get();
             } finally {
                 celebrity.release();
                 container.stop();
