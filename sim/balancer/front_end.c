@@ -58,8 +58,13 @@ void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t statu
  * server that closes an idle connection (HAProxy http_wait_for_response, abort_keep_alive). */
 void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused)
 {
-    const struct front *f = front_at(world, balancer_of(world, id), front);
+    struct front *f = front_at(world, balancer_of(world, id), front);
     if (balancer_of(world, id)->nginx.next != 0 && f->state == FRONT_ASKED) {
+        /* shutdown-sessions leaves the connection open, and a retry must not have two. */
+        const uint32_t back = f->back;
+        f->back = 0;
+        if (back != 0)
+            back_drop(world, id, back, true);
         next_after_failure(world, id, front, FAILURE_CLOSED, reused);
         return;
     }
