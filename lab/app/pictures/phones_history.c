@@ -14,13 +14,13 @@ static const struct {
     enum style style;
     const char *part, *metric, *en, *ko;
 } marks[HISTORY_MARKS + 1] = {
-    [HISTORY_DELIVERED] = {"✓", STYLE_GOOD},
+    [HISTORY_DELIVERED] = {"✓", .style = STYLE_GOOD},
     [HISTORY_RECOVERED] = {"↓", STYLE_FLOW, NULL, "recovered", "%s recovered", "복구 %s건"},
     [HISTORY_DUPLICATE] = {"■", STYLE_WARN, "duplicate", "duplicated", "%s duplicated",
                            "중복 %s건"},
-    [HISTORY_PENDING] = {"▒", STYLE_WARN},
+    [HISTORY_PENDING] = {"▒", .style = STYLE_WARN},
     [HISTORY_MISSING] = {"×", STYLE_BAD, "gap", "missed", "%s missing", "누락 %s건"},
-    [NO_MARK] = {"·", STYLE_LINE},
+    [NO_MARK] = {"·", .style = STYLE_LINE},
 };
 
 /* The phones on one server. */
