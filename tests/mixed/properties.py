@@ -223,11 +223,16 @@ def check_spof(world: World) -> Iterator[str]:
         for result in part["clients"]:
             client = clients[result["client"]]
             good, bad = served(client, before, after)
+            if is_websocket(client):
+                # When a frozen server is killed, the deliveries that it held since before the window are counted as missed.
+                expected = (after[f"{client.name}.sent"] - before[f"{client.name}.sent"]) * int(client.settings["room"])
+                bad = min(bad, max(0, expected - good))
             share = 100 * good / (good + bad) if good else 0
             if is_websocket(client):
                 share = min(share, 100 * after[f"{client.name}.connections"] / int(client.settings["connections"]))
             # Deliveries to a frozen server are neither delivered nor missed yet, so a run's counters are only an upper bound.
-            error = result["answered"] - share if is_websocket(client) else abs((result["answered"] or 0) - share)
+            excess = (result["answered"] or 0) - share
+            error = excess if is_websocket(client) else abs(excess)
             if error > 5 or (share < 45 and not part["spof"]) or (share == 0 and not result["cut_off"]):
                 yield f"spof: after `{command}` it reports {result}, but a run serves {share:.0f}%"
 
