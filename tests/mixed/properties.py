@@ -118,7 +118,11 @@ def check_idle(world: World, idle: Metrics) -> Iterator[str]:
     for delay_s in (1.13, 4.57, 8.91):  # Health checks go on, so only what is there at every instant counts.
         later = metrics(run(world.text(), "--until", f"{IDLE_S + delay_s:.2f}s")) if busy else {}
         busy = [key for key in busy if later.get(key)]
-    yield from (f"idle: {key} is {idle[key]}" for key in busy)
+    for key in busy:
+        owner, _, name = key.partition(".")
+        # A health check of `/` can publish a record, which counts as lag until the next automatic commit.
+        if name not in ("lag", "oldest") or not 0 < idle.get(f"{owner}.oldest", 0) < 10e9:
+            yield f"idle: {key} is {idle[key]}"
     for component in world.components():
         if idle.get(f"{component.name}.readiness") == 0:
             yield f"ready: {component.name} is not ready"
