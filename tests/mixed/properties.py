@@ -246,7 +246,7 @@ def check_limit(world: World) -> Iterator[str]:
     limit = search(world, "limit", "--seeds", "1", "--walls", "1")
     name, _, setting = limit["raised"].partition(".")
     if limit["limit"] is None:
-        yield f"limit: none was found: {limit['answer']}"
+        yield f"unlimited: no limit was found: {limit['answer']}"
     if limit["limit"] is None or setting != "rate":
         return
     options = ["--seed", "1"]
@@ -259,6 +259,9 @@ def check_limit(world: World) -> Iterator[str]:
         results = [(served(client, before, after), after.get(f"{client.name}.latency_p99", 0)) for client in world.clients()]
         backlog = sum(after[f"{c.name}.acked"] - after[f"{c.name}.done"] for c in world.clients() if f"{c.name}.done" in after)
         passes = backlog < max(50, rate / 2) and all(bad * 1000 <= good and p99 <= 200e6 for (good, bad), p99 in results)
+        # A replica that falls behind fails the load too. A short lag below the limit may still be harmless.
+        if not should_pass and any(key.endswith(".replication_lag") and value > 1e9 for key, value in after.items()):
+            passes = False
         if passes != should_pass:
             yield f"limit: it reports {limit['limit']} ({limit['broken']}), but a run at {rate}/s has {results} and a backlog of {backlog}"
 
