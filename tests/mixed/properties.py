@@ -160,7 +160,8 @@ def check_tables(world: World, idle: Metrics) -> Iterator[str]:
     _, *results = re.split(r"^[ |]*id +\| +value[ |]*$|^Empty set", output, flags=re.MULTILINE)
     for table, result in zip(tables, results, strict=True):
         values = [int(value) for value in re.findall(r"^[ |]*-?\d+ \| +(-?\d+)[ |]*$", result, flags=re.MULTILINE)]
-        if (len(values), sum(values)) != (reported := (idle[f"{table}.rows"], idle[f"{table}.sum"])):
+        wrapped = (sum(values) + 2**63) % 2**64 - 2**63  # The metric is a 64-bit number, and products can overflow it.
+        if (len(values), wrapped) != (reported := (idle[f"{table}.rows"], idle[f"{table}.sum"])):
             yield f"sum: {table} reports the rows and the sum {reported}, but SELECT returns {len(values), sum(values)}"
 
 
