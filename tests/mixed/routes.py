@@ -176,7 +176,9 @@ class RouteWriter:
         b, line = self.b, self.b.rng.randint(1, len(steps))
         edits = [f'edit {self.name} add "sleep 30ms" after {line}', define(self.name, self.route())]
         edits += [f"edit {self.name} remove {i}" for i, step in enumerate(steps, 1) if step.startswith(("lock", "sleep"))][:1]
-        change = b.one(*edits) if b.chance(0.4) else f"break {self.name} {line} " + b.one("kill", "pause for 2s", "pause for 35s", "sleep 12s")
+        # Nothing would restart a killed instance of an auto scaling group, because the script cannot name it.
+        kill = "pause for 2s" if any(added.startswith("add asg ") for added in b.adds) else "kill"
+        change = b.one(*edits) if b.chance(0.4) else f"break {self.name} {line} " + b.one(kill, "pause for 2s", "pause for 35s", "sleep 12s")
         return [f"at {b.rng.randint(CALM_S + 1, 65)}s {change}", *(f"at {LOW_LOAD_S}s restart {owner}" for owner in owners if change.endswith("kill"))]
 
 
