@@ -133,6 +133,8 @@ static void click_page(struct model *model, const struct actions *actions, struc
         click_key(model, actions, spot);
     else if (spot.kind == SPOT_ROW)
         open_row(model, spot.value);
+    else if (spot.kind == SPOT_ITEM && model->screen->item_clicked && !model_asks_line(model))
+        model->screen->item_clicked(model, spot.value);
     else if (spot.kind == SPOT_TIME && model->screen->seek && !model_asks_line(model))
         model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
     else

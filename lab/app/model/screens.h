@@ -84,6 +84,8 @@ struct screen {
     bool (*scrolls)(int by);                   /* such a step only scrolls; NULL: none does */
     /* Called after a click has selected a row. NULL: the click presses Enter. */
     void (*row_clicked)(struct model *model);
+    /* Called for a click on a SPOT_ITEM. May be NULL. */
+    void (*item_clicked)(struct model *model, int32_t item);
     /* Called for a click on the timeline. May be NULL. */
     void (*seek)(struct model *model, uint64_t time_ns);
     /* What the digits do; NULL or no row: the faults of the selected part. */

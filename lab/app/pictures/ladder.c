@@ -364,4 +364,5 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     return true;
 }
 
-const struct picture picture_ladder = {.name = "ladder", .draw = draw, .count = count};
+const struct picture picture_ladder = {
+    .name = "ladder", .draw = draw, .count = count, .records = RECORDS_WIRE};

@@ -137,7 +137,7 @@ static bool count_time_wait(struct stage *stage, unsigned side, struct tally *ta
 }
 
 const struct picture picture_time_wait = {
-    .name = "time-wait", .draw = draw_time_wait, .count = count_time_wait};
+    .name = "time-wait", .draw = draw_time_wait, .count = count_time_wait, .records = RECORDS_WIRE};
 
 /* --- Connections ------------------------------------------------------------------------------ */
 

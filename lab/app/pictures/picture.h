@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "lab/app/model/screens.h"
 #include "lab/app/view/picture.h"
 #include "lab/tui/ui/parts.h"
 

@@ -113,4 +113,4 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         request_draw(canvas, 1 + i, &requests, requests.count - rows + i, ends.look->now_ns);
 }
 
-const struct picture picture_stairs = {.name = "stairs", .draw = draw};
+const struct picture picture_stairs = {.name = "stairs", .draw = draw, .records = RECORDS_WIRE};

@@ -286,4 +286,5 @@ static void window_draw(struct stage *stage, unsigned side, struct canvas *canva
     window_parts_add(&plot, false);
 }
 
-const struct picture picture_window = {.name = "window", .draw = window_draw};
+const struct picture picture_window = {
+    .name = "window", .draw = window_draw, .records = RECORDS_REQUESTS};

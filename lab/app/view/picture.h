@@ -27,9 +27,13 @@ struct picture {
     /* The number while it runs; false: the metric that answers the question is the number.  NULL:
      * it always is. */
     bool (*count)(struct stage *stage, unsigned side, struct tally *tally);
-    const char *unit; /* what LOST counts, where that is not the unit of the question */
-    bool whole;       /* draws both cases by itself */
-    bool machines;    /* calls stores by their machines, and so do the news beside it */
+    const char *unit;   /* what LOST counts, where that is not the unit of the question */
+    bool whole;         /* draws both cases by itself */
+    bool machines;      /* calls stores by their machines, and so do the news beside it */
+    unsigned records;   /* What must be recorded for it, such as RECORDS_WIRE. */
+    bool has_time_axis; /* Explore draws no timeline below it. */
+    /* How many items the learner can select in Explore (stage.selected). May be NULL. */
+    unsigned (*count_items)(const struct stage *stage);
     /* The rows that a picture needs, if it cannot lose detail.  May be NULL. */
     int (*rows)(const struct stage *stage, int columns);
 };

@@ -59,6 +59,12 @@ struct stage {
     const char *unit; /* what is counted: "orders" */
     /* Returns a lesson's name for a table or a key, or NULL.  May be NULL. */
     const char *(*label)(const struct model *model, const char *name);
+    /* Explore sets these. It has no question, and it shows the same picture for every value. */
+    bool exploring;
+    uint64_t span_ns;          /* How long the run's traffic lasts: a scale that stays fixed. */
+    uint64_t previous_span_ns; /* The same before the learner changed a setting, or 0. */
+    unsigned selected;         /* The selected item, from 1, or 0. A click on it is a SPOT_ITEM. */
+    const char *detail;        /* The part of the view that a tour reveals, or NULL. */
     /* The modes of picture_modes.h set these three while they draw. */
     bool bare;                    /* Host tags, dot legends and footers are left out. */
     bool alone;                   /* One case has the whole width, even if there are two. */

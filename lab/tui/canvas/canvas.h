@@ -37,7 +37,14 @@ enum style {
 
 /* What a click on a cell means.  Cells carry it, so it moves with them, and goes when they are
  * written over. */
-enum spot_kind { SPOT_NONE, SPOT_KEY, SPOT_PART, SPOT_ROW, SPOT_TIME /* in ms */ };
+enum spot_kind {
+    SPOT_NONE,
+    SPOT_KEY,
+    SPOT_PART,
+    SPOT_ROW,
+    SPOT_TIME, /* in ms */
+    SPOT_ITEM  /* The screen's `item_clicked` gets the value. */
+};
 struct spot {
     enum spot_kind kind;
     int32_t value;

@@ -39,7 +39,7 @@ static const struct trial *pictured_trial(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;
     const struct trial *trial = fix_selected(model);
-    const struct fix_snapshot *snapshot =
+    const struct trial_snapshot *snapshot =
         trial->recordings[table_shown_variant(table, trial)].snapshot;
     return snapshot && snapshot->look.now_ns > 0 ? trial : &table->trials[0];
 }
@@ -60,7 +60,7 @@ static void take_row_goal(struct stage *stage, const struct fix_table *table)
 static bool stage_of(struct stage *stage, const struct model *model, const struct trial *trial,
                      uint32_t variant)
 {
-    const struct fix_snapshot *snapshot = trial->recordings[variant].snapshot;
+    const struct trial_snapshot *snapshot = trial->recordings[variant].snapshot;
     flow_stage(stage, model);
     stage->sides = 1;
     stage->cases[0] = stage->cases[1] = "";
@@ -71,12 +71,7 @@ static bool stage_of(struct stage *stage, const struct model *model, const struc
     if (!snapshot)
         return false;
     take_row_goal(stage, fix_of(model)->table);
-    stage->looks[0] = &snapshot->look;
-    stage->before[0] = snapshot->has_fault ? &snapshot->before : NULL;
-    stage->news = snapshot->news;
-    stage->news_count = snapshot->news_count;
-    stage->capture = snapshot->capture;
-    stage->requests = snapshot->requests;
+    trial_snapshot_show(snapshot, stage);
     stage->ended = trial->recordings[variant].frozen;
     stage->fault_ns = fix_of(model)->table->fault_ns;
     stage->beat =

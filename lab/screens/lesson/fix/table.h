@@ -8,8 +8,8 @@
 #ifndef LAB_SCREENS_LESSON_FIX_TABLE_H
 #define LAB_SCREENS_LESSON_FIX_TABLE_H
 
+#include "lab/app/trials/worker.h"
 #include "lab/course/lesson/annotations.h"
-#include "lab/screens/lesson/fix/snapshot.h"
 #include "lab/session/session.h"
 
 #define FIX_MAX_COLUMNS 12
@@ -57,15 +57,6 @@ enum trial_state {
     TRIAL_PASSED,
     TRIAL_FAILED,
     TRIAL_REFUSED /* One of its commands could not be applied. */
-};
-
-/* What is kept of one variant. */
-struct recording {
-    char variant[32];
-    struct fix_snapshot
-        *snapshot;  /* NULL before the run, and if no picture will show this variant. */
-    bool frozen;    /* The snapshot is that of the worst moment, and stays. */
-    bool in_outage; /* No request succeeded in the latest sample. */
 };
 
 struct trial {

@@ -3,12 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/app/clock/task.h"
 #include "lab/course/lesson/own.h"
 #include "lab/course/lesson/run.h"
 #include "lab/output/report/spof.h"
 #include "lab/screens/lesson/fix/table.h"
-#include "lab/session/runner.h"
 
 #define WORKERS          4
 #define PLAY_NS          (3 * SECOND_NS)  /* The wall time in which a row plays its fault. */
@@ -19,12 +17,10 @@
 struct worker {
     struct fix_table *table;
     struct trial *trial;
-    struct session *session;
+    struct trial_worker run;
     struct session_search *search;
-    uint64_t end_ns;                          /* TIME_NEVER if the script's `run` lines decide. */
-    uint64_t deadline_ns;                     /* Set once the script has ended. */
-    struct recorder *recorders[VARIANTS_MAX]; /* NULL once the variant's picture is frozen. */
-    struct status_history histories[VARIANTS_MAX]; /* They take over from the recorders. */
+    uint64_t end_ns;      /* TIME_NEVER if the script's `run` lines decide. */
+    uint64_t deadline_ns; /* Set once the script has ended. */
 };
 
 /* --- Snapshots -------------------------------------------------------------------------------- */
@@ -62,39 +58,10 @@ static uint64_t allowed_ns(const struct fix_table *table, const struct trial *tr
     return from_ns + (to_ns - from_ns) / (PLAY_NS / MS_NS) * (trial->played_ns / MS_NS);
 }
 
-static void take_snapshot(struct worker *worker, uint32_t variant)
-{
-    if (worker->recorders[variant])
-        fix_snapshot_take(&worker->trial->recordings[variant].snapshot, worker->recorders[variant],
-                          worker->session, variant);
-}
-
-/* The first snapshot tells later ones where each component stood before a failover. */
-static void open_recorders(struct worker *worker)
-{
-    for (uint32_t i = 0; i < session_variants(worker->session); i++) {
-        if (worker->recorders[i] || worker->trial->recordings[i].frozen)
-            continue;
-        worker->recorders[i] = recorder_open(worker->session, i, worker->table->records);
-        take_snapshot(worker, i);
-    }
-}
-
-static void stop_recording(struct worker *worker, uint32_t variant)
-{
-    if (!worker->recorders[variant])
-        return;
-    status_history_copy(&worker->histories[variant],
-                        &worker->recorders[variant]->live.look.tracks.status);
-    recorder_close(worker->recorders[variant]);
-    worker->recorders[variant] = NULL;
-    worker->trial->recordings[variant].frozen = true;
-}
-
 static void freeze(struct worker *worker, uint32_t variant)
 {
-    take_snapshot(worker, variant);
-    stop_recording(worker, variant);
+    trial_worker_take_snapshot(&worker->run, variant);
+    trial_worker_stop_recording(&worker->run, variant);
 }
 
 static bool seeks_moment(const struct worker *worker)
@@ -102,68 +69,34 @@ static bool seeks_moment(const struct worker *worker)
     return worker->table->moment_ns == TIME_NEVER && is_baseline(worker->table, worker->trial);
 }
 
-/* The worst moment of a whole run was also the worst one so far when it happened, so a single run
- * is enough to find it and to keep its snapshot. */
-static void sample_variant(struct worker *worker, uint32_t variant)
-{
-    const struct fix_table *table = worker->table;
-    struct world *world = session_variant(worker->session, variant)->world;
-    struct recorder *recorder = worker->recorders[variant];
-    struct status_history *history =
-        recorder ? &recorder->live.look.tracks.status : &worker->histories[variant];
-    if (recorder)
-        recorder_sample(recorder, world);
-    else
-        status_history_sample(history, world);
-    const struct system_status *last =
-        history->count ? &history->samples[history->count - 1] : NULL;
-    worker->trial->recordings[variant].in_outage =
-        last && (last->response == STATUS_NO_RESPONSE || last->response == STATUS_ONLY_ERRORS);
-    if (seeks_moment(worker)) {
-        if (status_worst_moment(history, table->fault_ns + 1) == world->now_ns)
-            take_snapshot(worker, variant);
-    } else if (table->moment_ns == TIME_NEVER && world->now_ns >= moment_of(table, variant)) {
-        freeze(worker, variant);
-    }
-}
-
-static void sample(void *user, struct session *session)
+static void sample(void *user)
 {
     struct worker *worker = user;
-    open_recorders(worker);
-    for (uint32_t i = 0; i < session_variants(session); i++)
-        sample_variant(worker, i);
-    trial_follow(worker->trial, worker->table, session);
-}
-
-static void hear(void *user, int variant, struct world *world, const struct record *record)
-{
-    struct recorder *recorder = ((struct worker *)user)->recorders[variant < 0 ? 0 : variant];
-    if (recorder)
-        recorder_hear(recorder, world, record);
+    const struct fix_table *table = worker->table;
+    for (uint32_t i = 0; i < session_variants(worker->run.session); i++) {
+        uint64_t now_ns = session_variant(worker->run.session, i)->world->now_ns;
+        if (seeks_moment(worker)) {
+            if (trial_worker_is_at_worst(&worker->run, i, table->fault_ns + 1))
+                trial_worker_take_snapshot(&worker->run, i);
+        } else if (table->moment_ns == TIME_NEVER && now_ns >= moment_of(table, i)) {
+            freeze(worker, i);
+        }
+    }
+    trial_follow(worker->trial, table, worker->run.session);
 }
 
 /* A run that ends before the worst moment, or before any fault, freezes at its end. */
 static void freeze_at_end(struct worker *worker)
 {
-    for (uint32_t i = 0; i < session_variants(worker->session); i++) {
+    for (uint32_t i = 0; i < session_variants(worker->run.session); i++) {
         if (seeks_moment(worker) && worker->trial->recordings[i].snapshot->look.now_ns > 0)
-            stop_recording(worker, i);
+            trial_worker_stop_recording(&worker->run, i);
         else
             freeze(worker, i);
     }
 }
 
 /* --- Building --------------------------------------------------------------------------------- */
-
-/* A change that removes the target of the fault has not survived that fault. */
-static void note_skipped_command(void *user, const struct command *command,
-                                 const struct error *error)
-{
-    struct worker *worker = user;
-    (void)command;
-    worker->trial->error = *error;
-}
 
 /* Returns NULL on failure, and leaves the refused command in `command`. */
 static struct session *build(const struct fix_table *table, const struct change *change,
@@ -228,19 +161,20 @@ static bool open_session(struct worker *worker)
 {
     char command[COMMAND_BYTES];
     struct trial *trial = worker->trial;
-    struct session_options options = {
-        .sample_ns = LOOK_SAMPLE_NS,
-        .output = {
-            .user = worker, .sample = sample, .record = hear, .passed_over = note_skipped_command}};
+    worker->run = (struct trial_worker){.recordings = trial->recordings,
+                                        .records = worker->table->records,
+                                        .owner = worker,
+                                        .on_sample = sample};
+    struct session_options options = trial_worker_make_options(&worker->run);
     struct error error = {0};
-    worker->session = build(worker->table, &trial->change, options, &error, TEXT(command));
-    if (!worker->session) {
+    worker->run.session = build(worker->table, &trial->change, options, &error, TEXT(command));
+    if (!worker->run.session) {
         trial->error = error;
         return false;
     }
-    worker->end_ns = session_usual_end(worker->session);
-    trial_follow(trial, worker->table, worker->session);
-    open_recorders(worker);
+    worker->end_ns = session_usual_end(worker->run.session);
+    trial_follow(trial, worker->table, worker->run.session);
+    trial_worker_start_recording(&worker->run);
     return true;
 }
 
@@ -254,7 +188,7 @@ static bool has_stopped(const struct session *session)
 static bool run_to_stop(struct worker *worker, uint64_t max_events)
 {
     const struct fix_table *table = worker->table;
-    struct session *session = worker->session;
+    struct session *session = worker->run.session;
     struct trial *trial = worker->trial;
     uint64_t stop_ns = allowed_ns(table, trial);
     bool has_run_lines = worker->end_ns == TIME_NEVER;
@@ -266,12 +200,12 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
     bool arrived = has_run_lines ? session_advance_script(session, stop_ns, max_events)
                                  : session_advance(session, stop_ns, max_events);
     trial->now_ns = session_now(session);
-    open_recorders(worker);
+    trial_worker_start_recording(&worker->run);
     if (arrived && stop_ns == table->moment_ns) {
         for (uint32_t i = 0; i < session_variants(session); i++)
             freeze(worker, i);
     } else if (trial->plays && (arrived || trial->played_ns)) {
-        take_snapshot(worker, table_shown_variant(table, trial));
+        trial_worker_take_snapshot(&worker->run, table_shown_variant(table, trial));
     }
     return !has_stopped(session);
 }
@@ -279,7 +213,7 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
 /* Returns true when the script has ended. */
 static bool run_script(struct worker *worker, uint64_t max_events)
 {
-    struct session *session = worker->session;
+    struct session *session = worker->run.session;
     if (run_to_stop(worker, max_events) ||
         (!has_stopped(session) && !session_approach(session, worker->end_ns, max_events)))
         return false;
@@ -293,7 +227,7 @@ static bool run_script(struct worker *worker, uint64_t max_events)
 /* A change can slow a restart down, and losses are known only when the store answers again. */
 static bool await_recovery(struct worker *worker, uint64_t max_events)
 {
-    struct session *session = worker->session;
+    struct session *session = worker->run.session;
     worker->trial->still_down = lesson_losses_unknown(session);
     if (!worker->trial->still_down || has_stopped(session) ||
         session_now(session) >= worker->deadline_ns)
@@ -308,7 +242,7 @@ static bool step(void *search, void *state, uint64_t max_events)
     struct worker *worker = state;
     struct trial *trial = worker->trial;
     (void)search;
-    if (!worker->session)
+    if (!worker->run.session)
         return !open_session(worker);
     if (worker->search) {
         struct error error = {0};
@@ -321,15 +255,15 @@ static bool step(void *search, void *state, uint64_t max_events)
     if (trial->now_ns >= allowed_ns(worker->table, trial))
         return false;
     if (!worker->deadline_ns && run_script(worker, max_events)) {
-        worker->deadline_ns = session_now(worker->session) + RECOVERY_NS;
+        worker->deadline_ns = session_now(worker->run.session) + RECOVERY_NS;
         trial->plays = false;
     }
     if (!worker->deadline_ns || !await_recovery(worker, max_events))
         return false;
-    sample(worker, worker->session);
+    trial_worker_take_sample(&worker->run);
     freeze_at_end(worker);
     if (worker->table->searches)
-        worker->search = session_search_open(worker->session, 0);
+        worker->search = session_search_open(worker->run.session, 0);
     trial->searching = worker->search != NULL;
     return !trial->searching;
 }
@@ -339,11 +273,7 @@ static void release(void *state)
     struct worker *worker = state;
     if (worker->search)
         session_search_close(worker->search);
-    for (uint32_t i = 0; i < VARIANTS_MAX; i++) {
-        recorder_close(worker->recorders[i]);
-        status_history_free(&worker->histories[i]);
-    }
-    session_close(worker->session);
+    trial_worker_close(&worker->run);
     *worker = (struct worker){0};
 }
 
@@ -353,7 +283,7 @@ static void drop_unshown_snapshots(const struct fix_table *table, struct trial *
     for (uint32_t i = 0; !is_baseline(table, trial) && i < VARIANTS_MAX; i++) {
         if (i == table_shown_variant(table, trial))
             continue;
-        fix_snapshot_free(trial->recordings[i].snapshot);
+        trial_snapshot_free(trial->recordings[i].snapshot);
         trial->recordings[i].snapshot = NULL;
     }
 }
@@ -362,8 +292,11 @@ static bool finish(void *search, void *state)
 {
     struct worker *worker = state;
     worker->trial->searching = false;
-    if (worker->session)
-        trial_judge(worker->trial, search, worker->session);
+    /* A change that removes the target of the fault has not survived that fault. */
+    if (!worker->trial->error.id)
+        worker->trial->error = worker->run.skipped;
+    if (worker->run.session)
+        trial_judge(worker->trial, search, worker->run.session);
     else
         worker->trial->state = TRIAL_REFUSED;
     worker->trial->plays = false;
@@ -426,19 +359,15 @@ bool table_work(struct fix_table *table)
                                           .release = release};
     if (!can_advance(table))
         return false;
-    if (!table->runner)
-        table->runner = runner_open(&ops, table, WORKERS);
-    runner_slice(table->runner, TASK_EVENTS);
-    if (!table_is_busy(table)) {
-        runner_close(table->runner);
-        table->runner = NULL;
-    }
+    trials_run_slice(&table->runner, &ops, table, WORKERS);
+    if (!table_is_busy(table))
+        trials_cancel_runs(&table->runner);
     return true;
 }
 
 void trial_clear(struct trial *trial)
 {
     for (unsigned i = 0; i < VARIANTS_MAX; i++)
-        fix_snapshot_free(trial->recordings[i].snapshot);
+        trial_snapshot_free(trial->recordings[i].snapshot);
     *trial = (struct trial){0};
 }

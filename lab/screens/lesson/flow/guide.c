@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
+#include "lab/app/pictures/picture.h"
 #include "lab/app/snapshot/snapshot.h"
 
 static uint64_t watched_fault(const struct model *model)
@@ -148,12 +149,7 @@ const struct listener lesson_listener = {.left = flow_leave,
 
 unsigned lesson_records(const struct model *model)
 {
-    static const char *const views[] = {"ladder", "stairs", "time-wait"};
-    const char *view = flow_view(model);
-    for (size_t i = 0; view && i < sizeof views / sizeof *views; i++)
-        if (strcmp(view, views[i]) == 0)
-            return RECORDS_WIRE;
-    return view && strcmp(view, "window") == 0 ? RECORDS_REQUESTS : 0;
+    return picture_named(flow_view(model))->records;
 }
 
 static void open_lesson(struct model *model, uint64_t index)

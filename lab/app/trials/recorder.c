@@ -1,11 +1,12 @@
-/* Records what a picture needs from a row's session, and keeps single instants of it. */
-#include "lab/screens/lesson/fix/snapshot.h"
+/* Records what a picture needs from a background session, and keeps single instants of it. */
+#include "lab/app/trials/recorder.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/history/before.h"
 #include "lab/app/model/screens.h"
+#include "lab/app/view/stage.h"
 #include "lab/base/files/alloc.h"
 #include "lab/session/snapshot/tracks.h"
 
@@ -34,7 +35,7 @@ struct recorder *recorder_open(struct session *session, uint32_t variant, unsign
     return recorder;
 }
 
-static void fix_snapshot_release(struct fix_snapshot *snapshot)
+static void trial_snapshot_release(struct trial_snapshot *snapshot)
 {
     look_release(&snapshot->look);
     look_release(&snapshot->before);
@@ -50,7 +51,7 @@ void recorder_close(struct recorder *recorder)
         return;
     if (recorder->live.capture && recorder->live.capture->world)
         wire_listen(recorder->live.capture->world, NULL, NULL);
-    fix_snapshot_release(&recorder->live);
+    trial_snapshot_release(&recorder->live);
     free(recorder);
 }
 
@@ -69,7 +70,7 @@ void recorder_sample(struct recorder *recorder, struct world *world)
 
 void recorder_hear(struct recorder *recorder, struct world *world, const struct record *record)
 {
-    struct fix_snapshot *live = &recorder->live;
+    struct trial_snapshot *live = &recorder->live;
     unsigned roles = trace_roles(record->what);
     if (live->requests)
         request_log_add(live->requests, world, record);
@@ -109,7 +110,7 @@ static void copy_before(struct look *to, const struct look *from)
     to->setting_room = from->setting_count;
 }
 
-static void copy_capture(struct fix_snapshot *to, const struct ladder_side *from,
+static void copy_capture(struct trial_snapshot *to, const struct ladder_side *from,
                          struct session *session)
 {
     if (!to->capture)
@@ -127,13 +128,13 @@ static void copy_capture(struct fix_snapshot *to, const struct ladder_side *from
     capture->world = NULL; /* The snapshot outlives the world. */
 }
 
-void fix_snapshot_take(struct fix_snapshot **snapshot, const struct recorder *recorder,
-                       struct session *session, uint32_t variant)
+void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder *recorder,
+                         struct session *session, uint32_t variant)
 {
-    const struct fix_snapshot *live = &recorder->live;
+    const struct trial_snapshot *live = &recorder->live;
     if (!*snapshot)
         *snapshot = xcalloc(1, sizeof **snapshot);
-    struct fix_snapshot *to = *snapshot;
+    struct trial_snapshot *to = *snapshot;
     to->look.chart_count = live->look.chart_count;
     memcpy(to->look.charts, live->look.charts, sizeof to->look.charts);
     tracks_copy(&to->look.tracks, &live->look.tracks);
@@ -149,9 +150,20 @@ void fix_snapshot_take(struct fix_snapshot **snapshot, const struct recorder *re
     to->requests = duplicate(live->requests, live->requests != NULL, sizeof *live->requests);
 }
 
-void fix_snapshot_free(struct fix_snapshot *snapshot)
+void trial_snapshot_show(const struct trial_snapshot *snapshot, struct stage *stage)
+{
+    stage->recorded = true;
+    stage->looks[0] = &snapshot->look;
+    stage->before[0] = snapshot->has_fault ? &snapshot->before : NULL;
+    stage->news = snapshot->news;
+    stage->news_count = snapshot->news_count;
+    stage->capture = snapshot->capture;
+    stage->requests = snapshot->requests;
+}
+
+void trial_snapshot_free(struct trial_snapshot *snapshot)
 {
     if (snapshot)
-        fix_snapshot_release(snapshot);
+        trial_snapshot_release(snapshot);
     free(snapshot);
 }

@@ -1,17 +1,17 @@
 /*
- * What the picture of a Fix row is drawn from.
+ * What the picture of a background run is drawn from.
  *
- * A row runs in a session of its own, which is closed when the row has its result.  A recorder
- * follows that session as the model follows the lesson's, and a snapshot keeps one instant of it.
+ * Such a run has a session of its own, which is closed when the run has its result.  A recorder
+ * follows that session as the model follows its own, and a snapshot keeps one instant of it.
  */
-#ifndef LAB_SCREENS_LESSON_FIX_SNAPSHOT_H
-#define LAB_SCREENS_LESSON_FIX_SNAPSHOT_H
+#ifndef LAB_APP_TRIALS_RECORDER_H
+#define LAB_APP_TRIALS_RECORDER_H
 
 #include "lab/app/history/ladders.h"
 #include "lab/app/history/request_log.h"
 #include "lab/app/model/model.h"
 
-struct fix_snapshot {
+struct trial_snapshot {
     struct look look;
     struct look before; /* From right before the last fault, if `has_fault` is set. */
     bool has_fault;
@@ -23,8 +23,8 @@ struct fix_snapshot {
 
 /* The recorder of one variant. */
 struct recorder {
-    struct fix_snapshot live; /* Of its look, only the charts and tracks are kept up to date. */
-    uint64_t fault_ns;        /* When `live.before` was taken. */
+    struct trial_snapshot live; /* Of its look, only the charts and tracks are kept up to date. */
+    uint64_t fault_ns;          /* When `live.before` was taken. */
 };
 
 /* The recorder must be closed before the session is. */
@@ -34,8 +34,11 @@ void recorder_sample(struct recorder *recorder, struct world *world);
 void recorder_hear(struct recorder *recorder, struct world *world, const struct record *record);
 
 /* Replaces *snapshot, which may be NULL, with the present state of the variant. */
-void fix_snapshot_take(struct fix_snapshot **snapshot, const struct recorder *recorder,
-                       struct session *session, uint32_t variant);
-void fix_snapshot_free(struct fix_snapshot *snapshot); /* Accepts NULL. */
+void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder *recorder,
+                         struct session *session, uint32_t variant);
+/* Makes the stage show the snapshot, in place of the model's session. */
+struct stage;
+void trial_snapshot_show(const struct trial_snapshot *snapshot, struct stage *stage);
+void trial_snapshot_free(struct trial_snapshot *snapshot); /* Accepts NULL. */
 
 #endif
