@@ -48,6 +48,7 @@ static const struct {
     {"progress-5.db", "progress-3.txt", "outage-progress 3\n", "나 님, 다 님 (370건 차이)"},
     {"progress-6.db", "progress-4.txt", "outage-progress 4\n", "나 님, 다 님 (370건 차이)"},
     {"progress-0.7.0.db", "progress-0.7.0.txt", "outage-progress 2\n", NULL},
+    {"progress-0.8.0.db", "progress-0.8.0.txt", "outage-progress 2\n", NULL},
 };
 
 static void a_progress_file_keeps_every_record(void **state)
@@ -131,6 +132,27 @@ static void a_finished_fix_and_an_unfinished_lesson_survive_the_home_screen(void
     place_remove(&place);
 }
 
+/* Since 0.8.0, a tried option is stored as a hash of its commands instead of its row number. */
+static void the_tried_options_of_an_unfinished_fix_survive_the_home_screen(void **state)
+{
+    (void)state;
+    struct where place = released_copy();
+    struct standing standing;
+    snprintf(place.file, sizeof place.file, "%s/progress-0.8.0.db", place.folder);
+    struct progress *progress = open_good(&place);
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    save_open(&lab->model, progress, NULL);
+    assert_true(progress_standing(progress, "01-plug", &standing));
+    assert_true(standing.under_way);
+    char *text = text_of(progress);
+    assert_non_null(strstr(text, "lines=\"# tried @f18b2173,@f894b0a5,@a630f3fe\\n\""));
+    assert_string_equal(text, shell(&place, "cat progress-0.8.0.txt"));
+    free(text);
+    progress_close(progress);
+    close_lab(lab);
+    place_remove(&place);
+}
+
 /* --- shared runs ------------------------------------------------------------------------------ */
 
 /* Shared again, it is the same file but for its first line and its digests: newer results may come
@@ -157,6 +179,7 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
         {"0.7.0-worker", "processed by a worker\n", "kill db"},
         {"0.7.0-route", "900  runs ended with sold-out\n",
          "edit issue replace select \"n = select coupons 1 for update\""},
+        {"0.8.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
@@ -204,6 +227,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
         {"0.6.0", "73d08f0b95ce669d4b5b522a334cda7a9a630edc3ed112d38945548b01900794",
          "Customers call: their order ends with an error."},
         {"0.7.0", "44943244c5a2908c26d71dd99b203a9be7e7dd4f8503686f7bc9f785083b2e24",
+         "Customers report errors when they place an order."},
+        {"0.8.0", "2608b6c30f3b9b80a572315a901f4ef754369e2d9db3c08e2429ee2cd4567b31",
          "Customers report errors when they place an order."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
@@ -282,6 +307,32 @@ static void an_edited_lesson_with_a_fix_step_still_passes_the_check(void **state
     place_remove(&place);
 }
 
+#define AUTHORED_0_8_0 "\"$OUTAGE_SOURCE\"/tests/released/authored-0.8.0/"
+
+/* The input picks two suggestions of `## try`, and later reruns the act with `own` values. */
+static void a_lesson_with_try_and_own_values_plays_as_it_did(void **state)
+{
+    (void)state;
+    static const char *const languages[] = {"en", "ko"};
+    for (size_t i = 0; i < sizeof languages / sizeof *languages; i++) {
+        struct where place = place_make();
+        char line[300];
+        outage(&place, "check --seeds 1 --lang en " AUTHORED_0_8_0 "lessons/101-sessions", 0);
+        assert_says("1 passed, 0 failed");
+        snprintf(line, sizeof line, "cat " AUTHORED_0_8_0 "plain-%s.txt", languages[i]);
+        strcpy(wanted, shell(&place, line));
+        assert_says("set orders rate=1000/s\n");
+        assert_says("190  rate=200/s appendonly=yes\n");
+        snprintf(line, sizeof line,
+                 AUTHORED_0_8_0 "lessons/101-sessions --plain --lang %s <" AUTHORED_0_8_0
+                                "plain-input.txt",
+                 languages[i]);
+        /* The first word is the lesson's number, which depends on the built-in lessons. */
+        assert_string_equal(strchr(outage(&place, line, 0), ' '), strchr(wanted, ' '));
+        place_remove(&place);
+    }
+}
+
 /* Until VERSION is raised, a run that it shared must end with the digest that it holds. */
 static void a_shared_run_of_this_version_keeps_its_digest(void **state)
 {
@@ -291,6 +342,8 @@ static void a_shared_run_of_this_version_keeps_its_digest(void **state)
     assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-worker.lab", 0),
                         "");
     assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-route.lab", 0),
+                        "");
+    assert_string_equal(outage(&place, "run --quiet shared-run-" OUTAGE_VERSION "-failover.lab", 0),
                         "");
     place_remove(&place);
 }
@@ -302,12 +355,14 @@ int main(void)
         cmocka_unit_test(an_exported_text_is_taken_whole),
         cmocka_unit_test(the_newest_progress_file_has_something_of_everything),
         cmocka_unit_test(a_finished_fix_and_an_unfinished_lesson_survive_the_home_screen),
+        cmocka_unit_test(the_tried_options_of_an_unfinished_fix_survive_the_home_screen),
         cmocka_unit_test(a_shared_run_opens_with_all_its_actions),
         cmocka_unit_test(an_older_run_may_end_otherwise),
         cmocka_unit_test(a_sealed_incident_opens_as_it_was_and_rings),
         cmocka_unit_test(the_users_own_lesson_goes_on),
         cmocka_unit_test(what_outage_new_wrote_still_passes_the_check),
         cmocka_unit_test(an_edited_lesson_with_a_fix_step_still_passes_the_check),
+        cmocka_unit_test(a_lesson_with_try_and_own_values_plays_as_it_did),
         cmocka_unit_test(a_shared_run_of_this_version_keeps_its_digest),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
