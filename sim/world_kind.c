@@ -58,6 +58,12 @@ static bool read_acked_lost(struct world *world, uint32_t id, struct value *valu
     return metric_result(value, ledger_of_all(world).lost);
 }
 
+static bool read_lost(struct world *world, uint32_t id, struct value *value)
+{
+    (void)id;
+    return metric_result(value, ledger_loss_of_all(world).lost);
+}
+
 static bool read_availability(struct world *world, uint32_t id, struct value *value)
 {
     int64_t acked, refused, timed_out, delivered, missed; /* messages of WebSockets, too */
@@ -93,6 +99,12 @@ static const struct metric metrics[] = {
      "Acknowledged writes that were lost, across all clients and servers",
      "성공 응답 후 유실된 쓰기 수(전체 클라이언트와 서버)", .sense = SENSE_HARM,
      .flags = METRIC_DATA_LOSS},
+    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
+     "Acknowledged writes of all clients and servers that are lost as of now, even if the store is "
+     "still down",
+     "전체 클라이언트와 서버에서 현재까지 성공 응답 후 유실된 쓰기 수(스토어가 다운된 동안에도 "
+     "집계)",
+     .sense = SENSE_HARM},
     {"failed", UNIT_COUNT, METRIC_COUNTER, 0, read_failed,
      "Failed or timed-out requests across all clients",
      "전체 클라이언트에서 실패하거나 타임아웃된 요청 수", .sense = SENSE_HARM,

@@ -52,6 +52,25 @@ static bool is_same_risk(const char *hidden, const char *metric)
     return risk && strncmp(hidden, metric, (size_t)(risk - hidden) + strlen(".at_risk")) == 0;
 }
 
+/* Returns the length of the owner in "OWNER.lost" or "OWNER.acked_lost.peak", and otherwise 0. */
+static size_t find_loss_owner(const char *metric)
+{
+    size_t owner = strcspn(metric, ".");
+    const char *name = metric + owner + (metric[owner] == '.');
+    size_t bytes = strcspn(name, ".");
+    if (bytes == strlen("acked_lost") && strncmp(name, "acked_lost", bytes) == 0)
+        return owner;
+    return bytes == strlen("lost") && strncmp(name, "lost", bytes) == 0 ? owner : 0;
+}
+
+/* `lost` and `acked_lost` count the same writes, so hiding either one hides both. */
+static bool is_same_loss(const char *hidden, const char *metric)
+{
+    size_t owner = find_loss_owner(hidden);
+    return owner != 0 && find_loss_owner(metric) != 0 &&
+           (strncmp(hidden, metric, owner + 1) == 0 || strncmp(metric, "world.", 6) == 0);
+}
+
 bool session_hidden(const struct session *session, const char *metric)
 {
     metric = without_variant(metric);
@@ -62,7 +81,8 @@ bool session_hidden(const struct session *session, const char *metric)
             (!metric[bytes] || strcmp(metric + bytes, ".peak") == 0 ||
              strcmp(metric + bytes, ".since") == 0))
             return true;
-        if (total_of(hidden, metric) || is_same_risk(hidden, metric))
+        if (total_of(hidden, metric) || is_same_risk(hidden, metric) ||
+            is_same_loss(hidden, metric))
             return true;
     }
     return false;

@@ -12,6 +12,11 @@ static bool read_acked_lost(struct world *world, uint32_t id, struct value *valu
     return metric_result(value, ledger_acked_lost(world, id));
 }
 
+static bool read_lost(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, ledger_loss_of_client(world, id).lost);
+}
+
 static bool read_unacked_kept(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, ledger_unacked_kept(world, id));
@@ -300,6 +305,11 @@ const struct metric client_metrics[] = {
      "Acknowledged writes that were lost, including writes made through a server",
      "성공 응답 후 유실된 쓰기 수(서버를 거친 쓰기 포함)", .sense = SENSE_HARM,
      .flags = METRIC_DATA_LOSS},
+    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
+     "Acknowledged writes that are lost as of now. Unlike acked_lost, it does not wait for the "
+     "store to restart",
+     "현재까지 성공 응답 후 유실된 쓰기 수. acked_lost와 달리 스토어의 재시작을 기다리지 않고 집계",
+     .sense = SENSE_HARM},
     {"unacked_kept", UNIT_COUNT, METRIC_GAUGE, 0, read_unacked_kept,
      "Writes that were applied but never acknowledged", "성공 응답을 받지 못했지만 반영된 쓰기 수",
      .sense = SENSE_HARM, .needs = {"op!=http|ws|location"}},

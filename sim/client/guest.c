@@ -392,9 +392,14 @@ static uint64_t guest_payloads(const struct world *world, uint32_t id)
     return count;
 }
 
-static bool read_lost(struct world *world, uint32_t id, struct value *value)
+static bool read_acked_lost(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, ledger_acked_lost(world, id));
+}
+
+static bool read_lost(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, ledger_loss_of_client(world, id).lost);
 }
 
 static bool read_waits(struct world *world, uint32_t id, struct value *value)
@@ -432,8 +437,12 @@ static const struct metric guest_metrics[] = {
     GAUGE(connections, "Open connections", "열려 있는 커넥션 수", .sense = SENSE_BENEFIT),
     COUNTER(broken, "Refused or broken connections", "거절되거나 끊긴 커넥션 수",
             .sense = SENSE_HARM),
-    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost, "Acknowledged writes that were lost",
-     "성공 응답 후 유실된 쓰기 수", .sense = SENSE_HARM, .flags = METRIC_DATA_LOSS},
+    {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_acked_lost,
+     "Acknowledged writes that were lost", "성공 응답 후 유실된 쓰기 수", .sense = SENSE_HARM,
+     .flags = METRIC_DATA_LOSS},
+    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
+     "Acknowledged writes that are lost as of now, even if the store is still down",
+     "현재까지 성공 응답 후 유실된 쓰기 수(스토어가 다운된 동안에도 집계)", .sense = SENSE_HARM},
     {"no_answer", UNIT_DURATION, METRIC_GAUGE, 0, read_waits,
      "How long the app has been waiting for a reply", "앱이 응답을 기다린 시간",
      .sense = SENSE_BACKLOG},

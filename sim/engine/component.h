@@ -15,6 +15,7 @@
 #include "sim/engine/value.h"
 
 struct world;
+struct destroyed_copies;
 struct ledger_keeper;
 struct dependencies;
 struct protocol;
@@ -217,6 +218,9 @@ struct kind {
     /* Where its next connection may go: the place `i` of a list, from 0 on; 0: there is no more. */
     uint32_t (*leads_to)(const struct world *world, uint32_t id, uint32_t i);
     const struct ledger_keeper *keeps; /* NULL: it keeps no data (sim/ledger/ledger.h) */
+    /* A broker drops the messages of a destroyed disk only when it notices the new one.  Until
+     * then, this passes each of these copies to track_count_destroyed (sim/rabbitmq/track.h). */
+    void (*list_destroyed)(const struct world *world, uint32_t id, struct destroyed_copies *copies);
     unsigned (*asks)(const struct world *world, uint32_t id); /* ASKS_WRITES ... */
     /* What it needs of others (sim/engine/depend.h), and who else answers at its address: 0 nobody.
      */

@@ -1,4 +1,4 @@
-/* The smaller of two unsigned numbers. */
+/* The smaller or the larger of two unsigned numbers. */
 #ifndef SIM_ENGINE_MINMAX_H
 #define SIM_ENGINE_MINMAX_H
 
@@ -12,6 +12,11 @@ static inline uint32_t min_u32(uint32_t a, uint32_t b)
 static inline uint64_t min_u64(uint64_t a, uint64_t b)
 {
     return a < b ? a : b;
+}
+
+static inline uint64_t max_u64(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
 }
 
 #endif

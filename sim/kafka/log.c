@@ -414,6 +414,7 @@ const struct kind kafka_kind = {
     .payloads = log_channels_payloads,
     .tell = log_tell,
     .keeps = &track_keeper,
+    .list_destroyed = replica_list_destroyed,
     .is_full = kafka_is_full,
     .over_time = kafka_over_time,
     .protocols = protocols,

@@ -346,6 +346,9 @@ void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
                  enum ledger_cause cause);
 void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledger_cause cause);
 void replica_power(struct world *world, uint32_t id); /* what no disk had is gone */
+/* Lists the records that replica_disks will drop; this is `list_destroyed` of its struct kind. */
+void replica_list_destroyed(const struct world *world, uint32_t id,
+                            struct destroyed_copies *copies);
 void replica_disks(struct world *world, uint32_t id); /* disks of the cluster that are gone */
 void replica_clean(struct world *world, uint32_t id); /* segments older than retention */
 /* The last epoch that is not after this one, and where it ends. */

@@ -283,6 +283,20 @@ void replica_disks(struct world *world, uint32_t id)
     }
 }
 
+COLD void replica_list_destroyed(const struct world *world, uint32_t id,
+                                 struct destroyed_copies *copies)
+{
+    const struct log *broker = log_of(world, id);
+    if (file_gone_ns(world, id) <= broker->opened_ns)
+        return;
+    for (uint32_t place = 0; place < broker->replicas.count; place++) {
+        const struct replica *r = replica_at(world, broker, place);
+        for (uint64_t offset = r->start; offset < replica_end(r); offset++)
+            track_count_destroyed(copies,
+                                  log_record(world, replica_record(world, r, offset))->write);
+    }
+}
+
 void replica_clean(struct world *world, uint32_t id)
 {
     const struct log *b = log_of(world, id);

@@ -58,6 +58,8 @@ struct ledger_fate {
     uint8_t cause; /* enum ledger_cause, when it is gone */
 };
 
+struct ledger_survey; /* sim/ledger/survey.h */
+
 /* What a kind gives that keeps data (struct kind, keeps).  Members are given by their numbers: they
  * stay when the component is removed. */
 struct ledger_keeper {
@@ -75,8 +77,17 @@ struct ledger_keeper {
     bool (*takes_writes)(const struct world *world, uint32_t id); /* would it take one now? */
     /* Full sums of its own books (tests): false and a word of what differs. */
     bool (*check)(const struct world *world, uint32_t member, struct text *why);
+    /* Reports the writes whose fate is still good although no memory or disk holds them any more.
+     * This is NULL if the kind updates every fate at the fault itself. */
+    void (*find_missing)(const struct world *world, uint32_t member, struct ledger_survey *survey);
+    /* Returns how many of the survey's writes a crash took from the member although one backup
+     * holds them.  This is NULL if the kind has no backups. */
+    uint64_t (*count_backed_up)(const struct world *world, uint32_t member,
+                                struct ledger_survey *survey);
     /* It says at a crash what is gone, not at the next start. */
     bool loses_at_crash;
+    /* Other components hold its writes, so these can be missing while the member answers. */
+    bool forwards_writes;
 };
 
 /* --- for who writes ------------------------------------------------------------------------- */
@@ -148,6 +159,17 @@ struct ledger_losses {
     uint64_t lost, unreachable;
 };
 struct ledger_losses ledger_of_all(const struct world *world);
+/* The loss as of now, which does not wait for a store that is down to come back.  While the store
+ * answers, it equals `struct ledger_losses`.  Both have the same sum, except for a message that
+ * is missing in another broker than the one that acknowledged it. */
+struct ledger_loss {
+    uint64_t lost;        /* The store lost them, or no surviving memory or disk holds them. */
+    uint64_t unavailable; /* They survive somewhere, but cannot be read now. */
+};
+struct ledger_loss ledger_loss_of_client(const struct world *world, uint32_t client);
+struct ledger_loss ledger_loss_of_all(const struct world *world);
+/* This covers the same writes as ledger_kept_by(). */
+struct ledger_loss ledger_loss_of_store(const struct world *world, uint32_t id);
 /* Acked writes that this part answers for now.  Each write counts at one part only. */
 struct ledger_kept {
     uint64_t acked;

@@ -126,8 +126,14 @@ static struct totals totals_of(const struct world *world, uint32_t id)
     return totals;
 }
 
-/* Not what servers wrote for it, which is theirs; nor of a client that was removed. */
-static bool is_own(const struct world *world, const struct ledger_account *account)
+struct ledger_losses account_losses(const struct world *world, const struct ledger_account *account)
+{
+    struct totals totals = {0};
+    totals_add(world, account, &totals);
+    return totals.losses;
+}
+
+bool account_is_own(const struct world *world, const struct ledger_account *account)
 {
     const struct ledger_client *client =
         vector_at(&world->region, &ledger_root(world)->clients, account->client);
@@ -139,7 +145,7 @@ struct ledger_losses ledger_of_all(const struct world *world)
     struct totals totals = {0};
     const struct ledger_root *root = ledger_root(world);
     for (uint32_t i = 1; root != NULL && i <= root->accounts.count; i++)
-        if (is_own(world, account_at(world, i)))
+        if (account_is_own(world, account_at(world, i)))
             totals_add(world, account_at(world, i), &totals);
     return totals.losses;
 }
@@ -151,7 +157,7 @@ struct ledger_kept ledger_kept_by(const struct world *world, uint32_t id)
     uint32_t member = ledger_member(world, id);
     for (uint32_t i = 1; member != 0 && i <= ledger_root(world)->accounts.count; i++) {
         const struct ledger_account *account = account_at(world, i);
-        if (!is_own(world, account) || ledger_authority(world, account) != member)
+        if (!account_is_own(world, account) || ledger_authority(world, account) != member)
             continue;
         totals_add(world, account, &totals);
         kept.acked += account->acked;

@@ -122,8 +122,7 @@ static void search_from(const struct world *world, struct search *search, uint32
         search_from(world, search, to, hops + 1);
 }
 
-/* The member to which its client would write now; 0: to none of the group. */
-static uint32_t member_reached(const struct world *world, const struct ledger_account *account)
+uint32_t ledger_member_reached(const struct world *world, const struct ledger_account *account)
 {
     const struct ledger_client *client =
         vector_at(&world->region, &ledger_root(world)->clients, account->client);
@@ -148,7 +147,7 @@ void ledger_left(struct world *world, uint32_t id)
         bool its = vector_at(&world->region, &root->clients, account->client) == from;
         if (account->member == 0 || (!its && account->served == 0))
             continue;
-        if (member_reached(world, account) == account->member)
+        if (ledger_member_reached(world, account) == account->member)
             account->left = 0;
         else if (is_master(world, account->member))
             account->left = 1;
@@ -185,7 +184,7 @@ uint32_t ledger_authority(const struct world *world, const struct ledger_account
     uint32_t from = account->member;
     if (from != 0 && member_at(world, from)->next == from)
         return from; /* it was never copied: the way there need not be looked for */
-    uint32_t reached = member_reached(world, account);
+    uint32_t reached = ledger_member_reached(world, account);
     if (reached == 0 || reached == from)
         return member_or_heir(world, account);
     bool kept =
@@ -201,5 +200,5 @@ bool ledger_is_out_of_reach(const struct world *world, const struct ledger_accou
         return true;
     return authority != account->member && account->member != 0 &&
            member_keeper(world, account->member)->loses_at_crash &&
-           member_reached(world, account) != authority;
+           ledger_member_reached(world, account) != authority;
 }

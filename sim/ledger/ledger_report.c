@@ -97,7 +97,6 @@ bool ledger_of(const struct world *world, uint64_t write, struct ledger_life *li
 
 struct causes {
     uint64_t lost[LOST_CAUSES];
-    uint64_t all;
 };
 
 /* Writes of an account that its authority never had: why, it must be asked for each. */
@@ -126,7 +125,6 @@ static struct causes causes_of(const struct world *world, const struct ledger_cl
         uint64_t behind = account->placed - sums.there;
         if (account->served != 0)
             continue;
-        causes.all += behind;
         for (unsigned cause = 0; cause < LOST_CAUSES; cause++) {
             causes.lost[cause] += sums.lost[cause];
             behind -= sums.lost[cause];
@@ -146,13 +144,13 @@ static void row(struct text *text, enum language language, const char *en, const
 static bool served_add(struct world *world, struct text *text, enum language language,
                        uint32_t client)
 {
-    uint64_t requests = 0, lost = ledger_acked_lost(world, client);
+    uint64_t requests = 0;
     const struct ledger_client *of = ledger_client(world, client);
     for (uint32_t i = of->account; i != 0; i = account_at(world, i)->next)
         requests += account_at(world, i)->served != 0 ? account_at(world, i)->acked : 0;
     if (requests == 0)
         return false;
-    lost -= causes_of(world, of).all;
+    const uint64_t lost = survey_client_writes(world, client, true, NULL).lost;
     if (ledger_root(world)->earlier.count != 0) { /* a request may have several */
         row(text, language, "server writes for successful requests",
             "성공한 요청에서 서버가 수행한 쓰기", requests);
@@ -169,7 +167,8 @@ static void writes_add(struct world *world, struct text *text, enum language lan
                        uint32_t client)
 {
     const struct ledger_client of = *ledger_client(world, client);
-    const struct causes causes = causes_of(world, &of);
+    struct causes causes = causes_of(world, &of);
+    const uint64_t lost = survey_client_writes(world, client, false, causes.lost).lost;
     row(text, language, "writes sent", "보낸 쓰기", of.writes);
     row(text, language, "acknowledged", "성공 응답을 받은 쓰기", of.acked);
     row(text, language, "refused", "거절된 쓰기", of.refused);
@@ -177,7 +176,7 @@ static void writes_add(struct world *world, struct text *text, enum language lan
         of.timed_out);
     row(text, language, "in flight", "응답 대기 중인 쓰기",
         of.writes - of.acked - of.refused - of.timed_out);
-    row(text, language, "acknowledged, then lost", "성공 응답 후 유실된 쓰기", causes.all);
+    row(text, language, "acknowledged, then lost", "성공 응답 후 유실된 쓰기", lost);
     for (unsigned i = 0; i < LOST_CAUSES; i++) {
         if (causes.lost[i] == 0)
             continue;
@@ -185,7 +184,8 @@ static void writes_add(struct world *world, struct text *text, enum language lan
         row(text, language, cause_words[i][0], cause_words[i][1], causes.lost[i]);
     }
     row(text, language, "acknowledged, store unavailable",
-        "성공 응답을 받았으나 스토어 장애로 읽을 수 없는 쓰기", ledger_unreachable(world, client));
+        "성공 응답을 받았으나 스토어 장애로 읽을 수 없는 쓰기",
+        ledger_loss_of_client(world, client).unavailable);
     row(text, language, "applied, but never acknowledged", "성공 응답 없이 반영된 쓰기",
         ledger_unacked_kept(world, client));
     /* A server or worker that repeats a job makes a new write, so 0 would prove nothing. */

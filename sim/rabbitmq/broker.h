@@ -402,6 +402,8 @@ void letters_lose(struct world *world, uint32_t id, enum ledger_cause cause); /*
 /* "mq/segment-3": the number is one less; 0: it has none. */
 void index_name_file(const struct world *world, uint32_t id, struct text *name, const char *end,
                      uint64_t number);
+/* The `list_destroyed` of its struct kind (broker_destroyed.c). */
+void broker_list_destroyed(const struct world *world, uint32_t id, struct destroyed_copies *copies);
 void index_open(struct world *world, uint32_t id); /* the process starts from its files */
 void index_published(struct world *world, uint32_t id, struct entry *entry);
 void index_given(struct world *world, uint32_t id, const struct entry *entry);

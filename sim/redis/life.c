@@ -42,26 +42,29 @@ static void note_down(struct world *world, uint32_t id, enum ledger_cause cause)
     loss_add(world, id, from, logged > from ? LOST_UNREAD : cause);
 }
 
+enum ledger_cause life_file_loss_cause(const struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    uint64_t gone_ns = file_gone_ns(world, id);
+    if (store->down != 0 && gone_ns != 0 && gone_ns >= store->down_ns)
+        return LOST_DISK;
+    return store->down_appendonly != parameter_get(world, id, STORE_APPENDONLY) ? LOST_COMMAND
+                                                                                : LOST_DAMAGE;
+}
+
 /* What the lineage misses: told by the first fault after which the files did not have it.  What
  * they had and do not bring back was taken by who changed the files. */
 static void tell_losses(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     uint64_t end = UINT32_MAX, at_ns = world->now_ns;
-    uint64_t gone_ns = file_gone_ns(world, id);
     for (uint32_t i = 0; i < store->losses.count; i++) {
         struct store_loss loss = *(struct store_loss *)vector_at(&world->region, &store->losses, i);
         journal_lose(world, id, loss.from, end, loss.at_ns, (enum ledger_cause)loss.cause);
         at_ns = loss.at_ns;
     }
-    enum ledger_cause cause = LOST_DAMAGE;
-    if (store->down != 0 && gone_ns != 0 && gone_ns >= store->down_ns) {
-        cause = LOST_DISK;
-        at_ns = gone_ns;
-    } else if (store->down_appendonly != parameter_get(world, id, STORE_APPENDONLY)) {
-        cause = LOST_COMMAND;
-    }
-    journal_lose(world, id, 0, end, at_ns, cause);
+    enum ledger_cause cause = life_file_loss_cause(world, id);
+    journal_lose(world, id, 0, end, cause == LOST_DISK ? file_gone_ns(world, id) : at_ns, cause);
 }
 
 void life_tell_keys(struct world *world, uint32_t id)

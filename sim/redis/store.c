@@ -7,6 +7,7 @@
 #include "sim/net/protocol.h"
 #include "sim/redis/query/query.h"
 #include "sim/redis/persistence/aof_files.h"
+#include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/store_state.h"
 #include "sim/engine/resource.h"
 
@@ -202,7 +203,8 @@ static const struct ledger_keeper store_keeps = {.fate = journal_fate,
                                                  .place = journal_place,
                                                  .taker = journal_taker,
                                                  .takes_writes = takes_writes,
-                                                 .check = store_check_books};
+                                                 .check = store_check_books,
+                                                 .find_missing = store_find_missing};
 
 static uint32_t store_copy_of(const struct world *world, uint32_t id)
 {

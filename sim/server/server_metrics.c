@@ -22,6 +22,11 @@ static bool read_acked_lost(struct world *world, uint32_t id, struct value *valu
     return metric_result(value, ledger_acked_lost(world, id));
 }
 
+static bool read_lost(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, ledger_loss_of_client(world, id).lost);
+}
+
 static bool read_unreachable(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, ledger_unreachable(world, id));
@@ -112,6 +117,10 @@ const struct metric server_metrics[] = {
     {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_acked_lost,
      "Writes by this server that were acknowledged and then lost",
      "이 서버의 쓰기 중 성공 응답 후 유실된 건수", .sense = SENSE_HARM, .flags = METRIC_DATA_LOSS},
+    {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
+     "Acknowledged writes by this server that are lost as of now, even if the store is still down",
+     "이 서버의 쓰기 중 현재까지 성공 응답 후 유실된 건수(스토어가 다운된 동안에도 집계)",
+     .sense = SENSE_HARM},
     {"unreachable", UNIT_COUNT, METRIC_GAUGE, 0, read_unreachable,
      "Acknowledged writes by this server whose store is currently unavailable",
      "이 서버가 성공 응답을 받은 쓰기 중 스토어 장애로 지금은 읽을 수 없는 건수",

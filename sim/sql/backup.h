@@ -6,6 +6,7 @@
 #ifndef SIM_SQL_BACKUP_H
 #define SIM_SQL_BACKUP_H
 
+#include "sim/ledger/ledger.h"
 #include "sim/net/sql.h"
 
 enum backup_kind { BACKUP_DUMP = 1, BACKUP_BASE, BACKUP_ARCHIVE };
@@ -42,6 +43,10 @@ bool backup_restore(struct world *world, uint32_t id, const struct restore_wish 
 bool backup_restores(const struct world *world, uint32_t id);
 /* A standby takes a new copy of its primary, and drops what it has when the copy is whole. */
 void backup_copy_anew(struct world *world, uint32_t id);
+
+/* The `count_backed_up` of a database's struct ledger_keeper (backup_survey.c). */
+uint64_t backup_count_writes(const struct world *world, uint32_t member,
+                             struct ledger_survey *survey);
 
 /* pg_stat_archiver */
 struct archiver_row {

@@ -376,4 +376,8 @@ void sql_open(struct world *world, uint32_t id);
 
 void sql_disk_gone(struct world *world, uint32_t machine);
 
+/* The books (sql_books.c) record what became of each write, by ledger member. */
+extern const struct ledger_keeper sql_keeper;
+uint32_t books_component(const struct world *world, uint32_t member); /* 0: it was removed */
+
 #endif

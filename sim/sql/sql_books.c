@@ -4,6 +4,7 @@
  * A book outlives its database.  How many acked writes stand behind a place is asked at any time,
  * so the records carry the sums of a Fenwick tree, which grows and is cut with the log.
  */
+#include "sim/sql/backup.h"
 #include "sim/sql/query.h"
 
 /* An entry is 0, or these bits and a place; of what is gone, the number of its loss. */
@@ -259,4 +260,5 @@ const struct ledger_keeper sql_keeper = {.fate = fate,
                                          .taker = taker,
                                          .takes_writes = takes_writes,
                                          .check = check,
+                                         .count_backed_up = backup_count_writes,
                                          .loses_at_crash = true};

@@ -49,9 +49,7 @@ void throughput_count(const struct world *world, struct sql *db);
 
 /* --- sql_books.c ------------------------------------------------------------------------------ */
 
-extern const struct ledger_keeper sql_keeper;
 void books_open(struct world *world, uint32_t id);
-uint32_t books_component(const struct world *world, uint32_t member); /* 0: it was removed */
 void books_close(struct world *world, uint32_t id);
 /* The record is new at the end of the log; own: it was committed here. */
 void books_add(struct world *world, struct sql *db, uint32_t place, bool own);

@@ -294,6 +294,7 @@ static const struct {
     unsigned fields;
 } revealing[] = {
     {"acked_lost", FIELD(LOST)},
+    {"lost", FIELD(LOST)},
     {"at_risk", FIELD(LOST)},
     {"at_risk_power", FIELD(LOST)},
     {"keys", FIELD(LOST)},

@@ -205,7 +205,8 @@ void journal_hold(struct world *world, uint32_t store, uint32_t tip, uint32_t be
 /* --- what would be lost ----------------------------------------------------------------------- */
 
 static uint64_t key_at_risk(const struct world *world, const struct log *log,
-                            const struct held *held, uint32_t tip, uint32_t counted)
+                            const struct held *held, uint32_t tip, uint32_t counted,
+                            const struct journal_visitor *visitor)
 {
     uint32_t after = holder_of(world, held, tip);
     struct walk walk = {held, after, UINT32_MAX, 0};
@@ -216,9 +217,13 @@ static uint64_t key_at_risk(const struct world *world, const struct log *log,
         bool counts = p <= counted && ledger_is_acked(world, entry->write) &&
                       log_mark_is(log_mark(world, log, entry->write), MARK_THERE) &&
                       log_place(world, log, entry->write) == p;
-        if (counts && !lives)
-            lost += ledger_times(world, entry->write) <= 1 ||
-                    earlier_kept(world, log, held, p, after) == 0;
+        if (counts && !lives &&
+            (ledger_times(world, entry->write) <= 1 ||
+             earlier_kept(world, log, held, p, after) == 0)) {
+            lost++;
+            if (visitor != NULL)
+                visitor->visit(visitor->user, entry->write, p);
+        }
         p = entry->previous;
     }
     return lost;
@@ -233,7 +238,7 @@ uint64_t journal_key_behind(const struct world *world, uint32_t store, uint64_t 
     if (tip != position || !log_in_lineage(world, log, tip))
         return 0;
     const struct held held = lineage_to(world, log, limit);
-    return key_at_risk(world, log, &held, tip, counted);
+    return key_at_risk(world, log, &held, tip, counted, NULL);
 }
 
 uint64_t journal_key_outside(const struct world *world, uint32_t store,
@@ -241,7 +246,15 @@ uint64_t journal_key_outside(const struct world *world, uint32_t store,
                              uint32_t counted)
 {
     const struct held held = {rows, count, UINT32_MAX};
-    return key_at_risk(world, log_of(world, store), &held, tip, counted);
+    return key_at_risk(world, log_of(world, store), &held, tip, counted, NULL);
+}
+
+void journal_visit_key_outside(const struct world *world, uint32_t store,
+                               const struct journal_interval *rows, uint32_t count, uint32_t tip,
+                               uint32_t counted, const struct journal_visitor *visitor)
+{
+    const struct held held = {rows, count, UINT32_MAX};
+    key_at_risk(world, log_of(world, store), &held, tip, counted, visitor);
 }
 
 bool journal_made_up(const struct world *world, uint32_t store, uint64_t position)

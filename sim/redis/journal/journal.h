@@ -184,6 +184,19 @@ uint64_t journal_key_outside(const struct world *world, uint32_t store,
                              const struct journal_interval *rows, uint32_t count, uint32_t tip,
                              uint32_t counted);
 
+/* Receives an acked write that is there, and the position on which it depends. */
+struct journal_visitor {
+    void (*visit)(void *user, uint32_t write, uint32_t position);
+    void *user;
+};
+/* Visits the writes that journal_above counts.  The member's store may have been removed. */
+void journal_visit_above(const struct world *world, uint32_t member, uint64_t position,
+                         const struct journal_visitor *visitor);
+/* Visits the writes that journal_key_outside counts. */
+void journal_visit_key_outside(const struct world *world, uint32_t store,
+                               const struct journal_interval *rows, uint32_t count, uint32_t tip,
+                               uint32_t counted, const struct journal_visitor *visitor);
+
 /* --- what the ledger asks (struct ledger_keeper) ---------------------------------------------- */
 struct ledger_fate journal_fate(const struct world *world, uint32_t member, uint64_t write);
 struct ledger_fate journal_acked(struct world *world, uint32_t member, uint64_t write);

@@ -189,6 +189,27 @@ uint64_t journal_above(const struct world *world, uint32_t store, uint64_t posit
     return sum;
 }
 
+COLD void journal_visit_above(const struct world *world, uint32_t member, uint64_t position,
+                              const struct journal_visitor *visitor)
+{
+    const struct log *log = log_of_writer(world, member);
+    for (uint32_t i = 0; i < log->shelves.count; i++) {
+        const struct shelf *shelf = vector_at(&world->region, &log->shelves, i);
+        const struct log *writer = log_of_writer(world, shelf->writer);
+        const uint64_t *bits = arena_at(&world->region, shelf->bits.at);
+        const uint32_t *own = arena_at(&world->region, writer->own.at);
+        for (uint32_t n = log_own_before(world, writer, position + 1); n >> 6 < shelf->bits.count;
+             n++)
+            if ((bits[n >> 6] >> (n & 63) & 1) != 0)
+                visitor->visit(visitor->user, entry_at(world, own[n])->write, own[n]);
+    }
+    for (uint32_t i = 0; i < log->revived.count; i++) {
+        const struct log_revived *row = vector_at(&world->region, &log->revived, i);
+        if (position == 0 || row->holder > position)
+            visitor->visit(visitor->user, row->write, log_place(world, log, row->write));
+    }
+}
+
 static void revived_remove(struct world *world, struct log *log, uint32_t write)
 {
     for (uint32_t i = log->revived.count; i-- > 0;) {

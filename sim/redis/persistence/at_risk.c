@@ -2,18 +2,11 @@
  * What a start from the files would bring back if it came now, and what would be lost by it where
  * no copy has it either: the question of judge.c, asked while the process runs.
  */
+#include "sim/redis/persistence/at_risk.h"
+
 #include "sim/machine/coming.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
-
-/* As many intervals as are looked at when the files do not go on into what the process holds. */
-#define PIECES_MAX 64
-
-struct pieces {
-    struct journal_interval rows[PIECES_MAX];
-    uint32_t count;
-    uint32_t unused;
-};
 
 static void piece_add(struct pieces *pieces, uint64_t from, uint64_t to, uint32_t writer)
 {
@@ -87,8 +80,7 @@ static uint64_t log_restores(const struct world *world, uint32_t id, bool power,
     return position;
 }
 
-static uint64_t files_restore(const struct world *world, uint32_t id, bool power,
-                              struct pieces *pieces)
+uint64_t files_restore(const struct world *world, uint32_t id, bool power, struct pieces *pieces)
 {
     const uint64_t *file_values = arena_at(&world->region, component_at(world, id)->file);
     if (file_values[STORE_APPENDONLY] != 0)

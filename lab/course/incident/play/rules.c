@@ -223,9 +223,9 @@ bool rules_secret_metric(const char *metric)
 {
     /* Of writes that are gone, or would be: no process can count those. */
     static const char *const secrets[] = {
-        "acked_lost",    "unacked_kept", "unreachable",    "at_risk",
-        "only_copied",   "done_twice",   "out_of_order",   "missed",
-        "lost_updates",  "stale_reads",  "stale_age",      "stale_keys",
+        "acked_lost",    "lost",         "unacked_kept",   "unreachable",
+        "at_risk",       "only_copied",  "done_twice",     "out_of_order",
+        "missed",        "stale_reads",  "stale_age",      "stale_keys",
         "lock_overlaps", "rows_without", "events_without", NULL};
     const char *dot = strchr(metric, '.');
     if (strncmp(metric, "world.", 6) == 0 || strncmp(metric, "spof.", 5) == 0)

@@ -1,0 +1,275 @@
+/*
+ * The loss as of now: the running totals, corrected by what the memories and disks still hold.
+ *
+ * Redis and the brokers report a loss only when they start again, so their keepers are asked which
+ * writes are missing.  A database reports it at the crash, also for writes that a stopped replica
+ * or a backup still holds, so those are taken off again while the database is down.
+ */
+#include "sim/ledger/survey.h"
+
+#include <string.h>
+
+#include "sim/engine/minmax.h"
+#include "sim/ledger/ledger_state.h"
+
+#define SELECT_OWN    1u
+#define SELECT_SERVED 2u
+#define MEMO_SLOTS    64u
+
+/* The accounts that a question is about. */
+struct selection {
+    const struct ledger_client *client; /* NULL selects the own writes of all clients. */
+    unsigned writes;                    /* SELECT_* bits, if there is a client. */
+    uint32_t authority;                 /* 0 selects any. */
+};
+
+/* One member's share of a selection. */
+struct ledger_survey {
+    const struct world *world;
+    const struct selection *selection;
+    uint32_t member;
+    uint64_t there; /* The writes with a good fate at the member. */
+    uint64_t missing, missing_unreachable;
+    uint64_t *causes;
+    /* Finding an account's authority is a search, which is too slow to repeat for each write. */
+    struct memo {
+        uint32_t account;
+        bool covered;
+    } memos[MEMO_SLOTS];
+};
+
+static const enum ledger_cause crash_causes[] = {LOST_DISK, LOST_POWER, LOST_KILL};
+#define CRASH_CAUSES (sizeof crash_causes / sizeof crash_causes[0])
+
+/* --- selecting accounts ----------------------------------------------------------------------- */
+
+static bool selection_has_account(const struct world *world, const struct selection *selection,
+                                  const struct ledger_account *account)
+{
+    if (selection->client != NULL)
+        return client_at(world, account->client) == selection->client &&
+               (selection->writes & (account->served != 0 ? SELECT_SERVED : SELECT_OWN)) != 0;
+    return account_is_own(world, account) &&
+           (selection->authority == 0 || ledger_authority(world, account) == selection->authority);
+}
+
+/* Starts with `number` 0, and returns 0 at the end. */
+static uint32_t selection_next_account(const struct world *world, const struct selection *selection,
+                                       uint32_t number)
+{
+    do {
+        if (selection->client == NULL)
+            number = number < root_of(world)->accounts.count ? number + 1 : 0;
+        else
+            number = number == 0 ? selection->client->account : account_at(world, number)->next;
+    } while (number != 0 && !selection_has_account(world, selection, account_at(world, number)));
+    return number;
+}
+
+/* Returns the member whose fault may have changed more than the totals say, or 0. */
+static uint32_t find_member_to_survey(const struct world *world,
+                                      const struct ledger_account *account)
+{
+    if (account->member == 0 || account->acked == 0)
+        return 0;
+    const struct ledger_keeper *keeper = member_keeper(world, account->member);
+    /* A database's authority may be a replica that stands in for the primary that has crashed. */
+    uint32_t member = keeper->loses_at_crash ? ledger_member_reached(world, account)
+                                             : ledger_authority(world, account);
+    member = member != 0 ? member : account->member;
+    return keeper->forwards_writes || member_at(world, member)->answers == 0 ? member : 0;
+}
+
+/* --- what keepers call ------------------------------------------------------------------------ */
+
+static bool survey_covers_account(struct ledger_survey *survey, uint32_t number)
+{
+    struct memo *memo = &survey->memos[number % MEMO_SLOTS];
+    if (memo->account != number) {
+        const struct ledger_account *account = account_at(survey->world, number);
+        memo->account = number;
+        memo->covered = selection_has_account(survey->world, survey->selection, account) &&
+                        find_member_to_survey(survey->world, account) == survey->member;
+    }
+    return memo->covered;
+}
+
+bool survey_covers_write(struct ledger_survey *survey, uint64_t write)
+{
+    const struct ledger_record *record = ledger_record(survey->world, write);
+    return record != NULL && RECORD_OUTCOME(record->bits) == LEDGER_ACKED &&
+           (survey_covers_account(survey, RECORD_ACCOUNT(record->bits)) ||
+            (record->user != 0 && survey_covers_account(survey, record->user)));
+}
+
+uint64_t survey_count_writes(const struct ledger_survey *survey)
+{
+    return survey->there;
+}
+
+bool survey_needs_causes(const struct ledger_survey *survey)
+{
+    return survey->causes != NULL;
+}
+
+void survey_add_count(struct ledger_survey *survey, uint64_t count, enum ledger_cause cause)
+{
+    assert(cause < LOST_CAUSES);
+    survey->missing += count;
+    survey->missing_unreachable += count;
+    if (survey->causes != NULL)
+        survey->causes[cause] += count;
+}
+
+void survey_add_write(struct ledger_survey *survey, uint64_t write, enum ledger_cause cause)
+{
+    const struct world *world = survey->world;
+    if (!survey_covers_write(survey, write))
+        return;
+    survey_add_count(survey, 1, cause);
+    if (member_at(world, survey->member)->answers != 0 &&
+        member_keeper(world, survey->member)->fate(world, survey->member, write).state !=
+            WRITE_AWAY)
+        survey->missing_unreachable--;
+}
+
+void write_counter_init(struct write_counter *counter)
+{
+    counter->first = 0;
+    counter->next = UINT64_MAX;
+}
+
+unsigned write_counter_add(struct write_counter *counter, uint64_t write, bool is_unique)
+{
+    if (is_unique)
+        return counter->first == 0;
+    if (write < counter->first)
+        return 0;
+    if (counter->first == 0 || write - counter->first >= WRITE_COUNTER_RANGE) {
+        counter->next = min_u64(counter->next, write);
+        return 0;
+    }
+    uint8_t *count = &counter->counts[write - counter->first];
+    return *count == UINT8_MAX ? 0 : ++*count;
+}
+
+bool write_counter_next_pass(struct write_counter *counter)
+{
+    if (counter->next == UINT64_MAX)
+        return false;
+    counter->first = counter->next;
+    counter->next = UINT64_MAX;
+    memset(counter->counts, 0, sizeof counter->counts);
+    return true;
+}
+
+/* --- asking the members ----------------------------------------------------------------------- */
+
+/* Returns how many writes of `acked_lost` the best replica or backup of a crashed database holds.
+ * A recovery starts from one of them, so they are not added up. */
+static uint64_t count_recoverable_writes(struct ledger_survey *survey)
+{
+    const struct world *world = survey->world;
+    const struct ledger_keeper *keeper = member_keeper(world, survey->member);
+    uint64_t counted = 0, replicated = 0, before_crash = 0;
+    for (uint32_t i = 0; (i = selection_next_account(world, survey->selection, i)) != 0;) {
+        if (!survey_covers_account(survey, i))
+            continue;
+        const struct ledger_account *account = account_at(world, i);
+        const struct ledger_sums own = account_sums(world, account, survey->member);
+        uint64_t had = own.there, best = 0;
+        for (size_t k = 0; k < CRASH_CAUSES; k++)
+            had += own.lost[crash_causes[k]];
+        for (uint32_t kin = ledger_next_kin(world, survey->member); kin != survey->member;
+             kin = ledger_next_kin(world, kin))
+            best = max_u64(best, account_sums(world, account, kin).there);
+        counted += account_sums(world, account, ledger_authority(world, account)).there;
+        replicated += min_u64(best, had);
+        before_crash += had;
+    }
+    uint64_t held = replicated;
+    if (held < before_crash && survey->there < before_crash && keeper->count_backed_up != NULL)
+        held =
+            max_u64(held, survey->there + keeper->count_backed_up(world, survey->member, survey));
+    return held > counted ? held - counted : 0;
+}
+
+static void survey_member(struct ledger_survey *survey, struct ledger_loss *loss)
+{
+    const struct world *world = survey->world;
+    const struct ledger_keeper *keeper = member_keeper(world, survey->member);
+    for (uint32_t i = 0; (i = selection_next_account(world, survey->selection, i)) != 0;)
+        if (survey_covers_account(survey, i))
+            survey->there += account_sums(world, account_at(world, i), survey->member).there;
+    if (keeper->find_missing != NULL && survey->there != 0)
+        keeper->find_missing(world, survey->member, survey);
+    uint64_t recoverable = keeper->loses_at_crash ? count_recoverable_writes(survey) : 0;
+    assert(survey->missing <= survey->there && survey->missing_unreachable <= loss->unavailable);
+    assert(recoverable <= loss->lost);
+    loss->lost += survey->missing - recoverable;
+    loss->unavailable += recoverable - survey->missing_unreachable;
+    /* A replica or a backup holds the oldest writes, which were on the disk if any were. */
+    for (size_t k = 0; survey->causes != NULL && k < CRASH_CAUSES; k++) {
+        uint64_t taken = min_u64(recoverable, survey->causes[crash_causes[k]]);
+        survey->causes[crash_causes[k]] -= taken;
+        recoverable -= taken;
+    }
+}
+
+static struct ledger_loss survey_selection(const struct world *world,
+                                           const struct selection *selection, uint64_t *causes)
+{
+    struct ledger_loss loss = {0};
+    for (uint32_t i = 0; (i = selection_next_account(world, selection, i)) != 0;) {
+        const struct ledger_losses losses = account_losses(world, account_at(world, i));
+        loss.lost += losses.lost;
+        loss.unavailable += losses.unreachable;
+    }
+    for (uint32_t i = 0; (i = selection_next_account(world, selection, i)) != 0;) {
+        uint32_t member = find_member_to_survey(world, account_at(world, i));
+        if (member == 0)
+            continue;
+        /* A member is asked once, at the first of its accounts. */
+        uint32_t first = selection_next_account(world, selection, 0);
+        while (find_member_to_survey(world, account_at(world, first)) != member)
+            first = selection_next_account(world, selection, first);
+        if (first != i)
+            continue;
+        struct ledger_survey survey = {.world = world, .selection = selection, .member = member};
+        survey.causes = causes;
+        survey_member(&survey, &loss);
+    }
+    return loss;
+}
+
+static struct ledger_loss survey_client(const struct world *world, uint32_t client, unsigned writes,
+                                        uint64_t *causes)
+{
+    const struct selection selection = {.client = ledger_client(world, client), .writes = writes};
+    return selection.client == NULL ? (struct ledger_loss){0}
+                                    : survey_selection(world, &selection, causes);
+}
+
+struct ledger_loss survey_client_writes(const struct world *world, uint32_t client, bool served,
+                                        uint64_t causes[LOST_CAUSES])
+{
+    return survey_client(world, client, served ? SELECT_SERVED : SELECT_OWN, causes);
+}
+
+struct ledger_loss ledger_loss_of_client(const struct world *world, uint32_t client)
+{
+    return survey_client(world, client, SELECT_OWN | SELECT_SERVED, NULL);
+}
+
+struct ledger_loss ledger_loss_of_all(const struct world *world)
+{
+    return ledger_root(world) == NULL ? (struct ledger_loss){0}
+                                      : survey_selection(world, &(struct selection){0}, NULL);
+}
+
+struct ledger_loss ledger_loss_of_store(const struct world *world, uint32_t id)
+{
+    const struct selection selection = {.authority = ledger_member(world, id)};
+    return selection.authority == 0 ? (struct ledger_loss){0}
+                                    : survey_selection(world, &selection, NULL);
+}

@@ -1,0 +1,42 @@
+/*
+ * A survey asks a store which acknowledged writes have survived a fault, before its restart tells.
+ *
+ * Reading a metric must not change the world, so a survey allocates nothing and caches nothing.
+ */
+#ifndef SIM_LEDGER_SURVEY_H
+#define SIM_LEDGER_SURVEY_H
+
+#include "sim/ledger/ledger.h"
+
+static inline bool ledger_cause_is_crash(unsigned cause)
+{
+    return cause == LOST_DISK || cause == LOST_POWER || cause == LOST_KILL;
+}
+
+/* Returns whether the write was acknowledged and is one of those that the survey asks about. */
+bool survey_covers_write(struct ledger_survey *survey, uint64_t write);
+/* Returns how many of these writes have a good fate at the member that is asked. */
+uint64_t survey_count_writes(const struct ledger_survey *survey);
+/* If this is false, the cause that is passed along with a missing write is ignored. */
+bool survey_needs_causes(const struct ledger_survey *survey);
+
+/* Counts a write with a good fate as missing, if the survey covers it.  Call it once per write. */
+void survey_add_write(struct ledger_survey *survey, uint64_t write, enum ledger_cause cause);
+/* The same for many writes that the survey is known to cover, at a member that does not answer. */
+void survey_add_count(struct ledger_survey *survey, uint64_t count, enum ledger_cause cause);
+
+/* Counts how often each write occurs in a sequence.  The counters cover one range of write numbers
+ * at a time, so the caller repeats the sequence while write_counter_next_pass() returns true. */
+#define WRITE_COUNTER_RANGE 32768u
+struct write_counter {
+    uint64_t first; /* The range begins here; it is 0 during the first pass, which has no range. */
+    uint64_t next;  /* The lowest write seen beyond the range, or UINT64_MAX. */
+    uint8_t counts[WRITE_COUNTER_RANGE];
+};
+void write_counter_init(struct write_counter *counter);
+/* Returns how often the write has occurred so far, or 0 if it belongs to another pass.  A write
+ * that `is_unique` cannot occur twice, so the first pass takes it without a counter. */
+unsigned write_counter_add(struct write_counter *counter, uint64_t write, bool is_unique);
+bool write_counter_next_pass(struct write_counter *counter);
+
+#endif

@@ -1,0 +1,41 @@
+/*
+ * Messages whose last copies were on destroyed disks.
+ *
+ * Brokers drop what a crash takes at once, but notice a new disk only later.  A message is missing
+ * if it has no other copy, for example in a replica, a socket or a worker.
+ */
+#include "sim/ledger/survey.h"
+#include "sim/rabbitmq/track.h"
+
+struct destroyed_copies {
+    const struct world *world;
+    struct ledger_survey *survey;
+    uint32_t member;
+    struct write_counter counter;
+};
+
+void track_count_destroyed(struct destroyed_copies *copies, uint64_t write)
+{
+    unsigned state = track_keeper.fate(copies->world, copies->member, write).state;
+    if (state != WRITE_THERE && state != WRITE_AWAY)
+        return;
+    uint32_t away;
+    uint32_t all = track_copies(copies->world, write, &away);
+    if (write_counter_add(&copies->counter, write, all == 1) == all)
+        survey_add_write(copies->survey, write, LOST_DISK);
+}
+
+void track_find_missing(const struct world *world, uint32_t member, struct ledger_survey *survey)
+{
+    /* An initializer would clear the counters on every read, although they are rarely used. */
+    struct destroyed_copies copies;
+    copies.world = world;
+    copies.survey = survey;
+    copies.member = member;
+    write_counter_init(&copies.counter);
+    do {
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+            if (component_kind(world, id)->list_destroyed != NULL)
+                component_kind(world, id)->list_destroyed(world, id, &copies);
+    } while (write_counter_next_pass(&copies.counter));
+}

@@ -1,0 +1,23 @@
+/* What a start would load from a store's files, for the questions about what a fault takes. */
+#ifndef SIM_REDIS_PERSISTENCE_AT_RISK_H
+#define SIM_REDIS_PERSISTENCE_AT_RISK_H
+
+#include "sim/redis/journal/journal.h"
+
+/* As many intervals as are looked at when the files do not go on into what the process holds. */
+#define PIECES_MAX 64
+
+struct pieces {
+    struct journal_interval rows[PIECES_MAX];
+    uint32_t count;
+    uint32_t unused;
+};
+
+/* Returns the last position that a start would load, and appends all of them to `pieces` unless it
+ * is NULL.  With `power`, the page cache does not count. */
+uint64_t files_restore(const struct world *world, uint32_t id, bool power, struct pieces *pieces);
+
+/* The `find_missing` of a store's struct ledger_keeper. */
+void store_find_missing(const struct world *world, uint32_t member, struct ledger_survey *survey);
+
+#endif

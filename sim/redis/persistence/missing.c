@@ -1,0 +1,201 @@
+/*
+ * The acknowledged writes of a store that is down which neither its files nor another node holds.
+ *
+ * A damaged file still holds its writes here, because Redis refuses to load it, and only the repair
+ * decides which of them come back.
+ */
+#include "sim/engine/minmax.h"
+#include "sim/ledger/survey.h"
+#include "sim/net/tcp/tcp.h"
+#include "sim/redis/persistence/at_risk.h"
+#include "sim/redis/store_state.h"
+
+/* The files of further stopped nodes are read again for each write, which is only slower. */
+#define CACHED_NODES 8u
+
+struct missing_search {
+    const struct world *world;
+    struct ledger_survey *survey;
+    uint32_t member;
+    uint32_t id; /* This is 0 if the store was removed. */
+    enum ledger_cause file_cause;
+    bool others_hold_more; /* Another node may hold a write beyond the common prefix. */
+    uint64_t received;     /* A replica has received the history up to here, but not applied it. */
+    uint32_t cached_count;
+    struct pieces cached[CACHED_NODES]; /* What the stopped nodes would load, in ring order. */
+};
+
+static bool store_has_memory(const struct world *world, uint32_t id)
+{
+    return store_is_up(world, id) && store_at(world, id)->loading == LOADING_NO;
+}
+
+/* Returns the last position that a start would load.  A host with power keeps its page cache. */
+static uint64_t read_files(const struct world *world, uint32_t id, struct pieces *pieces)
+{
+    const struct store *store = store_at(world, id);
+    const bool has_power = component_at(world, component_at(world, id)->machine)->up;
+    uint64_t last = 0;
+    pieces->count = 0;
+    if (!store_is_up(world, id) || store->down == 0 || store->load.refused != 0)
+        return files_restore(world, id, !has_power, pieces);
+    /* A start goes on with the files that it opened, even if an orphaned child replaces them. */
+    for (uint32_t i = 0; i < store->load.pieces.count; i++) {
+        const struct journal_interval *row = vector_at(&world->region, &store->load.pieces, i);
+        if (pieces->count < PIECES_MAX)
+            pieces->rows[pieces->count++] = *row;
+        last = max_u64(last, row->to);
+    }
+    return last;
+}
+
+/* Returns the last position in the socket or the input buffer of a replica, or 0.  A replica that
+ * is paused or busy applies these commands later, even if its master is gone by then. */
+static uint64_t find_last_received(const struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    const struct message *unread =
+        store->repl.link == 0 ? NULL : tcp_peek_last(world, store->repl.link, id, RESP_COMMAND);
+    for (uint32_t i = store->inbox.count; unread == NULL && i-- > 0;) {
+        const struct letter *letter = letter_at(world, &store->inbox, i);
+        if (letter->link != 0 && letter->message.type == RESP_COMMAND)
+            unread = &letter->message;
+    }
+    return unread == NULL ? 0 : unread->stream.last;
+}
+
+static bool pieces_hold_position(const struct world *world, const struct pieces *pieces,
+                                 uint32_t position)
+{
+    uint32_t writer = journal_taker(world, position);
+    for (uint32_t i = 0; i < pieces->count; i++)
+        if (pieces->rows[i].writer == writer && position >= pieces->rows[i].from &&
+            position <= pieces->rows[i].to)
+            return true;
+    return false;
+}
+
+static bool other_node_holds_write(const struct missing_search *search, uint32_t write,
+                                   uint32_t position)
+{
+    const struct world *world = search->world;
+    uint32_t stopped = 0;
+    if (position <= search->received && journal_holds(world, search->id, position))
+        return true;
+    for (uint32_t member = ledger_next_kin(world, search->member); member != search->member;
+         member = ledger_next_kin(world, member)) {
+        uint32_t id = journal_store(world, member);
+        if (id == 0)
+            continue;
+        unsigned state = journal_fate(world, member, write).state;
+        if (store_has_memory(world, id)) {
+            if (state == WRITE_THERE)
+                return true;
+            continue;
+        }
+        struct pieces uncached;
+        const struct pieces *pieces = &uncached;
+        if (stopped < search->cached_count)
+            pieces = &search->cached[stopped++];
+        else
+            read_files(world, id, &uncached);
+        if (state != WRITE_GONE && pieces_hold_position(world, pieces, position))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the position up to which the store's files or another node hold its whole history. */
+static uint64_t find_held_prefix(struct missing_search *search, uint64_t own)
+{
+    const struct world *world = search->world;
+    uint64_t prefix = own, last = 0;
+    for (uint32_t member = ledger_next_kin(world, search->member); member != search->member;
+         member = ledger_next_kin(world, member)) {
+        uint32_t id = journal_store(world, member);
+        if (id == 0)
+            continue;
+        if (store_has_memory(world, id)) {
+            prefix = max_u64(prefix, journal_common(world, search->id, id));
+            last = max_u64(last, journal_end_position(world, id));
+            uint64_t received = find_last_received(world, id);
+            if (journal_holds(world, search->id, received))
+                search->received = max_u64(search->received, received);
+            continue;
+        }
+        struct pieces uncached;
+        bool fits = search->cached_count < CACHED_NODES;
+        uint64_t end =
+            read_files(world, id, fits ? &search->cached[search->cached_count++] : &uncached);
+        if (journal_holds(world, id, end))
+            prefix = max_u64(prefix, min_u64(end, journal_common(world, search->id, id)));
+        last = max_u64(last, end);
+    }
+    prefix = max_u64(prefix, search->received);
+    search->others_hold_more = last > prefix;
+    return prefix;
+}
+
+static const struct store_loss *fault_at(const struct missing_search *search, uint32_t index)
+{
+    if (search->id == 0)
+        return NULL;
+    const struct vector *faults = &store_at(search->world, search->id)->losses;
+    return index < faults->count ? vector_at(&search->world->region, faults, index) : NULL;
+}
+
+/* As at the restart, the cause is the first fault after which the files lacked the write. */
+static void add_unless_held(void *user, uint32_t write, uint32_t position)
+{
+    const struct missing_search *search = user;
+    if (!survey_covers_write(search->survey, write) ||
+        (search->others_hold_more && other_node_holds_write(search, write, position)))
+        return;
+    const struct store_loss *fault;
+    uint32_t index = 0;
+    while ((fault = fault_at(search, index)) != NULL && fault->from >= position)
+        index++;
+    survey_add_count(search->survey, 1,
+                     fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
+}
+
+/* The files hold another history than the process did, so each key decides about its writes. */
+static void find_missing_by_key(struct missing_search *search, const struct pieces *files)
+{
+    const struct world *world = search->world;
+    const struct keyspace *keys = &store_at(world, search->id)->keys;
+    const struct journal_visitor visitor = {add_unless_held, search};
+    const struct key_row *row;
+    search->others_hold_more = true;
+    for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;)
+        journal_visit_key_outside(world, search->id, files->rows, files->count,
+                                  key_tip(world, search->id, key), row->counted, &visitor);
+}
+
+void store_find_missing(const struct world *world, uint32_t member, struct ledger_survey *survey)
+{
+    const uint32_t id = journal_store(world, member);
+    struct missing_search search = {
+        .world = world, .survey = survey, .member = member, .id = id, .file_cause = LOST_DISK};
+    struct pieces files = {.count = 0};
+    const uint64_t own = id == 0 ? 0 : read_files(world, id, &files);
+    const uint64_t prefix = find_held_prefix(&search, own);
+    if (id != 0) /* A store that is loading without having been down is in a full resync. */
+        search.file_cause =
+            store_at(world, id)->down != 0 ? life_file_loss_cause(world, id) : LOST_RESYNC;
+    if ((own != 0 && !journal_holds(world, id, own)) ||
+        (prefix != 0 && journal_made_up(world, id, prefix))) {
+        find_missing_by_key(&search, &files);
+        return;
+    }
+    /* Screens ask several times a second, so the common cases need no pass over the writes. */
+    const uint64_t asked = survey_count_writes(survey);
+    if (!search.others_hold_more && !survey_needs_causes(survey)) {
+        if (prefix == 0 || asked == journal_above(world, id, 0)) {
+            survey_add_count(survey, prefix == 0 ? asked : journal_above(world, id, prefix),
+                             search.file_cause);
+            return;
+        }
+    }
+    journal_visit_above(world, member, prefix, &(struct journal_visitor){add_unless_held, &search});
+}

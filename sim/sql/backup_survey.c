@@ -1,0 +1,97 @@
+/*
+ * The writes that a crash took from a database, but that a restore would bring back.
+ *
+ * Unlike a restore, this also reads the disks of hosts that are switched off, since they survive.
+ */
+#include "sim/ledger/survey.h"
+#include "sim/machine/machine.h"
+#include "sim/sql/replica_state.h"
+
+struct backup_cursor {
+    uint32_t machine, file;
+    struct backup_label label;
+};
+
+/* Advances to the next backup file on any host that has all its bytes; starts with zeroes. */
+static bool find_next_backup(const struct world *world, struct backup_cursor *cursor)
+{
+    for (;;) {
+        if (cursor->file == 0)
+            cursor->machine = component_next(world, cursor->machine, KIND_MACHINE);
+        if (cursor->machine == 0)
+            return false;
+        cursor->file = backup_next(world, cursor->machine, cursor->file, &cursor->label);
+        if (cursor->file != 0 && file_at(world, cursor->file)->length >= cursor->label.bytes)
+            return true;
+    }
+}
+
+/* Returns how far the archived log continues a backup without a gap. */
+static struct tip extend_by_archives(const struct world *world, const struct backup_label *base)
+{
+    struct tip tip = base->tip;
+    /* WAL cannot be replayed on top of a pg_dump. */
+    bool extended = base->kind == BACKUP_BASE || base->database_kind != KIND_POSTGRES;
+    while (extended) {
+        extended = false;
+        for (struct backup_cursor cursor = {0}; find_next_backup(world, &cursor);) {
+            const struct backup_label *archive = &cursor.label;
+            uint64_t lsn = tip.count == 0 ? 0 : vault_record(world, tip, tip.count)->end;
+            if (archive->kind != BACKUP_ARCHIVE || archive->system != base->system ||
+                archive->tip.count <= tip.count || archive->first_lsn > lsn ||
+                vault_common(world, tip, archive->tip) != tip.count)
+                continue;
+            tip = archive->tip;
+            extended = true;
+        }
+    }
+    return tip;
+}
+
+/* The first `base` records are the backup's own, and the others come from the archive. */
+static uint64_t count_restored_writes(const struct world *world, uint32_t member, struct tip tip,
+                                      uint32_t base, struct ledger_survey *survey)
+{
+    struct write_counter counter;
+    uint64_t count = 0;
+    write_counter_init(&counter);
+    do {
+        for (uint32_t place = 1; place <= tip.count; place++) {
+            const struct sql_record *record = vault_record(world, tip, place);
+            if ((record->flags & (place > base ? RECORD_NO_BINLOG : RECORD_BINLOG_ONLY)) != 0)
+                continue;
+            const struct ledger_fate fate = sql_keeper.fate(world, member, record->write);
+            if (fate.state != WRITE_GONE || !ledger_cause_is_crash(fate.cause) ||
+                !survey_covers_write(survey, record->write))
+                continue;
+            /* A write that its client has retried may be in the log twice. */
+            bool is_unique = ledger_times(world, record->write) <= 1;
+            count += write_counter_add(&counter, record->write, is_unique) == 1;
+        }
+    } while (write_counter_next_pass(&counter));
+    return count;
+}
+
+uint64_t backup_count_writes(const struct world *world, uint32_t member,
+                             struct ledger_survey *survey)
+{
+    struct tip best = {0};
+    uint32_t base = 0;
+    uint64_t best_ns = 0;
+    for (struct backup_cursor cursor = {0}; find_next_backup(world, &cursor);) {
+        if (cursor.label.kind == BACKUP_ARCHIVE ||
+            !ledger_are_kin(world, member, cursor.label.member))
+            continue;
+        const struct tip tip = extend_by_archives(world, &cursor.label);
+        if (tip.count == 0 || vault_record(world, tip, tip.count)->time_ns < best_ns)
+            continue;
+        best = tip;
+        base = cursor.label.tip.count;
+        best_ns = vault_record(world, tip, tip.count)->time_ns;
+    }
+    /* After most crashes, the database's own log still reaches further than any backup. */
+    const uint32_t id = books_component(world, member);
+    if (id != 0 && vault_common_with_log(world, best, id) == best.count)
+        return 0;
+    return count_restored_writes(world, member, best, base, survey);
+}

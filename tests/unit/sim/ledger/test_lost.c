@@ -1,0 +1,445 @@
+/* The metric `lost` counts a loss at the fault, for each kind of store and each fault. */
+#include "tests/unit/fixtures/loss_fixture.h"
+
+#include "sim/ledger/survey.h"
+
+#define ORDERS(options) "add client orders on app rate=0/s arrival=constant " options
+#define POWER_CAUSE     "power failed before the write reached disk"
+#define DISK_CAUSE      "the disk was destroyed"
+
+/* --- Redis ------------------------------------------------------------------------------------ */
+
+static void redis_loses_what_its_files_lack(void **state)
+{
+    (void)state;
+    enum survivors { NOTHING, SNAPSHOT, EVERYTHING };
+    static const struct {
+        const char *settings, *fault, *recovery;
+        enum survivors survivors;
+    } cases[] = {
+        {"", "kill db", "start db", SNAPSHOT},
+        {"", "power-cut a", "power-on a", SNAPSHOT},
+        {"", "destroy a", "power-on a", NOTHING},
+        {"", "kill db; remove-file db rdb", "start db", NOTHING},
+        {"", "pause db", "resume db", EVERYTHING},
+        {"storage=ephemeral", "kill db", "start db", NOTHING},
+        {"appendonly=yes appendfsync=no", "kill db", "start db", EVERYTHING},
+        {"appendonly=yes appendfsync=no", "power-cut a", "power-on a", NOTHING},
+        {"appendonly=yes appendfsync=no", "kill db; power-cut a", "power-on a", NOTHING},
+        {"appendonly=yes appendfsync=always", "power-cut a", "power-on a", EVERYTHING},
+        {"appendonly=yes appendfsync=always", "destroy a", "power-on a", NOTHING},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char line[200];
+        snprintf(line, sizeof line, "add store db on a save= %s;" ORDERS("to=db op=set"),
+                 cases[i].settings);
+        struct world *world = open_loss_world(line);
+        const int64_t saved = write_for_ms(world, 1000);
+        plain_say(world, "tell db BGSAVE");
+        run_more_ms(world, 500);
+        const int64_t all = write_for_ms(world, 2000);
+        const int64_t kept = (int64_t[]){0, saved, all}[cases[i].survivors];
+        assert_true(saved > 0 && all > saved);
+        run_commands(world, cases[i].fault);
+        run_more_ms(world, 1);
+        assert_loss(world, all - kept, strcmp(cases[i].fault, "pause db") == 0 ? 0 : kept);
+        assert_int_equal(plain_metric(world, "orders.acked_lost"), 0);
+        run_commands(world, cases[i].recovery);
+        plain_try(world, "start db");
+        assert_loss_after(world, "", all - kept);
+        plain_close(world);
+    }
+}
+
+static void the_report_names_the_causes_before_the_restart(void **state)
+{
+    (void)state;
+    struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
+    const int64_t saved = write_for_ms(world, 1000);
+    plain_say(world, "tell db BGSAVE");
+    run_more_ms(world, 500);
+    const int64_t all = write_for_ms(world, 2000);
+    plain_say(world, "power-cut a");
+    assert_report_row(world, all - saved, "acknowledged, then lost");
+    assert_report_row(world, saved, "acknowledged, store unavailable");
+    plain_say(world, "destroy a");
+    assert_report_row(world, all, "acknowledged, then lost");
+    assert_report_row(world, all - saved, POWER_CAUSE);
+    assert_report_row(world, saved, DISK_CAUSE);
+    assert_report_row(world, 0, "acknowledged, store unavailable");
+    same(world, "orders.acked_lost", 0);
+    same(world, "orders.unreachable", all);
+    plain_close(world);
+}
+
+static void a_removed_store_loses_everything(void **state)
+{
+    (void)state;
+    struct world *world =
+        open_loss_world("add store db on a appendonly=yes; add store other on b;" ORDERS("to=db"));
+    plain_say(world, "set orders op=set");
+    const int64_t all = write_for_ms(world, 1000);
+    run_commands(world, "set orders to=other; remove db");
+    assert_true(all > 0);
+    assert_loss(world, all, 0);
+    plain_close(world);
+}
+
+/* The replica has `*replicated` writes, and the function returns how many the master has. */
+static int64_t open_lagging_replica(struct world **world, const char *stores, int64_t *replicated)
+{
+    *world = open_loss_world(stores);
+    run_more_ms(*world, 8000);
+    *replicated = write_for_ms(*world, 1000);
+    run_more_ms(*world, 2000);
+    plain_say(*world, "cut a b");
+    const int64_t all = write_for_ms(*world, 2000);
+    assert_true(*replicated > 0 && all > *replicated);
+    return all;
+}
+
+#define REDIS_PAIR                                                                                 \
+    "add store db on a save=; add store copy on b save= appendonly=yes replicaof=db;" ORDERS(      \
+        "to=db op=set")
+
+static void a_redis_replica_keeps_its_writes_in_any_state(void **state)
+{
+    (void)state;
+    static const char *const faults[] = {"kill db", "power-cut a", "destroy a"};
+    static const char *const replica_faults[] = {"", "pause copy", "cut app b", "kill copy",
+                                                 "power-cut b"};
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
+        for (size_t k = 0; k < sizeof replica_faults / sizeof *replica_faults; k++) {
+            struct world *world;
+            int64_t replicated;
+            const int64_t all = open_lagging_replica(&world, REDIS_PAIR, &replicated);
+            run_commands(world, replica_faults[k]);
+            plain_say(world, faults[i]);
+            assert_loss(world, all - replicated, replicated);
+            plain_say(world, "destroy b");
+            assert_loss(world, all, 0);
+            plain_close(world);
+        }
+}
+
+static void a_stopped_replica_without_files_keeps_only_its_first_sync(void **state)
+{
+    (void)state;
+    struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
+    const int64_t synced = write_for_ms(world, 1000);
+    plain_say(world, "add store copy on b save= replicaof=db");
+    run_more_ms(world, 8000);
+    const int64_t all = write_for_ms(world, 1000);
+    plain_say(world, "destroy a");
+    assert_loss(world, 0, all);
+    plain_say(world, "kill copy");
+    assert_loss(world, all - synced, synced);
+    assert_loss_after(world, "start copy; tell copy REPLICAOF NO ONE; set orders to=copy",
+                      all - synced);
+    plain_close(world);
+}
+
+static void a_paused_replica_keeps_what_its_socket_has_received(void **state)
+{
+    (void)state;
+    struct world *world = open_loss_world(REDIS_PAIR);
+    run_more_ms(world, 8000);
+    plain_say(world, "pause copy");
+    const int64_t received = write_for_ms(world, 1000);
+    plain_say(world, "cut a b");
+    const int64_t all = write_for_ms(world, 1000);
+    plain_say(world, "destroy a");
+    same(world, "copy.keys", 0);
+    assert_loss(world, all - received, received);
+    plain_say(world, "resume copy");
+    run_more_ms(world, 100);
+    assert_loss_after(world, "tell copy REPLICAOF NO ONE; set orders to=copy", all - received);
+    plain_close(world);
+}
+
+static void a_sentinel_failover_confirms_the_loss(void **state)
+{
+    (void)state;
+    struct world *world;
+    int64_t replicated;
+    const int64_t all = open_lagging_replica(
+        &world,
+        "add store db on a save=; add store copy on b save= replicaof=db;"
+        "add sentinel s on c watch=db quorum=1 down-after-milliseconds=3000;" ORDERS(
+            "via=s op=set"),
+        &replicated);
+    plain_say(world, "destroy a");
+    assert_loss(world, all - replicated, replicated);
+    run_more_ms(world, 20000);
+    write_for_ms(world, 3000);
+    assert_loss_after(world, "", all - replicated);
+    plain_close(world);
+}
+
+static void a_cluster_loses_only_the_shard_without_a_node(void **state)
+{
+    (void)state;
+    struct world *world = open_loss_world(
+        "add store n1 on a save= cluster-enabled=yes; add store n2 on b save= cluster-enabled=yes;"
+        "add store n3 on c save= cluster-enabled=yes; cluster create n1,n2,n3;" ORDERS(
+            "via=n1,n2,n3 op=set"));
+    run_more_ms(world, 8000);
+    const int64_t all = write_for_ms(world, 3000);
+    const int64_t shard = plain_metric(world, "n2.keys");
+    assert_in_range(shard, 1, all / 2);
+    plain_say(world, "destroy b");
+    assert_loss(world, shard, 0);
+    assert_int_equal(ledger_loss_of_store(world, component_find(world, "n2")).lost, shard);
+    assert_int_equal(ledger_loss_of_store(world, component_find(world, "n1")).lost, 0);
+    plain_close(world);
+}
+
+static void writes_through_a_server_count_for_both_but_once_in_the_world(void **state)
+{
+    (void)state;
+    static const char *const servers[] = {
+        "add server web on b calls=db calls_op=set;" ORDERS("to=web op=http"),
+        "route save \"set db order:user = 1\"; add server web on b;" ORDERS("to=web route=save")};
+    for (size_t i = 0; i < sizeof servers / sizeof *servers; i++) {
+        struct world *world = open_loss_world("add store db on a save=");
+        run_commands(world, servers[i]);
+        run_more_ms(world, 1000);
+        const int64_t saved = write_for_ms(world, 1000);
+        plain_say(world, "tell db BGSAVE");
+        run_more_ms(world, 500);
+        const int64_t all = write_for_ms(world, 1000);
+        assert_true(saved > 0 && all > saved);
+        plain_say(world, "power-cut a");
+        assert_loss(world, all - saved, saved);
+        same(world, "web.lost", all - saved);
+        assert_report_row(world, all - saved, "of those, with a lost write");
+        assert_loss_after(world, "power-on a", all - saved);
+        plain_close(world);
+    }
+}
+
+/* --- databases -------------------------------------------------------------------------------- */
+
+static const char *const databases[] = {"postgres", "mysql", "mariadb"};
+
+static void a_database_loses_its_commits_only_with_its_disk(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof databases / sizeof *databases; i++) {
+        char line[200];
+        snprintf(line, sizeof line, "add %s db on a;" ORDERS("to=db op=insert"), databases[i]);
+        struct world *world = open_loss_world(line);
+        const int64_t all = write_for_ms(world, 1000);
+        assert_true(all > 0);
+        plain_say(world, "kill db");
+        assert_loss(world, 0, all);
+        plain_say(world, "power-cut a");
+        assert_loss(world, 0, all);
+        plain_say(world, "destroy a");
+        assert_loss(world, all, 0);
+        plain_close(world);
+    }
+}
+
+static void a_database_replica_keeps_its_writes_in_any_state(void **state)
+{
+    (void)state;
+    static const char *const faults[] = {"", "pause copy", "kill copy", "power-cut b"};
+    for (size_t i = 0; i < sizeof databases / sizeof *databases; i++)
+        for (size_t k = 0; k < sizeof faults / sizeof *faults; k++) {
+            char line[200];
+            struct world *world;
+            int64_t replicated;
+            snprintf(line, sizeof line,
+                     "add %s db on a %s; add %s copy on b replicaof=db;" ORDERS("to=db op=insert"),
+                     databases[i], i == 0 ? "" : "log_bin=on", databases[i]);
+            const int64_t all = open_lagging_replica(&world, line, &replicated);
+            run_commands(world, faults[k]);
+            plain_say(world, "destroy a");
+            assert_loss(world, all - replicated, replicated);
+            assert_report_row(world, all - replicated, "acknowledged, then lost");
+            if (i == 0) /* PostgreSQL had flushed every commit. */
+                assert_report_row(world, all - replicated, DISK_CAUSE);
+            plain_say(world, "destroy b");
+            assert_loss(world, all, 0);
+            plain_close(world);
+        }
+}
+
+static void a_dump_on_another_host_keeps_its_writes(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof databases / sizeof *databases; i++) {
+        char line[200];
+        snprintf(line, sizeof line, "add %s db on a;" ORDERS("to=db op=insert"), databases[i]);
+        struct world *world = open_loss_world(line);
+        const int64_t dumped = write_for_ms(world, 1000);
+        plain_say(world, "dump db to=c");
+        run_more_ms(world, 40000);
+        const int64_t all = write_for_ms(world, 1000);
+        plain_say(world, "dump db");
+        run_more_ms(world, 40000);
+        plain_say(world, "destroy a");
+        assert_loss(world, all - dumped, dumped);
+        same(world, "orders.acked_lost", all);
+        plain_say(world, "power-cut c");
+        assert_loss(world, all - dumped, dumped);
+        /* An empty database that answers has lost the writes until somebody restores them. */
+        assert_loss_after(world, "power-on c; power-on a", all);
+        assert_loss_after(world, "restore db from=dump", all - dumped);
+        run_commands(world, "destroy a; destroy c");
+        assert_loss(world, all, 0);
+        plain_close(world);
+    }
+}
+
+static void archived_wal_extends_a_base_backup(void **state)
+{
+    (void)state;
+    struct world *world = open_loss_world(
+        "add postgres db on a archive_mode=on archive_to=c archive_timeout=5s;" ORDERS(
+            "to=db op=insert"));
+    write_for_ms(world, 1000);
+    plain_say(world, "base-backup db to=c");
+    run_more_ms(world, 20000);
+    const int64_t archived = write_for_ms(world, 1000);
+    run_more_ms(world, 20000);
+    plain_say(world, "cut a c");
+    const int64_t all = write_for_ms(world, 1000);
+    plain_say(world, "destroy a");
+    assert_loss(world, all - archived, archived);
+    assert_loss_after(world, "heal a c; power-on a; restore db from=archive", all - archived);
+    plain_close(world);
+}
+
+/* --- brokers ---------------------------------------------------------------------------------- */
+
+static void a_durable_queue_loses_its_messages_only_with_its_disk(void **state)
+{
+    (void)state;
+    struct world *world = open_loss_world(
+        "add rabbitmq db on a durable=yes;" ORDERS("to=db op=publish persistent=yes confirms=yes"));
+    const int64_t persistent = write_for_ms(world, 1000);
+    plain_say(world, "set orders persistent=no");
+    const int64_t all = write_for_ms(world, 1000);
+    assert_true(persistent > 0 && all > persistent);
+    plain_say(world, "kill db");
+    assert_loss(world, all - persistent, persistent);
+    plain_say(world, "power-cut a");
+    assert_loss(world, all - persistent, persistent);
+    plain_say(world, "destroy a");
+    assert_loss(world, all, 0);
+    assert_report_row(world, persistent, DISK_CAUSE);
+    same(world, "orders.unreachable", persistent);
+    assert_loss_after(world, "power-on a", all);
+    plain_close(world);
+}
+
+static void processed_messages_are_not_lost_with_the_broker(void **state)
+{
+    (void)state;
+    static const char *const brokers[] = {
+        "add rabbitmq db on a durable=yes;" ORDERS("to=db op=publish persistent=yes confirms=yes"),
+        "add kafka db on a;" ORDERS("to=db op=produce acks=all")};
+    for (size_t i = 0; i < sizeof brokers / sizeof *brokers; i++) {
+        struct world *world = open_loss_world(brokers[i]);
+        plain_say(world, "add worker mail on b from=db work=1ms");
+        run_more_ms(world, 10000);
+        const int64_t processed = write_for_ms(world, 1000);
+        run_more_ms(world, 1000);
+        plain_say(world, "kill mail");
+        const int64_t all = write_for_ms(world, 1000);
+        assert_true(processed > 0 && all > processed);
+        plain_say(world, "destroy a");
+        assert_loss(world, all - processed, 0);
+        plain_close(world);
+    }
+}
+
+static void replicated_messages_survive_until_the_last_disk(void **state)
+{
+    (void)state;
+    static const char *const clusters[] = {
+        "add rabbitmq db on a type=quorum; add rabbitmq n2 on b join=db;"
+        "add rabbitmq n3 on c join=db;" ORDERS("to=db op=publish persistent=yes confirms=yes"),
+        "add kafka db on a replication.factor=3; add kafka n2 on b join=db;"
+        "add kafka n3 on c join=db;" ORDERS("to=db op=produce acks=all")};
+    for (size_t i = 0; i < sizeof clusters / sizeof *clusters; i++) {
+        struct world *world = open_loss_world(clusters[i]);
+        run_more_ms(world, 10000);
+        const int64_t everywhere = write_for_ms(world, 1000);
+        run_more_ms(world, 40000);
+        plain_say(world, "power-cut c");
+        run_more_ms(world, 60000);
+        const int64_t all = write_for_ms(world, 1000);
+        assert_true(everywhere > 0 && all > everywhere);
+        run_commands(world, "kill n2; destroy a");
+        assert_loss(world, 0, all);
+        plain_say(world, "destroy b");
+        assert_loss(world, all - everywhere, everywhere);
+        plain_say(world, "destroy c");
+        assert_loss(world, all, 0);
+        assert_loss_after(world, "power-on a; power-on b; power-on c", all);
+        plain_close(world);
+    }
+}
+
+static void a_single_kafka_broker_loses_its_page_cache_with_the_power(void **state)
+{
+    (void)state;
+    struct world *world = open_loss_world("add kafka db on a;" ORDERS("to=db op=produce acks=1"));
+    run_more_ms(world, 5000);
+    const int64_t flushed = write_for_ms(world, 1000);
+    run_more_ms(world, 40000);
+    const int64_t all = write_for_ms(world, 1000);
+    assert_true(flushed > 0 && all > flushed);
+    plain_say(world, "kill db");
+    assert_loss(world, 0, all);
+    plain_say(world, "power-cut a");
+    assert_loss(world, all - flushed, flushed);
+    plain_say(world, "destroy a");
+    assert_loss(world, all, 0);
+    plain_close(world);
+}
+
+static void the_write_counter_takes_each_write_in_one_pass(void **state)
+{
+    (void)state;
+    static const uint64_t writes[] = {100000, 7, 7 + WRITE_COUNTER_RANGE, 100000, 7, 100000};
+    static struct write_counter counter;
+    unsigned counts[sizeof writes / sizeof *writes] = {0};
+    unsigned unique = 0;
+    write_counter_init(&counter);
+    do {
+        unique += write_counter_add(&counter, 9, true);
+        for (size_t i = 0; i < sizeof writes / sizeof *writes; i++)
+            counts[i] += write_counter_add(&counter, writes[i], false);
+    } while (write_counter_next_pass(&counter));
+    assert_memory_equal(counts, ((unsigned[]){1, 1, 1, 2, 2, 3}), sizeof counts);
+    assert_int_equal(unique, 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(redis_loses_what_its_files_lack),
+        cmocka_unit_test(the_report_names_the_causes_before_the_restart),
+        cmocka_unit_test(a_removed_store_loses_everything),
+        cmocka_unit_test(a_redis_replica_keeps_its_writes_in_any_state),
+        cmocka_unit_test(a_stopped_replica_without_files_keeps_only_its_first_sync),
+        cmocka_unit_test(a_paused_replica_keeps_what_its_socket_has_received),
+        cmocka_unit_test(a_sentinel_failover_confirms_the_loss),
+        cmocka_unit_test(a_cluster_loses_only_the_shard_without_a_node),
+        cmocka_unit_test(writes_through_a_server_count_for_both_but_once_in_the_world),
+        cmocka_unit_test(a_database_loses_its_commits_only_with_its_disk),
+        cmocka_unit_test(a_database_replica_keeps_its_writes_in_any_state),
+        cmocka_unit_test(a_dump_on_another_host_keeps_its_writes),
+        cmocka_unit_test(archived_wal_extends_a_base_backup),
+        cmocka_unit_test(a_durable_queue_loses_its_messages_only_with_its_disk),
+        cmocka_unit_test(processed_messages_are_not_lost_with_the_broker),
+        cmocka_unit_test(replicated_messages_survive_until_the_last_disk),
+        cmocka_unit_test(a_single_kafka_broker_loses_its_page_cache_with_the_power),
+        cmocka_unit_test(the_write_counter_takes_each_write_in_one_pass),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
