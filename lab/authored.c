@@ -1,5 +1,6 @@
 /* The table of what authors write: lessons, incidents to be on call for, and briefs. */
 #include "lab/course/brief/brief.h"
+#include "lab/course/experiment/check.h"
 #include "lab/course/incident/authoring.h"
 #include "lab/course/lesson/authoring.h"
 
@@ -7,3 +8,5 @@ const struct authored authored[] = {{"incident", SHELF_ON_CALL, incident_is_fold
                                     {"brief", SHELF_BRIEFS, brief_is_folder, brief_check},
                                     {"lesson", SHELF_LESSONS, NULL, lesson_check},
                                     {.name = NULL}};
+
+const struct authored_extra authored_experiment = {experiment_check_lesson, experiment_check_file};

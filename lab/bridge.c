@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
+#include "lab/app/explore/explore.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/update.h"
 #include "lab/output/export/json.h"
@@ -117,9 +118,9 @@ static void print_plain(const struct model *model)
     const struct flow *flow = flow_of(model);
     if (model->overlay != OVERLAY_NONE)
         return;
-    if (model->screen->tell) {
+    if (model->screen->tell || model->screen->describe) {
         char words[ANSWER_BYTES] = "";
-        model->screen->tell(model, &TEXT(words));
+        (model->screen->tell ? model->screen->tell : model->screen->describe)(model, &TEXT(words));
         puts(words);
     }
     if (!flow->lesson || flow->mode != FLOW_LESSON || flow->step == STEP_VARY ||
@@ -167,7 +168,9 @@ void bridge_report(struct screen_loop *screen)
     json_string(&json, "language", tr(model->language, "en", "ko"));
     json_string(&json, "screen", model->screen->name);
     json_bool(&json, "isPhoneLayout", model->screen->shows & SHOWS_PHONE);
-    json_bool(&json, "isRunning", drive_moving(&model->drive));
+    json_bool(&json, "isRunning",
+              drive_moving(&model->drive) ||
+                  (explore_is_shown(model) && explore_of(model)->playback.is_playing));
     json_bool(&json, "hasRun",
               model->session && !model->guide && model->screen->shows & SHOWS_CLOCK &&
                   model_place(model) == model->screen);

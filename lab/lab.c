@@ -192,14 +192,17 @@ static bool open_first(struct model *model, const struct lab_options *options,
                        const struct address *address, bool language_told)
 {
     bool home =
-        !options->on_call && (address ? !address->run && !address->meets && !address->name[0] &&
-                                            !address->embed && (!address->list[0] || options->plain)
-                                      : !options->file);
+        !options->on_call && !options->explore &&
+        (address ? !address->run && !address->explore[0] && !address->meets && !address->name[0] &&
+                       !address->embed && (!address->list[0] || options->plain)
+                 : !options->file);
     model->slices = !options->plain;
     if (home && !language_told && !options->plain)
         home_ask_language(model);
     if (home)
         return true;
+    if (options->explore)
+        return explore_request_open(model, options->explore);
     if (options->on_call)
         return on_call_open(model, options->on_call);
     if (options->finding && !address && open_is_project(options->file))

@@ -9,7 +9,10 @@
 
 #include "sim/engine/error.h"
 
+struct explore_request;
+
 struct lab_options {
+    const struct explore_request *explore; /* An experiment to open, or NULL. */
     const char *file;    /* a world, a lesson's folder, or an address; NULL: home */
     const char *on_call; /* an incident to be on call for, by its name or file; NULL: none */
     unsigned finding;    /* The finding of a project to replay, from 1, or 0 for the list. */
@@ -42,6 +45,9 @@ int brief_command(int argc, char **argv, enum language language);
 /* Appends search results, and returns false if there are none.  `lessons_only` lists just the
  * lessons that are about the words, to follow a help page. */
 bool look_up(const char *words, bool lessons_only, struct text *to, enum language language);
+
+/* An experiment: on the screen, as lines, or as a table. Without a name it lists them. */
+int explore_command(int argc, char **argv, enum language language, bool language_told);
 
 /* The on-call mode: without a name it lists the incidents. */
 int on_call_command(int argc, char **argv, enum language language);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/app/building/building.h"
+#include "lab/app/explore/explore.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/clock/task.h"
@@ -20,7 +21,8 @@
 static const struct {
     const char *name;
     struct words title;
-} steps[] = {[STEP_PREDICT] = {"guess", {{"Guess", "예측"}}},
+} steps[] = {[STEP_TRY] = {"explore", {{"Explore", "실험"}}},
+             [STEP_PREDICT] = {"guess", {{"Guess", "예측"}}},
              [STEP_WATCH] = {"watch", {{"Watch", "관찰"}}},
              [STEP_EXPLAIN] = {"why", {{"Why", "해설"}}},
              [STEP_VARY] = {"fix", {{"Fix", "해결"}}},
@@ -54,7 +56,7 @@ static enum lesson_step shown_step(const struct flow *flow)
 {
     if (flow->then_why)
         return STEP_EXPLAIN;
-    return flow->step < STEP_PREDICT || flow->step > STEP_WORK ? STEP_PREDICT : flow->step;
+    return flow->step < STEP_TRY || flow->step > STEP_WORK ? STEP_PREDICT : flow->step;
 }
 
 static bool is_own_lesson(const struct flow *flow)
@@ -87,6 +89,9 @@ bool location_address_add(struct text *to, const struct model *model)
         text_printf(to, "#%s&seed=%" PRIu64, oncall_incident(oncall)->id, oncall_seed(oncall));
     } else if (open_list(model)) {
         text_printf(to, "#list=%s", open_list(model)->name);
+    } else if (!flow->lesson && explore_is_shown(model)) {
+        text_add(to, "#");
+        return explore_append_address(to, explore_of(model));
     } else if (is_own_lesson(flow)) {
         text_printf(to, "#%u&step=%s", flow->lesson->number, steps[shown_step(flow)].name);
         if (flow->act && flow->step <= STEP_EXPLAIN)
@@ -109,6 +114,8 @@ void location_title_add(struct text *to, const struct model *model)
     else if (flow->lesson)
         text_printf(to, "%s · %s", flow_text(model)->title,
                     model_say(model, &steps[shown_step(flow)].title));
+    else if (explore_is_shown(model))
+        text_add(to, explore_of(model)->experiment->title.in[model->language]);
     else if (model->session && model->screen != model->screens[0])
         session_title_add(model->session, model->language, to);
 }
@@ -124,6 +131,13 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
         flow_resume(model, STEP_WORK);
         return;
     }
+    if (step == STEP_TRY) {
+        if (flow->step != STEP_TRY && flow_has_explore(model))
+            flow_step(model, STEP_TRY);
+        return;
+    }
+    if (flow->step == STEP_TRY) /* Explore is optional, so a link may skip it. */
+        flow_step(model, STEP_PREDICT);
     if (step > flow->furthest && step > flow->resumed)
         return;
     if (step <= STEP_EXPLAIN && act != flow->act) {
@@ -144,7 +158,7 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
 
 void location_restore(struct model *model, const struct address *address)
 {
-    for (enum lesson_step step = STEP_PREDICT; step <= STEP_WORK; step++)
+    for (enum lesson_step step = STEP_TRY; step <= STEP_WORK; step++)
         if (is_own_lesson(flow_of(model)) && strcmp(address->step, steps[step].name) == 0)
             restore_step(model, step, address->part ? address->part - 1 : 0);
     for (const struct list *list = lists; list->name; list++)

@@ -29,6 +29,7 @@
 static int help(int argc, char **argv, enum language language);
 static int version(int argc, char **argv, enum language language);
 static int retro(int argc, char **argv, enum language language);
+static int run_explore(int argc, char **argv, enum language language);
 
 struct subcommand {
     const char *name;
@@ -158,6 +159,12 @@ static struct told language_of_locale(void)
         return (struct told){ko ? LANGUAGE_KO : LANGUAGE_EN, ko || en};
     }
     return (struct told){LANGUAGE_EN, false};
+}
+
+static int run_explore(int argc, char **argv, enum language language)
+{
+    return explore_command(argc, argv, language,
+                           language_given || language_of_locale().language_told);
 }
 
 /* Takes --lang and its word out, wherever they stand; false, said why, when it is no language. */

@@ -41,8 +41,9 @@ char *open_path_of(const char *word)
     struct address address;
     if (address_is(word)) {
         address_read(word, &address);
-        return address.run || address.embed || address.meets ? NULL
-                                                             : address_place(&address, &shelf);
+        return address.run || address.embed || address.meets || address.explore[0]
+                   ? NULL
+                   : address_place(&address, &shelf);
     }
     char *path = place_is_path(word) || strchr(word, '/') ? NULL : places_look_up(word, &shelf);
     if (!path)
@@ -161,6 +162,8 @@ static void say_version(struct model *model, const struct address *address)
 bool open_address(struct model *model, const struct address *address)
 {
     enum shelf shelf;
+    if (address->explore[0])
+        return explore_address_open(model, address);
     if (address->embed)
         return open_embedded(model, address);
     if (address->run) {

@@ -18,10 +18,12 @@ const struct screen *const screens[] = {
     &calls_screen, &phone_screen, &call_screen, &retro_screen,
     /* a closer look */
     &project_screen, &singles_screen, &limit_screen,
+    /* an experiment */
+    &experiment_screen,
     /* a lesson */
-    &lesson_screen, &try_screen, &guess_screen, &watch_screen, &explain_screen, &vary_screen,
-    &replay_screen, &work_screen, &values_screen, &review_screen, &meeting_screen, &takeaway_screen,
-    &summary_screen, &guest_screen,
+    &lesson_screen, &explore_step_screen, &try_screen, &guess_screen, &watch_screen,
+    &explain_screen, &vary_screen, &replay_screen, &work_screen, &values_screen, &review_screen,
+    &meeting_screen, &takeaway_screen, &summary_screen, &guest_screen,
     /* one component */
     &served_screen, &inspector_screen, &trace_entry, &code_entry,
     /* in a frame of another page */

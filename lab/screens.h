@@ -4,6 +4,7 @@
 
 #include "lab/screens/brief/screen.h"
 #include "lab/screens/embed/screen.h"
+#include "lab/screens/explore/screen.h"
 #include "lab/screens/found/screen.h"
 #include "lab/screens/home/screen.h"
 #include "lab/screens/inspector/screen.h"

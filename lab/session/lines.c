@@ -76,6 +76,8 @@ static bool line_read(struct session *session, const char *at, size_t bytes, uin
     free(line);
     if (!split || !whole)
         return false;
+    if (command_is_of_experiment(&command))
+        return true;
     for (struct command_chain chain = {.line = &command}; command_chain_next(&chain, &part);)
         if (!file_command_read(session, &part, limit, error))
             return false;

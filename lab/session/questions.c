@@ -144,3 +144,9 @@ bool act_author(struct session *session, struct call *call)
     (void)session;
     return need_count(call->command, 2, COMMAND_WORDS, usage_of(call), call->error);
 }
+
+bool act_experiment_line(struct session *session, struct call *call)
+{
+    (void)session;
+    return error_set(call->error, ERROR_EXPLORE_ONLY_IN_FILE, 0, command_word(call->command, 0));
+}

@@ -189,6 +189,10 @@ void session_sample_each(struct session *session, uint64_t sample_ns);
 /* Fires exactly one event, of the earliest variant; the others follow to its time. */
 bool session_step(struct session *session);
 
+/* Checks that the words from `from` on name a command, and one that can be scheduled if it is. */
+bool command_check(const struct command *command, unsigned from, bool scheduled,
+                   struct error *error);
+
 /* One line, as typed: any command of the language.  False with the error. */
 bool session_line(struct session *session, const char *line, struct error *error);
 bool session_command(struct session *session, const struct command *command, struct error *error);

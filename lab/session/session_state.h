@@ -294,8 +294,6 @@ const char *variant_label(const struct session *session, int32_t variant);
 /* --- execute.c: one command ------------------------------------------------------------------- */
 bool session_execute(struct session *session, const struct command *command, uint32_t mask,
                      enum source source, struct error *error);
-bool command_check(const struct command *command, unsigned from, bool scheduled,
-                   struct error *error); /* is its first word a command? */
 void session_fail(struct session *session, const struct command *command,
                   const struct error *error);
 typedef bool world_act(struct world *world, const struct command *command, struct error *error);
@@ -429,6 +427,7 @@ bool act_answer(struct session *session, struct call *call);
 bool act_price(struct session *session, struct call *call);
 bool act_reveal(struct session *session, struct call *call);
 bool act_words(struct session *session, struct call *call);
+bool act_experiment_line(struct session *session, struct call *call); /* It only refuses. */
 bool act_author(struct session *session, struct call *call); /* an incident's: passed over */
 
 /* --- inputs.c: apps outside --------------------------------------------------------------------

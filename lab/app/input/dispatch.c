@@ -11,7 +11,8 @@ static void add_rows(struct actions *actions, const struct model *model, const s
         if ((row->on && !(row->on & model->screen->shows)) || (row->here && !row->here(model)))
             continue;
         if (row->also) {
-            add_rows(actions, model, row->also, line && row->line != UNLISTED ? line : row->line,
+            add_rows(actions, model, row->also_listed_by ? row->also_listed_by(model) : row->also,
+                     line && row->line != UNLISTED ? line : row->line,
                      row->group ? row->group : group);
         } else if (actions->count < ACTIONS_MOST) {
             struct action *to = &actions->rows[actions->count++];

@@ -46,6 +46,8 @@ struct action {
     /* In place of all that: the rows of another table.  A `line` beside it holds for those of
      * them that are on the key line, and UNLISTED holds for all. */
     const struct action *also;
+    /* Returns the table to use instead of `also`, for keys that a file defines. May be NULL. */
+    const struct action *(*also_listed_by)(const struct model *model);
 };
 
 const char *action_words(const struct model *model, const struct action *action,

@@ -23,6 +23,7 @@ enum {
     SHOWS_SHELL = 1 << 8,   /* a field that is always open: letters over an answer go into it, and
                                Ctrl-C is its key */
     SHOWS_PHONE = 1 << 11,  /* It also works from 40x28. */
+    SHOWS_EXPERIMENT = 1 << 12, /* Explore, which has its own runs instead of the model's. */
     SHOWS_ALONE = 1 << 9 /* in a frame of any size: only its own keys, and no key line; a click is
                             its first key */
 };
@@ -42,10 +43,11 @@ enum plain_way {
 
 /* These are called for every screen of the table, open or not.  Each may be NULL. */
 struct listener {
-    void (*left)(struct model *model);   /* on the way home */
-    bool (*holds)(struct model *model);  /* before that: true, it asks something first */
-    void (*closed)(struct model *model); /* the world is closed */
-    void (*looked)(struct model *model); /* the figures were taken anew */
+    void (*left)(struct model *model);     /* on the way home */
+    bool (*holds)(struct model *model);    /* before that: true, it asks something first */
+    void (*closed)(struct model *model);   /* the world is closed */
+    void (*released)(struct model *model); /* The program ends. */
+    void (*looked)(struct model *model);   /* the figures were taken anew */
     void (*went_back)(struct model *model);
     void (*language)(struct model *model);
     void (*restored)(struct model *model); /* The stored progress was opened. */
@@ -63,7 +65,8 @@ struct listener {
     void (*tick)(struct model *model);
 };
 
-#define PANEL_MAX 8
+#define PANEL_MAX     8
+#define MENU_ROWS_MAX 10
 
 /* A command that a digit stands for. */
 struct panel_row {
@@ -90,6 +93,8 @@ struct screen {
     void (*seek)(struct model *model, uint64_t time_ns);
     /* What the digits do; NULL or no row: the faults of the selected part. */
     unsigned (*panel)(const struct model *model, struct panel_row rows[PANEL_MAX]);
+    /* The rows of a phone's menu, of which only the label and words count. NULL: those of home. */
+    unsigned (*list_menu)(const struct model *model, struct action rows[MENU_ROWS_MAX]);
     void (*again)(struct model *model); /* the key 9; NULL: back to 0 s */
 
     /* Opens it; `which` counts what it can show: a lesson of the list, a write. */
@@ -104,6 +109,8 @@ struct screen {
     /* In --plain: asks and answers until another screen is open; or only prints what it shows. */
     enum plain_way (*lines)(struct model *model);
     void (*tell)(const struct model *model, struct text *to);
+    /* What the page's screen reader gets of a screen that is a dialogue in --plain. */
+    void (*describe)(const struct model *model, struct text *to);
 
     /* Of a field. */
     enum { FIELD_ON_SCREEN, FIELD_IN_ANSWER_LINE, FIELD_IN_PROMPT, FIELD_WITHOUT_TEXT } stands;

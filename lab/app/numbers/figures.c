@@ -48,6 +48,56 @@ void figures_add_value(struct text *to, const struct model *model, const struct 
     figures_add_beside(to, model, value, &none);
 }
 
+/* Digits are cut, not rounded, so that a value below its limit never seems to have reached it. */
+static int64_t cut_to_three_digits(int64_t number)
+{
+    int64_t unit = 1;
+    while (number / unit >= 1000)
+        unit *= 10;
+    return number / unit * unit;
+}
+
+struct value figures_round_time(unsigned metric_flags, struct value value)
+{
+    int64_t unit = 1, digits = metric_flags & METRIC_PERCENTILE ? 100 : 1000;
+    while (value.unit == UNIT_DURATION && value.number / unit >= digits)
+        unit *= 10;
+    value.number = (value.number + unit / 2) / unit * unit;
+    return value;
+}
+
+void figures_add_result(struct text *to, const struct value *value, enum language language)
+{
+    int64_t number = value->number;
+    if (value->unit == UNIT_PERCENT) {
+        text_add_decimal(to, number / (int64_t)(PERCENT_ONE / 10), 1);
+        text_add(to, "%");
+    } else if (value->unit == UNIT_DURATION && (number == 0 || number >= (int64_t)SECOND_NS)) {
+        text_add_decimal(to, cut_to_three_digits(number) / (int64_t)(SECOND_NS / 100), 2);
+        text_add(to, tr(language, " s", "초"));
+    } else if (value->unit == UNIT_DURATION && number >= (int64_t)MS_NS / 10) {
+        text_add_decimal(to, cut_to_three_digits(number) / (int64_t)(MS_NS / 100), 2);
+        text_add(to, " ms");
+    } else {
+        value_add_screen(to, value);
+    }
+}
+
+void figures_add_rounded_size(struct text *to, int64_t bytes)
+{
+    value_add_screen(to, &(struct value){.unit = UNIT_SIZE, .number = three_digits(bytes)});
+}
+
+void figures_add_binary_size(struct text *to, int64_t bytes)
+{
+    const int64_t mebibyte = 1 << 20, mebibytes = (bytes + mebibyte / 2) / mebibyte;
+    if (mebibytes < 1000)
+        text_add_i64(to, mebibytes);
+    else
+        text_add_decimal(to, three_digits((mebibytes * 100 + 512) / 1024), 2);
+    text_add(to, mebibytes < 1000 ? " MiB" : " GiB");
+}
+
 void figures_add(struct text *to, const struct model *model, const struct figure *figure)
 {
     if (figure && figure->hidden)

@@ -13,6 +13,14 @@ void figures_add_value(struct text *to, const struct model *model, const struct 
 /* One of two that are compared: both have the same unit. */
 void figures_add_beside(struct text *to, const struct model *model, const struct value *value,
                         const struct value *other);
+/* Rounds a time to three digits, as the status bar does.  A whole run's percentile comes from a
+ * histogram and gets only two, or else a p50 could exceed the status bar's exact p99. */
+struct value figures_round_time(unsigned metric_flags, struct value value);
+/* A result in a table. A time is cut to three digits, and has no zeros at its end. */
+void figures_add_result(struct text *to, const struct value *value, enum language language);
+void figures_add_rounded_size(struct text *to, int64_t bytes); /* "55.4 MB" */
+/* A size in the units in which a JVM's heap is configured: "363 MiB", "1.37 GiB". */
+void figures_add_binary_size(struct text *to, int64_t bytes);
 void figures_add(struct text *to, const struct model *model, const struct figure *figure);
 /* A figure over time (tracks.h): "200/s", "69.9 KB/s". */
 struct track;

@@ -12,7 +12,7 @@ struct home {
     struct lesson **lessons; /* the program's own, then the user's */
     uint32_t lesson_count;
     bool done[HOME_LESSONS], begun[HOME_LESSONS]; /* by index in the list */
-    uint8_t step[HOME_LESSONS];  /* of a started lesson: 1 (Guess) to 5 (At work); 0 unknown */
+    uint8_t step[HOME_LESSONS];  /* of a started lesson: from 1 for its first step; 0 unknown */
     bool due[HOME_LESSONS];      /* Its review is due. */
     uint8_t topic[HOME_LESSONS]; /* index + 1 into `topics`; 0: "Your lessons" */
     struct topics *topics;       /* of lessons/order; may be NULL */

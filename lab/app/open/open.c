@@ -71,6 +71,7 @@ void model_close_session(struct model *model)
 void model_release(struct model *model)
 {
     model_close_session(model);
+    TELL_LISTENERS(model, released, model);
     home_release(model);
     keepers_release(model);
 }
@@ -253,6 +254,15 @@ bool model_open_file(struct model *model, const char *path)
         model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
     }
     return opened;
+}
+
+void model_show_sandbox(struct model *model, struct sandbox_visit *visit, const struct action *back)
+{
+    const struct screen *world = screen_that_shows(model, SHOWS_WORLD);
+    *visit = (struct sandbox_visit){*world, {*back, {.also = world->keys}}};
+    visit->screen.keys = visit->keys;
+    model_show_first(model, &visit->screen);
+    model->asking = FIELD_NONE;
 }
 
 void model_home(struct model *model)

@@ -2,7 +2,7 @@
 #ifndef LAB_APP_OPEN_H
 #define LAB_APP_OPEN_H
 
-#include "lab/app/model/model.h"
+#include "lab/app/model/screens.h"
 
 /* Lessons are read here.  The model owns its session, lessons and look. */
 void model_init(struct model *model, const struct screen *const *screens, enum language language);
@@ -13,6 +13,14 @@ bool model_open_file(struct model *model, const char *path);
 bool model_open_script(struct model *model, const char *path, const char *script, size_t bytes);
 /* Warns that the results may differ, because the open run was shared from an older version. */
 void model_warn_older_run(struct model *model);
+/* The sandbox as another screen opens it, with one more key that leads back. */
+struct sandbox_visit {
+    struct screen screen;
+    struct action keys[3];
+};
+/* Shows the open world. `visit` must stay where it is while the screen is shown. */
+void model_show_sandbox(struct model *model, struct sandbox_visit *visit,
+                        const struct action *back);
 void model_close_session(struct model *model);
 
 void model_home(struct model *model);

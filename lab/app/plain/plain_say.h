@@ -15,9 +15,12 @@ enum {
     PLAIN_AT_GUESS = 4,
     PLAIN_AT_VARY = 8,
     PLAIN_IN_LESSON = 16,
-    PLAIN_TEXT = 32,        /* any sentence is an answer: only whole words are commands */
-    PLAIN_SERVING = 64,     /* the clock runs by itself */
-    PLAIN_MOVES_CLOCK = 128 /* Marks the rows of the help that PLAIN_SERVING leaves out. */
+    PLAIN_TEXT = 32,         /* any sentence is an answer: only whole words are commands */
+    PLAIN_SERVING = 64,      /* the clock runs by itself */
+    PLAIN_MOVES_CLOCK = 128, /* Marks the rows of the help that PLAIN_SERVING leaves out. */
+    PLAIN_AT_EXPLORE = 256,
+    PLAIN_HAS_TOUR = 512,
+    PLAIN_BEFORE_GUESS = 1024
 };
 
 /* Reads a line and carries out what is the same everywhere: `?`, `L`. */

@@ -239,20 +239,26 @@ void chrome_help(const struct model *model, struct canvas *canvas, uint32_t scro
 
 void chrome_menu(const struct model *model, struct canvas *canvas)
 {
-    static const struct action rows[] = {{"s", .words = {"Sandbox", "샌드박스"}},
-                                         {"c", .words = {"On call", "온콜"}},
-                                         {"d", .words = {"System design", "시스템 설계"}},
-                                         {"g", .words = {"Study group", "스터디 모임"}},
-                                         {"/", .words = {"Search", "검색"}},
-                                         {"?", .words = {"Help", "도움말"}}};
-    const int count = sizeof rows / sizeof *rows;
+    static const struct action home_rows[] = {{"s", .words = {"Sandbox", "샌드박스"}},
+                                              {"c", .words = {"On call", "온콜"}},
+                                              {"d", .words = {"System design", "시스템 설계"}},
+                                              {"g", .words = {"Study group", "스터디 모임"}},
+                                              {"/", .words = {"Search", "검색"}},
+                                              {"?", .words = {"Help", "도움말"}}};
+    struct action rows[MENU_ROWS_MAX];
+    int count = sizeof home_rows / sizeof *home_rows;
+    memcpy(rows, home_rows, sizeof home_rows);
+    if (model->screen->list_menu)
+        count = (int)model->screen->list_menu(model, rows);
+    /* A long menu gives up the padding of its buttons rather than its last rows. */
+    int pitch = 3 * count <= canvas->rows - 6 ? 3 : 2;
     struct rect inside =
-        open_overlay(model, canvas, 3 * count, ui_min(max_inner_columns(canvas), 34),
+        open_overlay(model, canvas, pitch * count, ui_min(max_inner_columns(canvas), 34),
                      tr(model->language, "Menu", "메뉴"));
-    for (int i = 0; i < count && 3 * i + 2 < inside.rows; i++)
-        ui_button(canvas, inside.row + 3 * i + 1, inside.column,
-                  &(struct ui_button){rows[i].label, rows[i].words[model->language], .padded = true,
-                                      .columns = inside.columns});
+    for (int i = 0; i < count && pitch * (i + 1) <= inside.rows; i++)
+        ui_button(canvas, inside.row + pitch * i + 1, inside.column,
+                  &(struct ui_button){rows[i].label, rows[i].words[model->language],
+                                      .padded = pitch == 3, .columns = inside.columns});
 }
 
 static int longest_line(const char *text)

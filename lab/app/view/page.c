@@ -1,11 +1,22 @@
 /* The header and the margins of home, lessons and meetings. */
 #include "lab/app/view/page.h"
 
+#define SPACED_STEPS 5 /* On a small screen, more steps have no blanks between them. */
+
 struct rect page_body(const struct canvas *canvas)
 {
     int margin = canvas->large ? 3 : 1, top = canvas->large || canvas->phone ? 3 : 2;
     return (struct rect){top, margin, canvas->rows - top - !canvas->phone,
                          canvas->columns - 2 * margin};
+}
+
+struct rect page_center_body(struct rect body)
+{
+    if (body.columns > PAGE_TEXT_COLUMNS) {
+        body.column += (body.columns - PAGE_TEXT_COLUMNS) / 2;
+        body.columns = PAGE_TEXT_COLUMNS;
+    }
+    return body;
 }
 
 static bool shows_key(const struct page_header *header, int index)
@@ -18,7 +29,10 @@ static bool shows_key(const struct page_header *header, int index)
  */
 static int draw_tabs(struct canvas *canvas, int row, int end, const struct page_header *header)
 {
-    const char *gap = !header->steps ? "   " : canvas->large ? "  ›  " : " › ";
+    const char *gap = !header->steps                     ? "   "
+                      : canvas->large                    ? "  ›  "
+                      : header->tab_count > SPACED_STEPS ? "›"
+                                                         : " › ";
     int start = end + ui_width(gap);
     for (int i = 0; i < header->tab_count; i++)
         start -= ui_width(header->tabs[i].label) + 2 * shows_key(header, i) + ui_width(gap);

@@ -13,6 +13,9 @@
  * to 22 of 80x24, and on a phone everything below the header. */
 struct rect page_body(const struct canvas *canvas);
 
+/* Narrows a body that is wider than prose may be, and centers it. */
+struct rect page_center_body(struct rect body);
+
 struct page_tab {
     const char *label;
     const char *key; /* A click presses it, and a tab that is not a step shows it.  May be NULL. */

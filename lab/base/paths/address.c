@@ -51,6 +51,10 @@ static void part_read(const char *at, const char *end, struct address *address)
     } else if (strncmp(words, "meeting=", 8) == 0) {
         address->meets = true;
         snprintf(address->lessons, sizeof address->lessons, "%s", words + 8);
+    } else if (strncmp(words, "explore=", 8) == 0) {
+        snprintf(address->explore, sizeof address->explore, "%s", words + 8);
+    } else if (strncmp(words, "compare=", 8) == 0) {
+        snprintf(address->compare, sizeof address->compare, "%.31s", words + 8);
     } else if (strncmp(words, "v=", 2) == 0) {
         int digits = (int)strspn(words + 2, "0123456789.");
         digits -= digits && words[1 + digits] == '.'; /* a sentence ends behind the link */

@@ -18,6 +18,15 @@ struct authored {
 };
 extern const struct authored authored[]; /* ends with a NULL name */
 
+/* What a lesson or a world file may contain besides, checked by a layer above this one. */
+struct authored_extra {
+    uint32_t (*check_lesson)(const char *folder, enum language language,
+                             void (*report)(void *user, const char *line), void *user);
+    uint32_t (*check_file)(const char *path, enum language language,
+                           void (*report)(void *user, const char *line), void *user);
+};
+extern const struct authored_extra authored_experiment;
+
 /* Its own words (argv[0] is the subcommand's name); the exit status.  Writes FOLDER/NNN-NAME with
  * the next number from 101, FOLDER/NAME for a brief or FOLDER/NAME.lab for a world, and never
  * replaces anything. By default FOLDER is `lessons`, `on-call`, `briefs` or `worlds` in the current

@@ -57,7 +57,10 @@ static void folder_checked(struct tally *tally, const char *folder)
     char *script = text_file_read(path, &(size_t){0}, &(struct error){0});
     batch_warn(path, script, NULL, tally->language);
     free(script);
-    note(tally, folder, row->check(folder, seeds, tally->language, report_line, NULL) == 0);
+    uint32_t failed = row->check(folder, seeds, tally->language, report_line, NULL);
+    if (row->shelf == SHELF_LESSONS)
+        failed += authored_experiment.check_lesson(folder, tally->language, report_line, NULL);
+    note(tally, folder, failed == 0);
 }
 
 /* A folder is a lesson or an incident; its text stands for it; anything else is a world. */
@@ -75,7 +78,9 @@ static void path_check(struct tally *tally, const char *path)
         folder_checked(tally, folder);
         free(folder);
     } else {
-        note(tally, path, batch_run_file(path, tally->language) == STATUS_HELD);
+        note(tally, path,
+             batch_run_file(path, tally->language) == STATUS_HELD &&
+                 authored_experiment.check_file(path, tally->language, report_line, NULL) == 0);
     }
 }
 

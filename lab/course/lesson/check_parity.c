@@ -216,8 +216,8 @@ void check_parity(struct check *check)
 {
     const struct lesson_text *en = &check->lesson->text[LANGUAGE_EN];
     const struct lesson_text *ko = &check->lesson->text[LANGUAGE_KO];
-    static const enum front_key same[] = {FRONT_ID, FRONT_MINUTES, FRONT_NEEDS, FRONT_VIEW,
-                                          FRONT_MEETING};
+    static const enum front_key same[] = {FRONT_ID,   FRONT_MINUTES, FRONT_NEEDS,
+                                          FRONT_VIEW, FRONT_MEETING, FRONT_EXPLORE};
     for (unsigned i = 0; i < sizeof same / sizeof same[0]; i++) {
         const struct front_line *a = &en->front[same[i]], *b = &ko->front[same[i]];
         bool one = !a->words != !b->words && same[i] >= FRONT_VIEW; /* may be missing, in both */

@@ -12,8 +12,8 @@ static bool is_border(const char *line)
     return strncmp(line, "---", 3) == 0 && 3 + strspn(line + 3, " \t") >= bytes;
 }
 
-const char *const lesson_front_keys[FRONT_KEYS] = {"id",   "title", "minutes", "needs",
-                                                   "asks", "view",  "meeting", "teaser"};
+const char *const lesson_front_keys[FRONT_KEYS] = {"id",   "title",   "minutes", "needs",  "asks",
+                                                   "view", "meeting", "teaser",  "explore"};
 
 static const struct error_code *front_error(const struct reading *reading)
 {

@@ -9,6 +9,7 @@
 #include <unistr.h>
 
 #include "lab/base/errors.h"
+#include "lab/session/language/script.h"
 #include "lab/session/language/text_file.h"
 #include "lab/course/lesson/reading.h"
 #include "lab/base/paths/places.h"
@@ -20,6 +21,11 @@ static const char *const step_names[STEP_COUNT] = {"brief",   "try",  "predict",
 const char *lesson_step_name(enum lesson_step step)
 {
     return step_names[step];
+}
+
+bool lesson_has_experiment(const struct lesson *lesson)
+{
+    return lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words || lesson->world_has_experiment;
 }
 
 uint32_t lesson_part_of(const struct lesson_text *text, enum lesson_step step, const char *name)
@@ -224,6 +230,7 @@ static struct lesson *open_some(const char *folder, enum language language, bool
     lesson->world_path = strdup(path);
     struct reading reading = {.path = path, .language = language, .why = why};
     lesson->world = whole ? file_read(&reading) : NULL;
+    lesson->world_has_experiment = lesson->world && script_has_experiment(lesson->world);
     if (!lesson->world_path)
         reading_fail(&reading, 1, 1, ERROR_WORLD_MEMORY, NULL, NULL);
     path[end] = 0;

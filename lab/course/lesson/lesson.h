@@ -120,6 +120,7 @@ enum front_key {
     FRONT_VIEW,
     FRONT_MEETING, /* the act that a meeting plays; without it the first */
     FRONT_TEASER,  /* the text of the card on the home screen */
+    FRONT_EXPLORE, /* The experiment of the first step, and optionally its tour. */
     FRONT_KEYS
 };
 extern const char *const lesson_front_keys[FRONT_KEYS]; /* their names */
@@ -172,7 +173,8 @@ struct lesson {
     uint32_t number; /* 1; a user's own may get another, so that all of a list differ */
     uint32_t minutes;
     char *world_path;
-    bool whole;                 /* false: of the texts only the front matter was read */
+    bool whole; /* false: of the texts only the front matter was read */
+    bool world_has_experiment;
     char *world;                /* the script of world.lab; NULL while not whole */
     struct lesson_text text[2]; /* by enum language */
 };
@@ -199,6 +201,10 @@ void lesson_close(struct lesson *lesson);
 struct lesson *lesson_look(const char *folder, enum language language, struct text *why);
 /* Reads the rest of a lesson that was only looked at.  False with `why`: it stays as it was. */
 bool lesson_read(struct lesson *lesson, enum language language, struct text *why);
+
+/* Whether the lesson starts with Explore. Of a lesson that was only looked at, an experiment in
+ * world.lab is not seen. */
+bool lesson_has_experiment(const struct lesson *lesson);
 
 const char *lesson_step_name(enum lesson_step step); /* as its heading says it */
 bool lesson_view_known(const char *view);            /* a word of `view`: ladder, copies, ... */

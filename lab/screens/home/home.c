@@ -10,7 +10,7 @@
 #include "lab/screens/home/words.h"
 
 enum {
-    STEPS = 5,
+    STEPS_FROM_GUESS = 5,
     TEASER_COLUMNS = 40,
     MAX_TEASER_ROWS = 8,
     TALL_ROWS = 50,
@@ -45,12 +45,13 @@ static void add_teaser(struct text *to, const char *teaser)
 static void add_step(struct text *to, const struct model *model, uint32_t index)
 {
     unsigned step = home_of(model)->step[index];
+    int steps = STEPS_FROM_GUESS + lesson_has_experiment(home_of(model)->lessons[index]);
     if (!step)
         text_add(to, tr(model->language, "started", "진행 중"));
     else if (model->language == LANGUAGE_KO)
-        text_printf(to, "%d단계 중 %u단계", STEPS, step);
+        text_printf(to, "%d단계 중 %u단계", steps, step);
     else
-        text_printf(to, "step %u of %d", step, STEPS);
+        text_printf(to, "step %u of %d", step, steps);
 }
 
 static void take_lesson_card(struct card *card, const struct model *model, uint32_t index)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/explore/explore.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/open/home.h"
 #include "lab/app/open/open.h"
@@ -63,7 +64,9 @@ static void open_selected(struct model *model)
     text_printf(&TEXT(folder), "%.*s", (int)(strlen(world) - strlen("/world.lab")), world);
     if (home_folder(preview->model, folder, &index))
         screen_enter(preview->model, "lesson", index);
-    if (open_model(model))
+    if (explore_is_shown(preview->model))
+        explore_become_preview(preview->model);
+    else if (open_model(model))
         preview->model->guide->keep_moving(preview->model);
 }
 
@@ -114,6 +117,9 @@ void preview_draw(const struct model *model, struct canvas *canvas)
     const struct model *shown = open_model(model);
     if (!shown)
         return;
-    shown->guide->take_stage(&stage, shown);
+    if (!explore_is_shown(shown))
+        shown->guide->take_stage(&stage, shown);
+    else if (!explore_take_stage(&stage, shown))
+        return;
     picture_draw_stage(&stage, canvas);
 }

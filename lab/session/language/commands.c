@@ -24,6 +24,12 @@ bool lab_command_writes(const char *line)
     return row && (row->flags & COMMAND_FILES) != 0;
 }
 
+bool command_is_of_experiment(const struct command *command)
+{
+    const struct lab_command *row = lab_command_find(command_word(command, 0));
+    return row && (row->flags & COMMAND_EXPERIMENT);
+}
+
 bool lab_command_works(const struct lab_command *row)
 {
     return !(row->flags & COMMAND_FOLDER) || !host_is_page();

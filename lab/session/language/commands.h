@@ -17,7 +17,8 @@ enum {
     COMMAND_LESSON = 4,      /* stands in lessons only */
     COMMAND_HOLDS_TIMED = 8, /* the command after `holds` words may be a timed one */
     COMMAND_FILES = 16,      /* a file of this computer */
-    COMMAND_FOLDER = 32      /* a whole folder, which a page cannot hand out */
+    COMMAND_FOLDER = 32,     /* a whole folder, which a page cannot hand out */
+    COMMAND_EXPERIMENT = 64  /* Only Explore reads such a line, and a session passes over it. */
 };
 
 /* What the words behind a command name: the prompt completes them. */
@@ -53,6 +54,7 @@ const struct lab_command *lab_command_find(const char *name); /* NULL: there is 
 /* Does this command write a file?  --plain and `serve --plain` then print the command and its time,
  * too, not only its answer. */
 bool lab_command_writes(const char *line);
+bool command_is_of_experiment(const struct command *command);
 bool lab_command_works(const struct lab_command *row); /* where the program runs */
 /* The same command, however it is spaced and quoted. */
 bool lab_same_line(const char *a, const char *b);

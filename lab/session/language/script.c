@@ -171,6 +171,15 @@ bool script_runs(const char *script, const char *name, const char *argument)
     return false;
 }
 
+bool script_has_experiment(const char *script)
+{
+    struct script_line line;
+    for (struct script_cursor cursor = {.rest = script}; script_next(&cursor, &line);)
+        if (command_is_of_experiment(&line.whole))
+            return true;
+    return false;
+}
+
 bool script_has_line(const char *script, const struct command *command)
 {
     struct script_line line;

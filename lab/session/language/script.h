@@ -49,6 +49,8 @@ const char *line_text_after(const char *text, const char *name);
 /* Whether any line runs this command, also when it is scheduled or belongs to a variant. Unless
  * `argument` is NULL, it must be the command's second word. */
 bool script_runs(const char *script, const char *name, const char *argument);
+/* Whether any line belongs to an experiment, as `control` does. */
+bool script_has_experiment(const char *script);
 /* Whether any line has the same words as `command`. */
 bool script_has_line(const char *script, const struct command *command);
 

@@ -17,7 +17,8 @@ static bool fill_place(void *user, const char *name, struct text *to)
     const struct subject *subject = user;
     for (uint32_t i = 0; i < subject->table->place_count; i++)
         if (strcmp(subject->table->places[i], name) == 0 && subject->trial->known_places >> i & 1) {
-            struct value value = fix_rounded(metric_name_of(name).flags, subject->trial->places[i]);
+            struct value value =
+                figures_round_time(metric_name_of(name).flags, subject->trial->places[i]);
             text_add(to, fix_value(&value, subject->model->language).text);
             return true;
         }

@@ -3,6 +3,7 @@
 #define LAB_SCREENS_LESSON_FIX_FIX_H
 
 #include "lab/app/code/editor.h"
+#include "lab/app/numbers/figures.h"
 #include "lab/screens/lesson/fix/table.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/tui/ui/controls.h"
@@ -101,9 +102,6 @@ struct label {
 };
 
 struct label fix_value(const struct value *value, enum language language);
-/* Rounds a time to three digits, as the status bar does.  A whole run's percentile comes from a
- * histogram and gets only two, or else a p50 could exceed the status bar's exact p99. */
-struct value fix_rounded(unsigned metric_flags, struct value value);
 /* The value of a cell, without a style. */
 struct label fix_cell(const struct fix_column *column, const struct trial *trial,
                       const struct measurement *measurement, enum language language);

@@ -6,41 +6,10 @@
 
 #define PRINT(label, ...) text_printf(&TEXT((label).text), __VA_ARGS__)
 
-/* Digits are cut, not rounded, so that a value below its limit never seems to have reached it. */
-static int64_t three_digits(int64_t number)
-{
-    int64_t unit = 1;
-    while (number / unit >= 1000)
-        unit *= 10;
-    return number / unit * unit;
-}
-
-struct value fix_rounded(unsigned metric_flags, struct value value)
-{
-    int64_t unit = 1, digits = metric_flags & METRIC_PERCENTILE ? 100 : 1000;
-    while (value.unit == UNIT_DURATION && value.number / unit >= digits)
-        unit *= 10;
-    value.number = (value.number + unit / 2) / unit * unit;
-    return value;
-}
-
 struct label fix_value(const struct value *value, enum language language)
 {
     struct label label = {""};
-    struct text text = TEXT(label.text);
-    int64_t number = value->number;
-    if (value->unit == UNIT_PERCENT) {
-        text_add_decimal(&text, number / (int64_t)(PERCENT_ONE / 10), 1);
-        text_add(&text, "%");
-    } else if (value->unit == UNIT_DURATION && (number == 0 || number >= (int64_t)SECOND_NS)) {
-        text_add_decimal(&text, three_digits(number) / (int64_t)(SECOND_NS / 100), 2);
-        text_add(&text, tr(language, " s", "초"));
-    } else if (value->unit == UNIT_DURATION && number >= (int64_t)MS_NS / 10) {
-        text_add_decimal(&text, three_digits(number) / (int64_t)(MS_NS / 100), 2);
-        text_add(&text, " ms");
-    } else {
-        value_add_screen(&text, value);
-    }
+    figures_add_result(&TEXT(label.text), value, language);
     return label;
 }
 
@@ -84,7 +53,7 @@ int64_t fix_goal_amount(const struct fix_column *column, const struct measuremen
 /* Rounding must not move a time onto its limit or across it. */
 static struct value cell_value(const struct fix_column *column, struct value exact)
 {
-    struct value rounded = fix_rounded(column->metric.flags, exact);
+    struct value rounded = figures_round_time(column->metric.flags, exact);
     int64_t limit;
     if (!column->condition ||
         !language_number(column->goal.limit, UNIT_DURATION, &limit, &(struct error){0}))

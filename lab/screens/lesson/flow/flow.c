@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
+#include "lab/app/explore/explore.h"
 #include "lab/app/open/home.h"
 #include "lab/app/clock/slow.h"
 #include "lab/app/open/open.h"
@@ -38,6 +39,7 @@ bool flow_begin(struct model *model, uint32_t index, enum flow_mode mode)
     struct lesson *lesson = home_open(model, index);
     if (!lesson)
         return false;
+    explore_close(model);
     memset(flow, 0, sizeof *flow);
     flow->lesson = lesson;
     flow->mode = mode;
@@ -118,20 +120,36 @@ static void show_screen(struct model *model, enum lesson_step step)
         screen_named(model, lesson_step_name(step == STEP_BRIEF ? STEP_TRY : step));
     if (step == STEP_PREDICT && group && group->guess_screen)
         screen = group->guess_screen;
+    if (step < STEP_PREDICT && flow_has_explore(model))
+        screen = screen_named(model, "explore");
     model_show_first(model, screen);
     model->asking = FIELD_NONE;
     model->message[0] = model->last_command[0] = 0;
+}
+
+/* The questions work without the experiment, so its mistake does not close the lesson. */
+static bool skip_broken_explore(struct model *model, const char *why)
+{
+    flow_of(model)->explore_is_broken = true;
+    flow_step(model, STEP_PREDICT);
+    model_tell(model, "%s", why);
+    return false;
 }
 
 /* Returns false if the step's script cannot be opened. */
 static bool enter_step(struct model *model, enum lesson_step step)
 {
     struct flow *flow = flow_of(model);
+    char why[LINE_BYTES] = "";
     bool back_to_result = step == STEP_WATCH && flow->step == STEP_EXPLAIN && flow->ended;
     if (step < STEP_PREDICT)
         flow->act = 0;
     if (step != STEP_EXPLAIN && step != STEP_WORK && !flow_scene(model, step))
         return false;
+    if (step >= STEP_PREDICT)
+        explore_close(model);
+    else if (flow_has_explore(model) && !flow_open_explore(model, &TEXT(why)))
+        return skip_broken_explore(model, why);
     flow->step = step;
     flow->furthest = step > flow->furthest ? step : flow->furthest;
     flow->then_why = flow->then_play = false;
@@ -219,7 +237,8 @@ bool flow_has_previous(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     return flow->mode == FLOW_LESSON &&
-           (flow->step > STEP_PREDICT || flow_act_before(model) != NO_ACT);
+           (flow->step > STEP_PREDICT || flow_act_before(model) != NO_ACT ||
+            (flow->step == STEP_PREDICT && flow_has_explore(model)));
 }
 
 void flow_previous(struct model *model)
@@ -227,6 +246,10 @@ void flow_previous(struct model *model)
     struct flow *flow = flow_of(model);
     if (!flow_has_previous(model))
         return;
+    if (flow->step == STEP_PREDICT && flow_act_before(model) == NO_ACT) {
+        flow_step(model, STEP_TRY);
+        return;
+    }
     if (flow->step == STEP_PREDICT)
         flow->act = flow_act_before(model);
     /* Why needs the act's run, which the next act or Fix has replaced. */

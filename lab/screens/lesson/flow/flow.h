@@ -3,7 +3,8 @@
  *
  * A lesson has one or more acts, which are the `### parts` of `## predict`. Each act goes through
  * Guess (STEP_PREDICT), Watch and Why (STEP_EXPLAIN). Fix (STEP_VARY) and At work follow once.
- * Only --plain visits STEP_BRIEF and STEP_TRY. The flow finds the screen of a step by the name of
+ * A lesson with an experiment starts at Explore, which is STEP_TRY. In any other lesson, only
+ * --plain visits STEP_BRIEF and STEP_TRY. The flow finds the screen of a step by the name of
  * its heading ("predict", "explain", "vary", "work"), and calls its `open` on entry.
  */
 #ifndef LAB_SCREENS_LESSON_FLOW_FLOW_H
@@ -121,6 +122,12 @@ bool flow_pace(struct model *model, enum lesson_step step);
 /* Runs a command on behalf of the lesson, past the guards of typed commands. */
 bool flow_redo(struct model *model, const char *line, struct error *error);
 
+/* --- Explore (explore.c) ---------------------------------------------------------------------- */
+
+bool flow_has_explore(const struct model *model); /* Meetings and reviews have none. */
+/* Opens the lesson's experiment, or returns false with the reason in `why`. */
+bool flow_open_explore(struct model *model, struct text *why);
+
 /* --- Watch (watch.c) -------------------------------------------------------------------------- */
 
 void flow_find_fault(struct model *model);  /* Sets flow.fault_ns and flow.fault. */
@@ -141,6 +148,7 @@ int64_t flow_scale(const struct model *model, uint32_t index);
 
 /* Suspends the lesson and opens its system in the sandbox, from which Esc returns. */
 void flow_to_sandbox(struct model *model);
+void flow_open_sandbox(struct model *model, const char *path, const char *script); /* Any script. */
 /* Appends the commands of a step as rows for the digit keys, and returns the new count. */
 unsigned flow_suggestions(const struct flow *flow, enum language language, enum lesson_step step,
                           struct panel_row rows[PANEL_MAX], unsigned count);

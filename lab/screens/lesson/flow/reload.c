@@ -83,7 +83,7 @@ static void show_reloaded(struct model *model, uint32_t index, const struct less
     flow_hide(model); /* The hidden names pointed into the old lesson. */
     if (flow->step == STEP_EXPLAIN || (flow->step == STEP_WATCH && flow->ended))
         flow_step_after_run(model, flow->step);
-    else if (!flow->scene_open || flow->step > STEP_EXPLAIN)
+    else if (!flow->scene_open || flow->step > STEP_EXPLAIN || flow->step == STEP_TRY)
         flow_resume(model, flow->step);
     model->scroll = scroll;
 }

@@ -90,32 +90,30 @@ static void keep_healthy_system(char *script)
     *end = 0;
 }
 
+void flow_open_sandbox(struct model *model, const char *path, const char *script)
+{
+    static const struct action back = {
+        "Esc", ON_LINE, {"back to the lesson", "강의로 돌아가기"}, .call = return_to_lesson};
+    struct lessons_state *state = lessons_of(model);
+    state->sandbox.flow = state->flow;
+    memset(&state->flow, 0, sizeof state->flow);
+    model->guide = NULL;
+    if (!model_open_script(model, path, script, strlen(script))) {
+        return_to_lesson(model);
+        return;
+    }
+    model_show_sandbox(model, &state->sandbox.visit, &back);
+    if (suggestions(model, (struct panel_row[PANEL_MAX]){0}))
+        state->sandbox.visit.screen.panel = suggestions;
+    drive_play(model, true);
+}
+
 void flow_to_sandbox(struct model *model)
 {
-    struct lessons_state *state = lessons_of(model);
-    const struct screen *world = screen_that_shows(model, SHOWS_WORLD);
     char *script = flow_scene_script(model);
     if (!script)
         return;
     keep_healthy_system(script);
-    state->sandbox.flow = state->flow;
-    memset(&state->flow, 0, sizeof state->flow);
-    model->guide = NULL;
-    bool opened =
-        model_open_script(model, state->sandbox.flow.lesson->world_path, script, strlen(script));
+    flow_open_sandbox(model, flow_of(model)->lesson->world_path, script);
     free(script);
-    if (!opened) {
-        return_to_lesson(model);
-        return;
-    }
-    state->sandbox.keys[0] = (struct action){
-        "Esc", ON_LINE, {"back to the lesson", "강의로 돌아가기"}, .call = return_to_lesson};
-    state->sandbox.keys[1] = (struct action){.also = world->keys};
-    state->sandbox.screen = *world;
-    state->sandbox.screen.keys = state->sandbox.keys;
-    if (suggestions(model, (struct panel_row[PANEL_MAX]){0}))
-        state->sandbox.screen.panel = suggestions;
-    model_show_first(model, &state->sandbox.screen);
-    model->asking = FIELD_NONE;
-    drive_play(model, true);
 }

@@ -36,15 +36,17 @@ static bool is_of_meeting(const struct model *model, const struct standing *stan
     return standing->under_way && meeting_ms && standing->attempt.meeting_ms == meeting_ms;
 }
 
-/* Returns 1 for Guess to 5 for At work. After a meeting, everybody has seen Why already. */
-static uint8_t shown_step(const struct saved_attempt *attempt)
+/* Returns 1 for the lesson's first step, which is Explore or else Guess. After a meeting,
+ * everybody has seen Why already. */
+static uint8_t shown_step(const struct lesson *lesson, const struct saved_attempt *attempt)
 {
-    uint32_t step = attempt->step < STEP_PREDICT ? STEP_PREDICT
-                    : attempt->step > STEP_WORK  ? STEP_WORK
-                                                 : attempt->step;
+    uint32_t first = lesson_has_experiment(lesson) ? STEP_TRY : STEP_PREDICT;
+    uint32_t step = attempt->step < first       ? first
+                    : attempt->step > STEP_WORK ? STEP_WORK
+                                                : attempt->step;
     if (attempt->meeting_ms && step == STEP_EXPLAIN)
         step = STEP_VARY;
-    return (uint8_t)(step - STEP_PREDICT + 1);
+    return (uint8_t)(step - first + 1);
 }
 
 static void take_standing(struct home *home, uint32_t at, const struct standing *standing,
@@ -52,7 +54,7 @@ static void take_standing(struct home *home, uint32_t at, const struct standing 
 {
     home->done[at] = home->done[at] || standing->done_ms != 0;
     home->begun[at] = standing->under_way;
-    home->step[at] = standing->under_way ? shown_step(&standing->attempt) : 0;
+    home->step[at] = standing->under_way ? shown_step(home->lessons[at], &standing->attempt) : 0;
     home->due[at] = standing->review_due_ms && standing->review_due_ms <= now_ms;
     if (standing->under_way && standing->touched_ms >= *newest_ms) {
         *newest_ms = standing->touched_ms;
@@ -129,12 +131,14 @@ static bool is_attempt(const struct model *model)
            (!flow->group || flow->group->find_attempt);
 }
 
-/* Looking at the first question does not begin an attempt. */
+/* Looking at the first step does not begin an attempt. */
 static bool has_begun(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     return flow->attempt.meeting_ms || flow_acts_guessed(model) ||
-           flow->furthest > (flow->plain ? STEP_BRIEF : STEP_PREDICT);
+           flow->furthest > (flow_has_explore(model) ? STEP_TRY
+                             : flow->plain           ? STEP_BRIEF
+                                                     : STEP_PREDICT);
 }
 
 void save_step(struct model *model)
@@ -236,11 +240,18 @@ static void read_guesses(struct model *model)
     }
 }
 
-/* Brief and Try have become part of Guess. Why needs the run, so that is watched again. */
+static enum lesson_step get_first_step(const struct model *model)
+{
+    return flow_has_explore(model) ? STEP_TRY : STEP_PREDICT;
+}
+
+/* Why needs the run, so that is watched again. */
 static enum lesson_step step_to_resume(const struct model *model)
 {
     uint32_t step = flow_of(model)->attempt.step;
-    if (flow_open_question(model) || step < STEP_PREDICT)
+    if (step < STEP_PREDICT)
+        return get_first_step(model);
+    if (flow_open_question(model))
         return STEP_PREDICT;
     return step <= STEP_EXPLAIN ? STEP_WATCH : step == STEP_VARY ? STEP_VARY : STEP_WORK;
 }
@@ -279,7 +290,7 @@ enum lesson_step save_begin(struct model *model)
                !is_of_meeting(model, &standing)) {
         flow->attempt = standing.attempt;
     } else {
-        return STEP_PREDICT;
+        return get_first_step(model);
     }
     flow->resumed = flow->attempt.step < STEP_WORK ? flow->attempt.step : STEP_WORK;
     read_lines(flow);

@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_FLOW_STATE_H
 #define LAB_SCREENS_LESSON_FLOW_STATE_H
 
-#include "lab/app/model/screens.h"
+#include "lab/app/open/open.h"
 #include "lab/app/view/collision.h"
 #include "lab/screens/lesson/flow/schedule.h"
 
@@ -67,6 +67,7 @@ struct flow {
     enum lesson_step step, furthest;
     enum lesson_step resumed; /* The step of the stored attempt; STEP_BRIEF for a new one. */
     bool completed;           /* At work was reached, so the attempt is closed. */
+    bool explore_is_broken;   /* Its experiment cannot be read, so it starts at Guess. */
     uint32_t act;
     uint32_t played; /* One bit for each act that a meeting has played already. */
 
@@ -138,8 +139,7 @@ struct lessons_state {
     struct ended ended;
     struct {
         struct flow flow; /* The lesson that Esc returns to. */
-        struct screen screen;
-        struct action keys[3];
+        struct sandbox_visit visit;
     } sandbox;
     uint64_t meeting_ms; /* When the unfinished meeting began, or 0. The meeting sets it. */
     bool present;        /* Presentation mode is on. */

@@ -1,4 +1,5 @@
 /* Plays a lesson or a review in --plain. Its steps are the seven headings of the lesson file. */
+#include "lab/app/explore/explore.h"
 #include "lab/app/open/home.h"
 #include "lab/output/report/collision.h"
 #include "lab/course/lesson/annotations.h"
@@ -193,6 +194,17 @@ static enum plain_way work(struct model *model)
 
 /* --- The whole lesson ------------------------------------------------------------------------- */
 
+/* The questions rely on the brief, which would otherwise have come before Try. */
+static enum plain_way explore_lesson(struct model *model)
+{
+    enum plain_way way = explore_run_plain(model);
+    if (way == PLAIN_LINE) {
+        plain_heading(model, STEP_BRIEF);
+        plain_blocks(model, STEP_BRIEF);
+    }
+    return way;
+}
+
 static enum plain_way play_step(struct model *model, bool may_skip)
 {
     switch (flow_of(model)->step) {
@@ -207,6 +219,8 @@ static enum plain_way play_step(struct model *model, bool may_skip)
     case STEP_WORK:
         return work(model);
     default:
+        if (explore_is_shown(model))
+            return explore_lesson(model);
         return model->asking ? guess(model, may_skip) : plain_try(model);
     }
 }

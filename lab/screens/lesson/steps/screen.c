@@ -7,11 +7,13 @@
 #include "lab/app/model/variants.h"
 #include "lab/screens/lesson/flow/flow.h"
 
-#define STEP_TABS 5
+#define STEP_TABS 6
 
 static bool can_go_forward(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
+    if (flow->step < STEP_PREDICT)
+        return true;
     if (flow->mode != FLOW_LESSON || flow->step == STEP_WORK || flow_open_question(model))
         return false;
     return flow->step != STEP_WATCH || flow->counted_known[flow_first_question(model)] ||
@@ -36,41 +38,41 @@ static void add_question_note(struct text *to, const struct model *model, bool l
 
 struct rect lesson_header(const struct model *model, struct canvas *canvas)
 {
-    static const struct words labels[STEP_TABS] = {{{"Guess", "예측"}},
-                                                   {{"Watch", "관찰"}},
-                                                   {{"Why", "해설"}},
-                                                   {{"Fix", "해결"}},
-                                                   {{"At work", "실무"}}};
+    static const struct words labels[STEP_TABS] = {{{"Explore", "실험"}}, {{"Guess", "예측"}},
+                                                   {{"Watch", "관찰"}},   {{"Why", "해설"}},
+                                                   {{"Fix", "해결"}},     {{"At work", "실무"}}};
     const struct flow *flow = flow_of(model);
     enum language language = model->language;
     struct page_tab tabs[STEP_TABS];
     char note[48] = "";
-    int current = ui_max(0, (int)flow->step - STEP_PREDICT);
-
-    for (int i = 0; i < STEP_TABS; i++)
-        tabs[i] = (struct page_tab){labels[i].in[language],
+    char position[64] = "";
+    int first = flow_has_explore(model) ? STEP_TRY : STEP_PREDICT, count = STEP_WORK + 1 - first;
+    int current = ui_max(0, (int)flow->step - first);
+    for (int i = 0; i < count; i++)
+        tabs[i] = (struct page_tab){labels[first - STEP_TRY + i].in[language],
                                     i == current - 1                            ? "["
                                     : i == current + 1 && can_go_forward(model) ? "]"
                                                                                 : NULL};
-    if (flow_question_count(model) > 1 && flow->step < STEP_VARY)
+    if (flow_question_count(model) > 1 && flow->step >= STEP_PREDICT && flow->step < STEP_VARY)
         add_question_note(&TEXT(note), model, canvas->large);
     struct page_header header = {.title = flow_text(model)->title,
                                  .note = note,
                                  .tabs = tabs,
-                                 .tab_count = STEP_TABS,
+                                 .tab_count = count,
                                  .current = current,
                                  .steps = true};
+    /* Explore is dense, so a small screen names only the present step. */
+    if (flow->step < STEP_PREDICT && flow_has_explore(model) && !canvas->large) {
+        text_printf(&TEXT(position), tr(language, UI_YOU("%s") " 1 of %d", UI_YOU("%s") " 1/%d"),
+                    tabs[0].label, count);
+        header = (struct page_header){.title = header.title, .right = position};
+    }
     if (flow->mode == FLOW_REVIEW)
         header =
             (struct page_header){.title = header.title, .right = tr(language, "Review", "복습")};
     if (flow->group && flow->group->header)
         flow->group->header(model, &header);
-    struct rect body = page_header(canvas, &header);
-    if (body.columns > PAGE_TEXT_COLUMNS) {
-        body.column += (body.columns - PAGE_TEXT_COLUMNS) / 2;
-        body.columns = PAGE_TEXT_COLUMNS;
-    }
-    return body;
+    return page_center_body(page_header(canvas, &header));
 }
 
 struct rect lesson_phone_row(const struct canvas *canvas)

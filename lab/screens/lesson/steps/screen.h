@@ -6,7 +6,7 @@
 #include "lab/screens/lesson/flow/flow.h"
 
 extern const struct screen guess_screen, watch_screen, explain_screen, values_screen, review_screen,
-    try_screen;
+    try_screen, explore_step_screen;
 extern const struct screen guess_field; /* model->asking while a guess is being typed. */
 
 /* Draws the title and the steps, and returns the body. On a wide screen, the body is centered. */

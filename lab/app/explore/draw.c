@@ -1,0 +1,227 @@
+/* Lays out Explore: the caption, the picture, the timeline, the table, the buttons and the status
+ * bar. */
+#include "lab/app/explore/layout.h"
+#include "lab/app/numbers/figures.h"
+#include "lab/app/view/page.h"
+#include "lab/app/view/picture_modes.h"
+#include "lab/app/view/status_bar.h"
+
+#define PHONE_CAPTION_ROWS 4
+#define PHONE_PICTURE_ROWS 7
+#define SMALL_PICTURE_ROWS 5
+#define USUAL_VALUES       4 /* The table has room for so many rows, so that it rarely moves. */
+
+/* The parts from top to bottom. */
+enum explore_part {
+    EXPLORE_CAPTION,
+    EXPLORE_CAPTION_GAP,
+    EXPLORE_PICTURE,
+    EXPLORE_PICTURE_GAP,
+    EXPLORE_TIMELINE,
+    EXPLORE_TIMELINE_GAP,
+    EXPLORE_TABS,
+    EXPLORE_TABLE,
+    EXPLORE_TABLE_GAP,
+    EXPLORE_BUTTON,
+    EXPLORE_BUTTON_GAP,
+    EXPLORE_STATUS,
+    EXPLORE_PARTS
+};
+
+bool explore_take_stage(struct stage *stage, const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    const struct playback *playback = &explore->playback;
+    const struct trial_snapshot *snapshot = playback_get_snapshot(playback);
+    const struct experiment_stop *stop = explore_get_stop(explore);
+    stage_take(stage, model);
+    if (!snapshot)
+        return false;
+    trial_snapshot_show(snapshot, stage);
+    const struct part *client = look_user(&snapshot->look);
+    stage->picture = explore_get_picture(explore);
+    stage->unit = stage->picture->unit                            ? stage->picture->unit
+                  : client && strcmp(client->name, "orders") == 0 ? "orders"
+                  : figures_users_write(&snapshot->look)          ? "writes"
+                                                                  : "requests";
+    stage->exploring = true;
+    stage->ended = !playback->is_playing && playback->plan.fault_count > 0;
+    stage->beat = playback->is_playing
+                      ? 1 + (unsigned)(playback->played_ns * BEATS_PER_SECOND / SECOND_NS)
+                      : 0;
+    stage->fault_ns = playback->plan.fault_count ? playback->plan.faults[0].time_ns : 0;
+    stage->span_ns = explore_get_timeline_end_ns(explore);
+    stage->previous_span_ns = explore->previous_span_ns;
+    stage->selected = explore->selected;
+    stage->detail = stop && !explore->selected ? stop->detail : NULL;
+    return true;
+}
+
+/* --- Layout ----------------------------------------------------------------------------------- */
+
+static int count_most_values(const struct explore *explore)
+{
+    int most = 1;
+    for (int i = 0; i < explore->experiment->control_count; i++) {
+        int count = 0;
+        for (int value = 0; value < explore->experiment->controls[i].value_count; value++)
+            count += !set_has(explore->hidden.values[i], value);
+        most = set_has(explore->hidden.controls, i) ? most : ui_max(most, count);
+    }
+    return most;
+}
+
+static int sum_rows(const int rows[EXPLORE_PARTS])
+{
+    int total = 0;
+    for (int i = 0; i < EXPLORE_PARTS; i++)
+        total += rows[i];
+    return total;
+}
+
+static void want_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore,
+                           const struct canvas *canvas, int caption_rows)
+{
+    bool has_timeline = !explore_get_picture(explore)->has_time_axis;
+    int usual_caption = canvas->phone ? PHONE_CAPTION_ROWS : 2;
+    int values = count_most_values(explore);
+    rows[EXPLORE_CAPTION] = ui_max(usual_caption, caption_rows);
+    /* A longer caption takes its gap, so that the picture stays where it is. */
+    rows[EXPLORE_CAPTION_GAP] = caption_rows <= usual_caption;
+    rows[EXPLORE_PICTURE] =
+        (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + 2 * !has_timeline;
+    rows[EXPLORE_PICTURE_GAP] = canvas->large;
+    rows[EXPLORE_TIMELINE] = 2 * has_timeline;
+    rows[EXPLORE_TIMELINE_GAP] = rows[EXPLORE_TABLE_GAP] = 1;
+    rows[EXPLORE_TABS] = canvas->phone ? 1 : 2;
+    rows[EXPLORE_TABLE] = 1 + values;
+    if (canvas->phone)
+        rows[EXPLORE_TABLE] = 1 + TAP_ROWS * ui_min(values, USUAL_VALUES);
+    else if (canvas->large)
+        rows[EXPLORE_TABLE] = 2 + 2 * values;
+    rows[EXPLORE_BUTTON] = canvas->large || canvas->phone ? TAP_ROWS : 1;
+    rows[EXPLORE_BUTTON_GAP] = !canvas->large && !canvas->phone;
+    rows[EXPLORE_STATUS] = canvas->phone ? 0 : status_bar_line_rows(canvas, 1) + canvas->large;
+}
+
+/* Takes rows from the parts in this order until all fit. What is left over goes to the table. */
+static void fit_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore,
+                          const struct canvas *canvas, int available)
+{
+    int values = count_most_values(explore), usual = ui_min(values, USUAL_VALUES);
+    int axis = 2 - rows[EXPLORE_TIMELINE], picture = rows[EXPLORE_PICTURE];
+    const struct {
+        enum explore_part part;
+        int min;
+    } cuts[] = {
+        {EXPLORE_TABLE_GAP, !canvas->large && !canvas->phone},
+        {EXPLORE_STATUS, ui_min(rows[EXPLORE_STATUS], TAP_ROWS)},
+        {EXPLORE_PICTURE_GAP, 0},
+        {EXPLORE_TABLE, canvas->large || canvas->phone ? 1 + 2 * usual : 1 + values},
+        {EXPLORE_PICTURE, canvas->large || canvas->phone ? picture : SMALL_PICTURE_ROWS + axis},
+        {EXPLORE_BUTTON_GAP, 0},
+        {EXPLORE_CAPTION_GAP, 0},
+        {EXPLORE_TIMELINE_GAP, canvas->phone},
+        {EXPLORE_TABLE_GAP, 0},
+        {EXPLORE_TABLE, 1 + values},
+        {EXPLORE_PICTURE, SMALL_PICTURE_ROWS + axis},
+        {EXPLORE_TABLE, 1 + usual},
+        {EXPLORE_PICTURE, SMALL_PICTURE_ROWS - 1},
+        {EXPLORE_TABLE, 3},
+        {EXPLORE_CAPTION, 2}};
+    for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
+        int excess = sum_rows(rows) - available, *part = &rows[cuts[i].part];
+        if (excess > 0 && *part > cuts[i].min)
+            *part = ui_max(cuts[i].min, *part - excess);
+    }
+    rows[EXPLORE_TABLE] += ui_max(0, available - sum_rows(rows));
+}
+
+/* --- Drawing ---------------------------------------------------------------------------------- */
+
+/* The detail gets its own line, unless that makes the caption taller than its usual room. */
+static void format_caption(struct text *to, const struct model *model, const struct canvas *canvas,
+                           int columns)
+{
+    struct explore_caption caption;
+    explore_make_caption(&caption, explore_of(model), true, model->language);
+    bool breaks =
+        ui_paragraph_rows(columns, caption.headline) + ui_paragraph_rows(columns, caption.detail) <=
+        (canvas->phone ? PHONE_CAPTION_ROWS : 2);
+    text_printf(to, UI_STYLED("%s") "%s%s",
+                UI_LETTER(caption.is_pending ? STYLE_MUTED : STYLE_STRONG), caption.headline,
+                !caption.detail[0] ? ""
+                : breaks           ? "\n"
+                                   : " ",
+                caption.detail);
+}
+
+static void draw_live_picture(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    struct canvas part;
+    if (!ui_part_begin(&part, canvas, area))
+        return;
+    picture_draw_stage(stage, &part);
+    ui_part_end(&part, canvas, area);
+}
+
+static void draw_button_row(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    const struct explore *explore = explore_of(model);
+    struct ui_button buttons[EXPLORE_BUTTONS];
+    char label[EXPLORE_LABEL_BYTES] = "";
+    bool padded = area.rows == TAP_ROWS;
+    explore_append_step_label(&TEXT(label), explore, explore_get_next_step(explore),
+                              model->language);
+    struct ui_button main = {"Enter", label, .primary = true, .padded = padded};
+    int row = area.row + padded, count = explore_list_buttons(model, buttons);
+    if (canvas->phone) {
+        main.columns = area.columns - TAP_COLUMNS - 1;
+        buttons[count++] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
+    }
+    int column = ui_button(canvas, row, area.column, &main);
+    for (int i = 0; i < count; i++) {
+        buttons[i].padded = padded;
+        column = ui_button(canvas, row, column + (canvas->phone ? 1 : 2), &buttons[i]);
+    }
+}
+
+static void draw_status(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    struct status_bar bar = status_bar_of(stage);
+    bar.one_row = bar.essentials_only = true;
+    area.rows = ui_min(area.rows, status_bar_line_rows(canvas, 1));
+    status_bar_draw(canvas, area, &bar);
+}
+
+void explore_draw(const struct model *model, struct canvas *canvas, struct rect body)
+{
+    static struct stage stage; /* It is too large for the stack. */
+    const struct explore *explore = explore_of(model);
+    char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
+    struct rect areas[EXPLORE_PARTS];
+    int rows[EXPLORE_PARTS];
+    if (!explore->experiment)
+        return;
+    format_caption(&TEXT(caption), model, canvas, body.columns);
+    want_part_rows(rows, explore, canvas, ui_paragraph_rows(body.columns, caption));
+    fit_part_rows(rows, explore, canvas, body.rows);
+    for (int i = 0, row = body.row; i < EXPLORE_PARTS; row += rows[i++])
+        areas[i] = (struct rect){row, body.column, rows[i], body.columns};
+    struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
+
+    ui_paragraph(canvas, areas[EXPLORE_CAPTION], 0, STYLE_TEXT, caption);
+    if (explore_take_stage(&stage, model)) {
+        draw_live_picture(&stage, canvas, areas[EXPLORE_PICTURE]);
+        if (rows[EXPLORE_STATUS])
+            draw_status(&stage, canvas, areas[EXPLORE_STATUS]);
+    }
+    if (rows[EXPLORE_TIMELINE])
+        explore_draw_timeline(model, canvas, areas[EXPLORE_TIMELINE], &columns);
+    if (explore->position.tab != EXPERIMENT_NONE) {
+        explore_draw_table(model, canvas, areas[EXPLORE_TABLE], &columns);
+        explore_draw_tabs(model, canvas, areas[EXPLORE_TABS]);
+    }
+    if (!model->asking)
+        draw_button_row(model, canvas, areas[EXPLORE_BUTTON]);
+}

@@ -1,0 +1,112 @@
+/* Draws the settings as tabs. Each tab but the selected one also shows its value. */
+#include "lab/app/explore/layout.h"
+#include "lab/app/view/page.h"
+
+struct tab_strip {
+    int controls[EXPERIMENT_CONTROLS], count, selected;
+    char texts[EXPERIMENT_CONTROLS][2 * EXPLORE_LABEL_BYTES];
+    int gap;
+};
+
+static int measure_tabs(const struct tab_strip *tabs, int first, int end)
+{
+    int width = -tabs->gap;
+    for (int i = first; i < end; i++)
+        width += tabs->gap + ui_width(tabs->texts[i]);
+    return width;
+}
+
+static void take_tabs(struct tab_strip *tabs, const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    const struct experiment_plan *plan = &explore->position.plan;
+    tabs->count = explore_list_tabs(explore, tabs->controls);
+    tabs->selected = 0;
+    for (int i = 0; i < tabs->count; i++) {
+        int control = tabs->controls[i];
+        const char *name = explore->experiment->controls[control].label.in[model->language];
+        char value[EXPLORE_LABEL_BYTES] = "";
+        explore_append_value_label(&TEXT(value), explore->experiment, plan, control,
+                                   plan->values[control], model->language);
+        if (control == explore->position.tab) {
+            text_printf(&TEXT(tabs->texts[i]), UI_YOU("%s"), name);
+            tabs->selected = i;
+        } else {
+            text_printf(&TEXT(tabs->texts[i]), UI_MUTED("%s") " %s", name, value);
+        }
+    }
+}
+
+/* The real spelling of a value would distract from a tour, so it appears afterwards. */
+static const char *get_real_spelling(const struct explore *explore)
+{
+    int tab = explore->position.tab;
+    const struct experiment_control *control = &explore->experiment->controls[tab];
+    return explore_is_touring(explore) ? NULL
+                                       : control->values[explore->position.plan.values[tab]].real;
+}
+
+/* A phone shows one setting between two arrows, each of which has half of the row as its target. */
+static void draw_phone_tab(const struct model *model, struct canvas *canvas, struct rect area,
+                           const struct tab_strip *tabs)
+{
+    const struct explore *explore = explore_of(model);
+    const char *name =
+        explore->experiment->controls[explore->position.tab].label.in[model->language];
+    int end = area.column + area.columns;
+    if (tabs->count == 1) {
+        ui_text_ellipsis(canvas, area.row, area.column + 1, end, STYLE_STRONG, name);
+        return;
+    }
+    ui_text(canvas, area.row, area.column + 1, 0, STYLE_YOU | STYLE_BOLD, "‹");
+    int column = ui_text_ellipsis(canvas, area.row, area.column + 3, end - 7, STYLE_STRONG, name);
+    column = ui_printf(canvas, area.row, column + 1, 0, STYLE_TEXT,
+                       UI_YOU("›") " " UI_MUTED("%d/%d"), tabs->selected + 1, tabs->count);
+    ui_right(canvas, area.row, end - 1, STYLE_CODE,
+             UI_FIT(end - column - 3, get_real_spelling(explore)));
+    canvas_spot(canvas, area.row - 1, 0, TAP_ROWS, TAP_COLUMNS, spot_key("<-"));
+    canvas_spot(canvas, area.row - 1, TAP_COLUMNS, TAP_ROWS, end - TAP_COLUMNS, spot_key("->"));
+}
+
+void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    struct tab_strip tabs = {.gap = canvas->large ? 6 : 3};
+    take_tabs(&tabs, model);
+    if (canvas->phone) {
+        draw_phone_tab(model, canvas, area, &tabs);
+        return;
+    }
+    while (tabs.gap > 3 && measure_tabs(&tabs, 0, tabs.count) > area.columns)
+        tabs.gap--;
+    /* Tabs that do not fit scroll, and an arrow stands for those on each side. */
+    int first = 0, end = tabs.count, column = area.column, right = area.column + area.columns;
+    while (end - first > 1 &&
+           measure_tabs(&tabs, first, end) + 2 * (first > 0) + 2 * (end < tabs.count) >
+               area.columns) {
+        if (end - 1 > tabs.selected + 1 || first == tabs.selected)
+            end--;
+        else
+            first++;
+    }
+    ui_rule(canvas, area.row + 1, area.column, area.columns);
+    if (first > 0) {
+        column = 1 + ui_text(canvas, area.row, column, 0, STYLE_YOU | STYLE_BOLD, "‹");
+        canvas_spot(canvas, area.row, area.column, 2, 2, spot_key("<-"));
+    }
+    for (int i = first; i < end; i++) {
+        int start = column;
+        column = ui_text_ellipsis(canvas, area.row, start, right, STYLE_TEXT, tabs.texts[i]);
+        if (i == tabs.selected)
+            ui_repeat(canvas, area.row + 1, start, column - start, STYLE_YOU, "━");
+        canvas_spot(canvas, area.row, start, 2, column - start,
+                    (struct spot){SPOT_ITEM, EXPLORE_FIRST_TAB + tabs.controls[i]});
+        column += tabs.gap;
+    }
+    if (end < tabs.count) {
+        ui_right(canvas, area.row, right, STYLE_YOU | STYLE_BOLD, "›");
+        canvas_spot(canvas, area.row, right - 2, 2, 2, spot_key("->"));
+    } else {
+        ui_right(canvas, area.row, right - 1, STYLE_CODE,
+                 UI_FIT(right - 1 - column, get_real_spelling(explore_of(model))));
+    }
+}

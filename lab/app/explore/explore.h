@@ -1,0 +1,191 @@
+/*
+ * Explore: a live picture, a few settings and faults, and a table that compares the values of one
+ * setting. A lesson's first step and `outage explore` both show it, and each supplies a host.
+ */
+#ifndef LAB_APP_EXPLORE_EXPLORE_H
+#define LAB_APP_EXPLORE_EXPLORE_H
+
+#include "lab/app/explore/playback.h"
+#include "lab/app/explore/rows.h"
+#include "lab/app/model/screens.h"
+#include "lab/base/paths/address.h"
+#include "lab/tui/ui/controls.h"
+
+#define EXPLORE_UNDO_DEPTH  64
+#define EXPLORE_TEXT_BYTES  2048
+#define EXPLORE_LABEL_BYTES 256
+
+struct stage;
+
+struct explore_host {
+    /* The step after Explore. Both are NULL if it was opened on its own. */
+    const struct words *next_label;
+    void (*go_next)(struct model *model);
+    /* Opens the script in the sandbox, from which Esc leads to explore_resume(). */
+    void (*open_sandbox)(struct model *model, const char *path, const char *script);
+};
+
+/* Everything that a key can change. */
+struct explore_position {
+    struct experiment_plan plan;
+    int tab;  /* The selected control, or EXPERIMENT_NONE while a tour has shown none. */
+    int stop; /* Of the tour, or EXPERIMENT_NONE. */
+};
+
+struct explore {
+    struct experiment *experiment; /* NULL while Explore is closed. */
+    const struct explore_host *host;
+    const struct experiment_tour *tour; /* May be NULL. */
+    struct experiment_mask hidden;
+    struct explore_position position;
+    struct explore_position undo[EXPLORE_UNDO_DEPTH];
+    int undo_count;
+    unsigned selected;         /* The picture's selected item, from 1, or 0. */
+    uint64_t previous_span_ns; /* For stage.previous_span_ns. */
+    bool plays_on;             /* Space was pressed at the result. */
+    bool is_preview;           /* Only the picture is shown, so no rows are computed. */
+    bool is_suspended;
+    bool rows_had_turn;
+    struct explore_rows rows;
+    struct playback playback;
+};
+
+struct explore *explore_of(const struct model *model);
+
+static inline bool explore_is_shown(const struct model *model)
+{
+    return (model->screen->shows & SHOWS_EXPERIMENT) && explore_of(model)->experiment;
+}
+
+/* --- Opening and changing (state.c) ----------------------------------------------------------- */
+
+struct explore_options {
+    const struct explore_host *host;
+    const struct experiment_tour *tour;
+    bool starts_tour;
+    struct experiment_mask hidden;
+    const struct explore_position *position; /* NULL: the defaults, or the tour's first stop. */
+};
+
+/* Takes over the experiment. The caller shows a screen with SHOWS_EXPERIMENT. */
+void explore_open(struct model *model, struct experiment *experiment,
+                  const struct explore_options *options);
+void explore_close(struct model *model);
+/* Frees the runs, but keeps the experiment and the position while the sandbox is open. */
+void explore_suspend(struct model *model);
+bool explore_resume(struct model *model); /* Returns false if Explore was not suspended. */
+/* Makes the rows of the present position the ones that are computed. */
+void explore_request_rows(struct explore *explore);
+/* Leaves out the table's runs, for home's card. */
+void explore_become_preview(struct model *model);
+
+void explore_choose_value(struct model *model, int value);
+void explore_select_tab(struct model *model, int tab);
+/* Goes to any position, as a step that can be undone. */
+void explore_move(struct model *model, const struct explore_position *position);
+void explore_add_fault(struct model *model, int action); /* At the present moment. */
+void explore_start_over(struct model *model);
+void explore_replay(struct model *model); /* The same plan, from the start. */
+void explore_undo(struct model *model);
+void explore_go_to_stop(struct model *model, int stop);
+void explore_toggle_playback(struct model *model);
+
+extern const struct listener explore_listener; /* Exactly one screen of the table has it. */
+
+/* --- What is visible and what comes next (offers.c) ------------------------------------------- */
+
+/* The tour has not reached its last stop, so it still decides what is visible. */
+bool explore_is_touring(const struct explore *explore);
+/* Returns the tour's stop if the run is that stop's own, or else NULL. */
+const struct experiment_stop *explore_get_stop(const struct explore *explore);
+/* These list indexes in the order of the file, and return their number. */
+int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROLS]);
+int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES]);
+int explore_list_measures(const struct explore *explore, int tab,
+                          int measures[EXPERIMENT_MEASURES]);
+bool explore_shows_action(const struct explore *explore, int action);
+bool explore_offers_action(const struct explore *explore, int action); /* It can happen now. */
+/* Whether the tour's next button reveals this value of the selected setting. */
+bool explore_withholds_value(const struct explore *explore, int value);
+/* The row of a value of the selected setting, or of the present plan. Either may be NULL. */
+const struct explore_row *explore_get_row(const struct explore *explore, int value);
+const struct explore_row *explore_get_selected_row(const struct explore *explore);
+const struct picture *explore_get_picture(const struct explore *explore);
+uint64_t explore_get_timeline_end_ns(const struct explore *explore);
+
+struct explore_step {
+    enum {
+        EXPLORE_NEXT_STOP,
+        EXPLORE_BACK_TO_TOUR,
+        EXPLORE_NEXT_FAULT,
+        EXPLORE_NEXT_VALUE,
+        EXPLORE_NEXT_TAB,
+        EXPLORE_REPLAY,
+        EXPLORE_LEAVE
+    } kind;
+    int index; /* Of the action, the value or the control. */
+};
+struct explore_step explore_get_next_step(const struct explore *explore);
+
+/* --- Words (text.c) --------------------------------------------------------------------------- */
+
+struct explore_caption {
+    char headline[EXPLORE_TEXT_BYTES], detail[EXPLORE_TEXT_BYTES];
+    bool is_pending; /* It only says that the run is under way. */
+};
+/* With `follows_picture`, a fault's result is withheld until the picture has reached the fault. */
+void explore_make_caption(struct explore_caption *caption, const struct explore *explore,
+                          bool follows_picture, enum language language);
+void explore_append_step_label(struct text *to, const struct explore *explore,
+                               struct explore_step step, enum language language);
+void explore_append_value_label(struct text *to, const struct experiment *experiment,
+                                const struct experiment_plan *plan, int control, int value,
+                                enum language language);
+/* Appends a dash if the run has no such figure. */
+void explore_append_figure(struct text *to, const struct experiment *experiment,
+                           const struct explore_row *row, int probe, enum language language);
+/* Appends "skips: Promote the replica", or nothing. */
+void explore_append_skipped(struct text *to, const struct experiment *experiment,
+                            const struct explore_row *row, enum language language);
+
+/* --- Keys (keys.c) ---------------------------------------------------------------------------- */
+
+#define EXPLORE_BUTTONS (EXPERIMENT_ACTIONS + 2)
+/* The SPOT_ITEM of a tab or a row is one of these plus its control or value. */
+#define EXPLORE_FIRST_TAB   1000
+#define EXPLORE_FIRST_VALUE 2000
+
+extern const struct action explore_screen_keys[];
+void explore_take_next_step(struct model *model);
+/* Lists the grey buttons beside the main one, and returns how many of them fit. */
+int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS]);
+/* These are members of struct screen. */
+void explore_step_value(struct model *model, int by);
+void explore_click_item(struct model *model, int32_t item);
+unsigned explore_list_menu(const struct model *model, struct action rows[MENU_ROWS_MAX]);
+
+/* --- Links and the sandbox (share.c) ---------------------------------------------------------- */
+
+/* Appends the address without its `#`. Returns false if no name finds the experiment again. */
+bool explore_append_address(struct text *to, const struct explore *explore);
+/* Reads the `SETTING=VALUE` and `KEY@TIME` words, and the setting to compare, which may be NULL. */
+bool explore_read_position(struct explore_position *position, const struct experiment *experiment,
+                           const char *const *words, int count, const char *compared,
+                           struct error *error);
+void explore_copy_link(struct model *model);
+void explore_open_sandbox(struct model *model);
+
+/* --- Drawing (draw.c) and --plain (plain.c) --------------------------------------------------- */
+
+void explore_draw(const struct model *model, struct canvas *canvas, struct rect body);
+/* Returns false before the first frame. */
+bool explore_take_stage(struct stage *stage, const struct model *model);
+
+/* Appends the table of the selected setting as text. */
+void explore_append_table(struct text *to, const struct explore *explore, enum language language);
+/* Appends what the screen shows, for a screen reader. */
+void explore_describe(const struct model *model, struct text *to);
+/* Reads lines until Explore is left. PLAIN_LINE means that another screen has opened. */
+enum plain_way explore_run_plain(struct model *model);
+
+#endif

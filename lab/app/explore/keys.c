@@ -1,0 +1,403 @@
+/* The keys, buttons and clicks of Explore. */
+#include "lab/app/explore/explore.h"
+#include "lab/app/input/dispatch.h"
+#include "lab/app/input/keys.h"
+#include "lab/app/view/page.h"
+#include "lab/app/view/picture.h"
+
+#define BUTTON_GAP 2
+
+static bool is_phone_sized(const struct model *model)
+{
+    return model->columns < CANVAS_PHONE_COLUMNS;
+}
+
+/* --- Typed values ----------------------------------------------------------------------------- */
+
+static const struct experiment_value *get_typed_value(const struct explore *explore)
+{
+    int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
+    const struct experiment_value *last =
+        count ? &explore->experiment->controls[explore->position.tab].values[values[count - 1]]
+              : NULL;
+    return last && last->is_typed ? last : NULL;
+}
+
+static bool has_typed_value(const struct model *model)
+{
+    return get_typed_value(explore_of(model)) != NULL;
+}
+
+static void explain_range(struct model *model)
+{
+    const struct experiment_value *value = get_typed_value(explore_of(model));
+    model_tell(model,
+               tr(model->language, "Type a whole number from %s to %s.",
+                  "%s부터 %s까지의 정수를 입력하세요."),
+               GROUPED((uint64_t)value->min), GROUPED((uint64_t)value->max));
+}
+
+static void submit_number(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    struct explore_position next = explore->position;
+    if (!plan_choose_value(explore->experiment, &next.plan, next.tab, model->field.text,
+                           &(struct error){0})) {
+        explain_range(model);
+        return;
+    }
+    keys_leave_field(model);
+    explore_move(model, &next);
+}
+
+static const struct action number_keys[] = {
+    {"Enter", ON_LINE, {"replay", "다시 실행"}, .call = submit_number},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+    {0}};
+
+static const struct screen number_field = {
+    .keys = number_keys, .stands = FIELD_IN_PROMPT, .label = {"number", "숫자"}};
+
+static void ask_for_number(struct model *model)
+{
+    field_clear(&model->field);
+    model->asking = &number_field;
+    explain_range(model);
+}
+
+/* --- Values and tabs -------------------------------------------------------------------------- */
+
+static int find_neighbor(const int *list, int count, int current, int by)
+{
+    int index = 0;
+    while (index + 1 < count && list[index] != current)
+        index++;
+    return list[step_within((uint32_t)index, by, (uint32_t)count - 1)];
+}
+
+/* Choosing the typed row again, or before it has a number, asks for the number. */
+static void select_value(struct model *model, int value)
+{
+    const struct explore *explore = explore_of(model);
+    const struct explore_position *position = &explore->position;
+    bool is_chosen = value == position->plan.values[position->tab];
+    if (explore->experiment->controls[position->tab].values[value].is_typed &&
+        (is_chosen || position->plan.numbers[position->tab] == EXPERIMENT_NO_NUMBER))
+        ask_for_number(model);
+    else if (!is_chosen)
+        explore_choose_value(model, value);
+}
+
+void explore_step_value(struct model *model, int by)
+{
+    const struct explore_position *position = &explore_of(model)->position;
+    int values[EXPERIMENT_VALUES], count = explore_list_values(explore_of(model), values);
+    if (count)
+        select_value(model, find_neighbor(values, count, position->plan.values[position->tab], by));
+}
+
+static void step_tab(struct model *model, int by)
+{
+    int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore_of(model), tabs), index = 0;
+    while (index + 1 < count && tabs[index] != explore_of(model)->position.tab)
+        index++;
+    if (count)
+        explore_select_tab(model, tabs[(index + by + count) % count]);
+}
+
+static bool has_other_values(const struct model *model)
+{
+    return explore_list_values(explore_of(model), (int[EXPERIMENT_VALUES]){0}) > 1;
+}
+
+static bool has_other_tabs(const struct model *model)
+{
+    return explore_list_tabs(explore_of(model), (int[EXPERIMENT_CONTROLS]){0}) > 1;
+}
+
+/* --- The picture's items ---------------------------------------------------------------------- */
+
+static unsigned count_picture_items(const struct model *model)
+{
+    static struct stage stage; /* It is too large for the stack. */
+    const struct picture *picture = explore_get_picture(explore_of(model));
+    return picture->count_items && explore_take_stage(&stage, model) ? picture->count_items(&stage)
+                                                                     : 0;
+}
+
+static bool has_picture_items(const struct model *model)
+{
+    return count_picture_items(model) > 0;
+}
+
+static void step_item(struct model *model, int by)
+{
+    int choices = (int)count_picture_items(model) + 1;
+    explore_of(model)->selected =
+        (unsigned)(((int)explore_of(model)->selected + by + choices) % choices);
+}
+
+/* A click can arrive after a key has changed the screen, so its target is checked again. */
+void explore_click_item(struct model *model, int32_t item)
+{
+    struct explore *explore = explore_of(model);
+    int tabs[EXPERIMENT_CONTROLS], tab_count = explore_list_tabs(explore, tabs);
+    int values[EXPERIMENT_VALUES], value_count = explore_list_values(explore, values);
+    if (item < EXPLORE_FIRST_TAB)
+        explore->selected = explore->selected == (unsigned)item ? 0 : (unsigned)item;
+    for (int i = 0; i < tab_count; i++)
+        if (item == EXPLORE_FIRST_TAB + tabs[i])
+            explore_select_tab(model, tabs[i]);
+    for (int i = 0; i < value_count; i++)
+        if (item == EXPLORE_FIRST_VALUE + values[i])
+            select_value(model, values[i]);
+}
+
+/* --- Buttons ---------------------------------------------------------------------------------- */
+
+void explore_take_next_step(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    struct explore_step step = explore_get_next_step(explore);
+    switch (step.kind) {
+    case EXPLORE_NEXT_STOP:
+    case EXPLORE_BACK_TO_TOUR:
+        explore_go_to_stop(model, explore->position.stop + (step.kind == EXPLORE_NEXT_STOP));
+        break;
+    case EXPLORE_NEXT_FAULT:
+        explore_add_fault(model, step.index);
+        break;
+    case EXPLORE_NEXT_VALUE:
+        explore_choose_value(model, step.index);
+        break;
+    case EXPLORE_NEXT_TAB:
+        explore_select_tab(model, step.index);
+        break;
+    case EXPLORE_REPLAY:
+        explore_replay(model);
+        break;
+    case EXPLORE_LEAVE:
+        explore->host->go_next(model);
+        break;
+    }
+}
+
+static bool can_start_tour(const struct model *model)
+{
+    return explore_of(model)->tour && !explore_is_touring(explore_of(model));
+}
+
+static void start_tour(struct model *model)
+{
+    explore_go_to_stop(model, 0);
+}
+
+static int list_all_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS])
+{
+    const struct explore *explore = explore_of(model);
+    const struct experiment *experiment = explore->experiment;
+    struct explore_step next = explore_get_next_step(explore);
+    int count = 0;
+    if (explore_is_touring(explore)) /* A stop has one button. */
+        return 0;
+    for (int i = 0; i < experiment->action_count; i++)
+        if (explore_offers_action(explore, i) &&
+            !(next.kind == EXPLORE_NEXT_FAULT && next.index == i))
+            buttons[count++] =
+                (struct ui_button){.key = experiment->actions[i].key,
+                                   .label = experiment->actions[i].label.in[model->language]};
+    if (explore->position.plan.fault_count)
+        buttons[count++] =
+            (struct ui_button){.key = "R", .label = tr(model->language, "Start over", "처음부터")};
+    else if (explore->tour && explore->position.stop == EXPERIMENT_NONE)
+        buttons[count++] = (struct ui_button){
+            .key = "T", .label = tr(model->language, "Take the tour", "둘러보기")};
+    return count;
+}
+
+int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS])
+{
+    const struct canvas screen = {.rows = model->rows,
+                                  .columns = model->columns,
+                                  .large = model->rows >= CANVAS_LARGE_ROWS &&
+                                           model->columns >= CANVAS_LARGE_COLUMNS};
+    char label[EXPLORE_LABEL_BYTES] = "";
+    int total = is_phone_sized(model) ? 0 : list_all_buttons(model, buttons), count = 0;
+    explore_append_step_label(&TEXT(label), explore_of(model),
+                              explore_get_next_step(explore_of(model)), model->language);
+    int room = ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
+               ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
+    while (count < total && (room -= BUTTON_GAP + ui_button_width(&screen, &buttons[count])) >= 0)
+        count++;
+    return count;
+}
+
+/* --- The table of keys ------------------------------------------------------------------------ */
+
+static bool press_fault_key(struct model *model, const struct key *key)
+{
+    const char name[] = {(char)key->letter, 0};
+    explore_add_fault(model, experiment_find_action(explore_of(model)->experiment, name));
+    return true;
+}
+
+/* These keys depend on the file. One that has no room for its button is on the key line. */
+static const struct action *list_file_keys(const struct model *model)
+{
+    static const struct state_type type = {(EXPLORE_BUTTONS + 1) * sizeof(struct action)};
+    const struct explore *explore = explore_of(model);
+    struct action *rows = model_state(model, &type), *row = rows;
+    struct ui_button buttons[EXPLORE_BUTTONS];
+    int total = list_all_buttons(model, buttons), fitting = explore_list_buttons(model, buttons);
+    for (int i = 0; i < explore->experiment->action_count; i++) {
+        const struct experiment_action *action = &explore->experiment->actions[i];
+        if (explore_offers_action(explore, i))
+            *row++ = (struct action){action->key,
+                                     IN_HELP,
+                                     {action->label.in[0], action->label.in[1]},
+                                     .act = press_fault_key,
+                                     .group = KEYS_BREAK};
+    }
+    *row++ = (struct action){"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over};
+    if (can_start_tour(model))
+        *row++ = (struct action){"T", IN_HELP, {"take the tour", "둘러보기"}, .call = start_tour};
+    *row = (struct action){0};
+    for (row = rows; row->label; row++)
+        for (int i = fitting; i < total; i++)
+            row->line = strcmp(row->label, buttons[i].key) == 0 ? ON_LINE : row->line;
+    return rows;
+}
+
+static const char *get_playback_words(const struct model *model, uint32_t scroll_most)
+{
+    const struct explore *explore = explore_of(model);
+    (void)scroll_most;
+    if (explore->playback.is_playing)
+        return tr(model->language, "pause", "일시 정지");
+    return explore_get_picture(explore)->has_time_axis ? tr(model->language, "play", "재생") : NULL;
+}
+
+/* A tour keeps the key line short. Everything is still in the help. */
+static enum listing list_after_tour(const struct model *model)
+{
+    return explore_is_touring(explore_of(model)) ? IN_HELP : IF_ROOM;
+}
+
+static bool can_undo(const struct model *model)
+{
+    return explore_of(model)->undo_count > 0;
+}
+
+static bool fits_sandbox(const struct model *model)
+{
+    return !is_phone_sized(model);
+}
+
+static bool has_next_step(const struct model *model)
+{
+    return explore_of(model)->host->go_next != NULL;
+}
+
+static enum listing list_skip(const struct model *model)
+{
+    return explore_get_next_step(explore_of(model)).kind == EXPLORE_LEAVE ? IN_HELP : ON_LINE;
+}
+
+static void skip_to_next_step(struct model *model)
+{
+    explore_of(model)->host->go_next(model);
+}
+
+/* Explore's runs are not the model's session, so commands are typed in the sandbox. */
+static bool type_in_sandbox(struct model *model, const struct key *key)
+{
+    if (!fits_sandbox(model))
+        return true;
+    explore_open_sandbox(model);
+    return explore_is_shown(model) || actions_press(model, key);
+}
+
+static void open_phone_menu(struct model *model)
+{
+    model->overlay = OVERLAY_MENU;
+    model->scroll = 0;
+}
+
+unsigned explore_list_menu(const struct model *model, struct action rows[MENU_ROWS_MAX])
+{
+    const struct explore *explore = explore_of(model);
+    struct ui_button buttons[EXPLORE_BUTTONS];
+    unsigned count = 0;
+    for (int i = 0, total = list_all_buttons(model, buttons); i < total; i++)
+        rows[count++] =
+            (struct action){buttons[i].key, .words = {buttons[i].label, buttons[i].label}};
+    rows[count++] = explore->playback.is_playing
+                        ? (struct action){"Space", .words = {"Pause", "일시 정지"}}
+                        : (struct action){"Space", .words = {"Play", "재생"}};
+    if (can_undo(model))
+        rows[count++] = (struct action){"u", .words = {"Undo", "되돌리기"}};
+    rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
+    if (has_next_step(model) && list_skip(model) == ON_LINE)
+        rows[count++] =
+            (struct action){"]", .words = {"Skip to the question", "질문으로 건너뛰기"}};
+    return count;
+}
+
+static const struct action no_keys[] = {{0}};
+
+const struct action explore_screen_keys[] = {
+    {"Enter", IN_HELP, {"press the main button", "다음 단계 실행"}, .call = explore_take_next_step},
+    {"Down",
+     ON_LINE,
+     {"another value", "다른 값"},
+     .step = screen_step,
+     .by = 1,
+     .second = 'j',
+     .shown = "↑↓",
+     .useful = has_other_values},
+    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
+    {"->",
+     ON_LINE,
+     {"other settings", "다른 설정"},
+     .step = step_tab,
+     .by = 1,
+     .shown = "←→",
+     .useful = has_other_tabs},
+    {"<-", UNLISTED, .step = step_tab, .by = -1},
+    {"E", IF_ROOM, {"type a value", "값 입력"}, .call = ask_for_number, .here = has_typed_value},
+    {"Tab",
+     IF_ROOM,
+     {"packets", "패킷 보기"},
+     .step = step_item,
+     .by = 1,
+     .here = has_picture_items},
+    {"Shift Tab", UNLISTED, .step = step_item, .by = -1, .here = has_picture_items},
+    {"]",
+     ON_LINE,
+     {"skip to the question", "질문으로 건너뛰기"},
+     .call = skip_to_next_step,
+     .here = has_next_step,
+     .listed = list_skip},
+    {.also = no_keys, .also_listed_by = list_file_keys},
+    {"Space",
+     IF_ROOM,
+     {"play on", "계속 실행"},
+     .call = explore_toggle_playback,
+     .says = get_playback_words,
+     .listed = list_after_tour,
+     .group = KEYS_TIME},
+    {"y",
+     IF_ROOM,
+     {"copy a link", "링크 복사"},
+     .call = explore_copy_link,
+     .listed = list_after_tour},
+    {"s",
+     IF_ROOM,
+     {"sandbox", "샌드박스"},
+     .call = explore_open_sandbox,
+     .here = fits_sandbox,
+     .listed = list_after_tour},
+    {"u", IN_HELP, {"undo", "되돌리기"}, .call = explore_undo, .here = can_undo},
+    {":", UNLISTED, .act = type_in_sandbox, .second = ';'},
+    {"M", IN_HELP, {"menu", "메뉴"}, .call = open_phone_menu, .here = is_phone_sized},
+    {0}};

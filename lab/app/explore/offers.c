@@ -1,0 +1,166 @@
+/* Decides which settings, rows and faults are visible, and what the main button does. */
+#include "lab/app/explore/explore.h"
+#include "lab/app/pictures/picture.h"
+#include "sim/engine/minmax.h"
+
+#define TIMELINE_STEPS 4 /* The timeline grows in quarters of the run's length. */
+
+bool explore_is_touring(const struct explore *explore)
+{
+    return explore->position.stop != EXPERIMENT_NONE &&
+           explore->position.stop + 1 < explore->tour->stop_count;
+}
+
+const struct experiment_stop *explore_get_stop(const struct explore *explore)
+{
+    if (explore->position.stop == EXPERIMENT_NONE)
+        return NULL;
+    const struct experiment_stop *stop = &explore->tour->stops[explore->position.stop];
+    return plan_equals(explore->experiment, &stop->plan, &explore->position.plan) ? stop : NULL;
+}
+
+/* Returns what the tour has reached, or NULL if it no longer limits the screen. */
+static const struct experiment_mask *get_reached(const struct explore *explore)
+{
+    return explore_is_touring(explore) ? &explore->tour->stops[explore->position.stop].shown : NULL;
+}
+
+int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROLS])
+{
+    const struct experiment_mask *reached = get_reached(explore);
+    int count = 0;
+    for (int i = 0; i < explore->experiment->control_count; i++)
+        if (plan_has_control(explore->experiment, &explore->position.plan, i) &&
+            !set_has(explore->hidden.controls, i) && (!reached || set_has(reached->controls, i)))
+            tabs[count++] = i;
+    return count;
+}
+
+int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES])
+{
+    const struct experiment_mask *reached = get_reached(explore);
+    int tab = explore->position.tab, count = 0;
+    for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
+         i++)
+        if (i == explore->position.plan.values[tab] ||
+            (!set_has(explore->hidden.values[tab], i) &&
+             (!reached || set_has(reached->values[tab], i))))
+            values[count++] = i;
+    return count;
+}
+
+int explore_list_measures(const struct explore *explore, int tab, int measures[EXPERIMENT_MEASURES])
+{
+    const struct experiment *experiment = explore->experiment;
+    int count = 0;
+    for (int i = 0; i < experiment->measure_count; i++)
+        if (!set_has(explore->hidden.measures, i) &&
+            plan_meets_filter(experiment, &explore->position.plan, tab,
+                              &experiment->measures[i].when))
+            measures[count++] = i;
+    return count;
+}
+
+bool explore_withholds_value(const struct explore *explore, int value)
+{
+    int tab = explore->position.tab;
+    if (!explore_is_touring(explore) || value == explore->position.plan.values[tab])
+        return false;
+    const struct experiment_stop *stop = &explore->tour->stops[explore->position.stop];
+    return stop->next_control == tab && stop->next_value == value;
+}
+
+bool explore_shows_action(const struct explore *explore, int action)
+{
+    const struct experiment_mask *reached = get_reached(explore);
+    return !set_has(explore->hidden.actions, action) &&
+           (!reached || set_has(reached->actions, action)) &&
+           plan_meets_filter(explore->experiment, &explore->position.plan, EXPERIMENT_NONE,
+                             &explore->experiment->actions[action].when);
+}
+
+bool explore_offers_action(const struct explore *explore, int action)
+{
+    return explore_shows_action(explore, action) &&
+           explore->position.plan.fault_count < EXPERIMENT_FAULTS &&
+           playback_get_clock_ns(&explore->playback) <= explore->experiment->length_ns &&
+           playback_allows_action(&explore->playback, action);
+}
+
+const struct explore_row *explore_get_row(const struct explore *explore, int value)
+{
+    struct experiment_plan plan = explore->position.plan;
+    plan.values[explore->position.tab] = (uint8_t)value;
+    return explore_rows_find(&explore->rows, &plan);
+}
+
+const struct explore_row *explore_get_selected_row(const struct explore *explore)
+{
+    return explore_rows_find(&explore->rows, &explore->position.plan);
+}
+
+const struct picture *explore_get_picture(const struct explore *explore)
+{
+    const struct explore_position *position = &explore->position;
+    bool keeps_tour_view = position->stop != EXPERIMENT_NONE && explore->tour->view;
+    return picture_named(keeps_tour_view
+                             ? explore->tour->view
+                             : plan_get_view(explore->experiment, &position->plan, position->tab));
+}
+
+uint64_t explore_get_timeline_end_ns(const struct explore *explore)
+{
+    const struct experiment *experiment = explore->experiment;
+    const struct explore_row *row = explore_get_selected_row(explore);
+    uint64_t end_ns = plan_get_end_ns(experiment, &explore->position.plan);
+    if (explore_get_picture(explore)->has_time_axis)
+        return explore_row_has_figures(row) && row->last_request_ns ? row->last_request_ns : end_ns;
+    uint64_t step_ns = max_u64(1, experiment->length_ns / TIMELINE_STEPS);
+    end_ns = max_u64(end_ns, playback_get_clock_ns(&explore->playback));
+    return max_u64(experiment->length_ns / 2, (end_ns + step_ns - 1) / step_ns * step_ns);
+}
+
+/* --- The main button -------------------------------------------------------------------------- */
+
+/* Returns the entry after `current`, or EXPERIMENT_NONE if that is the last one. */
+static int find_successor(const int *list, int count, int current)
+{
+    for (int i = 0; i + 1 < count; i++)
+        if (list[i] == current)
+            return list[i + 1];
+    return EXPERIMENT_NONE;
+}
+
+/* The button walks through the first fault, the values and then the settings. A fault that is
+ * marked `later` is a twist, so it is never the obvious next step. */
+struct explore_step explore_get_next_step(const struct explore *explore)
+{
+    const struct experiment *experiment = explore->experiment;
+    const struct explore_position *position = &explore->position;
+    int values[EXPERIMENT_VALUES], tabs[EXPERIMENT_CONTROLS];
+    if (explore_is_touring(explore))
+        return (struct explore_step){
+            explore_get_stop(explore) ? EXPLORE_NEXT_STOP : EXPLORE_BACK_TO_TOUR, 0};
+    if (explore->host->go_next && position->stop != EXPERIMENT_NONE)
+        return (struct explore_step){EXPLORE_LEAVE, 0};
+    for (int i = 0; !position->plan.fault_count && i < experiment->action_count; i++)
+        if (!set_has(experiment->later.actions, i) && explore_offers_action(explore, i))
+            return (struct explore_step){EXPLORE_NEXT_FAULT, i};
+    int value_count = explore_list_values(explore, values);
+    if (value_count && experiment->controls[position->tab].values[values[value_count - 1]].is_typed)
+        value_count--;
+    int tab_count = explore_list_tabs(explore, tabs);
+    int value = value_count
+                    ? find_successor(values, value_count, position->plan.values[position->tab])
+                    : EXPERIMENT_NONE;
+    int tab = find_successor(tabs, tab_count, position->tab);
+    if (value != EXPERIMENT_NONE)
+        return (struct explore_step){EXPLORE_NEXT_VALUE, value};
+    if (explore->host->go_next)
+        return (struct explore_step){EXPLORE_LEAVE, 0};
+    if (tab != EXPERIMENT_NONE)
+        return (struct explore_step){EXPLORE_NEXT_TAB, tab};
+    if (value_count && values[0] != position->plan.values[position->tab])
+        return (struct explore_step){EXPLORE_NEXT_VALUE, values[0]};
+    return (struct explore_step){EXPLORE_REPLAY, 0};
+}

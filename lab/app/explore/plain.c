@@ -1,0 +1,255 @@
+/* Explore as text: the table for --compare and screen readers, and the dialogue of --plain. */
+#include <stdio.h>
+
+#include "lab/app/explore/explore.h"
+#include "lab/app/plain/plain_say.h"
+#include "lab/base/words/printable.h"
+
+#define TABLE_BYTES 8192
+#define CELL_GAP    3
+
+/* --- The table -------------------------------------------------------------------------------- */
+
+/* Line 0 has the headings, and column 0 the labels. */
+static void append_cell(struct text *to, const struct explore *explore, int value, int measure,
+                        enum language language)
+{
+    const struct experiment *experiment = explore->experiment;
+    int tab = explore->position.tab;
+    char styled[EXPLORE_LABEL_BYTES] = "";
+    struct text cell = TEXT(styled);
+    if (value == EXPERIMENT_NONE)
+        text_add(&cell, measure == EXPERIMENT_NONE
+                            ? experiment->controls[tab].label.in[language]
+                            : experiment->measures[measure].label.in[language]);
+    else if (measure == EXPERIMENT_NONE)
+        explore_append_value_label(&cell, experiment, &explore->position.plan, tab, value,
+                                   language);
+    else if (explore_withholds_value(explore, value))
+        text_add(&cell, "?");
+    else
+        explore_append_figure(&cell, experiment, explore_get_row(explore, value),
+                              experiment->measures[measure].probe, language);
+    lesson_plain(to, styled, styled + cell.used);
+}
+
+static void append_row_note(struct text *to, const struct explore *explore, int value,
+                            enum language language)
+{
+    const struct explore_row *row = explore_get_row(explore, value);
+    char note[EXPLORE_TEXT_BYTES] = "";
+    if (row && row->result.error.id)
+        experiment_append_error(&TEXT(note), explore->experiment, &row->result.error, language);
+    else if (!explore_withholds_value(explore, value))
+        explore_append_skipped(&TEXT(note), explore->experiment, row, language);
+    if (note[0])
+        text_printf(to, "   (%s)", note);
+}
+
+void explore_append_table(struct text *to, const struct explore *explore, enum language language)
+{
+    const struct explore_position *position = &explore->position;
+    int values[1 + EXPERIMENT_VALUES] = {EXPERIMENT_NONE};
+    int measures[1 + EXPERIMENT_MEASURES] = {EXPERIMENT_NONE},
+                     widths[1 + EXPERIMENT_MEASURES] = {0};
+    if (position->tab == EXPERIMENT_NONE)
+        return;
+    int lines = 1 + explore_list_values(explore, values + 1);
+    int columns = 1 + explore_list_measures(explore, position->tab, measures + 1);
+    if (values[lines - 1] != EXPERIMENT_NONE && !explore_get_row(explore, values[lines - 1]))
+        lines--; /* It is a typed value without a number. */
+    char cells[1 + EXPERIMENT_VALUES][1 + EXPERIMENT_VISIBLE_MEASURES][EXPLORE_LABEL_BYTES];
+    for (int line = 0; line < lines; line++)
+        for (int i = 0; i < columns; i++) {
+            append_cell(&TEXT_CLEARED(cells[line][i]), explore, values[line], measures[i],
+                        language);
+            widths[i] = ui_max(widths[i], canvas_width(cells[line][i]));
+        }
+    for (int line = 0; line < lines; line++) {
+        bool is_chosen = values[line] == position->plan.values[position->tab];
+        text_printf(to, "%s %-*s", is_chosen ? "*" : " ", widths[0], cells[line][0]);
+        for (int i = 1; i < columns; i++)
+            text_printf(to, "%*s", widths[i] + CELL_GAP, cells[line][i]);
+        if (line > 0)
+            append_row_note(to, explore, values[line], language);
+        text_add(to, "\n");
+    }
+}
+
+static void append_caption_and_table(struct text *to, const struct model *model,
+                                     bool follows_picture)
+{
+    struct explore_caption caption;
+    explore_make_caption(&caption, explore_of(model), follows_picture, model->language);
+    lesson_plain(to, caption.headline, caption.headline + strlen(caption.headline));
+    text_add(to, caption.detail[0] ? " " : "");
+    lesson_plain(to, caption.detail, caption.detail + strlen(caption.detail));
+    text_add(to, "\n");
+    explore_append_table(to, explore_of(model), model->language);
+}
+
+static void append_main_button(struct text *to, const struct model *model)
+{
+    char label[EXPLORE_LABEL_BYTES] = "";
+    explore_append_step_label(&TEXT(label), explore_of(model),
+                              explore_get_next_step(explore_of(model)), model->language);
+    text_add(to, "Enter: ");
+    lesson_plain(to, label, label + strlen(label));
+    text_add(to, "\n");
+}
+
+void explore_describe(const struct model *model, struct text *to)
+{
+    if (!explore_of(model)->experiment)
+        return;
+    append_caption_and_table(to, model, true);
+    append_main_button(to, model);
+}
+
+/* --- The dialogue ----------------------------------------------------------------------------- */
+
+static void append_choices(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    const struct experiment *experiment = explore->experiment;
+    int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore, tabs);
+    for (int i = 0; i < count; i++) {
+        const struct experiment_control *control = &experiment->controls[tabs[i]];
+        text_printf(to, "  %s=", control->name);
+        for (int value = 0, listed = 0; value < control->value_count; value++)
+            if (!set_has(explore->hidden.values[tabs[i]], value))
+                text_printf(to, "%s%s", listed++ ? "|" : "", control->values[value].name);
+        text_printf(to, "  %s\n", control->label.in[model->language]);
+    }
+    for (int i = 0; i < experiment->action_count; i++)
+        if (explore_shows_action(explore, i))
+            text_printf(to, "  %s  %s\n", experiment->actions[i].key,
+                        experiment->actions[i].label.in[model->language]);
+}
+
+static void print_state(struct model *model, bool lists_choices)
+{
+    struct explore *explore = explore_of(model);
+    char words[TABLE_BYTES] = "\n", run[LINE_BYTES] = "";
+    struct text text = {words, sizeof words, 1, false};
+    while (explore_rows_work(&explore->rows))
+        continue;
+    plan_append_words(&TEXT(run), explore->experiment, &explore->position.plan, ' ');
+    if (run[0])
+        text_printf(&text, "[%s]\n", run + 1);
+    append_caption_and_table(&text, model, false);
+    if (lists_choices)
+        append_choices(&text, model);
+    append_main_button(&text, model);
+    fputs(words, stdout);
+}
+
+/* No clock runs here, so a fault without a time comes where the previous run ended. */
+static void add_plain_fault(struct model *model, int action)
+{
+    const struct explore *explore = explore_of(model);
+    struct explore_position next = explore->position;
+    uint64_t time_ns = plan_get_end_ns(explore->experiment, &next.plan);
+    if (explore_get_picture(explore)->has_time_axis)
+        time_ns = 0;
+    if (time_ns <= explore->experiment->length_ns && plan_add_fault(&next.plan, action, time_ns))
+        explore_move(model, &next);
+    else
+        puts(tr(model->language, "This run has no room for another fault. Type R to start over.",
+                "이 실행에는 장애를 더 넣을 수 없습니다. R을 입력해 처음부터 시작하세요."));
+}
+
+/* What a lesson hides cannot be typed either. */
+static bool reveals_hidden(const struct explore *explore, const struct explore_position *position)
+{
+    const struct experiment_mask *hidden = &explore->hidden;
+    bool reveals =
+        set_has(hidden->controls, position->tab) && position->tab != explore->position.tab;
+    for (int i = 0; i < explore->experiment->control_count; i++)
+        reveals |=
+            position->plan.values[i] != explore->position.plan.values[i] &&
+            (set_has(hidden->controls, i) || set_has(hidden->values[i], position->plan.values[i]));
+    for (int i = 0; i < position->plan.fault_count; i++)
+        reveals |= set_has(hidden->actions, position->plan.faults[i].action);
+    return reveals;
+}
+
+/* Each word is `SETTING=VALUE`, `KEY@TIME`, or the name of the setting to compare. */
+static bool apply_words(struct model *model, const char *line)
+{
+    const struct explore *explore = explore_of(model);
+    const struct experiment *experiment = explore->experiment;
+    struct explore_position next = explore->position;
+    struct command words;
+    struct error error = {0};
+    bool valid = language_split(&words, line, 0, &error);
+    next.tab = next.tab == EXPERIMENT_NONE ? 0 : next.tab;
+    for (unsigned i = 0; valid && i < words.count; i++) {
+        int control = experiment_find_control(experiment, command_word(&words, i));
+        valid = control != EXPERIMENT_NONE ||
+                plan_apply_word(experiment, &next.plan, command_word(&words, i), &control, &error);
+        next.tab = control == EXPERIMENT_NONE ? next.tab : control;
+    }
+    if (valid && !plan_has_control(experiment, &next.plan, next.tab))
+        valid = error_set(&error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[next.tab].name);
+    if (valid && reveals_hidden(explore, &next))
+        valid = error_set(&error, ERROR_EXPLORE_HIDDEN, 0, line);
+    if (!valid) {
+        char why[LINE_BYTES] = "";
+        error_add(&TEXT(why), &error, model->language);
+        puts(PRINTABLE(why));
+        return false;
+    }
+    explore_move(model, &next);
+    return true;
+}
+
+/* Returns true if the state has to be printed again. */
+static bool run_plain_line(struct model *model, const char *line)
+{
+    struct explore *explore = explore_of(model);
+    struct explore_step step = explore_get_next_step(explore);
+    int action = experiment_find_action(explore->experiment, line);
+    if (!line[0] && step.kind == EXPLORE_NEXT_FAULT) {
+        add_plain_fault(model, step.index);
+    } else if (!line[0]) {
+        explore_take_next_step(model);
+    } else if (action != EXPERIMENT_NONE && explore_shows_action(explore, action)) {
+        add_plain_fault(model, action);
+    } else if (strcmp(line, "u") == 0) {
+        explore_undo(model);
+    } else if (strcmp(line, "R") == 0) {
+        explore_start_over(model);
+    } else if (strcmp(line, "T") == 0 && explore->tour) {
+        explore_go_to_stop(model, 0);
+    } else if (strcmp(line, "]") == 0 && explore->host->go_next) {
+        explore->host->go_next(model);
+    } else if (strcmp(line, "y") == 0) {
+        explore_copy_link(model);
+        model->overlay = OVERLAY_NONE;
+        puts(model->answer);
+        return false;
+    } else {
+        return apply_words(model, line);
+    }
+    return true;
+}
+
+enum plain_way explore_run_plain(struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    char line[LINE_BYTES];
+    unsigned offers = PLAIN_AT_EXPLORE | PLAIN_TEXT |
+                      (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
+                      (explore->tour ? PLAIN_HAS_TOUR : 0);
+    bool listed_choices = false;
+    for (bool changed = true; explore_is_shown(model); changed = run_plain_line(model, line)) {
+        if (changed)
+            print_state(model, !listed_choices && !explore_is_touring(explore));
+        listed_choices = !explore_is_touring(explore);
+        enum plain_way way = plain_read(model, line, sizeof line, offers);
+        if (way != PLAIN_LINE)
+            return way;
+    }
+    return PLAIN_LINE;
+}

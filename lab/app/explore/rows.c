@@ -1,0 +1,237 @@
+/* Runs the rows one after another, and samples their strips. See rows.h. */
+#include "lab/app/explore/rows.h"
+
+#include <assert.h>
+
+#include "lab/app/trials/worker.h"
+#include "lab/session/snapshot/metric_name.h"
+
+#define SAMPLE_UNIT_NS (10 * MS_NS)
+
+struct row_worker {
+    struct explore_row *row;
+    struct trial_worker trial;
+    struct experiment_run run;
+    /* The lost writes just before each fault, and at the end. */
+    int64_t lost[EXPERIMENT_FAULTS + 1];
+    int lost_count;
+};
+
+/* --- The strip -------------------------------------------------------------------------------- */
+
+static void sample_strip(void *user)
+{
+    struct row_worker *worker = user;
+    const struct experiment *experiment = worker->run.experiment;
+    struct explore_row *row = worker->row;
+    struct value value = {0};
+    if (row->sample_count == EXPLORE_ROW_SAMPLES)
+        return;
+    bool known =
+        session_figure(worker->run.session, experiment->probes[experiment->strip].metric, &value);
+    row->samples[row->sample_count++] = known ? value.number : 0;
+}
+
+static void note_request_end(void *user, const struct record *record)
+{
+    if (record->what == TRACE_REQUEST_DONE || record->what == TRACE_REQUEST_FAILED)
+        ((struct row_worker *)user)->row->last_request_ns = record->time_ns;
+}
+
+static int count_samples_until(const struct explore_row *row, uint64_t time_ns)
+{
+    uint64_t count = time_ns / row->sample_ns;
+    return count < (uint64_t)row->sample_count ? (int)count : row->sample_count;
+}
+
+/* A fault that lost writes destroyed those that had piled up since the metric last fell. */
+static void mark_lost_writes(struct row_worker *worker)
+{
+    struct explore_row *row = worker->row;
+    for (int fault = 0; fault < row->plan.fault_count; fault++) {
+        int i = count_samples_until(row, row->plan.faults[fault].time_ns) - 1;
+        if (worker->lost[fault + 1] <= worker->lost[fault] || i < 0)
+            continue;
+        do
+            row->destroyed[i--] = true;
+        while (i >= 0 && row->samples[i] > 0 && row->samples[i] <= row->samples[i + 1]);
+    }
+}
+
+/* Any other metric is harmed where it is twice as bad as at any time shortly before the fault. */
+static void mark_harm(struct explore_row *row, bool more_is_better)
+{
+    int first = count_samples_until(row, row->plan.faults[0].time_ns);
+    int64_t usual = first ? row->samples[first - 1] : 0;
+    for (int i = first / 2; i < first; i++)
+        usual = (row->samples[i] < usual) == more_is_better ? row->samples[i] : usual;
+    for (int i = first; i < row->sample_count; i++)
+        row->destroyed[i] =
+            more_is_better ? row->samples[i] < usual / 2 : row->samples[i] / 2 > usual;
+}
+
+static void mark_destroyed_samples(struct row_worker *worker)
+{
+    const struct experiment *experiment = worker->run.experiment;
+    if (experiment->strip == EXPERIMENT_NONE || !worker->row->plan.fault_count)
+        return;
+    struct metric_name metric = metric_name_of(experiment->probes[experiment->strip].metric);
+    if (metric.flags & METRIC_AT_RISK)
+        mark_lost_writes(worker);
+    else
+        mark_harm(worker->row, metric.sense == SENSE_BENEFIT);
+}
+
+/* --- The runner's callbacks ------------------------------------------------------------------- */
+
+static bool start_row(void *table, void *state, uint64_t index)
+{
+    struct explore_rows *rows = table;
+    (void)index;
+    for (int i = 0; i < rows->wanted_count; i++) {
+        if (rows->wanted[i]->state != EXPLORE_ROW_QUEUED)
+            continue;
+        rows->wanted[i]->state = EXPLORE_ROW_RUNNING;
+        *(struct row_worker *)state = (struct row_worker){.row = rows->wanted[i]};
+        return true;
+    }
+    return false;
+}
+
+static bool open_row_session(const struct experiment *experiment, struct row_worker *worker)
+{
+    struct explore_row *row = worker->row;
+    worker->trial = (struct trial_worker){
+        .owner = worker, .on_sample = sample_strip, .on_record = note_request_end};
+    struct session_options options = trial_worker_make_options(&worker->trial);
+    row->sample_ns = (row->end_ns / EXPLORE_ROW_SAMPLES / SAMPLE_UNIT_NS + 1) * SAMPLE_UNIT_NS;
+    options.sample_ns = experiment->strip == EXPERIMENT_NONE ? 0 : row->sample_ns;
+    bool opened = experiment_run_open(&worker->run, experiment, &row->plan, options);
+    worker->trial.session = worker->run.session;
+    return opened;
+}
+
+static bool step_row(void *table, void *state, uint64_t max_events)
+{
+    const struct experiment *experiment = ((struct explore_rows *)table)->experiment;
+    struct row_worker *worker = state;
+    struct explore_row *row = worker->row;
+    if (!worker->run.session)
+        return !open_row_session(experiment, worker);
+    /* The run pauses just before each fault, to learn which of the faults lose writes. */
+    bool is_last = worker->lost_count == row->plan.fault_count;
+    uint64_t stop_ns = is_last ? row->end_ns : row->plan.faults[worker->lost_count].time_ns;
+    bool arrived =
+        stop_ns == 0 || experiment_run_advance(&worker->run, stop_ns - !is_last, max_events);
+    row->now_ns = session_now(worker->run.session);
+    if (!arrived)
+        return false;
+    struct value lost = {0};
+    if (experiment->strip != EXPERIMENT_NONE)
+        session_figure(worker->run.session, "world.lost", &lost);
+    worker->lost[worker->lost_count++] = lost.number;
+    return is_last || worker->run.result.error.id;
+}
+
+/* A row that is abandoned starts again from 0 s when it is wanted. */
+static void release_row(void *state)
+{
+    struct row_worker *worker = state;
+    if (worker->row && worker->row->state == EXPLORE_ROW_RUNNING)
+        *worker->row = (struct explore_row){0};
+    trial_worker_close(&worker->trial);
+    worker->row = NULL;
+}
+
+static bool finish_row(void *table, void *state)
+{
+    struct row_worker *worker = state;
+    (void)table;
+    experiment_run_measure(&worker->run);
+    worker->row->result = worker->run.result;
+    if (!worker->run.result.error.id)
+        mark_destroyed_samples(worker);
+    worker->row->state = EXPLORE_ROW_DONE;
+    release_row(worker);
+    return true;
+}
+
+/* --- The cache -------------------------------------------------------------------------------- */
+
+const struct explore_row *explore_rows_find(const struct explore_rows *rows,
+                                            const struct experiment_plan *plan)
+{
+    for (const struct explore_row *row = rows->cache; row < rows->cache + EXPLORE_CACHED_ROWS;
+         row++)
+        if (row->state != EXPLORE_ROW_FREE && plan_equals(rows->experiment, &row->plan, plan))
+            return row;
+    return NULL;
+}
+
+static struct explore_row *claim_row(struct explore_rows *rows, const struct experiment_plan *plan)
+{
+    struct explore_row *row = (struct explore_row *)explore_rows_find(rows, plan);
+    if (!row) {
+        row = rows->cache;
+        for (int i = 1; i < EXPLORE_CACHED_ROWS; i++)
+            row = rows->cache[i].last_use < row->last_use ? &rows->cache[i] : row;
+        assert(row->state != EXPLORE_ROW_RUNNING);
+        *row = (struct explore_row){.plan = *plan,
+                                    .state = EXPLORE_ROW_QUEUED,
+                                    .end_ns = plan_get_end_ns(rows->experiment, plan)};
+    }
+    row->last_use = ++rows->uses;
+    return row;
+}
+
+/* The first plan's row is what the headline waits for, so another run yields to it. */
+static bool keeps_running(const struct explore_rows *rows, const struct experiment_plan *plans,
+                          int count)
+{
+    for (int i = 0; i < count; i++) {
+        const struct explore_row *row = explore_rows_find(rows, &plans[i]);
+        if (row && row->state == EXPLORE_ROW_RUNNING)
+            return true;
+        if (i == 0 && (!row || row->state == EXPLORE_ROW_QUEUED))
+            return false;
+    }
+    return false;
+}
+
+void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
+                          const struct experiment_plan *plans, int count)
+{
+    assert(count <= EXPLORE_WANTED_ROWS && (!rows->experiment || rows->experiment == experiment));
+    rows->experiment = experiment;
+    if (!keeps_running(rows, plans, count))
+        trials_cancel_runs(&rows->runner);
+    rows->wanted_count = 0;
+    for (int i = 0; i < count; i++)
+        if (plan_is_complete(experiment, &plans[i]))
+            rows->wanted[rows->wanted_count++] = claim_row(rows, &plans[i]);
+}
+
+bool explore_rows_are_busy(const struct explore_rows *rows)
+{
+    for (int i = 0; i < rows->wanted_count; i++)
+        if (rows->wanted[i]->state != EXPLORE_ROW_DONE)
+            return true;
+    return false;
+}
+
+bool explore_rows_work(struct explore_rows *rows)
+{
+    static const struct runner_ops ops = {.worker_bytes = sizeof(struct row_worker),
+                                          .start = start_row,
+                                          .step = step_row,
+                                          .finish = finish_row,
+                                          .release = release_row};
+    /* One worker keeps only one world in memory, and finishes the selected row soonest. */
+    return explore_rows_are_busy(rows) && trials_run_slice(&rows->runner, &ops, rows, 1);
+}
+
+void explore_rows_clear(struct explore_rows *rows)
+{
+    trials_cancel_runs(&rows->runner);
+    memset(rows, 0, sizeof *rows);
+}

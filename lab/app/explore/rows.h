@@ -1,0 +1,56 @@
+/*
+ * The rows of Explore's table: one background run for each plan.
+ *
+ * A row is looked up by its plan, so a result can never be shown for other settings or faults.
+ */
+#ifndef LAB_APP_EXPLORE_ROWS_H
+#define LAB_APP_EXPLORE_ROWS_H
+
+#include "lab/course/experiment/run.h"
+
+#define EXPLORE_ROW_SAMPLES 256
+#define EXPLORE_WANTED_ROWS (2 * EXPERIMENT_VALUES + 1)
+#define EXPLORE_CACHED_ROWS 32
+
+struct explore_row {
+    struct experiment_plan plan;
+    enum { EXPLORE_ROW_FREE, EXPLORE_ROW_QUEUED, EXPLORE_ROW_RUNNING, EXPLORE_ROW_DONE } state;
+    uint64_t last_use; /* The oldest row makes room for a new one. */
+    uint64_t now_ns, end_ns;
+    struct experiment_result result;
+    uint64_t last_request_ns; /* When the last HTTP request ended, or 0. */
+    /* The strip. Sample i was taken at (i + 1) * sample_ns. */
+    uint64_t sample_ns;
+    int sample_count;
+    int64_t samples[EXPLORE_ROW_SAMPLES];
+    bool destroyed[EXPLORE_ROW_SAMPLES]; /* A fault destroyed what the sample counts. */
+};
+
+/* Zeroed, it is empty. */
+struct explore_rows {
+    const struct experiment *experiment;
+    struct explore_row cache[EXPLORE_CACHED_ROWS];
+    struct explore_row *wanted[EXPLORE_WANTED_ROWS]; /* In the order in which they run. */
+    int wanted_count;
+    uint64_t uses;
+    struct runner *runner;
+};
+
+/* Makes these the rows to compute, the first one first, and cancels a run that is not among them.
+ * Plans with a typed value that has no number are left out. */
+void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
+                          const struct experiment_plan *plans, int count);
+/* Returns NULL if the row has not been requested. */
+const struct explore_row *explore_rows_find(const struct explore_rows *rows,
+                                            const struct experiment_plan *plan);
+bool explore_rows_are_busy(const struct explore_rows *rows);
+/* Does a few milliseconds of work, and returns false if all requested rows were done already. */
+bool explore_rows_work(struct explore_rows *rows);
+void explore_rows_clear(struct explore_rows *rows);
+
+static inline bool explore_row_has_figures(const struct explore_row *row)
+{
+    return row && row->state == EXPLORE_ROW_DONE && !row->result.error.id;
+}
+
+#endif

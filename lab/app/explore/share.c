@@ -1,0 +1,97 @@
+/* Hands the present run over as a link, as a command, or to the sandbox. */
+#include <stdlib.h>
+
+#include "lab/app/chat/for_chat.h"
+#include "lab/app/clock/drive.h"
+#include "lab/app/explore/explore.h"
+
+bool explore_read_position(struct explore_position *position, const struct experiment *experiment,
+                           const char *const *words, int count, const char *compared,
+                           struct error *error)
+{
+    uint32_t chosen = 0;
+    *position = (struct explore_position){experiment->defaults, 0, EXPERIMENT_NONE};
+    for (int i = 0, control; i < count; i++) {
+        if (!plan_apply_word(experiment, &position->plan, words[i], &control, error))
+            return false;
+        chosen |= control == EXPERIMENT_NONE ? 0 : set_of_one(control);
+    }
+    if (compared && (position->tab = plan_read_control(experiment, compared, error)) < 0)
+        return false;
+    /* A setting that is named but would have no effect brings the value that it depends on. */
+    const struct experiment_plan named = position->plan;
+    for (int i = 0; i < experiment->control_count; i++)
+        if (i == position->tab || set_has(chosen, i))
+            plan_meet_filter(experiment, &position->plan, &experiment->controls[i].when);
+    for (int i = 0; i < experiment->control_count; i++)
+        if (set_has(chosen, i))
+            position->plan.values[i] = named.values[i];
+    if (!plan_has_control(experiment, &position->plan, position->tab))
+        return error_set(error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[position->tab].name);
+    return true;
+}
+
+bool explore_append_address(struct text *to, const struct explore *explore)
+{
+    const struct experiment *experiment = explore->experiment;
+    if (!experiment->is_built_in)
+        return false;
+    text_printf(to, "explore=%s", experiment->name);
+    plan_append_words(to, experiment, &explore->position.plan, ',');
+    if (explore->position.tab > 0)
+        text_printf(to, "&compare=%s", experiment->controls[explore->position.tab].name);
+    return true;
+}
+
+static void append_shell_word(struct text *to, const char *word)
+{
+    text_add(to, word[0] == '-' ? "'./" : "'");
+    for (; *word; word++)
+        if (*word == '\'')
+            text_add(to, "'\\''");
+        else
+            text_add_char(to, *word);
+    text_add(to, "'");
+}
+
+/* A link cannot hold a user's file, so that run is shared as a command. */
+void explore_copy_link(struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    char words[2 * PLACE_BYTES] = "";
+    struct text text = TEXT(words);
+    if (explore_append_address(&text, explore)) {
+        for_chat_link(model,
+                      tr(model->language, "This opens the same settings and faults.",
+                         "같은 설정과 장애로 실험을 엽니다."),
+                      words);
+        return;
+    }
+    text_add(&text, "outage explore ");
+    append_shell_word(&text, explore->experiment->path);
+    plan_append_words(&text, explore->experiment, &explore->position.plan, ' ');
+    for_chat_line(model,
+                  tr(model->language, "With the same file, this command opens the same run.",
+                     "같은 파일이 있으면 이 명령으로 같은 실행을 열 수 있습니다."),
+                  words);
+}
+
+void explore_open_sandbox(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    const struct explore_row *row = explore_get_selected_row(explore);
+    /* Only a run that has passed its faults knows which of them it skips. */
+    const struct experiment_result result = {.skipped = explore_row_has_figures(row)
+                                                            ? row->result.skipped
+                                                            : explore->playback.run.result.skipped};
+    char *script = experiment_make_script(explore->experiment, &explore->position.plan, &result);
+    uint64_t clock_ns = playback_get_clock_ns(&explore->playback);
+    bool was_playing = explore->playback.is_playing && model->slices;
+    explore_suspend(model);
+    explore->host->open_sandbox(model, explore->experiment->path, script);
+    free(script);
+    if (explore_is_shown(model) || !model->session)
+        return;
+    drive_play(model, was_playing);
+    drive_skip(model, clock_ns);
+}

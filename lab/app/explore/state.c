@@ -1,0 +1,366 @@
+/* Opens Explore, and keeps the live run and the rows in step with its position. */
+#include <assert.h>
+
+#include "lab/app/explore/explore.h"
+#include "lab/app/pictures/picture.h"
+#include "sim/engine/minmax.h"
+
+#define AFTERMATH_NS  (3 * SECOND_NS) /* The most wall time in which a fault's aftermath plays. */
+#define CLIP_NS       (3 * SECOND_NS) /* The wall time in which a picture with a time axis plays. */
+#define FAULT_STEP_NS (100 * MS_NS)   /* A fault's time is rounded up, so that links stay short. */
+
+struct explore *explore_of(const struct model *model)
+{
+    static const struct state_type type = {sizeof(struct explore)};
+    return model_state(model, &type);
+}
+
+/* --- The rows --------------------------------------------------------------------------------- */
+
+void explore_request_rows(struct explore *explore)
+{
+    const struct explore_position *position = &explore->position;
+    const struct experiment_stop *stop = explore_get_stop(explore);
+    struct experiment_plan plans[EXPLORE_WANTED_ROWS] = {position->plan};
+    int values[EXPERIMENT_VALUES], count = 1;
+    int value_count = explore->is_preview ? 0 : explore_list_values(explore, values);
+    for (int i = 0; i < value_count; i++) {
+        plans[count] = position->plan;
+        plans[count++].values[position->tab] = (uint8_t)values[i];
+    }
+    /* A stop's sentence may quote the rows of its own setting, whichever tab is selected. */
+    for (int i = 0; value_count && stop && stop->tab != EXPERIMENT_NONE && i < EXPERIMENT_VALUES;
+         i++) {
+        if (!set_has(stop->shown.values[stop->tab], i))
+            continue;
+        plans[count] = position->plan;
+        plans[count++].values[stop->tab] = (uint8_t)i;
+    }
+    bool needs_rows = !explore->is_preview || explore_get_picture(explore)->has_time_axis;
+    explore_rows_request(&explore->rows, explore->experiment, plans, needs_rows ? count : 0);
+}
+
+/* --- The live run ----------------------------------------------------------------------------- */
+
+static struct playback_course get_course(const struct explore *explore)
+{
+    const struct experiment *experiment = explore->experiment;
+    const struct experiment_plan *plan = &explore->position.plan;
+    const struct experiment_stop *stop = explore_get_stop(explore);
+    double speed = (double)experiment->speed / 1000;
+    if (explore_get_picture(explore)->has_time_axis) {
+        const struct explore_row *row = explore_get_selected_row(explore);
+        if (!row || row->state != EXPLORE_ROW_DONE) /* Its length is not known yet. */
+            return (struct playback_course){TIME_NEVER, 0, PLAYBACK_HOLDS};
+        uint64_t span_ns = explore_get_timeline_end_ns(explore);
+        return (struct playback_course){span_ns, (double)span_ns / (double)CLIP_NS, PLAYBACK_HOLDS};
+    }
+    if (!plan->fault_count)
+        return (struct playback_course){experiment->length_ns, speed, PLAYBACK_LOOPS};
+    if (explore->plays_on)
+        return (struct playback_course){experiment->length_ns + experiment->settle_ns, speed,
+                                        PLAYBACK_HOLDS};
+    bool has_moment = stop && stop->moment_ns != TIME_NEVER;
+    uint64_t stop_ns = has_moment ? stop->moment_ns : plan_get_end_ns(experiment, plan);
+    uint64_t from_ns = min_u64(stop_ns, explore->playback.sweep_to_ns);
+    double needed = (double)(stop_ns - from_ns) / (double)AFTERMATH_NS;
+    return (struct playback_course){stop_ns, needed > speed ? needed : speed,
+                                    has_moment ? PLAYBACK_HOLDS : PLAYBACK_SHOWS_WORST};
+}
+
+/* A tab may change the picture without a replay, so all the pictures' needs are recorded. */
+static unsigned get_records(const struct explore *explore)
+{
+    unsigned records = explore->tour ? picture_named(explore->tour->view)->records : 0;
+    for (int i = 0; i < explore->experiment->view_count; i++)
+        records |= picture_named(explore->experiment->views[i].name)->records;
+    return records;
+}
+
+/* Without a fault, the replay catches up with `clock_ns`, or skips the warm-up if that is 0. */
+static void replay_plan(struct explore *explore, uint64_t clock_ns)
+{
+    const struct experiment *experiment = explore->experiment;
+    const struct experiment_plan *plan = &explore->position.plan;
+    bool is_clip = explore_get_picture(explore)->has_time_axis;
+    bool skips_warm_up = !is_clip && !plan->fault_count && !clock_ns;
+    explore->plays_on = false;
+    playback_restart(&explore->playback, experiment, plan, get_records(explore),
+                     skips_warm_up ? experiment->warm_up_ns : 0);
+    if (!is_clip)
+        playback_sweep(&explore->playback, plan->fault_count
+                                               ? plan->faults[0].time_ns
+                                               : min_u64(clock_ns, experiment->length_ns));
+}
+
+/* Whether the plan only adds faults that the live run has not passed yet. */
+static bool continues_run(const struct explore *explore, const struct experiment_plan *plan)
+{
+    const struct playback *playback = &explore->playback;
+    struct experiment_plan earlier = *plan;
+    if (plan->fault_count <= playback->plan.fault_count ||
+        explore_get_picture(explore)->has_time_axis)
+        return false;
+    earlier.fault_count = playback->plan.fault_count;
+    return plan_equals(explore->experiment, &earlier, &playback->plan) &&
+           plan->faults[earlier.fault_count].time_ns >= playback_get_clock_ns(playback);
+}
+
+/* --- Moving ----------------------------------------------------------------------------------- */
+
+static void keep_tab_visible(struct explore *explore)
+{
+    int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore, tabs);
+    for (int i = 0; i < count; i++)
+        if (tabs[i] == explore->position.tab)
+            return;
+    explore->position.tab = count ? tabs[0] : EXPERIMENT_NONE;
+}
+
+static void set_position(struct model *model, const struct explore_position *position,
+                         uint64_t clock_ns)
+{
+    struct explore *explore = explore_of(model);
+    struct playback *playback = &explore->playback;
+    const struct explore_row *row = explore_get_selected_row(explore);
+    uint64_t span_ns = explore_row_has_figures(row) ? row->last_request_ns : 0;
+    bool was_clip = explore_get_picture(explore)->has_time_axis;
+    const struct experiment_plan *plan = &explore->position.plan;
+    assert(plan_is_complete(explore->experiment, &position->plan));
+    explore->position = *position;
+    keep_tab_visible(explore);
+    explore_request_rows(explore);
+    model->redraw = true;
+    if (plan_equals(explore->experiment, plan, &playback->plan) &&
+        was_clip == explore_get_picture(explore)->has_time_axis)
+        return;
+    explore->previous_span_ns = span_ns;
+    explore->selected = 0;
+    if (continues_run(explore, plan)) {
+        uint64_t fault_ns = plan->faults[playback->plan.fault_count].time_ns;
+        explore->plays_on = false;
+        playback_continue(playback, plan);
+        playback_sweep(playback, fault_ns);
+    } else {
+        replay_plan(explore, clock_ns);
+    }
+}
+
+static struct explore_position get_stop_position(const struct explore *explore, int stop)
+{
+    assert(explore->tour && stop >= 0 && stop < explore->tour->stop_count);
+    return (struct explore_position){explore->tour->stops[stop].plan,
+                                     explore->tour->stops[stop].tab, stop};
+}
+
+static void remember_position(struct explore *explore)
+{
+    if (explore->undo_count == EXPLORE_UNDO_DEPTH)
+        memmove(explore->undo, explore->undo + 1,
+                (size_t)--explore->undo_count * sizeof *explore->undo);
+    explore->undo[explore->undo_count++] = explore->position;
+}
+
+void explore_move(struct model *model, const struct explore_position *position)
+{
+    struct explore *explore = explore_of(model);
+    struct explore_position next = *position;
+    /* Doing by hand what the tour's button would have done counts as pressing it. */
+    if (explore_is_touring(explore) && next.stop == explore->position.stop &&
+        !plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop].plan) &&
+        plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop + 1].plan))
+        next = get_stop_position(explore, next.stop + 1);
+    bool drops_faults = explore->position.plan.fault_count && !next.plan.fault_count;
+    remember_position(explore);
+    set_position(model, &next, drops_faults ? 0 : playback_get_clock_ns(&explore->playback));
+}
+
+void explore_choose_value(struct model *model, int value)
+{
+    struct explore_position next = explore_of(model)->position;
+    assert(next.tab != EXPERIMENT_NONE);
+    next.plan.values[next.tab] = (uint8_t)value;
+    explore_move(model, &next);
+}
+
+void explore_select_tab(struct model *model, int tab)
+{
+    struct explore_position next = explore_of(model)->position;
+    next.tab = tab;
+    set_position(model, &next, playback_get_clock_ns(&explore_of(model)->playback));
+}
+
+void explore_add_fault(struct model *model, int action)
+{
+    struct explore *explore = explore_of(model);
+    struct explore_position next = explore->position;
+    bool is_clip = explore_get_picture(explore)->has_time_axis;
+    uint64_t step_ns = is_clip || explore->experiment->speed < 1000 ? MS_NS : FAULT_STEP_NS;
+    uint64_t time_ns = playback_get_clock_ns(&explore->playback);
+    time_ns = min_u64((time_ns + step_ns - 1) / step_ns * step_ns, explore->experiment->length_ns);
+    /* After the last request, a fault would have no effect, so it opens the replay instead. */
+    if (is_clip && !explore->playback.is_playing && time_ns >= explore_get_timeline_end_ns(explore))
+        time_ns = 0;
+    if (plan_add_fault(&next.plan, action, time_ns))
+        explore_move(model, &next);
+}
+
+void explore_replay(struct model *model)
+{
+    replay_plan(explore_of(model), 0);
+}
+
+void explore_start_over(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    struct explore_position next = explore->position;
+    next.plan.fault_count = 0;
+    if (explore->position.plan.fault_count)
+        explore_move(model, &next);
+    else
+        replay_plan(explore, 0);
+}
+
+/* Without its fault, the run goes on from the moment at which that fault had happened. */
+void explore_undo(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    const struct experiment_plan *plan = &explore->position.plan;
+    if (!explore->undo_count)
+        return;
+    const struct explore_position previous = explore->undo[--explore->undo_count];
+    set_position(model, &previous,
+                 plan->fault_count ? plan->faults[0].time_ns
+                                   : playback_get_clock_ns(&explore->playback));
+}
+
+void explore_go_to_stop(struct model *model, int stop)
+{
+    const struct explore_position position = get_stop_position(explore_of(model), stop);
+    explore_move(model, &position);
+}
+
+void explore_toggle_playback(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    struct playback *playback = &explore->playback;
+    uint64_t stop_ns = get_course(explore).stop_ns, clock_ns = playback_get_clock_ns(playback);
+    if (playback->is_playing) {
+        playback->is_playing = false;
+        playback->frame_is_due = true;
+        return;
+    }
+    explore->plays_on |= playback->shows_worst || clock_ns >= stop_ns;
+    if (clock_ns >= get_course(explore).stop_ns || playback->run.result.error.id)
+        replay_plan(explore, 0);
+    else
+        playback_continue(playback, &explore->position.plan);
+}
+
+/* --- Opening and closing ---------------------------------------------------------------------- */
+
+void explore_close(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    if (!explore->experiment)
+        return;
+    playback_close(&explore->playback);
+    explore_rows_clear(&explore->rows);
+    experiment_free(explore->experiment);
+    memset(explore, 0, sizeof *explore);
+}
+
+void explore_open(struct model *model, struct experiment *experiment,
+                  const struct explore_options *options)
+{
+    struct explore *explore = explore_of(model);
+    explore_close(model);
+    explore->experiment = experiment;
+    explore->host = options->host;
+    explore->tour = options->tour;
+    explore->hidden = options->hidden;
+    explore->position = (struct explore_position){experiment->defaults, 0, EXPERIMENT_NONE};
+    if (options->position)
+        explore->position = *options->position;
+    else if (options->tour && options->starts_tour)
+        explore->position = get_stop_position(explore, 0);
+    keep_tab_visible(explore);
+    explore_request_rows(explore);
+    replay_plan(explore, 0);
+    model->redraw = true;
+}
+
+void explore_suspend(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    playback_close(&explore->playback);
+    explore_rows_clear(&explore->rows);
+    explore->is_suspended = true;
+}
+
+bool explore_resume(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    if (!explore->is_suspended)
+        return false;
+    explore->is_suspended = false;
+    explore_request_rows(explore);
+    replay_plan(explore, 0);
+    return true;
+}
+
+/* Another system has opened, which ends Explore unless Explore itself has opened it. */
+static void close_unless_suspended(struct model *model)
+{
+    if (!explore_of(model)->is_suspended)
+        explore_close(model);
+}
+
+void explore_become_preview(struct model *model)
+{
+    explore_of(model)->is_preview = true;
+    explore_request_rows(explore_of(model));
+}
+
+/* --- The clock -------------------------------------------------------------------------------- */
+
+static bool wants_frames(const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    return explore_is_shown(model) &&
+           (explore->playback.is_playing || explore->playback.frame_is_due ||
+            playback_is_behind(&explore->playback) || explore_rows_are_busy(&explore->rows));
+}
+
+static void pass_wall_time(struct model *model, uint64_t elapsed_ns)
+{
+    struct explore *explore = explore_of(model);
+    if (!explore_is_shown(model))
+        return;
+    const struct playback_course course = get_course(explore);
+    model->redraw |= playback_pass_time(&explore->playback, &course, elapsed_ns);
+}
+
+/* The picture and the table take turns, so that a heavy run of one does not stall the other. */
+static bool do_slice_of_work(struct model *model)
+{
+    struct explore *explore = explore_of(model);
+    if (!explore_is_shown(model))
+        return false;
+    explore->rows_had_turn = !explore->rows_had_turn && explore_rows_work(&explore->rows);
+    if (explore->rows_had_turn) {
+        model->redraw = true;
+    } else {
+        const struct playback_course course = get_course(explore);
+        model->redraw |= playback_work(&explore->playback, &course);
+    }
+    return explore->rows_had_turn || playback_is_behind(&explore->playback) ||
+           explore_rows_are_busy(&explore->rows);
+}
+
+const struct listener explore_listener = {.left = explore_close,
+                                          .released = explore_close,
+                                          .closed = close_unless_suspended,
+                                          .moves = wants_frames,
+                                          .time = pass_wall_time,
+                                          .work = do_slice_of_work};

@@ -1,0 +1,243 @@
+/* The sentences, labels and figures of Explore, all taken from the rows. */
+#include "lab/app/explore/explore.h"
+#include "lab/app/numbers/figures.h"
+
+#define HANGUL_FIRST  0xAC00
+#define HANGUL_LAST   0xD7A3
+#define HANGUL_FINALS 28
+#define HANGUL_RIEUL  8
+
+/* --- Figures and labels ----------------------------------------------------------------------- */
+
+void explore_append_figure(struct text *to, const struct experiment *experiment,
+                           const struct explore_row *row, int probe, enum language language)
+{
+    if (!explore_row_has_figures(row) || !set_has(row->result.known, probe)) {
+        text_add(to, "-");
+        return;
+    }
+    unsigned flags = metric_name_of(experiment->probes[probe].metric).flags;
+    struct value value = figures_round_time(flags, row->result.figures[probe]);
+    if (value.unit != UNIT_SIZE)
+        figures_add_result(to, &value, language);
+    else if (flags & METRIC_HEAP)
+        figures_add_binary_size(to, value.number);
+    else
+        figures_add_rounded_size(to, value.number);
+}
+
+void explore_append_value_label(struct text *to, const struct experiment *experiment,
+                                const struct experiment_plan *plan, int control, int value,
+                                enum language language)
+{
+    const struct experiment_value *entry = &experiment->controls[control].values[value];
+    int64_t number = plan->numbers[control];
+    if (entry->is_typed && number == EXPERIMENT_NO_NUMBER)
+        text_add(to, tr(language, "Other...", "직접 입력..."));
+    else
+        text_printf(to, "%s%s", entry->is_typed ? GROUPED((uint64_t)number) : "",
+                    entry->label.in[language]);
+}
+
+void explore_append_skipped(struct text *to, const struct experiment *experiment,
+                            const struct explore_row *row, enum language language)
+{
+    uint32_t named = 0;
+    for (int i = 0; explore_row_has_figures(row) && i < row->plan.fault_count; i++) {
+        int action = row->plan.faults[i].action;
+        if (!set_has(row->result.skipped, i) || set_has(named, action))
+            continue;
+        text_printf(to, "%s%s", named ? ", " : tr(language, "skipped: ", "건너뜀: "),
+                    experiment->actions[action].label.in[language]);
+        named |= set_of_one(action);
+    }
+}
+
+/* Returns "로" or "으로" for a word that ends in Hangul. For any other word it depends on how the
+ * word is pronounced, so the result is NULL. */
+static const char *find_particle(const char *word)
+{
+    size_t bytes = strlen(word);
+    const unsigned char *last = (const unsigned char *)word + (bytes < 3 ? 0 : bytes - 3);
+    if (bytes < 3 || (last[0] & 0xF0) != 0xE0)
+        return NULL;
+    int syllable = (last[0] & 0x0F) << 12 | (last[1] & 0x3F) << 6 | (last[2] & 0x3F);
+    int final = (syllable - HANGUL_FIRST) % HANGUL_FINALS;
+    if (syllable < HANGUL_FIRST || syllable > HANGUL_LAST)
+        return NULL;
+    return final == 0 || final == HANGUL_RIEUL ? "로" : "으로";
+}
+
+static void append_replay_label(struct text *to, const struct explore *explore, int value,
+                                enum language language)
+{
+    char label[256] = "";
+    explore_append_value_label(&TEXT(label), explore->experiment, &explore->position.plan,
+                               explore->position.tab, value, language);
+    if (language == LANGUAGE_KO && find_particle(label))
+        text_printf(to, "%s%s 다시 실행", label, find_particle(label));
+    else
+        text_printf(to, tr(language, "Replay with %s", "다시 실행: %s"), label);
+}
+
+void explore_append_step_label(struct text *to, const struct explore *explore,
+                               struct explore_step step, enum language language)
+{
+    const struct experiment *experiment = explore->experiment;
+    switch (step.kind) {
+    case EXPLORE_NEXT_STOP:
+        text_add(to, explore->tour->stops[explore->position.stop].button.in[language]);
+        break;
+    case EXPLORE_BACK_TO_TOUR:
+        text_add(to, tr(language, "Back to the tour", "둘러보기로 돌아가기"));
+        break;
+    case EXPLORE_NEXT_FAULT:
+        text_add(to, experiment->actions[step.index].label.in[language]);
+        break;
+    case EXPLORE_NEXT_VALUE:
+        append_replay_label(to, explore, step.index, language);
+        break;
+    case EXPLORE_NEXT_TAB:
+        text_printf(to, tr(language, "Next setting: %s", "다음 설정: %s"),
+                    experiment->controls[step.index].label.in[language]);
+        break;
+    case EXPLORE_REPLAY:
+        text_add(to, tr(language, "Replay", "다시 실행"));
+        break;
+    case EXPLORE_LEAVE:
+        text_add(to, explore->host->next_label->in[language]);
+        break;
+    }
+}
+
+/* --- The caption ------------------------------------------------------------------------------ */
+
+struct caption_source {
+    const struct explore *explore;
+    const struct experiment_plan *plan;
+    int tab; /* The control whose rows a placeholder may name. */
+    enum language language;
+    bool lacks_row; /* A figure is not known yet. */
+};
+
+static bool fill_placeholder(void *user, const char *placeholder, struct text *to)
+{
+    struct caption_source *source = user;
+    const struct experiment *experiment = source->explore->experiment;
+    struct experiment_plan plan = *source->plan;
+    const char *colon = strchr(placeholder, ':');
+    int control = experiment_find_control(experiment, placeholder);
+    if (control != EXPERIMENT_NONE) {
+        explore_append_value_label(to, experiment, &plan, control, plan.values[control],
+                                   source->language);
+        return true;
+    }
+    if (colon) {
+        char name[NAME_BYTES] = "";
+        text_add_bytes(&TEXT(name), placeholder, (size_t)(colon - placeholder));
+        plan.values[source->tab] =
+            (uint8_t)experiment_find_value(&experiment->controls[source->tab], name);
+    }
+    const struct explore_row *row = explore_rows_find(&source->explore->rows, &plan);
+    source->lacks_row |= row && row->state != EXPLORE_ROW_DONE;
+    explore_append_figure(to, experiment, row,
+                          experiment_find_probe(experiment, colon ? colon + 1 : placeholder),
+                          source->language);
+    return true;
+}
+
+/* Returns false if the text quotes a row that is still running. */
+static bool fill_caption(struct explore_caption *caption, struct caption_source source,
+                         const struct experiment_text *text)
+{
+    lesson_prose(&TEXT_CLEARED(caption->headline), text->headline.in[source.language],
+                 fill_placeholder, &source);
+    lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language], fill_placeholder,
+                 &source);
+    return !source.lacks_row;
+}
+
+static bool headline_matches(const struct explore *explore, const struct explore_row *row,
+                             const struct experiment_headline *headline)
+{
+    char keys[EXPERIMENT_FAULTS + 1] = "";
+    for (int i = 0, count = 0; i < row->plan.fault_count; i++)
+        if (!set_has(row->result.skipped, i))
+            keys[count++] = explore->experiment->actions[row->plan.faults[i].action].key[0];
+    return (headline->after_any ? keys[0] != 0 : strcmp(keys, headline->after) == 0) &&
+           plan_meets_filter(explore->experiment, &row->plan, explore->position.tab,
+                             &headline->when) &&
+           (headline->condition == EXPERIMENT_NONE ||
+            set_has(row->result.conditions, headline->condition));
+}
+
+/* Without a `headline` line that matches, the caption is the selected row's first figure. */
+static void describe_run(struct explore_caption *caption, struct caption_source source,
+                         const struct explore_row *row)
+{
+    const struct explore *explore = source.explore;
+    const struct experiment *experiment = explore->experiment;
+    struct text text = TEXT_CLEARED(caption->headline);
+    int tab = explore->position.tab, measures[EXPERIMENT_MEASURES];
+    for (int i = 0; i < experiment->headline_count; i++)
+        if (headline_matches(explore, row, &experiment->headlines[i])) {
+            fill_caption(caption, source, &experiment->headlines[i].text);
+            return;
+        }
+    if (tab != EXPERIMENT_NONE) {
+        text_printf(&text, "%s: ", experiment->controls[tab].label.in[source.language]);
+        explore_append_value_label(&text, experiment, &row->plan, tab, row->plan.values[tab],
+                                   source.language);
+        text_add(&text, ". ");
+    }
+    if (explore_list_measures(explore, tab, measures)) {
+        const struct experiment_measure *measure = &experiment->measures[measures[0]];
+        text_printf(&text, "%s: ", measure->label.in[source.language]);
+        explore_append_figure(&text, experiment, row, measure->probe, source.language);
+        text_add(&text, ".");
+    }
+}
+
+/* While the tour plays on to its next fault, the previous stop's words are still true. */
+static const struct experiment_stop *find_stop_before_fault(const struct explore *explore,
+                                                            const struct experiment_stop *stop)
+{
+    if (!stop || stop == explore->tour->stops)
+        return NULL;
+    struct experiment_plan earlier = stop->plan;
+    earlier.fault_count--;
+    return plan_equals(explore->experiment, &earlier, &stop[-1].plan) ? &stop[-1] : NULL;
+}
+
+void explore_make_caption(struct explore_caption *caption, const struct explore *explore,
+                          bool follows_picture, enum language language)
+{
+    const struct experiment_stop *stop = explore_get_stop(explore);
+    const struct explore_row *row = explore_get_selected_row(explore);
+    bool is_early = follows_picture && explore->position.plan.fault_count && !explore->plays_on &&
+                    !playback_has_arrived(&explore->playback);
+    caption->headline[0] = caption->detail[0] = 0;
+    caption->is_pending = false;
+    if (row && row->state == EXPLORE_ROW_DONE && row->result.error.id) {
+        text_add(&TEXT(caption->headline),
+                 tr(language, "This run failed.", "실행에 실패했습니다."));
+        experiment_append_error(&TEXT(caption->detail), explore->experiment, &row->result.error,
+                                language);
+        return;
+    }
+    stop = is_early ? find_stop_before_fault(explore, stop) : stop;
+    if (stop &&
+        fill_caption(caption,
+                     (struct caption_source){explore, &stop->plan, stop->tab, language, false},
+                     &stop->text))
+        return;
+    if (!stop && !is_early && explore_row_has_figures(row)) {
+        describe_run(caption,
+                     (struct caption_source){explore, &row->plan, EXPERIMENT_NONE, language, false},
+                     row);
+        return;
+    }
+    caption->is_pending = true;
+    caption->detail[0] = 0;
+    text_add(&TEXT(caption->headline), tr(language, "Running...", "실행 중..."));
+}

@@ -1,0 +1,270 @@
+/* Checks an experiment by building and running it. See check.h. */
+#include "lab/course/experiment/check.h"
+
+#include <string.h>
+
+#include "lab/course/experiment/run.h"
+#include "lab/course/lesson/reading.h"
+#include "lab/session/language/script.h"
+
+#define MAX_MISTAKES  32
+#define MISTAKE_BYTES 1024
+
+struct experiment_check {
+    const struct experiment *experiment;
+    enum language language;
+    experiment_report *report;
+    void *user;
+    uint32_t lines[MAX_MISTAKES]; /* Many runs meet the same mistake, so each line has one. */
+    uint32_t count;
+    /* A metric, a condition or an action has to work under one value at least. The errors say why
+     * it failed under the first. */
+    uint32_t valid_probes, valid_conditions, valid_actions;
+    struct error probe_errors[EXPERIMENT_PROBES], condition_errors[EXPERIMENT_CONDITIONS];
+};
+
+/* `plan` names the run in which the mistake was found, and may be NULL. */
+static void report_mistake(struct experiment_check *check, const struct error *error,
+                           const struct experiment_plan *plan)
+{
+    char line[MISTAKE_BYTES] = "", words[MISTAKE_BYTES] = "";
+    struct text text = TEXT(line);
+    for (uint32_t i = 0; i < check->count; i++)
+        if (check->lines[i] == error->line)
+            return;
+    if (check->count == MAX_MISTAKES)
+        return;
+    check->lines[check->count++] = error->line;
+    experiment_append_error(&text, check->experiment, error, check->language);
+    if (plan)
+        plan_append_words(&TEXT(words), check->experiment, plan, ' ');
+    if (words[0])
+        text_printf(&text, " (%s)", words + 1);
+    check->report(check->user, line);
+}
+
+static void keep_first_error(struct error *kept, const struct error *error, uint32_t line)
+{
+    if (kept->id)
+        return;
+    *kept = *error;
+    kept->line = line;
+    kept->column = 1;
+}
+
+static void note_valid_names(struct experiment_check *check, struct experiment_run *run)
+{
+    const struct experiment *experiment = check->experiment;
+    const struct world *world = session_variant(run->session, 0)->world;
+    struct error error;
+    for (int i = 0; i < experiment->probe_count; i++) {
+        if (world_metric(world, experiment->probes[i].metric, &(struct metric_ref){0}, &error))
+            check->valid_probes |= set_of_one(i);
+        else
+            keep_first_error(&check->probe_errors[i], &error, experiment->probes[i].line);
+    }
+    for (int i = 0; i < experiment->condition_count; i++) {
+        const struct experiment_condition *condition = &experiment->conditions[i];
+        if (session_holds(run->session, condition->text, &(bool){false}, &(struct value){0},
+                          &error))
+            check->valid_conditions |= set_of_one(i);
+        else
+            keep_first_error(&check->condition_errors[i], &error, condition->line);
+    }
+    for (int i = 0; i < experiment->action_count; i++)
+        if (experiment_run_finds_targets(run, i))
+            check->valid_actions |= set_of_one(i);
+}
+
+static void check_build(struct experiment_check *check, const struct experiment_plan *plan)
+{
+    struct experiment_run run;
+    if (experiment_run_open(&run, check->experiment, plan, (struct session_options){0}))
+        note_valid_names(check, &run);
+    else
+        report_mistake(check, &run.result.error, plan);
+    session_close(run.session);
+}
+
+/* Returns the defaults, in which each typed value has its smallest number if it is chosen. */
+static struct experiment_plan make_base_plan(const struct experiment *experiment)
+{
+    struct experiment_plan plan = experiment->defaults;
+    for (int i = 0; i < experiment->control_count; i++) {
+        const struct experiment_control *control = &experiment->controls[i];
+        if (plan.numbers[i] == EXPERIMENT_NO_NUMBER)
+            plan.numbers[i] = control->values[control->value_count - 1].min;
+    }
+    return plan;
+}
+
+/* An action that no value allows is run all the same, because the simulator's error says why. */
+static void report_unusable_action(struct experiment_check *check, int action)
+{
+    const struct experiment *experiment = check->experiment;
+    struct experiment_plan plan = make_base_plan(experiment);
+    struct experiment_run run;
+    plan_meet_filter(experiment, &plan, &experiment->actions[action].when);
+    if (experiment_run_open(&run, experiment, &plan, (struct session_options){0}) &&
+        !experiment_run_force_action(&run, action))
+        report_mistake(check, &run.result.error, NULL);
+    session_close(run.session);
+}
+
+/* Calls `visit` for each value, with the other settings at their defaults. */
+static void visit_each_value(struct experiment_check *check,
+                             void (*visit)(struct experiment_check *check,
+                                           const struct experiment_plan *plan))
+{
+    const struct experiment *experiment = check->experiment;
+    visit(check, &experiment->defaults);
+    for (int control = 0; control < experiment->control_count; control++) {
+        struct experiment_plan base = make_base_plan(experiment);
+        plan_meet_filter(experiment, &base, &experiment->controls[control].when);
+        for (int value = 0; value < experiment->controls[control].value_count; value++) {
+            struct experiment_plan plan = base;
+            plan.values[control] = (uint8_t)value;
+            /* With its default value, the run is one that an earlier control has had. */
+            if (value != experiment->defaults.values[control])
+                visit(check, &plan);
+        }
+    }
+}
+
+static void check_all_builds(struct experiment_check *check)
+{
+    const struct experiment *experiment = check->experiment;
+    visit_each_value(check, check_build);
+    if (check->count)
+        return;
+    for (int i = 0; i < experiment->probe_count; i++)
+        if (!set_has(check->valid_probes, i))
+            report_mistake(check, &check->probe_errors[i], NULL);
+    for (int i = 0; i < experiment->condition_count; i++)
+        if (!set_has(check->valid_conditions, i))
+            report_mistake(check, &check->condition_errors[i], NULL);
+    for (int i = 0; i < experiment->action_count; i++)
+        if (!set_has(check->valid_actions, i))
+            report_unusable_action(check, i);
+}
+
+static void keep_first_line(void *why, const char *line)
+{
+    if (!((struct text *)why)->used)
+        text_add(why, line);
+}
+
+bool experiment_check_builds(const struct experiment *experiment, enum language language,
+                             struct text *why)
+{
+    struct experiment_check check = {
+        .experiment = experiment, .language = language, .report = keep_first_line, .user = why};
+    check_all_builds(&check);
+    return check.count == 0;
+}
+
+/* --- Runs ------------------------------------------------------------------------------------- */
+
+/* The caller closes the session. */
+static bool check_run(struct experiment_check *check, const struct experiment_plan *plan,
+                      struct experiment_run *run)
+{
+    if (experiment_run_open(run, check->experiment, plan, (struct session_options){0}))
+        experiment_run_advance(run, plan_get_end_ns(check->experiment, plan), 0);
+    experiment_run_measure(run);
+    if (run->result.error.id)
+        report_mistake(check, &run->result.error, plan);
+    return !run->result.error.id;
+}
+
+/* Each fault comes half a settle period after the warm-up, when the system is under load. */
+static void check_value_with_faults(struct experiment_check *check,
+                                    const struct experiment_plan *values)
+{
+    const struct experiment *experiment = check->experiment;
+    for (int action = EXPERIMENT_NONE; action < experiment->action_count; action++) {
+        struct experiment_plan plan = *values;
+        struct experiment_run run;
+        if (action != EXPERIMENT_NONE)
+            plan_add_fault(&plan, action, experiment->warm_up_ns + experiment->settle_ns / 2);
+        check_run(check, &plan, &run);
+        session_close(run.session);
+    }
+}
+
+static void check_stop(struct experiment_check *check, const struct experiment_stop *stop)
+{
+    struct experiment_run run;
+    struct error error = {0};
+    bool ran = check_run(check, &stop->plan, &run);
+    if (ran && run.result.skipped) {
+        error_set(&error, ERROR_EXPLORE_SKIPPED, 0, NULL);
+        error.line = stop->line;
+        report_mistake(check, &error, &stop->plan);
+    }
+    for (int i = 0; ran && i < stop->expect_count; i++) {
+        struct value found = {0};
+        char shown[64] = "";
+        bool holds = false;
+        if (session_holds(run.session, stop->expects[i].text, &holds, &found, &error)) {
+            value_add_screen(&TEXT(shown), &found);
+            error_set(&error, ERROR_EXPLORE_EXPECT, 0, stop->expects[i].text, shown);
+        }
+        error.line = stop->expects[i].line;
+        error.column = 1;
+        if (!holds)
+            report_mistake(check, &error, &stop->plan);
+    }
+    session_close(run.session);
+}
+
+/* Frees the experiment, which is NULL if it could not be read. With a `tour`, the experiment is a
+ * built-in one that has been checked already, so only that tour is run. */
+static uint32_t check_experiment(struct experiment_check *check, struct experiment *experiment,
+                                 const struct experiment_tour *tour, const char *why)
+{
+    if (!experiment) {
+        if (why[0])
+            check->report(check->user, why);
+        return why[0] != 0;
+    }
+    check->experiment = experiment;
+    check_all_builds(check);
+    if (!check->count && !tour)
+        visit_each_value(check, check_value_with_faults);
+    bool can_run = check->count == 0;
+    for (int i = 0; can_run && i < experiment->tour_count; i++)
+        for (int k = 0; k < experiment->tours[i].stop_count; k++)
+            if (!tour || tour == &experiment->tours[i])
+                check_stop(check, &experiment->tours[i].stops[k]);
+    experiment_free(experiment);
+    return check->count;
+}
+
+uint32_t experiment_check_lesson(const char *folder, enum language language,
+                                 experiment_report *report, void *user)
+{
+    struct experiment_check check = {.language = language, .report = report, .user = user};
+    char why[MISTAKE_BYTES] = "", reported[MISTAKE_BYTES];
+    const struct experiment_tour *tour = NULL;
+    struct lesson *lesson = lesson_open(folder, language, &TEXT(reported));
+    struct experiment *experiment =
+        lesson ? experiment_open_lesson(lesson, &tour, language, &TEXT(why)) : NULL;
+    lesson_close(lesson);
+    return check_experiment(&check, experiment, experiment && experiment->is_built_in ? tour : NULL,
+                            why);
+}
+
+uint32_t experiment_check_file(const char *path, enum language language, experiment_report *report,
+                               void *user)
+{
+    struct experiment_check check = {.language = language, .report = report, .user = user};
+    char why[MISTAKE_BYTES] = "";
+    char *source = reading_file(path, NULL, &(struct error){0});
+    struct experiment *experiment =
+        source && script_has_experiment(source)
+            ? experiment_parse(path, source, SIZE_MAX, language, &TEXT(why))
+            : NULL;
+    free(source);
+    return check_experiment(&check, experiment, NULL, why);
+}

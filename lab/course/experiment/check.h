@@ -1,0 +1,22 @@
+/* Finds the mistakes in an experiment that only building or running it reveals. */
+#ifndef LAB_COURSE_EXPERIMENT_CHECK_H
+#define LAB_COURSE_EXPERIMENT_CHECK_H
+
+#include "lab/course/experiment/experiment.h"
+
+typedef void experiment_report(void *user, const char *line);
+
+/* Builds the system once for each value, without running it. Returns false with the first mistake,
+ * as "FILE:LINE:COLUMN: ...", in `why`. */
+bool experiment_check_builds(const struct experiment *experiment, enum language language,
+                             struct text *why);
+
+/* These are the rules of `outage check`, which also runs each value with each fault, and each stop
+ * of the tours. They report each mistake once, and return how many there are. A lesson or a file
+ * without an experiment has none. */
+uint32_t experiment_check_lesson(const char *folder, enum language language,
+                                 experiment_report *report, void *user);
+uint32_t experiment_check_file(const char *path, enum language language, experiment_report *report,
+                               void *user);
+
+#endif

@@ -1,0 +1,226 @@
+/*
+ * An experiment: a world, the settings and faults that a learner may try on it, and what is
+ * measured. docs/lessons.md describes the lines. In the code a setting is a `control`, and a fault
+ * is an `action`, as in the file.
+ */
+#ifndef LAB_COURSE_EXPERIMENT_EXPERIMENT_H
+#define LAB_COURSE_EXPERIMENT_EXPERIMENT_H
+
+#include "lab/session/language/language.h"
+
+/* What one screen shows. */
+#define EXPERIMENT_VISIBLE_CONTROLS 5
+#define EXPERIMENT_NAMED_VALUES     6
+#define EXPERIMENT_VISIBLE_ACTIONS  3
+#define EXPERIMENT_VISIBLE_MEASURES 3
+
+/* What one file holds. A set of each fits into a uint32_t, and a set of values into a byte. */
+#define EXPERIMENT_CONTROLS      12
+#define EXPERIMENT_VALUES        (EXPERIMENT_NAMED_VALUES + 1) /* The last one may be typed. */
+#define EXPERIMENT_ACTIONS       8
+#define EXPERIMENT_MEASURES      8
+#define EXPERIMENT_PROBES        24
+#define EXPERIMENT_CONDITIONS    32
+#define EXPERIMENT_HEADLINES     32
+#define EXPERIMENT_VIEWS         8
+#define EXPERIMENT_TOURS         6
+#define EXPERIMENT_STOPS         4
+#define EXPERIMENT_STOP_EXPECTS  4
+#define EXPERIMENT_COMMAND_LINES 128
+#define EXPERIMENT_FAULTS        8 /* In one run. */
+
+#define EXPERIMENT_NONE       (-1)
+#define EXPERIMENT_NO_NUMBER  INT64_MIN
+#define EXPERIMENT_MAX_EVENTS 20000000 /* A run fails beyond this, after some seconds of work. */
+
+static inline uint32_t set_of_one(int index)
+{
+    return UINT32_C(1) << index;
+}
+
+static inline bool set_has(uint32_t set, int index)
+{
+    return (set & set_of_one(index)) != 0;
+}
+
+/* A run as data. The live run, the rows, undo and links are all derived from it. */
+struct experiment_plan {
+    uint8_t values[EXPERIMENT_CONTROLS];
+    int64_t numbers[EXPERIMENT_CONTROLS]; /* For typed values, or EXPERIMENT_NO_NUMBER. */
+    int fault_count;
+    struct experiment_fault {
+        int action;
+        uint64_t time_ns;
+    } faults[EXPERIMENT_FAULTS]; /* In the order of time. */
+};
+
+/* The `when=` and `tab=` words of a line. An empty set allows anything. */
+struct experiment_filter {
+    uint8_t values[EXPERIMENT_CONTROLS];
+    uint32_t tabs;
+};
+
+/* Sets of the things that a screen hides or shows. */
+struct experiment_mask {
+    uint32_t controls, actions, measures;
+    uint8_t values[EXPERIMENT_CONTROLS];
+};
+
+struct experiment_value {
+    const char *name;
+    struct words label; /* Of a typed value, it is the text after the number. */
+    const char *real;   /* How the real program spells it, or NULL. */
+    bool is_typed;
+    int64_t min, max; /* Of a typed value. */
+};
+
+struct experiment_control {
+    const char *name;
+    struct words label;
+    struct experiment_filter when;
+    struct experiment_value values[EXPERIMENT_VALUES];
+    int value_count;
+    uint32_t line;
+};
+
+struct experiment_action {
+    char key[2];
+    struct words label;
+    struct experiment_filter when;
+    bool once; /* A run can have it only once. */
+    uint32_t line;
+};
+
+/* The commands of a value or an action. They keep their line, so that errors have its columns. */
+struct experiment_commands {
+    const char *source;
+    uint32_t line;
+    unsigned first_word;
+    int control, value, action; /* Either the first two or the last are EXPERIMENT_NONE. */
+    struct experiment_filter when;
+};
+
+/* A metric that every run reads, for a column or for a sentence. */
+struct experiment_probe {
+    const char *metric;
+    bool before; /* It is read just before the first fault. */
+    uint32_t line;
+};
+
+struct experiment_condition {
+    const char *text; /* "orders.acked_lost > 0" */
+    uint32_t line;
+};
+
+struct experiment_measure {
+    int probe;
+    struct words label;
+    struct experiment_filter when;
+    int red; /* The condition under which its cell is red, or EXPERIMENT_NONE. */
+};
+
+/* A bold first sentence and the rest, which may be empty. Both may have {placeholders}. */
+struct experiment_text {
+    struct words headline, detail;
+};
+
+struct experiment_headline {
+    struct experiment_text text;
+    struct experiment_filter when;
+    char after[EXPERIMENT_FAULTS + 1]; /* The keys of the run's faults, in order. */
+    bool after_any;
+    int condition; /* Or EXPERIMENT_NONE. */
+};
+
+struct experiment_stop {
+    struct experiment_text text;
+    struct words button; /* It leads to the next stop, so the last stop has none. */
+    struct experiment_plan plan;
+    int tab;                      /* EXPERIMENT_NONE while the tour has shown no setting. */
+    struct experiment_mask shown; /* The controls, values and actions that the tour has reached. */
+    int next_control, next_value; /* The row that shows `?`, or EXPERIMENT_NONE. */
+    const char *detail;           /* The part of the view that is revealed, or NULL. */
+    uint64_t moment_ns;           /* Where the picture stops. TIME_NEVER means the worst moment. */
+    struct experiment_condition expects[EXPERIMENT_STOP_EXPECTS];
+    int expect_count;
+    uint32_t line;
+};
+
+struct experiment_tour {
+    const char *name;
+    const char *view;              /* NULL: the experiment's own. */
+    struct experiment_mask later;  /* Hidden until the tour's lesson is finished. */
+    struct experiment_mask hidden; /* Never shown in the tour's lesson. */
+    struct experiment_stop stops[EXPERIMENT_STOPS];
+    int stop_count;
+    uint32_t line;
+};
+
+struct experiment {
+    const char *path, *name;
+    bool is_built_in;
+    struct words title;
+    const char *world; /* The lines that build the system. All others are blank. */
+    struct experiment_control controls[EXPERIMENT_CONTROLS];
+    struct experiment_action actions[EXPERIMENT_ACTIONS];
+    struct experiment_commands commands[EXPERIMENT_COMMAND_LINES];
+    struct experiment_probe probes[EXPERIMENT_PROBES];
+    struct experiment_condition conditions[EXPERIMENT_CONDITIONS];
+    struct experiment_measure measures[EXPERIMENT_MEASURES];
+    struct experiment_headline headlines[EXPERIMENT_HEADLINES];
+    struct experiment_view {
+        const char *name;
+        struct experiment_filter when;
+    } views[EXPERIMENT_VIEWS];
+    struct experiment_tour tours[EXPERIMENT_TOURS];
+    int control_count, action_count, command_count, probe_count, condition_count, measure_count,
+        headline_count, view_count, tour_count;
+    int strip; /* The probe that each row draws over time, or EXPERIMENT_NONE. */
+    struct words strip_label;
+    struct experiment_plan defaults;
+    struct experiment_mask later; /* What the file itself marks as `later`. */
+    uint64_t warm_up_ns, settle_ns;
+    uint64_t length_ns; /* No fault comes later, and a run without one starts again there. */
+    uint64_t speed;     /* In thousandths of real time. */
+    char **strings;     /* It owns all the strings above. */
+    uint32_t string_count;
+};
+
+/* --- Reading (read.c) ------------------------------------------------------------------------- */
+
+/* Reads a file's text. Its world ends at the first `run`, or after `world_bytes` if that is
+ * earlier. Returns NULL with "FILE:LINE:COLUMN: ..." in `why`. */
+struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
+                                    enum language language, struct text *why);
+void experiment_free(struct experiment *experiment); /* Accepts NULL. */
+
+/* These return EXPERIMENT_NONE, or NULL, if nothing has the name. */
+int experiment_find_control(const struct experiment *experiment, const char *name);
+int experiment_find_value(const struct experiment_control *control, const char *name);
+int experiment_find_action(const struct experiment *experiment, const char *key);
+int experiment_find_probe(const struct experiment *experiment, const char *metric);
+const struct experiment_tour *experiment_find_tour(const struct experiment *experiment,
+                                                   const char *name);
+
+/* --- Files (files.c) -------------------------------------------------------------------------- */
+
+#define EXPERIMENTS_BUILT_IN_MAX 32
+
+struct lesson;
+
+/* Lists the built-in experiments in their order, and returns their number. */
+int experiment_list_built_in(char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES]);
+/* These return NULL with the reason in `why`, which stays empty if there is no such experiment. */
+struct experiment *experiment_open_built_in(const char *name, enum language language,
+                                            struct text *why);
+/* `*tour` receives the lesson's tour, or NULL if it has none. The lesson must be read whole. */
+struct experiment *experiment_open_lesson(const struct lesson *lesson,
+                                          const struct experiment_tour **tour,
+                                          enum language language, struct text *why);
+/* Opens a built-in experiment, a lesson's or a file, and always gives a reason. A word from a link
+ * is not `trusted`, so it never names a path. `*tour` is the tour that Explore offers. */
+struct experiment *experiment_open_named(const char *word, bool trusted,
+                                         const struct experiment_tour **tour,
+                                         enum language language, struct text *why);
+
+#endif

@@ -1,0 +1,74 @@
+/* What the files that read an experiment share. Each function that returns false has set the
+ * loader's error. */
+#ifndef LAB_COURSE_EXPERIMENT_LOADER_H
+#define LAB_COURSE_EXPERIMENT_LOADER_H
+
+#include "lab/course/experiment/plan.h"
+
+struct experiment_loader {
+    struct experiment *experiment;
+    const char *source;     /* The current line. */
+    struct command command; /* Its words. */
+    unsigned word;          /* The next one to read. */
+    const char *usage;
+    struct error error;
+    bool is_in_control;               /* The last control may still get values. */
+    uint32_t length_line;             /* 0 until the file has stated its length. */
+    const char *default_name;         /* The `default=` of the last control, or NULL. */
+    struct experiment_commands owner; /* The last value or action, which `also` continues. */
+    struct experiment_stop next_stop; /* The state that the tour's next stop will have. */
+    bool has_button;                  /* The tour's last stop has one. */
+};
+
+/* Moves the error to the start of an earlier line (read.c). */
+bool loader_blame_line(struct experiment_loader *loader, uint32_t line);
+
+/* --- Lines (read_lines.c) --------------------------------------------------------------------- */
+
+/* The line's first word must be a command with COMMAND_EXPERIMENT. */
+bool loader_read_line(struct experiment_loader *loader);
+/* Checks that the last control has values, and applies its `default=`. */
+bool loader_finish_control(struct experiment_loader *loader);
+
+/* --- Words (read_words.c) --------------------------------------------------------------------- */
+
+/* Returns a copy that the experiment owns. */
+const char *loader_keep_string(struct experiment_loader *loader, const char *string, size_t bytes);
+/* Sets the error at the word that was read last. */
+bool loader_fail(struct experiment_loader *loader, const struct error_code *id, const char *a,
+                 const char *b);
+/* Moves an error that a parser has written to `loader->error` to the word that was read last. */
+bool loader_place_error(struct experiment_loader *loader);
+/* Fails if a list of `count` entries, each written as `what`, already has its `max`. */
+bool loader_check_room(struct experiment_loader *loader, int count, int max, const char *what);
+bool loader_check_end(struct experiment_loader *loader);
+
+bool loader_take_word(struct experiment_loader *loader, const char **word);
+bool loader_take_name(struct experiment_loader *loader, const char **name);
+/* These two consume the next word only if it matches, and never fail. The second returns the value
+ * of `key=VALUE`, or NULL. */
+bool loader_take_flag(struct experiment_loader *loader, const char *flag);
+const char *loader_take_option(struct experiment_loader *loader, const char *key);
+/* Reads `"Label" [ko="Label"]`. Without `ko=`, both languages get the same label. */
+bool loader_take_label(struct experiment_loader *loader, struct words *label);
+/* The same for sentences. Their {placeholders} may name the rows of the control `tab`. */
+bool loader_take_text(struct experiment_loader *loader, int tab, struct experiment_text *text);
+bool loader_take_view(struct experiment_loader *loader, const char *word, const char **view);
+/* Read `CONTROL:VALUE,...` and `CONTROL,...` into a filter. */
+bool loader_add_when(struct experiment_loader *loader, const char *words,
+                     struct experiment_filter *filter);
+bool loader_add_tabs(struct experiment_loader *loader, const char *words,
+                     struct experiment_filter *filter);
+/* Makes every run read the metric, and returns its probe or EXPERIMENT_NONE. */
+int loader_add_probe(struct experiment_loader *loader, const char *metric, bool before);
+/* Checks the syntax of "METRIC OP VALUE", and makes every run track its metric. */
+bool loader_read_condition(struct experiment_loader *loader, const char *text,
+                           struct experiment_condition *condition);
+
+/* --- Tours (read_tour.c) ---------------------------------------------------------------------- */
+
+bool loader_read_tour_line(struct experiment_loader *loader);
+/* Checks the last tour, if there is one, and completes its masks. */
+bool loader_finish_tour(struct experiment_loader *loader);
+
+#endif

@@ -1,0 +1,50 @@
+/* The values and faults of one run of an experiment, and their spelling in commands and links. */
+#ifndef LAB_COURSE_EXPERIMENT_PLAN_H
+#define LAB_COURSE_EXPERIMENT_PLAN_H
+
+#include "lab/course/experiment/experiment.h"
+
+/* A control exists if the plan meets its `when=`. */
+bool plan_has_control(const struct experiment *experiment, const struct experiment_plan *plan,
+                      int control);
+/* `tab` is the selected control. EXPERIMENT_NONE meets only a filter that names no tab. */
+bool plan_meets_filter(const struct experiment *experiment, const struct experiment_plan *plan,
+                       int tab, const struct experiment_filter *filter);
+/* Whether two plans give the same run. Controls that do not exist are ignored. */
+bool plan_equals(const struct experiment *experiment, const struct experiment_plan *a,
+                 const struct experiment_plan *b);
+bool plan_has_same_faults(const struct experiment_plan *a, const struct experiment_plan *b);
+/* Returns false while a typed value has no number. */
+bool plan_is_complete(const struct experiment *experiment, const struct experiment_plan *plan);
+/* Keeps the faults in the order of time. Returns false if the plan is full. */
+bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns);
+/* Returns when the run is measured: `settle` after the last fault, or after the warm-up. */
+uint64_t plan_get_end_ns(const struct experiment *experiment, const struct experiment_plan *plan);
+/* Returns the name of the picture, or NULL for the default. */
+const char *plan_get_view(const struct experiment *experiment, const struct experiment_plan *plan,
+                          int tab);
+
+/* Applies `SETTING=VALUE` or `KEY@TIME`. `*control` receives the setting, or EXPERIMENT_NONE for a
+ * fault. On an error, the plan stays as it was. */
+bool plan_apply_word(const struct experiment *experiment, struct experiment_plan *plan,
+                     const char *word, int *control, struct error *error);
+/* Chooses a value by its name, or a typed value by its number. */
+bool plan_choose_value(const struct experiment *experiment, struct experiment_plan *plan,
+                       int control, const char *value, struct error *error);
+/* These find a control or an action, or else set an error that lists the valid names. */
+int plan_read_control(const struct experiment *experiment, const char *name, struct error *error);
+int plan_read_action(const struct experiment *experiment, const char *key, struct error *error);
+/* Changes as few values as it takes for the plan to meet the filter. */
+void plan_meet_filter(const struct experiment *experiment, struct experiment_plan *plan,
+                      const struct experiment_filter *filter);
+
+/* Appends the chosen value as plan_choose_value() reads it. */
+void plan_append_value(struct text *to, const struct experiment *experiment,
+                       const struct experiment_plan *plan, int control);
+/* Appends the words that lead from the defaults to the plan, each after a `separator`. */
+void plan_append_words(struct text *to, const struct experiment *experiment,
+                       const struct experiment_plan *plan, char separator);
+/* Appends a time exactly and in seconds: "42.6s". */
+void plan_append_time(struct text *to, uint64_t time_ns);
+
+#endif

@@ -1,0 +1,261 @@
+/* Separates a file into its world and the lines of its experiment, and checks the whole. */
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/base/paths/places.h"
+#include "lab/base/words/words.h"
+#include "lab/course/experiment/loader.h"
+#include "lab/session/language/commands.h"
+#include "lab/session/language/script.h"
+#include "sim/engine/controls.h"
+#include "sim/engine/minmax.h"
+
+#define DEFAULT_SETTLE_NS (10 * SECOND_NS)
+#define DEFAULT_LENGTH_NS (120 * SECOND_NS)
+#define REAL_TIME_SPEED   1000
+
+/* --- Names ------------------------------------------------------------------------------------ */
+
+int experiment_find_control(const struct experiment *experiment, const char *name)
+{
+    for (int i = 0; i < experiment->control_count; i++)
+        if (strcmp(experiment->controls[i].name, name) == 0)
+            return i;
+    return EXPERIMENT_NONE;
+}
+
+int experiment_find_value(const struct experiment_control *control, const char *name)
+{
+    for (int i = 0; i < control->value_count; i++)
+        if (!control->values[i].is_typed && strcmp(control->values[i].name, name) == 0)
+            return i;
+    return EXPERIMENT_NONE;
+}
+
+int experiment_find_action(const struct experiment *experiment, const char *key)
+{
+    for (int i = 0; i < experiment->action_count; i++)
+        if (strcmp(experiment->actions[i].key, key) == 0)
+            return i;
+    return EXPERIMENT_NONE;
+}
+
+int experiment_find_probe(const struct experiment *experiment, const char *metric)
+{
+    for (int i = 0; i < experiment->probe_count; i++)
+        if (strcmp(experiment->probes[i].metric, metric) == 0)
+            return i;
+    return EXPERIMENT_NONE;
+}
+
+const struct experiment_tour *experiment_find_tour(const struct experiment *experiment,
+                                                   const char *name)
+{
+    for (int i = 0; i < experiment->tour_count; i++)
+        if (strcmp(experiment->tours[i].name, name) == 0)
+            return &experiment->tours[i];
+    return NULL;
+}
+
+/* --- The whole -------------------------------------------------------------------------------- */
+
+bool loader_blame_line(struct experiment_loader *loader, uint32_t line)
+{
+    loader->error.line = loader->command.line = line;
+    loader->error.column = 1;
+    return false;
+}
+
+/* With EXPERIMENT_NONE as the control, it tells whether the filter depends on no control. */
+static bool depends_on_value(const struct experiment_filter *when, int control, int value)
+{
+    if (control != EXPERIMENT_NONE)
+        return set_has(when->values[control], value);
+    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+        if (when->values[i])
+            return false;
+    return true;
+}
+
+/* Returns the most controls, or else actions, that can exist together because a control has this
+ * value. Each depends on at most one earlier control, so the dependencies form a tree. A
+ * branch that is deeper than the limit has exceeded it, so the search ends there. */
+static int count_most_visible(const struct experiment *experiment, int control, int value,
+                              bool counts_actions, int depth)
+{
+    int count = 0;
+    for (int i = 0; counts_actions && i < experiment->action_count; i++)
+        count += depends_on_value(&experiment->actions[i].when, control, value);
+    for (int i = control + 1; i < experiment->control_count; i++) {
+        if (!depends_on_value(&experiment->controls[i].when, control, value))
+            continue;
+        int most = 0;
+        for (int v = 0;
+             depth < EXPERIMENT_VISIBLE_CONTROLS && v < experiment->controls[i].value_count; v++) {
+            int below = count_most_visible(experiment, i, v, counts_actions, depth + 1);
+            most = below > most ? below : most;
+        }
+        count += most + !counts_actions;
+    }
+    return count;
+}
+
+static bool check_whole(struct experiment_loader *loader)
+{
+    const struct experiment *experiment = loader->experiment;
+    if (!loader_finish_control(loader) || !loader_finish_tour(loader))
+        return false;
+    if (!experiment->control_count || !experiment->measure_count) {
+        error_set(&loader->error, ERROR_EXPLORE_MISSING, 0,
+                  experiment->control_count ? "measure" : "control");
+        return loader_blame_line(loader, 1);
+    }
+    if (count_most_visible(experiment, EXPERIMENT_NONE, 0, false, 0) >
+        EXPERIMENT_VISIBLE_CONTROLS) {
+        error_set(&loader->error, ERROR_EXPLORE_VISIBLE, 0, "control",
+                  GROUPED(EXPERIMENT_VISIBLE_CONTROLS));
+        return loader_blame_line(loader, experiment->controls[experiment->control_count - 1].line);
+    }
+    if (count_most_visible(experiment, EXPERIMENT_NONE, 0, true, 0) > EXPERIMENT_VISIBLE_ACTIONS) {
+        error_set(&loader->error, ERROR_EXPLORE_VISIBLE, 0, "action",
+                  GROUPED(EXPERIMENT_VISIBLE_ACTIONS));
+        return loader_blame_line(loader, experiment->actions[experiment->action_count - 1].line);
+    }
+    if (experiment->length_ns <= experiment->warm_up_ns) {
+        error_set(&loader->error, ERROR_EXPLORE_LENGTH, 0, NULL);
+        return loader_blame_line(loader, loader->length_line);
+    }
+    return true;
+}
+
+static void read_title(struct experiment_loader *loader, const struct script_line *line)
+{
+    struct words *title = &loader->experiment->title;
+    if (script_line_is_plain(line, "world") && line->whole.count == 2) {
+        const char *words = command_word(&line->whole, 1);
+        title->in[LANGUAGE_EN] = loader_keep_string(loader, words, strlen(words));
+    } else if (!title->in[LANGUAGE_KO] && strncmp(line->text, TITLE_KO, strlen(TITLE_KO)) == 0) {
+        const char *words = line->text + strlen(TITLE_KO);
+        char *copy = (char *)loader_keep_string(loader, words, strcspn(words, "\r\n"));
+        mask_controls(copy);
+        title->in[LANGUAGE_KO] = copy;
+    }
+}
+
+/* Lines that only report or write files are left out, because every row would repeat them. */
+static bool builds_world(const struct script_line *line)
+{
+    const char *name = command_word(&line->command, 0);
+    const struct lab_command *row = lab_command_find(name);
+    return !row || word_listed(name, "ramp stop-every unschedule watch");
+}
+
+/* Finds the last `&&` before which a line with too many words fits, and leaves the words before it
+ * in the loader. Returns NULL if there is none. A time such as `after 3s` also applies to the
+ * commands that follow it, so the line cannot be divided after one. */
+static char *find_line_break(struct experiment_loader *loader, char *text, uint32_t line)
+{
+    struct command words;
+    char *found = NULL;
+    for (char *joint = text; (joint = strstr(joint, " && ")); joint++) {
+        struct error error = {0};
+        *joint = 0;
+        bool fits = language_split(&words, text, line, &error);
+        *joint = ' ';
+        if (error.id == ERROR_OPEN_QUOTE)
+            continue;
+        for (unsigned i = 0; fits && i < words.count; i++)
+            fits = words.words[i].quoted || !word_listed(command_word(&words, i), "at after every");
+        if (!fits || !word_listed(command_word(&words, 0), "value action also") ||
+            (word_listed(command_word(&words, 0), "also") && command_value_of(&words, "when")))
+            break;
+        loader->command = words;
+        found = joint;
+    }
+    return found;
+}
+
+/* A value may build a whole cluster, which takes more words than a command can have. The rest of
+ * such a line is read as an `also` line, in place, so that errors keep their columns. */
+static bool read_source_line(struct experiment_loader *loader, char *text, uint32_t line)
+{
+    loader->source = text;
+    while (!language_split(&loader->command, text, line, &loader->error)) {
+        char *joint = loader->error.id == ERROR_LINE_TOO_LONG && strlen(text) < COMMAND_BYTES
+                          ? find_line_break(loader, text, line)
+                          : NULL;
+        if (!joint)
+            return false;
+        *joint = 0;
+        if (!loader_read_line(loader))
+            return false;
+        memset(text, ' ', (size_t)(joint - text) + strlen(" &&"));
+        memcpy(text, "also", sizeof "also" - 1);
+    }
+    return !command_is_of_experiment(&loader->command) || loader_read_line(loader);
+}
+
+/* Blanks each line of `world` that does not build the system, so that errors keep their lines. */
+static bool read_all_lines(struct experiment_loader *loader, const char *source, char *world,
+                           size_t world_bytes)
+{
+    struct script_line line;
+    for (struct script_cursor cursor = {.rest = source}; script_next_line(&cursor, &line);) {
+        size_t offset = (size_t)(line.text - source);
+        char *text = xstrndup(line.text, line.bytes);
+        bool valid = read_source_line(loader, text, line.number);
+        free(text);
+        if (!valid)
+            return false;
+        if (offset < world_bytes && script_line_is(&line, "variant"))
+            return error_set(&loader->error, ERROR_EXPLORE_VARIANT, 0, NULL);
+        if (script_line_is(&line, "run"))
+            world_bytes = min_u64(world_bytes, offset);
+        read_title(loader, &line);
+        for (size_t i = 0; (offset >= world_bytes || !builds_world(&line)) && i < line.bytes; i++)
+            world[offset + i] = world[offset + i] == '\n' ? '\n' : ' ';
+        /* A tour's faults are checked against the length, which must be known by then. */
+        if (!loader->length_line)
+            loader->experiment->length_ns =
+                max_u64(DEFAULT_LENGTH_NS,
+                        2 * (loader->experiment->warm_up_ns + loader->experiment->settle_ns));
+    }
+    return true;
+}
+
+struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
+                                    enum language language, struct text *why)
+{
+    struct experiment *experiment = xcalloc(1, sizeof *experiment);
+    struct experiment_loader loader = {
+        .experiment = experiment, .owner = {.control = EXPERIMENT_NONE, .action = EXPERIMENT_NONE}};
+    char name[PLACE_BYTES] = "";
+    place_word(path, &TEXT(name));
+    experiment->path = loader_keep_string(&loader, path, strlen(path));
+    experiment->name = experiment->title.in[LANGUAGE_EN] =
+        loader_keep_string(&loader, name, strlen(name));
+    experiment->world = loader_keep_string(&loader, source, strlen(source));
+    experiment->strip = EXPERIMENT_NONE;
+    experiment->settle_ns = DEFAULT_SETTLE_NS;
+    experiment->speed = REAL_TIME_SPEED;
+    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+        experiment->defaults.numbers[i] = EXPERIMENT_NO_NUMBER;
+    if (!read_all_lines(&loader, source, (char *)experiment->world, world_bytes) ||
+        !check_whole(&loader)) {
+        language_error(why, path, &loader.command, &loader.error, language);
+        experiment_free(experiment);
+        return NULL;
+    }
+    if (!experiment->title.in[LANGUAGE_KO])
+        experiment->title.in[LANGUAGE_KO] = experiment->title.in[LANGUAGE_EN];
+    return experiment;
+}
+
+void experiment_free(struct experiment *experiment)
+{
+    for (uint32_t i = 0; experiment && i < experiment->string_count; i++)
+        free(experiment->strings[i]);
+    if (experiment)
+        free((void *)experiment->strings);
+    free(experiment);
+}

@@ -1,0 +1,425 @@
+/* Reads each line that declares a setting, a fault, a measure or a text of an experiment. */
+#include <string.h>
+
+#include "lab/base/words/words.h"
+#include "lab/course/experiment/loader.h"
+#include "lab/course/lesson/pace.h"
+#include "lab/session/language/chain.h"
+#include "lab/session/language/commands.h"
+
+#define SCREEN_KEYS "jkqsuy" /* The other keys of the screen are not lowercase letters. */
+#define MAX_TIME_NS (3600 * SECOND_NS)
+
+/* --- Commands --------------------------------------------------------------------------------- */
+
+/* Each row runs these commands in the background, so none may move the clock or write a file. */
+static bool check_commands(struct experiment_loader *loader)
+{
+    struct command line, part;
+    command_tail(&line, &loader->command, loader->word);
+    for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);) {
+        unsigned verb = 0;
+        while (word_listed(command_word(&part, verb), "at after every"))
+            verb += 2;
+        const char *name = command_word(&part, verb);
+        bool known = command_check(&part, 0, false, &loader->error);
+        if (known && (verb_find(name) || word_listed(name, "ramp stop-every unschedule")))
+            continue;
+        if (known)
+            error_set(&loader->error, ERROR_EXPLORE_COMMAND, (uint16_t)verb, name);
+        loader->error.word =
+            (uint16_t)(loader->word + command_chain_word(&chain, &part, loader->error.word));
+        return false;
+    }
+    return true;
+}
+
+/* The rest of the line becomes commands of `loader->owner`. */
+static bool take_commands(struct experiment_loader *loader, const struct experiment_filter *when,
+                          bool required)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *missing;
+    if (loader->word >= loader->command.count)
+        return !required || loader_take_word(loader, &missing);
+    if (!loader_check_room(loader, experiment->command_count, EXPERIMENT_COMMAND_LINES, "also") ||
+        !check_commands(loader))
+        return false;
+    struct experiment_commands *commands = &experiment->commands[experiment->command_count++];
+    *commands = loader->owner;
+    commands->source = loader_keep_string(loader, loader->source, strlen(loader->source));
+    commands->line = loader->command.line;
+    commands->first_word = loader->word;
+    commands->when = *when;
+    return true;
+}
+
+static bool read_also(struct experiment_loader *loader)
+{
+    struct experiment_filter when = {0};
+    if (loader->owner.control == EXPERIMENT_NONE && loader->owner.action == EXPERIMENT_NONE)
+        return loader_fail(loader, ERROR_EXPLORE_ORDER, "also", "value");
+    for (const char *words; (words = loader_take_option(loader, "when"));)
+        if (!loader_add_when(loader, words, &when))
+            return false;
+    return take_commands(loader, &when, true);
+}
+
+/* --- Controls and values ---------------------------------------------------------------------- */
+
+bool loader_finish_control(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    int last = experiment->control_count - 1;
+    const char *name = loader->default_name;
+    loader->default_name = NULL;
+    if (last < 0)
+        return true;
+    const struct experiment_control *control = &experiment->controls[last];
+    if (control->value_count == 0)
+        error_set(&loader->error, ERROR_EXPLORE_NO_VALUES, 0, control->name);
+    else if (!name ||
+             plan_choose_value(experiment, &experiment->defaults, last, name, &loader->error))
+        return true;
+    return loader_blame_line(loader, control->line);
+}
+
+static bool read_control(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    struct experiment_control control = {.line = loader->command.line};
+    const char *option;
+    bool has_when = false;
+    if (!loader_check_room(loader, experiment->control_count, EXPERIMENT_CONTROLS, "control") ||
+        !loader_take_name(loader, &control.name))
+        return false;
+    if (experiment_find_control(experiment, control.name) != EXPERIMENT_NONE)
+        return loader_fail(loader, ERROR_LESSON_TWICE, control.name, NULL);
+    if (!loader_take_label(loader, &control.label))
+        return false;
+    for (;;) {
+        if (!has_when && (option = loader_take_option(loader, "when"))) {
+            if (!loader_add_when(loader, option, &control.when))
+                return false;
+            has_when = true;
+        } else if ((option = loader_take_option(loader, "default"))) {
+            loader->default_name = loader_keep_string(loader, option, strlen(option));
+        } else if (loader_take_flag(loader, "later")) {
+            experiment->later.controls |= set_of_one(experiment->control_count);
+        } else {
+            break;
+        }
+    }
+    experiment->controls[experiment->control_count++] = control;
+    loader->is_in_control = true;
+    loader->owner.control = loader->owner.action = EXPERIMENT_NONE;
+    return loader_check_end(loader);
+}
+
+/* Returns the control that takes the value on this line, or NULL. */
+static struct experiment_control *get_open_control(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *verb = command_word(&loader->command, 0);
+    if (!loader->is_in_control) {
+        loader_fail(loader, ERROR_EXPLORE_ORDER, verb, "control");
+        return NULL;
+    }
+    struct experiment_control *control = &experiment->controls[experiment->control_count - 1];
+    if (control->value_count && control->values[control->value_count - 1].is_typed) {
+        loader_fail(loader, ERROR_EXPLORE_TYPED_LAST, NULL, NULL);
+        return NULL;
+    }
+    return control;
+}
+
+static bool finish_value(struct experiment_loader *loader, struct experiment_control *control,
+                         struct experiment_value *value)
+{
+    int index = loader->experiment->control_count - 1;
+    for (const char *real;;) {
+        if ((real = loader_take_option(loader, "real")))
+            value->real = loader_keep_string(loader, real, strlen(real));
+        else if (loader_take_flag(loader, "later"))
+            loader->experiment->later.values[index] |= (uint8_t)set_of_one(control->value_count);
+        else
+            break;
+    }
+    loader->owner = (struct experiment_commands){
+        .control = index, .value = control->value_count, .action = EXPERIMENT_NONE};
+    control->values[control->value_count++] = *value;
+    return take_commands(loader, &(struct experiment_filter){0}, value->is_typed);
+}
+
+static bool read_value(struct experiment_loader *loader)
+{
+    struct experiment_control *control = get_open_control(loader);
+    struct experiment_value value = {0};
+    if (!control ||
+        !loader_check_room(loader, control->value_count, EXPERIMENT_NAMED_VALUES, "value") ||
+        !loader_take_name(loader, &value.name))
+        return false;
+    if (experiment_find_value(control, value.name) != EXPERIMENT_NONE)
+        return loader_fail(loader, ERROR_LESSON_TWICE, value.name, NULL);
+    return loader_take_label(loader, &value.label) && finish_value(loader, control, &value);
+}
+
+static bool read_typed(struct experiment_loader *loader)
+{
+    struct experiment_control *control = get_open_control(loader);
+    struct experiment_value value = {.is_typed = true, .label = {{"", ""}}};
+    const char *range;
+    char min_words[32] = "";
+    uint64_t min, max;
+    if (!control || !loader_take_word(loader, &range))
+        return false;
+    const char *dots = strstr(range, "..");
+    text_add_bytes(&TEXT(min_words), range, dots ? (size_t)(dots - range) : 0);
+    if (!dots || !value_parse(min_words, UNIT_COUNT, NULL, &min, &loader->error) ||
+        !value_parse(dots + 2, UNIT_COUNT, NULL, &max, &loader->error) || min > max ||
+        max > INT64_MAX)
+        return loader_fail(loader, ERROR_EXPLORE_RANGE, range, NULL);
+    if (control->value_count == 0)
+        return loader_fail(loader, ERROR_EXPLORE_ORDER, "typed", "value");
+    if (!strstr(loader->source, "{}"))
+        return loader_fail(loader, ERROR_EXPLORE_BRACES, NULL, NULL);
+    value.name = loader_keep_string(loader, range, strlen(range));
+    value.min = (int64_t)min;
+    value.max = (int64_t)max;
+    bool has_unit = loader->word < loader->command.count &&
+                    loader->command.words[loader->word].quoted &&
+                    !strchr(command_word(&loader->command, loader->word), '=');
+    return (!has_unit || loader_take_label(loader, &value.label)) &&
+           finish_value(loader, control, &value);
+}
+
+/* --- Actions ---------------------------------------------------------------------------------- */
+
+static bool read_action(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    struct experiment_action action = {.line = loader->command.line};
+    const char *key, *when;
+    bool has_when = false;
+    if (!loader_check_room(loader, experiment->action_count, EXPERIMENT_ACTIONS, "action") ||
+        !loader_take_word(loader, &key))
+        return false;
+    if (strlen(key) != 1 || strspn(key, "abcdefghijklmnopqrstuvwxyz0123456789") != 1 ||
+        strchr(SCREEN_KEYS, key[0]))
+        return loader_fail(loader, ERROR_EXPLORE_KEY, key, SCREEN_KEYS);
+    if (experiment_find_action(experiment, key) != EXPERIMENT_NONE)
+        return loader_fail(loader, ERROR_LESSON_TWICE, key, NULL);
+    action.key[0] = key[0];
+    if (!loader_take_label(loader, &action.label))
+        return false;
+    for (;;) {
+        if (!has_when && (when = loader_take_option(loader, "when"))) {
+            if (!loader_add_when(loader, when, &action.when))
+                return false;
+            has_when = true;
+        } else if (loader_take_flag(loader, "later")) {
+            experiment->later.actions |= set_of_one(experiment->action_count);
+        } else if (loader_take_flag(loader, "once")) {
+            action.once = true;
+        } else {
+            break;
+        }
+    }
+    loader->owner = (struct experiment_commands){
+        .control = EXPERIMENT_NONE, .value = EXPERIMENT_NONE, .action = experiment->action_count};
+    experiment->actions[experiment->action_count++] = action;
+    return take_commands(loader, &(struct experiment_filter){0}, true);
+}
+
+/* --- What is shown ---------------------------------------------------------------------------- */
+
+/* Reads the `when=` and `tab=` words that come next. */
+static bool take_filter(struct experiment_loader *loader, struct experiment_filter *filter)
+{
+    for (const char *words;;) {
+        if ((words = loader_take_option(loader, "when"))) {
+            if (!loader_add_when(loader, words, filter))
+                return false;
+        } else if ((words = loader_take_option(loader, "tab"))) {
+            if (!loader_add_tabs(loader, words, filter))
+                return false;
+        } else {
+            return true;
+        }
+    }
+}
+
+/* Reads `key="METRIC OP VALUE"` if it comes next. */
+static bool take_condition(struct experiment_loader *loader, const char *key, int *index)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *text = loader_take_option(loader, key);
+    if (!text)
+        return true;
+    for (*index = 0; *index < experiment->condition_count; ++*index)
+        if (strcmp(experiment->conditions[*index].text, text) == 0)
+            return true;
+    if (!loader_check_room(loader, *index, EXPERIMENT_CONDITIONS, key) ||
+        !loader_read_condition(loader, text, &experiment->conditions[*index]))
+        return false;
+    experiment->condition_count++;
+    return true;
+}
+
+static bool read_measure(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    struct experiment_measure measure = {.red = EXPERIMENT_NONE};
+    const char *metric;
+    if (!loader_check_room(loader, experiment->measure_count, EXPERIMENT_MEASURES, "measure") ||
+        !loader_take_word(loader, &metric) ||
+        (measure.probe = loader_add_probe(loader, metric, false)) == EXPERIMENT_NONE ||
+        !loader_take_label(loader, &measure.label))
+        return false;
+    for (unsigned start = 0; start != loader->word;) {
+        start = loader->word;
+        experiment->probes[measure.probe].before |= loader_take_flag(loader, "before");
+        if (!take_filter(loader, &measure.when) || !take_condition(loader, "red", &measure.red))
+            return false;
+    }
+    for (int tab = 0; tab < EXPERIMENT_CONTROLS; tab++) {
+        int count = 0;
+        for (int i = 0; i < experiment->measure_count; i++)
+            count += !experiment->measures[i].when.tabs ||
+                     set_has(experiment->measures[i].when.tabs, tab);
+        if ((!measure.when.tabs || set_has(measure.when.tabs, tab)) &&
+            !loader_check_room(loader, count, EXPERIMENT_VISIBLE_MEASURES, "measure"))
+            return false;
+    }
+    experiment->measures[experiment->measure_count++] = measure;
+    return loader_check_end(loader);
+}
+
+static bool read_strip(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *metric;
+    if (experiment->strip != EXPERIMENT_NONE)
+        return loader_fail(loader, ERROR_LESSON_TWICE, "strip", NULL);
+    return loader_take_word(loader, &metric) &&
+           (experiment->strip = loader_add_probe(loader, metric, false)) != EXPERIMENT_NONE &&
+           loader_take_label(loader, &experiment->strip_label) && loader_check_end(loader);
+}
+
+static bool read_view(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *name;
+    if (!loader_check_room(loader, experiment->view_count, EXPERIMENT_VIEWS, "view"))
+        return false;
+    struct experiment_view *view = &experiment->views[experiment->view_count++];
+    return loader_take_word(loader, &name) && loader_take_view(loader, name, &view->name) &&
+           take_filter(loader, &view->when) && loader_check_end(loader);
+}
+
+static bool take_after(struct experiment_loader *loader, struct experiment_headline *headline)
+{
+    const char *keys = loader_take_option(loader, "after");
+    char key[NAME_BYTES];
+    if (keys && strcmp(keys, "any") == 0) {
+        headline->after_any = true;
+        return true;
+    }
+    for (int count = 0; keys && text_list_next(&keys, key, sizeof key); count++) {
+        if (!loader_check_room(loader, count, EXPERIMENT_FAULTS, "after") ||
+            plan_read_action(loader->experiment, key, &loader->error) == EXPERIMENT_NONE)
+            return loader_place_error(loader);
+        headline->after[count] = key[0];
+    }
+    return true;
+}
+
+static bool read_headline(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    struct experiment_headline headline = {.condition = EXPERIMENT_NONE};
+    if (!loader_check_room(loader, experiment->headline_count, EXPERIMENT_HEADLINES, "headline"))
+        return false;
+    for (unsigned start = 0; start != loader->word;) {
+        start = loader->word;
+        if (!take_filter(loader, &headline.when) || !take_after(loader, &headline) ||
+            !take_condition(loader, "if", &headline.condition))
+            return false;
+    }
+    if (!loader_take_text(loader, EXPERIMENT_NONE, &headline.text))
+        return false;
+    experiment->headlines[experiment->headline_count++] = headline;
+    return loader_check_end(loader);
+}
+
+/* --- Time ------------------------------------------------------------------------------------- */
+
+static bool take_time(struct experiment_loader *loader, uint64_t min_ns, uint64_t *time_ns)
+{
+    const char *word;
+    if (!loader_take_word(loader, &word))
+        return false;
+    if (!value_parse(word, UNIT_DURATION, NULL, time_ns, &loader->error))
+        return loader_place_error(loader);
+    if (*time_ns >= min_ns && *time_ns <= MAX_TIME_NS)
+        return loader_check_end(loader);
+    error_set(&loader->error, ERROR_OUT_OF_RANGE, 0, word, min_ns ? "1ms" : "0s", "1h");
+    return loader_place_error(loader);
+}
+
+static bool read_warm_up(struct experiment_loader *loader)
+{
+    return take_time(loader, 0, &loader->experiment->warm_up_ns);
+}
+
+static bool read_settle(struct experiment_loader *loader)
+{
+    return take_time(loader, MS_NS, &loader->experiment->settle_ns);
+}
+
+static bool read_length(struct experiment_loader *loader)
+{
+    loader->length_line = loader->command.line;
+    return take_time(loader, MS_NS, &loader->experiment->length_ns);
+}
+
+static bool read_speed(struct experiment_loader *loader)
+{
+    struct pace pace;
+    const char *word;
+    if (!loader_take_word(loader, &word))
+        return false;
+    if (!pace_read(word, &pace, &(unsigned){0}) || pace.count != 1)
+        return loader_fail(loader, ERROR_EXPLORE_SPEED, word, NULL);
+    loader->experiment->speed = pace.parts[0].thousandths;
+    return loader_check_end(loader);
+}
+
+bool loader_read_line(struct experiment_loader *loader)
+{
+    static const struct {
+        const char *name;
+        bool (*read)(struct experiment_loader *loader);
+    } lines[] = {{"view", read_view},         {"control", read_control},
+                 {"value", read_value},       {"typed", read_typed},
+                 {"also", read_also},         {"action", read_action},
+                 {"measure", read_measure},   {"strip", read_strip},
+                 {"headline", read_headline}, {"warm-up", read_warm_up},
+                 {"settle", read_settle},     {"length", read_length},
+                 {"speed", read_speed},       {"tour", loader_read_tour_line}};
+    const char *name = command_word(&loader->command, 0);
+    size_t index = 0;
+    while (strcmp(lines[index].name, name) != 0)
+        index++;
+    loader->word = 1;
+    loader->usage = lab_command_find(name)->usage;
+    /* A tour's stops are complete plans, so everything that they refer to must come first. */
+    if (loader->experiment->tour_count && lines[index].read != loader_read_tour_line)
+        return loader_fail(loader, ERROR_EXPLORE_AFTER_TOUR, name, NULL);
+    if (loader->is_in_control && !word_listed(name, "value typed also")) {
+        loader->is_in_control = false;
+        if (!loader_finish_control(loader))
+            return false;
+    }
+    return lines[index].read(loader);
+}

@@ -1,0 +1,231 @@
+/* Reads the `tour` lines. Each stop gets the complete state that the buttons before it lead to. */
+#include <string.h>
+
+#include "lab/course/experiment/loader.h"
+
+static struct experiment_tour *get_last_tour(struct experiment_loader *loader)
+{
+    return &loader->experiment->tours[loader->experiment->tour_count - 1];
+}
+
+static struct experiment_stop *get_last_stop(struct experiment_loader *loader)
+{
+    struct experiment_tour *tour = get_last_tour(loader);
+    return tour->stop_count ? &tour->stops[tour->stop_count - 1] : NULL;
+}
+
+static void show_value(struct experiment_stop *stop, int control, int value)
+{
+    stop->shown.controls |= set_of_one(control);
+    stop->shown.values[control] |= (uint8_t)set_of_one(value);
+}
+
+/* The stop before a button shows the row that the button will choose, but not its result. */
+static void announce_value(struct experiment_loader *loader, int control, int old_value)
+{
+    struct experiment_stop *stop = get_last_stop(loader), *next = &loader->next_stop;
+    int value = next->plan.values[control];
+    if (plan_has_control(loader->experiment, &stop->plan, control)) {
+        if (!set_has(next->shown.values[control], value)) {
+            stop->next_control = control;
+            stop->next_value = value;
+        }
+        show_value(stop, control, old_value);
+        show_value(stop, control, value);
+        stop->tab = stop->tab == EXPERIMENT_NONE ? control : stop->tab;
+    }
+    show_value(next, control, old_value);
+    show_value(next, control, value);
+    next->tab = control;
+}
+
+static bool take_change(struct experiment_loader *loader)
+{
+    struct experiment_stop *next = &loader->next_stop;
+    const struct experiment_plan before = next->plan;
+    const char *word = command_word(&loader->command, loader->word++);
+    int control;
+    if (!plan_apply_word(loader->experiment, &next->plan, word, &control, &loader->error))
+        return loader_place_error(loader);
+    if (control != EXPERIMENT_NONE && get_last_stop(loader))
+        announce_value(loader, control, before.values[control]);
+    for (int i = 0; i < next->plan.fault_count; i++)
+        next->shown.actions |= set_of_one(next->plan.faults[i].action);
+    return true;
+}
+
+/* Applies the rest of a `tour start` or `tour button` line to the next stop. */
+static bool take_changes(struct experiment_loader *loader)
+{
+    struct experiment_stop *next = &loader->next_stop;
+    for (const char *option; loader->word < loader->command.count;) {
+        if (loader_take_flag(loader, "instead")) {
+            next->plan.fault_count = 0;
+        } else if ((option = loader_take_option(loader, "show"))) {
+            next->detail = loader_keep_string(loader, option, strlen(option));
+        } else if ((option = loader_take_option(loader, "compare"))) {
+            next->tab = plan_read_control(loader->experiment, option, &loader->error);
+            if (next->tab == EXPERIMENT_NONE)
+                return loader_place_error(loader);
+            for (int i = 0; i < loader->experiment->controls[next->tab].value_count; i++)
+                show_value(next, next->tab, i);
+        } else if (!take_change(loader)) {
+            return false;
+        }
+    }
+    if (next->tab != EXPERIMENT_NONE &&
+        !plan_has_control(loader->experiment, &next->plan, next->tab))
+        return loader_fail(loader, ERROR_EXPLORE_ABSENT,
+                           loader->experiment->controls[next->tab].name, NULL);
+    return true;
+}
+
+static void unhide_tour(struct experiment_mask *mask, const struct experiment_mask *reached)
+{
+    mask->controls &= ~reached->controls;
+    mask->actions &= ~reached->actions;
+    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+        mask->values[i] &= (uint8_t)~reached->values[i];
+}
+
+bool loader_finish_tour(struct experiment_loader *loader)
+{
+    if (!loader->experiment->tour_count)
+        return true;
+    struct experiment_tour *tour = get_last_tour(loader);
+    if (!tour->stop_count || loader->has_button) {
+        error_set(&loader->error, ERROR_EXPLORE_TOUR_END, 0, tour->name);
+        return loader_blame_line(loader, tour->line);
+    }
+    unhide_tour(&tour->later, &loader->next_stop.shown);
+    unhide_tour(&tour->hidden, &loader->next_stop.shown);
+    return true;
+}
+
+static bool read_start(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *name, *view;
+    if (!loader_finish_tour(loader) ||
+        !loader_check_room(loader, experiment->tour_count, EXPERIMENT_TOURS, "tour start") ||
+        !loader_take_name(loader, &name))
+        return false;
+    if (experiment_find_tour(experiment, name))
+        return loader_fail(loader, ERROR_LESSON_TWICE, name, NULL);
+    struct experiment_tour *tour = &experiment->tours[experiment->tour_count++];
+    tour->name = name;
+    tour->later = experiment->later;
+    tour->line = loader->command.line;
+    loader->next_stop = (struct experiment_stop){.plan = experiment->defaults,
+                                                 .tab = EXPERIMENT_NONE,
+                                                 .next_control = EXPERIMENT_NONE,
+                                                 .next_value = EXPERIMENT_NONE,
+                                                 .moment_ns = TIME_NEVER};
+    view = loader_take_option(loader, "view");
+    return (!view || loader_take_view(loader, view, &tour->view)) && take_changes(loader);
+}
+
+static bool read_stop(struct experiment_loader *loader)
+{
+    struct experiment_tour *tour = get_last_tour(loader);
+    if (tour->stop_count && !loader->has_button)
+        return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour stop", "tour button");
+    if (!loader_check_room(loader, tour->stop_count, EXPERIMENT_STOPS, "tour stop"))
+        return false;
+    struct experiment_stop *stop = &tour->stops[tour->stop_count++];
+    *stop = loader->next_stop;
+    stop->line = loader->command.line;
+    loader->has_button = false;
+    loader->next_stop.detail = NULL;
+    if (!loader_take_text(loader, stop->tab, &stop->text))
+        return false;
+    const char *moment = loader_take_option(loader, "moment");
+    if (!moment)
+        return loader_check_end(loader);
+    if (!value_parse(moment, UNIT_DURATION, NULL, &stop->moment_ns, &loader->error))
+        return loader_place_error(loader);
+    const struct experiment_plan *plan = &stop->plan;
+    if (!plan->fault_count || stop->moment_ns < plan->faults[plan->fault_count - 1].time_ns ||
+        stop->moment_ns > plan_get_end_ns(loader->experiment, plan))
+        return loader_fail(loader, ERROR_EXPLORE_MOMENT, moment, NULL);
+    return loader_check_end(loader);
+}
+
+static bool read_button(struct experiment_loader *loader)
+{
+    struct experiment_stop *stop = get_last_stop(loader);
+    const char *missing;
+    if (!stop || loader->has_button)
+        return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour button", "tour stop");
+    loader->has_button = true;
+    if (!loader_take_label(loader, &stop->button))
+        return false;
+    return loader->word < loader->command.count ? take_changes(loader)
+                                                : loader_take_word(loader, &missing);
+}
+
+static bool read_expect(struct experiment_loader *loader)
+{
+    struct experiment_stop *stop = get_last_stop(loader);
+    struct command condition;
+    char text[COMMAND_BYTES] = "";
+    if (!stop || loader->has_button)
+        return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour expect", "tour stop");
+    if (!loader_check_room(loader, stop->expect_count, EXPERIMENT_STOP_EXPECTS, "tour expect"))
+        return false;
+    command_tail(&condition, &loader->command, loader->word++);
+    language_join(&TEXT(text), &condition);
+    return loader_read_condition(loader, text, &stop->expects[stop->expect_count++]);
+}
+
+/* Each word is a control, `CONTROL:VALUE,...`, the key of an action or the metric of a measure. */
+static bool take_mask(struct experiment_loader *loader, struct experiment_mask *mask)
+{
+    const struct experiment *experiment = loader->experiment;
+    const char *word;
+    do {
+        if (!loader_take_word(loader, &word))
+            return false;
+        struct experiment_filter filter = {0};
+        int action = experiment_find_action(experiment, word);
+        int control = experiment_find_control(experiment, word);
+        uint32_t measures = 0;
+        for (int i = 0; i < experiment->measure_count; i++)
+            if (experiment->measures[i].probe == experiment_find_probe(experiment, word))
+                measures |= set_of_one(i);
+        if (control != EXPERIMENT_NONE)
+            mask->controls |= set_of_one(control);
+        else if (action != EXPERIMENT_NONE)
+            mask->actions |= set_of_one(action);
+        else if (!measures && !strchr(word, ':'))
+            return loader_fail(loader, ERROR_EXPLORE_HIDE, word, NULL);
+        else if (!measures && !loader_add_when(loader, word, &filter))
+            return false;
+        mask->measures |= measures;
+        for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+            mask->values[i] |= filter.values[i];
+    } while (loader->word < loader->command.count);
+    return true;
+}
+
+bool loader_read_tour_line(struct experiment_loader *loader)
+{
+    const char *verb;
+    if (!loader_take_word(loader, &verb))
+        return false;
+    if (strcmp(verb, "start") == 0)
+        return read_start(loader);
+    if (!loader->experiment->tour_count)
+        return loader_fail(loader, ERROR_EXPLORE_ORDER, verb, "tour start");
+    if (strcmp(verb, "stop") == 0)
+        return read_stop(loader);
+    if (strcmp(verb, "button") == 0)
+        return read_button(loader);
+    if (strcmp(verb, "expect") == 0)
+        return read_expect(loader);
+    if (strcmp(verb, "later") == 0)
+        return take_mask(loader, &get_last_tour(loader)->later);
+    if (strcmp(verb, "hide") == 0)
+        return take_mask(loader, &get_last_tour(loader)->hidden);
+    return loader_fail(loader, ERROR_NOT_A_CHOICE, verb, "start|stop|button|expect|later|hide");
+}

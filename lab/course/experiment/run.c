@@ -1,0 +1,338 @@
+/* Runs a plan, and writes it as a script. See run.h. */
+#include "lab/course/experiment/run.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
+#include "lab/session/language/chain.h"
+#include "lab/session/language/script.h"
+#include "lab/session/snapshot/metric_name.h"
+#include "sim/engine/minmax.h"
+
+#define WARM_MARK "mark warm"
+
+/* --- Commands --------------------------------------------------------------------------------- */
+
+/* Returns the next line of commands that the plan runs for this action, or for its values if the
+ * action is EXPERIMENT_NONE. `*index` starts at 0. */
+static bool take_next_commands(const struct experiment *experiment,
+                               const struct experiment_plan *plan, int action, int *index,
+                               struct command *command)
+{
+    while (*index < experiment->command_count) {
+        const struct experiment_commands *commands = &experiment->commands[(*index)++];
+        int control = commands->control;
+        if (commands->action != action ||
+            !plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &commands->when) ||
+            (control != EXPERIMENT_NONE && (plan->values[control] != commands->value ||
+                                            !plan_has_control(experiment, plan, control))))
+            continue;
+        bool is_typed = control != EXPERIMENT_NONE &&
+                        experiment->controls[control].values[commands->value].is_typed;
+        char line[2 * COMMAND_BYTES] = "";
+        struct text text = TEXT(line);
+        const char *rest = commands->source;
+        for (const char *braces; is_typed && (braces = strstr(rest, "{}")); rest = braces + 2) {
+            text_add_bytes(&text, rest, (size_t)(braces - rest));
+            text_add_i64(&text, plan->numbers[control]);
+        }
+        text_add(&text, rest);
+        struct command whole;
+        language_split(&whole, line, commands->line, &(struct error){0});
+        command_tail(command, &whole, whole.count ? commands->first_word : 0);
+        return true;
+    }
+    return false;
+}
+
+static bool record_failure(struct experiment_run *run, const struct command *command,
+                           const struct error *error)
+{
+    run->result.error = *error;
+    run->result.error.column = language_column(command, error);
+    run->result.error.line = language_line(command, error);
+    return false;
+}
+
+static bool run_commands(struct experiment_run *run, int action)
+{
+    struct command command;
+    struct error error;
+    for (int i = 0; take_next_commands(run->experiment, &run->plan, action, &i, &command);)
+        if (!session_command(run->session, &command, &error))
+            return record_failure(run, &command, &error);
+    return true;
+}
+
+/* A mark copies the world, so a run has one only if a metric is measured from it. */
+static bool needs_warm_mark(const struct experiment *experiment)
+{
+    for (int i = 0; experiment->warm_up_ns && i < experiment->probe_count; i++)
+        if (metric_name_of(experiment->probes[i].metric).form != METRIC_NOW)
+            return true;
+    return false;
+}
+
+/* --- Faults ----------------------------------------------------------------------------------- */
+
+/* Returns false if the command names no component. `*id` is 0 if the named one does not exist. */
+static bool find_target(const struct world *world, const struct command *command, unsigned verb,
+                        uint32_t *id)
+{
+    const char *name = command_word(command, verb), *target = command_word(command, verb + 1);
+    const struct verb *row = verb_find(name);
+    char owner[2 * NAME_BYTES] = "";
+    if (!row || (row->target == ACTS_ON_ANY && !word_listed(name, "tell set edit break remove")))
+        return false;
+    text_add_bytes(&TEXT(owner), target, strcspn(target, ".~"));
+    *id = component_find(world, owner);
+    return !strchr(owner, '=') && strcmp(owner, "all") != 0;
+}
+
+static bool is_host_busy(const struct experiment_run *run, uint32_t machine)
+{
+    for (int i = 0; i < run->busy_host_count; i++)
+        if (run->busy_hosts[i].machine == machine &&
+            run->busy_hosts[i].until_ns > session_now(run->session))
+            return true;
+    return false;
+}
+
+static bool is_target_ready(const struct experiment_run *run, const char *name,
+                            const struct component *target)
+{
+    const struct verb *verb = verb_find(name);
+    if (verb->effect == EFFECT_RECOVERY && (verb->flags & VERB_STARTS))
+        return !target->up || target->paused;
+    if (verb->target == ACTS_ON_LINK)
+        return true;
+    /* A second fault would make the first one's scheduled restart fail. */
+    if (verb->effect == EFFECT_FAULT && is_host_busy(run, target->machine))
+        return false;
+    return target->up || (verb->effect != EFFECT_FAULT && strcmp(name, "tell") != 0);
+}
+
+static bool check_targets(const struct experiment_run *run, int action, bool checks_state)
+{
+    const struct experiment *experiment = run->experiment;
+    const struct world *world = session_variant(run->session, 0)->world;
+    struct command line, part;
+    uint32_t id;
+    if (!plan_meets_filter(experiment, &run->plan, EXPERIMENT_NONE,
+                           &experiment->actions[action].when))
+        return false;
+    for (int i = 0; take_next_commands(experiment, &run->plan, action, &i, &line);)
+        for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);) {
+            const char *verb = command_word(&part, 0);
+            if (word_listed(verb, "add machine route"))
+                return true; /* The later commands may name what this one creates. */
+            if (!find_target(world, &part, 0, &id))
+                continue;
+            if (!id || (checks_state && !is_target_ready(run, verb, component_at(world, id))))
+                return false;
+            /* After a stop or a start, the next commands meet another state than this one. */
+            if (verb_has(verb, VERB_STARTS | VERB_INTERRUPTS) && !verb_has(verb, VERB_PARTITIONS))
+                checks_state = false;
+        }
+    return true;
+}
+
+bool experiment_run_finds_targets(const struct experiment_run *run, int action)
+{
+    return check_targets(run, action, false);
+}
+
+bool experiment_run_allows_action(const struct experiment_run *run, int action)
+{
+    for (int i = 0; run->experiment->actions[action].once && i < run->next_fault; i++)
+        if (run->plan.faults[i].action == action && !set_has(run->result.skipped, i))
+            return false;
+    return check_targets(run, action, true);
+}
+
+static void note_busy_hosts(struct experiment_run *run, int action)
+{
+    const struct world *world = session_variant(run->session, 0)->world;
+    const int max = sizeof run->busy_hosts / sizeof *run->busy_hosts;
+    struct command line, part;
+    uint64_t delay_ns;
+    uint32_t id;
+    for (int i = 0; take_next_commands(run->experiment, &run->plan, action, &i, &line);)
+        for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);)
+            if (run->busy_host_count < max && strcmp(command_word(&part, 0), "after") == 0 &&
+                value_parse(command_word(&part, 1), UNIT_DURATION, NULL, &delay_ns,
+                            &(struct error){0}) &&
+                find_target(world, &part, 2, &id) && id)
+                run->busy_hosts[run->busy_host_count++] = (struct busy_host){
+                    component_at(world, id)->machine, session_now(run->session) + delay_ns};
+}
+
+bool experiment_run_force_action(struct experiment_run *run, int action)
+{
+    note_busy_hosts(run, action);
+    return run_commands(run, action);
+}
+
+/* --- The run ---------------------------------------------------------------------------------- */
+
+static void read_probes(struct experiment_run *run, bool before)
+{
+    const struct experiment *experiment = run->experiment;
+    for (int i = 0; i < experiment->probe_count; i++) {
+        const struct experiment_probe *probe = &experiment->probes[i];
+        if (before == (probe->before && run->plan.fault_count) &&
+            session_figure(run->session, probe->metric, &run->result.figures[i]))
+            run->result.known |= set_of_one(i);
+    }
+}
+
+bool experiment_run_open(struct experiment_run *run, const struct experiment *experiment,
+                         const struct experiment_plan *plan, struct session_options options)
+{
+    struct error error = {0};
+    assert(plan_is_complete(experiment, plan));
+    *run = (struct experiment_run){
+        .experiment = experiment, .plan = *plan, .is_warm = !needs_warm_mark(experiment)};
+    options.file = experiment->path;
+    options.events_max = EXPERIMENT_MAX_EVENTS;
+    run->session = session_open(experiment->world, strlen(experiment->world), &options, &error);
+    if (!run->session)
+        return record_failure(run, NULL, &error);
+    if (session_build(run->session) == SESSION_FAILED)
+        return record_failure(run, session_failed_command(run->session),
+                              session_error(run->session));
+    if (!run_commands(run, EXPERIMENT_NONE))
+        return false;
+    /* A peak is tracked only from the first time that it is asked for. */
+    for (int i = 0; i < experiment->probe_count; i++)
+        session_figure(run->session, experiment->probes[i].metric, &(struct value){0});
+    return true;
+}
+
+/* A budget can end between two events of one instant, so the last instant is run whole. */
+static bool reach_time(struct experiment_run *run, uint64_t time_ns, uint64_t max_events)
+{
+    struct session *session = run->session;
+    if (!session_approach(session, time_ns, max_events))
+        return false;
+    if (session_state(session) != SESSION_FAILED && session_now(session) < time_ns)
+        session_advance(session, time_ns, 0);
+    if (session_state(session) == SESSION_FAILED)
+        record_failure(run, session_failed_command(session), session_error(session));
+    return true;
+}
+
+bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint64_t max_events)
+{
+    while (!run->result.error.id) {
+        const struct experiment_fault *fault =
+            run->next_fault < run->plan.fault_count ? &run->plan.faults[run->next_fault] : NULL;
+        uint64_t fault_ns = fault ? fault->time_ns : TIME_NEVER;
+        uint64_t warm_ns = run->is_warm ? TIME_NEVER : run->experiment->warm_up_ns;
+        uint64_t stop_ns = min_u64(until_ns, min_u64(fault_ns, warm_ns));
+        assert(fault_ns >= session_now(run->session));
+        if (!reach_time(run, stop_ns, max_events))
+            return false;
+        if (run->result.error.id || (stop_ns != warm_ns && stop_ns != fault_ns))
+            break;
+        if (stop_ns == warm_ns) {
+            session_line(run->session, WARM_MARK, &(struct error){0});
+            run->is_warm = true;
+            continue;
+        }
+        if (run->next_fault == 0)
+            read_probes(run, true);
+        if (experiment_run_allows_action(run, fault->action))
+            experiment_run_force_action(run, fault->action);
+        else
+            run->result.skipped |= set_of_one(run->next_fault);
+        run->next_fault++;
+    }
+    return true;
+}
+
+void experiment_run_measure(struct experiment_run *run)
+{
+    const struct experiment *experiment = run->experiment;
+    if (run->result.error.id)
+        return;
+    read_probes(run, false);
+    for (int i = 0; i < experiment->condition_count; i++)
+        if (session_holds_in(run->session, 0, experiment->conditions[i].text, &(struct value){0},
+                             &(bool){false}))
+            run->result.conditions |= set_of_one(i);
+}
+
+void experiment_append_error(struct text *to, const struct experiment *experiment,
+                             const struct error *error, enum language language)
+{
+    language_error(to, experiment->path, NULL, error, language);
+}
+
+/* --- The script ------------------------------------------------------------------------------- */
+
+static void append_commands(struct text *to, const struct experiment *experiment,
+                            const struct experiment_plan *plan, int action)
+{
+    struct command command;
+    for (int i = 0; take_next_commands(experiment, plan, action, &i, &command);) {
+        language_join(to, &command);
+        text_add(to, "\n");
+    }
+}
+
+static void append_prints(struct text *to, const struct experiment *experiment,
+                          const struct experiment_plan *plan,
+                          const struct experiment_result *result, bool before)
+{
+    for (int i = 0; i < experiment->measure_count; i++) {
+        const struct experiment_probe *probe = &experiment->probes[experiment->measures[i].probe];
+        if (before == (probe->before && plan->fault_count) &&
+            set_has(result->known, experiment->measures[i].probe))
+            text_printf(to, "print %s\n", probe->metric);
+    }
+}
+
+static void append_run(struct text *to, uint64_t *now_ns, uint64_t until_ns)
+{
+    if (until_ns == *now_ns)
+        return;
+    text_add(to, "run ");
+    plan_append_time(to, until_ns - *now_ns);
+    text_add(to, "\n");
+    *now_ns = until_ns;
+}
+
+char *experiment_make_script(const struct experiment *experiment,
+                             const struct experiment_plan *plan,
+                             const struct experiment_result *result)
+{
+    size_t lines = (size_t)(experiment->command_count + 1) * (size_t)(plan->fault_count + 1);
+    size_t bytes = strlen(experiment->world) + 2 * lines * COMMAND_BYTES;
+    struct text script = {xcalloc(bytes, 1), bytes, 0, false};
+    struct script_line line;
+    uint64_t now_ns = 0;
+    bool is_warm = !needs_warm_mark(experiment);
+    text_printf(&script, TITLE_KO "%s\n", experiment->title.in[LANGUAGE_KO]);
+    for (struct script_cursor cursor = {.rest = experiment->world}; script_next(&cursor, &line);)
+        text_printf(&script, "%.*s\n", (int)line.bytes, line.text);
+    append_commands(&script, experiment, plan, EXPERIMENT_NONE);
+    for (int i = 0; i <= plan->fault_count; i++) {
+        bool is_end = i == plan->fault_count;
+        uint64_t time_ns = is_end ? plan_get_end_ns(experiment, plan) : plan->faults[i].time_ns;
+        if (!is_warm && experiment->warm_up_ns <= time_ns) {
+            append_run(&script, &now_ns, experiment->warm_up_ns);
+            text_add(&script, WARM_MARK "\n");
+            is_warm = true;
+        }
+        append_run(&script, &now_ns, time_ns);
+        if (is_end || i == 0)
+            append_prints(&script, experiment, plan, result, !is_end);
+        if (!is_end && !set_has(result->skipped, i))
+            append_commands(&script, experiment, plan, plan->faults[i].action);
+    }
+    assert(!script.cut);
+    return script.at;
+}

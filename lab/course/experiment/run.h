@@ -1,0 +1,58 @@
+/*
+ * Runs a plan in a session: its values before time starts, each fault at its time, and the metrics
+ * at the end. The same run is also available as a script for `outage run`.
+ */
+#ifndef LAB_COURSE_EXPERIMENT_RUN_H
+#define LAB_COURSE_EXPERIMENT_RUN_H
+
+#include "lab/course/experiment/plan.h"
+#include "lab/session/session.h"
+
+struct experiment_result {
+    struct value figures[EXPERIMENT_PROBES];
+    uint32_t known;      /* The probes that have a value. */
+    uint32_t conditions; /* Those that are true at the end. */
+    uint32_t skipped;    /* The plan's faults that could not happen. */
+    struct error error;  /* Why the run failed, with its line and column; `id` is NULL otherwise. */
+};
+
+struct experiment_run {
+    const struct experiment *experiment;
+    struct experiment_plan plan; /* The caller may add a fault that is not in the past. */
+    struct session *session;     /* The caller closes it. */
+    int next_fault;
+    bool is_warm;
+    struct experiment_result result;
+    /* An earlier fault has scheduled a command on each of these hosts, such as a restart. */
+    struct busy_host {
+        uint32_t machine;
+        uint64_t until_ns;
+    } busy_hosts[4 * EXPERIMENT_FAULTS];
+    int busy_host_count;
+};
+
+/* Builds the system at 0 s. On failure, `result.error` says why and `session` may be NULL. */
+bool experiment_run_open(struct experiment_run *run, const struct experiment *experiment,
+                         const struct experiment_plan *plan, struct session_options options);
+/* Simulates about `max_events` events, or any number if that is 0. Returns true if the clock is at
+ * `until_ns` and its faults have happened, or if the run has failed. */
+bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint64_t max_events);
+/* Completes the result. Call it at plan_get_end_ns(). */
+void experiment_run_measure(struct experiment_run *run);
+/* Whether the action and its targets exist under the plan's values. */
+bool experiment_run_finds_targets(const struct experiment_run *run, int action);
+/* The same, and the targets are now in a state for it. */
+bool experiment_run_allows_action(const struct experiment_run *run, int action);
+/* Runs the action's commands now, even if it is not allowed. A failure is the run's error. */
+bool experiment_run_force_action(struct experiment_run *run, int action);
+
+/* Appends "FILE:LINE:COLUMN: ..." for a run that has failed. */
+void experiment_append_error(struct text *to, const struct experiment *experiment,
+                             const struct error *error, enum language language);
+/* Returns a world file that gives the same run, without the faults that the result skipped.
+ * It prints the result's known measures where the table reads them. The caller frees it. */
+char *experiment_make_script(const struct experiment *experiment,
+                             const struct experiment_plan *plan,
+                             const struct experiment_result *result);
+
+#endif

@@ -1,0 +1,202 @@
+/* outage explore: lists the experiments, opens one, or prints its table. */
+#include <unistd.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/printable.h"
+#include "lab/cli/batch.h"
+#include "lab/cli/manual.h"
+#include "lab/lab.h"
+#include "lab/output/export/json.h"
+#include "lab/screens/explore/screen.h"
+
+#define TABLE_BYTES 8192
+#define NAME_CELLS  14
+
+struct explore_arguments {
+    struct lab_options screen;
+    struct explore_request request;
+    bool prints_table, prints_json;
+};
+
+static int list_experiments(enum language language)
+{
+    char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
+    int count = experiment_list_built_in(names);
+    for (int i = 0; i < count; i++) {
+        char why[LINE_BYTES] = "", line[LINE_BYTES] = "";
+        struct experiment *experiment = experiment_open_built_in(names[i], language, &TEXT(why));
+        if (experiment)
+            text_printf(&TEXT(line), "%-*s%s\n", NAME_CELLS, names[i],
+                        experiment->title.in[language]);
+        else if (why[0])
+            fprintf(stderr, "%s\n", PRINTABLE(why));
+        fputs(line, stdout);
+        experiment_free(experiment);
+    }
+    return batch_flush(STATUS_HELD, language);
+}
+
+/* --- The table -------------------------------------------------------------------------------- */
+
+static void write_faults(struct json *json, const char *name, const struct experiment *experiment,
+                         const struct experiment_plan *plan, uint32_t faults)
+{
+    json_open(json, name, '[');
+    for (int i = 0; i < plan->fault_count; i++) {
+        if (!set_has(faults, i))
+            continue;
+        json_open(json, NULL, '{');
+        json_string(json, "key", experiment->actions[plan->faults[i].action].key);
+        json_u64(json, "time", plan->faults[i].time_ns);
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+}
+
+static void write_value_name(struct json *json, const char *name,
+                             const struct experiment *experiment,
+                             const struct experiment_plan *plan, int control)
+{
+    char value[NAME_BYTES] = "";
+    plan_append_value(&TEXT(value), experiment, plan, control);
+    json_string(json, name, value);
+}
+
+static void write_row(struct json *json, const struct explore *explore,
+                      const struct explore_row *row)
+{
+    const struct experiment *experiment = explore->experiment;
+    char *script = experiment_make_script(experiment, &row->plan, &row->result);
+    uint32_t written = 0;
+    json_open(json, NULL, '{');
+    write_value_name(json, "value", experiment, &row->plan, explore->position.tab);
+    json_open(json, "metrics", '{');
+    for (int i = 0; i < experiment->measure_count; i++) {
+        int probe = experiment->measures[i].probe;
+        if (set_has(written, probe))
+            continue;
+        if (set_has(row->result.known, probe))
+            json_value(json, experiment->probes[probe].metric, &row->result.figures[probe]);
+        else
+            json_null(json, experiment->probes[probe].metric);
+        written |= set_of_one(probe);
+    }
+    json_close(json, '}');
+    write_faults(json, "skipped", experiment, &row->plan, row->result.skipped);
+    json_string(json, "script", script);
+    json_close(json, '}');
+    free(script);
+}
+
+static void write_table_json(const struct explore *explore, const int *values, int count)
+{
+    const struct experiment *experiment = explore->experiment;
+    const struct experiment_plan *plan = &explore->position.plan;
+    struct json json = {.file = stdout};
+    json_open(&json, NULL, '{');
+    json_string(&json, "experiment", experiment->name);
+    json_string(&json, "compare", experiment->controls[explore->position.tab].name);
+    json_open(&json, "settings", '{');
+    for (int i = 0; i < experiment->control_count; i++)
+        if (plan_has_control(experiment, plan, i))
+            write_value_name(&json, experiment->controls[i].name, experiment, plan, i);
+    json_close(&json, '}');
+    write_faults(&json, "faults", experiment, plan, UINT32_MAX);
+    json_open(&json, "rows", '[');
+    for (int i = 0; i < count; i++)
+        if (explore_get_row(explore, values[i]))
+            write_row(&json, explore, explore_get_row(explore, values[i]));
+    json_close(&json, ']');
+    json_close(&json, '}');
+    putchar('\n');
+}
+
+/* Returns false with the first failed row's error in `why`, and then prints nothing. */
+static bool print_rows(struct explore *explore, bool as_json, enum language language,
+                       struct text *why)
+{
+    char table[TABLE_BYTES] = "";
+    int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
+    explore_request_rows(explore);
+    while (explore_rows_work(&explore->rows))
+        continue;
+    for (int i = 0; i < count; i++) {
+        const struct explore_row *row = explore_get_row(explore, values[i]);
+        if (row && row->result.error.id) {
+            experiment_append_error(why, explore->experiment, &row->result.error, language);
+            return false;
+        }
+    }
+    if (as_json)
+        write_table_json(explore, values, count);
+    else
+        explore_append_table(&TEXT(table), explore, language);
+    fputs(table, stdout);
+    return true;
+}
+
+static int print_table(const struct explore_arguments *command, enum language language)
+{
+    struct explore *explore = xcalloc(1, sizeof *explore);
+    char why[2 * LINE_BYTES] = "";
+    explore->experiment = explore_request_load(&command->request, &explore->tour,
+                                               &explore->position, language, &TEXT(why));
+    bool printed =
+        explore->experiment && print_rows(explore, command->prints_json, language, &TEXT(why));
+    if (!printed)
+        fprintf(stderr, "outage: %s\n", PRINTABLE(why));
+    explore_rows_clear(&explore->rows);
+    experiment_free(explore->experiment);
+    free(explore);
+    return batch_flush(printed ? STATUS_HELD : STATUS_WRONG, language);
+}
+
+/* --- The command ------------------------------------------------------------------------------ */
+
+static bool take_explore_option(void *user, const struct manual_row *option, const char *value)
+{
+    struct explore_arguments *command = user;
+    command->prints_table |= option->letter == 'c' || option->letter == 'j';
+    command->prints_json |= option->letter == 'j';
+    command->screen.plain |= option->letter == 'l';
+    command->screen.ascii |= option->letter == 'a';
+    command->screen.no_mouse |= option->letter == 'm';
+    if (option->letter == 'c' && value[0])
+        command->request.compared = value;
+    return true;
+}
+
+/* getopt has no optional value in a word of its own, so a bare --compare gets an empty one. */
+static void mark_bare_compare(int argc, char **argv)
+{
+    static char bare[] = "--compare=";
+    for (int i = 1; i < argc; i++)
+        if (strcmp(argv[i], "--compare") == 0 &&
+            (i + 1 == argc || argv[i + 1][0] == '-' || strpbrk(argv[i + 1], "=@")))
+            argv[i] = bare;
+}
+
+int explore_command(int argc, char **argv, enum language language, bool language_told)
+{
+    struct explore_arguments command = {
+        .screen = {.language = language, .language_told = language_told}};
+    mark_bare_compare(argc, argv);
+    int first = batch_options("explore", argc, argv,
+                              &(struct option_taker){language, take_explore_option, &command});
+    if (!first)
+        return STATUS_WRONG;
+    if (first == argc)
+        return command.prints_table ? batch_usage("", "explore", language)
+                                    : list_experiments(language);
+    command.request.name = argv[first];
+    command.request.is_trusted = true;
+    command.request.words = (const char *const *)argv + first + 1;
+    command.request.word_count = argc - first - 1;
+    if (command.prints_table)
+        return print_table(&command, language);
+    if (!command.screen.plain && !(isatty(STDOUT_FILENO) && isatty(STDIN_FILENO)))
+        return batch_misuse(isatty(STDOUT_FILENO) ? ERROR_NO_KEYS : ERROR_NO_SCREEN, NULL, NULL,
+                            "explore", language);
+    command.screen.explore = &command.request;
+    return lab_main(&command.screen);
+}

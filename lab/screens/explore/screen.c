@@ -1,0 +1,127 @@
+/* The screen of `outage explore` and of `#explore=` links. */
+#include "lab/screens/explore/screen.h"
+
+#include "lab/app/input/keys.h"
+#include "lab/app/open/open.h"
+#include "lab/app/view/page.h"
+#include "lab/course/experiment/check.h"
+
+#define MAX_LINK_WORDS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + 2)
+
+/* --- The sandbox ------------------------------------------------------------------------------ */
+
+static void return_from_sandbox(struct model *model)
+{
+    model_close_session(model);
+    model_show_first(model, &experiment_screen);
+    explore_resume(model);
+}
+
+static void open_script_in_sandbox(struct model *model, const char *path, const char *script)
+{
+    static const struct action back = {"Esc",
+                                       ON_LINE,
+                                       {"back to the experiment", "실험으로 돌아가기"},
+                                       .call = return_from_sandbox};
+    if (model_open_script(model, path, script, strlen(script)))
+        model_show_sandbox(model, screen_state(model, &experiment_screen), &back);
+    else
+        explore_resume(model);
+}
+
+/* --- Opening ---------------------------------------------------------------------------------- */
+
+struct experiment *explore_request_load(const struct explore_request *request,
+                                        const struct experiment_tour **tour,
+                                        struct explore_position *position, enum language language,
+                                        struct text *why)
+{
+    struct error error;
+    struct experiment *experiment =
+        experiment_open_named(request->name, request->is_trusted, tour, language, why);
+    if (!experiment)
+        return NULL;
+    if (!explore_read_position(position, experiment, request->words, request->word_count,
+                               request->compared, &error))
+        error_add(why, &error, language);
+    else if (experiment->is_built_in || experiment_check_builds(experiment, language, why))
+        return experiment;
+    experiment_free(experiment);
+    return NULL;
+}
+
+bool explore_request_open(struct model *model, const struct explore_request *request)
+{
+    static const struct explore_host host = {.open_sandbox = open_script_in_sandbox};
+    struct explore_position position;
+    struct explore_options options = {.host = &host, .position = &position};
+    char why[LINE_BYTES] = "";
+    struct experiment *experiment =
+        explore_request_load(request, &options.tour, &position, model->language, &TEXT(why));
+    if (!experiment) {
+        model_tell(model, "%s", why);
+        return false;
+    }
+    model_home(model);
+    model_show_first(model, &experiment_screen);
+    explore_open(model, experiment, &options);
+    return true;
+}
+
+bool explore_address_open(struct model *model, const struct address *address)
+{
+    char words[MAX_LINK_WORDS][ADDRESS_NAME_BYTES] = {""};
+    const char *list = address->explore, *pointers[MAX_LINK_WORDS];
+    int count = 0;
+    for (; count < MAX_LINK_WORDS && text_list_next(&list, words[count], sizeof words[0]); count++)
+        pointers[count] = words[count];
+    return explore_request_open(
+        model,
+        &(struct explore_request){.name = words[0],
+                                  .words = pointers + 1,
+                                  .word_count = count ? count - 1 : 0,
+                                  .compared = address->compare[0] ? address->compare : NULL});
+}
+
+static void open_built_in(struct model *model, uint64_t index)
+{
+    char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
+    if (index < (uint64_t)experiment_list_built_in(names))
+        explore_request_open(model, &(struct explore_request){.name = names[index]});
+}
+
+/* --- The screen ------------------------------------------------------------------------------- */
+
+static void draw_experiment(const struct model *model, struct canvas *canvas)
+{
+    const struct experiment *experiment = explore_of(model)->experiment;
+    const struct page_header header = {
+        .title = experiment ? experiment->title.in[model->language] : NULL,
+        .right = tr(model->language, UI_YOU("Explore"), UI_YOU("실험"))};
+    explore_draw(model, canvas, page_center_body(page_header(canvas, &header)));
+}
+
+static enum plain_way run_plain_experiment(struct model *model)
+{
+    puts(explore_of(model)->experiment->title.in[model->language]);
+    return explore_run_plain(model);
+}
+
+static const struct action experiment_keys[] = {
+    {.also = explore_screen_keys, .here = explore_is_shown},
+    {"Esc", ON_LINE, {"home", "홈"}, .call = keys_home, .group = KEYS_GENERAL},
+    {0}};
+
+const struct screen experiment_screen = {.name = "experiment",
+                                         .bytes = sizeof(struct sandbox_visit),
+                                         .shows = SHOWS_EXPERIMENT | SHOWS_PHONE | SHOWS_WORK,
+                                         .back = TO_HOME,
+                                         .draw = draw_experiment,
+                                         .keys = experiment_keys,
+                                         .step = explore_step_value,
+                                         .item_clicked = explore_click_item,
+                                         .list_menu = explore_list_menu,
+                                         .open = open_built_in,
+                                         .listener = &explore_listener,
+                                         .lines = run_plain_experiment,
+                                         .describe = explore_describe};

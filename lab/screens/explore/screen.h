@@ -1,0 +1,26 @@
+/* An experiment that is opened on its own, where nothing is hidden. */
+#ifndef LAB_SCREENS_EXPLORE_SCREEN_H
+#define LAB_SCREENS_EXPLORE_SCREEN_H
+
+#include "lab/app/explore/explore.h"
+
+struct explore_request {
+    const char *name;         /* Of an experiment, a lesson or a file. */
+    bool is_trusted;          /* It comes from the command line, so it may be a path. */
+    const char *const *words; /* `SETTING=VALUE` and `KEY@TIME` */
+    int word_count;
+    const char *compared; /* The setting to select, or NULL. */
+};
+
+extern const struct screen experiment_screen; /* Its `open` takes the index of a built-in one. */
+
+/* Opens the experiment and reads the position. Returns NULL with the reason in `why`. */
+struct experiment *explore_request_load(const struct explore_request *request,
+                                        const struct experiment_tour **tour,
+                                        struct explore_position *position, enum language language,
+                                        struct text *why);
+/* These return false with the reason in the model's message. */
+bool explore_request_open(struct model *model, const struct explore_request *request);
+bool explore_address_open(struct model *model, const struct address *address);
+
+#endif

@@ -1,0 +1,45 @@
+/* Opens a lesson's experiment as its first step. */
+#include "lab/app/explore/explore.h"
+
+#include "lab/app/open/home.h"
+#include "lab/screens/lesson/flow/flow.h"
+
+bool flow_has_explore(const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    return flow->mode == FLOW_LESSON && !flow->group && !flow->explore_is_broken &&
+           lesson_has_experiment(flow->lesson);
+}
+
+static void go_to_guess(struct model *model)
+{
+    flow_step(model, STEP_PREDICT);
+}
+
+static void add_to_mask(struct experiment_mask *to, const struct experiment_mask *mask)
+{
+    to->controls |= mask->controls;
+    to->actions |= mask->actions;
+    to->measures |= mask->measures;
+    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+        to->values[i] |= mask->values[i];
+}
+
+bool flow_open_explore(struct model *model, struct text *why)
+{
+    static const struct words next_label = {{"Next: Guess", "다음: 예측"}};
+    static const struct explore_host host = {&next_label, go_to_guess, flow_open_sandbox};
+    struct explore_options options = {.host = &host, .starts_tour = true};
+    if (explore_resume(model))
+        return true;
+    struct experiment *experiment =
+        experiment_open_lesson(flow_of(model)->lesson, &options.tour, model->language, why);
+    if (!experiment)
+        return false;
+    if (options.tour)
+        add_to_mask(&options.hidden, &options.tour->hidden);
+    if (!home_of(model)->done[flow_lesson_index(model)])
+        add_to_mask(&options.hidden, options.tour ? &options.tour->later : &experiment->later);
+    explore_open(model, experiment, &options);
+    return true;
+}
