@@ -12,8 +12,15 @@ void wire_listen(struct world *world, wire_listener *listener, void *user)
 {
     if (world->outside) {
         world->outside->wire = listener;
+        world->outside->datagrams = NULL;
         world->outside->wire_user = user;
     }
+}
+
+void wire_listen_datagrams(struct world *world, datagram_listener *listener)
+{
+    if (world->outside)
+        world->outside->datagrams = listener;
 }
 
 /* --- what a segment says ---------------------------------------------------------------- */

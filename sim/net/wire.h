@@ -76,6 +76,28 @@ struct wire_message {
 /* Who hears of the segments, NULL for nobody.  Not part of the world: a copy keeps its own. */
 void wire_listen(struct world *world, wire_listener *listener, void *user);
 
+enum datagram_type {
+    DATAGRAM_INITIAL,
+    DATAGRAM_HANDSHAKE,
+    DATAGRAM_DATA,
+    DATAGRAM_ACK,
+    DATAGRAM_CLOSE
+};
+
+/* A QUIC datagram at the moment when it is sent.  An acknowledgement is reported only if it is
+ * dropped, and data only if the receiver does not have it yet. */
+struct wire_datagram {
+    uint64_t time_ns, arrival_ns; /* `arrival_ns` is 0 if the link dropped it. */
+    uint32_t connection;          /* A later connection may get the same number. */
+    uint32_t from, to;            /* These are components. */
+    uint8_t type;                 /* This is an enum datagram_type. */
+    bool opener;                  /* It was sent by the end that opened the connection. */
+    struct message message;       /* The first message of DATAGRAM_DATA. */
+};
+
+/* Also reports QUIC datagrams to the user of wire_listen(), until that is called again. */
+void wire_listen_datagrams(struct world *world, datagram_listener *listener);
+
 /* Of a segment that was sent just now: the messages in it, first to last.  *cursor starts as 0;
  * false: no more.  What is sent again after its reader took it is not known any more. */
 bool wire_next_message(const struct world *world, const struct wire_segment *segment,

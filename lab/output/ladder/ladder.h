@@ -10,7 +10,8 @@
 #include "lab/session/history/history.h"
 #include "sim/net/wire.h"
 
-#define LADDER_WORDS 48
+#define LADDER_WORDS     48
+#define LADDER_DATAGRAMS 64
 
 /* --- the record ------------------------------------------------------------------------------- */
 
@@ -21,6 +22,9 @@ struct ladder_segment {
     uint8_t to_state;         /* the receiver's when it had come */
     bool begins, ends;        /* a message does in it */
     uint16_t http_status; /* Of the first message that begins in it; 0 unless that is a response. */
+    /* The type and the flags of its first message that is not part of TLS, or else of its first
+     * one.  The type is 0 if the segment has no data, or only data that was already read. */
+    uint16_t message_type, message_flags;
     char says[LADDER_WORDS]; /* "GET /", "200 452 B"; "" no data */
 };
 
@@ -30,6 +34,9 @@ struct ladder_record {
     uint32_t first, count;
     uint32_t settled; /* so many of the oldest are not under way any more */
     uint64_t heard;   /* all that ever were: what is gone is heard - count */
+    /* The first QUIC datagrams since ladder_listen().  Scenes do not include them. */
+    struct wire_datagram datagrams[LADDER_DATAGRAMS];
+    uint32_t datagram_count;
 };
 
 /* Hears from now on what the world sends; owns its memory, not the world.  False: no memory. */

@@ -37,7 +37,7 @@ static void take_messages(struct world *world, struct ladder_segment *segment)
     struct text says = TEXT(segment->says);
     struct wire_message message;
     uint32_t cursor = 0, end = segment->wire.seq + segment->wire.length, more = 0;
-    bool named = false;
+    bool named = false, has_payload = false;
     text_clear(&says);
     while (segment->wire.length && wire_next_message(world, &segment->wire, &cursor, &message)) {
         bool begins = (int32_t)(message.begin - segment->wire.seq) >= 0;
@@ -45,6 +45,12 @@ static void take_messages(struct world *world, struct ladder_segment *segment)
         segment->begins = segment->begins || begins;
         segment->ends = segment->ends || ends;
         more += named && begins;
+        bool is_payload = message_protocol(&message.message) != PROTOCOL_TLS;
+        if (!segment->message_type || (is_payload && !has_payload)) {
+            segment->message_type = message.message.type;
+            segment->message_flags = message.message.flags;
+        }
+        has_payload = has_payload || is_payload;
         if (begins && !named) {
             message_words(&says, &message.message);
             if (message.message.type == HTTP_RESPONSE)
@@ -100,9 +106,16 @@ static void hear(void *user, struct world *world, const struct wire_segment *wir
         came(user, wire);
 }
 
+static void record_datagram(void *user, const struct wire_datagram *datagram)
+{
+    struct ladder_record *record = user;
+    if (record->datagram_count < LADDER_DATAGRAMS)
+        record->datagrams[record->datagram_count++] = *datagram;
+}
+
 static void ladder_clear(struct ladder_record *record)
 {
-    record->first = record->count = record->settled = 0;
+    record->first = record->count = record->settled = record->datagram_count = 0;
     record->heard = 0;
 }
 
@@ -117,6 +130,7 @@ bool ladder_listen(struct ladder_record *record, struct world *world)
     if (!room_made(record))
         return false;
     wire_listen(world, hear, record);
+    wire_listen_datagrams(world, record_datagram);
     return true;
 }
 

@@ -7,6 +7,34 @@
 #include <string.h>
 
 #include "sim/net/way.h"
+#include "sim/net/wire.h"
+
+COLD static void report_datagram(struct world *world, const struct quic_datagram *datagram,
+                                 uint64_t arrival_ns)
+{
+    const struct quic_connection *c = quic_connection_at(world, datagram->connection);
+    struct wire_datagram wire = {.time_ns = world->now_ns,
+                                 .arrival_ns = arrival_ns,
+                                 .connection = datagram->connection,
+                                 .from = c->ends[1 - datagram->to].component,
+                                 .to = c->ends[datagram->to].component,
+                                 .opener = datagram->to == 1};
+    if ((datagram->type == QUIC_ACK && arrival_ns != 0) || datagram->type == QUIC_UNKNOWN)
+        return;
+    wire.type = datagram->type == QUIC_INITIAL     ? DATAGRAM_INITIAL
+                : datagram->type == QUIC_HANDSHAKE ? DATAGRAM_HANDSHAKE
+                : datagram->type == QUIC_DATA      ? DATAGRAM_DATA
+                : datagram->type == QUIC_ACK       ? DATAGRAM_ACK
+                                                   : DATAGRAM_CLOSE;
+    if (datagram->type == QUIC_DATA) {
+        const struct quic_packet *packet = quic_packet_at(world, (uint32_t)datagram->bits);
+        const struct quic_frame *frame = quic_frame_at(world, packet->frames.first);
+        if (frame->came != 0)
+            return;
+        wire.message = quic_message_at(world, frame->message)->message;
+    }
+    world->outside->datagrams(world->outside->wire_user, &wire);
+}
 
 void quic_put(struct world *world, uint32_t connection, unsigned e, struct quic_datagram datagram)
 {
@@ -16,7 +44,10 @@ void quic_put(struct world *world, uint32_t connection, unsigned e, struct quic_
     uint32_t kind = datagram.type == QUIC_DATA ? 1u << PACKET_DATA : 1u << PACKET_OTHER;
     datagram.connection = connection;
     datagram.to = (uint8_t)(1 - e);
-    if (!way_send(world, c->ways[e], datagram.bytes, kind, &trip))
+    bool left = way_send(world, c->ways[e], datagram.bytes, kind, &trip);
+    if (world->outside != NULL && world->outside->datagrams != NULL)
+        report_datagram(world, &datagram, left ? trip.arrival_ns : 0);
+    if (!left)
         return;
     datagram.epoch = trip.epoch;
     memcpy(&payload, &datagram, sizeof payload);
