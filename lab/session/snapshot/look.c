@@ -115,6 +115,13 @@ static void take_resource(void *user, uint32_t id, const struct resource *resour
         part->max_threads = (uint32_t)resource->limit;
 }
 
+static bool is_host_destroyed(const struct world *world, uint32_t id)
+{
+    const struct component *host = component_at(world, component_at(world, id)->machine);
+    uint64_t wiped_ns = file_gone_ns(world, id);
+    return !host->up && wiped_ns != 0 && wiped_ns >= host->stopped_ns;
+}
+
 void look_take(struct look *look, struct world *world, look_hidden *hidden, void *user)
 {
     look->now_ns = world->now_ns;
@@ -149,6 +156,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
             snprintf(part->zone, sizeof part->zone, "%s", parameter_text(world, id, MACHINE_ZONE));
         part->up = component->up;
         part->paused = component->paused;
+        part->destroyed = kind->process && !part->up && is_host_destroyed(world, id);
         part->awaited = !part->up && fleet_awaits(world, id);
         part->id = id;
         part->machine = component->machine;

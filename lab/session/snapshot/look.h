@@ -38,6 +38,7 @@ struct part {
     char zone[NAME_BYTES]; /* of a machine */
     uint16_t kind;         /* enum kind_id */
     bool up, paused;
+    bool destroyed;        /* Its host is down, and the disk was wiped. */
     bool awaited;          /* a copy of a server that is yet to start */
     uint32_t id;           /* the component */
     uint32_t machine;      /* the component it stands on */
