@@ -1,5 +1,6 @@
 /* `view: disk`: which acknowledged writes are only in memory, and which have reached the disk. */
 #include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/redis.h"
 
@@ -315,6 +316,8 @@ static const struct look *look_at_fault(const struct stage *stage, unsigned side
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
+    if (stage->exploring && persistence_draw_memory(stage, canvas))
+        return;
     const struct scene scene = {.stage = stage,
                                 .side = side,
                                 .language = stage->model->language,

@@ -3,6 +3,7 @@
 
 #include "lab/app/history/ladders.h"
 #include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/course/lesson/lesson.h"
 
 #define MAX_PACKETS 32
@@ -280,6 +281,8 @@ static const char *packet_part(const struct exchange *exchange, const struct pac
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
+    if (stage->exploring && flights_draw_first_request(stage, canvas))
+        return;
     struct endpoints ends;
     if (!endpoints_or_default(stage, side, canvas, &ends))
         return;
@@ -365,4 +368,4 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
 }
 
 const struct picture picture_ladder = {
-    .name = "ladder", .draw = draw, .count = count, .records = RECORDS_WIRE};
+    .name = "ladder", .draw = draw, .count = count, .records = RECORDS_WIRE, .has_time_axis = true};

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/redis.h"
 
@@ -176,6 +177,8 @@ static void draw_flush(const struct replication *pair, struct canvas *canvas, st
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
+    if (stage->exploring && failover_draw_pair(stage, canvas))
+        return;
     struct replication pair;
     if (!replication_take(stage, side, &pair)) {
         picture_map.draw(stage, side, canvas);

@@ -1,4 +1,5 @@
 /* Draws the system diagram that map_layout.c has arranged. */
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map_layout.h"
 #include "lab/tui/ui/parts.h"
 
@@ -212,6 +213,8 @@ void map_show(struct stage *stage, struct canvas *canvas, struct rect area,
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
+    if (stage->exploring && tiers_draw_system(stage, canvas))
+        return;
     map_show(stage, canvas, ui_whole(canvas), &(struct map_options){.side = side});
 }
 

@@ -1,5 +1,6 @@
 /* `view: sentinels` shows a failover, and `view: masters` an old master that resumes after one. */
 #include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/redis.h"
 
@@ -100,6 +101,8 @@ static struct ui_box replicas_box(struct stage *stage, unsigned side, const stru
 
 static void draw_failover(struct stage *stage, unsigned side, struct canvas *canvas)
 {
+    if (stage->exploring && failover_draw_pair(stage, canvas))
+        return;
     enum language language = stage->model->language;
     struct group group = group_of(stage, side);
     const struct part *master = group.new_master ? group.new_master : group.first_master;
@@ -126,7 +129,7 @@ static void draw_failover(struct stage *stage, unsigned side, struct canvas *can
     nodes[3].columns = 26;
     if (!wide)
         nodes[2] = nodes[3];
-    redis_draw_row(canvas, nodes, 3 + wide);
+    redis_draw_row(canvas, nodes, 3 + wide - (stage->exploring && !group.sentinels));
 }
 
 /* --- two masters ------------------------------------------------------------------------------ */

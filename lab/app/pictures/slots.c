@@ -74,9 +74,13 @@ static void draw_client(struct stage *stage, unsigned side, struct canvas *canva
     if (client.box.title && !is_served)
         ui_center(canvas, row, 0, left + right + 1, STYLE_STRONG, client.box.title);
     else if (client.box.title)
-        ui_center(canvas, row, 0, left + right + 1, STYLE_MUTED,
-                  LOCALIZED(stage, UI_STRONG("%s") "  %s succeeded in the last second",
-                            UI_STRONG("%s") "  최근 1초 동안 %s건 성공", client.box.title, rate));
+        ui_center(
+            canvas, row, 0, left + right + 1, STYLE_MUTED,
+            UI_FIT(canvas->columns,
+                   LOCALIZED(stage, UI_STRONG("%s") "  %s succeeded in the last second",
+                             UI_STRONG("%s") "  최근 1초 동안 %s건 성공", client.box.title, rate),
+                   LOCALIZED(stage, UI_STRONG("%s") "  %s OK/s", UI_STRONG("%s") "  초당 성공 %s건",
+                             client.box.title, rate)));
     ui_repeat(canvas, row + 1, left, right - left, STYLE_LINE, "─");
 }
 

@@ -1,0 +1,258 @@
+/* `view: budget`: a server's memory as one bar, which its connections fill. */
+#include "lab/app/pictures/explore/shapes.h"
+
+enum {
+    BUDGET_MIN_COLUMNS = 34,
+    BUDGET_USERS_COLUMNS = 70, /* From this width on, the users have a box. */
+    BUDGET_METER_COLUMNS = 20,
+    BUDGET_MAX_METERS = 4
+};
+
+struct budget {
+    const struct look *look;
+    const struct wall_use *limits; /* The index is an enum server_wall. */
+    const struct part *users, *server, *host;
+    int64_t connected, not_connected;
+    bool down, out_of_memory, has_traffic;
+};
+
+static bool budget_take(const struct stage *stage, unsigned side, struct budget *budget)
+{
+    const struct look *look = stage->looks[side];
+    *budget = (struct budget){
+        .look = look,
+        .limits = look->walls.of,
+        .users = look->crowd.client ? look_part_id(look, look->crowd.client) : look_user(look),
+        .server = look->walls.server ? look_part_id(look, look->walls.server) : NULL};
+    if (!budget->users || !budget->server || budget->limits[WALL_HEAP].limit == UINT64_MAX)
+        return false;
+    budget->host = look_part_id(look, budget->server->machine);
+    budget->down = stage_is_dead(stage, side, budget->server);
+    budget->out_of_memory = !budget->down && budget->limits[WALL_HEAP].full &&
+                            look_number(look, budget->server, "oom") > 0;
+    budget->has_traffic = !budget->users->stays || look_setting(look, budget->users, "send") > 0;
+    budget->connected = look_number(look, budget->users, "connections");
+    /* The client also counts an attempt that a dead server is about to refuse. */
+    if (!budget->server->up && budget->users->to == budget->server->id)
+        budget->connected = 0;
+    /* Every user is unconnected for one handshake, which is not worth a warning. */
+    bool stuck = look_number(look, budget->users, "waits") > (int64_t)SECOND_NS / 10 ||
+                 look_number(look, budget->users, "gave_up") > 0 || budget->server->stopped_ns ||
+                 budget->limits[WALL_CONNECTIONS].full || budget->out_of_memory;
+    if (stuck && look->crowd.came > budget->connected)
+        budget->not_connected = look->crowd.came - budget->connected;
+    return true;
+}
+
+/* Memory is in the binary units of -Xmx, with three significant digits. */
+static const char *format_memory(struct stage *stage, uint64_t bytes)
+{
+    double mebibytes = (double)bytes / (1 << 20);
+    return mebibytes >= 999.5 ? stage_print(stage, "%.3g GiB", mebibytes / 1024)
+                              : stage_print(stage, "%.0f MiB", mebibytes);
+}
+
+static const char *format_connections(struct stage *stage, const struct budget *budget)
+{
+    uint64_t bytes = look_setting(budget->look, budget->server, "conn_memory");
+    int64_t count = (int64_t)budget->limits[WALL_CONNECTIONS].used;
+    /* The server is half a round trip ahead of its users, and both counts are on the screen. */
+    if (budget->users->to == budget->server->id && budget->connected < count)
+        count = budget->connected;
+    return stage_print(stage, "%s × %.*f KB", stage_count(stage, count), bytes < 9950,
+                       (double)bytes / 1000);
+}
+
+/* The free memory is named at the right end, so the connections' label can follow their part. */
+static void draw_heap_bar(struct stage *stage, const struct budget *budget, struct canvas *canvas,
+                          int row, int column, int columns)
+{
+    const struct wall_use *heap = &budget->limits[WALL_HEAP];
+    uint64_t used = budget->server->up ? heap->used : 0;
+    used = used < heap->limit ? used : heap->limit;
+    enum style style = budget->out_of_memory
+                           ? STYLE_BAD
+                           : ui_utilization_style((int64_t)used, (int64_t)heap->limit);
+    int filled = (int)((double)used / (double)heap->limit * columns + 0.5);
+    filled = budget->out_of_memory ? columns : ui_max(filled, used > 0);
+    const char *label = used > 0 ? format_connections(stage, budget) : "";
+    const char *free_size = format_memory(stage, heap->limit - used);
+    const char *free_label = PRINT("%s free", "여유 %s", free_size);
+    int width = ui_width(label), outside = width > 0 && width + 2 > filled ? width + 2 : 0;
+    struct bar_style free_style = {STYLE_SURFACE, STYLE_MUTED, STYLE_LINE, "·"};
+    outside = filled + outside <= columns ? outside : 0;
+    shape_fill_bar(canvas, row, column, filled,
+                   &(struct bar_style){style, STYLE_BASE | STYLE_BOLD, style, "█"},
+                   outside ? "" : label);
+    shape_fill_bar(canvas, row, column + filled, outside,
+                   &(struct bar_style){STYLE_SURFACE, style | STYLE_BOLD, STYLE_LINE, " "}, label);
+    shape_fill_bar(canvas, row, column + filled + outside, columns - filled - outside, &free_style,
+                   budget->server->up
+                       ? UI_FIT(columns - filled - outside - 1, free_label, SAY("free", "여유"))
+                       : "");
+}
+
+static void draw_memory_bar(struct stage *stage, const struct budget *budget, struct canvas *canvas,
+                            struct rect area)
+{
+    uint64_t ram = budget->limits[WALL_RAM].limit, heap = budget->limits[WALL_HEAP].limit;
+    int system = heap < ram ? (int)((double)(ram - heap) / (double)ram * area.columns + 0.5) : 0;
+    system = ui_min(system, area.columns - 2);
+    int column = area.column + system, columns = area.columns - system;
+    shape_fill_bar(canvas, area.row, area.column, system,
+                   &(struct bar_style){STYLE_RAISED, STYLE_TEXT, STYLE_LINE, "░"},
+                   UI_FIT(system, SAY("OS and JVM", "OS와 JVM"), "OS, JVM", "OS"));
+    draw_heap_bar(stage, budget, canvas, area.row, column, columns);
+    if (area.rows < 2)
+        return;
+    ui_text(canvas, area.row + 1, column, 0, STYLE_LINE, "╰");
+    ui_repeat(canvas, area.row + 1, column + 1, columns - 2, STYLE_LINE, "─");
+    ui_text(canvas, area.row + 1, column + columns - 1, 0, STYLE_LINE, "╯");
+    ui_center(canvas, area.row + 1, column, columns, STYLE_MUTED,
+              UI_FIT(columns - 2, PRINT(" heap: %s ", " 힙: %s ", format_memory(stage, heap))));
+}
+
+/* Collects the other limits that are nearly reached, and those that messages use. */
+static int collect_limit_meters(struct stage *stage, const struct budget *budget,
+                                struct ui_meter meters[BUDGET_MAX_METERS])
+{
+    static const enum server_wall kinds[BUDGET_MAX_METERS] = {WALL_CONNECTIONS, WALL_FILES,
+                                                              WALL_THREADS, WALL_CPU};
+    const char *labels[BUDGET_MAX_METERS] = {
+        "maxConnections", SAY("open files", "열린 파일"),
+        budget->look->walls.loops ? SAY("event loops", "이벤트 루프") : SAY("threads", "스레드"),
+        "CPU"};
+    int count = 0;
+    for (int i = 0; i < BUDGET_MAX_METERS && !budget->down && !budget->out_of_memory; i++) {
+        struct wall_use use = budget->limits[kinds[i]];
+        bool serves_messages = kinds[i] == WALL_THREADS || kinds[i] == WALL_CPU;
+        bool is_near = (double)use.used >= 0.8 * (double)use.limit;
+        if (use.limit == UINT64_MAX || (!is_near && !(serves_messages && budget->has_traffic)))
+            continue;
+        /* An event loop is busy for a moment with every message, which the CPU already shows. */
+        if (kinds[i] == WALL_THREADS && budget->look->walls.loops && !use.full)
+            continue;
+        const char *value =
+            use.unit == UNIT_PERCENT
+                ? stage_print(stage, "%d%%", (int)((use.used + PERCENT_ONE / 2) / PERCENT_ONE))
+                : PRINT("%s of %s", "%s / %s", stage_count(stage, (int64_t)use.used),
+                        stage_count(stage, (int64_t)use.limit));
+        meters[count++] = (struct ui_meter){.label = labels[i],
+                                            .value = value,
+                                            .used = (int64_t)use.used,
+                                            .total = (int64_t)use.limit};
+    }
+    return count;
+}
+
+static int get_meter_columns(const struct ui_meter *meter)
+{
+    return ui_max(BUDGET_METER_COLUMNS, ui_width(meter->label) + ui_width(meter->value) + 6);
+}
+
+/* The meters share one row, and the least utilized ones go if it is too narrow. */
+static void draw_limit_meters(struct canvas *canvas, struct rect area, struct ui_meter *meters,
+                              int count)
+{
+    enum { GAP = 3 };
+    int needed;
+    for (;; count--) {
+        int emptiest = 0;
+        needed = -GAP;
+        for (int i = 0; i < count; i++) {
+            needed += get_meter_columns(&meters[i]) + GAP;
+            if ((double)meters[i].used / (double)meters[i].total <
+                (double)meters[emptiest].used / (double)meters[emptiest].total)
+                emptiest = i;
+        }
+        if (needed <= area.columns || count == 1)
+            break;
+        memmove(meters + emptiest, meters + emptiest + 1,
+                (size_t)(count - emptiest - 1) * sizeof *meters);
+    }
+    for (int i = 0, column = area.column; i < count; i++) {
+        int columns = get_meter_columns(&meters[i]) + (area.columns - needed) / count;
+        ui_meter(canvas, area.row, column, columns, &meters[i]);
+        column += columns + GAP;
+    }
+}
+
+static const char *format_server_tag(struct stage *stage, const struct budget *budget)
+{
+    uint64_t stack = look_setting(budget->look, budget->server, "stack");
+    int cores = (int)look_setting(budget->look, budget->host, "cores");
+    const char *name = stack == STACK_TOMCAT ? "Tomcat, " : stack == STACK_NETTY ? "Netty, " : "";
+    return cores == 1 ? PRINT("%s%d core", "%s%d코어", name, cores)
+                      : PRINT("%s%d cores", "%s%d코어", name, cores);
+}
+
+static void draw_budget_server(struct stage *stage, unsigned side, const struct budget *budget,
+                               struct canvas *canvas, struct rect area)
+{
+    const char *ram = format_memory(stage, budget->limits[WALL_RAM].limit);
+    struct ui_box box = endpoint_box(stage, side, budget->server, "server",
+                                     PRINT("server memory: %s", "서버 메모리: %s", ram));
+    box.tag = format_server_tag(stage, budget);
+    if (budget->out_of_memory) {
+        box.state = "OutOfMemoryError";
+        box.border = STYLE_BAD;
+    }
+    struct rect inside = ui_box(canvas, area, &box);
+    struct ui_meter meters[BUDGET_MAX_METERS];
+    int count = collect_limit_meters(stage, budget, meters), end = inside.row + inside.rows;
+    bool has_meters = count > 0 && inside.rows > 1;
+    int top = inside.row + (inside.rows >= 4);
+    draw_memory_bar(stage, budget, canvas,
+                    (struct rect){top, inside.column, end - top - has_meters, inside.columns});
+    if (has_meters)
+        draw_limit_meters(canvas, (struct rect){end - 1, inside.column, 1, inside.columns}, meters,
+                          count);
+}
+
+static void draw_budget(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct budget budget;
+    /* The bar would give away the answer to a question about the server's limits. */
+    if (stage->open || canvas->rows < 4 || canvas->columns < BUDGET_MIN_COLUMNS ||
+        !budget_take(stage, side, &budget)) {
+        picture_walls.draw(stage, side, canvas);
+        return;
+    }
+    const char *missing = redis_number(stage, STYLE_BAD, budget.not_connected);
+    struct ui_box users = {.title = SAY("users", "사용자"),
+                           .name = "users",
+                           .component = budget.users->name,
+                           .lines = {PRINT("%s connected", "접속 %s명",
+                                           redis_number(stage, STYLE_STRONG, budget.connected))}};
+    if (budget.not_connected > 0) {
+        users.lines[1] = PRINT(UI_BAD("%s not connected"), UI_BAD("미접속 %s명"), missing);
+        users.short_lines[1] = PRINT(UI_BAD("%s offline"), UI_BAD("미접속 %s명"), missing);
+    }
+    if (canvas->columns < BUDGET_USERS_COLUMNS) {
+        int column = ui_text(canvas, 0, 1, 0, STYLE_MUTED, users.lines[0]) + 2;
+        if (users.lines[1])
+            ui_text(canvas, 0, column, 0, STYLE_MUTED,
+                    UI_FIT(canvas->columns - column, users.lines[1], users.short_lines[1]));
+        draw_budget_server(stage, side, &budget, canvas,
+                           (struct rect){1, 0, ui_min(canvas->rows - 1, 7), canvas->columns});
+        return;
+    }
+    bool wide = canvas->columns >= 100;
+    struct rect users_area = shape_center_area(canvas, 0, wide ? 26 : 20, 5);
+    int left = users_area.columns + (wide ? 7 : 3);
+    struct rect server_area = shape_center_area(canvas, left, canvas->columns - left, 7);
+    /* The bar is in the third row, and the wire points at it. */
+    server_area.row = ui_min(users_area.row, canvas->rows - server_area.rows);
+    bool arriving =
+        budget.look->crowd.came < look_setting(budget.look, budget.users, "connections");
+    struct ui_wire wire = {.beat = stage->beat};
+    wire.state = budget.down || budget.out_of_memory    ? WIRE_FAILING
+                 : budget.limits[WALL_CONNECTIONS].full ? WIRE_WAITING
+                 : arriving || budget.has_traffic       ? WIRE_FLOWING
+                                                        : WIRE_STILL;
+    ui_box(canvas, users_area, &users);
+    shape_connect_boxes(canvas, (canvas->rows - 1) / 2, users_area, server_area, &wire);
+    draw_budget_server(stage, side, &budget, canvas, server_area);
+}
+
+const struct picture picture_budget = {.name = "budget", .draw = draw_budget};

@@ -1,0 +1,280 @@
+/* `view: disk` in Explore, and `view: page-cache`: the writes that are not on disk yet. */
+#include "lab/app/pictures/explore/explore.h"
+#include "lab/app/pictures/explore/shapes.h"
+#include "sim/redis/store.h"
+
+enum {
+    PERSISTENCE_MIN_COLUMNS = 34,
+    PERSISTENCE_WIDE_COLUMNS = 100,
+    MEMORY_CLIENT_COLUMNS = 70, /* From this width on, the client has a box. */
+    MEMORY_MAX_COLUMNS = 45,
+    MEMORY_STACKED_ROWS = 8,
+    AOF_BUFFER_BOX_COLUMNS = 62,
+    PERSISTENCE_MAX_ROWS = 9
+};
+
+struct persistence {
+    const struct look *look;
+    const struct part *client, *redis;
+    struct writes writes;
+    bool has_aof;
+};
+
+static bool persistence_take(const struct stage *stage, const struct canvas *canvas,
+                             struct persistence *view)
+{
+    *view = (struct persistence){.look = stage->looks[0],
+                                 .client = stage_user(stage, 0),
+                                 .redis = stage_store(stage, 0),
+                                 .writes = stage_writes(stage, 0)};
+    view->has_aof = look_setting(view->look, view->redis, "appendonly") != 0;
+    return view->redis && view->redis->kind == KIND_STORE && canvas->rows >= 4 &&
+           canvas->columns >= PERSISTENCE_MIN_COLUMNS;
+}
+
+/* A process that is down has no metrics, so those from before the fault stand in for them. */
+static int64_t read_before_fault(const struct stage *stage, const struct part *part,
+                                 const char *metric)
+{
+    const struct look *before = stage->before[0];
+    return before ? look_number(before, look_part(before, part->name), metric) : 0;
+}
+
+/* Adds the count and the dots of the writes that a volatile place has lost or still holds. */
+static void add_volatile_writes(struct stage *stage, struct ui_box *box, int64_t lost, int64_t held)
+{
+    if (lost > 0) {
+        box->lines[0] =
+            PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), redis_amount(stage, STYLE_BAD, lost));
+        box->short_lines[0] =
+            PRINT(UI_BAD("%s lost"), UI_BAD("%s건 유실"), redis_number(stage, STYLE_BAD, lost));
+    }
+    box->dots = (struct ui_dots){.groups = {{lost, STYLE_BAD}, {held, STYLE_WARN}},
+                                 .capacity = shape_get_dot_capacity(stage, UINT64_MAX, lost + held),
+                                 .unit = redis_dot_unit(stage)};
+}
+
+static struct ui_box make_memory_box(struct stage *stage, const struct persistence *view,
+                                     int columns)
+{
+    const struct writes *writes = &view->writes;
+    struct ui_box box = shape_make_box(stage, view->redis, SAY("Redis memory", "Redis 메모리"));
+    enum style style = writes->risk > 0 ? STYLE_WARN : STYLE_STRONG;
+    box.name = "memory";
+    if (!box.state && look_number(view->look, view->redis, "loading")) {
+        box.state = SAY("LOADING", "로딩 중");
+        box.border = STYLE_WARN;
+    }
+    if (!view->redis->up) {
+        box.lines[0] = SAY(UI_GOOD("nothing lost"), UI_GOOD("유실 없음"));
+    } else {
+        box.lines[0] =
+            PRINT("%s only in memory", "메모리에만 %s", redis_amount(stage, style, writes->risk));
+        box.short_lines[0] =
+            PRINT("%s only here", "여기만 %s건", redis_number(stage, style, writes->risk));
+    }
+    add_volatile_writes(stage, &box, writes->gone, writes->risk);
+    if (columns < 30) /* The legend would take the whole border. */
+        box.dots.unit = SAY("", "건");
+    return box;
+}
+
+static const char *get_file_name(const struct stage *stage, const struct persistence *view,
+                                 int columns)
+{
+    bool has_rdb = look_number(view->look, view->redis, "rdb_saves") > 0 ||
+                   read_before_fault(stage, view->redis, "rdb_saves") > 0;
+    if (look_number(view->look, view->redis, "connected_replicas"))
+        return SAY("or replica", "또는 레플리카");
+    if (!view->has_aof)
+        return "dump.rdb";
+    return has_rdb ? UI_FIT(columns - 5, "dump.rdb + AOF", "RDB + AOF", "RDB+AOF")
+                   : UI_FIT(columns - 5, "appendonly.aof", "AOF");
+}
+
+static struct ui_box make_disk_box(struct stage *stage, const struct persistence *view,
+                                   int64_t writes, int columns)
+{
+    struct ui_box box = {
+        .title = SAY("disk", "디스크"), .name = "disk", .lines = {SAY("empty", "비어 있음")}};
+    if (view->redis->destroyed) {
+        box.border = STYLE_BAD;
+        box.lines[0] = SAY(UI_BAD("destroyed"), UI_BAD("파괴됨"));
+    } else if (writes > 0) {
+        box.lines[0] = redis_amount(stage, STYLE_GOOD, writes);
+        box.short_lines[0] = redis_number(stage, STYLE_GOOD, writes);
+        box.legend = get_file_name(stage, view, columns);
+    }
+    return box;
+}
+
+/* Draws the client at the left edge, with its wire to the box in `next`. */
+static void draw_writer(struct stage *stage, const struct persistence *view, struct canvas *canvas,
+                        int columns, struct rect next)
+{
+    struct rect area = shape_center_area(canvas, 0, columns, 5);
+    struct ui_box box = shape_make_writer_box(stage, view->client, columns);
+    struct ui_wire wire = shape_make_request_wire(stage, view->client, view->redis);
+    wire.above = next.column - columns >= 7 ? "SET" : NULL;
+    ui_box(canvas, area, &box);
+    shape_connect_boxes(canvas, (canvas->rows - 1) / 2, area, next, &wire);
+}
+
+bool persistence_draw_memory(struct stage *stage, struct canvas *canvas)
+{
+    struct persistence view;
+    if (!persistence_take(stage, canvas, &view))
+        return false;
+    int columns = canvas->columns, rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS);
+    bool wide = columns >= PERSISTENCE_WIDE_COLUMNS;
+    int client = !view.client || columns < MEMORY_CLIENT_COLUMNS ? 0 : wide ? 26 : 16;
+    int disk = wide ? 21 : columns >= 50 ? 19 : 13, wires = client ? 2 : 1;
+    int memory = ui_min(columns - client - disk - wires * (columns >= 50 ? 4 : 2) - (client > 0),
+                        MEMORY_MAX_COLUMNS);
+    int left = client ? client + (columns - client - memory - disk + 1) / 2 : 0;
+    struct rect memory_area = shape_center_area(canvas, left, memory, rows);
+    struct rect disk_area = shape_center_area(canvas, columns - disk, disk, 5);
+    if (columns < 50 && rows >= MEMORY_STACKED_ROWS) {
+        memory_area = (struct rect){0, 0, rows - 3, columns};
+        disk_area = (struct rect){rows - 3, 0, 3, columns};
+    } else {
+        bool saving = view.has_aof ? view.client && stage_asks(stage, 0, view.client)
+                                   : look_number(view.look, view.redis, "rdb_bgsave_in_progress");
+        bool flowing = saving && !stage_is_dead(stage, 0, view.redis);
+        shape_connect_boxes(
+            canvas, (canvas->rows - 1) / 2, memory_area, disk_area,
+            &(struct ui_wire){.state = flowing ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat});
+    }
+    struct ui_box memory_box = make_memory_box(stage, &view, memory_area.columns);
+    struct ui_box disk_box = make_disk_box(stage, &view, view.writes.safe, disk_area.columns);
+    ui_box(canvas, memory_area, &memory_box);
+    ui_box(canvas, disk_area, &disk_box);
+    if (client)
+        draw_writer(stage, &view, canvas, client, memory_area);
+    return true;
+}
+
+/* --- The way of a write through the AOF ------------------------------------------------------- */
+
+struct aof_layers {
+    struct ui_box buffer, page_cache;
+    int64_t on_disk;
+};
+
+static struct ui_box make_layer_box(struct stage *stage, const char *title, int64_t lost,
+                                    int64_t held)
+{
+    struct ui_box box = {.title = title, .lines = {SAY("empty", "비어 있음")}};
+    if (held > 0) {
+        box.lines[0] = PRINT("%s at risk", "%s 유실 위험", redis_amount(stage, STYLE_WARN, held));
+        box.short_lines[0] =
+            PRINT("%s at risk", "%s건 위험", redis_number(stage, STYLE_WARN, held));
+    }
+    add_volatile_writes(stage, &box, lost, held);
+    return box;
+}
+
+/* A killed process loses only its own buffer, because the page cache belongs to the OS. */
+static struct aof_layers take_aof_layers(struct stage *stage, const struct persistence *view)
+{
+    const struct part *redis = view->redis, *host = look_part_id(view->look, redis->machine);
+    bool has_power = !host || host->up;
+    int64_t lost = view->writes.gone, buffer_lost = read_before_fault(stage, redis, "at_risk_kill");
+    if (buffer_lost > lost || !stage_lost_power(stage, 0, redis))
+        buffer_lost = lost;
+    int64_t unwritten = look_number(view->look, redis, "at_risk_kill");
+    int64_t cached = has_power ? look_number(view->look, redis, "at_risk_power") - unwritten : 0;
+    int64_t buffered = redis->up ? unwritten : 0;
+    cached = cached > 0 ? cached : 0;
+    struct aof_layers layers = {
+        .buffer = make_layer_box(stage, SAY("AOF buffer", "AOF 버퍼"), buffer_lost, buffered),
+        .page_cache =
+            make_layer_box(stage, SAY("page cache", "페이지 캐시"), lost - buffer_lost, cached),
+        .on_disk = view->writes.acked - lost - buffered - cached};
+    layers.buffer.name = "buffer";
+    layers.buffer.dots = (struct ui_dots){0};
+    layers.buffer.legend = SAY("in Redis", "Redis 내부");
+    layers.buffer.state = shape_get_state(stage, redis);
+    layers.buffer.border = layers.buffer.state ? STYLE_BAD : STYLE_TEXT;
+    layers.page_cache.name = "page-cache";
+    if (host) { /* The OS writes dirty pages back after this time, even without an fsync. */
+        int64_t max_age_ns = stage_setting(stage, 0, host, "dirty_expire") +
+                             stage_setting(stage, 0, host, "dirty_writeback");
+        layers.page_cache.dots.capacity =
+            shape_get_dot_capacity(stage, (uint64_t)max_age_ns, lost - buffer_lost + cached);
+    }
+    layers.page_cache.tag = SAY("in the OS", "OS 내부");
+    layers.page_cache.state = has_power ? NULL : layers.buffer.state;
+    layers.page_cache.border = has_power ? STYLE_TEXT : STYLE_BAD;
+    return layers;
+}
+
+/* A narrow picture has no room for the buffer's box, so the buffer becomes its first row. */
+static void draw_narrow_layers(struct stage *stage, const struct persistence *view,
+                               struct aof_layers *layers, struct canvas *canvas)
+{
+    int disk = canvas->columns >= 50 ? 19 : 13, top = canvas->rows > 4;
+    int rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS) - top;
+    struct rect cache_area = {top, 0, rows, canvas->columns - disk - 2};
+    struct rect disk_area = {top, canvas->columns - disk, ui_min(rows, 5), disk};
+    struct ui_box disk_box = make_disk_box(stage, view, layers->on_disk, disk);
+    if (top) {
+        const struct ui_box *buffer = &layers->buffer;
+        int column =
+            ui_text(canvas, 0, 3, 0, buffer->state ? STYLE_BAD : STYLE_TEXT, buffer->title);
+        ui_text(canvas, 0, 1, 0, STYLE_LINE, "↓");
+        ui_text(canvas, 0, column + 2, 0, STYLE_MUTED,
+                UI_FIT(canvas->columns - column - 2, buffer->lines[0], buffer->short_lines[0]));
+    }
+    layers->page_cache.dots.unit = SAY("", "건");
+    ui_box(canvas, cache_area, &layers->page_cache);
+    ui_box(canvas, disk_area, &disk_box);
+    shape_connect_boxes(canvas, top + (disk_area.rows - 1) / 2, cache_area, disk_area,
+                        &(struct ui_wire){.state = WIRE_STILL});
+}
+
+static void draw_aof_layers(struct stage *stage, const struct persistence *view,
+                            struct canvas *canvas)
+{
+    struct aof_layers layers = take_aof_layers(stage, view);
+    if (canvas->columns < AOF_BUFFER_BOX_COLUMNS) {
+        draw_narrow_layers(stage, view, &layers, canvas);
+        return;
+    }
+    int columns = canvas->columns, middle = (canvas->rows - 1) / 2;
+    int client = view->client && columns >= PERSISTENCE_WIDE_COLUMNS ? 16 : 0;
+    int left = client ? client + 5 : 0, buffer = 17, disk = columns >= 108 ? 19 : 16;
+    int wire = columns >= 74 ? 7 : 3;
+    int cache = ui_min(columns - left - buffer - disk - 2 * wire, MEMORY_MAX_COLUMNS);
+    wire = (columns - left - buffer - disk - cache) / 2;
+    struct rect buffer_area = shape_center_area(canvas, left, buffer, 5);
+    struct rect cache_area =
+        shape_center_area(canvas, left + buffer + wire, cache, PERSISTENCE_MAX_ROWS);
+    struct rect disk_area = shape_center_area(canvas, columns - disk, disk, 5);
+    struct ui_box disk_box = make_disk_box(stage, view, layers.on_disk, disk);
+    struct ui_wire write = shape_make_request_wire(stage, view->client, view->redis);
+    write.state = write.state == WIRE_FLOWING ? WIRE_FLOWING : WIRE_STILL;
+    write.above = "write";
+    /* Without an fsync, only the OS's own writeback reaches the disk. */
+    bool syncs = look_setting(view->look, view->redis, "appendfsync") != FSYNC_NO;
+    struct ui_wire sync = {
+        .state = syncs ? write.state : WIRE_UNUSED, .beat = stage->beat, .above = "fsync"};
+    ui_box(canvas, buffer_area, &layers.buffer);
+    ui_box(canvas, cache_area, &layers.page_cache);
+    ui_box(canvas, disk_area, &disk_box);
+    shape_connect_boxes(canvas, middle, buffer_area, cache_area, &write);
+    shape_connect_boxes(canvas, middle, cache_area, disk_area, &sync);
+    if (client)
+        draw_writer(stage, view, canvas, client, buffer_area);
+}
+
+static void draw_page_cache(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct persistence view;
+    if (stage->exploring && persistence_take(stage, canvas, &view) && view.has_aof)
+        draw_aof_layers(stage, &view, canvas);
+    else
+        picture_disk.draw(stage, side, canvas);
+}
+
+const struct picture picture_page_cache = {.name = "page-cache", .draw = draw_page_cache};

@@ -1,0 +1,120 @@
+/* What the pictures of Explore share.  See shapes.h. */
+#include "lab/app/pictures/explore/shapes.h"
+
+enum { DEFAULT_SPAN_S = 60, MIN_DOT_CAPACITY = 10, ONE_LINE_WRITER_COLUMNS = 24 };
+
+const char *shape_get_state(const struct stage *stage, const struct part *part)
+{
+    return part->destroyed ? SAY("DESTROYED", "파괴됨") : stage_state(stage, 0, part);
+}
+
+struct ui_box shape_make_box(const struct stage *stage, const struct part *part, const char *title)
+{
+    const char *state = shape_get_state(stage, part);
+    return (struct ui_box){.title = title,
+                           .component = part->name,
+                           .state = state,
+                           .border = state ? STYLE_BAD : STYLE_TEXT};
+}
+
+const char *shape_get_client_title(const struct stage *stage, const struct part *client)
+{
+    return strcmp(client->name, "orders") == 0  ? SAY("order app", "주문 앱")
+           : strcmp(client->name, "users") == 0 ? SAY("users", "사용자")
+                                                : client->name;
+}
+
+struct ui_box shape_make_writer_box(struct stage *stage, const struct part *client, int columns)
+{
+    const char *acked =
+        redis_number(stage, STYLE_STRONG, look_number(stage->looks[0], client, "acked"));
+    struct ui_box box = {
+        .title = UI_FIT(columns - 5, shape_get_client_title(stage, client), SAY("app", "앱")),
+        .name = "client",
+        .component = client->name};
+    if (columns >= ONE_LINE_WRITER_COLUMNS) {
+        box.lines[0] = PRINT("%s acknowledged", "성공 응답 %s건", acked);
+        box.short_lines[0] = acked;
+    } else {
+        box.lines[0] = PRINT("%s", "%s건", acked);
+        box.lines[1] = SAY("acknowledged", "성공 응답");
+    }
+    return box;
+}
+
+const char *shape_format_failures(struct stage *stage, const struct part *client, bool in_outage)
+{
+    int64_t failed = look_number(stage->looks[0], client, "failed");
+    if (failed > 0)
+        return PRINT(UI_BAD("%s failed"), UI_BAD("실패 %s건"),
+                     redis_number(stage, STYLE_BAD, failed));
+    return in_outage ? SAY(UI_BAD("no response"), UI_BAD("응답 없음")) : NULL;
+}
+
+struct ui_wire shape_make_request_wire(struct stage *stage, const struct part *client,
+                                       const struct part *server)
+{
+    if (stage_is_dead(stage, 0, server))
+        return (struct ui_wire){.state = WIRE_FAILING};
+    return redis_request_wire(stage, 0, client, server);
+}
+
+int64_t shape_get_dot_capacity(const struct stage *stage, uint64_t max_ns, int64_t amount)
+{
+    const struct look *look = stage->looks[0];
+    const struct part *client = look_user(look);
+    uint64_t span_ns = stage->span_ns ? stage->span_ns : DEFAULT_SPAN_S * SECOND_NS;
+    uint64_t seconds = (span_ns < max_ns ? span_ns : max_ns) / SECOND_NS;
+    uint64_t count = look_setting(look, client, "count");
+    uint64_t due = look_setting(look, client, "rate") / RATE_ONE * seconds;
+    due = count && count < due ? count : due;
+    int64_t capacity = due > MIN_DOT_CAPACITY && due < INT32_MAX ? (int64_t)due : MIN_DOT_CAPACITY;
+    while (capacity + capacity / 20 < amount)
+        capacity *= 2;
+    return capacity;
+}
+
+struct rect shape_center_area(const struct canvas *canvas, int column, int columns, int rows)
+{
+    rows = ui_min(rows, canvas->rows);
+    return (struct rect){(canvas->rows - 1) / 2 - (rows - 1) / 2, column, rows, columns};
+}
+
+void shape_connect_boxes(struct canvas *canvas, int row, struct rect from, struct rect to,
+                         const struct ui_wire *wire)
+{
+    int column = from.column + from.columns;
+    ui_wire(canvas, row, column, to.column - column, wire);
+}
+
+void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
+                    const struct bar_style *style, const char *label)
+{
+    int width = ui_width(label) <= columns ? ui_width(label) : 0;
+    int start = column + (columns - width) / 2, end = column + columns;
+    if (canvas->flat) {
+        int gap = width > 0 && width + 4 <= columns;
+        ui_repeat(canvas, row, column, start - gap - column, style->flat, style->flat_glyph);
+        ui_repeat(canvas, row, start + width + gap, end - start - width - gap, style->flat,
+                  style->flat_glyph);
+    } else {
+        canvas_fill(canvas, row, column, 1, columns, style->fill);
+    }
+    if (width > 0)
+        ui_text(canvas, row, start, 0, canvas->flat ? STYLE_TEXT : style->text, label);
+}
+
+bool shape_write_if_blank(struct canvas *canvas, int row, int column, enum style style,
+                          const char *text)
+{
+    int end = column + ui_width(text);
+    if (row < 0 || row >= canvas->rows || column < 0 || end > canvas->columns)
+        return false;
+    for (int i = ui_max(0, column - 1); i < ui_min(end + 1, canvas->columns); i++) {
+        const struct cell *cell = &canvas->cells[row * canvas->columns + i];
+        if (strcmp(cell->bytes, " ") != 0 || cell->background != STYLE_BASE)
+            return false;
+    }
+    ui_text(canvas, row, column, 0, style, text);
+    return true;
+}

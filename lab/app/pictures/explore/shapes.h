@@ -1,0 +1,44 @@
+/* What the pictures of Explore share: the state of a box, the client's box, and filled bars. */
+#ifndef LAB_APP_PICTURES_EXPLORE_SHAPES_H
+#define LAB_APP_PICTURES_EXPLORE_SHAPES_H
+
+#include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/redis.h"
+
+/* Like stage_state(), but it distinguishes a destroyed host from one without power. */
+const char *shape_get_state(const struct stage *stage, const struct part *part);
+/* Returns a box that is red and names its state while the component is down. */
+struct ui_box shape_make_box(const struct stage *stage, const struct part *part, const char *title);
+const char *shape_get_client_title(const struct stage *stage, const struct part *client);
+/* Returns the box of a client that writes, with the count of its acknowledged writes. */
+struct ui_box shape_make_writer_box(struct stage *stage, const struct part *client, int columns);
+/* Returns "900 failed", "no response" while the first requests of an outage wait, or NULL. */
+const char *shape_format_failures(struct stage *stage, const struct part *client, bool in_outage);
+/* Returns the wire of a client's requests.  The client may be NULL. */
+struct ui_wire shape_make_request_wire(struct stage *stage, const struct part *client,
+                                       const struct part *server);
+
+/* Returns what a grid of dots stands for: the writes of the whole run, but of `max_ns` at most, so
+ * that every value of a setting has the same scale.  It is doubled until it holds `amount`. */
+int64_t shape_get_dot_capacity(const struct stage *stage, uint64_t max_ns, int64_t amount);
+
+/* Returns an area of at most `rows` rows that is centered on the canvas's middle row. */
+struct rect shape_center_area(const struct canvas *canvas, int column, int columns, int rows);
+/* Draws a wire between two boxes, on the row `row`. */
+void shape_connect_boxes(struct canvas *canvas, int row, struct rect from, struct rect to,
+                         const struct ui_wire *wire);
+
+/* One part of a bar.  Without backgrounds, the glyph distinguishes it from its neighbors. */
+struct bar_style {
+    enum style fill, text;
+    enum style flat;
+    const char *flat_glyph;
+};
+/* Fills one row of `columns` cells.  The label is centered, or left out if it does not fit. */
+void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
+                    const struct bar_style *style, const char *label);
+/* Writes text only if it fits and has a blank cell on each side.  Returns whether it did. */
+bool shape_write_if_blank(struct canvas *canvas, int row, int column, enum style style,
+                          const char *text);
+
+#endif

@@ -1,0 +1,378 @@
+/* `view: map` in Explore: the path of a request through tiers that have one or two components. */
+#include "lab/app/pictures/explore/explore.h"
+#include "lab/app/pictures/explore/shapes.h"
+
+enum {
+    MAX_TIERS = 4,
+    TIER_MEMBERS = 2,
+    TIER_MIN_COLUMNS = 12,
+    TIER_MAX_COLUMNS = 21,
+    TIER_MIN_WIRE_COLUMNS = 5,
+    TIERS_MIN_COLUMNS = 34
+};
+
+struct tier_member {
+    const struct part *part;
+    const char *state; /* It is NULL while the component runs. */
+    bool called;       /* Requests are sent to it. */
+    bool ejected;      /* It runs, but the balancer has no backend that passes its checks. */
+    bool succeeds;     /* It runs, and so does a path from it to the last tier. */
+    struct rect area;
+};
+
+struct tier {
+    struct tier_member members[TIER_MEMBERS];
+    int count;
+};
+
+struct tiers {
+    const struct look *look;
+    struct tier list[MAX_TIERS];
+    int count, sentinels;
+};
+
+/* --- The system ------------------------------------------------------------------------------- */
+
+static const struct look_call *find_request_call(const struct look *look, const struct part *from,
+                                                 const struct part *to)
+{
+    for (const struct look_call *call = look->calls; call < look->calls + look->call_count; call++)
+        if (call->from == from->id && call->to == to->id && !call->copies)
+            return call;
+    return NULL;
+}
+
+static bool tiers_contain_part(const struct tiers *tiers, const struct part *part)
+{
+    for (int i = 0; i < tiers->count; i++)
+        for (int k = 0; k < tiers->list[i].count; k++)
+            if (tiers->list[i].members[k].part == part)
+                return true;
+    return false;
+}
+
+/* A standby or a replica belongs to the tier of the component that it can replace. */
+static bool tier_calls_family(const struct look *look, const struct tier *tier, uint32_t family)
+{
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        for (int i = 0; part->family == family && i < tier->count; i++)
+            if (find_request_call(look, tier->members[i].part, part))
+                return true;
+    return false;
+}
+
+static bool is_tier_candidate(const struct tiers *tiers, const struct part *part)
+{
+    return catalog[part->kind]->process && part->kind != KIND_SENTINEL &&
+           !tiers_contain_part(tiers, part);
+}
+
+/* Returns false unless every process has a place. */
+static bool tiers_collect(const struct stage *stage, struct tiers *tiers)
+{
+    const struct look *look = stage->looks[0];
+    const struct part *end = look->parts + look->part_count, *client = look_user(look);
+    *tiers = (struct tiers){.look = look, .list = {{{{.part = client}}, 1}}, .count = 1};
+    if (!client || client->stays || look->omitted_processes)
+        return false;
+    while (tiers->count < MAX_TIERS) {
+        struct tier next = {0};
+        for (const struct part *part = look->parts; part < end && next.count < TIER_MEMBERS; part++)
+            if (is_tier_candidate(tiers, part) &&
+                tier_calls_family(look, &tiers->list[tiers->count - 1], part->family))
+                next.members[next.count++] =
+                    (struct tier_member){.part = part, .state = shape_get_state(stage, part)};
+        if (next.count == 0)
+            break;
+        tiers->list[tiers->count++] = next;
+    }
+    for (const struct part *part = look->parts; part < end; part++) {
+        tiers->sentinels += part->kind == KIND_SENTINEL;
+        if (is_tier_candidate(tiers, part))
+            return false;
+    }
+    return tiers->count > 1;
+}
+
+/* The drawing says only whether a component serves requests.  That is misleading if two members of
+ * a tier have different jobs, or if a caller can do without the tier. */
+static bool are_tiers_redundant(const struct tiers *tiers)
+{
+    for (int i = 1; i < tiers->count; i++) {
+        const struct tier *tier = &tiers->list[i];
+        const struct part *first = tier->members[0].part, *caller = tier[-1].members[0].part;
+        const struct look_call *call = find_request_call(tiers->look, caller, first);
+        if (call && (call->optional || call->taken))
+            return false;
+        if (tier->count > 1 && tier->members[1].part->family != first->family &&
+            caller->kind != KIND_BALANCER)
+            return false;
+    }
+    return true;
+}
+
+static bool is_tier_sending(const struct tier *tier)
+{
+    for (int i = 0; i < tier->count; i++)
+        if (tier->members[i].called && !tier->members[i].state)
+            return true;
+    return false;
+}
+
+static void tiers_trace_requests(const struct stage *stage, struct tiers *tiers)
+{
+    struct tier_member *client = &tiers->list[0].members[0];
+    client->called = stage_asks(stage, 0, client->part);
+    for (int i = 1; i < tiers->count; i++)
+        for (int from = 0; from < tiers->list[i - 1].count; from++)
+            for (int to = 0; to < tiers->list[i].count; to++) {
+                const struct tier_member *caller = &tiers->list[i - 1].members[from];
+                struct tier_member *callee = &tiers->list[i].members[to];
+                const struct look_call *call =
+                    find_request_call(tiers->look, caller->part, callee->part);
+                callee->called |= caller->called && !caller->state && call && call->used;
+            }
+    bool next_succeeds = true;
+    for (int i = tiers->count - 1; i >= 0; i--) {
+        struct tier *tier = &tiers->list[i];
+        bool any = false;
+        bool has_no_backend = i > 0 && tier[-1].members[0].part->kind == KIND_BALANCER &&
+                              is_tier_sending(tier - 1) && !is_tier_sending(tier);
+        for (int k = 0; k < tier->count; k++) {
+            struct tier_member *member = &tier->members[k];
+            member->ejected = has_no_backend && !member->state;
+            member->succeeds = member->called && !member->state && next_succeeds;
+            any = any || member->succeeds;
+        }
+        next_succeeds = any;
+    }
+}
+
+static bool is_tier_down(const struct tier *tier)
+{
+    return tier->members[0].state && tier->members[tier->count - 1].state;
+}
+
+static const char *format_member_status(struct stage *stage, const struct tiers *tiers,
+                                        const struct tier *tier, int index, int columns)
+{
+    const struct tier_member *member = &tier->members[index];
+    const struct part *part = member->part;
+    if (tier == tiers->list) {
+        const char *failures =
+            shape_format_failures(stage, part, member->called && !member->succeeds);
+        const char *failed =
+            redis_number(stage, STYLE_BAD, look_number(tiers->look, part, "failed"));
+        return failures ? UI_FIT(columns, failures, stage_print(stage, UI_BAD("× ") "%s", failed))
+                        : PRINT("%s failed", "실패 %s건", UI_STRONG("0"));
+    }
+    if (member->state)
+        return stage_print(stage, UI_BAD_BOLD("%s"),
+                           UI_FIT(columns, member->state, SAY("DOWN", "다운")));
+    if (member->succeeds)
+        return SAY(UI_FLOW("serving"), UI_FLOW("처리 중"));
+    if (member->called)
+        return SAY(UI_WARN("errors"), UI_WARN("에러"));
+    if (member->ejected)
+        return UI_FIT(columns, SAY(UI_WARN("unhealthy"), UI_WARN("헬스 체크 실패")),
+                      SAY(UI_WARN("failing"), UI_WARN("비정상")));
+    if (redis_has_role(tiers->look, part, "replica"))
+        return SAY("replica", "레플리카");
+    return part->kind == KIND_BALANCER && part->family != part->id ? SAY("standby", "스탠바이")
+                                                                   : SAY("idle", "유휴");
+}
+
+/* A balancer stops calling a dead backend, but without another one the path still ends there. */
+static enum ui_wire_state get_inbound_state(const struct tier *tier, int index)
+{
+    const struct tier_member *member = &tier->members[index];
+    bool path_ends = is_tier_sending(tier - 1) && is_tier_down(tier);
+    if (member->state)
+        return member->called || path_ends ? WIRE_FAILING : WIRE_UNUSED;
+    if (member->ejected)
+        return WIRE_FAILING;
+    return member->called ? WIRE_FLOWING : WIRE_UNUSED;
+}
+
+static const char *format_member_title(struct stage *stage, const struct tiers *tiers,
+                                       const struct part *part, int columns)
+{
+    const char *title =
+        part == tiers->list[0].members[0].part ? shape_get_client_title(stage, part) : part->name;
+    return ui_width(title) <= columns ? title : stage_print(stage, "%.*s..", columns - 2, title);
+}
+
+/* --- From left to right ----------------------------------------------------------------------- */
+
+static int get_wire_row(const struct tier_member *member)
+{
+    return member->area.row + (member->area.rows - 1) / 2;
+}
+
+/* A member without the rows for a box is a filled label with its name. */
+static void draw_member_label(struct canvas *canvas, const struct tier_member *member,
+                              const char *title, const char *status)
+{
+    struct rect area = member->area;
+    int end = area.column + area.columns - 1;
+    if (canvas->flat) {
+        ui_text(canvas, area.row, area.column, 0, member->state ? STYLE_BAD : STYLE_LINE, "[");
+        ui_text(canvas, area.row, end, 0, member->state ? STYLE_BAD : STYLE_LINE, "]");
+    } else {
+        canvas_fill(canvas, area.row, area.column, 1, area.columns,
+                    member->state ? STYLE_BAD : STYLE_SURFACE);
+    }
+    bool reversed = member->state && !canvas->flat;
+    int column = ui_text(canvas, area.row, area.column + 1, 0,
+                         reversed ? STYLE_BASE | STYLE_BOLD : STYLE_STRONG, title);
+    char plain[LINE_BYTES];
+    ui_unstyled(plain, sizeof plain, status);
+    ui_right(canvas, area.row, end, reversed ? STYLE_BASE | STYLE_BOLD : STYLE_MUTED,
+             UI_FIT(end - column - 1, reversed ? plain : status, member->state ? "×" : ""));
+}
+
+static void draw_tier_boxes(struct stage *stage, const struct tiers *tiers, const struct tier *tier,
+                            struct canvas *canvas)
+{
+    for (int i = 0; i < tier->count; i++) {
+        const struct tier_member *member = &tier->members[i];
+        struct rect area = member->area;
+        const char *title = format_member_title(stage, tiers, member->part, area.columns - 4);
+        const char *status = format_member_status(stage, tiers, tier, i, area.columns - 4);
+        struct ui_box box = {.title = title,
+                             .component = member->part->name,
+                             .border = member->state ? STYLE_BAD : STYLE_TEXT,
+                             .lines = {status}};
+        if (member->part->kind == KIND_STORE) {
+            box.tag = "Redis";
+            if (tiers->sentinels && i == tier->count - 1)
+                box.legend = PRINT("%d Sentinels", "Sentinel %d대", tiers->sentinels);
+        }
+        if (area.rows == 1)
+            draw_member_label(canvas, member, title, status);
+        else
+            ui_box(canvas, area, &box);
+    }
+    struct rect upper = tier->members[0].area, lower = tier->members[tier->count - 1].area;
+    if (upper.rows > 1 && lower.row == upper.row + upper.rows - 1) { /* They share a border. */
+        enum style style = tier->members[1].state ? STYLE_BAD : STYLE_LINE;
+        ui_text(canvas, lower.row, lower.column, 0, style, "├");
+        ui_text(canvas, lower.row, lower.column + lower.columns - 1, 0, style, "┤");
+    }
+}
+
+/* Draws a wire without an arrowhead, because it ends at a junction. */
+static void draw_wire_stub(struct canvas *canvas, int row, int from, int to, bool flowing,
+                           unsigned beat)
+{
+    for (int column = from; column < to; column++) {
+        bool dot = flowing && (column - from) % 4 == (int)((beat + 1) % 4);
+        ui_text(canvas, row, column, 0, dot ? STYLE_FLOW : STYLE_LINE,
+                dot       ? "●"
+                : flowing ? "─"
+                          : "╌");
+    }
+}
+
+static void draw_tier_wires(const struct stage *stage, const struct tier *tier,
+                            struct canvas *canvas)
+{
+    const struct tier *callers = tier - 1;
+    int from = callers->members[0].area.column + callers->members[0].area.columns;
+    int to = tier->members[0].area.column, junction = from + (to - from - 1) / 2;
+    bool forks = tier->count > 1, merges = callers->count > 1;
+    const struct tier *pair = forks ? tier : callers;
+    int top = get_wire_row(&pair->members[0]),
+        bottom = get_wire_row(&pair->members[pair->count - 1]);
+    for (int i = 0; i < tier->count; i++) {
+        int start = forks || merges ? junction + 1 : from;
+        ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
+                &(struct ui_wire){.state = get_inbound_state(tier, i), .beat = stage->beat});
+    }
+    if (!forks && !merges)
+        return;
+    for (int i = 0; i < callers->count; i++) {
+        const struct tier_member *caller = &callers->members[i];
+        draw_wire_stub(canvas, get_wire_row(caller), from, junction,
+                       caller->called && !caller->state, stage->beat);
+    }
+    int middle = get_wire_row(forks ? &callers->members[0] : &tier->members[0]);
+    for (int row = top; row <= bottom; row++) {
+        const char *glyph = row == top      ? !merges ? "╭"
+                                              : forks ? "┬"
+                                                      : "╮"
+                            : row == bottom ? !merges ? "╰"
+                                              : forks ? "┴"
+                                                      : "╯"
+                            : row != middle ? "│"
+                            : forks         ? "┤"
+                                            : "├";
+        ui_text(canvas, row, junction, 0, STYLE_LINE, glyph);
+    }
+}
+
+static void draw_tier_columns(struct stage *stage, struct tiers *tiers, struct canvas *canvas)
+{
+    int gaps = tiers->count - 1, middle = (canvas->rows - 1) / 2;
+    int wire = canvas->columns >= 100 ? 10 : TIER_MIN_WIRE_COLUMNS;
+    int width = ui_min((canvas->columns - gaps * wire) / tiers->count, TIER_MAX_COLUMNS);
+    int step = ui_min((canvas->columns - width) / gaps, 2 * TIER_MAX_COLUMNS);
+    int left = (canvas->columns - width - gaps * step) / 2;
+    int spread = canvas->rows >= 7 ? 2 : 1, rows = canvas->rows >= 5 ? 3 : 1;
+    for (int i = 0; i < tiers->count; i++) {
+        struct tier *tier = &tiers->list[i];
+        tier->members[0].area =
+            shape_center_area(canvas, left + i * step, width, canvas->rows >= 5 ? 5 : 3);
+        for (int k = 0; tier->count > 1 && k < tier->count; k++)
+            tier->members[k].area = (struct rect){middle + (k ? spread : -spread) - rows / 2,
+                                                  left + i * step, rows, width};
+        draw_tier_boxes(stage, tiers, tier, canvas);
+        if (i > 0)
+            draw_tier_wires(stage, tier, canvas);
+    }
+}
+
+/* --- From top to bottom ----------------------------------------------------------------------- */
+
+/* The arrow that leads to a member is above it, or on its left if there are no rows between. */
+static void draw_tier_rows(struct stage *stage, struct tiers *tiers, struct canvas *canvas)
+{
+    bool spaced = canvas->rows >= 2 * tiers->count - 1;
+    int step = 1 + spaced, top = (canvas->rows - 1 - step * (tiers->count - 1)) / 2;
+    int half = ui_min(canvas->columns / 2, 26), left = (canvas->columns - 2 * half) / 2;
+    for (int i = 0; i < tiers->count; i++) {
+        struct tier *tier = &tiers->list[i];
+        for (int k = 0; k < tier->count; k++) {
+            struct tier_member *member = &tier->members[k];
+            int width = tier->count > 1 ? half - 1 : 2 * half - 1, row = top + i * step;
+            member->area = (struct rect){row, left + k * half + 1, 1, width};
+            const char *title = format_member_title(stage, tiers, member->part, width - 4);
+            draw_member_label(
+                canvas, member, title,
+                format_member_status(stage, tiers, tier, k, width - 3 - ui_width(title)));
+            enum ui_wire_state state = i > 0 ? get_inbound_state(tier, k) : WIRE_UNUSED;
+            int column = spaced ? member->area.column + width / 2 : member->area.column - 1;
+            if (state == WIRE_FAILING)
+                ui_text(canvas, row - spaced, column, 0, STYLE_BAD | STYLE_BOLD, "×");
+            else if (state == WIRE_FLOWING)
+                ui_text(canvas, row - spaced, column, 0, STYLE_FLOW, spaced ? "▼" : "▶");
+            else if (spaced && i > 0)
+                ui_text(canvas, row - 1, column, 0, STYLE_LINE, "┊");
+        }
+    }
+}
+
+bool tiers_draw_system(struct stage *stage, struct canvas *canvas)
+{
+    struct tiers tiers;
+    if (canvas->rows < MAX_TIERS || canvas->columns < TIERS_MIN_COLUMNS ||
+        !tiers_collect(stage, &tiers) || !are_tiers_redundant(&tiers))
+        return false;
+    tiers_trace_requests(stage, &tiers);
+    if (canvas->columns >=
+        tiers.count * (TIER_MIN_COLUMNS + TIER_MIN_WIRE_COLUMNS) - TIER_MIN_WIRE_COLUMNS)
+        draw_tier_columns(stage, &tiers, canvas);
+    else
+        draw_tier_rows(stage, &tiers, canvas);
+    return true;
+}

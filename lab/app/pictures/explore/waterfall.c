@@ -1,0 +1,375 @@
+/* `view: waterfall`: a client's first requests on one time axis, each split into its handshakes and
+ * the request itself. */
+#include "lab/app/pictures/explore/captured.h"
+#include "lab/tui/ui/chart.h"
+#include "sim/net/http.h"
+
+enum {
+    WATERFALL_MIN_COLUMNS = 34,
+    WATERFALL_DETAIL_ROWS = 4,
+    MAX_AXIS_RATIO = 4 /* If two runs differ by more, the shorter one would be unreadable. */
+};
+
+struct waterfall {
+    struct endpoints ends;
+    struct captured_requests requests;
+    int expected;         /* So many requests will be drawn in the end. */
+    uint64_t axis_ns;     /* The time that the whole track stands for. */
+    uint64_t total_ns;    /* It is 0 until the last response has arrived. */
+    uint64_t previous_ns; /* The total before a setting was changed, or 0. */
+    int left, track;      /* The first column and the width of the bars. */
+    unsigned unlabeled;   /* One bit for each phase whose bars are too short for a label. */
+};
+
+static bool has_handshake(const struct captured_request *request)
+{
+    return request->count > 0 && request->packets[0].phase < PHASE_REQUEST;
+}
+
+static uint64_t get_request_end(const struct waterfall *view,
+                                const struct captured_request *request)
+{
+    uint64_t now_ns = view->requests.now_ns;
+    if (request->end_ns)
+        return request->end_ns < now_ns ? request->end_ns : now_ns;
+    /* A request that never got a response ended with its connection, or with its timeout. */
+    uint64_t timeout_ns = look_setting(view->ends.look, view->ends.client, "timeout");
+    uint64_t end_ns = timeout_ns ? request->packets[0].sent_ns + timeout_ns : now_ns;
+    for (int i = request->count; i-- > 0;)
+        if (request->packets[i].phase == PHASE_CLOSE)
+            end_ns = request->packets[i].sent_ns;
+    return end_ns < now_ns ? end_ns : now_ns;
+}
+
+static bool waterfall_take(struct stage *stage, unsigned side, int columns, struct waterfall *view)
+{
+    if (!endpoints_find(stage->looks[side], &view->ends))
+        return false;
+    const struct captured_requests *requests = &view->requests;
+    captured_read_requests(stage, side, &view->ends, &view->requests);
+    uint64_t count = look_setting(view->ends.look, view->ends.client, "count"), end_ns = 0;
+    bool shows_all = count > 0 && count <= CAPTURED_MAX_REQUESTS;
+    int answered = 0;
+    view->expected = ui_max(shows_all ? (int)count : CAPTURED_MAX_REQUESTS, requests->count);
+    for (int i = 0; i < requests->count; i++) {
+        uint64_t request_end_ns = get_request_end(view, &requests->list[i]);
+        end_ns = request_end_ns > end_ns ? request_end_ns : end_ns;
+        answered += request_end_ns == requests->list[i].end_ns && request_end_ns > 0;
+    }
+    view->total_ns = answered == view->expected ? end_ns : 0;
+    /* The spans describe the whole run, so they do not fit the first requests of a longer one. */
+    uint64_t start_ns = requests->start_ns;
+    uint64_t span_ns = shows_all && stage->span_ns > start_ns ? stage->span_ns - start_ns : 0;
+    view->previous_ns =
+        shows_all && stage->previous_span_ns > start_ns ? stage->previous_span_ns - start_ns : 0;
+    view->axis_ns = span_ns > end_ns ? span_ns : end_ns > 0 ? end_ns : MS_NS;
+    if (view->previous_ns > view->axis_ns && view->previous_ns <= MAX_AXIS_RATIO * view->axis_ns)
+        view->axis_ns = view->previous_ns;
+    view->left = columns >= 100 ? 13 : columns >= 60 ? 10 : 2;
+    view->track = columns - view->left;
+    view->unlabeled = 0;
+    return true;
+}
+
+static int get_time_column(const struct waterfall *view, uint64_t time_ns)
+{
+    time_ns = time_ns < view->axis_ns ? time_ns : view->axis_ns;
+    return view->left +
+           (int)((time_ns * (uint64_t)view->track + view->axis_ns / 2) / view->axis_ns);
+}
+
+/* --- The bars --------------------------------------------------------------------------------- */
+
+static struct bar_style get_bar_style(enum request_phase phase)
+{
+    enum style style = captured_get_phase_style(phase);
+    const char *glyph = phase == PHASE_REQUEST ? "█" : phase == PHASE_TLS ? "░" : "▒";
+    return (struct bar_style){style, STYLE_BASE, style, glyph};
+}
+
+/* One round trip decides the wording, so that bars of the same length have the same label. */
+static const char *get_bar_label(const struct stage *stage, const struct waterfall *view,
+                                 enum request_phase phase, int columns)
+{
+    static const char *const names[] = {"TCP", "TLS", "QUIC"};
+    if (phase == PHASE_REQUEST)
+        return view->ends.server->kind == KIND_STORE ? UI_FIT(columns, SAY("request", "요청"))
+                                                     : UI_FIT(columns, "GET /", "GET");
+    if (phase == PHASE_TCP && !look_setting(view->ends.look, view->ends.client, "tls"))
+        return UI_FIT(columns, SAY("handshake", "핸드셰이크"), names[phase]);
+    return UI_FIT(columns, names[phase]);
+}
+
+/* The sender of a lost packet waits until it sends that packet, or a later one, again. */
+static uint64_t find_retransmission(const struct captured_request *request, int lost,
+                                    uint64_t end_ns)
+{
+    const struct captured_packet *packet = &request->packets[lost];
+    for (const struct captured_packet *later = packet + 1;
+         later < request->packets + request->count; later++)
+        if (later->from_client == packet->from_client && later->phase >= packet->phase &&
+            !later->lost && later->sent_ns > packet->sent_ns + MS_NS / 10)
+            return later->sent_ns < end_ns ? later->sent_ns : end_ns;
+    return end_ns;
+}
+
+/* Returns the index of the packet that ends the bar which begins with the packet `first`. */
+static int find_bar_end(const struct captured_request *request, int first)
+{
+    const struct captured_packet *packets = request->packets;
+    int next = first + 1;
+    while (next < request->count &&
+           (packets[next].is_ack || packets[next].phase == PHASE_CLOSE ||
+            (!packets[next].lost && packets[next].phase <= packets[first].phase)))
+        next++;
+    return next;
+}
+
+static void draw_request_bars(struct stage *stage, struct waterfall *view, struct canvas *canvas,
+                              int row, const struct captured_request *request, unsigned item)
+{
+    uint64_t end_ns = get_request_end(view, request), from_ns = request->packets[0].sent_ns;
+    int trip_columns =
+        (int)((view->requests.round_trip_ns * (uint64_t)view->track + view->axis_ns / 8) /
+              view->axis_ns);
+    for (int i = 0, next; i < request->count && from_ns < end_ns; i = next) {
+        const struct captured_packet *packet = &request->packets[i];
+        uint64_t to_ns = end_ns;
+        next = find_bar_end(request, i);
+        if (packet->lost) {
+            to_ns = find_retransmission(request, i, end_ns);
+            for (next = i + 1; next < request->count && request->packets[next].sent_ns < to_ns;)
+                next++;
+        } else if (next < request->count && request->packets[next].sent_ns < end_ns) {
+            to_ns = request->packets[next].sent_ns;
+        }
+        int column = get_time_column(view, from_ns),
+            columns = get_time_column(view, to_ns) - column;
+        if (columns == 0 && to_ns == end_ns) { /* A request must not vanish on a long axis. */
+            column = ui_min(column, canvas->columns - 1);
+            columns = 1;
+        }
+        struct bar_style style = get_bar_style(packet->phase);
+        const char *label = get_bar_label(stage, view, packet->phase, trip_columns);
+        if (packet->lost) {
+            style = (struct bar_style){STYLE_BAD, STYLE_BASE, STYLE_BAD, "×"};
+            label = UI_FIT(
+                columns, PRINT("%s lost, waiting to resend", "%s 손실, 재전송 대기", packet->name),
+                PRINT("%s lost", "%s 손실", packet->name), SAY("lost", "손실"), "×");
+        } else if (!label[0]) {
+            view->unlabeled |= 1u << packet->phase;
+        }
+        if (!packet->lost && packet->phase < PHASE_REQUEST && item == stage->selected)
+            style.fill = style.flat = STYLE_YOU;
+        shape_fill_bar(canvas, row, column, columns, &style, label);
+        if (packet->phase < PHASE_REQUEST)
+            canvas_spot(canvas, row, column, 1, columns, (struct spot){SPOT_ITEM, (int32_t)item});
+        ui_parts_add(canvas, (struct rect){row, column, 1, columns},
+                     packet->phase < PHASE_REQUEST ? "handshake" : "request", NULL);
+        from_ns = to_ns;
+    }
+}
+
+/* A lost ACK or FIN delays no response, so it is only named beside the bars. */
+static void draw_harmless_loss(struct stage *stage, const struct waterfall *view,
+                               struct canvas *canvas, int row,
+                               const struct captured_request *request)
+{
+    for (int i = 0; i < request->count; i++) {
+        const struct captured_packet *packet = &request->packets[i];
+        if (!packet->lost || (!packet->is_ack && packet->phase != PHASE_CLOSE))
+            continue;
+        const char *text = PRINT("× %s lost", "× %s 손실", packet->name);
+        int start = get_time_column(view, request->packets[0].sent_ns);
+        if (!shape_write_if_blank(canvas, row,
+                                  get_time_column(view, get_request_end(view, request)) + 1,
+                                  STYLE_BAD, text))
+            shape_write_if_blank(canvas, row, start - 1 - ui_width(text), STYLE_BAD, text);
+        return;
+    }
+}
+
+/* Draws `count` requests, starting with the one that has the index `first`. */
+static void draw_request_rows(struct stage *stage, struct waterfall *view, struct canvas *canvas,
+                              int first, int count)
+{
+    unsigned item = 0;
+    for (int i = 0; i < first + count; i++) {
+        const struct captured_request *request = &view->requests.list[i];
+        item += has_handshake(request);
+        if (i < first)
+            continue;
+        bool selected = has_handshake(request) && item == stage->selected;
+        ui_text(canvas, i - first, 0, 0, selected ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED,
+                UI_FIT(view->left - 1, PRINT("request %d", "요청 %d", i + 1),
+                       stage_print(stage, "%d", i + 1)));
+        if (request->count == 0)
+            continue;
+        draw_request_bars(stage, view, canvas, i - first, request, item);
+        draw_harmless_loss(stage, view, canvas, i - first, request);
+    }
+}
+
+/* The bars form a staircase, so the legend fits above its right end or below its left end. */
+static void draw_phase_legend(struct stage *stage, const struct waterfall *view,
+                              struct canvas *canvas, int rows)
+{
+    const char *legend = "";
+    for (enum request_phase phase = PHASE_TCP; phase <= PHASE_REQUEST; phase++) {
+        struct bar_style style = get_bar_style(phase);
+        if (view->unlabeled & 1u << phase)
+            legend = stage_print(stage, "%s%s" UI_STYLED("%s") " %s", legend, legend[0] ? " " : "",
+                                 UI_LETTER(style.fill), canvas->flat ? style.flat_glyph : "■",
+                                 get_bar_label(stage, view, phase, 7));
+    }
+    for (int row = 0; row < rows && legend[0]; row++)
+        if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(legend), STYLE_MUTED,
+                                 legend))
+            return;
+}
+
+/* --- The axis --------------------------------------------------------------------------------- */
+
+/* Writes a label after an arrow that points at a time, or before it if there is no room. */
+static bool draw_time_mark(struct stage *stage, struct canvas *canvas, int row, int column,
+                           enum style style, const char *label)
+{
+    column = ui_min(column, canvas->columns - 1);
+    return shape_write_if_blank(canvas, row, column, style, stage_print(stage, "↑ %s", label)) ||
+           shape_write_if_blank(canvas, row, column - ui_width(label) - 1, style,
+                                stage_print(stage, "%s ↑", label));
+}
+
+/* The marks have the row below the last request, if there is one. */
+static void draw_totals(struct stage *stage, const struct waterfall *view, struct canvas *canvas,
+                        int rows)
+{
+    int end = get_time_column(view, view->total_ns), last = rows - 1;
+    const char *total = captured_format_time(stage, view->total_ns);
+    if (view->total_ns && rows < canvas->rows) {
+        draw_time_mark(stage, canvas, rows, end, STYLE_STRONG, total);
+    } else if (view->total_ns &&
+               !shape_write_if_blank(canvas, last, end + 1, STYLE_STRONG, total)) {
+        const char *text = PRINT(UI_MUTED("total") " %s", UI_MUTED("합계") " %s", total);
+        for (int column = end; column >= view->left; column--)
+            if (shape_write_if_blank(canvas, last, column, STYLE_STRONG, text))
+                break;
+    }
+    if (!view->previous_ns)
+        return;
+    const char *before =
+        PRINT("before: %s", "이전: %s", captured_format_time(stage, view->previous_ns));
+    if (rows < canvas->rows && view->previous_ns <= view->axis_ns &&
+        draw_time_mark(stage, canvas, rows, get_time_column(view, view->previous_ns), STYLE_MUTED,
+                       before))
+        return;
+    for (int row = 0; row < rows; row++)
+        if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(before), STYLE_MUTED,
+                                 before))
+            return;
+}
+
+static void draw_time_axis(struct stage *stage, const struct waterfall *view, struct canvas *canvas,
+                           int row)
+{
+    enum { TICK_COLUMNS = 13 };
+    uint64_t ticks = (uint64_t)ui_max(2, view->track / TICK_COLUMNS);
+    uint64_t step_ns = (uint64_t)ui_round_up((int64_t)(view->axis_ns / ticks * 19 / 20));
+    if (row >= canvas->rows || step_ns < MS_NS / 10)
+        return;
+    if (row + 1 < canvas->rows)
+        ui_repeat(canvas, row++, view->left, view->track, STYLE_LINE, "─");
+    for (uint64_t time_ns = 0; time_ns <= view->axis_ns; time_ns += step_ns) {
+        const char *label = captured_format_time(stage, time_ns);
+        int column = ui_max(view->left, get_time_column(view, time_ns) - ui_width(label) / 2);
+        shape_write_if_blank(canvas, row, ui_min(column, canvas->columns - ui_width(label)),
+                             STYLE_MUTED, label);
+    }
+}
+
+/* --- The details ------------------------------------------------------------------------------ */
+
+static void draw_response_headers(struct stage *stage, unsigned side, const struct waterfall *view,
+                                  struct canvas *canvas, int top)
+{
+    const struct captured_request *request = &view->requests.list[0];
+    int64_t timeout_ns = stage_setting(stage, side, view->ends.server, "keepalive_timeout");
+    struct ui_box box = {.title = SAY("response headers", "응답 헤더"), .name = "headers"};
+    if (!request->end_ns) {
+        box.lines[0] = SAY("no response yet", "아직 응답 없음");
+    } else if (request->is_quic ||
+               look_setting(view->ends.look, view->ends.client, "http") == HTTP_2) {
+        box.lines[0] = SAY("Only HTTP/1.x has a", "Keep-Alive 헤더는");
+        box.lines[1] = SAY("Keep-Alive header.", "HTTP/1.x에만 있습니다.");
+    } else if (request->server_closes) {
+        box.lines[0] = UI_CODE("Connection: close");
+    } else {
+        box.lines[0] = UI_CODE("Connection: keep-alive");
+        box.lines[1] = stage_print(stage, UI_STRONG("Keep-Alive: timeout=%lld"),
+                                   (long long)(timeout_ns / (int64_t)SECOND_NS));
+    }
+    ui_box(canvas, (struct rect){top, view->left, WATERFALL_DETAIL_ROWS, ui_min(view->track, 32)},
+           &box);
+}
+
+/* Returns the index of the request whose handshake is selected, or -1. */
+static int find_selected_request(const struct stage *stage, const struct waterfall *view)
+{
+    unsigned item = 0;
+    for (int i = 0; i < view->requests.count; i++)
+        if (has_handshake(&view->requests.list[i]) && ++item == stage->selected)
+            return i;
+    return -1;
+}
+
+static void draw_waterfall(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    struct waterfall view;
+    if (stage->open || canvas->rows < 4 || canvas->columns < WATERFALL_MIN_COLUMNS ||
+        !waterfall_take(stage, side, canvas->columns, &view)) {
+        picture_stairs.draw(stage, side, canvas);
+        return;
+    }
+    int selected = find_selected_request(stage, &view);
+    bool has_headers = stage->detail && strcmp(stage->detail, "headers") == 0;
+    int detail_rows = selected >= 0 || has_headers ? WATERFALL_DETAIL_ROWS : 0;
+    int rows = ui_min(view.expected, canvas->rows - detail_rows);
+    draw_request_rows(stage, &view, canvas, ui_max(0, selected + 1 - rows), rows);
+    if (!detail_rows) {
+        draw_totals(stage, &view, canvas, rows);
+        draw_time_axis(stage, &view, canvas, rows + 1);
+    }
+    draw_phase_legend(stage, &view, canvas, rows);
+    if (selected >= 0) {
+        /* The last rows are those of the longest handshake, so a short one gets a gap above it. */
+        int top = rows + (rows > 0 && canvas->columns >= 66);
+        struct rect area = {top, 0, canvas->rows - top, canvas->columns};
+        struct canvas part;
+        if (ui_part_begin(&part, canvas, area)) {
+            flights_draw_handshake(stage, &view.requests.list[selected], view.requests.now_ns,
+                                   &part);
+            ui_part_end(&part, canvas, area);
+        }
+    } else if (has_headers) {
+        draw_response_headers(stage, side, &view, canvas, rows);
+    }
+}
+
+static unsigned count_handshakes(const struct stage *stage)
+{
+    struct endpoints ends;
+    struct captured_requests requests;
+    unsigned count = 0;
+    if (!endpoints_find(stage->looks[0], &ends))
+        return 0;
+    captured_read_requests(stage, 0, &ends, &requests);
+    for (int i = 0; i < requests.count; i++)
+        count += has_handshake(&requests.list[i]);
+    return count;
+}
+
+const struct picture picture_waterfall = {.name = "waterfall",
+                                          .draw = draw_waterfall,
+                                          .records = RECORDS_WIRE,
+                                          .has_time_axis = true,
+                                          .count_items = count_handshakes};
