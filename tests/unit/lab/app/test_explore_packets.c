@@ -1,0 +1,182 @@
+/* Explore's waterfall and ladder, against the packets and the latencies of their runs. */
+#include "tests/unit/fixtures/explore_picture.h"
+
+static const char keep_alive[] =
+    "network latency=50ms bandwidth=100Mbit\nmachine app-1\nmachine web-1\n"
+    "add server web on web-1 keepalive_timeout=60s service=0ms response=200B\n"
+    "add client visitor on app-1 to=web op=http keepalive=no connections=1 rate=max count=5 "
+    "timeout=5s";
+#define REUSE "set visitor keepalive=yes\n"
+#define TLS12 "set web tls=1.2\nset visitor tls=1.2\n"
+#define TLS13 "set web tls=1.3\nset visitor tls=1.3\n"
+#define HTTP3 "set web http=3 tls=1.3\nset visitor http=3 tls=1.3\n"
+
+static const char *const protocols[] = {"", TLS12, TLS13, HTTP3};
+
+static int count_cells(int row, enum style fill)
+{
+    int count = 0;
+    for (int column = 0; column < shown.canvas.columns; column++)
+        count += shown.canvas.cells[row * shown.canvas.columns + column].background == fill;
+    return count;
+}
+
+/* The client sends each request when the previous response arrives, so their latencies add up. */
+static void expect_total_of_run(void)
+{
+    assert_int_equal(read_metric("visitor.acked"), 5);
+    int64_t total_ms = 5 * read_metric("visitor.latency_mean") / (int64_t)MS_NS;
+    expect_number("%s ms ↑", total_ms >= 1000 ? total_ms / 10 * 10 : total_ms);
+}
+
+static void each_connection_has_a_handshake(void **unused)
+{
+    (void)unused;
+    for (size_t i = 0; i < 2 * sizeof protocols / sizeof *protocols; i++) {
+        char changes[200];
+        snprintf(changes, sizeof changes, "%s%s", protocols[i / 2], i % 2 ? REUSE : "");
+        open_run("waterfall", keep_alive, changes);
+        run_until(4000);
+        sweep_sizes();
+        expect_total_of_run();
+        expect_count(5, "GET");
+        int connects = (int)read_metric("visitor.connects");
+        assert_int_equal(connects, i % 2 ? 1 : 5);
+        expect_count(connects, i / 2 == 0 ? "handshake" : i / 2 == 3 ? "QUIC" : "TLS");
+        assert_int_equal(shown.stage.picture->count_items(&shown.stage), connects);
+        shown.selected = (unsigned)connects;
+        sweep_sizes();
+        expect_text(i / 2 == 3 ? "Initial" : "SYN-ACK");
+    }
+}
+
+static void the_bars_grow_on_a_fixed_axis_that_two_runs_share(void **unused)
+{
+    (void)unused;
+    open_run("waterfall", keep_alive, REUSE);
+    shown.span_ns = 600 * MS_NS;
+    shown.previous_span_ns = 1000 * MS_NS;
+    run_until(150);
+    sweep_sizes();
+    assert_int_equal(count_cells(0, STYLE_WARN), 10);
+    assert_int_equal(count_cells(0, STYLE_FLOW), 5);
+    assert_int_equal(count_cells(1, STYLE_FLOW), 0);
+    expect_count(0, "↑ 600 ms");
+    run_until(700);
+    sweep_sizes();
+    assert_int_equal(count_cells(0, STYLE_WARN), 10);
+    expect_text("↑ 600 ms");
+    expect_text("before: 1,000 ms ↑");
+    draw_picture(38, 5);
+    expect_text("600 ms");
+    expect_text("before: 1,000 ms");
+
+    shown.previous_span_ns = 3000 * MS_NS;
+    draw_picture(114, 9);
+    assert_int_equal(count_cells(0, STYLE_WARN), 17);
+    expect_text("before: 3,000 ms");
+}
+
+static void a_selected_handshake_shows_its_packets(void **unused)
+{
+    (void)unused;
+    open_run("waterfall", keep_alive, "set app-1~web-1 latency=150ms");
+    run_until(4000);
+    draw_picture(114, 9);
+    assert_true(spot_is(canvas_spot_at(&shown.canvas, 1, 36), (struct spot){SPOT_ITEM, 2}));
+    assert_int_equal(canvas_spot_at(&shown.canvas, 1, 48).kind, SPOT_NONE);
+    shown.selected = 2;
+    draw_picture(114, 9);
+    assert_int_equal(count_cells(1, STYLE_YOU), 10);
+    expect_count(1, "600 ms");
+    expect_count(2, "900 ms");
+    draw_picture(38, 5);
+    expect_text(" SYN ");
+    expect_text("SYN-ACK");
+    expect_text(" ACK ");
+}
+
+static void a_dropped_packet_is_a_wait_or_is_named_as_harmless(void **unused)
+{
+    (void)unused;
+    for (size_t i = 0; i < 2 * sizeof protocols / sizeof *protocols; i++)
+        for (int ms = 0; ms < 500; ms += 80) {
+            char changes[200];
+            snprintf(changes, sizeof changes, "%s%sat %dms drop-next app-1 -> web-1",
+                     protocols[i / 2], i % 2 ? REUSE : "", ms);
+            open_run("waterfall", keep_alive, changes);
+            run_until(5000);
+            draw_picture(38, 5);
+            draw_picture(114, 9);
+            expect_total_of_run();
+            expect_count(1, "lost");
+            shown.view = "ladder";
+            draw_picture(78, 5);
+            draw_picture(114, 9);
+        }
+    open_run("waterfall", keep_alive, "drop-next app-1 -> web-1");
+    run_until(5000);
+    sweep_sizes();
+    expect_text("SYN lost, waiting to resend");
+    assert_in_range(count_cells(0, STYLE_BAD), 50, 51); /* The first retransmission takes 1 s. */
+}
+
+static void the_headers_come_from_the_response_and_the_server(void **unused)
+{
+    static const char *const cases[][2] = {
+        {REUSE, "Keep-Alive: timeout=60"},
+        {REUSE "set web keepalive_timeout=0s", "Connection: close"},
+        {REUSE HTTP3, "Only HTTP/1.x"}};
+    (void)unused;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        open_run("waterfall", keep_alive, cases[i][0]);
+        shown.detail = "headers";
+        run_until(2000);
+        sweep_sizes();
+        draw_picture(38, 5);
+        expect_text(cases[i][1]);
+        expect_count(i == 0, "Connection: keep-alive");
+    }
+}
+
+static void the_ladder_keeps_the_whole_first_exchange(void **unused)
+{
+    static const int sizes[][2] = {{114, 9}, {78, 5}, {38, 7}};
+    (void)unused;
+    for (size_t i = 0; i < sizeof protocols / sizeof *protocols; i++) {
+        char first[sizeof shown.text];
+        open_run("ladder", keep_alive, protocols[i]);
+        run_until(130);
+        sweep_sizes();
+        expect_count(0, "200 OK");
+        run_until(700);
+        sweep_sizes();
+        memcpy(first, shown.text, sizeof first);
+        int64_t latency_ms = read_metric("visitor.latency_max") / (int64_t)MS_NS;
+        run_until(4000);
+        draw_picture(114, 9);
+        assert_string_equal(shown.text, first);
+        for (size_t size = 0; size < sizeof sizes / sizeof *sizes; size++) {
+            draw_picture(sizes[size][0], sizes[size][1]);
+            expect_text(i == 3 ? "Initial" : "SYN-ACK");
+            expect_count(i == 1 || i == 2, "ServerHello");
+            expect_count(1, "GET /");
+            expect_count(1, "200 OK");
+            expect_text(i == 3 ? "CLOSE" : "FIN");
+            expect_number("%s ms", latency_ms);
+        }
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_connection_has_a_handshake),
+        cmocka_unit_test(the_bars_grow_on_a_fixed_axis_that_two_runs_share),
+        cmocka_unit_test(a_selected_handshake_shows_its_packets),
+        cmocka_unit_test(a_dropped_packet_is_a_wait_or_is_named_as_harmless),
+        cmocka_unit_test(the_headers_come_from_the_response_and_the_server),
+        cmocka_unit_test(the_ladder_keeps_the_whole_first_exchange),
+    };
+    return cmocka_run_group_tests(tests, NULL, close_run);
+}
