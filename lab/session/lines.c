@@ -63,6 +63,8 @@ static bool line_read(struct session *session, const char *at, size_t bytes, uin
                       uint32_t *limit, struct error *error)
 {
     struct command command, part;
+    if (line_is_of_experiment(at))
+        return true;
     char *line = xstrndup(at, bytes);
     bool whole = strlen(line) == bytes; /* a NUL byte is no text */
     bool split = language_split(&command, line, number, error);
@@ -76,8 +78,6 @@ static bool line_read(struct session *session, const char *at, size_t bytes, uin
     free(line);
     if (!split || !whole)
         return false;
-    if (command_is_of_experiment(&command))
-        return true;
     for (struct command_chain chain = {.line = &command}; command_chain_next(&chain, &part);)
         if (!file_command_read(session, &part, limit, error))
             return false;

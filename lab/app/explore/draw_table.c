@@ -158,7 +158,10 @@ static void draw_strip(const struct table_view *view, struct canvas *canvas, int
         int64_t worst = row->samples[first];
         bool destroyed = false;
         for (int i = first; i < end; i++) {
-            worst = (row->samples[i] < worst) == more_is_better ? row->samples[i] : worst;
+            /* A red column shows only what was destroyed. */
+            if (row->destroyed[i] != destroyed ? row->destroyed[i]
+                                               : (row->samples[i] < worst) == more_is_better)
+                worst = row->samples[i];
             destroyed |= row->destroyed[i];
         }
         int level = worst > 0 ? (int)((double)worst / (double)view->max * top_level + 0.5) : 0;

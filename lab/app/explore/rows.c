@@ -44,7 +44,8 @@ static int count_samples_until(const struct explore_row *row, uint64_t time_ns)
     return count < (uint64_t)row->sample_count ? (int)count : row->sample_count;
 }
 
-/* A fault that lost writes destroyed those that had piled up since the metric last fell. */
+/* A fault that lost writes destroyed those that had piled up since the metric last fell. The strip
+ * ends at the last fault, because a dead store still reports what it had at risk. */
 static void mark_lost_writes(struct row_worker *worker)
 {
     struct explore_row *row = worker->row;
@@ -56,6 +57,8 @@ static void mark_lost_writes(struct row_worker *worker)
             row->destroyed[i--] = true;
         while (i >= 0 && row->samples[i] > 0 && row->samples[i] <= row->samples[i + 1]);
     }
+    row->sample_count =
+        count_samples_until(row, row->plan.faults[row->plan.fault_count - 1].time_ns);
 }
 
 /* Any other metric is harmed where it is twice as bad as at any time shortly before the fault. */

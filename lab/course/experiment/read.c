@@ -147,7 +147,8 @@ static bool builds_world(const struct script_line *line)
 {
     const char *name = command_word(&line->command, 0);
     const struct lab_command *row = lab_command_find(name);
-    return !row || word_listed(name, "ramp stop-every unschedule watch");
+    return !line_is_of_experiment(line->text) &&
+           (!row || word_listed(name, "ramp stop-every unschedule watch"));
 }
 
 /* Finds the last `&&` before which a line with too many words fits, and leaves the words before it
@@ -192,7 +193,7 @@ static bool read_source_line(struct experiment_loader *loader, char *text, uint3
         memset(text, ' ', (size_t)(joint - text) + strlen(" &&"));
         memcpy(text, "also", sizeof "also" - 1);
     }
-    return !command_is_of_experiment(&loader->command) || loader_read_line(loader);
+    return !line_is_of_experiment(text) || loader_read_line(loader);
 }
 
 /* Blanks each line of `world` that does not build the system, so that errors keep their lines. */

@@ -24,9 +24,15 @@ bool lab_command_writes(const char *line)
     return row && (row->flags & COMMAND_FILES) != 0;
 }
 
-bool command_is_of_experiment(const struct command *command)
+bool line_is_of_experiment(const char *line)
 {
-    const struct lab_command *row = lab_command_find(command_word(command, 0));
+    char name[NAME_BYTES] = "";
+    struct text text = TEXT(name);
+    while (language_blank_bytes(line))
+        line += language_blank_bytes(line);
+    for (; *line && *line != '\n' && !language_blank_bytes(line) && !text.cut; line++)
+        text_add_char(&text, *line);
+    const struct lab_command *row = lab_command_find(name);
     return row && (row->flags & COMMAND_EXPERIMENT);
 }
 

@@ -54,7 +54,8 @@ const struct lab_command *lab_command_find(const char *name); /* NULL: there is 
 /* Does this command write a file?  --plain and `serve --plain` then print the command and its time,
  * too, not only its answer. */
 bool lab_command_writes(const char *line);
-bool command_is_of_experiment(const struct command *command);
+/* Only the first word is read, because such a line may have more words than a command can. */
+bool line_is_of_experiment(const char *line);
 bool lab_command_works(const struct lab_command *row); /* where the program runs */
 /* The same command, however it is spaced and quoted. */
 bool lab_same_line(const char *a, const char *b);

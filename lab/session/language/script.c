@@ -174,8 +174,8 @@ bool script_runs(const char *script, const char *name, const char *argument)
 bool script_has_experiment(const char *script)
 {
     struct script_line line;
-    for (struct script_cursor cursor = {.rest = script}; script_next(&cursor, &line);)
-        if (command_is_of_experiment(&line.whole))
+    for (struct script_cursor cursor = {.rest = script}; script_next_line(&cursor, &line);)
+        if (line_is_of_experiment(line.text))
             return true;
     return false;
 }
