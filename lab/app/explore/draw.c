@@ -5,10 +5,12 @@
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture_modes.h"
 #include "lab/app/view/status_bar.h"
+#include "lab/session/snapshot/metric_name.h"
 
 #define PHONE_CAPTION_ROWS 4
 #define PHONE_PICTURE_ROWS 7
 #define SMALL_PICTURE_ROWS 5
+#define LATENCY_GOAL_NS    SECOND_NS /* A distant server is a setting here, and not a symptom. */
 #define USUAL_VALUES       4 /* The table has room for so many rows, so that it rarely moves. */
 
 /* The parts from top to bottom. */
@@ -27,6 +29,24 @@ enum explore_part {
     EXPLORE_STATUS,
     EXPLORE_PARTS
 };
+
+/* With a fault, only the writes that it destroyed count, because they are what is compared. */
+static int64_t find_max_at_risk(const struct explore *explore)
+{
+    const struct experiment *experiment = explore->experiment;
+    int values[EXPERIMENT_VALUES];
+    int64_t max = 0;
+    if (experiment->strip == EXPERIMENT_NONE ||
+        !(metric_name_of(experiment->probes[experiment->strip].metric).flags & METRIC_AT_RISK))
+        return 0;
+    for (int i = explore_list_values(explore, values); i-- > 0;) {
+        const struct explore_row *row = explore_get_row(explore, values[i]);
+        for (int k = 0; explore_row_has_figures(row) && k < row->sample_count; k++)
+            if (row->samples[k] > max && (row->destroyed[k] || !row->plan.fault_count))
+                max = row->samples[k];
+    }
+    return max;
+}
 
 bool explore_take_stage(struct stage *stage, const struct model *model)
 {
@@ -52,6 +72,7 @@ bool explore_take_stage(struct stage *stage, const struct model *model)
     stage->fault_ns = playback->plan.fault_count ? playback->plan.faults[0].time_ns : 0;
     stage->span_ns = explore_get_timeline_end_ns(explore);
     stage->previous_span_ns = explore->previous_span_ns;
+    stage->max_at_risk = find_max_at_risk(explore);
     stage->selected = explore->selected;
     stage->detail = stop && !explore->selected ? stop->detail : NULL;
     return true;
@@ -79,10 +100,20 @@ static int sum_rows(const int rows[EXPLORE_PARTS])
     return total;
 }
 
+/* A timeline places faults in time. Where they are only a twist, it appears with the first one. */
+static bool needs_timeline(const struct explore *explore)
+{
+    const struct experiment *experiment = explore->experiment;
+    uint32_t actions = set_of_one(experiment->action_count) - 1;
+    return !explore_get_picture(explore)->has_time_axis &&
+           (experiment->strip != EXPERIMENT_NONE || explore->position.plan.fault_count ||
+            (actions & ~experiment->later.actions));
+}
+
 static void want_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore,
                            const struct canvas *canvas, int caption_rows)
 {
-    bool has_timeline = !explore_get_picture(explore)->has_time_axis;
+    bool has_timeline = needs_timeline(explore);
     int usual_caption = canvas->phone ? PHONE_CAPTION_ROWS : 2;
     int values = count_most_values(explore);
     rows[EXPLORE_CAPTION] = ui_max(usual_caption, caption_rows);
@@ -119,8 +150,8 @@ static void fit_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore
         {EXPLORE_PICTURE_GAP, 0},
         {EXPLORE_TABLE, canvas->large || canvas->phone ? 1 + 2 * usual : 1 + values},
         {EXPLORE_PICTURE, canvas->large || canvas->phone ? picture : SMALL_PICTURE_ROWS + axis},
-        {EXPLORE_BUTTON_GAP, 0},
         {EXPLORE_CAPTION_GAP, 0},
+        {EXPLORE_BUTTON_GAP, 0},
         {EXPLORE_TIMELINE_GAP, canvas->phone},
         {EXPLORE_TABLE_GAP, 0},
         {EXPLORE_TABLE, 1 + values},
@@ -190,6 +221,7 @@ static void draw_status(struct stage *stage, struct canvas *canvas, struct rect 
 {
     struct status_bar bar = status_bar_of(stage);
     bar.one_row = bar.essentials_only = true;
+    bar.latency_goal_ns = LATENCY_GOAL_NS;
     area.rows = ui_min(area.rows, status_bar_line_rows(canvas, 1));
     status_bar_draw(canvas, area, &bar);
 }

@@ -34,16 +34,17 @@ static int get_column_gap(const struct canvas *canvas)
     return canvas->large ? 4 : 2;
 }
 
-/* The scale takes what the widest setting leaves, so that it stays when another tab is selected. */
+/* Strips take what the widest setting leaves, so that the timeline stays when the tab changes. */
 struct explore_columns explore_lay_out_columns(const struct model *model,
                                                const struct canvas *canvas, struct rect body)
 {
     const struct explore *explore = explore_of(model);
     const struct experiment *experiment = explore->experiment;
     int labels = canvas->large ? 8 : 6, figures = 0, gap = get_column_gap(canvas);
+    bool has_strips = canvas->large && experiment->strip != EXPERIMENT_NONE;
     for (int tab = 0; tab < experiment->control_count; tab++) {
         int measures[EXPERIMENT_MEASURES], width = 0;
-        if (set_has(explore->hidden.controls, tab))
+        if (set_has(explore->hidden.controls, tab) || (!has_strips && tab != explore->position.tab))
             continue;
         for (int value = 0; value < experiment->controls[tab].value_count; value++) {
             char label[EXPLORE_LABEL_BYTES] = "";
@@ -63,6 +64,7 @@ struct explore_columns explore_lay_out_columns(const struct model *model,
     columns.end = columns.figures_end - figures;
     if (canvas->phone || columns.end - columns.scale < MIN_SCALE_COLUMNS)
         columns.end = columns.scale;
+    columns.has_strips = has_strips && columns.end > columns.scale;
     return columns;
 }
 
@@ -120,8 +122,7 @@ static void take_table_view(struct table_view *view, const struct model *model,
                                 .language = model->language,
                                 .columns = columns,
                                 .line_count = explore_list_values(explore, values),
-                                .has_strips = canvas->large && columns->end > columns->scale &&
-                                              explore->experiment->strip != EXPERIMENT_NONE};
+                                .has_strips = columns->has_strips};
     view->measure_count = explore_list_measures(explore, position->tab, view->measures);
     for (int i = 0; i < view->line_count; i++) {
         struct table_line *line = &view->lines[i];

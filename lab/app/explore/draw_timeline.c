@@ -9,6 +9,7 @@ struct timeline_marker {
     int column;
     enum style style;
     const char *label; /* NULL if an earlier marker of its kind has it. */
+    bool repeats;      /* Later markers follow closely, so the label goes before it. */
 };
 
 struct timeline_scale {
@@ -31,24 +32,30 @@ void explore_find_column_samples(const struct explore_row *row, uint64_t end_ns,
     *end = ui_min(ui_max(*end, *first + 1), row->sample_count);
 }
 
-/* With a strip, the track is red where the selected row's strip is. Otherwise it shows downtime. */
+static bool was_down_at(const struct status_history *history, uint64_t time_ns)
+{
+    uint32_t count = status_history_until(history, time_ns);
+    return count && (history->samples[count - 1].response == STATUS_NO_RESPONSE ||
+                     history->samples[count - 1].response == STATUS_ONLY_ERRORS);
+}
+
+/* The track is red where the selected row's strip is, and during downtime. */
 static bool is_column_harmed(const struct explore *explore, const struct look *look,
                              const struct timeline_scale *scale, int column)
 {
     const struct explore_row *row = explore_get_selected_row(explore);
-    if (explore->experiment->strip != EXPERIMENT_NONE) {
-        int first = 0, end = 0;
-        if (explore_row_has_figures(row) && playback_has_arrived(&explore->playback))
-            explore_find_column_samples(row, scale->end_ns, column, scale->count, &first, &end);
-        while (first < end && !row->destroyed[first])
-            first++;
-        return first < end;
-    }
+    const struct experiment_plan *plan = &explore->playback.plan;
     const struct status_history *history = &look->tracks.status;
-    uint32_t count = status_history_until(history, scale->end_ns / (uint64_t)scale->count *
-                                                       (uint64_t)(column + 1));
-    return count && (history->samples[count - 1].response == STATUS_NO_RESPONSE ||
-                     history->samples[count - 1].response == STATUS_ONLY_ERRORS);
+    uint64_t time_ns = scale->end_ns / (uint64_t)scale->count * (uint64_t)(column + 1);
+    int first = 0, end = 0;
+    if (explore_row_has_figures(row) && playback_has_arrived(&explore->playback))
+        explore_find_column_samples(row, scale->end_ns, column, scale->count, &first, &end);
+    for (int i = first; i < end; i++)
+        if (row->destroyed[i])
+            return true;
+    /* A status covers the second before it, so an outage shows in it only a second later. */
+    return plan->fault_count && time_ns > plan->faults[0].time_ns &&
+           (was_down_at(history, time_ns) || was_down_at(history, time_ns + SECOND_NS));
 }
 
 /* The faults come first, because their labels matter more. */
@@ -57,13 +64,15 @@ static int list_markers(struct timeline_marker markers[MAX_MARKERS], const struc
 {
     const struct explore *explore = explore_of(model);
     const struct experiment_plan *plan = &explore->position.plan;
+    const struct experiment_action *actions = explore->experiment->actions;
     const char *labels[] = {tr(model->language, "Snapshot", "스냅샷"),
                             tr(model->language, "Failover", "페일오버")};
     int count = 0;
     for (int i = plan->fault_count; i-- > 0;)
         markers[count++] = (struct timeline_marker){
-            find_time_column(scale, plan->faults[i].time_ns), STYLE_BAD,
-            explore->experiment->actions[plan->faults[i].action].label.in[model->language]};
+            find_time_column(scale, plan->faults[i].time_ns),
+            actions[plan->faults[i].action].is_harmful ? STYLE_BAD : STYLE_YOU,
+            actions[plan->faults[i].action].label.in[model->language], false};
     for (uint32_t i = 0; snapshot && i < snapshot->news_count; i++) {
         const struct news *news = &snapshot->news[i];
         int kind = news->what == TRACE_FAILOVER_END;
@@ -71,7 +80,7 @@ static int list_markers(struct timeline_marker markers[MAX_MARKERS], const struc
         if ((!kind && news->what != TRACE_SNAPSHOTTED) || news->time_ns < SECOND_NS / 2)
             continue;
         markers[count++] = (struct timeline_marker){find_time_column(scale, news->time_ns),
-                                                    STYLE_GOOD, labels[kind]};
+                                                    STYLE_GOOD, labels[kind], !kind};
         labels[kind] = NULL;
     }
     return count;
@@ -90,7 +99,8 @@ static void draw_markers_and_labels(struct canvas *canvas, struct rect area,
                                     const struct timeline_marker *markers, int count)
 {
     for (int i = 0; i < count; i++)
-        if (are_cells_blank(canvas, area.row, markers[i].column, markers[i].column + 1))
+        if (are_cells_blank(canvas, area.row, markers[i].column - markers[i].repeats,
+                            markers[i].column + 1 + markers[i].repeats))
             ui_text(canvas, area.row, markers[i].column, 0, markers[i].style, "▼");
     for (int i = 0; i < count; i++) {
         int width = ui_width(markers[i].label), after = markers[i].column + 2;
@@ -99,7 +109,7 @@ static void draw_markers_and_labels(struct canvas *canvas, struct rect area,
                           are_cells_blank(canvas, area.row, after - 1, after + width + 1);
         bool fits_before = before >= area.column &&
                            are_cells_blank(canvas, area.row, before - 1, before + width + 1);
-        bool goes_before = fits_before && (!fits_after || markers[i].style == STYLE_GOOD);
+        bool goes_before = fits_before && (!fits_after || markers[i].repeats);
         if (width && (goes_before || fits_after))
             ui_text(canvas, area.row, goes_before ? before : after, 0, STYLE_TEXT,
                     markers[i].label);
@@ -115,7 +125,7 @@ void explore_draw_timeline(const struct model *model, struct canvas *canvas, str
     struct timeline_marker markers[MAX_MARKERS];
     struct timeline_scale scale = {columns->scale, columns->end - columns->scale,
                                    explore_get_timeline_end_ns(explore)};
-    if (scale.count == 0) {
+    if (!columns->has_strips) {
         scale.first = area.column + (canvas->phone ? 0 : CLOCK_COLUMNS);
         scale.count = area.column + area.columns - scale.first;
     }

@@ -4,11 +4,12 @@
 
 #include "lab/app/explore/explore.h"
 
-/* The timeline and the rows' drawings share one scale, so they share these columns. */
+/* The timeline and the rows' strips share one scale, so they share these columns. */
 struct explore_columns {
     int label;       /* Where a value's label starts. */
     int scale, end;  /* The scale's first column and the one after its last; equal without room. */
     int figures_end; /* The column after the last figure. */
+    bool has_strips; /* Otherwise the rows have bars, and the timeline has a scale of its own. */
 };
 
 struct explore_columns explore_lay_out_columns(const struct model *model,

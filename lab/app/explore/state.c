@@ -123,7 +123,12 @@ static void set_position(struct model *model, const struct explore_position *pos
     struct explore *explore = explore_of(model);
     struct playback *playback = &explore->playback;
     const struct explore_row *row = explore_get_selected_row(explore);
-    uint64_t span_ns = explore_row_has_figures(row) ? row->last_request_ns : 0;
+    /* The picture compares with the previous run only if the table still shows that run. */
+    struct experiment_plan other = position->plan;
+    if (position->tab != EXPERIMENT_NONE)
+        other.values[position->tab] = explore->position.plan.values[position->tab];
+    bool stays_in_table = plan_equals(explore->experiment, &other, &explore->position.plan);
+    uint64_t span_ns = stays_in_table && explore_row_has_figures(row) ? row->last_request_ns : 0;
     bool was_clip = explore_get_picture(explore)->has_time_axis;
     const struct experiment_plan *plan = &explore->position.plan;
     assert(plan_is_complete(explore->experiment, &position->plan));

@@ -18,7 +18,12 @@ void explore_append_figure(struct text *to, const struct experiment *experiment,
     }
     unsigned flags = metric_name_of(experiment->probes[probe].metric).flags;
     struct value value = figures_round_time(flags, row->result.figures[probe]);
-    if (value.unit != UNIT_SIZE)
+    if ((flags & METRIC_DOWNTIME) && row->result.ends_in_outage && value.number > 0 &&
+        !experiment->probes[probe].before) {
+        char amount[EXPLORE_LABEL_BYTES] = "";
+        figures_add_result(&TEXT(amount), &value, language);
+        text_printf(to, tr(language, "over %s", "%s 이상"), amount);
+    } else if (value.unit != UNIT_SIZE)
         figures_add_result(to, &value, language);
     else if (flags & METRIC_HEAP)
         figures_add_binary_size(to, value.number);

@@ -1,7 +1,7 @@
 /* The header and the margins of home, lessons and meetings. */
 #include "lab/app/view/page.h"
 
-#define SPACED_STEPS 5 /* On a small screen, more steps have no blanks between them. */
+#define SPACED_STEPS 5 /* On a small screen, more steps may have no blanks between them. */
 
 struct rect page_body(const struct canvas *canvas)
 {
@@ -25,14 +25,22 @@ static bool shows_key(const struct page_header *header, int index)
            ui_width(header->tabs[index].key) == 1;
 }
 
+static bool are_steps_crowded(const struct canvas *canvas, const struct page_header *header)
+{
+    int needed = ui_width(header->title) + ui_width(header->note) + 4;
+    for (int i = 0; i < header->tab_count; i++)
+        needed += ui_width(header->tabs[i].label) + 3;
+    return header->tab_count > SPACED_STEPS && (canvas->phone || needed > canvas->columns);
+}
+
 /* Draws right-aligned tabs with a heavy rule under the current one, and returns their first column.
  */
 static int draw_tabs(struct canvas *canvas, int row, int end, const struct page_header *header)
 {
-    const char *gap = !header->steps                     ? "   "
-                      : canvas->large                    ? "  ›  "
-                      : header->tab_count > SPACED_STEPS ? "›"
-                                                         : " › ";
+    const char *gap = !header->steps                      ? "   "
+                      : canvas->large                     ? "  ›  "
+                      : are_steps_crowded(canvas, header) ? "›"
+                                                          : " › ";
     int start = end + ui_width(gap);
     for (int i = 0; i < header->tab_count; i++)
         start -= ui_width(header->tabs[i].label) + 2 * shows_key(header, i) + ui_width(gap);

@@ -63,6 +63,7 @@ struct stage {
     bool exploring;
     uint64_t span_ns;          /* How long the run's traffic lasts: a scale that stays fixed. */
     uint64_t previous_span_ns; /* The same before the learner changed a setting, or 0. */
+    int64_t max_at_risk;       /* The most writes that a compared run has at risk, or 0. */
     unsigned selected;         /* The selected item, from 1, or 0. A click on it is a SPOT_ITEM. */
     const char *detail;        /* The part of the view that a tour reveals, or NULL. */
     /* The modes of picture_modes.h set these three while they draw. */

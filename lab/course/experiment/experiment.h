@@ -87,7 +87,8 @@ struct experiment_action {
     char key[2];
     struct words label;
     struct experiment_filter when;
-    bool once; /* A run can have it only once. */
+    bool once;       /* A run can have it only once. */
+    bool is_harmful; /* One of its commands is a fault, unlike those of a promotion. */
     uint32_t line;
 };
 

@@ -60,7 +60,7 @@ bool loader_add_when(struct experiment_loader *loader, const char *words,
 bool loader_add_tabs(struct experiment_loader *loader, const char *words,
                      struct experiment_filter *filter);
 /* Makes every run read the metric, and returns its probe or EXPERIMENT_NONE. */
-int loader_add_probe(struct experiment_loader *loader, const char *metric, bool before);
+int loader_add_probe(struct experiment_loader *loader, const char *metric);
 /* Checks the syntax of "METRIC OP VALUE", and makes every run track its metric. */
 bool loader_read_condition(struct experiment_loader *loader, const char *text,
                            struct experiment_condition *condition);

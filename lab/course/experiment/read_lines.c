@@ -23,7 +23,10 @@ static bool check_commands(struct experiment_loader *loader)
             verb += 2;
         const char *name = command_word(&part, verb);
         bool known = command_check(&part, 0, false, &loader->error);
-        if (known && (verb_find(name) || word_listed(name, "ramp stop-every unschedule")))
+        const struct verb *row = verb_find(name);
+        if (row && row->effect == EFFECT_FAULT && loader->owner.action != EXPERIMENT_NONE)
+            loader->experiment->actions[loader->owner.action].is_harmful = true;
+        if (known && (row || word_listed(name, "ramp stop-every unschedule")))
             continue;
         if (known)
             error_set(&loader->error, ERROR_EXPLORE_COMMAND, (uint16_t)verb, name);
@@ -271,17 +274,24 @@ static bool read_measure(struct experiment_loader *loader)
     struct experiment *experiment = loader->experiment;
     struct experiment_measure measure = {.red = EXPERIMENT_NONE};
     const char *metric;
+    bool before = false;
     if (!loader_check_room(loader, experiment->measure_count, EXPERIMENT_MEASURES, "measure") ||
         !loader_take_word(loader, &metric) ||
-        (measure.probe = loader_add_probe(loader, metric, false)) == EXPERIMENT_NONE ||
+        (measure.probe = loader_add_probe(loader, metric)) == EXPERIMENT_NONE ||
         !loader_take_label(loader, &measure.label))
         return false;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
-        experiment->probes[measure.probe].before |= loader_take_flag(loader, "before");
+        before |= loader_take_flag(loader, "before");
         if (!take_filter(loader, &measure.when) || !take_condition(loader, "red", &measure.red))
             return false;
     }
+    /* A metric has one figure in a row, in sentences and in JSON, so it has one moment. */
+    for (int i = 0; i < experiment->measure_count; i++)
+        if (experiment->measures[i].probe == measure.probe &&
+            experiment->probes[measure.probe].before != before)
+            return loader_fail(loader, ERROR_LESSON_TWICE, metric, NULL);
+    experiment->probes[measure.probe].before = before;
     for (int tab = 0; tab < EXPERIMENT_CONTROLS; tab++) {
         int count = 0;
         for (int i = 0; i < experiment->measure_count; i++)
@@ -302,7 +312,7 @@ static bool read_strip(struct experiment_loader *loader)
     if (experiment->strip != EXPERIMENT_NONE)
         return loader_fail(loader, ERROR_LESSON_TWICE, "strip", NULL);
     return loader_take_word(loader, &metric) &&
-           (experiment->strip = loader_add_probe(loader, metric, false)) != EXPERIMENT_NONE &&
+           (experiment->strip = loader_add_probe(loader, metric)) != EXPERIMENT_NONE &&
            loader_take_label(loader, &experiment->strip_label) && loader_check_end(loader);
 }
 

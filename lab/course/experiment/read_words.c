@@ -120,15 +120,13 @@ bool loader_take_label(struct experiment_loader *loader, struct words *label)
     return take_translated(loader, LABEL_MAX_CELLS, label);
 }
 
-int loader_add_probe(struct experiment_loader *loader, const char *metric, bool before)
+int loader_add_probe(struct experiment_loader *loader, const char *metric)
 {
     struct experiment *experiment = loader->experiment;
     struct metric_name name;
     int index = experiment_find_probe(experiment, metric);
-    if (index != EXPERIMENT_NONE) {
-        experiment->probes[index].before |= before;
+    if (index != EXPERIMENT_NONE)
         return index;
-    }
     if (!metric_name_parse(&name, metric) || name.variants[0] || name.scope == OWNER_SEARCH) {
         loader_fail(loader, ERROR_NOT_A_METRIC, metric, NULL);
         return EXPERIMENT_NONE;
@@ -136,7 +134,7 @@ int loader_add_probe(struct experiment_loader *loader, const char *metric, bool 
     if (!loader_check_room(loader, experiment->probe_count, EXPERIMENT_PROBES, "METRIC"))
         return EXPERIMENT_NONE;
     experiment->probes[experiment->probe_count] = (struct experiment_probe){
-        loader_keep_string(loader, metric, strlen(metric)), before, loader->command.line};
+        loader_keep_string(loader, metric, strlen(metric)), false, loader->command.line};
     return experiment->probe_count++;
 }
 
@@ -162,8 +160,8 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
                   experiment_find_value(&experiment->controls[check->tab], row) == EXPERIMENT_NONE))
         check->failed = !loader_fail(check->loader, ERROR_EXPLORE_ROW, row, NULL);
     else
-        check->failed = loader_add_probe(check->loader, colon ? colon + 1 : placeholder, false) ==
-                        EXPERIMENT_NONE;
+        check->failed =
+            loader_add_probe(check->loader, colon ? colon + 1 : placeholder) == EXPERIMENT_NONE;
     return true;
 }
 
@@ -237,5 +235,5 @@ bool loader_read_condition(struct experiment_loader *loader, const char *text,
         return loader_fail(loader, ERROR_EXPLORE_CONDITION, text, NULL);
     *condition = (struct experiment_condition){loader_keep_string(loader, text, strlen(text)),
                                                loader->command.line};
-    return loader_add_probe(loader, command_word(&words, 0), false) != EXPERIMENT_NONE;
+    return loader_add_probe(loader, command_word(&words, 0)) != EXPERIMENT_NONE;
 }

@@ -253,12 +253,24 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
     return true;
 }
 
+static bool is_any_client_down(const struct world *world)
+{
+    for (uint32_t id = component_next(world, 0, KIND_NONE); id;
+         id = component_next(world, id, KIND_NONE)) {
+        const struct kind *kind = component_kind(world, id);
+        if (kind->is_dark && kind->is_dark(world, id))
+            return true;
+    }
+    return false;
+}
+
 void experiment_run_measure(struct experiment_run *run)
 {
     const struct experiment *experiment = run->experiment;
     if (run->result.error.id)
         return;
     read_probes(run, false);
+    run->result.ends_in_outage = is_any_client_down(session_variant(run->session, 0)->world);
     for (int i = 0; i < experiment->condition_count; i++)
         if (session_holds_in(run->session, 0, experiment->conditions[i].text, &(struct value){0},
                              &(bool){false}))

@@ -13,6 +13,7 @@ struct experiment_result {
     uint32_t known;      /* The probes that have a value. */
     uint32_t conditions; /* Those that are true at the end. */
     uint32_t skipped;    /* The plan's faults that could not happen. */
+    bool ends_in_outage; /* Its downtime would have gone on growing. */
     struct error error;  /* Why the run failed, with its line and column; `id` is NULL otherwise. */
 };
 

@@ -73,7 +73,8 @@ static int width_until(const char *from, const char *end)
 /* "100 ms", "40 %": the unit stays on the line of its number, also with a Korean ending. */
 static bool is_unit(const char *words)
 {
-    static const char *const units[] = {"%", "ns", "us", "ms", "s", "B", "KB", "MB", "GB", "/s"};
+    static const char *const units[] = {"%",  "ns", "us", "ms",  "s",   "B",
+                                        "KB", "MB", "GB", "MiB", "GiB", "/s"};
     size_t bytes = strcspn(words, " \n.,:;?!)");
     for (size_t i = 0; i < bytes; i++)
         if ((words[i] & 0x80) != 0)

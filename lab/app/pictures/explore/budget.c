@@ -1,4 +1,5 @@
 /* `view: budget`: a server's memory as one bar, which its connections fill. */
+#include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/explore/shapes.h"
 
 enum {
@@ -47,9 +48,9 @@ static bool budget_take(const struct stage *stage, unsigned side, struct budget 
 /* Memory is in the binary units of -Xmx, with three significant digits. */
 static const char *format_memory(struct stage *stage, uint64_t bytes)
 {
-    double mebibytes = (double)bytes / (1 << 20);
-    return mebibytes >= 999.5 ? stage_print(stage, "%.3g GiB", mebibytes / 1024)
-                              : stage_print(stage, "%.0f MiB", mebibytes);
+    char size[32] = "";
+    figures_add_binary_size(&TEXT(size), (int64_t)bytes);
+    return stage_print(stage, "%s", size);
 }
 
 static const char *format_connections(struct stage *stage, const struct budget *budget)
@@ -222,11 +223,11 @@ static void draw_budget(struct stage *stage, unsigned side, struct canvas *canva
     struct ui_box users = {.title = SAY("users", "사용자"),
                            .name = "users",
                            .component = budget.users->name,
-                           .lines = {PRINT("%s connected", "접속 %s명",
+                           .lines = {PRINT("%s connected", "%s명 연결됨",
                                            redis_number(stage, STYLE_STRONG, budget.connected))}};
     if (budget.not_connected > 0) {
-        users.lines[1] = PRINT(UI_BAD("%s not connected"), UI_BAD("미접속 %s명"), missing);
-        users.short_lines[1] = PRINT(UI_BAD("%s offline"), UI_BAD("미접속 %s명"), missing);
+        users.lines[1] = PRINT(UI_BAD("%s not connected"), UI_BAD("%s명 연결 안 됨"), missing);
+        users.short_lines[1] = PRINT(UI_BAD("%s offline"), UI_BAD("미연결 %s명"), missing);
     }
     if (canvas->columns < BUDGET_USERS_COLUMNS) {
         int column = ui_text(canvas, 0, 1, 0, STYLE_MUTED, users.lines[0]) + 2;

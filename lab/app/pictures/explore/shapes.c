@@ -68,6 +68,7 @@ int64_t shape_get_dot_capacity(const struct stage *stage, uint64_t max_ns, int64
     uint64_t count = look_setting(look, client, "count");
     uint64_t due = look_setting(look, client, "rate") / RATE_ONE * seconds;
     due = count && count < due ? count : due;
+    due = stage->max_at_risk > 0 ? (uint64_t)stage->max_at_risk : due;
     int64_t capacity = due > MIN_DOT_CAPACITY && due < INT32_MAX ? (int64_t)due : MIN_DOT_CAPACITY;
     while (capacity + capacity / 20 < amount)
         capacity *= 2;

@@ -7,7 +7,8 @@
 #include "lab/app/model/variants.h"
 #include "lab/screens/lesson/flow/flow.h"
 
-#define STEP_TABS 6
+#define STEP_TABS            6
+#define PHONE_HEADER_MARGINS 6 /* The back arrow, both edges and a gap. */
 
 static bool can_go_forward(const struct model *model)
 {
@@ -65,7 +66,10 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
     if (flow->step < STEP_PREDICT && flow_has_explore(model) && !canvas->large) {
         text_printf(&TEXT(position), tr(language, UI_YOU("%s") " 1 of %d", UI_YOU("%s") " 1/%d"),
                     tabs[0].label, count);
-        header = (struct page_header){.title = header.title, .right = position};
+        /* On a phone, a long title needs the whole row. */
+        int room = canvas->columns - ui_width(header.title) - PHONE_HEADER_MARGINS;
+        header = (struct page_header){.title = header.title,
+                                      .right = ui_width(position) <= room ? position : NULL};
     }
     if (flow->mode == FLOW_REVIEW)
         header =
