@@ -1,0 +1,305 @@
+/* What Explore does for each key, click and tap, by the rules of docs/using.md. */
+#include <sys/resource.h>
+
+#include "lab/app/open/open.h"
+#include "lab/open.h"
+#include "tests/unit/fixtures/explore_fixture.h"
+#include "tests/unit/fixtures/phone_fixture.h"
+
+static const struct experiment_plan *get_plan(const struct lab *lab)
+{
+    return &explore_of(&lab->model)->position.plan;
+}
+
+static uint64_t get_clock_ns(const struct lab *lab)
+{
+    return playback_get_clock_ns(&explore_of(&lab->model)->playback);
+}
+
+static void press_and_wait(struct lab *lab, enum key_code code)
+{
+    press(lab, code);
+    wait_for_result(lab);
+}
+
+static bool open_link(struct lab *lab, const char *link)
+{
+    struct address address;
+    address_read(link, &address);
+    return open_address(&lab->model, &address);
+}
+
+/* --- Faults and settings ---------------------------------------------------------------------- */
+
+static void a_fault_happens_at_the_key_press_and_the_run_stops_at_its_worst(void **state)
+{
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
+    (void)state;
+    page_wait(lab, 2 * SECOND_NS);
+    uint64_t pressed_ns = get_clock_ns(lab);
+    assert_true(pressed_ns > 8 * SECOND_NS);
+    assert_shows(lab, "Enter  Power cut");
+    press_and_wait(lab, KEY_CODE_ENTER);
+    assert_int_equal(get_plan(lab)->fault_count, 1);
+    assert_in_range(get_plan(lab)->faults[0].time_ns, pressed_ns, pressed_ns + 100 * MS_NS);
+    assert_false(update_wants_frames(&lab->model));
+    assert_in_range(get_clock_ns(lab), pressed_ns, pressed_ns + 3 * SECOND_NS);
+    assert_shows(lab, "no response");
+    assert_shows(lab, "Enter  Replay with RDB");
+    close_lab(lab);
+}
+
+static void a_setting_replays_the_same_faults_and_undo_takes_each_step_back(void **state)
+{
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
+    (void)state;
+    page_wait(lab, SECOND_NS);
+    press_and_wait(lab, KEY_CODE_ENTER);
+    const struct experiment_plan first = *get_plan(lab);
+    press_and_wait(lab, KEY_CODE_DOWN);
+    assert_true(plan_has_same_faults(&first, get_plan(lab)));
+    assert_shows(lab, "● RDB");
+    type(lab, "R");
+    assert_int_equal(get_plan(lab)->fault_count, 0);
+    assert_shows(lab, "● RDB");
+    type(lab, "u");
+    assert_true(plan_has_same_faults(&first, get_plan(lab)));
+    type(lab, "uu");
+    assert_int_equal(get_plan(lab)->fault_count, 0);
+    assert_shows(lab, "● None");
+    close_lab(lab);
+}
+
+static void a_fault_without_a_target_is_not_offered_and_its_row_skips_it(void **state)
+{
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
+    (void)state;
+    wait_for_result(lab);
+    assert_hides(lab, "Kill the replica");
+    type(lab, "x");
+    assert_int_equal(get_plan(lab)->fault_count, 0);
+    press(lab, KEY_CODE_RIGHT);
+    press_and_wait(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "x  Kill the replica");
+    type(lab, "x");
+    wait_for_result(lab);
+    assert_shows(lab, "skipped: Kill the replica");
+    assert_hides(lab, "x  Kill the replica");
+    close_lab(lab);
+}
+
+static void a_typed_value_is_checked_and_becomes_a_row(void **state)
+{
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
+    (void)state;
+    press(lab, KEY_CODE_LEFT);
+    assert_shows(lab, "Other...");
+    press(lab, KEY_CODE_DOWN);
+    type(lab, "91");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "from 1 to 90");
+    press(lab, KEY_CODE_BACKSPACE);
+    press_and_wait(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "● 9/s");
+    close_lab(lab);
+}
+
+static void downtime_that_has_not_ended_is_a_lower_bound(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    (void)state;
+    assert_true(open_link(lab, "#explore=spof,1@10.5s&compare=balancers"));
+    wait_for_result(lab);
+    assert_shows(lab, "over 29 s");
+    assert_shows(lab, " 3 s");
+    assert_hides(lab, "over 3 s");
+    close_lab(lab);
+}
+
+/* --- Tours ------------------------------------------------------------------------------------ */
+
+static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    page_open_lesson(lab, 1);
+    wait_for_result(lab);
+    assert_hides(lab, "RDB");
+    press_and_wait(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "all 8,520 acknowledged orders are lost");
+    assert_hides(lab, "2,119");
+    press_and_wait(lab, KEY_CODE_ENTER);
+    press_and_wait(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "8,520");
+    assert_shows(lab, "2,119");
+    assert_shows(lab, "Only the last 119 orders");
+    /* These would give away the lesson's question. */
+    assert_hides(lab, "Restart");
+    assert_hides(lab, "Snapshot every");
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
+    assert_null(explore_of(&lab->model)->experiment);
+    close_lab(lab);
+}
+
+static void off_the_tour_the_headline_describes_the_run_and_the_button_leads_back(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    page_open_lesson(lab, 1);
+    press(lab, KEY_CODE_ENTER);
+    press(lab, KEY_CODE_ENTER);
+    press_and_wait(lab, KEY_CODE_UP);
+    assert_shows(lab, "The power cut lost all 8,520 orders");
+    assert_shows(lab, "Back to the tour");
+    press_and_wait(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Only the 2,119 orders");
+    type(lab, "]");
+    assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
+    close_lab(lab);
+}
+
+/* --- Mouse, touch, links and the sandbox ------------------------------------------------------ */
+
+static void tabs_rows_and_buttons_can_be_clicked(void **state)
+{
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
+    (void)state;
+    wait_for_result(lab);
+    page_click_on(lab, "○ AOF");
+    page_click_on(lab, "Fsync everysec");
+    page_click_on(lab, "○ always");
+    wait_for_result(lab);
+    page_click_on(lab, "Power cut");
+    wait_for_result(lab);
+    assert_shows(lab, "Fsync: always. Lost: 0.");
+    page_click_on(lab, "Start over");
+    assert_int_equal(get_plan(lab)->fault_count, 0);
+    close_lab(lab);
+}
+
+static void a_phone_has_a_large_target_for_everything(void **state)
+{
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 40, 36);
+    (void)state;
+    wait_for_result(lab);
+    page_assert_nothing_cut(lab);
+    tap(lab, (struct spot){SPOT_ITEM, EXPLORE_FIRST_VALUE + 2});
+    assert_shows(lab, "● AOF");
+    tap(lab, spot_key("->"));
+    assert_shows(lab, "● everysec");
+    wait_for_result(lab);
+    page_assert_nothing_cut(lab);
+    tap(lab, spot_key("Enter"));
+    assert_int_equal(get_plan(lab)->fault_count, 1);
+    tap(lab, spot_key("M"));
+    tap(lab, spot_key("R"));
+    assert_int_equal(get_plan(lab)->fault_count, 0);
+    close_lab(lab);
+}
+
+static void a_link_opens_the_same_settings_and_faults(void **state)
+{
+    static const char link[] =
+        "#explore=persistence,persistence=rdb,every=5s,p@88.4s&compare=every";
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    (void)state;
+    assert_true(open_link(lab, link));
+    wait_for_result(lab);
+    assert_shows(lab, "The power cut lost 879 orders");
+    type(lab, "y");
+    assert_non_null(strstr(lab->model.answer, link));
+    close_lab(lab);
+}
+
+static void a_bad_link_says_why_and_never_opens_a_file(void **state)
+{
+    static const char *const cases[][2] = {
+        {"#explore=persistance", "no experiment"},
+        {"#explore=" OUTAGE_SOURCE_DIR "/lessons/experiments/spof.lab", "no experiment"},
+        {"#explore=../experiments/spof", "no experiment"},
+        {"#explore=spof,servers=three", "three"},
+        {"#explore=spof,z@3s", "no fault with the key"},
+        {"#explore=spof,1@9999h", "9999h"},
+        {"#explore=spof&compare=nothing", "no setting"}};
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_false(open_link(lab, cases[i][0]));
+        if (!strstr(lab->model.message, cases[i][1]))
+            fail_msg("%s: %s", cases[i][0], lab->model.message);
+        assert_null(explore_of(&lab->model)->experiment);
+    }
+    close_lab(lab);
+}
+
+static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
+{
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
+    struct value lost;
+    (void)state;
+    page_wait(lab, SECOND_NS);
+    press(lab, KEY_CODE_ENTER);
+    press_and_wait(lab, KEY_CODE_DOWN);
+    const struct experiment_plan plan = *get_plan(lab);
+    int64_t expected = explore_get_selected_row(explore_of(&lab->model))->result.figures[0].number;
+    uint64_t clock_ns = get_clock_ns(lab);
+    type(lab, "s");
+    page_wait(lab, SECOND_NS);
+    assert_true(lab->model.screen->shows & SHOWS_WORLD);
+    assert_int_equal(now_ns(lab), clock_ns);
+    assert_true(session_figure(lab->model.session, "orders.lost", &lost));
+    assert_true(expected > 0);
+    assert_int_equal(lost.number, expected);
+    press_and_wait(lab, KEY_CODE_ESCAPE);
+    assert_true(plan_equals(explore_of(&lab->model)->experiment, &plan, get_plan(lab)));
+    assert_shows(lab, "● RDB");
+    close_lab(lab);
+}
+
+/* --- Left running ----------------------------------------------------------------------------- */
+
+static long measure_peak_after_runs(struct lab *lab, int runs)
+{
+    struct rusage usage;
+    for (int run = 0; run < runs; run++)
+        for (uint64_t before_ns = 0; get_clock_ns(lab) >= before_ns; page_wait(lab, FRAME_NS)) {
+            before_ns = get_clock_ns(lab);
+            assert_true(before_ns <= 30 * SECOND_NS);
+        }
+    assert_int_equal(getrusage(RUSAGE_SELF, &usage), 0);
+    return usage.ru_maxrss;
+}
+
+/* This case comes first, because the peak of an earlier one would hide any growth. */
+static void a_run_without_a_fault_starts_again_and_holds_no_more_memory(void **state)
+{
+    (void)state;
+#ifdef SANITIZED
+    skip(); /* The sanitizer keeps freed memory for a while. */
+#endif
+    struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
+    long peak = measure_peak_after_runs(lab, 5);
+    assert_in_range(measure_peak_after_runs(lab, 60), peak, peak + peak / 10);
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_run_without_a_fault_starts_again_and_holds_no_more_memory),
+        cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_stops_at_its_worst),
+        cmocka_unit_test(a_setting_replays_the_same_faults_and_undo_takes_each_step_back),
+        cmocka_unit_test(a_fault_without_a_target_is_not_offered_and_its_row_skips_it),
+        cmocka_unit_test(a_typed_value_is_checked_and_becomes_a_row),
+        shipped_lessons_test(downtime_that_has_not_ended_is_a_lower_bound),
+        shipped_lessons_test(the_first_tour_compares_three_kinds_of_persistence_in_three_keys),
+        shipped_lessons_test(off_the_tour_the_headline_describes_the_run_and_the_button_leads_back),
+        cmocka_unit_test(tabs_rows_and_buttons_can_be_clicked),
+        cmocka_unit_test(a_phone_has_a_large_target_for_everything),
+        shipped_lessons_test(a_link_opens_the_same_settings_and_faults),
+        shipped_lessons_test(a_bad_link_says_why_and_never_opens_a_file),
+        cmocka_unit_test(the_sandbox_opens_the_same_run_and_leads_back),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

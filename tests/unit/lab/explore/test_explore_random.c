@@ -1,0 +1,244 @@
+/*
+ * Under random keys, resizes and amounts of work, every row equals a plain `outage run`.
+ *
+ * The test writes each script itself, so it shares nothing with the code that runs a row.
+ * Usage: test_explore_random [SEEDS [FIRST_SEED]]
+ */
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/explore_fixture.h"
+#include "tests/unit/fixtures/shell.h"
+
+#define STEPS        60
+#define SCRIPT_BYTES 4096
+#define SCRIPTS_KEPT 2048
+#define WARM_UP_NS   (2 * SECOND_NS)
+#define SETTLE_NS    (4 * SECOND_NS)
+#define POWER_OFF_NS (2 * SECOND_NS)
+
+enum { DISK, FSYNC, COPIES, RATE };
+enum { POWER_CUT, KILL_REPLICA };
+enum { LOST, ACKED, P99 };
+
+static unsigned seed_count = 4, first_seed = 1;
+static struct {
+    unsigned scripts, second_faults, skipped_faults, interrupted_rows, undos, pictures;
+} seen;
+
+/* --- The expected rows ------------------------------------------------------------------------ */
+
+static void append_settings(struct text *script, const struct experiment_plan *plan)
+{
+    static const char *const disks[] = {"", "set cache save=\"3 1\"\n",
+                                        "set cache appendonly=yes\n"};
+    text_add(script, SMALL_WORLD);
+    text_add(script, disks[plan->values[DISK]]);
+    if (plan->values[DISK] == 2 && plan->values[FSYNC])
+        text_add(script, "set cache appendfsync=always\n");
+    if (plan->values[COPIES])
+        text_add(script, "add store replica on redis-2 save=\"\" replicaof=cache\n");
+    if (plan->values[RATE])
+        text_printf(script, "set orders rate=%d/s\n", (int)plan->numbers[RATE]);
+}
+
+static void append_run_until(struct text *script, uint64_t *now_ns, uint64_t until_ns)
+{
+    if (*now_ns < WARM_UP_NS && until_ns >= WARM_UP_NS) {
+        text_printf(script, "run %llums\nmark warm\n",
+                    (unsigned long long)((WARM_UP_NS - *now_ns) / MS_NS));
+        *now_ns = WARM_UP_NS;
+    }
+    if (until_ns > *now_ns)
+        text_printf(script, "run %llums\n", (unsigned long long)((until_ns - *now_ns) / MS_NS));
+    *now_ns = until_ns;
+}
+
+static void append_expect(struct text *script, const struct explore_row *row, int probe)
+{
+    static const char *const metrics[] = {"orders.lost", "orders.acked.since",
+                                          "orders.latency_p99"};
+    if (set_has(row->result.known, probe))
+        text_printf(script, "expect %s == %lld%s\n", metrics[probe],
+                    (long long)row->result.figures[probe].number, probe == P99 ? "ns" : "");
+    else
+        assert_int_equal(probe, P99); /* A fault at the very start comes before any response. */
+}
+
+/* Returns the faults that cannot happen, because their target is missing or down. */
+static uint32_t append_faults(struct text *script, const struct explore_row *row)
+{
+    const struct experiment_plan *plan = &row->plan;
+    bool has_replica = plan->values[COPIES];
+    uint64_t now_ns = 0, power_on_ns = 0;
+    uint32_t skipped = 0;
+    for (int i = 0; i < plan->fault_count; i++) {
+        append_run_until(script, &now_ns, plan->faults[i].time_ns);
+        if (i == 0)
+            append_expect(script, row, P99);
+        if (plan->faults[i].action == POWER_CUT && now_ns >= power_on_ns) {
+            text_add(script, "power-cut redis-1\nafter 2s power-on redis-1\n");
+            power_on_ns = now_ns + POWER_OFF_NS;
+        } else if (plan->faults[i].action == KILL_REPLICA && has_replica) {
+            text_add(script, "kill replica\n");
+            has_replica = false;
+        } else {
+            skipped |= set_of_one(i);
+        }
+    }
+    append_run_until(script, &now_ns, (plan->fault_count ? now_ns : WARM_UP_NS) + SETTLE_NS);
+    if (!plan->fault_count)
+        append_expect(script, row, P99);
+    return skipped;
+}
+
+/* Most steps leave most rows as they were, so each distinct script is run only once. */
+static bool is_new_script(const char *script)
+{
+    static uint64_t hashes[SCRIPTS_KEPT];
+    uint64_t hash = 1;
+    for (; *script; script++)
+        hash = (hash ^ (uint8_t)*script) * UINT64_C(0x100000001b3);
+    bool is_new = hashes[hash % SCRIPTS_KEPT] != hash;
+    hashes[hash % SCRIPTS_KEPT] = hash;
+    return is_new;
+}
+
+static void assert_row_equals_plain_run(const struct explore_row *row)
+{
+    char script[SCRIPT_BYTES] = "", output[SCRIPT_BYTES], line[256], path[] = TEMPORARY_PATH;
+    struct text text = TEXT(script);
+    assert_null(row->result.error.id);
+    append_settings(&text, &row->plan);
+    assert_int_equal(row->result.skipped, append_faults(&text, row));
+    append_expect(&text, row, LOST);
+    append_expect(&text, row, ACKED);
+    if (!is_new_script(script))
+        return;
+    write_temporary_file(path, script);
+    snprintf(line, sizeof line, "\"$OUTAGE_PROGRAM\" run %s --quiet 2>&1", path);
+    int status = shell_run(line, output, sizeof output);
+    assert_int_equal(unlink(path), 0);
+    if (status != 0)
+        fail_msg("%s\n%s", script, output);
+    seen.scripts++;
+    seen.second_faults += row->plan.fault_count > 1;
+    seen.skipped_faults += row->result.skipped != 0;
+}
+
+/* --- What the screen shows -------------------------------------------------------------------- */
+
+static void assert_row_is_on_screen(struct lab *lab, const struct explore_row *row, int value)
+{
+    const struct explore *explore = explore_of(&lab->model);
+    char figure[64] = "", line[1024] = "";
+    const struct spot spot = {SPOT_ITEM, EXPLORE_FIRST_VALUE + value};
+    explore_append_figure(&TEXT(figure), explore->experiment, row, LOST, LANGUAGE_EN);
+    for (int i = 0; i < lab->canvas.rows && !strstr(line, figure); i++)
+        if (spot_is(canvas_spot_at(&lab->canvas, i, lab->canvas.columns / 2), spot))
+            canvas_row(&lab->canvas, i, line, sizeof line);
+    assert_non_null(strstr(line, figure));
+}
+
+/* The picture has its own run, which must end where the selected row ends. */
+static void assert_picture_equals_row(const struct explore *explore)
+{
+    const struct explore_row *row = explore_get_selected_row(explore);
+    struct session *session = explore->playback.run.session;
+    struct value acked;
+    if (!session || !explore_row_has_figures(row) || session_now(session) != row->end_ns)
+        return;
+    assert_true(session_figure(session, "orders.acked.since", &acked));
+    assert_int_equal(acked.number, row->result.figures[ACKED].number);
+    seen.pictures++;
+}
+
+static void check_screen(struct lab *lab)
+{
+    const struct explore *explore = explore_of(&lab->model);
+    const struct explore_position *position = &explore->position;
+    int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
+    page_assert_nothing_cut(lab);
+    for (int i = 0; i < count; i++) {
+        const struct explore_row *row = explore_get_row(explore, values[i]);
+        if (!row || row->state != EXPLORE_ROW_DONE)
+            continue;
+        /* The expected run comes from the position, and not from what the row says about itself. */
+        struct explore_row expected = *row;
+        expected.plan = position->plan;
+        expected.plan.values[position->tab] = (uint8_t)values[i];
+        assert_row_equals_plain_run(&expected);
+        assert_row_is_on_screen(lab, row, values[i]);
+    }
+    assert_picture_equals_row(explore);
+}
+
+/* --- Random steps ----------------------------------------------------------------------------- */
+
+/* With few slices of work in a frame, the next key arrives while rows are still running. */
+static void pass_random_time(struct lab *lab, struct dice *dice)
+{
+    bool is_starved = draw(dice, 2);
+    for (uint32_t frames = draw(dice, is_starved ? 4 : 70); frames > 0; frames--) {
+        update_time(&lab->model, FRAME_NS);
+        for (uint32_t slices = is_starved ? draw(dice, 5) : UINT32_MAX; slices > 0; slices--)
+            if (!update_work(&lab->model))
+                break;
+    }
+}
+
+static void take_random_step(struct lab *lab, struct dice *dice)
+{
+    static const enum key_code codes[] = {KEY_CODE_ENTER, KEY_CODE_DOWN,  KEY_CODE_DOWN,
+                                          KEY_CODE_UP,    KEY_CODE_RIGHT, KEY_CODE_LEFT};
+    static const char *const letters[] = {"p", "p", "x", "x", " ", "R"};
+    const struct explore *explore = explore_of(&lab->model);
+    uint32_t kind = draw(dice, 10);
+    seen.interrupted_rows += explore_rows_are_busy(&explore->rows);
+    if (kind < 5) {
+        press(lab, codes[draw(dice, sizeof codes / sizeof *codes)]);
+    } else if (kind < 8) {
+        type(lab, letters[draw(dice, sizeof letters / sizeof *letters)]);
+    } else if (kind == 8 && explore->undo_count) {
+        const struct experiment_plan previous = explore->undo[explore->undo_count - 1].plan;
+        type(lab, "u");
+        assert_true(plan_equals(explore->experiment, &previous, &explore->position.plan));
+        seen.undos++;
+    } else {
+        int columns = 40 + (int)draw(dice, 120);
+        page_resize(lab, columns, (columns < 80 ? 28 : 23) + (int)draw(dice, 25));
+    }
+    if (lab->model.asking) {
+        type(lab, GROUPED(1 + draw(dice, 90)));
+        press(lab, KEY_CODE_ENTER);
+    }
+}
+
+static void every_row_equals_a_plain_run(void **state)
+{
+    (void)state;
+    for (unsigned seed = first_seed; seed < first_seed + seed_count; seed++) {
+        struct dice dice = {seed};
+        struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
+        print_message("seed %u\n", seed);
+        for (int step = 0; step < STEPS; step++) {
+            take_random_step(lab, &dice);
+            check_screen(lab);
+            pass_random_time(lab, &dice);
+            check_screen(lab);
+        }
+        close_lab(lab);
+    }
+    print_message("%u runs, %u with a second fault, %u with a skipped one; %u keys during work, "
+                  "%u undos, %u pictures at their end\n",
+                  seen.scripts, seen.second_faults, seen.skipped_faults, seen.interrupted_rows,
+                  seen.undos, seen.pictures);
+    assert_true(seen.second_faults && seen.skipped_faults && seen.interrupted_rows && seen.undos &&
+                seen.pictures);
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(every_row_equals_a_plain_run)};
+    seed_count = argc > 1 ? (unsigned)strtoul(argv[1], NULL, 10) : seed_count;
+    first_seed = argc > 2 ? (unsigned)strtoul(argv[2], NULL, 10) : first_seed;
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

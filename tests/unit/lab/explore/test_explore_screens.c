@@ -1,0 +1,138 @@
+/* The built-in experiments in both languages: nothing is cut, and no screen has too many words. */
+#include <ctype.h>
+
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/explore_fixture.h"
+
+#define MAX_WORDS 120
+
+static const uint32_t toured_lessons[] = {1, 2, 3, 4, 5, 7, 8, 9, 12};
+static struct dice dice = {1};
+static int most_words;
+
+/* A word has a letter, so figures and drawings do not count. */
+static int count_words(struct lab *lab)
+{
+    int count = 0;
+    for (int i = 0; i < lab->canvas.rows; i++) {
+        char row[2048];
+        bool counted = false;
+        canvas_row(&lab->canvas, i, row, sizeof row);
+        for (const unsigned char *byte = (const unsigned char *)row; *byte; byte++) {
+            bool is_letter = isalpha(*byte) || (*byte >= 0xEA && *byte <= 0xED);
+            count += is_letter && !counted;
+            counted = *byte != ' ' && (counted || is_letter);
+        }
+    }
+    return count;
+}
+
+static void assert_screen(struct lab *lab, bool holds, const char *what)
+{
+    for (int row = 0; !holds && row < lab->canvas.rows; row++)
+        print_message("|%s\n", page_row(lab, row));
+    if (!holds)
+        fail_msg("%s", what);
+}
+
+/* An ellipsis hides a cut from the canvas, and a caption that lacks room simply ends. */
+static void assert_texts_are_whole(struct lab *lab)
+{
+    struct explore_caption caption;
+    char text[EXPLORE_TEXT_BYTES] = "";
+    explore_make_caption(&caption, explore_of(&lab->model), true, lab->model.language);
+    const char *last = caption.detail[0] ? caption.detail : caption.headline;
+    lesson_plain(&TEXT(text), last, last + strlen(last));
+    assert_shows(lab, strrchr(text, ' ') ? strrchr(text, ' ') + 1 : text);
+    for (int row = 0; row < lab->canvas.rows; row++) {
+        char line[2048];
+        canvas_row(&lab->canvas, row, line, sizeof line);
+        const char *dots = strstr(line, "..");
+        assert_screen(lab, !dots || dots[2] == '.', "A label is shortened.");
+    }
+}
+
+static void check_size(struct lab *lab, int columns, int rows)
+{
+    page_resize(lab, columns, rows);
+    page_assert_nothing_cut(lab);
+    assert_texts_are_whole(lab);
+}
+
+static void check_all_sizes(struct lab *lab)
+{
+    for (int language = 0; language < LANGUAGES; language++) {
+        lab->model.language = (enum language)language;
+        check_size(lab, PHONE_COLUMNS, PHONE_ROWS);
+        check_size(lab, COLUMNS_NEEDED, ROWS_NEEDED);
+        check_size(lab, CANVAS_LARGE_COLUMNS, CANVAS_LARGE_ROWS);
+        check_size(lab, 40 + (int)draw(&dice, 40), 28 + (int)draw(&dice, 25));
+        check_size(lab, 80 + (int)draw(&dice, 130), 23 + (int)draw(&dice, 40));
+        check_size(lab, 120, 40);
+        most_words = ui_max(most_words, count_words(lab));
+        assert_screen(lab, count_words(lab) <= MAX_WORDS, "The screen has too many words.");
+    }
+}
+
+static void check_run(struct lab *lab)
+{
+    page_wait(lab, 300 * MS_NS);
+    check_all_sizes(lab);
+    wait_for_result(lab);
+    check_all_sizes(lab);
+}
+
+static void every_stop_of_every_tour_fits(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof toured_lessons / sizeof *toured_lessons; i++) {
+        struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+        int stops = 0;
+        page_open_lesson(lab, toured_lessons[i]);
+        for (; explore_is_shown(&lab->model); stops++) {
+            check_run(lab);
+            press(lab, KEY_CODE_ENTER);
+        }
+        assert_in_range(stops, 2, EXPERIMENT_STOPS);
+        assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
+        close_lab(lab);
+    }
+    print_message("at most %d words\n", most_words);
+}
+
+/* The main button leads through the first fault, and then through the values of every setting. */
+static void every_screen_behind_the_main_button_fits(void **state)
+{
+    char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
+    int count = experiment_list_built_in(names);
+    (void)state;
+    assert_true(count >= 5);
+    for (int i = 0; i < count; i++) {
+        struct lab *lab = open_experiment(names[i], LANGUAGE_EN, 120, 40);
+        const struct explore *explore = explore_of(&lab->model);
+        check_run(lab);
+        for (bool is_last = false; !is_last;) {
+            struct explore_step step = explore_get_next_step(explore);
+            int tab = explore->position.tab;
+            /* Many thousands of WebSockets are slow, so a few values stand for the others. */
+            if (explore->experiment->warm_up_ns > 60 * SECOND_NS && tab == 0)
+                step = (struct explore_step){EXPLORE_NEXT_TAB, 1};
+            is_last =
+                step.kind == EXPLORE_REPLAY || (step.kind == EXPLORE_NEXT_VALUE &&
+                                                step.index < explore->position.plan.values[tab]);
+            press(lab, step.kind == EXPLORE_NEXT_TAB ? KEY_CODE_RIGHT : KEY_CODE_ENTER);
+            check_run(lab);
+        }
+        close_lab(lab);
+    }
+    print_message("at most %d words\n", most_words);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        shipped_lessons_test(every_stop_of_every_tour_fits),
+        shipped_lessons_test(every_screen_behind_the_main_button_fits),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
