@@ -23,6 +23,9 @@ const storedFiles = tab => tab.page.evaluate(async () => {
   return Object.fromEntries([...files].map(([path, bytes]) => [path.split('/').pop(), new TextDecoder().decode(bytes)]));
 });
 
+const releasedFiles = released => Object.fromEntries(
+  Object.entries(released.indexedDB.files).map(([path, base64]) => [basename(path), Buffer.from(base64, 'base64').toString()]));
+
 /** Returns a new profile with what the page of a released version stored, and that stored data. */
 async function releasedProfile(version, profile, url) {
   const released = JSON.parse(readFileSync(new URL(`../released/page-storage-${version}.json`, import.meta.url), 'utf8'));
@@ -77,8 +80,17 @@ export default {
     await tab.shows('도움말');
     assert.equal(await tab.exported(), released.exported);
     assert.match(released.exported, /^attempt .*# tried .*set cache save=/m);
-    const files = Object.entries(released.indexedDB.files).map(([path, base64]) => [basename(path), Buffer.from(base64, 'base64').toString()]);
-    assert.deepEqual(await storedFiles(tab), Object.fromEntries(files));
+    assert.deepEqual(await storedFiles(tab), releasedFiles(released));
+  },
+
+  async 'what the page of 0.8.0 stored opens whole'({open, profile, url}) {
+    const {released, context} = await releasedProfile('0.8.0', profile, url);
+    const tab = await open('#one-redis-2', context);
+    await tab.shows(/one-redis-2\.lab[^]*cache/);
+    await tab.shows('도움말');
+    assert.equal(await tab.exported(), released.exported);
+    assert.match(released.exported, /^attempt .*# tried @f894b0a5,@d7f21ca9/m);
+    assert.deepEqual(await storedFiles(tab), releasedFiles(released));
   },
 
   async 'exported progress is imported by another profile and by the native program'({open, native}) {
