@@ -196,6 +196,9 @@ struct ledger_life {
     uint64_t lost_at_ns; /* when it was lost: the fault, not the restart */
 };
 bool ledger_of(const struct world *world, uint64_t write, struct ledger_life *life);
+/* The same, but the write is also lost if no surviving memory or disk holds it.  This may read all
+ * writes of a store that is down, so it is not meant for loops. */
+bool ledger_of_now(const struct world *world, uint64_t write, struct ledger_life *life);
 
 /* The table of `report ledger`, for people, in either language. */
 void ledger_report(struct world *world, struct text *text, enum language language);

@@ -168,6 +168,20 @@ static bool block_check(const struct world *world, uint32_t first, struct text *
     return true;
 }
 
+/* A survey moves writes between lost and unavailable, so none may vanish or be counted twice. */
+static bool check_survey(const struct world *world, struct text *why)
+{
+    const struct ledger_losses totals = ledger_of_all(world);
+    const struct ledger_loss loss = ledger_loss_of_all(world);
+    const uint64_t affected = totals.lost + totals.unreachable;
+    if (loss.lost <= world->writes && loss.unavailable <= affected &&
+        loss.lost + loss.unavailable >= affected)
+        return true;
+    text_printf(why, "ledger: %" PRIu64 " lost and %" PRIu64 " unavailable of %" PRIu64, loss.lost,
+                loss.unavailable, affected);
+    return false;
+}
+
 bool ledger_check(const struct world *world, struct text *why)
 {
     const struct ledger_root *root = ledger_root(world);
@@ -180,5 +194,5 @@ bool ledger_check(const struct world *world, struct text *why)
     for (uint32_t member = 1; member <= ledger_members(world); member++)
         if (!member_keeper(world, member)->check(world, member, why))
             return false;
-    return true;
+    return check_survey(world, why);
 }

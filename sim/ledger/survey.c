@@ -11,6 +11,7 @@
 
 #include "sim/engine/minmax.h"
 #include "sim/ledger/ledger_state.h"
+#include "sim/machine/machine.h"
 
 #define SELECT_OWN    1u
 #define SELECT_SERVED 2u
@@ -21,6 +22,7 @@ struct selection {
     const struct ledger_client *client; /* NULL selects the own writes of all clients. */
     unsigned writes;                    /* SELECT_* bits, if there is a client. */
     uint32_t authority;                 /* 0 selects any. */
+    uint64_t write;                     /* 0 selects any. */
 };
 
 /* One member's share of a selection. */
@@ -97,7 +99,8 @@ static bool survey_covers_account(struct ledger_survey *survey, uint32_t number)
 bool survey_covers_write(struct ledger_survey *survey, uint64_t write)
 {
     const struct ledger_record *record = ledger_record(survey->world, write);
-    return record != NULL && RECORD_OUTCOME(record->bits) == LEDGER_ACKED &&
+    return record != NULL && (survey->selection->write == 0 || survey->selection->write == write) &&
+           RECORD_OUTCOME(record->bits) == LEDGER_ACKED &&
            (survey_covers_account(survey, RECORD_ACCOUNT(record->bits)) ||
             (record->user != 0 && survey_covers_account(survey, record->user)));
 }
@@ -272,4 +275,40 @@ struct ledger_loss ledger_loss_of_store(const struct world *world, uint32_t id)
     const struct selection selection = {.authority = ledger_member(world, id)};
     return selection.authority == 0 ? (struct ledger_loss){0}
                                     : survey_selection(world, &selection, NULL);
+}
+
+/* A write is lost when the last disk that held it is, and otherwise when its store went down. */
+static uint64_t find_loss_ns(const struct world *world, uint32_t member, enum ledger_cause cause)
+{
+    uint64_t loss_ns = member_at(world, member)->down_ns;
+    for (uint32_t id = 0; cause == LOST_DISK && (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (component_at(world, id)->kind == member_at(world, member)->kind)
+            loss_ns = max_u64(loss_ns, file_gone_ns(world, id));
+    return loss_ns;
+}
+
+bool ledger_of_now(const struct world *world, uint64_t write, struct ledger_life *life)
+{
+    if (!ledger_of(world, write, life))
+        return false;
+    const struct ledger_account *account =
+        account_at(world, RECORD_ACCOUNT(record_at(world, write)->bits));
+    const uint32_t member = life->lost != 0 ? 0 : find_member_to_survey(world, account);
+    if (member == 0 || member_keeper(world, member)->find_missing == NULL)
+        return true;
+    uint64_t causes[LOST_CAUSES] = {0};
+    const struct selection selection = {
+        .client = client_at(world, account->client), .writes = SELECT_OWN, .write = write};
+    struct ledger_survey survey = {
+        .world = world, .selection = &selection, .member = member, .causes = causes};
+    member_keeper(world, member)->find_missing(world, member, &survey);
+    for (unsigned cause = 0; cause < LOST_CAUSES; cause++) {
+        if (causes[cause] == 0)
+            continue;
+        life->lost = 1;
+        life->state = WRITE_GONE;
+        life->cause = (uint16_t)cause;
+        life->lost_at_ns = find_loss_ns(world, member, (enum ledger_cause)cause);
+    }
+    return true;
 }

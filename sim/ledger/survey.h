@@ -17,7 +17,8 @@ static inline bool ledger_cause_is_crash(unsigned cause)
 bool survey_covers_write(struct ledger_survey *survey, uint64_t write);
 /* Returns how many of these writes have a good fate at the member that is asked. */
 uint64_t survey_count_writes(const struct ledger_survey *survey);
-/* If this is false, the cause that is passed along with a missing write is ignored. */
+/* If this is true, each missing write must be added with its own cause, and only if it is covered.
+ * Otherwise, causes are ignored. */
 bool survey_needs_causes(const struct ledger_survey *survey);
 
 /* Counts a write with a good fate as missing, if the survey covers it.  Call it once per write. */

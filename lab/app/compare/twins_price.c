@@ -178,5 +178,5 @@ unsigned twins_costs(const struct model *model, struct twins_item *items)
 void twins_who_lost(const struct model *model, struct twins_item *item)
 {
     struct text who = TEXT_CLEARED(item->who);
-    who_add(model, "acked_lost", &who);
+    who_add(model, "lost", &who);
 }

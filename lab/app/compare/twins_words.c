@@ -34,7 +34,7 @@ static bool is_of_writes(const struct look *look, const struct metric_name *name
     if (!part || part_keeps(part))
         return true;
     return part_is_user(part) && name->form == METRIC_NOW &&
-           word_listed(name->name, "acked acked_lost unreachable sent");
+           word_listed(name->name, "acked acked_lost lost unreachable sent");
 }
 
 static struct twins_number twins_number(const struct model *model)
@@ -74,7 +74,7 @@ static bool twins_number_words(const struct model *model, unsigned side, struct 
         if (writes.hidden)
             return false;
         enum writes_state state = twins_state(model, side);
-        figures_add_count(number, model, writes_number(&writes, state));
+        figures_add_count(number, writes_number(&writes, state));
         text_add(label, model_say(model, writes_word(&writes, state)));
         return true;
     }
@@ -126,7 +126,7 @@ static void twins_both_add(struct text *to, const struct twins_item *item)
         text_printf(to, " (%s)", item->who);
 }
 
-/* Of "lost" above and "not on disk" below the first is said. */
+/* If either side has lost writes, the label is "lost". */
 static const struct words *count_word(const struct model *model)
 {
     enum writes_state a = twins_state(model, 0), b = twins_state(model, 1);

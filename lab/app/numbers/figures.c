@@ -17,11 +17,9 @@ static int64_t three_digits(int64_t number)
     return (number + unit / 2) / unit * unit;
 }
 
-void figures_add_count(struct text *to, const struct model *model, int64_t number)
+void figures_add_count(struct text *to, int64_t number)
 {
-    if (number == NOT_COUNTED)
-        text_add(to, tr(model->language, "counting", "집계 중"));
-    else if (number < 0)
+    if (number < 0)
         text_add_i64(to, number);
     else
         text_add_grouped(to, (uint64_t)number);

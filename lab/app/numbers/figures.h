@@ -6,7 +6,7 @@
 
 #include "lab/app/model/model.h"
 
-void figures_add_count(struct text *to, const struct model *model, int64_t number);
+void figures_add_count(struct text *to, int64_t number);
 /* Of a value as it is shown: the bytes before its unit; all of them when it is no number. */
 size_t figures_digits(const char *shown);
 void figures_add_value(struct text *to, const struct model *model, const struct value *value);

@@ -119,7 +119,7 @@ const char *stage_say(const struct stage *stage, const struct words *word)
 const char *stage_count(struct stage *stage, int64_t number)
 {
     char words[40];
-    figures_add_count(&TEXT_CLEARED(words), stage->model, number);
+    figures_add_count(&TEXT_CLEARED(words), number);
     return stage_print(stage, "%s", words);
 }
 
@@ -165,18 +165,7 @@ const struct part *stage_store(const struct stage *stage, unsigned side)
 
 struct writes stage_writes(const struct stage *stage, unsigned side)
 {
-    const struct look *look = stage->looks[side], *before = stage->before[side];
-    const struct part *store = stage_store(stage, side);
-    struct writes writes = writes_of_all(look);
-    bool reads = look_number(look, store, "loading") || look_number(look, store, "recovering");
-    if (!store || !before || writes.gone > 0 || !reads)
-        return writes;
-    bool powerless = stage_lost_power(stage, side, store);
-    writes.gone = look_number(before, look_part(before, store->name),
-                              powerless ? "at_risk_power" : "at_risk_kill");
-    writes.risk = 0;
-    writes.safe = writes.acked - writes.gone;
-    return writes;
+    return writes_of_all(stage->looks[side]);
 }
 
 bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part)

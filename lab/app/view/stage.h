@@ -110,8 +110,7 @@ static inline bool stage_is_split(const struct stage *stage)
 const struct part *stage_user(const struct stage *stage, unsigned side);
 /* The store that keeps what users write, and its first copy. */
 const struct part *stage_store(const struct stage *stage, unsigned side);
-/* What became of the writes.  While the store reads its files nobody has judged them yet: what it
- * held at the fault stays gone. */
+/* What became of the writes.  `gone` counts a loss from the moment of the fault. */
 struct writes stage_writes(const struct stage *stage, unsigned side);
 /* Nobody is served there: no power, or no process. */
 bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part);

@@ -130,6 +130,7 @@ static const struct subject {
     {"unreachable", "Writes lost or unreadable: {0}.", "쓰기 {0}건이 유실됐거나 읽을 수 없습니다.",
      "건"},
     {"acked_lost", "Writes lost: {0}.", "쓰기 {0}건이 유실됐습니다.", "건"},
+    {"lost", "Writes lost: {0}.", "쓰기 {0}건이 유실됐습니다.", "건"},
     {"failed", "Failed requests: {0}.", "요청 {0}건이 실패했습니다.", "건"},
     {"missed", "Messages missed: {0}.", "메시지 {0}건이 누락됐습니다.", "건"},
     {"connections", "Open connections: {0}.", "커넥션은 {0}개입니다.", "개"},

@@ -443,7 +443,8 @@ static bool life_read(struct session *session, uint32_t variant, struct life *li
     text_add_u64(&TEXT(words), write);
     if (session->hidden)
         return error_set(error, ERROR_HIDDEN, 0, "trace-write");
-    if (write == 0 || write > world->writes || !history || !ledger_of(world, write, &life->ledger))
+    if (write == 0 || write > world->writes || !history ||
+        !ledger_of_now(world, write, &life->ledger))
         return no_write(world, words, error);
     if (!history_replay(history, world, history_before_write(history, write), heard, life))
         return error_set(error, ERROR_WORLD_MEMORY, 0, NULL);

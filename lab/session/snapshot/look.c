@@ -153,6 +153,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->id = id;
         part->machine = component->machine;
         part->kept = ledger_kept_by(world, id);
+        part->loss = ledger_loss_of_store(world, id);
         take_way(world, part);
         take_figures(look, world, part, hidden, user);
         mark_uncounted(look, part);

@@ -23,9 +23,6 @@
 #define LOOK_CHARTS  4
 #define LOOK_SAMPLES 512
 
-/* Stands for a count that nobody knows yet: screens say "counting", never 0. */
-#define NOT_COUNTED INT64_MIN
-
 struct figure {
     struct value value;
     bool known;    /* it has a value */
@@ -53,6 +50,7 @@ struct part {
     bool dark;               /* a client that gets no answers now */
     enum coming coming;      /* the scheduled fault that takes it next */
     struct ledger_kept kept; /* the writes for which it answers */
+    struct ledger_loss loss; /* How many of them are lost as of now, even while it is down. */
     /* The utilization of its busiest resource of each type, as in CAPACITY; -1 if it has none. */
     int8_t percent[RESOURCE_TYPES];
     uint32_t max_threads; /* 0 without a thread pool */

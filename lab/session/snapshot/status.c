@@ -11,31 +11,17 @@
 
 /* --- LOST ------------------------------------------------------------------------------------- */
 
-/* The ledger counts a loss when the store is back.  Until then, it is what the files lack. */
-static int64_t missing_while_down(struct world *world, uint32_t store)
-{
-    if (metric_find(component_kind(world, store), "at_risk") >= 0)
-        return metric_by_name(world, store, "at_risk");
-    bool has_power = component_at(world, component_at(world, store)->machine)->up;
-    return metric_by_name(world, store, has_power ? "at_risk_kill" : "at_risk_power");
-}
-
-static void take_lost(struct system_status *status, struct world *world,
-                      const struct system_status *previous)
+static void take_lost(struct system_status *status, struct world *world)
 {
     int64_t *lost = &status->values[STATUS_LOST];
-    bool loading = false, messages = false, writes = false;
+    bool messages = false, writes = false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct kind *kind = component_kind(world, id);
-        struct ledger_kept kept = kind->keeps ? ledger_kept_by(world, id) : (struct ledger_kept){0};
         messages = messages || kind->hands_out;
-        if (kept.acked == 0)
-            continue;
-        bool up = component_at(world, id)->up;
-        writes = writes || !kind->hands_out;
-        *lost += (int64_t)kept.losses.lost + (up ? 0 : missing_while_down(world, id));
-        loading = loading || (up && kept.losses.unreachable != 0);
+        writes =
+            writes || (kind->keeps && !kind->hands_out && ledger_kept_by(world, id).acked != 0);
     }
+    *lost = (int64_t)ledger_loss_of_all(world).lost;
     status->lost_unit = messages && !writes ? STATUS_MESSAGES : STATUS_WRITES;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         const struct client *client = client_of(world, id);
@@ -48,9 +34,6 @@ static void take_lost(struct system_status *status, struct world *world,
         }
         *lost += missed;
     }
-    if (loading && previous && previous->lost_unit == status->lost_unit &&
-        previous->values[STATUS_LOST] > *lost)
-        *lost = previous->values[STATUS_LOST];
 }
 
 const char *const wrong_metrics[STATUS_UNITS] = {[STATUS_LOST_UPDATES] = "lost_updates",
@@ -258,10 +241,9 @@ void status_take_visiting(struct system_status *status, struct world *world,
                           const struct status_history *history,
                           const struct status_visitor *visitor)
 {
-    uint32_t count = history ? status_history_until(history, world->now_ns) : 0;
     *status =
         (struct system_status){.now_ns = world->now_ns, .down_ns = (int64_t)dark_live_ns(world)};
-    take_lost(status, world, count ? &history->samples[count - 1] : NULL);
+    take_lost(status, world);
     struct load load = take_clients(status, world);
     struct window window;
     bool known = find_window(&window, status, history);

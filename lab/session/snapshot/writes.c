@@ -10,14 +10,11 @@ static bool are_hidden(const struct look *look)
     return false;
 }
 
-/* What the next fault would take, or its start misses while it is down. */
+/* What the next fault would take from a store that is running. */
 static int64_t risk_of(const struct look *look, const struct part *store)
 {
-    const struct part *machine = look_part_id(look, store->machine);
-    bool killed = !store->up && machine && machine->up;
-    if (look_figure_of(look, store, "at_risk"))
-        return look_number(look, store, "at_risk");
-    return look_number(look, store, killed ? "at_risk_kill" : "at_risk_power");
+    bool knows_next_fault = look_figure_of(look, store, "at_risk") != NULL;
+    return look_number(look, store, knows_next_fault ? "at_risk" : "at_risk_power");
 }
 
 /* What only copies of this store have, that answer for no writes themselves. */
@@ -45,22 +42,20 @@ static bool is_held_together(const struct look *look, const struct part *store)
 struct writes writes_of(const struct look *look, const struct part *store)
 {
     struct writes writes = {.acked = (int64_t)store->kept.acked,
-                            .gone = (int64_t)store->kept.losses.lost,
+                            .gone = (int64_t)store->loss.lost,
                             .any = true,
                             .hidden = are_hidden(look),
-                            .judged = store->kept.losses.unreachable == 0,
                             .coming = store->coming};
     if (writes.acked == 0)
         return writes;
-    writes.risk = risk_of(look, store);
     writes.copies = look_number(look, store, "connected_replicas") > 0;
     writes.copied = look_number(look, store, "only_copied");
     writes.together = is_held_together(look, store);
-    writes.counting = store->up && !writes.judged;
-    /* Without power, or without its process: not on disk; a loss is judged when it is back. */
-    int64_t missing = store->up ? 0 : writes.risk;
-    writes.gone += missing;
-    writes.risk += (store->up ? risk_of_copies(look, store) : writes.copied) - missing;
+    /* What the files of a store without its data in memory lack is lost already, not at risk. */
+    if (store->up && !look_number(look, store, "loading"))
+        writes.risk = risk_of(look, store) + risk_of_copies(look, store);
+    else
+        writes.risk = writes.copied;
     if (writes.risk > writes.acked - writes.gone) /* a broker has some that got no OK yet */
         writes.risk = writes.acked > writes.gone ? writes.acked - writes.gone : 0;
     writes.safe = writes.acked - writes.risk - writes.gone;
@@ -84,7 +79,7 @@ static bool only_talk(const struct look *look)
 
 struct writes writes_of_all(const struct look *look)
 {
-    struct writes all = {.judged = true};
+    struct writes all = {0};
     bool one = true; /* fault, of all */
     for (uint32_t i = 0; i < look->part_count; i++) {
         if (!part_keeps(&look->parts[i]))
@@ -99,8 +94,6 @@ struct writes writes_of_all(const struct look *look)
         all.together = all.together || writes.together;
         all.any = !only_talk(look);
         all.hidden = all.hidden || writes.hidden;
-        all.judged = all.judged && writes.judged;
-        all.counting = all.counting || writes.counting;
         one = one && (!all.coming || !writes.coming || all.coming == writes.coming);
         all.coming = writes.coming ? writes.coming : all.coming;
     }
@@ -110,27 +103,20 @@ struct writes writes_of_all(const struct look *look)
 
 enum writes_state writes_state(const struct writes *writes)
 {
-    return writes->counting    ? WRITES_COUNTING
-           : writes->gone == 0 ? WRITES_AT_RISK
-           : writes->judged    ? WRITES_LOST
-                               : WRITES_NOT_ON_DISK;
+    return writes->gone == 0 ? WRITES_AT_RISK : WRITES_LOST;
 }
 
 int64_t writes_number(const struct writes *writes, enum writes_state state)
 {
-    if (state == WRITES_COUNTING)
-        return NOT_COUNTED;
     return state == WRITES_AT_RISK ? writes->risk : writes->gone;
 }
 
 OWN_WORD(AT_RISK, "at risk", "유실 위험");
 OWN_WORD(GONE, "lost", "유실");
-OWN_WORD(NOT_ON_DISK, "not on disk", "디스크에 없음");
 OWN_WORD(AT_RISK_NOW, "At risk in a power cut", "정전 시 유실 위험");
 OWN_WORD(AT_RISK_TOGETHER, "At risk if all nodes fail", "전체 노드 장애 시 유실 위험");
 OWN_WORD(AT_RISK_KILL, "At risk after kill -9", "kill -9 시 유실 위험");
 OWN_WORD(AT_RISK_CUT, "At risk in a partition and power cut", "네트워크 단절과 정전 시 유실 위험");
-OWN_WORD(OK_NOT_ON_DISK, "Acknowledged, but not on disk", "성공 응답 후 디스크 미기록");
 OWN_WORD(OK_ONLY_COPIED, "Acknowledged, but only on a replica", "성공 응답 후 레플리카에만 존재");
 OWN_WORD(OK_THEN_LOST, "Acknowledged, then lost", "성공 응답 후 유실");
 
@@ -149,14 +135,10 @@ static const struct words *writes_risk_word(const struct writes *writes)
 
 const struct words *writes_word(const struct writes *writes, enum writes_state state)
 {
-    return state == WRITES_AT_RISK       ? writes_risk_word(writes)
-           : state == WRITES_NOT_ON_DISK ? WORD_OK_NOT_ON_DISK
-                                         : WORD_OK_THEN_LOST;
+    return state == WRITES_AT_RISK ? writes_risk_word(writes) : WORD_OK_THEN_LOST;
 }
 
 const struct words *writes_word_short(enum writes_state state)
 {
-    return state == WRITES_AT_RISK       ? WORD_AT_RISK
-           : state == WRITES_NOT_ON_DISK ? WORD_NOT_ON_DISK
-                                         : WORD_GONE;
+    return state == WRITES_AT_RISK ? WORD_AT_RISK : WORD_GONE;
 }

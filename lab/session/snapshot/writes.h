@@ -15,8 +15,6 @@ struct writes {
     bool together;      /* brokers hold them together: at risk is what all of them would lose */
     bool hidden;        /* a prediction is open */
     bool any;           /* there is a store */
-    bool judged;        /* the service came back and said what is lost */
-    bool counting;      /* it is up again and reads its files: nobody can say yet what is lost */
     enum coming coming; /* the fault that `risk` is about; COMING_NOTHING: a power cut */
 };
 
@@ -29,9 +27,9 @@ static inline bool writes_only_copied(const struct writes *writes)
     return writes->copied && writes->copied == writes->risk;
 }
 /* What is said of them first, and its number. */
-enum writes_state { WRITES_AT_RISK, WRITES_NOT_ON_DISK, WRITES_COUNTING, WRITES_LOST };
+enum writes_state { WRITES_AT_RISK, WRITES_LOST };
 enum writes_state writes_state(const struct writes *writes);
-int64_t writes_number(const struct writes *writes, enum writes_state state); /* or NOT_COUNTED */
+int64_t writes_number(const struct writes *writes, enum writes_state state);
 /* "Got OK, then lost", and beside a bar "lost". */
 const struct words *writes_word(const struct writes *writes, enum writes_state state);
 const struct words *writes_word_short(enum writes_state state);

@@ -97,6 +97,7 @@ static struct whole whole_of(const struct model *model, const struct question *q
     static const struct {
         const char *part, *whole;
     } rows[] = {{"acked_lost", "acked"},
+                {"lost", "acked"},
                 {"unreachable", "acked"},
                 {"refused", "sent"},
                 {"timed_out", "sent"}};

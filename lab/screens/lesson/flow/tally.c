@@ -124,7 +124,8 @@ struct tally flow_tally(struct stage *stage, uint32_t index)
     const struct metric_name metric = flow_tally_metric(counted);
     if (counted->counter[0] || !stage->picture->count ||
         !stage->picture->count(stage, side, &tally))
-        tally = metric_is(&metric, "acked_lost") || metric_is(&metric, "unreachable")
+        tally = metric_is(&metric, "acked_lost") || metric_is(&metric, "lost") ||
+                        metric_is(&metric, "unreachable")
                     ? count_writes(stage, side, flow_at_result(stage->model))
                     : count_metric(stage, side, counted, &metric);
     tally.style = tally.style ? tally.style : style_of(stage, side, &metric, tally.number);

@@ -32,7 +32,7 @@ static void lost_is_one_number(struct lab *lab)
     if (lab->model.screen != PLACE_WORLD || !all.gone || status->lost_unit == STATUS_DELIVERIES)
         return;
     assert_int_equal(status->values[STATUS_LOST], all.gone);
-    figures_add_count(&TEXT(number), &lab->model, all.gone);
+    figures_add_count(&TEXT(number), all.gone);
     snprintf(words, sizeof words, en ? " %s " : " %s건", number);
     assert_shows(lab, words);
     losses_seen++;
@@ -182,6 +182,53 @@ static void a_loss_is_counted_once_after_a_promotion(void **state)
     close_lab(lab);
 }
 
+static void a_destroyed_store_shows_its_loss_at_once(void **state)
+{
+    (void)state;
+    static const char *const worlds[][2] = {{"/worlds/one-redis.lab", "destroy redis-1"},
+                                            {"/worlds/orders-queue.lab", "destroy mq-1"}};
+    for (size_t i = 0; i < sizeof worlds / sizeof *worlds; i++) {
+        char path[sizeof OUTAGE_SOURCE_DIR + 40];
+        struct lab *lab = open_lab(LANGUAGE_EN);
+        snprintf(path, sizeof path, "%s%s", OUTAGE_SOURCE_DIR, worlds[i][0]);
+        assert_true(model_open_file(&lab->model, path));
+        if (i == 1) {
+            assert_true(model_command(&lab->model, "kill mail-1"));
+            assert_true(model_command(&lab->model, "kill mail-2"));
+            assert_true(model_command(&lab->model, "set orders confirms=yes"));
+        }
+        assert_true(model_command(&lab->model, "run 2s"));
+        pass_all(lab);
+        assert_true(model_command(&lab->model, worlds[i][1]));
+        pass_all(lab);
+        const struct look *look = &lab->model.look;
+        const struct writes all = writes_of_all(look);
+        assert_true(all.acked > 300);
+        assert_int_equal(all.gone, all.acked);
+        assert_int_equal(all.risk + all.safe, 0);
+        assert_int_equal(look->status.values[STATUS_LOST], all.acked);
+        assert_int_equal(look_figure(look, "orders.lost")->value.number, all.acked);
+        close_lab(lab);
+    }
+}
+
+static void hiding_one_loss_metric_hides_the_other(void **state)
+{
+    (void)state;
+    static const char *const names[] = {"orders.acked_lost", "orders.lost"};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/worlds/one-redis.lab"));
+    for (size_t i = 0; i < 2; i++) {
+        session_hide(lab->model.session, (const char *const[]){names[i], NULL});
+        assert_true(session_hidden(lab->model.session, names[1 - i]));
+        assert_true(session_hidden(lab->model.session, "world.lost"));
+        assert_true(session_hidden(lab->model.session, "world.acked_lost"));
+        assert_false(session_hidden(lab->model.session, "orders.lost_updates"));
+        assert_false(session_hidden(lab->model.session, "orders.acked"));
+    }
+    close_lab(lab);
+}
+
 static void one_is_one(void **state)
 {
     (void)state;
@@ -203,6 +250,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_is_one),
         cmocka_unit_test(a_loss_is_counted_once_after_a_promotion),
+        cmocka_unit_test(a_destroyed_store_shows_its_loss_at_once),
+        cmocka_unit_test(hiding_one_loss_metric_hides_the_other),
         cmocka_unit_test(of_every_world),
         shipped_lessons_test(of_every_lesson),
     };

@@ -62,6 +62,7 @@ static void every_other_command_is_closed(void **state)
 static void looks_tell_no_more_than_at_work(void **state)
 {
     static const char *const lines[] = {"print users.acked_lost",
+                                        "print users.lost",
                                         "print world.acked",
                                         "print redis-1.at_risk_kill",
                                         "show users",

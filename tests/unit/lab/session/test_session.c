@@ -351,17 +351,23 @@ static void a_logged_write_lives_on(void **unused)
     session_close(session);
 }
 
-/* Without a process nobody knows what is there. */
+/* A write that no file holds is lost at once, and one in a file waits for the restart. */
 static void a_life_goes_on_after_the_start(void **unused)
 {
     (void)unused;
     struct session *session =
         opened(WORLD "run 1s\nkill cache\nrun 1s\ntrace-write 50\nstart cache\nrun 1s\n");
     assert_int_equal(session_finish(session, TIME_NEVER), SESSION_WAITING);
+    assert_non_null(strstr(said, "only in memory and was lost"));
+    assert_non_null(strstr(said, "= acknowledged, then lost"));
+    session_close(session);
+    session = opened(WORLD "run 1s\ntell cache BGSAVE\nrun 1s\nkill cache\nrun 1s\ntrace-write 50\n"
+                           "start cache\nrun 1s\n");
+    assert_int_equal(session_finish(session, TIME_NEVER), SESSION_WAITING);
     assert_non_null(strstr(said, "a restart will show whether"));
     assert_null(strstr(said, "= acknowledged and stored"));
     line(session, "trace-write 50");
-    assert_non_null(strstr(said, "= acknowledged, then lost"));
+    assert_non_null(strstr(said, "= acknowledged and stored"));
     session_close(session);
 }
 

@@ -72,6 +72,30 @@ static void the_report_names_the_causes_before_the_restart(void **state)
     plain_close(world);
 }
 
+static void a_single_write_is_lost_at_the_fault_that_took_it(void **state)
+{
+    (void)state;
+    struct ledger_life life;
+    struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
+    write_for_ms(world, 1000);
+    plain_say(world, "tell db BGSAVE");
+    run_more_ms(world, 500);
+    const uint64_t last = (uint64_t)write_for_ms(world, 1000);
+    const uint64_t cut_ns = world->now_ns;
+    plain_say(world, "power-cut a");
+    run_more_ms(world, 1000);
+    assert_true(ledger_of_now(world, 1, &life) && !life.lost);
+    plain_say(world, "destroy a");
+    run_more_ms(world, 1000);
+    assert_true(ledger_of_now(world, 1, &life) && life.lost);
+    assert_int_equal(life.cause, LOST_DISK);
+    assert_int_equal(life.lost_at_ns, cut_ns + SECOND_NS);
+    assert_true(ledger_of_now(world, last, &life) && life.lost);
+    assert_int_equal(life.cause, LOST_POWER);
+    assert_int_equal(life.lost_at_ns, cut_ns);
+    plain_close(world);
+}
+
 static void a_removed_store_loses_everything(void **state)
 {
     (void)state;
@@ -424,6 +448,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(redis_loses_what_its_files_lack),
         cmocka_unit_test(the_report_names_the_causes_before_the_restart),
+        cmocka_unit_test(a_single_write_is_lost_at_the_fault_that_took_it),
         cmocka_unit_test(a_removed_store_loses_everything),
         cmocka_unit_test(a_redis_replica_keeps_its_writes_in_any_state),
         cmocka_unit_test(a_stopped_replica_without_files_keeps_only_its_first_sync),
