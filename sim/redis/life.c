@@ -2,6 +2,7 @@
  * A store's life: start, signals, shutdown, exit; and what a restart means for the ledger.
  */
 #include "sim/net/process.h"
+#include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/store_state.h"
 
 #define FIRST_CRON_NS MS_NS /* aeCreateTimeEvent(server.el, 1, serverCron, ...) */

@@ -449,8 +449,6 @@ void life_shutdown(struct world *world, uint32_t id, unsigned how);
 bool life_shutdown_abort(struct world *world, uint32_t id); /* false: it does not shut down */
 void life_log_synced(struct world *world, uint32_t id);
 void life_saved(struct world *world, uint32_t id, bool good);
-/* Returns why the files of a store that is down lack a write that they held when it went down. */
-enum ledger_cause life_file_loss_cause(const struct world *world, uint32_t id);
 void life_ready(struct world *world, uint32_t id); /* loaded: it serves */
 void life_tell_keys(struct world *world, uint32_t id);
 /* It waits for replicas before it ends: do they have all, or is it time? */
