@@ -66,9 +66,8 @@ bool explore_take_stage(struct stage *stage, const struct model *model)
                                                                   : "requests";
     stage->exploring = true;
     stage->ended = !playback->is_playing && playback->plan.fault_count > 0;
-    stage->beat = playback->is_playing
-                      ? 1 + (unsigned)(playback->played_ns * BEATS_PER_SECOND / SECOND_NS)
-                      : 0;
+    uint64_t beats = model->reduces_motion ? 0 : playback->played_ns * BEATS_PER_SECOND / SECOND_NS;
+    stage->beat = playback->is_playing ? 1 + (unsigned)beats : 0;
     stage->fault_ns = playback->plan.fault_count ? playback->plan.faults[0].time_ns : 0;
     stage->span_ns = explore_get_timeline_end_ns(explore);
     stage->previous_span_ns = explore->previous_span_ns;

@@ -104,8 +104,9 @@ struct busy {
 
 struct model {
     enum language language;
-    bool mouse;  /* the terminal reports it */
-    bool slices; /* a loop calls update_work: long work need not be done at once */
+    bool mouse;          /* the terminal reports it */
+    bool slices;         /* a loop calls update_work: long work need not be done at once */
+    bool reduces_motion; /* The dots on the wires stand still. */
     int rows, columns;
     const struct screen *const *screens; /* the table: home is the first, NULL ends it */
     const struct guide *guide;           /* NULL: no lesson is open */

@@ -83,7 +83,7 @@ static void on_request(void *user, const char *request)
     else if (strcmp(name, "theme") == 0)
         screen_set_theme(theme_named(argument));
     else if (strcmp(name, "motion") == 0)
-        screen->reduces_motion = strcmp(argument, "reduce") == 0;
+        screen->model.reduces_motion = strcmp(argument, "reduce") == 0;
     else if (strcmp(name, "share") == 0 && screen->model.session && !task_is_on(&screen->model))
         model_command(&screen->model, "share");
     screen->model.redraw = true;
@@ -112,7 +112,7 @@ static void on_draw(void *user)
         return;
     if (model->screen->shows & SHOWS_LESSONS) /* Home's card would be blank until the next frame. */
         TELL_LISTENERS(model, time, model, 0);
-    if (screen->reduces_motion)
+    if (model->reduces_motion)
         model->drive.beat = 0;
     model->scroll_most = view_render(model, &screen->canvas);
     if (model->clear)

@@ -13,7 +13,6 @@ struct screen_loop {
     struct canvas canvas;
     struct loop *loop;
     void *user;
-    bool reduces_motion; /* The dots on the wires stand still. */
     void (*drawn)(struct screen_loop *screen);
     void (*go)(struct model *model, const char *address); /* The web page asks for an address. */
     void (*updated)(struct screen_loop *screen); /* It follows each key, frame and pasted line. */
