@@ -150,19 +150,57 @@ static bool uses_tab(const struct model *model)
     return false;
 }
 
+static void write_without_styles(struct json *json, const char *key, const char *styled)
+{
+    char words[2 * EXPLORE_TEXT_BYTES] = "";
+    lesson_plain(&TEXT(words), styled, styled + strlen(styled));
+    json_string(json, key, words);
+}
+
+static void write_experiment(struct json *json, const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    if (!explore_is_shown(model)) {
+        json_null(json, "experiment");
+        return;
+    }
+    struct explore_caption caption;
+    char button[EXPLORE_LABEL_BYTES] = "";
+    explore_make_caption(&caption, explore, true, model->language);
+    explore_append_step_label(&TEXT(button), explore, explore_get_next_step(explore),
+                              model->language);
+    json_open(json, "experiment", '{');
+    json_string(json, "name", explore->experiment->name);
+    write_without_styles(json, "headline", caption.headline);
+    write_without_styles(json, "detail", caption.detail);
+    write_without_styles(json, "button", button);
+    json_bool(json, "isTouring", explore_is_touring(explore));
+    json_bool(json, "hasPicture", explore->playback.has_frame);
+    json_bool(json, "isComputing", explore_rows_are_busy(&explore->rows));
+    json_close(json, '}');
+}
+
+static void write_location(struct json *json, const char *key, const struct model *model,
+                           bool (*append)(struct text *to, const struct model *model))
+{
+    char words[LINE_BYTES] = "";
+    if (append(&TEXT(words), model))
+        json_string(json, key, words);
+    else
+        json_null(json, key);
+}
+
 void bridge_report(struct screen_loop *screen)
 {
     struct model *model = &screen->model;
-    char address[LINE_BYTES] = "", title[LINE_BYTES] = "", *written = NULL;
+    char title[LINE_BYTES] = "", *written = NULL;
     size_t bytes;
     struct json json = {.file = open_memstream(&written, &bytes)};
     if (!json.file)
         return;
     json_open(&json, NULL, '{');
-    if (location_address_add(&TEXT(address), model))
-        json_string(&json, "address", address);
-    else
-        json_null(&json, "address");
+    write_location(&json, "address", model, location_address_add);
+    write_location(&json, "place", model, location_append_place);
     location_title_add(&TEXT(title), model);
     json_string(&json, "title", title);
     json_string(&json, "language", tr(model->language, "en", "ko"));
@@ -175,6 +213,7 @@ void bridge_report(struct screen_loop *screen)
               model->session && !model->guide && model->screen->shows & SHOWS_CLOCK &&
                   model_place(model) == model->screen);
     json_bool(&json, "usesTab", uses_tab(model));
+    write_experiment(&json, model);
     write_field(&json, model, &screen->canvas);
     write_targets(&json, model, &screen->canvas);
     json_close(&json, '}');

@@ -81,6 +81,15 @@ static bool world_add(struct text *to, const struct model *model)
     return word[0];
 }
 
+/* A run that has left the tour's path has no stop. A lesson opens at its first stop anyway. */
+static void append_tour_stop(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    if (explore_is_shown(model) && explore_get_stop(explore) &&
+        (explore->position.stop > 0 || !flow_of(model)->lesson))
+        text_printf(to, "&stop=%d", explore->position.stop + 1);
+}
+
 bool location_address_add(struct text *to, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
@@ -91,16 +100,32 @@ bool location_address_add(struct text *to, const struct model *model)
         text_printf(to, "#list=%s", open_list(model)->name);
     } else if (!flow->lesson && explore_is_shown(model)) {
         text_add(to, "#");
-        return explore_append_address(to, explore_of(model));
+        if (!explore_append_address(to, explore_of(model)))
+            return false;
+        append_tour_stop(to, model);
     } else if (is_own_lesson(flow)) {
         text_printf(to, "#%u&step=%s", flow->lesson->number, steps[shown_step(flow)].name);
         if (flow->act && flow->step <= STEP_EXPLAIN)
             text_printf(to, "&part=%u", flow->act + 1);
+        append_tour_stop(to, model);
     } else if (model->screen != model->screens[0]) {
         return invited_address_add(to, model) ||
                (model->session && !flow->lesson && world_add(to, model));
     }
     return true;
+}
+
+bool location_append_place(struct text *to, const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    if (!explore_is_shown(model) || (flow->lesson && !is_own_lesson(flow)))
+        return location_address_add(to, model);
+    if (flow->lesson) {
+        text_printf(to, "#%u&step=%s", flow->lesson->number, steps[STEP_TRY].name);
+        return true;
+    }
+    text_printf(to, "#explore=%s", explore_of(model)->experiment->name);
+    return explore_of(model)->experiment->is_built_in;
 }
 
 void location_title_add(struct text *to, const struct model *model)
@@ -156,11 +181,28 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
         flow_resume(model, step);
 }
 
+/* A link's own settings and faults win over its stop, because a tour may have changed since. */
+static void restore_tour_stop(struct model *model, const struct address *address)
+{
+    const struct explore *explore = explore_of(model);
+    if (!explore_is_shown(model) || !explore->tour || !address->stop ||
+        address->stop > (uint32_t)explore->tour->stop_count)
+        return;
+    struct explore_position position = explore->position;
+    position.stop = (int)address->stop - 1;
+    if (!address->explore[0])
+        explore_go_to_stop(model, position.stop);
+    else if (plan_equals(explore->experiment, &position.plan,
+                         &explore->tour->stops[position.stop].plan))
+        explore_move(model, &position);
+}
+
 void location_restore(struct model *model, const struct address *address)
 {
     for (enum lesson_step step = STEP_TRY; step <= STEP_WORK; step++)
         if (is_own_lesson(flow_of(model)) && strcmp(address->step, steps[step].name) == 0)
             restore_step(model, step, address->part ? address->part - 1 : 0);
+    restore_tour_stop(model, address);
     for (const struct list *list = lists; list->name; list++)
         if (model->screen == model->screens[0] && strcmp(address->list, list->name) == 0)
             screen_enter(model, list->screen, 0);

@@ -162,8 +162,12 @@ static void say_version(struct model *model, const struct address *address)
 bool open_address(struct model *model, const struct address *address)
 {
     enum shelf shelf;
-    if (address->explore[0])
-        return explore_address_open(model, address);
+    if (address->explore[0]) {
+        bool opened = explore_address_open(model, address);
+        if (opened)
+            location_restore(model, address);
+        return opened;
+    }
     if (address->embed)
         return open_embedded(model, address);
     if (address->run) {

@@ -6,6 +6,8 @@ import {say} from './words.js';
 const OWN = 'outage';
 /** The address of the last frame. It is undefined until the lab answers a new address. @type {string | null | undefined} */
 let shown;
+/** The place of that frame. A new address in the same place replaces the entry. @type {string | null} */
+let shownPlace = null;
 
 /** The next frame answers the current address, so it corrects the entry instead of adding one. */
 export function expectArrival() {
@@ -16,16 +18,18 @@ export function isOwnEntry() {
   return history.state === OWN;
 }
 
-/** @param {string | null} address @param {string} screen */
-function record(address, screen) {
+/** @param {import('./state.js').State} state */
+function record({address, place, screen}) {
   // No address opens an incident's console, so that screen has refused Back and needs its entry again.
   const isArrival = shown === undefined && screen !== 'call';
   if (address === shown) return;
+  const staysInPlace = shown !== undefined && place === shownPlace;
   shown = address;
+  shownPlace = place;
   // A screen without an address repeats the previous one, so that Back leaves that screen.
   const url = location.pathname + location.search + (address ?? location.hash);
   try {
-    if (!isArrival && address !== location.hash) history.pushState(OWN, '', url);
+    if (!isArrival && !staysInPlace && address !== location.hash) history.pushState(OWN, '', url);
     else if (address !== null) history.replaceState(OWN, '', url);
   } catch {
     // Safari limits how often a page may change its history. The next screen corrects the address.
@@ -34,9 +38,9 @@ function record(address, screen) {
 
 /** @param {() => boolean} isEmbedded */
 export function followHistory(isEmbedded) {
-  onState(({address, title, screen}) => {
-    const whole = title ? `${title} · outage` : say('title');
-    if (!isEmbedded()) record(address, screen);
+  onState(state => {
+    const whole = state.title ? `${state.title} · outage` : say('title');
+    if (!isEmbedded()) record(state);
     // The title changes last, because the entry that was left keeps the title it had.
     if (document.title !== whole) document.title = whole;
   });

@@ -39,7 +39,9 @@ export function followForReaders() {
     timer = setTimeout(update, SETTLE_MS);
   };
   for (const input of ['keydown', 'click']) element('room').addEventListener(input, schedule, {capture: true});
-  onState(({screen, address, language, text, isRunning}) => {
+  onState(({screen, address, language, text, isRunning, experiment}) => {
+    // A table that is still being computed would be announced again for each row.
+    if (experiment?.isComputing) return;
     const now = JSON.stringify([screen, address, language, text, isRunning]);
     if (now !== shown) schedule();
     shown = now;

@@ -3,8 +3,23 @@
 /**
  * @typedef {{row: number, column: number, rows: number, columns: number, command?: string}} Target
  * @typedef {{numeric: boolean, label: string, unit: string, row: number, column: number, columns: number, text: string}} Field
+ */
+
+/**
+ * @typedef {object} Experiment
+ * @property {string} name
+ * @property {string} headline
+ * @property {string} detail The sentence below the headline, or ''.
+ * @property {string} button The label of the main button.
+ * @property {boolean} isTouring The tour has another stop.
+ * @property {boolean} hasPicture The picture shows the present settings, and no longer the previous run.
+ * @property {boolean} isComputing A row of the table has no result yet.
+ */
+
+/**
  * @typedef {object} State
  * @property {string | null} address '#1&step=watch', '' for home, or null if the screen has none
+ * @property {string | null} place The address without Explore's settings, faults and tour stop.
  * @property {string} title
  * @property {'en' | 'ko'} language
  * @property {string} screen
@@ -12,6 +27,7 @@
  * @property {boolean} isRunning The clock is running.
  * @property {boolean} hasRun The screen shows a run that a link can replay.
  * @property {boolean} usesTab A key of this screen is Tab.
+ * @property {Experiment | null} experiment It is null unless the screen is Explore.
  * @property {Field | null} field
  * @property {string} text What --plain prints for this screen, or '' if it has no such text.
  * @property {Target[]} targets What can be clicked.
@@ -20,8 +36,8 @@
 
 /** @type {State} */
 export const state = {
-  address: null, title: '', language: 'en', screen: '', isPhoneLayout: false, isRunning: false, hasRun: false,
-  usesTab: false, field: null, text: '', targets: [], commands: [],
+  address: null, place: null, title: '', language: 'en', screen: '', isPhoneLayout: false, isRunning: false, hasRun: false,
+  usesTab: false, experiment: null, field: null, text: '', targets: [], commands: [],
 };
 
 /** @type {((state: State) => void)[]} */

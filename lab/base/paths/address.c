@@ -72,6 +72,8 @@ static void part_read(const char *at, const char *end, struct address *address)
         address->question = (uint32_t)strtoul(words + 9, NULL, 10);
     } else if (strncmp(words, "round=", 6) == 0) {
         address->round = (uint32_t)strtoul(words + 6, NULL, 10);
+    } else if (strncmp(words, "stop=", 5) == 0) {
+        address->stop = (uint32_t)strtoul(words + 5, NULL, 10);
     } else if (strcmp(words, "embed") == 0) {
         address->embed = true;
     } else if (!address->name[0] && !strchr(words, '=')) {
