@@ -15,7 +15,8 @@ struct worker {
     struct runner *runner;
     void *state;
     pthread_t thread;
-    uint64_t index; /* of its current run */
+    uint64_t index;        /* of its current run */
+    uint64_t slice_events; /* Not 0 while its thread runs one step of a parallel slice. */
     bool busy;
 };
 
@@ -98,6 +99,41 @@ bool runner_slice(struct runner *runner, uint64_t max_events)
     bool worked = step_next_worker(runner, runner->worker_count, max_events);
     pthread_mutex_unlock(&runner->lock);
     return worked;
+}
+
+static void *step_in_thread(void *user)
+{
+    struct worker *worker = user;
+    pthread_mutex_lock(&worker->runner->lock);
+    step_run(worker->runner, worker, worker->slice_events);
+    pthread_mutex_unlock(&worker->runner->lock);
+    return NULL;
+}
+
+bool runner_slice_in_parallel(struct runner *runner, uint64_t max_events)
+{
+    struct worker *own = NULL, *end = runner->workers + runner->worker_count;
+    pthread_mutex_lock(&runner->lock);
+    for (struct worker *worker = runner->workers; worker < end; worker++) {
+        if (!worker->busy && !start_run(runner, worker))
+            continue;
+        worker->slice_events = own ? max_events : 0;
+        if (!own)
+            own = worker;
+        else if (!thread_start(&worker->thread, step_in_thread, worker)) {
+            worker->slice_events = 0;
+            step_run(runner, worker, max_events);
+        }
+    }
+    if (own)
+        step_run(runner, own, max_events);
+    pthread_mutex_unlock(&runner->lock);
+    for (struct worker *worker = runner->workers; worker < end; worker++) {
+        if (worker->slice_events)
+            pthread_join(worker->thread, NULL);
+        worker->slice_events = 0;
+    }
+    return own != NULL;
 }
 
 static void *thread_main(void *user);

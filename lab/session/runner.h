@@ -47,7 +47,7 @@ struct runner_ops {
 };
 
 /* Creates `jobs` workers, or one per available core if `jobs` is 0.  Use the runner with either
- * runner_run or runner_slice. */
+ * runner_run or the slices. */
 struct runner *runner_open(const struct runner_ops *ops, void *search, unsigned jobs);
 
 /* Executes all runs, with up to one thread per worker.  If no thread can be started, the caller's
@@ -58,6 +58,10 @@ bool runner_run(struct runner *runner, bool (*poll)(void *search));
 
 /* Executes one step of one run.  Returns false if there was nothing left to do. */
 bool runner_slice(struct runner *runner, uint64_t max_events);
+
+/* Executes one step of every worker's run at the same time, and returns when all have ended, so no
+ * thread outlives the call. Returns false if there was nothing left to do. */
+bool runner_slice_in_parallel(struct runner *runner, uint64_t max_events);
 
 /* Waits for the steps in progress and releases all workers.  Accepts NULL. */
 void runner_close(struct runner *runner);

@@ -187,8 +187,14 @@ bool playback_work(struct playback *playback, const struct playback_course *cour
         return true;
     }
     playback->frame_is_due |= run->next_fault != faults;
-    if (!arrived || playback_is_behind(playback))
-        return false;
+    if (!arrived || playback_is_behind(playback)) {
+        /* A replay shows its start at once, because a heavy run takes long to reach its goal. */
+        bool shows_start =
+            !playback->has_frame && !playback->hidden_until_ns && get_session_ns(playback) > 0;
+        if (shows_start)
+            take_frame(playback);
+        return shows_start;
+    }
     if (playback->is_playing && get_session_ns(playback) >= course->stop_ns) {
         end_course(playback, course);
         return true;

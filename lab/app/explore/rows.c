@@ -1,4 +1,4 @@
-/* Runs the rows one after another, and samples their strips. See rows.h. */
+/* Runs the rows in the order in which they are wanted, and samples their strips. See rows.h. */
 #include "lab/app/explore/rows.h"
 
 #include <assert.h>
@@ -7,6 +7,7 @@
 #include "lab/session/snapshot/metric_name.h"
 
 #define SAMPLE_UNIT_NS (10 * MS_NS)
+#define MAX_WORKERS    4 /* Each one keeps a world in memory. */
 
 struct row_worker {
     struct explore_row *row;
@@ -187,18 +188,23 @@ static struct explore_row *claim_row(struct explore_rows *rows, const struct exp
     return row;
 }
 
-/* The first plan's row is what the headline waits for, so another run yields to it. */
+/* The runs go on only if all of them are still wanted. They also yield to the first plan's row,
+ * which is what the headline waits for. */
 static bool keeps_running(const struct explore_rows *rows, const struct experiment_plan *plans,
                           int count)
 {
-    for (int i = 0; i < count; i++) {
-        const struct explore_row *row = explore_rows_find(rows, &plans[i]);
-        if (row && row->state == EXPLORE_ROW_RUNNING)
-            return true;
-        if (i == 0 && (!row || row->state == EXPLORE_ROW_QUEUED))
+    const struct explore_row *first = count ? explore_rows_find(rows, plans) : NULL;
+    if (!first || first->state == EXPLORE_ROW_QUEUED)
+        return false;
+    for (const struct explore_row *row = rows->cache; row < rows->cache + EXPLORE_CACHED_ROWS;
+         row++) {
+        bool is_unwanted = row->state == EXPLORE_ROW_RUNNING;
+        for (int i = 0; is_unwanted && i < count; i++)
+            is_unwanted = !plan_equals(rows->experiment, &row->plan, &plans[i]);
+        if (is_unwanted)
             return false;
     }
-    return false;
+    return true;
 }
 
 void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
@@ -229,8 +235,8 @@ bool explore_rows_work(struct explore_rows *rows)
                                           .step = step_row,
                                           .finish = finish_row,
                                           .release = release_row};
-    /* One worker keeps only one world in memory, and finishes the selected row soonest. */
-    return explore_rows_are_busy(rows) && trials_run_slice(&rows->runner, &ops, rows, 1);
+    return explore_rows_are_busy(rows) &&
+           trials_run_slice(&rows->runner, &ops, rows, MAX_WORKERS, TRIALS_USE_CORES);
 }
 
 void explore_rows_clear(struct explore_rows *rows)

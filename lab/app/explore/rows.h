@@ -36,8 +36,8 @@ struct explore_rows {
     struct runner *runner;
 };
 
-/* Makes these the rows to compute, the first one first, and cancels a run that is not among them.
- * Plans with a typed value that has no number are left out. */
+/* Makes these the rows to compute, the first one first, and cancels the runs if one is not among
+ * them. Plans with a typed value that has no number are left out. */
 void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
                           const struct experiment_plan *plans, int count);
 /* Returns NULL if the row has not been requested. */

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "lab/app/clock/task.h"
+#include "lab/base/files/program.h"
 
 static struct status_history *get_history(struct trial_worker *worker, uint32_t variant)
 {
@@ -110,11 +111,14 @@ void trial_worker_close(struct trial_worker *worker)
 }
 
 bool trials_run_slice(struct runner **runner, const struct runner_ops *ops, void *table,
-                      unsigned workers)
+                      unsigned workers, enum trials_schedule schedule)
 {
+    bool uses_cores = schedule == TRIALS_USE_CORES;
     if (!*runner)
-        *runner = runner_open(ops, table, workers);
-    return runner_slice(*runner, TASK_EVENTS);
+        *runner = runner_open(ops, table,
+                              uses_cores && program_cores() < workers ? program_cores() : workers);
+    return uses_cores ? runner_slice_in_parallel(*runner, TASK_EVENTS)
+                      : runner_slice(*runner, TASK_EVENTS);
 }
 
 void trials_cancel_runs(struct runner **runner)

@@ -52,10 +52,15 @@ void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant);
  * also the worst one so far when it happened, so a single pass is enough to keep its snapshot. */
 bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns);
 
-/* Advances one of a table's runs by a few milliseconds of work. `*runner` is opened with so many
+enum trials_schedule {
+    TRIALS_TAKE_TURNS, /* A slice advances one run, so all runs move side by side. */
+    TRIALS_USE_CORES   /* A slice advances one run on each core, and the others wait. */
+};
+
+/* Advances a table's runs by a few milliseconds of work. `*runner` is opened with at most so many
  * workers if it is NULL. Returns false if no run could advance. */
 bool trials_run_slice(struct runner **runner, const struct runner_ops *ops, void *table,
-                      unsigned workers);
+                      unsigned workers, enum trials_schedule schedule);
 /* Abandons the runs in progress, and sets `*runner` to NULL. */
 void trials_cancel_runs(struct runner **runner);
 

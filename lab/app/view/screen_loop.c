@@ -18,6 +18,8 @@
 
 /* A frame works for at most this much of its 33 ms, so keys never wait longer. */
 #define FRAME_WORK_NS (20 * MS_NS)
+#define TABLE_WORK_NS                                                                              \
+    (30 * MS_NS) /* The learner is waiting for a table, so it gets the whole frame. */
 
 static void after_update(struct screen_loop *screen)
 {
@@ -46,7 +48,10 @@ static void on_key(void *user, const struct key *key)
 static void on_frame(void *user, uint64_t elapsed_ns)
 {
     struct screen_loop *screen = user;
-    uint64_t end_ns = wall_ns() + (task_is_on(&screen->model) ? TASK_SLICE_NS : FRAME_WORK_NS);
+    bool is_experiment = screen->model.screen->shows & SHOWS_EXPERIMENT;
+    uint64_t end_ns = wall_ns() + (task_is_on(&screen->model) ? TASK_SLICE_NS
+                                   : is_experiment            ? TABLE_WORK_NS
+                                                              : FRAME_WORK_NS);
     update_time(&screen->model, elapsed_ns);
     while (update_work(&screen->model) && wall_ns() < end_ns)
         ;

@@ -359,7 +359,7 @@ bool table_work(struct fix_table *table)
                                           .release = release};
     if (!can_advance(table))
         return false;
-    trials_run_slice(&table->runner, &ops, table, WORKERS);
+    trials_run_slice(&table->runner, &ops, table, WORKERS, TRIALS_TAKE_TURNS);
     if (!table_is_busy(table))
         trials_cancel_runs(&table->runner);
     return true;

@@ -219,6 +219,10 @@ static void every_row_equals_a_plain_run(void **state)
         struct dice dice = {seed};
         struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
         print_message("seed %u\n", seed);
+        if (seed % 2) { /* These runs start with a replica, which the other row lacks. */
+            press(lab, KEY_CODE_RIGHT);
+            press(lab, KEY_CODE_DOWN);
+        }
         for (int step = 0; step < STEPS; step++) {
             take_random_step(lab, &dice);
             check_screen(lab);

@@ -153,6 +153,22 @@ static void slices_take_turns_among_the_workers(void **state)
     }
 }
 
+static void a_parallel_slice_advances_the_run_of_every_worker_once(void **state)
+{
+    struct search search = {.runs = 3, .length = {3, 1, 2}};
+    struct runner *runner = runner_open(&ops, &search, 2);
+    static const unsigned steps[][3] = {{1, 1, 0}, {2, 1, 1}, {3, 1, 2}};
+    (void)state;
+    for (size_t slice = 0; slice < 3; slice++) {
+        assert_true(runner_slice_in_parallel(runner, 1));
+        for (size_t run = 0; run < 3; run++)
+            assert_int_equal(search.steps[run], steps[slice][run]);
+    }
+    assert_false(runner_slice_in_parallel(runner, 1));
+    assert_int_equal(search.finished, 3);
+    runner_close(runner);
+}
+
 static void the_first_failure_in_order_wins(void **state)
 {
     (void)state;
@@ -198,6 +214,7 @@ int main(void)
         cmocka_unit_test(the_caller_works_if_no_thread_starts),
         cmocka_unit_test(threads_execute_every_run_once),
         cmocka_unit_test(slices_take_turns_among_the_workers),
+        cmocka_unit_test(a_parallel_slice_advances_the_run_of_every_worker_once),
         cmocka_unit_test(the_first_failure_in_order_wins),
         cmocka_unit_test(poll_cancels_runs_in_progress),
         cmocka_unit_test(sync_abandons_a_run),
