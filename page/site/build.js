@@ -1,4 +1,4 @@
-// node page/site/build.js FOLDER: adds a static page and a preview image for each lesson and language to a built page.
+// node page/site/build.js FOLDER: adds a static page and a preview image for each lesson, experiment and language to a built page.
 // OUTAGE_SITE_URL is the address at which the folder will be published. Without it, all URLs are relative and there is no sitemap.
 import {execFileSync} from 'node:child_process';
 import {once} from 'node:events';
@@ -6,22 +6,25 @@ import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {isMainThread, parentPort, Worker, workerData} from 'node:worker_threads';
-import {documentOf, indexPage, lessonPage, sitemap, withAbsoluteImages} from './html.js';
+import {playTour, readExperimentNames} from './experiment.js';
+import {documentOf, indexPage, renderExperimentPage, lessonPage, sitemap, withAbsoluteImages} from './html.js';
 import {asInGuess, fillAnswers, fillPlaceholders, readLessons, readTopics} from './lesson.js';
 import {compile, Program} from './program.js';
-import {capture, SIZE} from './screen.js';
+import {captureScreen, openAddress, SIZE} from './screen.js';
 import {LANGUAGES} from './words.js';
 
 const LESSONS = fileURLToPath(new URL('../../lessons', import.meta.url));
 const IMAGES = fileURLToPath(new URL('images', import.meta.url));
 const MAX_REPLIES = 20;
+const HOME_CARD_MS = 3000; // By then, the system in the card has something to show.
 
 /** Plays the first act with arbitrary guesses, up to its explanation. @param {Program} program @param {import('./lesson.js').Lesson} lesson */
-function playFirstAct(program, {id, language, questions}) {
+function playFirstAct(program, {id, language, experiment, questions}) {
   const guesses = questions.map(({choices}) => (choices.length ? 'a' : '1'));
   let replies = 0;
   return program.transcript(['--lang', language, id], output => {
     if (/^5\/7 /m.test(output) || ++replies > MAX_REPLIES) return null;
+    if (experiment && replies === 1) return ']';
     return /^3\/7 /m.test(output) ? (guesses.shift() ?? '') : '';
   });
 }
@@ -31,20 +34,32 @@ async function buildLanguage({folder, module, language, site}) {
   const program = await Program.load(folder, module);
   const lessons = readLessons(LESSONS, language), target = join(folder, 'lessons', language);
   mkdirSync(target, {recursive: true});
+  const home = await openAddress(program, language, '#');
+  home.playFor(HOME_CARD_MS);
   /** @type {Record<string, string>} */
-  const captures = {[join(target, 'index.png')]: (await capture(program, ['--lang', language], 'outage')).styled};
+  const captures = {[join(target, 'index.png')]: (await captureScreen(home)).styled};
+  /** @type {import('./experiment.js').Experiment[]} */
+  const experiments = [];
+  for (const name of readExperimentNames(LESSONS)) experiments.push(await playTour(program, language, name));
+  for (const {id, capture} of experiments) captures[join(target, `${id}.png`)] = capture;
   for (const lesson of lessons) {
     const transcript = await playFirstAct(program, lesson);
     fillAnswers(lesson, transcript);
     fillPlaceholders(lesson, transcript);
-    // The screen shortens a long title.
-    const {styled, text} = await capture(program, ['--lang', language, lesson.id], lesson.title.slice(0, 8));
+    // The page is about the question, and several lessons share one experiment, so the picture shows Guess.
+    const guess = await openAddress(program, language, `#${lesson.id}&step=guess`);
+    if (guess.state.address !== `#${lesson.number}&step=guess`) throw new Error(`#${lesson.id} does not open at Guess`);
+    const {styled, text} = await captureScreen(guess);
     captures[join(target, `${lesson.id}.png`)] = styled;
     // A world may define routes that only a fix uses. The screen lists the others as "server: route".
     lesson.routes = lesson.routes.filter(route => text.includes(`: ${route.split(/\s+/)[1]} `)).map(asInGuess);
   }
   execFileSync(IMAGES, [`${SIZE.columns}`, `${SIZE.rows}`], {input: JSON.stringify(captures), env: {...process.env, PYTHONDONTWRITEBYTECODE: '1'}});
-  const pages = [indexPage(lessons, readTopics(LESSONS)), ...lessons.map(lessonPage)];
+  const pages = [
+    indexPage(lessons, readTopics(LESSONS), experiments),
+    ...experiments.map(experiment => renderExperimentPage(experiment, lessons)),
+    ...lessons.map(lesson => lessonPage(lesson, experiments)),
+  ];
   for (const page of pages) writeFileSync(join(target, page.name), documentOf(page, site));
   return pages;
 }

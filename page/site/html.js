@@ -4,6 +4,7 @@ import {markdown, plainText} from './lesson.js';
 import {LANGUAGES, WORDS} from './words.js';
 
 /**
+ * @typedef {import('./experiment.js').Experiment} Experiment
  * @typedef {import('./lesson.js').Lesson} Lesson
  * @typedef {import('./words.js').Language} Language
  * @typedef {{name: string, language: Language, title: string, description: string, image: string, body: string}} Page
@@ -76,8 +77,26 @@ function renderQuestion({text, choices}) {
   return `<p class="question">${render(text)}</p>${list && `\n<ol>${list}</ol>`}`;
 }
 
-/** @param {Lesson} lesson @returns {Page} */
-export function lessonPage({id, language, title, asks, minutes, facts, routes, questions, answers, explanation}) {
+/** @param {string} address It starts with `#`. @param {Language} language */
+const linkToLab = (address, language) => escape(`${APP}${address}&lang=${language}`);
+
+/** @param {{id: string, title: string, asks: string}[]} pages */
+function renderList(pages) {
+  const items = pages.map(({id, title, asks}) => `<li><a href="${escape(id)}.html">${escape(title)} <span>${escape(asks)}</span></a></li>\n`);
+  return `<ul class="lessons">\n${items.join('')}</ul>`;
+}
+
+/** @param {Lesson} lesson @param {Experiment[]} experiments */
+function renderTourNote({id, language, experiment}, experiments) {
+  const words = WORDS[language], opening = experiments.find(({name}) => name === experiment);
+  if (!opening) return '';
+  const note = words.startsWithTour(`<a href="${escape(opening.id)}.html">${escape(opening.title)}</a>`);
+  return `<p class="note">${note} <a href="${linkToLab(`#${id}&step=guess`, language)}">${words.skipTour}</a></p>\n`;
+}
+
+/** @param {Lesson} lesson @param {Experiment[]} experiments @returns {Page} */
+export function lessonPage(lesson, experiments) {
+  const {id, language, title, asks, minutes, facts, routes, questions, answers, explanation} = lesson;
   const words = WORDS[language], image = `${id}.png`, code = routes.join('\n');
   const body = `<h1>${escape(title)}</h1>
 <p class="note">${words.summary(minutes)}</p>
@@ -85,8 +104,8 @@ export function lessonPage({id, language, title, asks, minutes, facts, routes, q
 <h2>${words.facts}</h2>
 ${render(facts)}${code && `<h2>${words.code}</h2>\n${codeBlock(code)}`}<h2>${words.question}</h2>
 ${questions.map(renderQuestion).join('\n')}
-<a class="start" href="${APP}#${escape(id)}&amp;lang=${language}">${words.start}</a>
-<p class="note">${words.startNote}</p>
+<a class="start" href="${linkToLab(`#${id}`, language)}">${words.start}</a>
+${renderTourNote(lesson, experiments)}<p class="note">${words.startNote}</p>
 <img src="${escape(image)}" width="1200" height="630" loading="lazy" alt="${words.screen}">
 <details>
 <summary>${words.spoiler}</summary>
@@ -94,15 +113,32 @@ ${answers.map(answer => `<p class="answer">${words.answer}: ${escape(answer)}</p
   return {name: `${id}.html`, language, title, description: `${asks} ${plainText(facts)}`, image, body};
 }
 
-/** @param {Lesson[]} lessons @param {import('./lesson.js').Topic[]} topics @returns {Page} */
-export function indexPage(lessons, topics) {
+/** @param {Experiment} experiment @param {Lesson[]} lessons @returns {Page} */
+export function renderExperimentPage({id, name, language, title, stops}, lessons) {
+  const words = WORDS[language], image = `${id}.png`, [first] = stops;
+  const items = stops.map(({button, address, text}) =>
+    `<li><a href="${linkToLab(address, language)}">${escape(button || words.startTour)}</a><br>${escape(text)}</li>\n`);
+  const related = lessons.filter(lesson => lesson.experiment === name);
+  const body = `<h1>${escape(title)}</h1>
+<p>${words.aboutExperiments}</p>
+<img src="${escape(image)}" width="1200" height="630" alt="${words.screen}">
+<a class="start" href="${linkToLab(`#explore=${name}`, language)}">${words.openExperiment}</a>
+<p class="note">${words.startNote}</p>
+<h2>${words.tour}</h2>
+<ol class="tour">
+${items.join('')}</ol>
+${related.length ? `<h2>${words.relatedLessons}</h2>\n${renderList(related)}` : ''}`;
+  return {name: `${id}.html`, language, title, description: `${first.text} ${words.aboutExperiments}`, image, body};
+}
+
+/** @param {Lesson[]} lessons @param {import('./lesson.js').Topic[]} topics @param {Experiment[]} experiments @returns {Page} */
+export function indexPage(lessons, topics, experiments) {
   const [{language}] = lessons, words = WORDS[language];
   const groups = topics.map(topic => ({name: topic[language], members: topic.ids.flatMap(id => lessons.filter(lesson => lesson.id === id))}));
   groups.push({name: words.otherLessons, members: lessons.filter(({id}) => !topics.some(topic => topic.ids.includes(id)))});
-  const item = (/** @type {Lesson} */ {id, title, asks}) =>
-    `<li><a href="${escape(id)}.html">${escape(title)} <span>${escape(asks)}</span></a></li>\n`;
-  const lists = groups.filter(({members}) => members.length)
-    .map(({name, members}) => `<h2>${escape(name)}</h2>\n<ul class="lessons">\n${members.map(item).join('')}</ul>`);
+  const tours = experiments.map(({id, title, stops}) => ({id, title, asks: stops[0].headline}));
+  const lists = [{name: words.experiments, members: tours}, ...groups].filter(({members}) => members.length)
+    .map(({name, members}) => `<h2>${escape(name)}</h2>\n${renderList(members)}`);
   const body = `<h1>${words.lessons}</h1>
 <p>${words.about}</p>
 <a class="start" href="${APP}#&amp;lang=${language}">${words.openLab}</a>

@@ -7,8 +7,8 @@ import MarkdownIt from 'markdown-it';
  * @typedef {import('markdown-it').Token} Token
  * @typedef {import('./words.js').Language} Language
  * @typedef {{text: Token[], choices: Token[][]}} Question
- * @typedef {{id: string, number: number, language: Language, title: string, asks: string, minutes: number, facts: Token[],
- *            routes: string[], questions: Question[], answers: string[], explanation: Token[]}} Lesson
+ * @typedef {{id: string, number: number, language: Language, title: string, asks: string, minutes: number, experiment: string,
+ *            facts: Token[], routes: string[], questions: Question[], answers: string[], explanation: Token[]}} Lesson
  * @typedef {{en: string, ko: string, ids: string[]}} Topic
  */
 
@@ -80,6 +80,7 @@ function readLesson(folder, language) {
     title: keys.title,
     asks: keys.asks,
     minutes: Number(keys.minutes),
+    experiment: keys.explore?.split(' ')[0] ?? '',
     facts: ownFacts.length ? ownFacts : proseOf(partsOf(tokens, 'brief').get('')),
     routes: keys.view === 'code' ? routes : [],
     questions: lines.filter(line => line.startsWith('predict ')).map(parseQuestion),

@@ -6,9 +6,51 @@ import {joinStreams} from '../wasm-streams.js';
 
 const ENV = {HOME: '/tmp', OUTAGE_DATA: '/usr/share/outage', OUTAGE_PROGRESS: '', LANG: 'C'};
 const MAX_PROGRAM_BYTES = 1 << 26;
+const FRAME_TIMER = 0; // See enum page_timer in lab/tui/term/page/page.h.
+const FRAME_MS = 100; // The program accepts no longer frame.
 
 // The glue code is built for a web worker, and reads the worker's address when it starts.
 Object.assign(globalThis, {self: {location: {href: import.meta.url}}});
+
+// The program's clock moves only between frames, so a picture neither waits for real time nor depends on the machine's speed.
+let clockMs = 0;
+performance.now = () => clockMs;
+
+/** The program on a screen, which plays only when it is asked to. */
+export class Screen {
+  /** Everything that the program has sent to the terminal. */
+  output = '';
+  /** @type {import('../main/state.js').State | undefined} */
+  #state;
+  /** @type {any} */
+  lab;
+  host = {
+    show: (/** @type {string} */ text) => void (this.output += text),
+    state: (/** @type {string} */ json) => void (this.#state = JSON.parse(json)),
+  };
+
+  /** What the program reported about its last frame, without the text for screen readers. */
+  get state() {
+    if (!this.#state) throw new Error('the program has drawn nothing');
+    return this.#state;
+  }
+
+  /** @param {string} keys */
+  type(keys) {
+    const bytes = Buffer.from(keys), at = this.lab._malloc(bytes.length);
+    this.lab.HEAPU8.set(bytes, at);
+    this.lab._page_typed(at, bytes.length, false);
+    this.lab._free(at);
+  }
+
+  /** @param {number} milliseconds */
+  playFor(milliseconds) {
+    for (let played = 0; played < milliseconds; played += FRAME_MS) {
+      clockMs += FRAME_MS;
+      this.lab._page_timer(FRAME_TIMER);
+    }
+  }
+}
 
 /** @param {string} folder a built page */
 export function compile(folder) {
@@ -31,13 +73,14 @@ export class Program {
   /**
    * Calls main in a new instance, and returns when the program exits or waits for a key.
    * @param {string[]} args
-   * @param {{columns?: number, rows?: number, show?: (text: string) => void, stdin?: () => number | null, stdout?: (byte: number) => void}} host
+   * @param {{columns?: number, rows?: number, host?: Screen['host'], print?: (line: string) => void,
+   *          stdin?: () => number | null, stdout?: (byte: number) => void}} options
    */
-  async #run(args, {columns = 80, rows = 24, show, ...streams}) {
+  async #run(args, {columns = 80, rows = 24, host, ...streams}) {
     const lab = await this.create({
       ...streams,
       // Timers, the clipboard and the other services of page/worker.js do nothing here.
-      worker: new Proxy({show}, {get: (given, name) => Reflect.get(given, name) ?? (() => undefined)}),
+      worker: new Proxy(host ?? {}, {get: (given, name) => Reflect.get(given, name) ?? (() => undefined)}),
       thisProgram: 'outage',
       locateFile: (/** @type {string} */ name) => name,
       instantiateWasm: (/** @type {WebAssembly.Imports} */ imports, /** @type {(instance: WebAssembly.Instance) => void} */ done) => {
@@ -52,16 +95,15 @@ export class Program {
     lab._page_size(rows, columns);
     lab.callMain(args);
     lab._fflush(0);
+    return lab;
   }
 
-  /**
-   * Returns what the program sends to the terminal for its first screen.
-   * @param {string[]} args @param {{columns: number, rows: number}} size
-   */
-  async firstScreen(args, size) {
-    let output = '';
-    await this.#run(args, {...size, show: text => (output += text)});
-    return output;
+  /** @param {string[]} args @param {{columns: number, rows: number}} size */
+  async openScreen(args, size) {
+    const screen = new Screen();
+    // Each frame also prints its text for screen readers, which must not reach the build's log.
+    screen.lab = await this.#run(args, {...size, host: screen.host, print: () => undefined});
+    return screen;
   }
 
   /**

@@ -1,4 +1,4 @@
-// Captures the program's first screen in the format of `tmux capture-pane -e`, which page/site/images draws.
+// Captures the program's screen in the format of `tmux capture-pane -e`, which page/site/images draws.
 import {Unicode11Addon} from '@xterm/addon-unicode11';
 import xterm from '@xterm/headless';
 
@@ -16,15 +16,18 @@ function styleOf(cell) {
   return `\x1b[${[0, ...codes].join(';')}m`;
 }
 
-/** @param {import('./program.js').Program} program @param {string[]} args @param {string} heading text that the first row must contain */
-export async function capture(program, args, heading) {
-  const output = await program.firstScreen(['--theme', 'dark', ...args], SIZE);
+/** @param {import('./program.js').Program} program @param {import('./words.js').Language} language @param {string} address */
+export function openAddress(program, language, address) {
+  return program.openScreen(['--theme', 'dark', '--lang', language, address], SIZE);
+}
+
+/** @param {import('./program.js').Screen} screen */
+export async function captureScreen({output}) {
   const terminal = new xterm.Terminal({cols: SIZE.columns, rows: SIZE.rows, allowProposedApi: true, logLevel: 'off'});
   terminal.loadAddon(new Unicode11Addon());
   terminal.unicode.activeVersion = '11';
   await new Promise(parsed => terminal.write(output, () => parsed(undefined)));
   const lines = Array.from({length: SIZE.rows}, (_, row) => terminal.buffer.active.getLine(row));
-  if (!lines[0]?.translateToString().includes(heading)) throw new Error(`outage ${args.join(' ')} does not show "${heading}"`);
   const styled = lines.map(line => {
     let text = '', previous = '';
     for (let column = 0; column < SIZE.columns; column++) {

@@ -1,4 +1,4 @@
-// The words around a lesson's own text.
+// The words around the text of a lesson or an experiment.
 
 /** @typedef {'en' | 'ko'} Language */
 
@@ -20,6 +20,14 @@ const en = {
   answer: 'Answer',
   spoiler: 'Show the explanation (reveals the answer)',
   screen: 'A screenshot of the lab',
+  experiments: 'Experiments',
+  aboutExperiments: 'Change a setting or cause a fault in a running system, and compare the results.',
+  openExperiment: 'Open the experiment',
+  tour: 'Tour',
+  startTour: 'Start the tour',
+  relatedLessons: 'Lessons that start with this experiment',
+  skipTour: 'Skip to the question',
+  startsWithTour: (/** @type {string} */ link) => `The lesson starts with a short tour of the experiment ${link}.`,
   summary: (/** @type {number} */ minutes) => `About ${minutes} min`,
 };
 
@@ -39,6 +47,14 @@ const ko = {
   answer: '정답',
   spoiler: '해설 보기 (정답 포함)',
   screen: '실습 화면',
+  experiments: '실험',
+  aboutExperiments: '실행 중인 시스템의 설정을 바꾸거나 장애를 일으키고, 결과를 비교해 보세요.',
+  openExperiment: '실험 열기',
+  tour: '둘러보기',
+  startTour: '둘러보기 시작',
+  relatedLessons: '이 실험으로 시작하는 강의',
+  skipTour: '질문으로 건너뛰기',
+  startsWithTour: link => `강의는 ${link} 실험을 짧게 둘러보며 시작합니다.`,
   summary: minutes => `약 ${minutes}분`,
 };
 

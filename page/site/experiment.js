@@ -1,0 +1,36 @@
+// Plays an experiment's tour in the program, so that its static page has the sentences and figures of a real run.
+import {readFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {captureScreen, openAddress} from './screen.js';
+
+/**
+ * @typedef {import('./words.js').Language} Language
+ * @typedef {{button: string, address: string, headline: string, text: string}} Stop `button` leads to it, and is '' for the first stop.
+ * @typedef {{id: string, name: string, language: Language, title: string, stops: Stop[], capture: string}} Experiment
+ */
+
+/** A replay reaches its fault in 1 s, and shows the result 3 s later. A run without a fault never ends. */
+const STOP_MS = 5000;
+
+/** Reads `lessons/experiments/order`. @param {string} folder */
+export function readExperimentNames(folder) {
+  return readFileSync(join(folder, 'experiments', 'order'), 'utf8').replace(/#.*/g, '').split(/\s+/).filter(Boolean);
+}
+
+/** @param {import('./program.js').Program} program @param {Language} language @param {string} name @returns {Promise<Experiment>} */
+export async function playTour(program, language, name) {
+  const screen = await openAddress(program, language, `#explore=${name}`);
+  /** @type {Stop[]} */
+  const stops = [];
+  for (let key = 'T', button = ''; ; key = '\r') {
+    screen.type(key);
+    screen.playFor(STOP_MS);
+    const {address, title, experiment} = screen.state;
+    if (!address || !experiment) throw new Error(`#explore=${name} does not open`);
+    const {headline, detail} = experiment;
+    stops.push({button, address, headline, text: `${headline} ${detail}`.trim()});
+    // Lessons have some of the same names, such as keep-alive.
+    if (!experiment.isTouring) return {id: `explore-${name}`, name, language, title, stops, capture: (await captureScreen(screen)).styled};
+    button = experiment.button;
+  }
+}
