@@ -94,6 +94,7 @@ static void write_table_json(const struct explore *explore, const int *values, i
     const struct experiment_plan *plan = &explore->position.plan;
     struct json json = {.file = stdout};
     json_open(&json, NULL, '{');
+    json_string(&json, "schema", "outage.explore/1");
     json_string(&json, "experiment", experiment->name);
     json_string(&json, "compare", experiment->controls[explore->position.tab].name);
     json_open(&json, "settings", '{');

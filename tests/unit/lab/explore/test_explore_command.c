@@ -47,6 +47,7 @@ static void the_json_of_a_row_has_a_script_that_gives_the_same_figures(void **st
     assert_int_equal(
         sh(SHIPPED "explore persistence persistence=rdb p@88.4s --compare every --json"), 0);
     json_t *table = document(), *row = json_array_get(json_object_get(table, "rows"), 0);
+    assert_string_equal(json_string_value(json_object_get(table, "schema")), "outage.explore/1");
     assert_string_equal(json_string_value(json_object_get(row, "value")), "1s");
     assert_int_equal(get_metric(table, 0, "orders.acked_lost"), 79);
     assert_int_equal(get_metric(table, 3, "orders.acked_lost"), 5479);
