@@ -226,24 +226,23 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     const struct system_status *status = &view->model->look.status;
     struct guest_key newest;
     struct guest_said said;
-    uint32_t lost = guest_keys(world, view->app->id, &newest, 1).lost;
+    int64_t lost = guest_keys(world, view->app->id, &newest, 1).lost;
     int64_t failed = app_metric(view, "refused") + app_metric(view, "timed_out");
     bool silent = app_metric(view, "no_answer") > (int64_t)SERVED_SLOW_NS;
-    /* The simulator counts the losses only when Redis has loaded its files again. */
-    bool pending = view->wiped && view->keys.counts.at_risk > 0;
+    /* Which keys are lost is known only when Redis has loaded its files, so writes count until
+     * then. */
+    bool counts_writes = view->wiped && view->keys.counts.at_risk > 0;
+    lost = counts_writes ? app_metric(view, "lost") : lost;
     const char *latency = NULL;
     for (uint32_t i = 0; !latency && guest_said(world, view->app->id, i, &said); i++)
         if (said.answered_ns && !said.blocks)
             latency =
                 stage_value(stage, UNIT_DURATION, (int64_t)(said.answered_ns - said.asked_ns));
     const struct ui_band_field fields[] = {
-        {status_label(STATUS_LOST, view->language),
-         pending ? SAY("counted later", "복구 후 집계") : stage_count(stage, lost),
-         pending ? "" : SAY(lost == 1 ? " key" : " keys", "개"),
-         pending ? STYLE_WARN
-         : lost  ? STYLE_BAD
-                 : STYLE_STRONG,
-         15},
+        {status_label(STATUS_LOST, view->language), stage_count(stage, lost),
+         counts_writes ? SAY(lost == 1 ? " write" : " writes", "건")
+                       : SAY(lost == 1 ? " key" : " keys", "개"),
+         lost ? STYLE_BAD : STYLE_STRONG, 15},
         {status_label(STATUS_FAILURES, view->language), stage_count(stage, failed),
          SAY(failed == 1 ? " request" : " requests", "건"), failed ? STYLE_BAD : STYLE_STRONG, 15},
         {SAY("last latency", "최근 지연 시간"),

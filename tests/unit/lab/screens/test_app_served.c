@@ -84,7 +84,7 @@ static void the_first_fault_waits_for_a_guess(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "NO POWER");
     assert_shows(lab, "memory wiped");
-    assert_shows(lab, "counted later");
+    assert_shows(lab, "3 writes");
     assert_hides(lab, "3 keys");
     says(lab, "GET", "order:1", NULL);
     run(lab, "run 2s");
