@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "lab/app/explore/explore.h"
+#include "lab/app/pictures/picture.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/base/words/printable.h"
 

@@ -1,6 +1,7 @@
 /* Checks an experiment by building and running it. See check.h. */
 #include "lab/course/experiment/check.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/course/experiment/run.h"

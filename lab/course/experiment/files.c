@@ -1,4 +1,5 @@
 /* Finds and opens experiments: the built-in ones, those of lessons, and users' files. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "lab/base/files/file_system.h"

@@ -6,6 +6,7 @@
 #include "lab/course/lesson/pace.h"
 #include "lab/session/language/chain.h"
 #include "lab/session/language/commands.h"
+#include "lab/session/session.h"
 
 #define SCREEN_KEYS "jkqsuy" /* The other keys of the screen are not lowercase letters. */
 #define MAX_TIME_NS (3600 * SECOND_NS)
