@@ -167,7 +167,7 @@ static bool take_explore_option(void *user, const struct manual_row *option, con
     return true;
 }
 
-/* getopt has no optional value in a word of its own, so a bare --compare gets an empty one. */
+/* getopt has no optional value in a separate word, so a bare --compare gets an empty one. */
 static void mark_bare_compare(int argc, char **argv)
 {
     static char bare[] = "--compare=";

@@ -11,7 +11,7 @@
 #define PHONE_PICTURE_ROWS 7
 #define SMALL_PICTURE_ROWS 5
 #define LATENCY_GOAL_NS    SECOND_NS /* A distant server is a setting here, and not a symptom. */
-#define USUAL_VALUES       4 /* The table has room for so many rows, so that it rarely moves. */
+#define USUAL_VALUES       4 /* The table has room for this many rows, so that it rarely moves. */
 
 /* The parts from top to bottom. */
 enum explore_part {

@@ -9,7 +9,7 @@ struct explore_columns {
     int label;       /* Where a value's label starts. */
     int scale, end;  /* The scale's first column and the one after its last; equal without room. */
     int figures_end; /* The column after the last figure. */
-    bool has_strips; /* Otherwise the rows have bars, and the timeline has a scale of its own. */
+    bool has_strips; /* Otherwise the rows have bars, and the timeline has its own scale. */
 };
 
 struct explore_columns explore_lay_out_columns(const struct model *model,

@@ -9,7 +9,7 @@
 #include "lab/app/trials/worker.h"
 #include "lab/course/experiment/run.h"
 
-/* How the run goes on after its sweep. */
+/* How the run continues after its sweep. */
 struct playback_course {
     uint64_t stop_ns;
     double speed; /* A multiple of real time. */

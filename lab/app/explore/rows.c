@@ -188,7 +188,7 @@ static struct explore_row *claim_row(struct explore_rows *rows, const struct exp
     return row;
 }
 
-/* The runs go on only if all of them are still wanted. They also yield to the first plan's row,
+/* The runs continue only if all of them are still wanted. They also yield to the first plan's row,
  * which is what the headline waits for. */
 static bool keeps_running(const struct explore_rows *rows, const struct experiment_plan *plans,
                           int count)

@@ -226,7 +226,7 @@ void explore_start_over(struct model *model)
         replay_plan(explore, 0);
 }
 
-/* Without its fault, the run goes on from the moment at which that fault had happened. */
+/* Without its fault, the run continues from the moment at which that fault had happened. */
 void explore_undo(struct model *model)
 {
     struct explore *explore = explore_of(model);

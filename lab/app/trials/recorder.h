@@ -1,7 +1,7 @@
 /*
  * What the picture of a background run is drawn from.
  *
- * Such a run has a session of its own, which is closed when the run has its result.  A recorder
+ * Such a run has its own session, which is closed when the run has its result.  A recorder
  * follows that session as the model follows its own, and a snapshot keeps one instant of it.
  */
 #ifndef LAB_APP_TRIALS_RECORDER_H

@@ -1,5 +1,5 @@
 /*
- * A background run, as Explore and Fix use it: a script in a session of its own, which is advanced
+ * A background run, as Explore and Fix use it: a script in its own session, which is advanced
  * in slices between frames, and the recordings from which its picture is drawn.
  *
  * The owner decides how far a run goes, what it measures and which moment its picture keeps.
@@ -57,7 +57,7 @@ enum trials_schedule {
     TRIALS_USE_CORES   /* A slice advances one run on each core, and the others wait. */
 };
 
-/* Advances a table's runs by a few milliseconds of work. `*runner` is opened with at most so many
+/* Advances a table's runs by a few milliseconds of work. `*runner` is opened with at most this many
  * workers if it is NULL. Returns false if no run could advance. */
 bool trials_run_slice(struct runner **runner, const struct runner_ops *ops, void *table,
                       unsigned workers, enum trials_schedule schedule);

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "sim/engine/hot.h"
 #include "sim/net/way.h"
 #include "sim/net/wire.h"
 

@@ -39,7 +39,7 @@ static uint64_t read_files(const struct world *world, uint32_t id, struct pieces
     pieces->count = 0;
     if (!store_is_up(world, id) || store->down == 0 || store->load.refused != 0)
         return files_restore(world, id, !has_power, pieces);
-    /* A start goes on with the files that it opened, even if an orphaned child replaces them. */
+    /* A start continues with the files that it opened, even if an orphaned child replaces them. */
     for (uint32_t i = 0; i < store->load.pieces.count; i++) {
         const struct journal_interval *row = vector_at(&world->region, &store->load.pieces, i);
         if (pieces->count < PIECES_MAX)

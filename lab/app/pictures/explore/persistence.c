@@ -32,7 +32,7 @@ static bool persistence_take(const struct stage *stage, const struct canvas *can
            canvas->columns >= PERSISTENCE_MIN_COLUMNS;
 }
 
-/* A process that is down has no metrics, so those from before the fault stand in for them. */
+/* A process that is down has no metrics, so those from before the fault are used instead. */
 static int64_t read_before_fault(const struct stage *stage, const struct part *part,
                                  const char *metric)
 {
