@@ -94,6 +94,7 @@ static void write_table_json(const struct explore *explore, const int *values, i
     const struct experiment_plan *plan = &explore->position.plan;
     struct json json = {.file = stdout};
     json_open(&json, NULL, '{');
+    json_string(&json, "schema", "outage.explore/1");
     json_string(&json, "experiment", experiment->name);
     json_string(&json, "compare", experiment->controls[explore->position.tab].name);
     json_open(&json, "settings", '{');
@@ -166,7 +167,7 @@ static bool take_explore_option(void *user, const struct manual_row *option, con
     return true;
 }
 
-/* getopt has no optional value in a word of its own, so a bare --compare gets an empty one. */
+/* getopt has no optional value in a separate word, so a bare --compare gets an empty one. */
 static void mark_bare_compare(int argc, char **argv)
 {
     static char bare[] = "--compare=";
