@@ -101,6 +101,18 @@ export class Tab {
     return until(async () => matches((text = await this.text()), wanted) && text, () => `no ${wanted} in:\n${text}`);
   }
 
+  /** Waits until the browser's address has this fragment. */
+  isAt(hash) {
+    return until(() => new URL(this.page.url()).hash === hash, async () => `${this.page.url()} is not ${hash}:\n${await this.text()}`);
+  }
+
+  /** Waits until the lab reports a frame that passes the test. */
+  waitForState(test) {
+    let state;
+    const read = () => this.page.evaluate(async () => (await import('./main/state.js')).state);
+    return until(async () => test((state = await read())), async () => `${test} fails at ${state.address}:\n${await this.text()}`);
+  }
+
   /** Waits for a notice, and returns its text. */
   async notice(wanted) {
     let text;

@@ -1,16 +1,22 @@
 // node tests/page/measure.mjs PAGE-FOLDER: the page's size, the time to its first picture, and its CPU.
 // With --network after the folder: the time until a lesson is readable and playable on a slow connection.
+// With --explore [MINUTES]: how soon Explore answers a changed setting, and its memory after that many minutes.
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {setTimeout as pass} from 'node:timers/promises';
 import {gzipSync} from 'node:zlib';
 import {DESKTOP, launch, serve, Tab} from './browser.mjs';
+import {measureExplore} from './measure-explore.mjs';
 import {measureNetwork} from './measure-network.mjs';
 
 const VISITS = 5, CPU_SECONDS = 10;
 const folder = resolve(process.argv[2] ?? 'build/page');
 if (process.argv[3] === '--network') {
   await measureNetwork(folder);
+  process.exit();
+}
+if (process.argv[3] === '--explore') {
+  await measureExplore(folder, Number(process.argv[4] ?? 10));
   process.exit();
 }
 const url = await serve(folder);
@@ -51,11 +57,12 @@ async function cpu(browser) {
 
 async function lesson(browser, renderer) {
   const tab = await Tab.open(await browser.newContext(DESKTOP), `${url}#plug`);
-  await tab.shows('Space pause');
+  await tab.waitForState(({isRunning}) => isRunning);
   if (renderer === 'WebGL') await tab.page.evaluate(async () => (await import('./main/terminal.js')).useWebgl(true));
   const {columns, rows} = await tab.size();
   console.log(`lesson 1 runs at ${columns}x${rows}, ${renderer}: ${await cpu(browser)}`);
-  await tab.press('Space', 'paused');
+  await tab.press('Space');
+  await tab.waitForState(({isRunning}) => !isRunning);
   console.log(`lesson 1 is paused, ${renderer}: ${await cpu(browser)}`);
   await browser.close();
 }

@@ -5,7 +5,6 @@ import {FIRST_LESSON} from './lessons.mjs';
 import {answerAll, AT_FIX, AT_GUESS, AT_HOME, solve} from './stories-lab.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
-const isAt = (tab, hash) => until(() => new URL(tab.page.url()).hash === hash, () => `${tab.page.url()} is not ${hash}`);
 const reads = (tab, words) => tab.page.locator('#reader p', {hasText: words}).first().waitFor({state: 'attached'});
 const clipboard = tab => tab.page.evaluate(() => navigator.clipboard.readText());
 
@@ -15,12 +14,12 @@ export default {
     await tab.shows(AT_HOME);
     const [worker] = tab.page.workers();
     await tab.press('Enter', AT_GUESS);
-    await isAt(tab, '#1&step=guess');
+    await tab.isAt('#1&step=guess');
     await tab.page.goBack();
     await tab.shows(AT_HOME);
     await tab.page.goForward();
     await answerAll(tab, FIRST_LESSON);
-    await isAt(tab, `#1&step=why&part=${FIRST_LESSON.questions.length}`);
+    await tab.isAt(`#1&step=why&part=${FIRST_LESSON.questions.length}`);
     assert.equal(await tab.page.title(), `${FIRST_LESSON.title} · Why · outage`);
     await reads(tab, `Your guess: ${FIRST_LESSON.questions.at(-1).answer.toLocaleString('en-US')}`);
     assert.deepEqual(tab.page.workers(), [worker]);
@@ -34,7 +33,7 @@ export default {
     await tab.shows(AT_FIX);
     await solve(tab, FIRST_LESSON);
     await tab.press('Enter', 'Lesson complete');
-    await isAt(tab, '#1&step=work');
+    await tab.isAt('#1&step=work');
     await tab.stored();
     await tab.page.reload();
     await tab.page.locator('.copy').first().click();
@@ -45,7 +44,7 @@ export default {
   async 'bridge: a link skips no guess, and the reader stays quiet while the clock runs'({open}) {
     const tab = await open('#plug&step=why');
     await tab.shows(AT_GUESS);
-    await isAt(tab, '#1&step=guess');
+    await tab.isAt('#1&step=guess');
     await reads(tab, /\?$/);
     await tab.page.evaluate(() => {
       globalThis.changes = 0;

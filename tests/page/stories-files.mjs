@@ -54,7 +54,7 @@ export default {
     for (const visit of ['first', 'second']) {
       const browser = await launchWith(join(scratch, 'profile'));
       try {
-        const tab = await open(visit === 'first' ? '#plug' : '', browser);
+        const tab = await open(visit === 'first' ? '#plug&step=guess' : '', browser);
         if (visit === 'first') await guess(tab, '40000');
         else await tab.shows(STARTED);
         await tab.stored();
@@ -94,7 +94,7 @@ export default {
   },
 
   async 'exported progress is imported by another profile and by the native program'({open, native}) {
-    const tab = await open('#plug');
+    const tab = await open('#plug&step=guess');
     await guess(tab, '12345');
     const text = await tab.exported(), file = join(scratch, 'progress.txt');
     writeFileSync(file, text);
@@ -139,7 +139,7 @@ export default {
 
   async 'two tabs lose neither progress nor files'({open, profile}) {
     const both = await profile();
-    const tabs = [await open('#plug', both), await open('#save-point', both)];
+    const tabs = [await open('#plug&step=guess', both), await open('#save-point&step=guess', both)];
     for (const tab of tabs) await tab.shows(AT_GUESS);
     for (const [at, tab] of tabs.entries()) {
       await guess(tab, `${at + 1}1111`);
@@ -173,7 +173,7 @@ export default {
       IDBObjectStore.prototype.put = () => { throw new DOMException('full', 'QuotaExceededError'); };
     });
     for (const [context, words] of [[refusing, 'does not let the page store'], [full, 'storage is full']]) {
-      const tab = await open('#plug', context);
+      const tab = await open('#plug&step=guess', context);
       await guess(tab, '777');
       await tab.page.getByRole('alert').getByText(words).waitFor();
       await tab.page.click('#home');

@@ -43,7 +43,7 @@ export default {
   },
 
   async 'input: a tap submits 4만 while its last syllable is being composed'({open, profile}) {
-    const tab = await open('#1', await profile({...PHONE, locale: 'ko-KR', viewport: {width: 360, height: 640}, deviceScaleFactor: 3}));
+    const tab = await open('#1&step=guess', await profile({...PHONE, locale: 'ko-KR', viewport: {width: 360, height: 640}, deviceScaleFactor: 3}));
     await tab.page.tap('#field input');
     assert.ok(await fontSize(tab) >= 15);
     const {columns, width, height} = await tab.size();
@@ -54,7 +54,7 @@ export default {
   },
 
   async 'input: a number field has only its input and unit, and stays above the keyboard'({open, profile}) {
-    const tab = await open('#1', await profile({...PHONE, locale: 'ko-KR'}));
+    const tab = await open('#1&step=guess', await profile({...PHONE, locale: 'ko-KR'}));
     await tab.page.tap('#field input');
     assert.equal(await tab.page.getAttribute('input:focus', 'inputmode'), 'decimal');
     assert.deepEqual(await tab.page.locator('#field > :visible').evaluateAll(parts => parts.map(part => part.localName)), ['input', 'span']);
@@ -70,7 +70,7 @@ export default {
   },
 
   async 'input: a click submits an unfinished 4만, a drag selects, and Tab leaves'({open, profile}) {
-    const tab = await open('#1', await profile({permissions: CLIPBOARD}));
+    const tab = await open('#1&step=guess', await profile({permissions: CLIPBOARD}));
     const {mouse} = tab.page;
     await tab.shows(AT_GUESS);
     const words = opening(FIRST_LESSON.facts), [x, y] = await tab.pointOf(words), {width} = await tab.size();
@@ -96,7 +96,7 @@ export default {
   },
 
   async 'input: every step of the browser\'s zoom enlarges the text'({open}) {
-    const tab = await open('#1');
+    const tab = await open('#1&step=guess');
     await tab.shows(AT_GUESS);
     let previous = 0;
     for (const zoom of [1, 1.5, 2, 3]) {

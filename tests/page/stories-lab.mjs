@@ -107,7 +107,7 @@ export default {
     const tab = await open('#error-pages');
     await tab.shows(/On call[^]*Acknowledge/);
     await tab.page.evaluate(() => (location.hash = '#2'));
-    await tab.shows(new RegExp(`${readLesson('02-save-point').title}.*Guess`));
+    await tab.shows(new RegExp(`${readLesson('02-save-point').title}.*Explore`));
     await tab.page.click('#home');
     await tab.shows(AT_HOME);
     await tab.press('g', AT_AGENDA);

@@ -56,7 +56,7 @@ export default {
   async 'offline: after one visit the page, its font and a lesson page reload without a network'({profile, folder}) {
     const host = await startHost(folder), context = await profile({serviceWorkers: 'allow'});
     mkdirSync(join(host.folder, 'lesson'));
-    writeFileSync(join(host.folder, 'lesson/index.html'), '<h1>Question</h1><a href="../#plug">Start</a>');
+    writeFileSync(join(host.folder, 'lesson/index.html'), '<h1>Question</h1><a href="../#plug&amp;step=guess">Start</a>');
     const tab = await Tab.open(context, `${host.url}lesson/`);
     await Promise.all([tab.page.waitForURL(/#plug/), tab.page.click('a')]);
     await guess(tab, '40000');
@@ -77,7 +77,7 @@ export default {
 
   async 'offline: an update replaces all files at once and keeps progress'({profile, folder}) {
     const host = await startHost(folder), context = await profile({serviceWorkers: 'allow'});
-    const tab = await Tab.open(context, `${host.url}#plug`);
+    const tab = await Tab.open(context, `${host.url}#plug&step=guess`);
     await guess(tab, '12345');
     await waitForControl(tab);
     const guesses = (await tab.exported()).match(/^guess .*/gm);
@@ -108,7 +108,7 @@ export default {
     const tab = await Tab.open(context, `${host.url}licenses.txt`);
     await tab.page.evaluate(async () => (await fetch('main/program.js')).text());
     host.deploy(2);
-    await tab.page.goto(`${host.url}#plug`);
+    await tab.page.goto(`${host.url}#plug&step=guess`);
     await waitForRelease(tab, 2);
     assert.equal(host.sent.filter(name => name === 'main/program.js').length, 2);
     await tab.shows(AT_GUESS);
@@ -117,6 +117,6 @@ export default {
   async 'offline: the page works in a browser without service workers'({open, profile}) {
     const context = await profile();
     await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
-    await guess(await open('#plug', context), '40000');
+    await guess(await open('#plug&step=guess', context), '40000');
   },
 };

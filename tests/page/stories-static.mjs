@@ -7,6 +7,7 @@ import {FIRST_LESSON, FIRST_TOPIC, readLesson, wrapped} from './lessons.mjs';
 
 const AXE = readFileSync(new URL('../../page/node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).filter(name => /^\d/.test(name)).map(name => name.replace(/^\d+-/, ''));
+const EXPERIMENTS = ['persistence', 'replication', 'keep-alive', 'websocket', 'spof'];
 const CODE_LESSONS = ['coupons', 'redis-lock', 'idempotency', 'stale-cache', 'outbox', 'n-plus-one'];
 const SMALL_PHONE = {...PHONE, viewport: {width: 360, height: 640}};
 // At 1.6 Mbit/s this takes 0.07 s, and it fits into TCP's initial congestion window.
@@ -40,6 +41,28 @@ export default {
     }
   },
 
+  async 'static: every experiment has a page with its tour and a preview image, and a stop opens in the lab'({folder, open}) {
+    for (const language of ['en', 'ko']) {
+      const read = name => readFileSync(join(folder, 'lessons', language, name));
+      for (const name of EXPERIMENTS) {
+        const id = `explore-${name}`, html = String(read(`${id}.html`)), image = read(`${id}.png`), where = `${language}/${id}`;
+        assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES, where);
+        assert.doesNotMatch(html, /<script|\{\S+\}|`|undefined|Running\.\.\.|실행 중\.\.\./, where);
+        assert.ok(html.includes(`href="../../#explore=${name}&amp;lang=${language}"`), where);
+        assert.match(html, new RegExp(`property="og:image" content="[^"]*lessons/${where}.png"`));
+        assert.deepEqual([image.readUInt32BE(16), image.readUInt32BE(20)], [1200, 630], where);
+        assert.ok(String(read('index.html')).includes(`href="${id}.html"`), where);
+      }
+      assert.ok(String(read('plug.html')).includes('href="explore-persistence.html"'));
+    }
+    const tab = await open('lessons/ko/explore-persistence.html'), stop = tab.page.locator('.tour li').nth(2);
+    const [, sentences] = (await stop.innerText()).split('\n');
+    await stop.locator('a').click();
+    await tab.page.waitForSelector('.xterm');
+    await tab.waitForState(({text}) => text.startsWith(sentences));
+    tab.troubles = tab.troubles.filter(trouble => !trouble.startsWith(new URL('.', tab.page.url()).href));
+  },
+
   async 'static: a page hides the measured answer, and starts the lesson in its own language'({open, profile}) {
     const context = await profile(SMALL_PHONE), tab = await open('lessons/ko/coupons.html', context), {page} = tab;
     assert.match(await page.innerText('main'), /@Transactional\nsynchronized issue\(\) \{\n/);
@@ -71,7 +94,7 @@ export default {
 
   async 'static: pages fit 360 px and pass axe in both languages and themes'({profile, url}) {
     const page = await (await profile(SMALL_PHONE)).newPage();
-    for (const name of ['en/index', 'ko/index', 'en/plug', 'ko/coupons']) {
+    for (const name of ['en/index', 'ko/index', 'en/plug', 'ko/coupons', 'en/explore-spof']) {
       await page.goto(`${url}lessons/${name}.html`);
       await page.evaluate(() => document.querySelector('details')?.setAttribute('open', ''));
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, name);
@@ -86,7 +109,7 @@ export default {
     const home = await open('', await profile({colorScheme: 'light'}));
     await home.shows(FIRST_TOPIC);
     await assertAccessible(home.page);
-    const lesson = await open('#plug', await profile({...SMALL_PHONE, colorScheme: 'dark'}));
+    const lesson = await open('#plug&step=guess', await profile({...SMALL_PHONE, colorScheme: 'dark'}));
     await lesson.shows(wrapped(FIRST_LESSON.questions[0].text));
     await assertAccessible(lesson.page);
   },

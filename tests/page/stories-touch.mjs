@@ -26,7 +26,7 @@ async function typeNumber(tab, digits) {
 
 /** Plays a lesson to its end, and checks that a thumb finds the main button of every step without moving. */
 async function playByTouch({open, profile}, {folder, questions, solution}, minOptionHeight) {
-  const tab = await open(`#${parseInt(folder)}`, await profile(TALL_PHONE));
+  const tab = await open(`#${parseInt(folder)}&step=guess`, await profile(TALL_PHONE));
   let first;
   const checkMainButton = async (...texts) => {
     const {left, top, width, height} = await waitForWords(tab, ...texts);

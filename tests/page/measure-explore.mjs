@@ -1,0 +1,104 @@
+// The --explore part of measure.mjs: how soon Explore answers a changed setting, and how much memory it takes when it is left running.
+import {loadavg} from 'node:os';
+import {DESKTOP, launch, serve, Tab} from './browser.mjs';
+
+const ROUNDS = 5;
+const MOVE_TARGET_MS = 100, TABLE_TARGET_MS = 500, LARGE_TABLE_TARGET_MS = 3000;
+const EXPERIMENTS = ['persistence', 'replication', 'keep-alive', 'websocket', 'spof'];
+
+/** From each address, one key selects the next setting, and a second key changes its value at once. No row of that table is cached. */
+const CHANGES = [
+  {name: 'persistence: None to RDB', address: 'persistence,p@42.6s&compare=disk'},
+  {name: 'persistence: snapshot every 15 s to 5 s', address: 'persistence,persistence=rdb,p@88.4s', key: 'ArrowUp'},
+  {name: 'replication: a replica to Sentinel', address: 'replication,setup=replica,p@20.5s&compare=wait'},
+  {name: 'keep-alive: off to on', address: 'keep-alive,n@0s&compare=protocol'},
+  {name: 'websocket: idle to chat', address: 'websocket,x@70s&compare=memory'},
+  {name: 'spof: one server to two', address: 'spof,2@10.5s&compare=caches'},
+  {name: 'websocket: 40,000 to 60,000 users', address: 'websocket,users=40k,limit=none&compare=stack', targetMs: LARGE_TABLE_TARGET_MS},
+  {name: 'websocket: the same with a fault', address: 'websocket,users=40k,limit=none,x@70s&compare=stack', targetMs: LARGE_TABLE_TARGET_MS},
+];
+
+/** Runs in the worker before its own script. It exposes the program's memory, and plays frames on a clock of its own. */
+function instrumentWorker() {
+  const {instantiate} = WebAssembly, {setInterval} = globalThis;
+  const FRAME_TIMER_MS = 33, LONGEST_FRAME_MS = 100;
+  let memory, playFrame, clockMs;
+  WebAssembly.instantiate = async (...args) => {
+    const instance = await instantiate(...args);
+    memory = Object.values(instance.exports).find(value => value instanceof WebAssembly.Memory);
+    return instance;
+  };
+  globalThis.setInterval = (callback, ms) => {
+    if (ms === FRAME_TIMER_MS) playFrame = callback;
+    return setInterval(callback, ms);
+  };
+  globalThis.measureMemoryAfter = minutes => {
+    if (minutes) {
+      clockMs ??= performance.now();
+      performance.now = () => clockMs;
+      globalThis.postMessage = () => undefined; // The page could not draw this many frames.
+    }
+    for (const endMs = clockMs + minutes * 60_000; clockMs < endMs; playFrame()) clockMs += LONGEST_FRAME_MS;
+    return memory.buffer.byteLength / 2 ** 20;
+  };
+}
+
+/** Runs in the page. Both times count from the key's event until the terminal has the frame. */
+async function timeKeys(key) {
+  const [{onState, state}, {terminal}] = await Promise.all([import('./main/state.js'), import('./main/terminal.js')]);
+  const getPlan = ({address}) => address.split('&')[0];
+  const press = name => terminal.textarea.dispatchEvent(new KeyboardEvent('keydown', {
+    key: name, code: name, keyCode: {ArrowUp: 38, ArrowRight: 39, ArrowDown: 40}[name], bubbles: true, cancelable: true,
+  }));
+  const before = getPlan(state), start = performance.now(), times = {};
+  press('ArrowRight');
+  press(key);
+  return new Promise(done => onState(({experiment}) => {
+    if (getPlan(state) === before) return;
+    if (experiment.hasPicture) times.move ??= performance.now() - start;
+    if (!experiment.isComputing) times.table ??= performance.now() - start;
+    if (times.move && times.table) done(times);
+  }));
+}
+
+async function openExperiment(browser, url, address) {
+  const tab = await Tab.open(await browser.newContext({...DESKTOP, serviceWorkers: 'block'}), `${url}#explore=${address}`);
+  await tab.waitForState(({experiment}) => experiment?.hasPicture && !experiment.isComputing);
+  return tab;
+}
+
+function describeTimes(times, targetMs) {
+  const sorted = times.map(Math.round).sort((a, b) => a - b), median = sorted[sorted.length >> 1];
+  return `${median} ms (${sorted[0]}-${sorted.at(-1)})${median > targetMs ? `, above the target of ${targetMs} ms` : ''}`;
+}
+
+async function reportChange(browser, url, {name, address, key = 'ArrowDown', targetMs = TABLE_TARGET_MS}) {
+  const rounds = [];
+  let mebibytes;
+  for (let round = 0; round < ROUNDS; round++) {
+    const {page} = await openExperiment(browser, url, address);
+    rounds.push(await page.evaluate(timeKeys, key));
+    mebibytes = await page.workers()[0].evaluate(() => globalThis.measureMemoryAfter(0));
+    await page.context().close();
+  }
+  console.log(`${name}: moves after ${describeTimes(rounds.map(({move}) => move), MOVE_TARGET_MS)};`,
+    `table after ${describeTimes(rounds.map(({table}) => table), targetMs)}; ${Math.round(mebibytes)} MiB; load average ${loadavg()[0].toFixed(1)}`);
+}
+
+async function reportMemory(browser, url, name, minutes) {
+  const {page} = await openExperiment(browser, url, name), sizes = [];
+  for (const more of [0, minutes / 2, minutes / 2])
+    sizes.push(Math.round(await page.workers()[0].evaluate(more => globalThis.measureMemoryAfter(more), more)));
+  console.log(`${name}: ${sizes[0]} MiB at the start, ${sizes[1]} MiB after ${minutes / 2} minutes, ${sizes[2]} MiB after ${minutes} (fast-forwarded)`);
+  await page.context().close();
+}
+
+export async function measureExplore(folder, minutes) {
+  const url = await serve(folder, (response, bytes, name) => response.end(name === 'worker.js' ? `(${instrumentWorker})();\n${bytes}` : bytes));
+  const browser = await launch();
+  console.log(`After a changed setting, as the median (range) of ${ROUNDS} visits:`);
+  for (const change of CHANGES) await reportChange(browser, url, change);
+  console.log('WebAssembly memory, which never shrinks, when an experiment is left running:');
+  for (const name of EXPERIMENTS) await reportMemory(browser, url, name, minutes);
+  await browser.close();
+}

@@ -1,0 +1,99 @@
+// Explore on the page: links, history, the mouse, touch, and the tour of lesson 1.
+import assert from 'node:assert/strict';
+import {PHONE, until} from './browser.mjs';
+import {output} from './native.mjs';
+import {AT_GUESS} from './stories-lab.mjs';
+import {tapWords, waitForWords} from './touch.mjs';
+
+const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
+const WIRE = /─*●[─●]*▶/;
+const countEntries = tab => tab.page.evaluate(() => history.length);
+
+async function clickWords(tab, words) {
+  const {x, y} = await waitForWords(tab, words);
+  await tab.page.mouse.click(x, y);
+}
+
+export default {
+  async 'explore: a link opens the rows of the native program, and y copies it'({open, profile, native}) {
+    const hash = '#explore=persistence,persistence=rdb,p@88.4s&compare=every';
+    const tab = await open(hash, await profile(CLIPBOARD));
+    const table = await output(native, ['explore', 'persistence', 'persistence=rdb', 'p@88.4s', '--compare', 'every']);
+    const rows = table.split('\n').filter(line => /^[* ] \d/.test(line));
+    assert.equal(rows.length, 4, table);
+    await tab.waitForState(({text}) => rows.every(row => text.includes(row)));
+    await tab.press('y', 'Copied');
+    const link = await until(() => tab.page.evaluate(() => navigator.clipboard.readText()), () => 'nothing was copied');
+    assert.equal(link.replace(/&v=[\d.]+$/, ''), tab.page.url());
+    await tab.page.goto(link);
+    await tab.isAt(hash);
+    await tab.page.evaluate(() => (location.hash = '#explore=persistence,persistence=<b>rbd'));
+    assert.match(await tab.shows('<b>rbd'), /Invalid link/);
+    await tab.page.evaluate(() => (location.hash = '#explore=persistense'));
+    await tab.shows('Invalid link: there is no experiment `persistense`');
+  },
+
+  async 'explore: clicks replace the address, a reload keeps it, and Back leaves'({open}) {
+    const tab = await open('#list=sandbox');
+    await tab.isAt('#list=sandbox');
+    await tab.page.evaluate(() => (location.hash = '#explore=keep-alive'));
+    await tab.shows('Handshakes');
+    const entries = await countEntries(tab), hash = '#explore=keep-alive,rtt=300ms&compare=rtt';
+    await clickWords(tab, 'Round trip');
+    await tab.isAt('#explore=keep-alive&compare=rtt');
+    await clickWords(tab, '300 ms');
+    await tab.isAt(hash);
+    await clickWords(tab, 'handshake');
+    await tab.shows('SYN-ACK');
+    assert.equal(await countEntries(tab), entries);
+    await tab.page.reload();
+    await tab.waitForState(({address}) => address === hash);
+    await tab.page.goBack();
+    await tab.waitForState(({address}) => address === '#list=sandbox');
+    await tab.page.goForward();
+    await tab.waitForState(({address}) => address === hash);
+  },
+
+  async 'explore: a finger chooses a value, causes a fault and undoes it in the menu'({open, profile}) {
+    const tab = await open('#explore=persistence', await profile(PHONE));
+    await tapWords(tab, 'RDB + AOF');
+    await tab.isAt('#explore=persistence,persistence=both');
+    await tapWords(tab, 'Power cut');
+    await tab.waitForState(({address}) => address.includes(',p@'));
+    await tapWords(tab, '···');
+    await tapWords(tab, 'Undo');
+    await tab.isAt('#explore=persistence,persistence=both');
+    await tapWords(tab, '›');
+    await tab.isAt('#explore=persistence,persistence=both&compare=every');
+  },
+
+  async 'explore: the tour of lesson 1 is one history entry, and a reload keeps its stop'({open}) {
+    const tab = await open('#1');
+    await tab.isAt('#1&step=explore');
+    const entries = await countEntries(tab);
+    await tab.press('Enter');
+    await tab.isAt('#1&step=explore&stop=2');
+    await tab.page.reload();
+    await tab.shows('8,520');
+    await tab.press('Enter');
+    await tab.press('Enter');
+    await tab.isAt('#1&step=explore&stop=4');
+    assert.equal(await countEntries(tab), entries);
+    await tab.press('Enter', AT_GUESS);
+    await tab.isAt('#1&step=guess');
+    await tab.page.goBack();
+    await tab.waitForState(({address}) => address === '#1&step=explore&stop=4');
+  },
+
+  async 'explore: with reduced motion, the clock runs but the dots on the wire stand still'({open, profile}) {
+    const tab = await open('#explore=persistence', await profile({reducedMotion: 'reduce'}));
+    const wires = new Set();
+    let screen = await tab.shows(WIRE);
+    for (let frames = 0; frames < 6; frames++) {
+      const before = screen;
+      await until(async () => (screen = await tab.text()) !== before, () => 'the picture stands still');
+      wires.add(WIRE.exec(screen)[0]);
+    }
+    assert.equal(wires.size, 1, [...wires].join('\n'));
+  },
+};
