@@ -17,6 +17,7 @@
 #include "lab/screens/on_call/on_call.h"
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/base/files/file_system.h"
+#include "lab/tui/term/host.h"
 
 static bool open_lesson(struct model *model, const char *folder)
 {
@@ -159,15 +160,45 @@ static void say_version(struct model *model, const struct address *address)
         address->version, OUTAGE_VERSION);
 }
 
+static bool is_experiment_name(const char *name)
+{
+    const struct experiment_tour *tour;
+    char why[LINE_BYTES] = "";
+    struct experiment *experiment =
+        experiment_open_named(name, false, &tour, LANGUAGE_EN, &TEXT(why));
+    bool exists = experiment != NULL;
+    experiment_free(experiment);
+    return exists;
+}
+
+static bool open_experiment_link(struct model *model, const struct address *address)
+{
+    if (explore_address_open(model, address)) {
+        location_restore(model, address);
+        return true;
+    }
+    char name[ADDRESS_NAME_BYTES] = "", why[LINE_BYTES] = "";
+    struct text reason = TEXT(why);
+    const char *words = address->explore;
+    text_list_next(&words, name, sizeof name);
+    /* The usual advice names a subcommand, which the page lacks. Home lists the experiments. */
+    if (host_is_page() && !is_experiment_name(name))
+        text_printf(&reason,
+                    tr(model->language, "there is no experiment `%s`; choose one from the list",
+                       "`%s` 실험이 없습니다. 목록에서 선택하세요"),
+                    name);
+    else
+        text_add(&reason, model->message);
+    language_clean(&reason, 0);
+    model_tell(model, tr(model->language, "Invalid link: %s", "잘못된 링크: %s"), why);
+    return false;
+}
+
 bool open_address(struct model *model, const struct address *address)
 {
     enum shelf shelf;
-    if (address->explore[0]) {
-        bool opened = explore_address_open(model, address);
-        if (opened)
-            location_restore(model, address);
-        return opened;
-    }
+    if (address->explore[0])
+        return open_experiment_link(model, address);
     if (address->embed)
         return open_embedded(model, address);
     if (address->run) {
