@@ -175,7 +175,7 @@ bool explore_read_position(struct explore_position *position, const struct exper
 void explore_copy_link(struct model *model);
 void explore_open_sandbox(struct model *model);
 
-/* --- Drawing (draw.c) and --plain (plain.c) --------------------------------------------------- */
+/* --- Drawing (draw.c, frame.c) and --plain (plain.c) ------------------------------------------ */
 
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body);
 /* Returns false before the first frame. */

@@ -1,0 +1,52 @@
+/* Describes the live run's present frame to the picture and the status bar. */
+#include "lab/app/explore/explore.h"
+#include "lab/app/numbers/figures.h"
+#include "lab/app/pictures/picture.h"
+#include "lab/session/snapshot/metric_name.h"
+
+/* With a fault, only the writes that it destroyed count, because they are what is compared. */
+static int64_t find_max_at_risk(const struct explore *explore)
+{
+    const struct experiment *experiment = explore->experiment;
+    int values[EXPERIMENT_VALUES];
+    int64_t max = 0;
+    if (experiment->strip == EXPERIMENT_NONE ||
+        !(metric_name_of(experiment->probes[experiment->strip].metric).flags & METRIC_AT_RISK))
+        return 0;
+    for (int i = explore_list_values(explore, values); i-- > 0;) {
+        const struct explore_row *row = explore_get_row(explore, values[i]);
+        for (int k = 0; explore_row_has_figures(row) && k < row->sample_count; k++)
+            if (row->samples[k] > max && (row->destroyed[k] || !row->plan.fault_count))
+                max = row->samples[k];
+    }
+    return max;
+}
+
+bool explore_take_stage(struct stage *stage, const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    const struct playback *playback = &explore->playback;
+    const struct trial_snapshot *snapshot = playback_get_snapshot(playback);
+    const struct experiment_stop *stop = explore_get_stop(explore);
+    stage_take(stage, model);
+    if (!snapshot)
+        return false;
+    trial_snapshot_show(snapshot, stage);
+    const struct part *client = look_user(&snapshot->look);
+    stage->picture = explore_get_picture(explore);
+    stage->unit = stage->picture->unit                            ? stage->picture->unit
+                  : client && strcmp(client->name, "orders") == 0 ? "orders"
+                  : figures_users_write(&snapshot->look)          ? "writes"
+                                                                  : "requests";
+    stage->exploring = true;
+    stage->ended = !playback->is_playing && playback->plan.fault_count > 0;
+    uint64_t beats = model->reduces_motion ? 0 : playback->played_ns * BEATS_PER_SECOND / SECOND_NS;
+    stage->beat = playback->is_playing ? 1 + (unsigned)beats : 0;
+    stage->fault_ns = playback->plan.fault_count ? playback->plan.faults[0].time_ns : 0;
+    stage->span_ns = explore_get_timeline_end_ns(explore);
+    stage->previous_span_ns = explore->previous_span_ns;
+    stage->max_at_risk = find_max_at_risk(explore);
+    stage->selected = explore->selected;
+    stage->detail = stop && !explore->selected ? stop->detail : NULL;
+    return true;
+}
