@@ -15,7 +15,7 @@ static void the_first_tour_looks_the_same_at_each_size(void **state)
     vt_wait_for(vt, "■ 44.0 s");
     vt_golden(vt, "explore-tour-120x40.en");
     vt_resize(vt, 24, 80);
-    vt_wait_for(vt, "Explore 1 of 6");
+    vt_wait_for(vt, "Orders lost  Disk writes");
     vt_golden(vt, "explore-tour.en");
     vt_send(vt, "L");
     vt_resize(vt, 33, 40);
@@ -31,7 +31,7 @@ static void a_click_replays_the_waterfall_with_keep_alive(void **state)
                  &(struct vt_options){.rows = 40, .columns = 120, .environment = shipped_data});
     (void)state;
     vt_wait_for(vt, "200 ms 걸립니다"); /* The replay is compared with this finished run. */
-    vt_click_on(vt, "○ 켬");
+    vt_click_on(vt, "○ On");
     vt_wait_for(vt, "첫 요청만 핸드셰이크를");
     vt_wait_for(vt, "Space 재생");
     vt_golden(vt, "explore-keep-alive-120x40.ko");

@@ -194,20 +194,24 @@ static void draw_bar(const struct table_view *view, struct canvas *canvas, int s
                                                                                 : STYLE_FLOW});
 }
 
-/* A row without figures has one word in its first column. */
+/* A row without figures says why it has none. */
 static void draw_row_state(const struct table_view *view, struct canvas *canvas, int screen_row,
-                           const struct table_line *line)
+                           const struct table_line *line, int label_end)
 {
     const struct explore_row *row = line->row;
-    char progress[16] = "...";
+    char progress[32] = "";
+    /* A bare percentage would read as the column's figure. */
     if (row && row->state == EXPLORE_ROW_RUNNING)
-        text_printf(&TEXT(progress), "%u%%", (unsigned)(row->now_ns / (row->end_ns / 100)));
+        text_printf(&TEXT(progress), tr(view->language, "running %u%%", "실행 중 %u%%"),
+                    (unsigned)(row->now_ns / (row->end_ns / 100)));
+    int end = view->columns->figures_end;
     if (explore_withholds_value(view->explore, line->value))
         ui_right(canvas, screen_row, view->ends[0], STYLE_TEXT, UI_HIDDEN);
     else if (row && row->state == EXPLORE_ROW_DONE)
         ui_right(canvas, screen_row, view->ends[0], STYLE_BAD, tr(view->language, "error", "오류"));
     else if (row)
-        ui_right(canvas, screen_row, view->ends[0], STYLE_MUTED, progress);
+        ui_right(canvas, screen_row, end, STYLE_MUTED,
+                 progress[0] && ui_width(progress) <= end - label_end - 1 ? progress : "...");
 }
 
 static void draw_line(const struct table_view *view, struct canvas *canvas, int screen_row,
@@ -226,7 +230,7 @@ static void draw_line(const struct table_view *view, struct canvas *canvas, int 
     if (!view->measure_count)
         return;
     if (!explore_row_has_figures(line->row)) {
-        draw_row_state(view, canvas, screen_row, line);
+        draw_row_state(view, canvas, screen_row, line, column);
         return;
     }
     if (skipped[0] && has_scale)

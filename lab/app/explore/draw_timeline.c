@@ -39,7 +39,8 @@ static bool was_down_at(const struct status_history *history, uint64_t time_ns)
                      history->samples[count - 1].response == STATUS_ONLY_ERRORS);
 }
 
-/* The track is red where the selected row's strip is, and during downtime. */
+/* The track is red where the selected row's strip is. It also shows downtime, unless red already
+ * means lost writes. */
 static bool is_column_harmed(const struct explore *explore, const struct look *look,
                              const struct timeline_scale *scale, int column)
 {
@@ -54,7 +55,8 @@ static bool is_column_harmed(const struct explore *explore, const struct look *l
         if (row->destroyed[i])
             return true;
     /* A status covers the second before it, so an outage shows in it only a second later. */
-    return plan->fault_count && time_ns > plan->faults[0].time_ns &&
+    return !explore_strips_writes_at_risk(explore->experiment) && plan->fault_count &&
+           time_ns > plan->faults[0].time_ns &&
            (was_down_at(history, time_ns) || was_down_at(history, time_ns + SECOND_NS));
 }
 
@@ -99,8 +101,7 @@ static void draw_markers_and_labels(struct canvas *canvas, struct rect area,
                                     const struct timeline_marker *markers, int count)
 {
     for (int i = 0; i < count; i++)
-        if (are_cells_blank(canvas, area.row, markers[i].column - markers[i].repeats,
-                            markers[i].column + 1 + markers[i].repeats))
+        if (are_cells_blank(canvas, area.row, markers[i].column, markers[i].column + 1))
             ui_text(canvas, area.row, markers[i].column, 0, markers[i].style, "▼");
     for (int i = 0; i < count; i++) {
         int width = ui_width(markers[i].label), after = markers[i].column + 2;

@@ -2,19 +2,17 @@
 #include "lab/app/explore/explore.h"
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/picture.h"
-#include "lab/session/snapshot/metric_name.h"
 
 /* With a fault, only the writes that it destroyed count, because they are what is compared. */
 static int64_t find_max_at_risk(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
-    int values[EXPERIMENT_VALUES];
+    int tab = explore->position.tab;
     int64_t max = 0;
-    if (experiment->strip == EXPERIMENT_NONE ||
-        !(metric_name_of(experiment->probes[experiment->strip].metric).flags & METRIC_AT_RISK))
+    if (tab == EXPERIMENT_NONE || !explore_strips_writes_at_risk(experiment))
         return 0;
-    for (int i = explore_list_values(explore, values); i-- > 0;) {
-        const struct explore_row *row = explore_get_row(explore, values[i]);
+    for (int i = 0; i < experiment->controls[tab].value_count; i++) {
+        const struct explore_row *row = explore_get_row(explore, i);
         for (int k = 0; explore_row_has_figures(row) && k < row->sample_count; k++)
             if (row->samples[k] > max && (row->destroyed[k] || !row->plan.fault_count))
                 max = row->samples[k];

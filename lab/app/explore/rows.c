@@ -74,13 +74,19 @@ static void mark_harm(struct explore_row *row, bool more_is_better)
             more_is_better ? row->samples[i] < usual / 2 : row->samples[i] / 2 > usual;
 }
 
+bool explore_strips_writes_at_risk(const struct experiment *experiment)
+{
+    return experiment->strip != EXPERIMENT_NONE &&
+           (metric_name_of(experiment->probes[experiment->strip].metric).flags & METRIC_AT_RISK);
+}
+
 static void mark_destroyed_samples(struct row_worker *worker)
 {
     const struct experiment *experiment = worker->run.experiment;
     if (experiment->strip == EXPERIMENT_NONE || !worker->row->plan.fault_count)
         return;
     struct metric_name metric = metric_name_of(experiment->probes[experiment->strip].metric);
-    if (metric.flags & METRIC_AT_RISK)
+    if (explore_strips_writes_at_risk(experiment))
         mark_lost_writes(worker);
     else
         mark_harm(worker->row, metric.sense == SENSE_BENEFIT);

@@ -48,6 +48,9 @@ bool explore_rows_are_busy(const struct explore_rows *rows);
 bool explore_rows_work(struct explore_rows *rows);
 void explore_rows_clear(struct explore_rows *rows);
 
+/* Whether the strip counts writes at risk, of which red marks those that a fault destroyed. */
+bool explore_strips_writes_at_risk(const struct experiment *experiment);
+
 static inline bool explore_row_has_figures(const struct explore_row *row)
 {
     return row && row->state == EXPLORE_ROW_DONE && !row->result.error.id;

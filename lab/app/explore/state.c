@@ -17,25 +17,31 @@ struct explore *explore_of(const struct model *model)
 
 /* --- The rows --------------------------------------------------------------------------------- */
 
+static int add_value_plans(struct experiment_plan *plans, const struct explore *explore,
+                           int control, uint32_t values)
+{
+    int count = 0;
+    for (int i = 0; i < explore->experiment->controls[control].value_count; i++) {
+        if (!set_has(values, i))
+            continue;
+        plans[count] = explore->position.plan;
+        plans[count++].values[control] = (uint8_t)i;
+    }
+    return count;
+}
+
 void explore_request_rows(struct explore *explore)
 {
-    const struct explore_position *position = &explore->position;
     const struct experiment_stop *stop = explore_get_stop(explore);
-    struct experiment_plan plans[EXPLORE_WANTED_ROWS] = {position->plan};
-    int values[EXPERIMENT_VALUES], count = 1;
-    int value_count = explore->is_preview ? 0 : explore_list_values(explore, values);
-    for (int i = 0; i < value_count; i++) {
-        plans[count] = position->plan;
-        plans[count++].values[position->tab] = (uint8_t)values[i];
-    }
-    /* A stop's sentence may quote the rows of its own setting, whichever tab is selected. */
-    for (int i = 0; value_count && stop && stop->tab != EXPERIMENT_NONE && i < EXPERIMENT_VALUES;
-         i++) {
-        if (!set_has(stop->shown.values[stop->tab], i))
-            continue;
-        plans[count] = position->plan;
-        plans[count++].values[stop->tab] = (uint8_t)i;
-    }
+    struct experiment_plan plans[EXPLORE_WANTED_ROWS] = {explore->position.plan};
+    int tab = explore->is_preview ? EXPERIMENT_NONE : explore->position.tab, count = 1;
+    /* A stop's sentence may quote the rows of its setting, whichever tab is selected. */
+    if (tab != EXPERIMENT_NONE && stop && stop->tab != EXPERIMENT_NONE)
+        count += add_value_plans(plans + count, explore, stop->tab, stop->shown.values[stop->tab]);
+    /* The rows that a tour has not reached yet keep the picture's scale steady. */
+    if (tab != EXPERIMENT_NONE)
+        count +=
+            add_value_plans(plans + count, explore, tab, ~(uint32_t)explore->hidden.values[tab]);
     bool needs_rows = !explore->is_preview || explore_get_picture(explore)->has_time_axis;
     explore_rows_request(&explore->rows, explore->experiment, plans, needs_rows ? count : 0);
 }
