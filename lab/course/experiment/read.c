@@ -213,7 +213,8 @@ static bool read_all_lines(struct experiment_loader *loader, const char *source,
         if (script_line_is(&line, "run"))
             world_bytes = min_u64(world_bytes, offset);
         read_title(loader, &line);
-        for (size_t i = 0; (offset >= world_bytes || !builds_world(&line)) && i < line.bytes; i++)
+        bool is_blanked = offset >= world_bytes || !builds_world(&line);
+        for (size_t i = 0; is_blanked && i < line.bytes; i++)
             world[offset + i] = world[offset + i] == '\n' ? '\n' : ' ';
         /* A tour's faults are checked against the length, which must be known by then. */
         if (!loader->length_line)
