@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "lab/app/model/variants.h"
 
-#define LESSONS        24
+#define LESSONS        30
 #define FRAMES_BETWEEN 60
 #define FLAWS_TOLD     30
 

@@ -240,9 +240,10 @@ static void a_copied_binary_has_all_its_content(void **state)
                  "mkdir -p x/1/2/3 && cp $o x/1/2/3 && cd x/1/2/3 && $o list > list && ./outage "
                  "list | cmp - list",
                  "");
-    assert_shell(
-        0, "cd x/1/2/3 && ./outage run shop --until 1s --quiet && echo | ./outage --plain plug",
-        "3/7 predict");
+    assert_shell(0,
+                 "cd x/1/2/3 && ./outage run shop --until 1s --quiet && printf ']\\n\\n' | "
+                 "./outage --plain plug",
+                 "3/7 predict");
     assert_shell(0, "cd x/1/2/3 && echo | ./outage --plain no-login", "log in");
     assert_shell(
         0,

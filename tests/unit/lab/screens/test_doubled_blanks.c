@@ -56,12 +56,12 @@ static void assert_same_screens(const char *name, const char *original, const ch
 static void record_lesson(struct text *to, struct lab *lab, uint32_t index, bool doubled)
 {
     const struct flow *flow = flow_of(&lab->model);
-    flow_open(&lab->model, index);
+    open_lesson_at_guess(lab, index);
     model_home(&lab->model);
     struct lesson *lesson = home_of(&lab->model)->lessons[index];
     char *original = lesson->world, *changed = with_doubled_blanks(original);
     lesson->world = doubled ? changed : original;
-    flow_open(&lab->model, index);
+    open_lesson_at_guess(lab, index);
     assert_ptr_equal(flow->lesson->world, doubled ? changed : original);
     for (int i = 0; i < 20 && flow->step < STEP_WATCH; i++) {
         record_screen(to, lab);

@@ -11,7 +11,7 @@
 
 static void open_work(struct lab *lab, uint32_t index)
 {
-    flow_open(&lab->model, index);
+    open_lesson_at_guess(lab, index);
     flow_step(&lab->model, STEP_WORK);
     assert_ptr_equal(lab->model.screen, &work_screen);
 }

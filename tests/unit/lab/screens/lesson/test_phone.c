@@ -1,6 +1,8 @@
 /* Home and two lessons by taps alone.  test_nothing_cut checks the targets of all lessons. */
 #include "tests/unit/fixtures/phone_fixture.h"
 
+#include "lab/course/experiment/experiment.h"
+
 static void finish_by_taps(uint32_t number)
 {
     struct lab *lab = page_open(LANGUAGE_EN, PHONE_COLUMNS, PHONE_ROWS);
@@ -11,6 +13,9 @@ static void finish_by_taps(uint32_t number)
         tap(lab, spot_key("PgDn"));
     tap(lab, spot_row(lesson - (int)home_of(&lab->model)->cursor));
     assert_int_equal(flow_lesson_index(&lab->model), lesson);
+    for (int stops = 0; flow->step == STEP_TRY && stops < EXPERIMENT_STOPS; stops++)
+        tap(lab, spot_key("Enter"));
+    assert_int_equal(flow->step, STEP_PREDICT);
     for (int taps = 0; flow->step < STEP_VARY && taps < 30; taps++) {
         scroll_to(lab, spot_key("Enter"));
         tap(lab, spot_key("Enter"));

@@ -137,7 +137,7 @@ static void describe_trial(struct text *to, struct lab *lab)
 static void describe_lesson(struct text *to, struct lab *lab, uint32_t index)
 {
     const struct flow *flow = flow_of(&lab->model);
-    flow_open(&lab->model, index);
+    open_lesson_at_guess(lab, index);
     assert_non_null(flow->lesson);
     for (int i = 0; i < 100 && flow->step < STEP_VARY; i++) {
         if (flow_open_question(&lab->model)) {
