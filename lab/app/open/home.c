@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/open/home_experiments.h"
 #include "lab/base/paths/places.h"
 #include "lab/base/files/file_system.h"
 
@@ -47,6 +48,7 @@ void home_read(struct model *model)
     }
     places_book(places, home->lesson_count, &home->book);
     places_free(places, count);
+    home_read_experiments(model);
 }
 
 void home_release(struct model *model)
@@ -56,6 +58,7 @@ void home_release(struct model *model)
         lesson_close(home->lessons[i]);
     free(home->lessons);
     free(home->topics);
+    home_release_experiments(model);
 }
 
 static bool is_in(const struct lesson *lesson, const char *real)

@@ -22,6 +22,9 @@ static const struct {
     struct words words;
 } rows[] = {
     {PLAIN_AT_HOME, "1", {{"open the lesson with this number", "해당 번호의 강의 열기"}}},
+    {PLAIN_LISTS_EXPERIMENTS,
+     "NAME",
+     {{"open the experiment with this name", "해당 이름의 실험 열기"}}},
     {PLAIN_AT_HOME, "r", {{"start a review that is due", "복습 시작"}}},
     {PLAIN_AT_HOME, "s", {{"open the sandbox", "샌드박스 열기"}}},
     {PLAIN_AT_COMMANDS | PLAIN_MOVES_CLOCK, "Enter, space", {{"continue", "계속"}}},

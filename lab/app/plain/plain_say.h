@@ -20,7 +20,8 @@ enum {
     PLAIN_MOVES_CLOCK = 128, /* Marks the rows of the help that PLAIN_SERVING leaves out. */
     PLAIN_AT_EXPLORE = 256,
     PLAIN_HAS_TOUR = 512,
-    PLAIN_BEFORE_GUESS = 1024
+    PLAIN_BEFORE_GUESS = 1024,
+    PLAIN_LISTS_EXPERIMENTS = 2048
 };
 
 /* Reads a line and carries out what is the same everywhere: `?`, `L`. */

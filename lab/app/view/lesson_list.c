@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/view/page.h"
 #include "lab/base/paths/places.h"
 
-enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12, MAX_ITEMS = HOME_ROWS + 1 };
+enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12 };
+enum { MAX_ITEMS = HOME_ROWS + EXPERIMENTS_BUILT_IN_MAX + 1 };
 enum { NUMBER_COLUMNS = 3, CHAPTER_COLUMNS = 16 }; /* A chapter's columns include its number. */
 
 static const char *other_view_words(const struct model *model, uint32_t scroll_most)
@@ -91,6 +93,7 @@ struct item {
     const char *topic, *mark, *title, *hook, *note;
     const struct chapter *chapter; /* May be NULL. */
     bool starts_topic, empty;      /* An empty chapter has one row, which cannot be selected. */
+    bool is_experiment;
     int hook_rows;
     int lessons_before; /* The rows above it that can be selected. */
 };
@@ -102,7 +105,8 @@ struct layout {
     bool ruled;          /* There is room for a rule between the topics of a wide list. */
     int count, selected; /* `selected` is -1 if no row is. */
     int lessons, topic_columns;
-    bool by_chapter;
+    char experiment_hooks[EXPERIMENTS_BUILT_IN_MAX][HOME_HOOK_BYTES];
+    bool by_chapter, has_experiments;
 };
 
 static int text_column(const struct layout *layout)
@@ -145,6 +149,25 @@ static const char *topic_of(const struct home *home, uint32_t lesson, enum langu
                             : home->topics->names[home->topic[lesson] - 1][language];
 }
 
+static void add_experiments(struct layout *layout, const struct model *model, uint32_t selected)
+{
+    const struct home_experiments *experiments = home_experiments_of(model);
+    enum language language = model->language;
+    int columns = hook_columns(layout) - (layout->form == LIST_WIDE ? TITLE_COLUMNS + 3 : 0);
+    for (uint32_t i = 0; i < experiments->count; i++) {
+        home_append_experiment_hook(&TEXT(layout->experiment_hooks[i]), experiments->items[i],
+                                    columns, language);
+        add_item(layout,
+                 (struct item){.topic = tr(language, "Experiments", "실험"),
+                               .mark = UI_LINE("▶"),
+                               .title = experiments->items[i]->title.in[language],
+                               .hook = layout->experiment_hooks[i],
+                               .is_experiment = true},
+                 selected == HOME_FIRST_EXPERIMENT + i);
+    }
+    layout->has_experiments = experiments->count > 0;
+}
+
 static void take_items(struct layout *layout, const struct model *model,
                        const struct lesson_list *list)
 {
@@ -156,6 +179,8 @@ static void take_items(struct layout *layout, const struct model *model,
                                tr(language, "Unfinished meeting", "끝나지 않은 모임"),
                                .hook = list->meeting},
                  list->selected == HOME_MEETING);
+    if (list->has_experiments)
+        add_experiments(layout, model, list->selected);
     struct home_row rows[HOME_ROWS];
     uint32_t count = home_rows(home, rows),
              selected = home_row_of(home, rows, count, list->selected);
@@ -218,13 +243,19 @@ static int visible_end(const struct layout *layout, int first)
     return index;
 }
 
-/* Scrolls until a third of the visible items follow the selected one, or the list's end shows. */
+/* Scrolls until a third of the visible items follow the selected one, or the list's end shows. The
+ * experiments stay in view for as long as the selected item fits below them, except on a phone,
+ * whose page buttons would then skip a row. */
 static int first_visible(const struct layout *layout)
 {
     int first = 0;
+    int max_following = layout->has_experiments && layout->form != LIST_PHONE
+                            ? ui_max(0, layout->selected + 1 - visible_end(layout, 0))
+                            : MAX_ITEMS;
     for (; first < layout->selected; first++) {
         int end = visible_end(layout, first);
-        if (end == layout->count || layout->selected + (end - first) / 3 < end)
+        if (end == layout->count ||
+            layout->selected + ui_min((end - first) / 3, max_following) < end)
             break;
     }
     return first;
@@ -241,8 +272,11 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
     enum style hook_style = selected ? STYLE_TEXT : STYLE_MUTED;
     area.columns = end - area.column;
     if (selected) {
+        struct spot above = canvas_spot_at(canvas, row - 1, area.column);
         ui_slab(canvas, area, STYLE_SURFACE, phone);
         ui_selection(canvas, area);
+        if (phone) /* The slab's upper edge has cleared a row of the previous item's target. */
+            canvas_spot(canvas, row - 1, area.column, 1, area.columns, above);
     }
     ui_text(canvas, row, column - 2, 0, STYLE_TEXT, item->mark);
     int hook_column = column + TITLE_COLUMNS + 3 - layout->by_chapter,
@@ -292,24 +326,41 @@ static void draw_topic(struct canvas *canvas, const struct layout *layout, const
     }
 }
 
+static int count_lessons(const struct layout *layout, int from, int end)
+{
+    int count = 0;
+    for (int i = from; i < end; i++)
+        count += !layout->items[i].empty && !layout->items[i].is_experiment;
+    return count;
+}
+
+/* A phone has no room for the experiments above the first lesson, so the button names them. */
+static void draw_page_buttons(struct canvas *canvas, const struct layout *layout, int first,
+                              int below, enum language language)
+{
+    int row = layout->area.row + layout->area.rows + 1;
+    struct ui_button up = {"PgUp", "↑", .disabled = !first, .padded = true, .columns = 9};
+    char more[40];
+    if (first && layout->items[first - 1].is_experiment) {
+        up.label = tr(language, "↑ Experiments", "↑ 실험");
+        up.columns = layout->area.columns / 2;
+    }
+    snprintf(more, sizeof more, tr(language, "↓ %d more", "↓ 강의 %d개 더"), below);
+    ui_button(canvas, row, ui_button(canvas, row, layout->area.column, &up) + 1,
+              &(struct ui_button){"PgDn", below ? more : "↓", .disabled = !below, .padded = true,
+                                  .columns = layout->area.columns + 1 - up.columns});
+}
+
 static void draw_hidden_count(struct canvas *canvas, const struct layout *layout, int first,
                               int end, enum language language)
 {
     int row = layout->area.row + layout->area.rows + (layout->form == LIST_WIDE);
-    int below = end < layout->count ? layout->lessons - layout->items[end].lessons_before : 0;
-    int column = text_column(layout), count = below ? below : layout->items[first].lessons_before;
-    if (!count)
+    int below = count_lessons(layout, end, layout->count);
+    int column = text_column(layout), count = below ? below : count_lessons(layout, 0, first);
+    if (layout->form == LIST_PHONE && (below || first))
+        draw_page_buttons(canvas, layout, first, below, language);
+    if (layout->form == LIST_PHONE || !count)
         return;
-    if (layout->form == LIST_PHONE) {
-        struct ui_button up = {"PgUp", "↑", .disabled = !first, .padded = true, .columns = 9};
-        char more[40];
-        snprintf(more, sizeof more, tr(language, "↓ %d more", "↓ 강의 %d개 더"), below);
-        ui_button(canvas, row + 1, ui_button(canvas, row + 1, layout->area.column, &up) + 1,
-                  &(struct ui_button){"PgDn", below ? more : "↓", .disabled = !below,
-                                      .padded = true,
-                                      .columns = layout->area.columns + 1 - up.columns});
-        return;
-    }
     int after = language == LANGUAGE_KO
                     ? ui_printf(canvas, row, column, 0, STYLE_MUTED, "%s 강의 %d개 더",
                                 below ? "↓" : "↑", count)

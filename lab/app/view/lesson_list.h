@@ -20,14 +20,15 @@ extern const struct action lesson_list_keys[];
 
 /* All strings may be styled. */
 struct lesson_list {
-    uint32_t selected; /* an index into home.lessons; any other value selects no row */
+    uint32_t selected; /* A value of home.cursor. One that is not in the list selects no row. */
     /* One cell before each title. NULL shows a grey circle. */
     const char *marks[HOME_LESSONS];
     /* Explains the mark at the right of the row, under 120 columns. May be NULL. */
     const char *notes[HOME_LESSONS];
     const char *hooks[HOME_LESSONS]; /* NULL shows the lesson's own hook. */
-    const char *legend;  /* Explains the marks in the last row, from 120 columns. May be NULL. */
-    const char *meeting; /* The hook of a row above the lessons, HOME_MEETING. May be NULL. */
+    const char *legend;   /* Explains the marks in the last row, from 120 columns. May be NULL. */
+    const char *meeting;  /* The hook of a row above the lessons, HOME_MEETING. May be NULL. */
+    bool has_experiments; /* The built-in experiments are listed above the lessons. */
 };
 
 /* Draws the lessons in the columns of home_body, from row `top` to before row `end`. The

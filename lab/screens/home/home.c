@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/page.h"
 #include "lab/course/lesson/annotations.h"
@@ -12,6 +13,7 @@
 enum {
     STEPS_FROM_GUESS = 5,
     TEASER_COLUMNS = 40,
+    EXPERIMENT_TEXT_COLUMNS = 29,
     MAX_TEASER_ROWS = 8,
     TALL_ROWS = 50,
     TALL_PICTURE_ROWS = 10
@@ -21,6 +23,8 @@ struct card {
     const char *title;
     char tag[96], teaser[1024];
     struct ui_button buttons[2]; /* The second has no label if there is only one. */
+    bool leads_with_picture; /* The text describes the picture, so even a short phone shows it. */
+    bool has_short_text;     /* The picture takes the room that a teaser would need. */
 };
 
 /* The last sentence is the question, so it is bold and starts a line. */
@@ -54,16 +58,47 @@ static void add_step(struct text *to, const struct model *model, uint32_t index)
         text_printf(to, "step %u of %d", step, steps);
 }
 
+static bool note_placeholder(void *user, const char *placeholder, struct text *to)
+{
+    (void)placeholder;
+    (void)to;
+    *(bool *)user = true;
+    return false;
+}
+
+/* Home computes no rows, so a stop that quotes their figures leaves the lesson's teaser in place.
+ */
+static void take_stop_text(struct card *card, const struct experiment_stop *stop,
+                           enum language language)
+{
+    char headline[sizeof card->teaser], detail[sizeof card->teaser];
+    bool quotes_figures = false;
+    lesson_prose(&TEXT_CLEARED(headline), stop->text.headline.in[language], note_placeholder,
+                 &quotes_figures);
+    lesson_prose(&TEXT_CLEARED(detail), stop->text.detail.in[language], note_placeholder,
+                 &quotes_figures);
+    if (!quotes_figures)
+        text_printf(&TEXT(card->teaser), UI_STRONG("%s") "%s%s", headline, detail[0] ? " " : "",
+                    detail);
+}
+
 static void take_lesson_card(struct card *card, const struct model *model, uint32_t index)
 {
     const struct home *home = home_of(model);
     const struct lesson *lesson = home->lessons[index];
     enum language language = model->language;
-    const char *label = tr(language, "Make your guess", "예측하기");
+    const struct experiment_stop *stop = home_get_opening_stop(model);
+    const char *label = lesson_has_experiment(lesson)
+                            ? tr(language, "Start the lesson", "강의 시작")
+                            : tr(language, "Make your guess", "예측하기");
     card->title = lesson->text[language].title;
     add_teaser(&TEXT(card->teaser), lesson_teaser(&lesson->text[language]));
     text_printf(&TEXT(card->tag), tr(language, "%u min", "%u분"), lesson->minutes);
-    if (home->due[index]) {
+    if (stop) {
+        label = stop->button.in[language];
+        card->leads_with_picture = true;
+        take_stop_text(card, stop, language);
+    } else if (home->due[index]) {
         label = tr(language, "Review", "복습하기");
         text_printf(&TEXT(card->tag), UI_WARN("%s"),
                     tr(language, "review due: one question", "복습할 차례: 한 문제"));
@@ -77,6 +112,18 @@ static void take_lesson_card(struct card *card, const struct model *model, uint3
         text_printf(&TEXT(card->tag), UI_GOOD("✓") " %s", tr(language, "done", "완료"));
     }
     card->buttons[0] = (struct ui_button){"Enter", label, .primary = true};
+}
+
+static void take_experiment_card(struct card *card, const struct experiment *experiment,
+                                 enum language language)
+{
+    card->title = experiment->title.in[language];
+    card->leads_with_picture = card->has_short_text = true;
+    text_add(&TEXT(card->teaser),
+             tr(language, "Change a setting or cause a fault, and compare the results.",
+                "설정을 바꾸거나 장애를 일으키고, 결과를 비교해 보세요."));
+    card->buttons[0] = (struct ui_button){"Enter", tr(language, "Open the experiment", "실험 열기"),
+                                          .primary = true};
 }
 
 static void add_meeting_progress(struct text *to, const struct model *model)
@@ -123,16 +170,20 @@ static int draw_wide_card(const struct model *model, struct canvas *canvas, stru
                           struct rect area)
 {
     int large = canvas->large, columns = large ? TEASER_COLUMNS : area.columns / 2;
+    if (card->has_short_text)
+        columns = EXPERIMENT_TEXT_COLUMNS + 2 * large;
     int teaser_rows = ui_min(ui_paragraph_rows(columns - large, card->teaser), MAX_TEASER_ROWS);
-    int rows =
-        large ? ui_max(teaser_rows + 5, 8) : ui_max(teaser_rows + 1, canvas->rows >= 30 ? 6 : 4);
+    int min_rows = canvas->rows >= 30 ? 6 : 4 + card->leads_with_picture;
+    int rows = large ? ui_max(teaser_rows + 5, 8 + card->leads_with_picture)
+                     : ui_max(teaser_rows + 1, min_rows);
     area.rows = rows + 2;
     struct rect inside = ui_frame(canvas, area, 2 + large,
                                   &(struct ui_frame){card->title, card->tag, .border = STYLE_YOU});
     ui_paragraph(canvas,
                  (struct rect){inside.row + large, inside.column, teaser_rows, columns - large}, 0,
                  STYLE_TEXT, card->teaser);
-    draw_buttons(canvas, card, inside.row + ui_max(teaser_rows, 3) + 2 * large, inside);
+    int text_rows = ui_max(teaser_rows, 3 + card->leads_with_picture);
+    draw_buttons(canvas, card, inside.row + text_rows + 2 * large, inside);
     int width = inside.columns - columns - 1;
     draw_picture(model, canvas,
                  (struct rect){inside.row + large, inside.column + inside.columns - width,
@@ -162,8 +213,8 @@ static int draw_tall_card(const struct model *model, struct canvas *canvas, stru
 static int draw_phone_card(const struct model *model, struct canvas *canvas, struct card *card,
                            struct rect area)
 {
-    int picture_rows =
-        home_of(model)->cursor == HOME_MEETING || canvas->rows < SHORT_PHONE_ROWS ? 0 : 4;
+    bool has_room = home_of(model)->cursor != HOME_MEETING && canvas->rows >= SHORT_PHONE_ROWS;
+    int picture_rows = card->leads_with_picture ? (has_room ? 6 : 4) : has_room ? 4 : 0;
     int teaser_rows = ui_min(ui_paragraph_rows(area.columns - 4, card->teaser), MAX_TEASER_ROWS);
     area.rows = picture_rows + teaser_rows + 5;
     struct rect inside =
@@ -192,7 +243,7 @@ static void draw_list(const struct model *model, struct canvas *canvas, int top,
     enum language language = model->language;
     char steps[HOME_LESSONS][40], legend[160] = "", meeting[120];
     unsigned done = 0, started = 0, due = 0;
-    struct lesson_list list = {.selected = home->cursor, .legend = legend};
+    struct lesson_list list = {.selected = home->cursor, .legend = legend, .has_experiments = true};
     for (uint32_t i = 0; i < home->lesson_count; i++) {
         if (home->due[i]) {
             list.marks[i] = UI_WARN_BOLD("!");
@@ -236,11 +287,14 @@ void view_home(const struct model *model, struct canvas *canvas)
             ui_paragraph(canvas, body, 0, STYLE_MUTED,
                          tr(model->language, "Simulate backend outages before they hit production.",
                             "백엔드 시뮬레이터입니다. 장애는 여기서 먼저 겪어 보세요."));
-    if (home->cursor < home->lesson_count)
+    const struct experiment *experiment = home_get_selected_experiment(model);
+    if (experiment)
+        take_experiment_card(&card, experiment, model->language);
+    else if (home->cursor < home->lesson_count)
         take_lesson_card(&card, model, home->cursor);
     else
         take_meeting_card(&card, model);
-    bool tall = canvas->large && canvas->rows >= TALL_ROWS && home->cursor < home->lesson_count;
+    bool tall = canvas->large && canvas->rows >= TALL_ROWS && home->cursor != HOME_MEETING;
     int top = canvas->phone ? draw_phone_card(model, canvas, &card, area)
               : tall        ? draw_tall_card(model, canvas, &card, area)
                             : draw_wide_card(model, canvas, &card, area);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/screens/home/words.h"
 
@@ -33,6 +34,23 @@ static void say_lessons(const struct home *home, enum language language)
     }
 }
 
+static void print_experiments(const struct model *model)
+{
+    const struct home_experiments *experiments = home_experiments_of(model);
+    for (uint32_t i = 0; i < experiments->count; i++)
+        printf(tr(model->language, "%s  Experiment: %s\n", "%s  실험: %s\n"),
+               experiments->items[i]->name, experiments->items[i]->title.in[model->language]);
+}
+
+static bool find_experiment(const struct model *model, const char *name, uint32_t *index)
+{
+    const struct home_experiments *experiments = home_experiments_of(model);
+    for (*index = 0; *index < experiments->count; ++*index)
+        if (strcmp(experiments->items[*index]->name, name) == 0)
+            return true;
+    return false;
+}
+
 static void say_home(const struct model *model)
 {
     const struct home *home = home_of(model);
@@ -41,6 +59,7 @@ static void say_home(const struct model *model)
         printf("r  %s %u %s\n", tr(model->language, "Review", "복습"),
                home->lessons[home->review - 1]->number,
                home->lessons[home->review - 1]->text[model->language].title);
+    print_experiments(model);
     say_lessons(home, model->language);
     if (home_has_book(model))
         printf("b  %s\n", home->by_chapter
@@ -72,6 +91,8 @@ static void open_line(struct model *model, const char *line)
         screen_enter(model, "review", home_of(model)->review - 1);
     else if (strcmp(line, "r") == 0)
         plain_say(model, WORD_PLAIN_NO_REVIEW);
+    else if (find_experiment(model, line, &at))
+        home_open_experiment(model, at);
     else if (numbered && number > 0 && number <= UINT32_MAX &&
              home_numbered(model, (uint32_t)number, &at))
         screen_enter(model, "lesson", at);
@@ -86,9 +107,11 @@ static void open_line(struct model *model, const char *line)
 enum plain_way home_lines(struct model *model)
 {
     char line[LINE_BYTES];
+    unsigned offers =
+        PLAIN_AT_HOME | (home_experiments_of(model)->count ? PLAIN_LISTS_EXPERIMENTS : 0);
     say_home(model);
     while (model->screen == PLACE_HOME) {
-        enum plain_way way = plain_read(model, line, sizeof line, PLAIN_AT_HOME);
+        enum plain_way way = plain_read(model, line, sizeof line, offers);
         if (way == PLAIN_OVER)
             return way;
         if (way == PLAIN_LINE)

@@ -7,6 +7,7 @@
 #include "lab/app/explore/explore.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/open/open.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/input/update.h"
@@ -21,19 +22,22 @@ struct preview *preview_of(const struct model *model)
 static bool is_visible(const struct model *model)
 {
     return model->screen == PLACE_HOME && model->overlay == OVERLAY_NONE &&
-           home_of(model)->cursor < home_of(model)->lesson_count && !update_is_too_small(model);
+           (home_of(model)->cursor < home_of(model)->lesson_count ||
+            home_get_selected_experiment(model)) &&
+           !update_is_too_small(model);
 }
 
 static bool is_current(const struct model *model)
 {
-    return preview_of(model)->lesson == home_of(model)->cursor + 1;
+    return preview_of(model)->cursor == home_of(model)->cursor + 1;
 }
 
 /* A lesson with an error has no preview. The error is shown when the user opens it. */
 static struct model *open_model(const struct model *model)
 {
     struct model *shown = preview_of(model)->model;
-    return is_current(model) && shown && shown->guide && shown->session ? shown : NULL;
+    bool is_open = shown && (explore_is_shown(shown) || (shown->guide && shown->session));
+    return is_open && is_current(model) ? shown : NULL;
 }
 
 void preview_close(struct model *model)
@@ -45,13 +49,22 @@ void preview_close(struct model *model)
     *preview = (struct preview){.paused = preview->paused};
 }
 
+/* The second model has its own list, which lacks the lessons that were opened by path. */
+static void open_lesson_in(struct model *shown, const struct lesson *lesson)
+{
+    const char *world = lesson->world_path;
+    char folder[PLACE_BYTES];
+    uint32_t index;
+    text_printf(&TEXT(folder), "%.*s", (int)(strlen(world) - strlen("/world.lab")), world);
+    if (home_folder(shown, folder, &index))
+        screen_enter(shown, "lesson", index);
+}
+
 static void open_selected(struct model *model)
 {
     struct preview *preview = preview_of(model);
-    const char *world = home_of(model)->lessons[home_of(model)->cursor]->world_path;
-    char folder[PLACE_BYTES];
-    uint32_t index;
-    preview->lesson = home_of(model)->cursor + 1;
+    uint32_t cursor = home_of(model)->cursor;
+    preview->cursor = cursor + 1;
     model->redraw = true;
     if (!preview->model) {
         preview->model = malloc(sizeof *preview->model);
@@ -61,9 +74,11 @@ static void open_selected(struct model *model)
         preview->model->slices = true;
     }
     model_home(preview->model);
-    text_printf(&TEXT(folder), "%.*s", (int)(strlen(world) - strlen("/world.lab")), world);
-    if (home_folder(preview->model, folder, &index))
-        screen_enter(preview->model, "lesson", index);
+    if (home_get_selected_experiment(model))
+        screen_enter(preview->model, "experiment",
+                     home_experiments_of(model)->built_in_indexes[cursor - HOME_FIRST_EXPERIMENT]);
+    else
+        open_lesson_in(preview->model, home_of(model)->lessons[cursor]);
     if (explore_is_shown(preview->model))
         explore_become_preview(preview->model);
     else if (open_model(model))

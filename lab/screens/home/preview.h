@@ -1,6 +1,7 @@
 /*
- * The system that runs in home's card. The selected lesson is open at its Guess step in a second
- * model that keeps no progress, so the card hides exactly what that step hides.
+ * The system that runs in home's card. The selected experiment, or the selected lesson's first
+ * step, is open in a second model that keeps no progress, so the card hides exactly what that step
+ * hides.
  */
 #ifndef LAB_SCREENS_HOME_PREVIEW_H
 #define LAB_SCREENS_HOME_PREVIEW_H
@@ -10,18 +11,18 @@
 
 struct preview {
     struct model *model; /* NULL until it is first needed */
-    uint32_t lesson;     /* index + 1 of the lesson that was opened last */
+    uint32_t cursor;     /* home.cursor + 1 of the row that was opened last */
     bool paused;
 };
 
 struct preview *preview_of(const struct model *model);
 bool preview_moves(const struct model *model);
-/* Opens the selected lesson if it changed, and lets time pass. */
+/* Opens the selected row if it changed, and lets time pass. */
 void preview_time(struct model *model, uint64_t elapsed_ns);
 bool preview_work(struct model *model); /* Returns true while more is due. */
 void preview_language(struct model *model);
 void preview_close(struct model *model);
-/* Draws nothing until the selected lesson is open. */
+/* Draws nothing until the selected row is open. */
 void preview_draw(const struct model *model, struct canvas *canvas);
 
 #endif

@@ -4,7 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/explore/explore.h"
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/lesson_list.h"
@@ -35,21 +37,35 @@ static void press_file(struct model *model)
     field_clear(&model->field);
 }
 
-/* An unfinished meeting is the row above the first lesson. */
+/* An unfinished meeting and then the experiments are the rows above the first lesson. */
 static void select_step(struct model *model, int by)
 {
     struct home *home = home_of(model);
+    int first_lesson = home->half_done + (int)home_experiments_of(model)->count, row;
     if (!home->lesson_count)
         return;
     if (model->columns < CANVAS_PHONE_COLUMNS && (by == 10 || by == -10))
         by = by / 5; /* A page must not skip a lesson. */
-    if (home->cursor >= home->lesson_count) {
+    if (home->cursor < home->lesson_count) {
+        int left_over = abs(by) - (int)home_move(home, &home->cursor, by);
+        if (by > 0 || !left_over || !first_lesson)
+            return;
+        row = first_lesson - left_over;
+    } else if (home_get_selected_experiment(model)) {
+        row = home->half_done + (int)(home->cursor - HOME_FIRST_EXPERIMENT) + by;
+    } else {
+        row = by;
+    }
+    row = ui_max(row, 0);
+    if (row >= first_lesson) {
         home->cursor = 0;
         home_move(home, &home->cursor, -HOME_ROWS);
-        by -= home->half_done;
+        home_move(home, &home->cursor, row - first_lesson);
+    } else {
+        home->cursor = row < home->half_done
+                           ? HOME_MEETING
+                           : HOME_FIRST_EXPERIMENT + (uint32_t)(row - home->half_done);
     }
-    if ((int)home_move(home, &home->cursor, by) < -by && home->half_done)
-        home->cursor = HOME_MEETING;
 }
 
 static bool has_lessons(const struct model *model)
@@ -74,10 +90,22 @@ static void open_lesson(struct model *model)
     screen_enter(model, "lesson", home_of(model)->cursor);
 }
 
+/* The card has already shown the tour's first stop, so its button is that stop's button. */
+static void continue_opening_tour(struct model *model)
+{
+    open_lesson(model);
+    if (explore_is_shown(model) && explore_is_touring(explore_of(model)))
+        explore_take_next_step(model);
+}
+
 static void open_selected(struct model *model)
 {
-    if (home_of(model)->cursor >= home_of(model)->lesson_count)
+    if (home_get_selected_experiment(model))
+        home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
+    else if (home_of(model)->cursor >= home_of(model)->lesson_count)
         screen_enter(model, "meeting", 0);
+    else if (home_get_opening_stop(model))
+        continue_opening_tour(model);
     else if (is_review_due(model))
         screen_enter(model, "review", home_of(model)->cursor);
     else
@@ -90,6 +118,8 @@ static const char *open_words(const struct model *model, uint32_t scroll_most)
     (void)scroll_most;
     if (is_review_due(model))
         return tr(model->language, "review", "복습");
+    if (home_get_selected_experiment(model))
+        return NULL;
     bool resumes = home->cursor >= home->lesson_count || home->begun[home->cursor];
     return resumes ? tr(model->language, "continue", "이어서") : NULL;
 }

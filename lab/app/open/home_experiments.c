@@ -1,0 +1,98 @@
+/* The built-in experiments on home. See home_experiments.h. */
+#include "lab/app/open/home_experiments.h"
+
+#include <assert.h>
+
+#include "lab/app/model/screens.h"
+#include "lab/app/open/home.h"
+#include "lab/tui/canvas/canvas.h"
+
+#define MORE_VALUES " ..."
+
+struct home_experiments *home_experiments_of(const struct model *model)
+{
+    static const struct state_type type = {sizeof(struct home_experiments)};
+    return model_state(model, &type);
+}
+
+/* Errors are dropped here, because the lesson reports them when it is opened. */
+static void read_first_tour(struct model *model)
+{
+    struct home_experiments *experiments = home_experiments_of(model);
+    struct lesson *lesson = home_of(model)->lesson_count ? home_of(model)->lessons[0] : NULL;
+    char why[LINE_BYTES] = "";
+    if (lesson && lesson_has_experiment(lesson) && lesson_read(lesson, model->language, &TEXT(why)))
+        experiments->of_first_lesson =
+            experiment_open_lesson(lesson, &experiments->first_tour, model->language, &TEXT(why));
+}
+
+void home_read_experiments(struct model *model)
+{
+    struct home_experiments *experiments = home_experiments_of(model);
+    char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
+    int count = experiment_list_built_in(names);
+    for (int i = 0; i < count; i++) {
+        char why[LINE_BYTES] = "";
+        struct experiment *experiment =
+            experiment_open_built_in(names[i], model->language, &TEXT(why));
+        if (!experiment)
+            continue;
+        experiments->built_in_indexes[experiments->count] = (uint8_t)i;
+        experiments->items[experiments->count++] = experiment;
+    }
+    read_first_tour(model);
+}
+
+void home_release_experiments(struct model *model)
+{
+    struct home_experiments *experiments = home_experiments_of(model);
+    for (uint32_t i = 0; i < experiments->count; i++)
+        experiment_free(experiments->items[i]);
+    experiment_free(experiments->of_first_lesson);
+    *experiments = (struct home_experiments){0};
+}
+
+const struct experiment *home_get_selected_experiment(const struct model *model)
+{
+    uint32_t cursor = home_of(model)->cursor;
+    if (cursor < HOME_FIRST_EXPERIMENT)
+        return NULL;
+    assert(cursor - HOME_FIRST_EXPERIMENT < home_experiments_of(model)->count);
+    return home_experiments_of(model)->items[cursor - HOME_FIRST_EXPERIMENT];
+}
+
+void home_open_experiment(struct model *model, uint32_t index)
+{
+    assert(index < home_experiments_of(model)->count);
+    screen_enter(model, "experiment", home_experiments_of(model)->built_in_indexes[index]);
+}
+
+void home_append_experiment_hook(struct text *to, const struct experiment *experiment,
+                                 int max_columns, enum language language)
+{
+    const struct experiment_control *control = &experiment->controls[0];
+    int count = control->value_count - control->values[control->value_count - 1].is_typed;
+    int columns = canvas_width(control->label.in[language]);
+    text_add(to, control->label.in[language]);
+    for (int i = 0; i < count; i++) {
+        const char *separator = i ? " · " : ": ", *label = control->values[i].label.in[language];
+        columns += canvas_width(separator) + canvas_width(label);
+        if (columns + (i + 1 < count ? canvas_width(MORE_VALUES) : 0) > max_columns) {
+            text_add(to, MORE_VALUES);
+            return;
+        }
+        text_printf(to, "%s%s", separator, label);
+    }
+}
+
+const struct experiment_stop *home_get_opening_stop(const struct model *model)
+{
+    const struct home *home = home_of(model);
+    const struct experiment_tour *tour = home_experiments_of(model)->first_tour;
+    if (home->cursor != 0 || !tour || tour->stop_count < 2) /* The last stop has no button. */
+        return NULL;
+    for (uint32_t i = 0; i < home->lesson_count; i++)
+        if (home->begun[i] || home->done[i])
+            return NULL;
+    return &tour->stops[0];
+}
