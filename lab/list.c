@@ -9,6 +9,7 @@
 #include "lab/screens/sandbox/worlds.h"
 #include "lab/cli/batch.h"
 #include "lab/course/brief/brief.h"
+#include "lab/course/experiment/experiment.h"
 #include "lab/tui/canvas/canvas.h"
 #include "lab/course/incident/play/shelf.h"
 #include "lab/base/paths/places.h"
@@ -68,6 +69,25 @@ static void put_lesson(const struct content *place, enum language language)
     else
         fprintf(stderr, "%s\n", PRINTABLE(words));
     lesson_close(lesson);
+}
+
+/* The first column is the subcommand that opens them, because some share a lesson's name. */
+static void print_experiments(enum language language)
+{
+    char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
+    int count = experiment_list_built_in(names);
+    for (int i = 0; i < count; i++) {
+        char why[LINE_BYTES] = "";
+        struct experiment *experiment = experiment_open_built_in(names[i], language, &TEXT(why));
+        if (experiment) {
+            put_column(tr(language, "explore", "실험"), KIND_CELLS);
+            put_column(names[i], NAME_CELLS);
+            puts(experiment->title.in[language]);
+        } else if (why[0]) {
+            fprintf(stderr, "%s\n", PRINTABLE(why));
+        }
+        experiment_free(experiment);
+    }
 }
 
 static void put_lessons(enum language language)
@@ -148,6 +168,7 @@ int list_command(int argc, char **argv, enum language language)
         put_chapters(language);
         return batch_flush(STATUS_HELD, language);
     }
+    print_experiments(language);
     put_lessons(language);
     put_worlds(language);
     put_incidents(language);

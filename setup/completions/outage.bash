@@ -1,9 +1,10 @@
 # Completion for bash.  The candidates come from `outage help --options` and `outage list`.
 
 # _outage_names WORD [KIND]: plug for a word that begins with a letter, else 01-plug
+# Experiments are offered only by their kind, because only `outage explore` opens them.
 _outage_names()
 {
-    outage list --lang en 2>/dev/null | awk -v word="$1" -v kind="$2" 'kind == "" || $1 == kind {
+    outage list --lang en 2>/dev/null | awk -v word="$1" -v kind="$2" 'kind == "" ? $1 != "explore" : $1 == kind {
         if (word ~ /^[a-z]/) sub(/^[0-9]+-/, "", $2)
         print $2
     }'
@@ -31,6 +32,7 @@ _outage()
         "") words="$(awk '!/^--/ { print $1 }' <<<"$options" | uniq) $(_outage_names "$word")" ;;
         on-call | seal) words=$(_outage_names "$word" incident) ;;
         brief) words=$(_outage_names "$word" brief) ;;
+        explore) words=$(_outage_names "$word" explore) ;;
         import | review) ;; # files only: lessons and worlds are no settings
         help) words=$(outage help --options 2>/dev/null | awk '!/^--/ { print $1 }' | uniq) files="" ;;
         list | kinds | version) files="" ;;

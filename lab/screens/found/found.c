@@ -14,10 +14,10 @@ static void draw_row(const struct model *model, struct canvas *canvas, struct re
 {
     const struct found *found = found_of(model);
     const struct found_row *row = &found->rows[index];
-    bool selected = index == found->cursor, is_lesson = row->kind == FOUND_LESSON;
+    bool selected = index == found->cursor, has_title = row->kind <= FOUND_EXPERIMENT;
     int name = area.column + 2 + TAG_COLUMNS, end = area.column + area.columns;
     int words = canvas->large ? name + NAME_COLUMNS : end;
-    enum style style = selected ? STYLE_YOU | STYLE_BOLD : is_lesson ? STYLE_STRONG : STYLE_CODE;
+    enum style style = selected ? STYLE_YOU | STYLE_BOLD : has_title ? STYLE_STRONG : STYLE_CODE;
     if (selected)
         ui_selection(canvas, area);
     ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, row->tag->in[model->language]);
@@ -32,6 +32,13 @@ static void draw_row(const struct model *model, struct canvas *canvas, struct re
                 spot_row((int)index - (int)found->cursor));
 }
 
+static const char *get_button_label(const struct found_row *row, enum language language)
+{
+    return row->kind == FOUND_LESSON       ? tr(language, "Open the lesson", "강의 열기")
+           : row->kind == FOUND_EXPERIMENT ? tr(language, "Open the experiment", "실험 열기")
+                                           : tr(language, "Show details", "자세히 보기");
+}
+
 static void draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct found_row *row = &found_of(model)->rows[found_of(model)->cursor];
@@ -39,9 +46,7 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
         ui_frame(canvas, area, canvas->large ? 2 : 1, &(struct ui_frame){.border = STYLE_YOU});
     struct ui_button button = {.key = "Enter",
                                .primary = true,
-                               .label = row->kind == FOUND_LESSON
-                                            ? tr(model->language, "Open the lesson", "강의 열기")
-                                            : tr(model->language, "Show details", "자세히 보기"),
+                               .label = get_button_label(row, model->language),
                                .columns = canvas->phone ? inside.columns : 0};
     inside.rows--;
     ui_button(canvas, inside.row + inside.rows, inside.column, &button);

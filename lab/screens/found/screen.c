@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/open/open.h"
 #include "lab/cli/manual.h"
 #include "lab/screens/found/search.h"
@@ -96,6 +97,10 @@ static void open_result(struct model *model)
         if (model->guide) /* The search was opened in another lesson. */
             model_home(model);
         screen_enter(model, "lesson", row->lesson);
+        return;
+    }
+    if (row->kind == FOUND_EXPERIMENT) {
+        home_open_experiment(model, row->experiment);
         return;
     }
     struct text to = TEXT(model->answer);

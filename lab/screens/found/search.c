@@ -1,10 +1,11 @@
-/* Finds and ranks lessons, help pages and error messages. */
+/* Finds and ranks lessons, experiments, help pages and error messages. */
 #include "lab/screens/found/search.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/base/errors.h"
 #include "lab/cli/manual.h"
 #include "lab/course/lesson/annotations.h"
@@ -12,6 +13,7 @@
 #include "lab/session/language/commands.h"
 
 #define MAX_PHRASES  24
+#define HOOK_COLUMNS 60
 #define SCORE_TITLE  200
 #define SCORE_LISTED 1000 /* For the lessons and pages that topics.def names. */
 
@@ -25,7 +27,9 @@ static const struct topic {
 #include "lab/screens/found/topics.def"
 };
 
-static const struct words lesson_tag = {{"lesson", "강의"}}, command_tag = {{"command", "명령"}},
+static const struct words lesson_tag = {{"lesson", "강의"}},
+                          experiment_tag = {{"experiment", "실험"}},
+                          command_tag = {{"command", "명령"}},
                           subcommand_tag = {{"subcommand", "하위 명령"}},
                           kind_tag = {{"component", "구성 요소"}},
                           setting_tag = {{"setting", "설정"}}, metric_tag = {{"metric", "지표"}},
@@ -102,6 +106,11 @@ static unsigned text_score(const struct query *query, const char *text)
     return typed + (query->needs_all && others ? 1 : others);
 }
 
+static enum found_kind get_sort_group(const struct found_row *row)
+{
+    return row->kind == FOUND_EXPERIMENT ? FOUND_LESSON : row->kind;
+}
+
 /* Inserts a result at its rank. */
 static void add_row(struct found *found, struct found_row row, const char *name, const char *words)
 {
@@ -112,9 +121,9 @@ static void add_row(struct found *found, struct found_row row, const char *name,
     for (uint32_t i = 0; i < found->count && row.kind == FOUND_HELP; i++)
         if (found->rows[i].tag == row.tag && strcmp(found->rows[i].name, name) == 0)
             return;
-    while (at < found->count &&
-           (found->rows[at].kind == row.kind ? found->rows[at].score >= row.score
-                                             : found->rows[at].kind < row.kind))
+    while (at < found->count && (get_sort_group(&found->rows[at]) == get_sort_group(&row)
+                                     ? found->rows[at].score >= row.score
+                                     : found->rows[at].kind < row.kind))
         at++;
     found->more |= found->count == FOUND_MAX;
     if (at == FOUND_MAX)
@@ -162,6 +171,42 @@ static void search_lesson(const struct query *query, const struct lesson *lesson
                 (struct found_row){
                     .kind = FOUND_LESSON, .score = score, .lesson = index, .tag = &lesson_tag},
                 shown->title, words);
+}
+
+static void append_both_languages(struct text *to, const struct words *words)
+{
+    text_printf(to, "%s\n%s\n", words->in[LANGUAGE_EN], words->in[LANGUAGE_KO]);
+}
+
+/* An experiment that is named by the query comes right after the lessons that topics.def lists. */
+static void search_experiment(const struct query *query, const struct experiment *experiment,
+                              uint32_t index)
+{
+    char names[512], labels[4096], hook[HOME_HOOK_BYTES];
+    struct text text = TEXT(names);
+    text_printf(&text, "%s\n", experiment->name);
+    append_both_languages(&text, &experiment->title);
+    append_both_languages(&text, &experiment_tag);
+    text = TEXT_CLEARED(labels);
+    for (int i = 0; i < experiment->control_count; i++) {
+        const struct experiment_control *control = &experiment->controls[i];
+        append_both_languages(&text, &control->label);
+        for (int value = 0; value < control->value_count; value++)
+            append_both_languages(&text, &control->values[value].label);
+    }
+    for (int i = 0; i < experiment->action_count; i++)
+        append_both_languages(&text, &experiment->actions[i].label);
+    unsigned score = text_score(query, names)    ? SCORE_LISTED - 1
+                     : text_score(query, labels) ? SCORE_SUBJECT
+                                                 : 0;
+    home_append_experiment_hook(&TEXT(hook), experiment, HOOK_COLUMNS, query->language);
+    if (score)
+        add_row(query->found,
+                (struct found_row){.kind = FOUND_EXPERIMENT,
+                                   .score = score,
+                                   .experiment = index,
+                                   .tag = &experiment_tag},
+                experiment->title.in[query->language], hook);
 }
 
 static void search_page(const struct query *query, const struct words *tag, const char *name,
@@ -242,6 +287,8 @@ bool search(struct model *model, const char *typed, struct found *found)
         if (lesson)
             search_lesson(&query, lesson, i);
     }
+    for (uint32_t i = 0; i < home_experiments_of(model)->count; i++)
+        search_experiment(&query, home_experiments_of(model)->items[i], i);
     search_reference(&query);
     if (!query.topic || !exact) {
         search_errors(&query, sim_errors);

@@ -7,17 +7,18 @@
 
 #define FOUND_MAX 100
 
-/* Results are sorted in this order, and then by score. */
-enum found_kind { FOUND_LESSON, FOUND_HELP, FOUND_ERROR };
+/* Results are sorted in this order, and then by score. Experiments are ranked among the lessons. */
+enum found_kind { FOUND_LESSON, FOUND_EXPERIMENT, FOUND_HELP, FOUND_ERROR };
 
 struct found_row {
     enum found_kind kind;
     unsigned score;
     uint32_t lesson;         /* Its index in home.lessons. */
+    uint32_t experiment;     /* Its index among home's experiments. */
     const struct words *tag; /* "setting", "metric" and so on. */
     bool setting;
     bool subcommand;
-    char name[160]; /* A lesson's title, or the topic of a help page. */
+    char name[160]; /* A lesson's or an experiment's title, or the topic of a help page. */
     char words[512];
 };
 
