@@ -1,0 +1,350 @@
+/* Home leads with Explore: the first start's card, and the experiments above the lessons. */
+#include "tests/unit/fixtures/phone_fixture.h"
+
+#include "lab/app/explore/explore.h"
+#include "lab/app/open/home_experiments.h"
+#include "lab/screens/home/preview.h"
+#include "tests/unit/fixtures/shell.h"
+
+#define EXPERIMENTS 5
+
+static const char *const names[EXPERIMENTS] = {"persistence", "replication", "keep-alive",
+                                               "websocket", "spof"};
+
+static const char *get_title(struct lab *lab, int index)
+{
+    return home_experiments_of(&lab->model)->items[index]->title.in[lab->model.language];
+}
+
+static const struct explore *get_preview(struct lab *lab)
+{
+    assert_non_null(preview_of(&lab->model)->model);
+    return explore_of(preview_of(&lab->model)->model);
+}
+
+static void assert_open_on_its_own(struct lab *lab, const char *name)
+{
+    assert_string_equal(lab->model.screen->name, "experiment");
+    assert_string_equal(explore_of(&lab->model)->experiment->name, name);
+    assert_null(flow_of(&lab->model)->lesson);
+    assert_null(preview_of(&lab->model)->model);
+}
+
+/* --- The card --------------------------------------------------------------------------------- */
+
+static void one_enter_cuts_the_power_on_a_first_start(void **state)
+{
+    (void)state;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct lab *lab = open_lab(language);
+        assert_shows(lab, tr(language, "Enter  Cut the power", "Enter  전원 끄기"));
+        assert_shows(lab, tr(language, "Persistence is off here", "영속화가 꺼져 있어"));
+        page_wait(lab, SECOND_NS);
+        assert_string_equal(get_preview(lab)->experiment->name, "persistence");
+        assert_shows(lab, tr(language, "Redis memory", "Redis 메모리"));
+        press(lab, KEY_CODE_ENTER);
+        assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
+        assert_int_equal(explore_of(&lab->model)->position.stop, 1);
+        page_wait(lab, 10 * SECOND_NS);
+        assert_shows(lab,
+                     tr(language, "all 8,520 acknowledged orders are lost", "8,520건이 모두 유실"));
+        close_lab(lab);
+    }
+}
+
+static void any_progress_ends_the_first_start(void **state)
+{
+    (void)state;
+    for (int is_done = 0; is_done < 2; is_done++) {
+        struct lab *lab = open_lab(LANGUAGE_EN);
+        struct home *home = home_of(&lab->model);
+        (is_done ? home->done : home->begun)[lesson_numbered(lab, 19)] = true;
+        assert_hides(lab, "Cut the power");
+        page_click_on(lab, "Start the lesson");
+        assert_int_equal(explore_of(&lab->model)->position.stop, 0);
+        assert_int_equal(explore_of(&lab->model)->position.plan.fault_count, 0);
+        close_lab(lab);
+    }
+}
+
+static void only_a_lesson_that_starts_at_guess_asks_for_one(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (uint32_t i = 1; i < home_of(&lab->model)->lesson_count; i++) {
+        press(lab, KEY_CODE_DOWN);
+        assert_shows(lab, lesson_has_experiment(home_of(&lab->model)->lessons[i])
+                              ? "Start the lesson"
+                              : "Make your guess");
+    }
+    close_lab(lab);
+}
+
+static void each_experiment_runs_in_the_card_at_every_size(void **state)
+{
+    (void)state;
+    static const int sizes[][2] = {{40, 28},  {40, 38},  {60, 33},  {80, 23}, {80, 24},
+                                   {100, 30}, {120, 23}, {120, 40}, {200, 60}};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (int i = EXPERIMENTS; i >= 0; i--) { /* The first round is the first start's card. */
+        page_wait(lab, 4 * FRAME_NS);
+        uint64_t clock_ns = playback_get_clock_ns(&get_preview(lab)->playback);
+        page_wait(lab, 4 * FRAME_NS);
+        assert_true(playback_get_clock_ns(&get_preview(lab)->playback) > clock_ns);
+        assert_string_equal(get_preview(lab)->experiment->name, names[i % EXPERIMENTS]);
+        assert_null(explore_of(&lab->model)->experiment);
+        for (size_t k = 0; k < LANGUAGES * sizeof sizes / sizeof *sizes; k++) {
+            page_resize(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1]);
+            page_assert_nothing_cut(lab);
+            assert_shows(lab, "▌");
+            type(lab, "L");
+        }
+        press(lab, KEY_CODE_UP);
+    }
+    type(lab, " ");
+    assert_false(update_wants_frames(&lab->model));
+    close_lab(lab);
+}
+
+/* --- The list --------------------------------------------------------------------------------- */
+
+static void the_experiments_and_the_first_lesson_need_no_scrolling(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 2 * LANGUAGES; i++) {
+        struct lab *lab = page_open((enum language)(i % LANGUAGES), 80, 23 + i / LANGUAGES);
+        const struct lesson *first = home_of(&lab->model)->lessons[0];
+        assert_int_equal(home_experiments_of(&lab->model)->count, EXPERIMENTS);
+        int end = page_find(lab, first->text[lab->model.language].title).row;
+        for (int k = 0; k < EXPERIMENTS; k++)
+            assert_int_equal(page_find(lab, get_title(lab, k)).row, end - 1 - EXPERIMENTS + k);
+        close_lab(lab);
+    }
+}
+
+static void keys_select_and_open_each_experiment_in_both_views(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    for (int view = 0; view < 2; view++) {
+        press(lab, KEY_CODE_HOME);
+        for (int i = 0; i < EXPERIMENTS; i++) {
+            page_wait(lab, FRAME_NS);
+            assert_shows(lab, "Enter  Open the experiment");
+            press(lab, KEY_CODE_ENTER);
+            assert_open_on_its_own(lab, names[i]);
+            press(lab, KEY_CODE_ESCAPE);
+            press(lab, KEY_CODE_DOWN);
+        }
+        assert_int_equal(home_of(&lab->model)->cursor, lesson_numbered(lab, view ? 12 : 1));
+        type(lab, "b");
+    }
+    close_lab(lab);
+}
+
+static void an_unfinished_meeting_is_above_the_experiments(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct home *home = home_of(&lab->model);
+    home->half_done = true;
+    press(lab, KEY_CODE_PAGE_UP);
+    assert_int_equal(home->cursor, HOME_MEETING);
+    press(lab, KEY_CODE_DOWN);
+    assert_int_equal(home->cursor, HOME_FIRST_EXPERIMENT);
+    press(lab, KEY_CODE_PAGE_DOWN);
+    assert_int_equal(home->cursor, 10 - EXPERIMENTS);
+    press(lab, KEY_CODE_END);
+    assert_int_equal(home->cursor, home->lesson_count - 1);
+    close_lab(lab);
+}
+
+static void one_click_opens_an_experiment_or_a_lesson(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_KO);
+    for (int i = 0; i < EXPERIMENTS; i++) {
+        page_click_on(lab, get_title(lab, i));
+        assert_open_on_its_own(lab, names[i]);
+        press(lab, KEY_CODE_ESCAPE);
+    }
+    page_click_on(lab, home_of(&lab->model)->lessons[1]->text[LANGUAGE_KO].title);
+    assert_int_equal(flow_of(&lab->model)->lesson->number, 2);
+    close_lab(lab);
+}
+
+static int get_selected_row(struct lab *lab)
+{
+    uint32_t cursor = home_of(&lab->model)->cursor;
+    return (int)(cursor < HOME_FIRST_EXPERIMENT ? cursor + EXPERIMENTS
+                                                : cursor - HOME_FIRST_EXPERIMENT);
+}
+
+static void a_phone_reaches_every_row_by_taps(void **state)
+{
+    (void)state;
+    for (int i = 0; i < LANGUAGES * 16; i++) {
+        struct lab *lab = page_open((enum language)(i % LANGUAGES), 40, 28 + i / LANGUAGES);
+        assert_shows(lab, tr(lab->model.language, "Experiments", "실험"));
+        for (int row = EXPERIMENTS - 1; row >= 0; row--)
+            while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
+                tap(lab, spot_key("PgUp"));
+        tap(lab, spot_row(-get_selected_row(lab)));
+        assert_open_on_its_own(lab, names[0]);
+        tap(lab, spot_key("Esc"));
+        home_of(&lab->model)->cursor = i % 4 < 2 ? HOME_FIRST_EXPERIMENT : 0;
+        page_assert_nothing_cut(lab);
+        int end = EXPERIMENTS + (int)home_of(&lab->model)->lesson_count;
+        for (int row = get_selected_row(lab); row < end; row++)
+            while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
+                tap(lab, spot_key("PgDn"));
+        close_lab(lab);
+    }
+}
+
+static void a_meeting_plans_only_lessons(void **state)
+{
+    (void)state;
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    press(lab, KEY_CODE_UP);
+    type(lab, "g");
+    assert_shows(lab, "Durability");
+    assert_hides(lab, "Experiments");
+    close_lab(lab);
+}
+
+static bool has_name(const struct lesson *lesson, const char *name)
+{
+    return strcmp(lesson->id + strlen("01-"), name) == 0;
+}
+
+static void lessons_with_a_tour_come_first_and_follow_what_they_need(void **state)
+{
+    (void)state;
+    static const uint32_t first[] = {1, 2, 3, 4, 5, 7, 8, 9, 12};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct home *home = home_of(&lab->model);
+    for (uint32_t i = 0; i < sizeof first / sizeof *first; i++)
+        assert_int_equal(home->lessons[i]->number, first[i]);
+    for (uint32_t i = 0; i < home->lesson_count; i++) {
+        const char *needs = home->lessons[i]->text[LANGUAGE_EN].front[FRONT_NEEDS].words;
+        assert_int_not_equal(home->topic[i], 0);
+        for (char name[64]; needs && text_list_next(&needs, name, sizeof name);) {
+            uint32_t earlier = 0;
+            while (earlier < i && !has_name(home->lessons[earlier], name))
+                earlier++;
+            if (earlier == i)
+                fail_msg("%s comes before %s, which it needs", home->lessons[i]->id, name);
+        }
+    }
+    close_lab(lab);
+}
+
+static void lessons_without_experiments_have_no_such_rows(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    press(lab, KEY_CODE_UP);
+    assert_int_equal(home_of(&lab->model)->cursor, 0);
+    assert_hides(lab, "Experiments");
+    assert_shows(lab, "Make your guess");
+    close_lab(lab);
+}
+
+/* --- Search and the command line -------------------------------------------------------------- */
+
+static void search_finds_and_opens_each_experiment(void **state)
+{
+    (void)state;
+    static const char *const queries[][EXPERIMENTS] = {
+        {"persistence", "replication", "keep-alive", "websocket", "spof"},
+        {"RDB", "Sentinel", "HTTP/3", "maxConnections", "load balancer"}};
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    const struct found *found = found_of(&lab->model);
+    for (int i = 0; i < 2 * EXPERIMENTS; i++) {
+        page_open_lesson(lab, 19);
+        type(lab, "/");
+        type(lab, queries[i / EXPERIMENTS][i % EXPERIMENTS]);
+        press(lab, KEY_CODE_ENTER);
+        while (found->rows[found->cursor].kind != FOUND_EXPERIMENT) {
+            assert_in_range(found->cursor, 0, 6);
+            press(lab, KEY_CODE_DOWN);
+        }
+        page_click_on(lab, "Open the experiment");
+        assert_open_on_its_own(lab, names[i % EXPERIMENTS]);
+        press(lab, KEY_CODE_ESCAPE);
+    }
+    close_lab(lab);
+}
+
+static const char *run_shell(const char *line)
+{
+    static char output[16384];
+    char command[1024];
+    snprintf(command, sizeof command, "PATH=${OUTAGE_PROGRAM%%/*}:$PATH; %s", line);
+    assert_int_equal(shell_run(command, output, sizeof output), 0);
+    return output;
+}
+
+static void assert_prints(const char *line, const char *words)
+{
+    const char *output = run_shell(line);
+    if (!strstr(output, words))
+        fail_msg("`%s` did not print `%s`:\n%s", line, words, output);
+}
+
+static void plain_home_opens_an_experiment_by_name(void **state)
+{
+    (void)state;
+    assert_prints("outage --plain --lang en </dev/null",
+                  "spof  Experiment: Single points of failure\n1  ");
+    assert_prints("outage --plain --lang ko </dev/null", "persistence  실험: Redis 영속화\n");
+    assert_prints("echo '?' | outage --plain --lang en", "open the experiment with this name");
+    assert_prints("printf 'spof\\ny\\n' | outage --plain --lang en", "#explore=spof");
+}
+
+static void the_list_starts_with_the_experiments(void **state)
+{
+    (void)state;
+    assert_prints("outage list --lang en | head -1",
+                  "explore   persistence          Redis persistence\n");
+    assert_prints("outage list --lang ko | sed -n 5,6p",
+                  "실험      spof                 단일 장애 지점(SPOF)\n강의 ");
+}
+
+#define COMPLETE(words)                                                                            \
+    "cd /dev && bash -c '. \"$OUTAGE_SOURCE/setup/completions/outage.bash\"; COMP_WORDS=(" words   \
+    "); COMP_CWORD=2; _outage; echo \"${COMPREPLY[*]}\"'"
+
+static void bash_completes_experiments_only_after_explore(void **state)
+{
+    (void)state;
+    assert_prints(COMPLETE("outage explore \"\""),
+                  "persistence replication keep-alive websocket spof");
+    assert_string_equal(run_shell(COMPLETE("outage explore pers")), "persistence\n");
+    assert_null(strstr(run_shell(COMPLETE("outage run pers")), "persistence"));
+    assert_string_equal(run_shell(COMPLETE("outage run plu")), "plug\n");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        shipped_lessons_test(one_enter_cuts_the_power_on_a_first_start),
+        shipped_lessons_test(any_progress_ends_the_first_start),
+        shipped_lessons_test(only_a_lesson_that_starts_at_guess_asks_for_one),
+        shipped_lessons_test(each_experiment_runs_in_the_card_at_every_size),
+        shipped_lessons_test(the_experiments_and_the_first_lesson_need_no_scrolling),
+        shipped_lessons_test(keys_select_and_open_each_experiment_in_both_views),
+        shipped_lessons_test(an_unfinished_meeting_is_above_the_experiments),
+        shipped_lessons_test(one_click_opens_an_experiment_or_a_lesson),
+        shipped_lessons_test(a_phone_reaches_every_row_by_taps),
+        shipped_lessons_test(a_meeting_plans_only_lessons),
+        shipped_lessons_test(lessons_with_a_tour_come_first_and_follow_what_they_need),
+        cmocka_unit_test(lessons_without_experiments_have_no_such_rows),
+        shipped_lessons_test(search_finds_and_opens_each_experiment),
+        shipped_lessons_test(plain_home_opens_an_experiment_by_name),
+        shipped_lessons_test(the_list_starts_with_the_experiments),
+        shipped_lessons_test(bash_completes_experiments_only_after_explore),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
