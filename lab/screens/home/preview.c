@@ -105,6 +105,7 @@ void preview_time(struct model *model, uint64_t elapsed_ns)
         open_selected(model);
     if (!preview_moves(model))
         return;
+    open_model(model)->reduces_motion = model->reduces_motion;
     update_time(open_model(model), elapsed_ns);
     follow_redraw(model, open_model(model));
 }
