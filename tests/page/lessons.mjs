@@ -51,4 +51,6 @@ export function readLesson(folder, language = 'en') {
 }
 
 export const FIRST_LESSON = readLesson('01-plug');
+/** On a first start, home's card has this button. */
+export const FIRST_BUTTON = /^tour button "([^"]*)"/m.exec(readLessonFile('experiments/persistence.lab'))[1];
 export const FIRST_TOPIC = /^([^#|\n]+?) *\|/m.exec(readLessonFile('order'))[1];

@@ -1,7 +1,7 @@
 // The page around the terminal: history, title, copying, sharing, the menu and the screen reader's text.
 import assert from 'node:assert/strict';
 import {DESKTOP, PHONE, until} from './browser.mjs';
-import {FIRST_LESSON} from './lessons.mjs';
+import {FIRST_BUTTON, FIRST_LESSON} from './lessons.mjs';
 import {answerAll, AT_FIX, AT_GUESS, AT_HOME, solve} from './stories-lab.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
@@ -13,11 +13,14 @@ export default {
     const tab = await open('', await profile(CLIPBOARD));
     await tab.shows(AT_HOME);
     const [worker] = tab.page.workers();
-    await tab.press('Enter', AT_GUESS);
-    await tab.isAt('#1&step=guess');
+    await tab.press('Enter');
+    await tab.isAt('#1&step=explore&stop=2');
     await tab.page.goBack();
     await tab.shows(AT_HOME);
     await tab.page.goForward();
+    await tab.waitForState(({experiment}) => experiment);
+    await tab.press(']');
+    await tab.isAt('#1&step=guess');
     await answerAll(tab, FIRST_LESSON);
     await tab.isAt(`#1&step=why&part=${FIRST_LESSON.questions.length}`);
     assert.equal(await tab.page.title(), `${FIRST_LESSON.title} · Why · outage`);
@@ -94,7 +97,7 @@ export default {
   async 'bridge: the lab draws the only header, and the bar is below it'({open, profile}) {
     for (const device of [DESKTOP, PHONE]) {
       const tab = await open('', await profile(device));
-      await tab.shows('Make your guess');
+      await tab.shows(FIRST_BUTTON);
       await tab.page.waitForSelector('#loading', {state: 'hidden'});
       const {top, rows, height} = await tab.size(), bar = await tab.page.locator('#bar').boundingBox();
       assert.ok(top < height / 2, `the lab starts at ${top} px`);

@@ -1,7 +1,7 @@
 // Lessons, addresses, links, and the ways in which the lab ends.
 import assert from 'node:assert/strict';
 import {until} from './browser.mjs';
-import {FIRST_LESSON, readLesson} from './lessons.mjs';
+import {FIRST_BUTTON, FIRST_LESSON, readLesson} from './lessons.mjs';
 
 export const AT_HOME = 'open your compose file';
 export const AT_GUESS = 'Type a number';
@@ -39,7 +39,8 @@ export default {
   async 'lesson 1 to its end'({open}) {
     const tab = await open();
     await tab.shows(AT_HOME);
-    await tab.press('Enter');
+    await tab.press('Enter', 'skip to the question');
+    await tab.press(']');
     await answerAll(tab, FIRST_LESSON);
     await tab.press('Enter', AT_FIX);
     await solve(tab, FIRST_LESSON);
@@ -116,7 +117,7 @@ export default {
 
   async 'a bad address says so, as text, and leads home'({open}) {
     const tab = await open('#<b>conections');
-    assert.match(await tab.shows('has the address #<b>conections'), /Make your guess/);
+    assert.match(await tab.shows('has the address #<b>conections'), new RegExp(FIRST_BUTTON));
     await tab.page.evaluate(() => (location.hash = '#run=AAAA'));
     await tab.shows(/link/);
     await tab.press('g', AT_AGENDA);
