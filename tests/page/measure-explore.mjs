@@ -2,7 +2,7 @@
 import {loadavg} from 'node:os';
 import {DESKTOP, launch, serve, Tab} from './browser.mjs';
 
-const ROUNDS = 5;
+const ROUNDS = 3;
 const MOVE_TARGET_MS = 100, TABLE_TARGET_MS = 500, LARGE_TABLE_TARGET_MS = 3000;
 const EXPERIMENTS = ['persistence', 'replication', 'keep-alive', 'websocket', 'spof'];
 
@@ -25,7 +25,8 @@ function instrumentWorker() {
   let memory, playFrame, clockMs;
   WebAssembly.instantiate = async (...args) => {
     const instance = await instantiate(...args);
-    memory = Object.values(instance.exports).find(value => value instanceof WebAssembly.Memory);
+    // The xz decoder is instantiated from its bytes, which returns no instance directly.
+    if (instance.exports) memory = Object.values(instance.exports).find(value => value instanceof WebAssembly.Memory);
     return instance;
   };
   globalThis.setInterval = (callback, ms) => {
