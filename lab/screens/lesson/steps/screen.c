@@ -64,8 +64,7 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
                                  .steps = true};
     /* Explore is dense, so a small screen names only the present step. */
     if (flow->step < STEP_PREDICT && flow_has_explore(model) && !canvas->large) {
-        text_printf(&TEXT(position), tr(language, UI_YOU("%s") " 1 of %d", UI_YOU("%s") " 1/%d"),
-                    tabs[0].label, count);
+        text_printf(&TEXT(position), UI_YOU("%s"), tabs[0].label);
         /* On a phone, a long title needs the whole row. */
         int room = canvas->columns - ui_width(header.title) - PHONE_HEADER_MARGINS;
         header = (struct page_header){.title = header.title,

@@ -37,7 +37,7 @@ static void one_enter_cuts_the_power_on_a_first_start(void **state)
     (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab(language);
-        assert_shows(lab, tr(language, "Enter  Cut the power", "Enter  전원 끄기"));
+        assert_shows(lab, tr(language, "Enter  Cut the power", "Enter  전원 차단"));
         assert_shows(lab, tr(language, "Persistence is off here", "영속화가 꺼져 있어"));
         page_wait(lab, SECOND_NS);
         assert_string_equal(get_preview(lab)->experiment->name, "persistence");
