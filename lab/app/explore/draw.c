@@ -60,6 +60,12 @@ static bool needs_timeline(const struct explore *explore)
             (actions & ~experiment->later.actions));
 }
 
+/* A picture with its own time axis takes the rows of the timeline. */
+static int count_axis_rows(const struct explore *explore)
+{
+    return explore_get_picture(explore)->has_time_axis ? 2 : 0;
+}
+
 static void want_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore,
                            const struct canvas *canvas, int caption_rows)
 {
@@ -70,7 +76,7 @@ static void want_part_rows(int rows[EXPLORE_PARTS], const struct explore *explor
     /* A longer caption takes its gap, so that the picture stays where it is. */
     rows[EXPLORE_CAPTION_GAP] = caption_rows <= usual_caption;
     rows[EXPLORE_PICTURE] =
-        (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + 2 * !has_timeline;
+        (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + count_axis_rows(explore);
     rows[EXPLORE_PICTURE_GAP] = canvas->large;
     rows[EXPLORE_TIMELINE] = 2 * has_timeline;
     rows[EXPLORE_TIMELINE_GAP] = rows[EXPLORE_TABLE_GAP] = 1;
@@ -90,7 +96,7 @@ static void fit_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore
                           const struct canvas *canvas, int available)
 {
     int values = count_most_values(explore), usual = ui_min(values, USUAL_VALUES);
-    int axis = 2 - rows[EXPLORE_TIMELINE], picture = rows[EXPLORE_PICTURE];
+    int axis = count_axis_rows(explore), picture = rows[EXPLORE_PICTURE];
     const struct {
         enum explore_part part;
         int min;
