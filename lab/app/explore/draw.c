@@ -87,8 +87,10 @@ static void want_part_rows(int rows[EXPLORE_PARTS], const struct explore *explor
     else if (canvas->large)
         rows[EXPLORE_TABLE] = 2 + 2 * values;
     rows[EXPLORE_BUTTON] = canvas->large || canvas->phone ? TAP_ROWS : 1;
-    rows[EXPLORE_BUTTON_GAP] = !canvas->large && !canvas->phone;
-    rows[EXPLORE_STATUS] = canvas->phone ? 0 : status_bar_line_rows(canvas, 1) + canvas->large;
+    /* A handful of requests has no meaningful p99 or utilization. */
+    bool has_status = !canvas->phone && !explore_get_picture(explore)->has_time_axis;
+    rows[EXPLORE_STATUS] = has_status ? status_bar_line_rows(canvas, 1) + canvas->large : 0;
+    rows[EXPLORE_BUTTON_GAP] = !canvas->phone && (!canvas->large || !has_status);
 }
 
 /* Takes rows from the parts in this order until all fit. What is left over goes to the table. */

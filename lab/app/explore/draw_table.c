@@ -20,7 +20,7 @@ struct table_view {
     enum language language;
     const struct explore_columns *columns;
     struct table_line lines[EXPERIMENT_VALUES];
-    int line_count, selected;
+    int line_count, selected, result_count;
     int measures[EXPERIMENT_MEASURES], ends[EXPERIMENT_MEASURES], measure_count;
     int label_end;
     bool has_strips;
@@ -133,6 +133,7 @@ static void take_table_view(struct table_view *view, const struct model *model,
         explore_append_value_label(&TEXT(line->label), explore->experiment, &position->plan,
                                    position->tab, values[i], model->language);
         view->selected = is_selected ? i : view->selected;
+        view->result_count += explore_row_has_figures(line->row);
         int64_t top = view->has_strips ? 0 : get_bar_amount(view, line->row);
         for (int k = 0;
              view->has_strips && explore_row_has_figures(line->row) && k < line->row->sample_count;
@@ -239,7 +240,8 @@ static void draw_line(const struct table_view *view, struct canvas *canvas, int 
         ui_text(canvas, screen_row, column, 0, STYLE_WARN, "*");
     else if (view->has_strips)
         draw_strip(view, canvas, screen_row, line->row);
-    else if (has_scale && view->label_end >= columns->end - 1)
+    /* A single bar would always be full. */
+    else if (has_scale && view->label_end >= columns->end - 1 && view->result_count > 1)
         draw_bar(view, canvas, screen_row, line->row);
     for (int i = 0; i < view->measure_count; i++) {
         char figure[EXPLORE_LABEL_BYTES] = "";

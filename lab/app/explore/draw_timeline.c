@@ -39,10 +39,10 @@ static bool was_down_at(const struct status_history *history, uint64_t time_ns)
                      history->samples[count - 1].response == STATUS_ONLY_ERRORS);
 }
 
-/* The track is red where the selected row's strip is. It also shows downtime, unless red already
+/* The track is red where the selected row's strip is. Downtime is red too, or grey if red already
  * means lost writes. */
-static bool is_column_harmed(const struct explore *explore, const struct look *look,
-                             const struct timeline_scale *scale, int column)
+static enum style get_column_style(const struct explore *explore, const struct look *look,
+                                   const struct timeline_scale *scale, int column)
 {
     const struct explore_row *row = explore_get_selected_row(explore);
     const struct experiment_plan *plan = &explore->playback.plan;
@@ -53,11 +53,12 @@ static bool is_column_harmed(const struct explore *explore, const struct look *l
         explore_find_column_samples(row, scale->end_ns, column, scale->count, &first, &end);
     for (int i = first; i < end; i++)
         if (row->destroyed[i])
-            return true;
+            return STYLE_BAD;
     /* A status covers the second before it, so an outage shows in it only a second later. */
-    return !explore_strips_writes_at_risk(explore->experiment) && plan->fault_count &&
-           time_ns > plan->faults[0].time_ns &&
-           (was_down_at(history, time_ns) || was_down_at(history, time_ns + SECOND_NS));
+    if (!plan->fault_count || time_ns <= plan->faults[0].time_ns ||
+        !(was_down_at(history, time_ns) || was_down_at(history, time_ns + SECOND_NS)))
+        return STYLE_FLOW;
+    return explore_strips_writes_at_risk(explore->experiment) ? STYLE_MUTED : STYLE_BAD;
 }
 
 /* The faults come first, because their labels matter more. */
@@ -145,8 +146,7 @@ void explore_draw_timeline(const struct model *model, struct canvas *canvas, str
             ui_text(canvas, row, column, 0, column == playhead ? STYLE_STRONG : STYLE_LINE,
                     column == playhead ? "●" : "─");
         else
-            ui_text(canvas, row, column, 0,
-                    is_column_harmed(explore, &snapshot->look, &scale, i) ? STYLE_BAD : STYLE_FLOW,
+            ui_text(canvas, row, column, 0, get_column_style(explore, &snapshot->look, &scale, i),
                     "━");
     }
     draw_markers_and_labels(canvas, area, markers, list_markers(markers, model, snapshot, &scale));

@@ -3,7 +3,7 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/picture.h"
 
-/* With a fault, only the writes that it destroyed count, because they are what is compared. */
+/* All rows share one scale of dots, so that their pictures can be compared. */
 static int64_t find_max_at_risk(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
@@ -14,8 +14,7 @@ static int64_t find_max_at_risk(const struct explore *explore)
     for (int i = 0; i < experiment->controls[tab].value_count; i++) {
         const struct explore_row *row = explore_get_row(explore, i);
         for (int k = 0; explore_row_has_figures(row) && k < row->sample_count; k++)
-            if (row->samples[k] > max && (row->destroyed[k] || !row->plan.fault_count))
-                max = row->samples[k];
+            max = row->samples[k] > max ? row->samples[k] : max;
     }
     return max;
 }

@@ -8,7 +8,7 @@ enum {
     FLIGHTS_MIN_COLUMNS = 34,
     FLIGHTS_WIDE_COLUMNS = 66, /* From this width on, the margins hold names and phases. */
     FLIGHTS_MAX_COLUMNS = 100,
-    FLIGHTS_UNFOLDED_ROWS = 8,
+    FLIGHTS_OF_CLOSE = 2, /* Each side sends a FIN. */
     FLIGHTS_TIME_COLUMNS = 8,
     FLIGHTS_PHASE_COLUMNS = 15
 };
@@ -233,7 +233,8 @@ bool flights_draw_first_request(struct stage *stage, struct canvas *canvas)
     captured_read_requests(stage, 0, &ends, &requests);
     struct flights flights =
         collect_flights(stage, &requests.list[0], requests.now_ns, PHASE_CLOSE);
-    if (canvas->rows >= FLIGHTS_UNFOLDED_ROWS)
+    /* Arrows in both directions are easier to read, so they are used if the response fits. */
+    if (canvas->rows >= count_expected_flights(&ends) - FLIGHTS_OF_CLOSE)
         draw_unfolded(stage, &ends, &flights, canvas);
     else
         draw_round_trips(stage, &flights, canvas);
