@@ -4,6 +4,7 @@
 #include "lab/app/open/open.h"
 #include "lab/open.h"
 #include "tests/unit/fixtures/explore_fixture.h"
+#include "tests/unit/fixtures/lesson_folder.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 
 static const struct experiment_plan *get_plan(const struct lab *lab)
@@ -159,6 +160,29 @@ static void off_the_tour_the_headline_describes_the_run_and_the_button_leads_bac
     close_lab(lab);
 }
 
+static void a_lesson_with_its_own_lines_starts_with_its_tour(void **state)
+{
+    struct folder folder = folder_open_skeleton();
+    (void)state;
+    folder_change(&folder, "world.lab", "\nat ",
+                  "\ncontrol aof \"AOF\"\nvalue off \"Off\"\n"
+                  "value on \"On\" set cache appendonly=yes\n"
+                  "action x \"Crash\" later kill cache\nmeasure orders.lost \"Lost\"\n"
+                  "tour start first\ntour stop \"The AOF is {aof}.\"\n"
+                  "tour button \"Turn it on\" aof=on\ntour stop \"Now it is {aof}.\"\nat ");
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    screen_enter(&lab->model, "lesson", 0);
+    wait_for_result(lab);
+    assert_shows(lab, "The AOF is Off.");
+    press_and_wait(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "Now it is On.");
+    assert_hides(lab, "Crash");
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
+    close_lab(lab);
+    folder_close(&folder);
+}
+
 /* --- Mouse, touch, links and the sandbox ------------------------------------------------------ */
 
 static void tabs_rows_and_buttons_can_be_clicked(void **state)
@@ -295,6 +319,7 @@ int main(void)
         shipped_lessons_test(downtime_that_has_not_ended_is_a_lower_bound),
         shipped_lessons_test(the_first_tour_compares_three_kinds_of_persistence_in_three_keys),
         shipped_lessons_test(off_the_tour_the_headline_describes_the_run_and_the_button_leads_back),
+        shipped_lessons_test(a_lesson_with_its_own_lines_starts_with_its_tour),
         cmocka_unit_test(tabs_rows_and_buttons_can_be_clicked),
         cmocka_unit_test(a_phone_has_a_large_target_for_everything),
         shipped_lessons_test(a_link_opens_the_same_settings_and_faults),
