@@ -346,7 +346,8 @@ static bool wants_frames(const struct model *model)
 static void pass_wall_time(struct model *model, uint64_t elapsed_ns)
 {
     struct explore *explore = explore_of(model);
-    if (!explore_is_shown(model))
+    /* The menu lists the faults that can happen now, so its rows would move under a finger. */
+    if (!explore_is_shown(model) || model->overlay == OVERLAY_MENU)
         return;
     const struct playback_course course = get_course(explore);
     model->redraw |= playback_pass_time(&explore->playback, &course, elapsed_ns);

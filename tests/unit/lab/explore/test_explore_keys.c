@@ -217,6 +217,9 @@ static void a_phone_has_a_large_target_for_everything(void **state)
     tap(lab, spot_key("Enter"));
     assert_int_equal(get_plan(lab)->fault_count, 1);
     tap(lab, spot_key("M"));
+    uint64_t opened_ns = get_clock_ns(lab);
+    page_wait(lab, SECOND_NS);
+    assert_int_equal(get_clock_ns(lab), opened_ns);
     tap(lab, spot_key("R"));
     assert_int_equal(get_plan(lab)->fault_count, 0);
     close_lab(lab);
