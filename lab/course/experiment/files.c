@@ -29,8 +29,8 @@ int experiment_list_built_in(char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES])
     struct script_line line;
     int count = 0;
     for (struct script_cursor cursor = {.rest = order ? order : ""};
-         count < EXPERIMENTS_BUILT_IN_MAX && script_next(&cursor, &line);)
-        text_add(&TEXT(names[count++]), command_word(&line.whole, 0));
+         count < EXPERIMENTS_BUILT_IN_MAX && script_next(&cursor, &line); count++)
+        text_add(&TEXT(names[count]), command_word(&line.whole, 0));
     free(order);
     return count;
 }
