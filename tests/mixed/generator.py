@@ -288,9 +288,8 @@ class Builder:
             self.client("batch", f"via={via}", self.one("op=set", "op=incr keys=100", "op=set wait=0"), self.resilience())
 
 
-def episode(rng: random.Random, component: Component, components: list[Component]) -> list[str]:
-    """Returns a fault of this component or its host, and the repair."""
-    start, length = rng.randint(CALM_S + 1, 65), rng.choice((1, 3, 8, 15, 30))
+def choose_fault(rng: random.Random, component: Component, components: list[Component], length: int) -> tuple[str, ...]:
+    """Returns a fault of this component or its host, followed by the commands that repair it after `length` seconds."""
     name, machine = component.name, component.machine
     other = rng.choice([p.machine for p in components if p.machine != machine])
     choices: list[tuple[str, ...]] = [
@@ -318,7 +317,13 @@ def episode(rng: random.Random, component: Component, components: list[Component
         choices += [(f"deploy {name} service=3ms", f"rollback {name}"), (f"fail-answers {name} 60% for {length}s",)]
         choices += [(f"slow-answers {name} 50% by=3s for {length}s",)]
         choices += [(f"crash-after {name} 2s", f"mend {name}", f"restart {name}")]
-    fault, *repairs = rng.choice(choices)
+    return rng.choice(choices)
+
+
+def episode(rng: random.Random, component: Component, components: list[Component]) -> list[str]:
+    """Returns a fault and its repair, at whole seconds."""
+    start, length = rng.randint(CALM_S + 1, 65), rng.choice((1, 3, 8, 15, 30))
+    fault, *repairs = choose_fault(rng, component, components, length)
     return [f"at {start}s {fault}".strip(), *(f"at {start + length}s {repair}" for repair in repairs)]
 
 

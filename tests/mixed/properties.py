@@ -34,14 +34,22 @@ class RunError(Exception):
     """The program crashed or refused the world."""
 
 
-def outage(*arguments: str, script: str = "") -> str:
+class RefusedError(RunError):
+    """The program refused a line of the world."""
+
+
+def run_program(*arguments: str, script: str = "") -> subprocess.CompletedProcess[str]:
     command = ["prlimit", f"--cpu={MAX_CPU_S}", PROGRAM, *arguments, "--lang", "en"]
     result = subprocess.run(command, input=script, capture_output=True, text=True, check=False)
     if result.returncode not in (0, 1, 2) or re.search("Sanitizer|runtime error", result.stderr):
         raise RunError(f"crash: status {result.returncode} {result.stderr.strip()[-400:]!r}")
     if result.returncode == 2:
-        raise RunError(f"refused: {result.stderr.strip()[-400:]}")
-    return result.stdout
+        raise RefusedError(f"refused: {result.stderr.strip()[-400:]}")
+    return result
+
+
+def outage(*arguments: str, script: str = "") -> str:
+    return run_program(*arguments, script=script).stdout
 
 
 def run(script: str, *options: str) -> dict[str, Any]:
