@@ -172,7 +172,7 @@ def check_progress(world: World) -> Iterator[str]:
         good, bad = served(client, before, after)
         if bad or not good:
             yield f"client: {client.name} has {good} successes and {bad} failures 400 s after the last repair"
-    workers = list_workers(world)
+    workers = list_workers(world) if world.clients() else []  # Minimizing may remove the producer, and then there is no work.
     for name in workers:
         # A Kafka group may have more members than partitions.
         is_spare = after.get(f"{name}.partitions") == 0 and any(after.get(f"{other}.partitions") for other in workers)
