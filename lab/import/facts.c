@@ -132,6 +132,11 @@ const struct fact *facts_find_unknown(const struct facts *facts, const char *com
     return NULL;
 }
 
+bool facts_have_same_place(const struct fact *a, const struct fact *b)
+{
+    return a && b && a->file && b->file && a->line == b->line && strcmp(a->file, b->file) == 0;
+}
+
 void facts_correct(struct facts *facts, const char *parameter)
 {
     if (parameter[0] && !facts_is_corrected(facts, parameter))

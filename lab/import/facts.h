@@ -56,10 +56,12 @@ struct source_line {
 /* --- The deployment. --- */
 
 #define FACT_UNMATCHED "unmatched" /* It runs the owner's code, but its sources were not found. */
+/* In these three and in "storage", `detail` names the directory that needs a persistent volume. */
 #define FACT_NO_VOLUME "no-volume" /* A database has no named volume or bind mount. */
-#define FACT_REDIS_ARGS                                                                            \
-    "redis-args"                   /* A command would replace the script that loads its modules. */
+#define FACT_EMPTY_DIR "empty-dir" /* Its data is on a volume that is deleted with its pod. */
 #define FACT_UNMOUNTED "unmounted" /* A new container of this Redis would not find its files. */
+#define FACT_REDIS_ARGS                                                                            \
+    "redis-args" /* A command would replace the script that loads its modules. */
 #define FACT_JOB_QUEUE                                                                             \
     "job-queue" /* The place is a worker that takes its jobs from this Redis.                      \
                  */
@@ -82,6 +84,8 @@ struct source_line {
 /* The place is a request that may change something, such as a POST.  It may succeed although it
  * has timed out. */
 #define FACT_UNSAFE_CALL "unsafe-call"
+/* The place builds an HTTP client that the call may use instead of the one at FACT_TIMEOUT. */
+#define FACT_OTHER_CLIENT "other-client"
 /* Only background threads make the call, so no request waits for it. */
 #define FACT_BACKGROUND_CALL "background-call"
 /* The app uses this Redis for nothing but @Cacheable. */
@@ -181,6 +185,8 @@ const struct fact *facts_find(const struct facts *facts, const char *component, 
 /* Returns why this fact is unknown, or NULL.  An unknown fact without a target matches any. */
 const struct fact *facts_find_unknown(const struct facts *facts, const char *component,
                                       const char *key, const char *target);
+/* Whether both facts exist and cite the same line. */
+bool facts_have_same_place(const struct fact *a, const struct fact *b);
 /* Records that a command after the import has set this parameter of some component. */
 void facts_correct(struct facts *facts, const char *parameter);
 bool facts_is_corrected(const struct facts *facts, const char *parameter);

@@ -139,9 +139,12 @@ static char *files_to_world(struct import *import, const char *folder)
     } else if (!first) {
         error_set(&error, ERROR_PROJECT_EMPTY, 0, NULL);
         refuse(folder, &error, 0, import->language);
+        project_ignored_note(import->project, import);
         for (uint32_t i = 0; i < import->facts.notes.count; i++)
             fprintf(stderr, "%s\n", import->facts.notes.rows[i].name);
     }
+    if (world)
+        project_ignored_note(import->project, import);
     world = world ? corrections_append(import, world) : NULL;
     import->file = import->text = NULL;
     free(text);

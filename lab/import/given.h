@@ -12,9 +12,10 @@ struct given {
     struct import *import;
     struct plan *plan;
     enum kind_id kind;
-    struct variables values; /* by the parameters' names; the caller frees them */
-    char primary[128];       /* a database: the host that it copies; "": none */
-    char standbys[256];      /* synchronous_standby_names, as written */
+    struct variables values;  /* by the parameters' names; the caller frees them */
+    char primary[128];        /* a database: the host that it copies; "": none */
+    char standbys[256];       /* synchronous_standby_names, as written */
+    char data_directory[256]; /* The value of datadir or data_directory, or "". */
 };
 
 /* False: the kind has no such number, choice or switch, or it cannot have this value. */

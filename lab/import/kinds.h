@@ -19,7 +19,7 @@ struct import {
     const char *name, *machine;  /* as --name and --on say; NULL: the kind chooses */
     struct variables more_files; /* Its names are further Compose files or manifests. */
     const char *profile;         /* --profile, or NULL. */
-    const struct project
+    struct project
         *project; /* The folder that is reviewed, or NULL.  Nothing outside it is read. */
     struct variables allowed; /* Without a project, the real paths that import_allow has added. */
     unsigned skipped_links;   /* Counts the times that import_skips_link has returned true. */

@@ -3,6 +3,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <sys/stat.h>
 
 #include "lab/base/errors.h"
@@ -103,10 +104,39 @@ static void file_add(struct project *project, struct import *import, const char 
     project->bytes += bytes;
 }
 
+/* Teams keep files with secrets out of Git, but Spring Boot and `docker compose up` read them. */
+static bool is_read_although_ignored(const char *relative_path)
+{
+    const char *name = path_base(relative_path);
+    return strncmp(name, "application", 11) == 0 || strncmp(name, "bootstrap", 9) == 0 ||
+           fnmatch("compose.y*ml", relative_path, 0) == 0 ||
+           fnmatch("docker-compose.y*ml", relative_path, 0) == 0 ||
+           fnmatch("*compose.override.y*ml", relative_path, FNM_PATHNAME) == 0;
+}
+
+/* Returns true, and records the path, if it is skipped because Git ignores it.  The build uses
+ * everything below src/main, whether Git has it or not. */
+static bool ignored_path_skip(struct project *project, const char *path, bool is_folder)
+{
+    const char *relative_path = path + strlen(project->prefix);
+    if (strstr(relative_path, "src/main/") ||
+        (!is_folder && is_read_although_ignored(relative_path)) ||
+        !gitignore_matches(&project->ignore, path, is_folder))
+        return false;
+    char *name = path_join(path, "");
+    if (is_folder)
+        memcpy(name + strlen(path), "/", 2); /* path_join has left room for it. */
+    variables_add(&project->ignored, name, "");
+    free(name);
+    return true;
+}
+
 static bool walk(struct project *project, struct import *import, const char *folder, unsigned depth)
 {
     DIR *list = opendir(folder[0] ? folder : ".");
     bool fits = true;
+    const uint32_t outer_rules = project->ignore.count;
+    gitignore_push(&project->ignore, folder);
     if (!list && depth > 0)
         import_note(import, "%s: %s", import_short_path(import, folder), strerror(errno));
     for (const struct dirent *entry; list && fits && (entry = readdir(list)) != NULL;) {
@@ -118,15 +148,16 @@ static bool walk(struct project *project, struct import *import, const char *fol
         bool exists = lstat(path, &status) == 0;
         if (exists && S_ISDIR(status.st_mode) && depth < DEPTH_MAX &&
             !is_skipped(folder + strlen(project->prefix), name)) {
-            size_t bytes = strlen(path);
-            memcpy(path + bytes, "/", 2); /* path_join has left room for it. */
-            fits = walk(project, import, path, depth + 1);
+            const bool is_ignored = ignored_path_skip(project, path, true);
+            memcpy(path + strlen(path), "/", 2); /* path_join has left room for it. */
+            fits = is_ignored || walk(project, import, path, depth + 1);
         } else if (exists && is_readable_type(name) &&
                    (!S_ISLNK(status.st_mode) ||
                     (project->root && path_is_below(project->root, path) &&
                      stat(path, &status) == 0)) &&
                    S_ISREG(status.st_mode)) {
-            file_add(project, import, path, (uint64_t)status.st_size);
+            if (!ignored_path_skip(project, path, false))
+                file_add(project, import, path, (uint64_t)status.st_size);
         } else if (exists && S_ISLNK(status.st_mode) && stat(path, &status) == 0 &&
                    (S_ISDIR(status.st_mode) ? !is_skipped(folder + strlen(project->prefix), name)
                                             : is_readable_type(name))) {
@@ -138,6 +169,7 @@ static bool walk(struct project *project, struct import *import, const char *fol
     }
     if (list)
         closedir(list);
+    gitignore_truncate(&project->ignore, outer_rules);
     return fits;
 }
 
@@ -159,8 +191,52 @@ bool project_scan(struct project *project, struct import *import, const char *fo
     return true;
 }
 
+void project_unignore(struct project *project, struct import *import, const char *context)
+{
+    struct variables *ignored = &project->ignored;
+    /* A scan appends the folders that are ignored further down, so the loop reaches those too. */
+    for (uint32_t i = 0; i < ignored->count && import->wrong == 0; i++) {
+        char *folder = ignored->rows[i].name;
+        if (path_base(folder)[0] || strncmp(context, folder, strlen(folder)) != 0)
+            continue;
+        free(ignored->rows[i].value);
+        ignored->rows[i--] = ignored->rows[--ignored->count];
+        (void)project_scan(project, import, folder);
+        free(folder);
+    }
+}
+
+static int by_variable_name(const void *a, const void *b)
+{
+    return strcmp(((const struct variable *)a)->name, ((const struct variable *)b)->name);
+}
+
+void project_ignored_note(struct project *project, struct import *import)
+{
+    enum { NAMED_MAX = 4 };
+    struct variables *ignored = &project->ignored;
+    char names[400];
+    struct text text = TEXT_CLEARED(names);
+    if (gitignore_is_exhausted(&project->ignore))
+        import_note(
+            import, "%s",
+            tr(import->language,
+               "The .gitignore files have too many rules, so they were applied only in part.",
+               ".gitignore의 규칙이 너무 많아 일부만 적용했습니다."));
+    if (ignored->count == 0)
+        return;
+    qsort(ignored->rows, ignored->count, sizeof *ignored->rows, by_variable_name);
+    for (uint32_t i = 0; i < ignored->count && i < NAMED_MAX; i++)
+        text_printf(&text, "%s%s", i > 0 ? ", " : "",
+                    import_short_path(import, ignored->rows[i].name));
+    if (ignored->count > NAMED_MAX)
+        text_printf(&text, " (+%u)", ignored->count - NAMED_MAX);
+    import_note(import, tr(import->language, "Git ignores %s", "Git에서 제외된 경로: %s"), names);
+}
+
 void project_free(struct project *project)
 {
+    variables_free(&project->ignored);
     for (uint32_t i = 0; i < project->count; i++)
         free(project->paths[i]);
     free((void *)project->paths);

@@ -1,7 +1,9 @@
-/* The files of a project's folder, without its build output, dependencies and tests. */
+/* The files of a project's folder, without its build output, dependencies and tests, and without
+ * what Git ignores. */
 #ifndef LAB_IMPORT_PROJECT_H
 #define LAB_IMPORT_PROJECT_H
 
+#include "lab/import/gitignore.h"
 #include "lab/import/kinds.h"
 
 #define PROJECT_FILES_MAX      50000U
@@ -14,11 +16,19 @@ struct project {
     char **paths; /* The files of a type that may be read, sorted. */
     uint32_t count, entries;
     uint64_t bytes;
+    struct gitignore ignore;
+    /* Its names are the files and folders that were skipped because Git ignores them. */
+    struct variables ignored;
 };
 
 /* Lists a folder, whose path is empty or ends with a slash, and may be called for several.  Returns
  * false after reporting that a limit was exceeded. */
 bool project_scan(struct project *project, struct import *import, const char *folder);
+/* Lists the ignored folder that contains this build context, if there is one.  A repository that
+ * only deploys often ignores the clones of its apps. */
+void project_unignore(struct project *project, struct import *import, const char *context);
+/* Adds a note that names what was skipped because Git ignores it. */
+void project_ignored_note(struct project *project, struct import *import);
 void project_free(struct project *project);
 bool project_has(const struct project *project, const char *path);
 /* Returns the text of one of its files, which the caller frees, or NULL. */

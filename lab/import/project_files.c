@@ -5,6 +5,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/import/compose/file.h"
 #include "lab/import/project.h"
+#include "lab/import/quotes.h"
 
 static const char not_production[] =
     "test|tests|ci|e2e|example|examples|sample|samples|docs|monitor|monitoring|k6|load|perf|"
@@ -69,8 +70,10 @@ static unsigned apps_count(const char *text)
         if (key[0] == '#')
             continue;
         builds += strstr(key, "build:") != NULL;
-        images += at && sscanf(at + 6 + strspn(at + 6, " '\""), "%255[^ '\",}]", image) == 1 &&
-                  !compose_is_stock_image(image);
+        if (!at || sscanf(at + 6 + strspn(at + 6, " '\""), "%255[^ '\",}]", image) != 1)
+            continue;
+        (void)typographic_quotes_strip(image);
+        images += !compose_is_stock_image(image);
     }
     return images > builds ? images : builds;
 }

@@ -14,6 +14,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/import/plan.h"
+#include "lab/import/quotes.h"
 #include "lab/import/yaml_mistakes.h"
 
 #define DEEPEST     64u    /* lists and maps in one another */
@@ -60,6 +61,7 @@ struct builder {
     const char *text;
     struct level levels[DEEPEST + 1];
     uint32_t depth;
+    uint32_t quotes_line; /* The first line with typographic quotes around a value, or 0. */
 };
 
 /* Reports the mistake that has caused the error instead, if there is one. */
@@ -210,8 +212,13 @@ static bool duplicate_tolerate(const struct builder *builder, const yaml_event_t
 static bool scalar_take(struct builder *builder, const yaml_event_t *event)
 {
     struct level *level = &builder->levels[builder->depth];
-    const char *text = (const char *)event->data.scalar.value;
+    char *text = (char *)event->data.scalar.value;
     bool plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+    if (plain && typographic_quotes_strip(text)) {
+        plain = false;
+        if (builder->quotes_line == 0)
+            builder->quotes_line = (uint32_t)event->start_mark.line + 1;
+    }
     if (builder->depth > 0 && builder->yaml->values[level->value].is_map && !level->key) {
         if (strcmp(text, "<<") != 0 && tfind(text, &level->keys, by_text) &&
             !duplicate_tolerate(builder, event))
@@ -353,6 +360,9 @@ bool yaml_add(struct yaml *yaml, const char *text, yaml_value *root)
         import_note(import, "%s:%u: %s", import_short_path(import, import->file), mistake.line,
                     sentence);
     }
+    if (good && builder.quotes_line != 0)
+        typographic_quotes_note(yaml->import,
+                                (struct source_line){yaml->import->file, builder.quotes_line});
     *root = good && yaml->value_count > before ? before + 1 : 0;
     return good;
 }

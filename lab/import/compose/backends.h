@@ -28,5 +28,8 @@ int compose_app_at_port(const struct compose *compose, const struct compose_serv
 bool compose_is_unused_library(const struct compose *compose, const struct compose_service *service,
                                enum spring_feature feature);
 void compose_sources_follow(struct compose *compose, struct compose_service *service);
+/* Records an app's blocking reads and where its Redis timeout is set, even if the model leaves out
+ * its calls to Redis, because another app may share that timeout. */
+void compose_blocking_reads_record(struct compose *compose, const struct compose_service *service);
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lab/import/compose/file.h"
+#include "lab/import/quotes.h"
 
 #define MERGES_MOST 8u
 
@@ -79,6 +80,7 @@ static void env_file_read(struct compose *compose, struct compose_service *servi
         /* The shell and .env fill in the file's own ${NAME}. */
         environment->outer = document_of(compose, file)->variables;
         environment->shell = true;
+        typographic_quotes_strip_lines(compose->import, (struct source_line){path, 1}, text);
         variables_read(environment, text);
         environment->outer = NULL;
         environment->shell = false;

@@ -48,6 +48,8 @@ static void flags_take(struct given *given, const struct flag *flags, uint32_t c
         char name[128];
         if (strcmp(word, "-N") == 0)
             database_take(given, flags[i].line, "max_connections", next);
+        if (strcmp(word, "-D") == 0 && given->kind == KIND_POSTGRES && !given->data_directory[0])
+            text_add(&TEXT(given->data_directory), next);
         if (strcmp(word, "-F") == 0)
             database_take(given, flags[i].line, "fsync", "off");
         if (strncmp(word, "-c", 2) != 0 && strncmp(word, "--", 2) != 0)
@@ -236,6 +238,7 @@ void compose_database_make(struct compose *compose, struct compose_service *serv
     }
     fputc('\n', compose->import->world);
     service->user = service->copies ? NULL : "op=insert maximumPoolSize=10";
+    text_add(&TEXT_CLEARED(service->data_directory), given.data_directory);
     memcpy(service->standbys, given.standbys, sizeof service->standbys);
     variables_free(&given.values);
 }

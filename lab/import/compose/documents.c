@@ -11,6 +11,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/import/compose/file.h"
 #include "lab/import/project.h"
+#include "lab/import/quotes.h"
 #include "lab/session/language/text_file.h"
 
 #define DEPTH_MOST     16u
@@ -212,8 +213,10 @@ static void env_read(const struct compose *compose, yaml_value value, struct var
                      const char *path, bool silent)
 {
     char *text = path ? document_text(compose, value, "env_file", path, silent) : NULL;
-    if (text)
+    if (text) {
+        typographic_quotes_strip_lines(compose->import, (struct source_line){path, 1}, text);
         variables_read(variables, text);
+    }
     free(text);
 }
 

@@ -12,6 +12,7 @@
 #include "lab/base/words/words.h"
 #include "lab/import/spring/applications.h"
 #include "lab/import/nginx/nginx.h"
+#include "lab/import/project.h"
 
 static const struct {
     const char *words[LANGUAGES];
@@ -84,78 +85,6 @@ static const char *word_at(const struct compose *compose, const struct compose_s
 {
     const char *text = yaml_text(compose->yaml, compose_at(compose, service, key));
     return text ? text : "";
-}
-
-/* --- what it runs
- * --------------------------------------------------------------------------------- */
-
-static void flag_add(struct flag **flags, uint32_t *count, char *words, uint32_t line,
-                     uint32_t column)
-{
-    *flags = plan_more(*flags, *count, sizeof **flags);
-    (*flags)[(*count)++] = (struct flag){words, line, column};
-}
-
-/* A text is split as by a shell, a list has its words. */
-static void words_add(const struct compose *compose, yaml_value value, struct flag **flags,
-                      uint32_t *count)
-{
-    const struct yaml *yaml = compose->yaml;
-    const char *text = yaml_text(yaml, value);
-    uint32_t line = yaml_line(yaml, value), column = yaml_column(yaml, value), more = 0;
-    for (yaml_value i = text ? 0 : yaml_first(yaml, value); i; i = yaml_next(yaml, i))
-        if (yaml_text(yaml, i))
-            flag_add(flags, count, xstrdup(yaml_text(yaml, i)), yaml_line(yaml, i),
-                     yaml_column(yaml, i));
-    char *one_line = text ? xstrdup(text) : NULL;
-    for (char *c = one_line; c && *c; c++)
-        if (*c == '\n')
-            *c = ' ';
-    struct flag *split = text ? flags_split(one_line, line, column, &more) : NULL;
-    for (uint32_t i = 0; i < more; i++)
-        flag_add(flags, count, split[i].words, line, column);
-    free(split);
-    free(one_line);
-}
-
-/* sh -c "redis-server --appendonly yes": what the shell gets. */
-static bool is_shell(const struct flag *flags, uint32_t count)
-{
-    const char *slash = count > 2 ? strrchr(flags[0].words, '/') : NULL;
-    const char *name = count > 2 ? (slash ? slash + 1 : flags[0].words) : "";
-    return (strcmp(name, "sh") == 0 || strcmp(name, "bash") == 0) && flags[1].words[0] == '-' &&
-           strchr(flags[1].words, 'c');
-}
-
-struct flag *compose_command(const struct compose *compose, const struct compose_service *service,
-                             uint32_t *count)
-{
-    struct flag *flags = NULL;
-    *count = 0;
-    words_add(compose, compose_at(compose, service, "entrypoint"), &flags, count);
-    words_add(compose, compose_at(compose, service, "command"), &flags, count);
-    if (service->pod)
-        flags = flags_split(service->command, service->line, 1, count);
-    if (!is_shell(flags, *count))
-        return flags;
-    uint32_t inner;
-    struct variables container = service->environment;
-    container.keep_unknown = true;
-    /* A pod's words were joined, so its script is everything after the shell's option. */
-    const char *option = service->pod ? strstr(service->command, flags[1].words) : NULL;
-    const char *words = option ? option + strlen(flags[1].words) : flags[2].words;
-    char *expanded = variables_expand(&container, words);
-    char *script = expanded ? expanded : xstrdup(words);
-    for (char *c = script; *c; c++)
-        if (*c == '\n')
-            *c = ' ';
-    const char *server = strstr(script, "redis-server"); /* behind `echo ... > x.conf &&` */
-    struct flag *split =
-        flags_split(server ? server : script, flags[2].line, flags[2].column, &inner);
-    free(script);
-    flags_free(flags, *count);
-    *count = inner;
-    return split;
 }
 
 /* --- what it is called ------------------------------------------------------------------------ */
@@ -279,22 +208,6 @@ void compose_identify(struct compose_service *service)
         service->part = PART_SENTINEL;
 }
 
-static void command_read(const struct compose *compose, struct compose_service *service)
-{
-    free(service->command);
-    struct flag *flags = NULL;
-    uint32_t count = 0;
-    size_t bytes;
-    FILE *to = or_abort(open_memstream(&service->command, &bytes));
-    words_add(compose, compose_at(compose, service, "entrypoint"), &flags, &count);
-    words_add(compose, compose_at(compose, service, "command"), &flags, &count);
-    for (uint32_t i = 0; i < count; i++)
-        fprintf(to, "%s ", flags[i].words);
-    flags_free(flags, count);
-    if (fclose(to) != 0)
-        abort();
-}
-
 /* deploy.replicas, or scale as older files have it. */
 static void replicas_read(const struct compose *compose, struct compose_service *service)
 {
@@ -333,6 +246,7 @@ struct compose_service *compose_service_add(struct compose *compose, const char 
                                         .line = source.line,
                                         .is_outside = true,
                                         .image = "",
+                                        .working_directory = "",
                                         .command = xstrdup(""),
                                         .image_command = xstrdup(""),
                                         .replicas = 1};
@@ -376,11 +290,11 @@ static void service_read(struct compose *compose, struct compose_service *servic
     service->image = word_at(compose, service, "image");
     container_read(compose, service);
     hosts_read(compose, service);
-    command_read(compose, service);
+    compose_command_read(compose, service);
     mounts_read(compose, service);
     compose_identify(service);
     replicas_read(compose, service);
-    compose_storage_read(compose, service);
+    compose_volumes_read(compose, service);
     service->published = yaml_first(compose->yaml, compose_at(compose, service, "ports")) != 0;
     if (!is_started(compose, service)) {
         service->part = PART_BESIDE;
@@ -458,6 +372,9 @@ bool compose_read(struct compose *compose, struct import *import, struct plan *p
     if (!documents_open(compose, read ? NULL : import->text))
         return false;
     (read ? read : services_read)(compose);
+    for (uint32_t i = 0; import->project && i < compose->service_count; i++)
+        if (compose->services[i].context && import->wrong == 0)
+            project_unignore(import->project, import, compose->services[i].context);
     if (import->wrong > 0)
         return false;
     compose_spring_attach(compose);
@@ -472,6 +389,7 @@ static void service_free(struct compose_service *service)
     free((void *)service->hosts);
     free(service->name);
     free(service->uses);
+    free(service->volumes);
     free(service->command);
     free(service->pod);
     spring_free(service->spring);

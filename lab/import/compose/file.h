@@ -6,6 +6,7 @@
 
 #include "lab/import/redis/command_line.h"
 #include "lab/import/compose/documents.h"
+#include "lab/import/compose/volumes.h"
 #include "lab/import/plan.h"
 
 #define REPLICAS_MOST 16u /* as many as stand behind one balancer */
@@ -53,7 +54,7 @@ struct pod {
     char probes[640];      /* Parameters, each after a blank. */
     double requested_cpus; /* The request, or 0. */
     char autoscaler[96];   /* The parameters of its HPA, or "". */
-    bool has_service, has_empty_dir;
+    bool has_service;
     const char *config_name, *config_text; /* An application.yml in a mounted ConfigMap, or NULL. */
     struct source_line config_source, replicas_source, liveness;
 };
@@ -74,7 +75,7 @@ struct compose_service {
     char *name;
     yaml_value value; /* 0 unless a Compose file defines it. */
     uint32_t line;
-    struct source_line source, ephemeral; /* The second has a file if its data has no volume. */
+    struct source_line source;
     struct source_line unread_variables;  /* An env_file or envFrom that was not found. */
     struct source_line unread_definition; /* A base or a patch that was not applied. */
     bool is_unmatched; /* It may run one of the project's apps, but nothing says which. */
@@ -103,7 +104,12 @@ struct compose_service {
     uint32_t host_count;
     struct compose_mount *mounts;
     uint32_t mount_count;
-    struct nginx_site *nginx; /* what its files say; NULL: it has none */
+    struct volume_mount *volumes; /* Every mount that could hold data. */
+    uint32_t volume_count;
+    const char *working_directory;             /* It is "" if the image decides. */
+    char data_directory[DATA_DIRECTORY_BYTES]; /* As an option or a file sets it, or "". */
+    bool is_ephemeral;                         /* Its data is lost whenever its process exits. */
+    struct nginx_site *nginx;                  /* what its files say; NULL: it has none */
     struct compose_use *uses; /* services that it names, each once, in their order */
     uint32_t use_count;
     uint32_t used;                       /* how many use it */
@@ -197,6 +203,9 @@ const char *compose_variable(const struct compose_service *service, const char *
 /* The service of this host name (its name, or one of its hosts); -1: none. */
 int compose_find(const struct compose *compose, const char *host, size_t bytes);
 
+/* --- compose/command.c --- */
+/* Sets the service's `command`. */
+void compose_command_read(const struct compose *compose, struct compose_service *service);
 /* What the container runs, entrypoint and command, split as a shell does; a `sh -c` is left away.
  * To be freed with flags_free. */
 struct flag *compose_command(const struct compose *compose, const struct compose_service *service,
@@ -241,12 +250,14 @@ char *compose_haproxy_path(const struct compose *compose, const struct compose_s
 void compose_nginx_read(struct compose *compose, struct compose_service *service);
 
 /* --- compose/storage.c --- */
-void compose_storage_read(const struct compose *compose, struct compose_service *service);
+/* Whether the simulator keeps its data in files. */
+bool compose_has_data_files(const struct compose_service *service);
 /* Records that an unread file could change the settings of the current component. */
 void compose_settings_unknown(const struct compose_service *service, struct source_line source,
                               const char *name);
-/* Records a missing volume, missing sources and the files that were not read. */
-void compose_file_facts_add(const struct compose *compose, const struct compose_service *service);
+/* Records a missing volume, missing sources and the files that were not read, and sets
+ * `is_ephemeral`. */
+void compose_file_facts_add(const struct compose *compose, struct compose_service *service);
 
 /* --- compose/roles.c --- */
 /* Decides which servers only run background jobs. */

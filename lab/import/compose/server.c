@@ -1,4 +1,5 @@
 /* The services that are the owner's own programs: what they call, and how. */
+#include "lab/import/compose/backends.h"
 #include "lab/import/source/evidence.h"
 #include "lab/import/spring/clients.h"
 #include "lab/import/spring/timeouts.h"
@@ -190,6 +191,7 @@ static void calls_find(struct compose *compose, const struct compose_service *se
             broker_add(compose, service, calls, place);
         else if ((role == OF_CALL || role == OF_CACHE) &&
                  (spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
+                  spring_feature(service, FEATURE_REDIS_HASH).file ||
                   spring_feature(service, FEATURE_REDISSON).file ||
                   !(is_cached || (has_sessions && !spring_caches_in_redis(service)))))
             call_add(compose, service, calls, place);
@@ -209,7 +211,8 @@ static bool writes_to_redis(const struct compose *compose, const struct compose_
             compose_uses(&compose->services[i], (uint32_t)(store - compose->services)) &&
             import_has(compose->services[i].command, "sidekiq|celery|rqworker|queue:work"))
             return true;
-    return spring_feature(service, FEATURE_REDIS_TEMPLATE).file != NULL;
+    return spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
+           spring_feature(service, FEATURE_REDIS_HASH).file;
 }
 
 /* A request changes a row; behind a cache, and at a replica, it reads one. */
@@ -450,6 +453,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     backend_put(compose, service, "sessions", calls.sessions);
     backend_put(compose, service, "publish", service->works ? -1 : calls.queue);
     timeouts_put(compose, service, &calls);
+    compose_blocking_reads_record(compose, service);
     if (service->mix[0]) /* A caller that names no route gets the first. */
         fprintf(to, " route=%.*s", (int)strcspn(service->mix, ":"), service->mix);
     if (route_timeout_ns != 0)

@@ -2,6 +2,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/import/compose/backends.h"
 #include "lab/import/source/evidence.h"
+#include "lab/import/spring/timeouts.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
 
@@ -171,7 +172,8 @@ static void background_uses_drop(struct compose *compose, struct compose_service
     uint32_t kept = 0;
     if (!template.file || !spring_is_background(template.file) ||
         (redisson.file && !spring_is_background(redisson.file)) || service->background ||
-        spring_feature(service, FEATURE_CACHEABLE).file || spring_depends_on(service, "session"))
+        spring_feature(service, FEATURE_CACHEABLE).file ||
+        spring_feature(service, FEATURE_REDIS_HASH).file || spring_depends_on(service, "session"))
         return;
     for (uint32_t i = 0; i < service->use_count; i++)
         if (compose->services[service->uses[i].service].part != PART_STORE)
@@ -208,4 +210,30 @@ void compose_sources_follow(struct compose *compose, struct compose_service *ser
     excluded_database_drop(compose, service);
     for (uint32_t i = 0; i < service->use_count && spring_has_sources(service); i++)
         shared_use_assume(compose, service, &service->uses[i]);
+}
+
+void compose_blocking_reads_record(struct compose *compose, const struct compose_service *service)
+{
+    enum { READS_MAX = 50 };
+    struct import *import = compose->import;
+    const struct compose_service *store = NULL;
+    if (!spring_has_sources(service))
+        return;
+    const struct fact *recorded =
+        facts_find(&import->facts, import->component, FACT_BLOCKING_READ, NULL);
+    const struct source_call *call = source_call_next(compose, service, NULL, CALL_BLOCKING_READ);
+    for (uint32_t i = 0; call && !store && i < compose->service_count; i++)
+        if (compose->services[i].part == PART_STORE &&
+            (!recorded || strcmp(compose->services[i].address, recorded->target) == 0))
+            store = &compose->services[i];
+    if (!store)
+        return;
+    for (unsigned count = 0; !recorded && call && count < READS_MAX;
+         count++, call = source_call_next(compose, service, call, CALL_BLOCKING_READ))
+        import_fact(import, FACT_BLOCKING_READ, store->address, call->place,
+                    TR("%s makes blocking reads", "%s에서 블로킹 읽기 사용"),
+                    compose->modules->index.methods[call->method].title)
+            ->number = call->wait_ms;
+    if (!facts_find(&import->facts, import->component, FACT_TIMEOUT_KEY, store->address))
+        (void)runtime_timeout_ns(compose, service, store);
 }

@@ -1,36 +1,14 @@
 /* Where a container keeps its data, and which of its files the import could not read. */
+#include <string.h>
+
 #include "lab/import/compose/file.h"
 
 #define TR(en, ko) tr(service->import->language, en, ko)
 
-/* Data in a tmpfs is lost whenever the container stops. */
-void compose_storage_read(const struct compose *compose, struct compose_service *service)
+bool compose_has_data_files(const struct compose_service *service)
 {
-    yaml_value tmpfs = compose_at(compose, service, "tmpfs");
-    for (yaml_value i = yaml_is_list(compose->yaml, tmpfs) ? yaml_first(compose->yaml, tmpfs)
-                                                           : tmpfs;
-         i; i = i == tmpfs ? 0 : yaml_next(compose->yaml, i))
-        if (yaml_text(compose->yaml, i) &&
-            import_has(yaml_text(compose->yaml, i), "/var/lib/|/data|/bitnami"))
-            service->ephemeral = compose_source(compose, service, "tmpfs");
-}
-
-/* An image can keep its data anywhere, so every volume counts that has no other evident purpose. */
-static bool has_data_volume(const struct compose *compose, const struct compose_service *service)
-{
-    const struct yaml *yaml = compose->yaml;
-    for (uint32_t level = compose_levels(compose, service, "volumes"); level-- > 0;)
-        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, service->levels[level], "volumes")); i;
-             i = yaml_next(yaml, i)) {
-            const char *text = yaml_text(yaml, i);
-            const char *target = text ? strchr(text, ':')
-                                 : yaml_at(yaml, i, "source")
-                                     ? yaml_text(yaml, yaml_at(yaml, i, "target"))
-                                     : NULL;
-            if (target && !import_has(target, "initdb|/etc/|.conf|.cnf|.sql|.sh|/var/log|/backup"))
-                return true;
-        }
-    return compose_at(compose, service, "volumes_from") != 0;
+    return service->part == PART_STORE || service->part == PART_QUEUE ||
+           service->part == PART_LOG || (compose_is_sql(service) && service->part != PART_BOUNCER);
 }
 
 /* A database's image also serves for its client programs, and the data of tests is disposable. */
@@ -91,28 +69,73 @@ static void job_queue_add(const struct compose *compose, const struct compose_se
     }
 }
 
-void compose_file_facts_add(const struct compose *compose, const struct compose_service *service)
+static struct fact *volume_fact_add(const struct compose_service *service, const char *key,
+                                    const struct volume_mount *volume)
 {
-    bool is_database =
-        (compose_is_sql(service) && service->part != PART_BOUNCER) ||
-        strcmp(service->program, "mongo") == 0 ||
-        (service->part == PART_STORE && import_has(service->command, "appendonly yes"));
+    char text[2 * DATA_DIRECTORY_BYTES];
+    const char *template =
+        volume->type == VOLUME_EMPTY_DIR
+            ? TR("{1} is on a volume that is deleted with the pod (emptyDir or ephemeral)",
+                 "{1}: 파드와 함께 삭제되는 볼륨(emptyDir 또는 ephemeral)에 있음")
+        : volume->type == VOLUME_TMPFS ? TR("{1} is a tmpfs", "{1}: tmpfs에 있음")
+        : volume->type == VOLUME_IN_IMAGE
+            ? (service->pod ? TR("the image's anonymous volume at {1} can hide this mount, "
+                                 "depending on the container runtime",
+                                 "컨테이너 런타임에 따라 이미지의 익명 볼륨({1})이 이 마운트를 "
+                                 "가릴 수 있음")
+                            : TR("the image's anonymous volume at {1} hides this mount",
+                                 "이미지의 익명 볼륨({1})이 이 마운트를 가림"))
+        : service->pod
+            ? TR("{0} has no persistent volume for {1}", "{0}: {1}에 퍼시스턴트 볼륨 없음")
+            : TR("{0} has no named volume or bind mount for {1}",
+                 "{0}: {1}에 이름 있는 볼륨이나 바인드 마운트 없음");
+    const char *directory =
+        volume->target[0] ? volume->target : TR("the data directory", "데이터 디렉터리");
+    TEXT_TEMPLATE(&TEXT_CLEARED(text), template, service->name, directory);
+    struct fact *fact = import_fact(service->import, key, NULL, volume->place, "%s", text);
+    fact_explain(service->import, fact, (struct source_line){0}, directory);
+    return fact;
+}
+
+/* Records what happens to the data directory when the container or the pod is replaced. */
+static void storage_facts_add(const struct compose *compose, struct compose_service *service)
+{
+    const struct import *import = service->import;
+    const bool is_redis = service->part == PART_STORE,
+               is_database = (compose_is_sql(service) && service->part != PART_BOUNCER) ||
+                             strcmp(service->program, "mongo") == 0;
+    const struct volume_mount volume = data_volume_find(
+        service, facts_find_unknown(&import->facts, import->component,
+                                    is_redis ? "appendonly" : "fsync", NULL) != NULL);
+    if (volume.type == VOLUME_PERSISTENT || service->is_outside)
+        return;
+    /* Kubernetes restarts a process in a new container, whereas Docker reuses the old one. */
+    service->is_ephemeral =
+        service->pod ? volume.type != VOLUME_EMPTY_DIR : volume.type == VOLUME_TMPFS;
+    if (service->is_ephemeral)
+        volume_fact_add(service, "storage", &volume);
+    if (service->is_ephemeral && volume.type == VOLUME_IN_IMAGE)
+        volume_fact_add(service, "storage", &volume)->basis = BASIS_UNKNOWN;
+    if (is_redis)
+        volume_fact_add(service, FACT_UNMOUNTED, &volume);
+    const bool needs_volume =
+        is_database || (service->pod ? compose_has_data_files(service)
+                                     : is_redis && import_has(service->command, "appendonly yes"));
+    if (needs_volume && !service->is_ephemeral && !service->unread_definition.file &&
+        !service->copies && service->made == 0 && keeps_data(compose, service))
+        volume_fact_add(service, service->pod ? FACT_EMPTY_DIR : FACT_NO_VOLUME, &volume);
+}
+
+void compose_file_facts_add(const struct compose *compose, struct compose_service *service)
+{
     if (service->unread_definition.file) {
         const char *name = service->pod ? TR("this patch", "이 패치") : "extends";
         compose_settings_unknown(service, service->unread_definition, name);
         keys_unknown(service, service->pod ? FACT_REPLICAS " storage livenessProbe" : "restart",
                      service->unread_definition, name);
-    } else if (is_database && service->value && !service->ephemeral.file && !service->copies &&
-               service->made == 0 && keeps_data(compose, service) &&
-               !has_data_volume(compose, service))
-        import_fact(service->import, FACT_NO_VOLUME, NULL, service->source,
-                    TR("%s has no named volume or bind mount for its data",
-                       "%s: 데이터용 이름 있는 볼륨이나 바인드 마운트 없음"),
-                    service->name);
+    }
     if (strstr(service->program, "redis-stack"))
         import_flag(service->import, FACT_REDIS_ARGS);
-    if (service->part == PART_STORE && service->value && !has_data_volume(compose, service))
-        import_flag(service->import, FACT_UNMOUNTED);
     if (service->part == PART_STORE)
         job_queue_add(compose, service);
     if (service->is_unmatched)
@@ -128,4 +151,5 @@ void compose_file_facts_add(const struct compose *compose, const struct compose_
         if (!mount->read && !mount->copied && may_hold_settings(service, mount->target))
             compose_settings_unknown(service, mount->place, mount->target);
     }
+    storage_facts_add(compose, service);
 }

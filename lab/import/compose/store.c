@@ -266,6 +266,7 @@ void compose_store_make(struct compose *compose, struct compose_service *service
     }
     fputc('\n', compose->import->world);
     service->user = service->copies ? NULL : "op=set";
+    text_add(&TEXT_CLEARED(service->data_directory), settings_directory(settings));
     service->cluster = settings_has(settings, "cluster-enabled");
     const struct source_line source =
         settings_source(settings, "appendonly", compose_source(compose, service, "command"));

@@ -263,12 +263,6 @@ static void part_make(struct compose *compose, struct compose_service *service, 
         makers[service->part](compose, service, name);
 }
 
-static bool keeps_data(const struct compose_service *service)
-{
-    return service->part == PART_STORE || service->part == PART_QUEUE ||
-           service->part == PART_LOG || (compose_is_sql(service) && service->part != PART_BOUNCER);
-}
-
 /* What Docker or Kubernetes adds to the process itself. */
 static void container_put(const struct compose *compose, const struct compose_service *service)
 {
@@ -278,9 +272,7 @@ static void container_put(const struct compose *compose, const struct compose_se
     uint64_t grace_ns = grace ? promql_duration_read(grace, strlen(grace)) : 0,
              memory = compose_memory(compose, service);
     unsigned cpu = cpu_limit_of(compose, service);
-    /* An emptyDir outlives a restart of the container, which is all that a fault causes here. */
-    if (service->ephemeral.file && keeps_data(service) &&
-        !(service->pod && service->pod->has_empty_dir))
+    if (service->is_ephemeral && compose_has_data_files(service))
         fputs(" storage=ephemeral", to);
     if (service->pod) {
         fprintf(to, " restart=always restart_by=kubernetes%s", service->pod->probes);
@@ -302,7 +294,7 @@ static void container_put(const struct compose *compose, const struct compose_se
         plan_put(to, "memory_limit", memory, UNIT_SIZE);
 }
 
-static void facts_add(const struct compose *compose, const struct compose_service *service)
+static void facts_add(const struct compose *compose, struct compose_service *service)
 {
     struct import *import = compose->import;
     enum language language = import->language;
@@ -328,10 +320,6 @@ static void facts_add(const struct compose *compose, const struct compose_servic
         import_flag(import, FACT_READ_REPLICA);
     if (service->value && !restart_of(compose, service))
         no_restart_record(compose, service);
-    if (service->ephemeral.file)
-        import_fact(import, "storage", NULL, service->ephemeral, "%s",
-                    service->pod ? tr(language, "no persistent volume", "퍼시스턴트 볼륨 없음")
-                                 : "tmpfs");
     if (service->pod) {
         struct fact *fact = import_fact(import, FACT_REPLICAS, NULL, service->pod->replicas_source,
                                         "replicas: %u", service->pod->replicas);

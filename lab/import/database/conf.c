@@ -57,6 +57,8 @@ void database_take(struct given *given, uint32_t line, const char *written, cons
 {
     char name[256]; /* A quoted option may contain its value after a space. */
     text_add_bytes(&TEXT_CLEARED(name), written, strcspn(written, " \t"));
+    if (text_same_key(name, given->kind == KIND_POSTGRES ? "data_directory" : "datadir"))
+        text_add(&TEXT_CLEARED(given->data_directory), value);
     if (name[0] == '!' || strncmp(name, "include", 7) == 0)
         plan_say(given->plan, line, name, "includes are not followed; import that file separately",
                  "include는 읽지 않습니다. 해당 파일을 따로 가져오세요");

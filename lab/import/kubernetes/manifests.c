@@ -2,6 +2,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/import/compose/world.h"
+#include "lab/import/kubernetes/pod_volumes.h"
 #include "lab/import/project.h"
 
 #define TR(en, ko)    tr(compose->import->language, en, ko)
@@ -192,20 +193,14 @@ static void config_mount(const struct object *workload, yaml_value volume, yaml_
     }
 }
 
-/* Without a persistent volume, a database's files are lost with its pod. */
-static void volumes_read(const struct manifests *manifests, const struct object *workload,
-                         yaml_value container, struct compose_service *service)
+static void config_maps_read(const struct manifests *manifests, const struct object *workload,
+                             yaml_value container, struct compose_service *service)
 {
     struct pod *pod = service->pod;
-    bool is_persistent = at(workload, 0, "spec.volumeClaimTemplates") != 0;
     EACH(volume, workload, 0, "spec.template.spec.volumes")
     {
         const struct object *map =
             object_find(manifests, "ConfigMap", text_at(workload, volume, "configMap.name"));
-        is_persistent = is_persistent ||
-                        !(at(workload, volume, "configMap") || at(workload, volume, "secret") ||
-                          at(workload, volume, "emptyDir") || at(workload, volume, "projected"));
-        pod->has_empty_dir = pod->has_empty_dir || at(workload, volume, "emptyDir");
         for (yaml_value i = map ? yaml_first(map->yaml, at(map, 0, "data")) : 0; i;
              i = yaml_next(map->yaml, i)) {
             const char *name = yaml_key(map->yaml, i);
@@ -220,8 +215,6 @@ static void volumes_read(const struct manifests *manifests, const struct object 
             !at(workload, volume, "persistentVolumeClaim"))
             config_mount(workload, volume, mount, map, service);
     }
-    if (!is_persistent)
-        service->ephemeral = source_of(workload, at(workload, 0, "spec.template.spec"));
 }
 
 /* Parses a quantity such as 500m, 512Mi or 1G. */
@@ -408,7 +401,8 @@ static void workload_read(const struct manifests *manifests, const struct object
     pod->requested_cpus = quantity_of(text_at(workload, container, "resources.requests.cpu"));
     environment_read(manifests, workload, container, service);
     command_read(workload, container, service);
-    volumes_read(manifests, workload, container, service);
+    config_maps_read(manifests, workload, container, service);
+    pod_volumes_read(workload->yaml, workload->root, container, service);
     compose_identify(service);
     probe_read(workload, container, "liveness", service);
     probe_read(workload, container, "readiness", service);

@@ -224,6 +224,8 @@ static void entry_take(struct settings *settings, const struct command *command,
     if (entry->fate == FATE_UNKNOWN)
         return;
     bool is_set = whole && placeholders_fill(&filled, command);
+    if (command->count > 1 && strcmp(entry->name, "dir") == 0)
+        text_add(&TEXT_CLEARED(settings->directory), command_word(is_set ? &filled : command, 1));
     if (!whole && entry->row >= 0) {
         line_too_long(&error);
         setting_wrong(settings, command, &error);
@@ -268,6 +270,11 @@ void settings_end(struct settings *settings)
 void settings_are_all(struct settings *settings)
 {
     settings->are_all = true;
+}
+
+const char *settings_directory(const struct settings *settings)
+{
+    return settings->directory;
 }
 
 uint32_t settings_known(const struct settings *settings)

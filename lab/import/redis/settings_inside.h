@@ -58,8 +58,9 @@ struct settings {
     uint32_t count, room;
     char **files; /* what was read: the first one is the import's */
     uint32_t file_count, file, depth;
-    uint32_t guesses; /* how often a nearest name was looked for */
-    uint32_t known;   /* lines whose name Redis knows */
+    uint32_t guesses;    /* how often a nearest name was looked for */
+    uint32_t known;      /* lines whose name Redis knows */
+    char directory[256]; /* The value of the last `dir`, or "". */
     bool are_all;
     bool save_is_read; /* a file had a `save` */
     bool save_is_over; /* each `save` begins anew */
