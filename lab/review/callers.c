@@ -100,6 +100,26 @@ uint32_t review_caller(const struct review *review, uint32_t target)
     return best;
 }
 
+const struct fact *review_blocking_read(const struct review *review, const char *app,
+                                        const char *address)
+{
+    const struct facts *facts = &review->facts;
+    const struct fact *setting = facts_find(facts, app, FACT_TIMEOUT_KEY, address), *longest = NULL;
+    for (const struct fact *read = facts->rows; read < facts->rows + facts->count; read++) {
+        if (strcmp(read->key, FACT_BLOCKING_READ) != 0)
+            continue;
+        const bool is_own = strcmp(read->component, app) == 0 && strcmp(read->target, address) == 0;
+        if (!is_own && !facts_have_same_place(setting, facts_find(facts, read->component,
+                                                                  FACT_TIMEOUT_KEY, read->target)))
+            continue;
+        /* A read of unknown length may block forever. */
+        if (!longest ||
+            (longest->number != 0 && (read->number == 0 || read->number > longest->number)))
+            longest = read;
+    }
+    return longest;
+}
+
 bool review_is_background(const struct review *review, uint32_t target)
 {
     for (uint32_t id = 0; (id = component_next(review->search->world, id, KIND_SERVER)) != 0;)

@@ -1,5 +1,6 @@
 /* Findings that follow from the files alone, so they have no simulation and no replay. */
 #include "lab/review/search.h"
+#include "sim/redis/store.h"
 
 /* Every instance of a service has the same facts, which make one finding. */
 static bool is_repeated(const struct facts *facts, const struct fact *fact)
@@ -39,9 +40,9 @@ static void no_effect_add(struct review *review, const struct fact *fact)
                           &(struct fact){.file = fact->related_file, .line = fact->related_line},
                           text);
     finding_add_fix(finding, fact->remedy ? fact->remedy : TR("Delete the setting", "설정 삭제"),
-                    facts_find(&review->facts, fact->component, FACT_BLOCKING_READ, fact->target)
-                        ? TR("The value is longer than the app's blocking reads.",
-                             "값이 앱의 블로킹 읽기보다 길어야 합니다.")
+                    review_blocking_read(review, fact->component, fact->target)
+                        ? TR("The value is longer than every blocking read that it applies to.",
+                             "값이 적용 대상인 모든 블로킹 읽기보다 길어야 합니다.")
                         : TR("You still want this value.", "지금도 필요한 값이어야 합니다."),
                     TR("The app runs without it today, so test it under load.",
                        "지금은 이 값 없이 동작하므로 부하 테스트가 필요합니다."))
@@ -64,13 +65,40 @@ static void no_volume_add(struct review *review, const struct fact *fact)
                 "named volumes and bind mounts are mounted again.",
                 "이름 있는 볼륨과 바인드 마운트만 다시 마운트되므로 docker compose down 뒤에 up을 "
                 "실행하면 데이터 없이 시작합니다."));
-    finding_cite_text(finding, fact->basis, fact,
-                      fact->text[0] ? fact->text
-                                    : TR("no named volume or bind mount holds the data",
-                                         "데이터용 이름 있는 볼륨이나 바인드 마운트 없음"));
-    const struct fix_words words = volume_words(review, id,
-                                                TR("Mount a named volume at the data directory",
-                                                   "데이터 디렉터리에 이름 있는 볼륨 마운트"));
+    finding_cite(finding, fact);
+    char change[REVIEW_TEXT_BYTES];
+    text_printf(&TEXT(change), TR("Mount a named volume at %s", "%s에 이름 있는 볼륨 마운트"),
+                fact->detail);
+    const struct fix_words words = volume_words(review, id, change);
+    finding_add_fix(finding, words.change, words.precondition, words.risk)->is_recommended = true;
+}
+
+/* No fault of the review replaces a pod, so the simulation never loses an emptyDir. */
+static void empty_dir_add(struct review *review, const struct fact *fact)
+{
+    const struct world *world = review->search->world;
+    uint32_t id = component_find(world, fact->component);
+    char change[REVIEW_TEXT_BYTES];
+    if (id == 0)
+        return;
+    struct review_finding *finding = finding_add(review, FINDING_NO_VOLUME, fact->component);
+    /* A Redis may be only a cache, but whoever turns on its AOF expects the data to last. */
+    finding->severity = component_at(world, id)->kind != KIND_STORE  ? SEVERITY_HIGH
+                        : parameter_get(world, id, STORE_APPENDONLY) ? SEVERITY_MEDIUM
+                                                                     : SEVERITY_NOTE;
+    text_printf(&TEXT(finding->title),
+                TR("%s loses its data with its pod", "%s: 파드가 삭제되면 데이터 유실"),
+                review_label(review, fact->component));
+    text_add(&TEXT(finding->consequence),
+             TR("The data survives a restart of the container, but after a rollout, an eviction or "
+                "a node drain, the new pod starts empty.",
+                "컨테이너가 재시작될 때는 데이터가 남지만, 롤아웃이나 축출, 노드 드레인 뒤에는 새 "
+                "파드가 데이터 없이 시작합니다."));
+    finding_cite(finding, fact);
+    text_printf(&TEXT(change),
+                TR("Mount a PersistentVolumeClaim at %s", "%s에 PersistentVolumeClaim 마운트"),
+                fact->detail);
+    const struct fix_words words = volume_words(review, id, change);
     finding_add_fix(finding, words.change, words.precondition, words.risk)->is_recommended = true;
 }
 
@@ -98,6 +126,7 @@ void file_findings_collect(struct review *review)
         void (*add)(struct review *, const struct fact *) =
             strcmp(fact->key, FACT_NO_EFFECT) == 0         ? no_effect_add
             : strcmp(fact->key, FACT_NO_VOLUME) == 0       ? no_volume_add
+            : strcmp(fact->key, FACT_EMPTY_DIR) == 0       ? empty_dir_add
             : strcmp(fact->key, FACT_BACKGROUND_CALL) == 0 ? background_add
                                                            : NULL;
         if (add && fact->basis != BASIS_UNKNOWN && !is_repeated(&review->facts, fact))

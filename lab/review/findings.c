@@ -190,6 +190,65 @@ static bool is_same_cause(const struct review *review, const struct finding_orig
            component_at(world, a->component)->kind == component_at(world, b->component)->kind;
 }
 
+/* Returns the line that decides how long the caller waits, or NULL if the harm is no wait. */
+static const struct fact *timeout_fact_of(const struct review *review,
+                                          const struct finding_origin *origin)
+{
+    const uint32_t caller = origin->trial->caller;
+    if (origin->harm != HARM_WAITS && origin->harm != HARM_SPREADS)
+        return NULL;
+    if (!review_is_sql(review->search->world, origin->component))
+        return review_fact(review, caller, FACT_TIMEOUT,
+                           backend_call_of(review, caller, origin->component).address);
+    const struct fact *set = review_fact(review, caller, "connectionTimeout", NULL);
+    return set ? set : review_fact(review, caller, FACT_DATASOURCE, NULL);
+}
+
+static bool is_wait_certain(const struct review *review, const struct finding_origin *origin)
+{
+    const uint32_t caller = origin->trial->caller;
+    const struct backend_call call = backend_call_of(review, caller, origin->component);
+    return call.unknown.basis != BASIS_UNKNOWN &&
+           !facts_find_unknown(&review->facts, review_name(review, caller), FACT_USER,
+                               call.address);
+}
+
+/* Whether one change fixes both.  A question never absorbs a statement, which may fail CI. */
+static bool is_same_timeout(const struct review *review, const struct finding_origin *kept,
+                            const struct finding_origin *other)
+{
+    const struct fact *first = timeout_fact_of(review, kept),
+                      *second = timeout_fact_of(review, other);
+    return facts_have_same_place(first, second) && strcmp(first->text, second->text) == 0 &&
+           (is_wait_certain(review, kept) || !is_wait_certain(review, other));
+}
+
+/* Names the later waits that have the same timeout as the first, and leaves of each only the
+ * finding that requests fail while its component is down. */
+static void timeouts_merge(const struct review *review, struct finding_origin *origins,
+                           uint32_t count, struct review_finding *finding)
+{
+    enum { NAMED_MAX = 3 };
+    char calls[REVIEW_TEXT_BYTES / 2];
+    struct text text = TEXT_CLEARED(calls);
+    unsigned merged = 0;
+    for (struct finding_origin *other = origins + 1; other < origins + count; other++) {
+        if (!is_same_timeout(review, origins, other))
+            continue;
+        other->harm = HARM_FAILURES;
+        if (merged++ < NAMED_MAX)
+            text_printf(&text, "%s%s → %s", merged > 1 ? ", " : "",
+                        review_label_of(review, other->trial->caller),
+                        review_label_of(review, other->component));
+    }
+    if (merged > NAMED_MAX)
+        text_printf(&text, TR(" and %u more", " 외 %u개"), merged - NAMED_MAX);
+    if (merged > 0)
+        text_printf(&TEXT(finding->remark),
+                    TR("The same line also affects %s.", "%s 호출도 같은 줄의 영향을 받습니다."),
+                    calls);
+}
+
 void findings_collect(struct review *review)
 {
     struct review_search *search = review->search;
@@ -214,9 +273,10 @@ void findings_collect(struct review *review)
         for (uint32_t k = 0; k < i; k++)
             origin->harm =
                 is_same_cause(review, origin, &origins[k]) ? HARM_FAILURES : origin->harm;
-        finding_write(
-            review, origin,
-            finding_add(review, kind_of(review, origin), review_name(review, origin->component)));
+        struct review_finding *finding =
+            finding_add(review, kind_of(review, origin), review_name(review, origin->component));
+        finding_write(review, origin, finding);
+        timeouts_merge(review, origin, count - i, finding);
         search->drafts[search->draft_count - 1]->origin = *origin;
     }
     free(origins);

@@ -39,10 +39,12 @@ static void replicas_plan(const struct planner *planner, bool is_single)
     const struct fix_words more = {
         TR("replicas: 2 (or minReplicas of an HPA), with a readinessProbe",
            "replicas: 2(HPA가 있으면 minReplicas), 그리고 readinessProbe"),
-        TR("The app keeps no state in memory or on its own disk.",
-           "앱이 메모리나 로컬 디스크에 상태를 두지 않아야 합니다."),
-        TR("Scheduled jobs and database connections double.",
-           "스케줄 작업과 DB 커넥션이 두 배가 됩니다."),
+        TR("The app keeps no state in memory or on its own disk, and its scheduled jobs take a "
+           "shared lock, as with ShedLock.",
+           "앱이 메모리나 로컬 디스크에 상태를 두지 않고, 스케줄 작업은 ShedLock 같은 분산 락을 "
+           "잡아야 합니다."),
+        TR("A scheduled job without a lock runs twice, and database connections double.",
+           "락이 없는 스케줄 작업은 두 번 실행되고 DB 커넥션은 두 배가 됩니다."),
         false};
     const struct fix_words probe = {
         TR("A readinessProbe with periodSeconds: 2", "periodSeconds: 2인 readinessProbe"),
@@ -69,8 +71,8 @@ static void proxy_plan(const struct planner *planner, uint32_t proxy)
              review_name(review, proxy));
     fix_try(planner,
             (struct fix_words){
-                TR("Shorten proxy_read_timeout and proxy_connect_timeout (trial value: 1 s)",
-                   "proxy_read_timeout과 proxy_connect_timeout 단축(시험값 1초)"),
+                TR("Shorten proxy_read_timeout and proxy_connect_timeout",
+                   "proxy_read_timeout과 proxy_connect_timeout 단축"),
                 TR("You have measured the slowest normal response and stay above it.",
                    "가장 느린 정상 응답을 측정해 그보다 길게 잡아야 합니다."),
                 TR("Slower responses fail, and idle WebSockets and event streams are closed.",
@@ -284,7 +286,10 @@ void fixes_judge(struct review *review, struct finding_draft *draft)
             continue;
         }
         if (!finding->is_vague) /* The model has only a placeholder for the value in question. */
-            text_printf(&TEXT(fix->outcome), TR("in the model, %s", "모델에서는 %s"),
+            text_printf(&TEXT(fix->outcome),
+                        fix->is_trial_value ? TR("in the model with a short timeout, %s",
+                                                 "타임아웃을 짧게 잡은 모델에서는 %s")
+                                            : TR("in the model, %s", "모델에서는 %s"),
                         outcome_of(review, draft, &fix->counts));
         /* The fixes are ordered by effort, so a later one has to be clearly better. */
         uint64_t after = harm_count(origin->harm, &fix->counts),
@@ -302,7 +307,10 @@ void fixes_judge(struct review *review, struct finding_draft *draft)
         best->is_recommended =
             !best->is_trial_value && !finding->is_vague && finding->severity != SEVERITY_NOTE;
     } else if (finding->fix_count > 0 && !finding_main_fix(finding)) {
-        text_add(&TEXT(finding->remark), TR("None of the tested changes is enough.",
-                                            "시도한 변경만으로는 해결되지 않습니다."));
+        struct text remark = TEXT(finding->remark);
+        remark.used = strlen(finding->remark);
+        text_printf(
+            &remark, "%s%s", remark.used > 0 ? " " : "",
+            TR("None of the tested changes is enough.", "시도한 변경만으로는 해결되지 않습니다."));
     }
 }

@@ -35,12 +35,16 @@ static void aof_plan(const struct planner *planner, bool is_ephemeral)
 {
     struct review *review = planner->review;
     const bool has_aof = parameter_get(planner->world, planner->id, STORE_APPENDONLY) != 0;
+    const struct fact *unmounted = review_fact(review, planner->id, FACT_UNMOUNTED, NULL);
     char change[REVIEW_TEXT_BYTES], settings[128];
     for (int is_always = has_aof; is_always <= 1; is_always++) {
         struct text text = TEXT_CLEARED(change);
-        if (is_ephemeral || review_fact(review, planner->id, FACT_UNMOUNTED, NULL))
-            text_add(&text, TR("First copy its data files to a volume and mount that. Then: ",
-                               "먼저 데이터 파일을 볼륨에 복사해 마운트한 다음, "));
+        if (unmounted)
+            text_printf(&text,
+                        TR("First copy its data files to a persistent volume and mount that at %s. "
+                           "Then: ",
+                           "먼저 데이터 파일을 퍼시스턴트 볼륨에 복사해 %s에 마운트한 다음, "),
+                        unmounted->detail);
         if (has_aof)
             text_add(&text, TR("Add --appendfsync always", "--appendfsync always 추가"));
         else
@@ -112,6 +116,9 @@ static void redis_loss_plan(const struct planner *planner, bool is_ephemeral, st
     bool has_aof = parameter_get(planner->world, planner->id, STORE_APPENDONLY) != 0;
     planner_cite(planner, planner->id, "appendonly", NULL);
     bool is_unread = finding->is_question;
+    /* What was not read could also add a volume. */
+    if (!is_ephemeral && !is_unread)
+        planner_cite(planner, planner->id, FACT_UNMOUNTED, NULL);
     enum redis_content content = content_cite(planner);
     finding->lesson = is_ephemeral ? "plug" : "log";
     if (content == CONTENT_CACHE || (has_aof && !is_ephemeral))
@@ -211,16 +218,18 @@ void loss_plan(const struct planner *planner)
     struct review *review = planner->review;
     struct review_finding *finding = planner->finding;
     enum kind_id kind = component_at(planner->world, planner->id)->kind;
-    bool is_ephemeral = review_fact(review, planner->id, "storage", NULL) != NULL;
+    const struct fact *storage = review_fact(review, planner->id, "storage", NULL);
+    bool is_ephemeral = storage != NULL;
+    char change[REVIEW_TEXT_BYTES];
     bool is_sql = review_is_sql(planner->world, planner->id);
     struct text text = TEXT_CLEARED(finding->consequence);
     planner_cite(planner, planner->id, "storage", NULL);
-    if (is_ephemeral)
-        fix_set(planner,
-                volume_words(
-                    review, planner->id,
-                    TR("Keep its data on a persistent volume", "데이터를 퍼시스턴트 볼륨에 저장")),
-                "storage=disk");
+    if (storage) {
+        text_printf(&TEXT(change),
+                    TR("Mount a persistent volume at %s", "%s에 퍼시스턴트 볼륨 마운트"),
+                    storage->detail);
+        fix_set(planner, volume_words(review, planner->id, change), "storage=disk");
+    }
     finding->lesson = is_sql ? "commit" : "queue";
     if (kind == KIND_STORE) {
         redis_loss_plan(planner, is_ephemeral, &text);

@@ -26,6 +26,16 @@ const char *finding_kind_name(enum finding_kind kind)
     return finding_kinds[kind].name;
 }
 
+const char *review_scope(enum language language)
+{
+    return tr(language,
+              "This review checks timeouts, Redis persistence and single points of failure. It "
+              "finds no other kind of problem, and misses calls that a @Transactional method makes "
+              "through another bean.",
+              "이 검토는 타임아웃, Redis 영속화, 단일 장애 지점을 확인합니다. 다른 종류의 문제와 "
+              "@Transactional에서 다른 빈을 거치는 호출은 찾지 못합니다.");
+}
+
 struct review_finding *finding_add(struct review *review, enum finding_kind kind,
                                    const char *component)
 {

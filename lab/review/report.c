@@ -179,16 +179,25 @@ static void report_write(struct writer *writer)
     const struct review *review = writer->review;
     fputs(writer->is_markdown ? "## outage review\n" : "", writer->to);
     report_model(writer);
+    report_say(writer, PARAGRAPH, "", "%s", review_scope(review->options.language));
     if (review->trouble[0])
         report_say(writer, HEADING, "", "%s", review->trouble);
+    else if (review->finding_count == 0 && review->faults_tried == 0)
+        report_say(
+            writer, HEADING, "", "%s",
+            TR("No fault could be tried, so this report does not show that the project is safe.",
+               "시험할 수 있는 장애가 없었으므로 프로젝트가 안전하다는 뜻은 아닙니다."));
     else if (review->finding_count == 0)
-        report_say(writer, HEADING, "",
-                   TR("No findings (faults tried: %u)", "발견한 문제 없음 (시험한 장애 %u개)"),
-                   review->faults_tried);
+        report_say(
+            writer, HEADING, "",
+            TR("These checks found nothing (faults tried: %u), but other problems may exist.",
+               "이 범위에서는 발견한 문제가 없지만(시험한 장애 %u개) 다른 문제는 있을 수 "
+               "있습니다."),
+            review->faults_tried);
     else if (!writer->all && writer->shown_count == 0)
         report_say(writer, HEADING, "", "%s",
-                   TR("The files that were read show only single points of failure.",
-                      "읽은 파일에서는 단일 장애 지점만 발견했습니다."));
+                   TR("These checks found single points of failure, and other problems may exist.",
+                      "이 범위에서는 단일 장애 지점을 발견했으며 다른 문제도 있을 수 있습니다."));
     for (uint32_t i = 0; i < (writer->all ? review->finding_count : writer->shown_count); i++)
         finding_write(writer, writer->all ? i : writer->shown[i], i);
     capacity_write(writer);

@@ -109,6 +109,7 @@ void review_write_json(const struct review *review, FILE *to)
     json_open(&json, NULL, '{');
     json_string(&json, "schema", "outage.review/1");
     json_string(&json, "folder", review->options.folder);
+    json_string(&json, "scope", review_scope(review->options.language));
     names_put(&json, "deployment", &review->facts.deployment);
     names_put(&json, "other_deployments", &review->facts.other_deployments);
     names_put(&json, "unmatched_apps", &review->unmatched);

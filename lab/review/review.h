@@ -98,7 +98,7 @@ struct review_finding {
     char title[REVIEW_TEXT_BYTES];       /* "redis hangs for 30 s" */
     char question[REVIEW_TEXT_BYTES];    /* "Does app set a timeout for redis?", or "". */
     char consequence[REVIEW_TEXT_BYTES]; /* The ranking puts the question before it. */
-    char remark[REVIEW_TEXT_BYTES];      /* What the fixes leave open, or "". */
+    char remark[REVIEW_TEXT_BYTES];      /* Its other calls, what the fixes leave open, or "". */
     struct review_counts counts;
     struct review_evidence evidence[REVIEW_EVIDENCE_MAX]; /* The line responsible comes first. */
     struct review_fix fixes[REVIEW_FIXES_MAX];
@@ -151,6 +151,9 @@ struct review {
 
 /* The stable name in JSON, such as "http-in-transaction". */
 const char *finding_kind_name(enum finding_kind kind);
+
+/* Says what a review checks and what it misses.  Every form of the report shows it. */
+const char *review_scope(enum language language);
 
 /* A long name is shortened in the world, but sentences use it as the files have it. */
 const char *review_label(const struct review *review, const char *component);

@@ -102,6 +102,10 @@ struct backend_call backend_call_of(const struct review *review, uint32_t caller
 /* Returns the app whose requests wait longest for the component, or 0.  An app whose timeout is
  * known comes first. */
 uint32_t review_caller(const struct review *review, uint32_t target);
+/* Returns the longest blocking read that the app's Redis timeout applies to, or NULL.  The read may
+ * be in another app that gets its timeout from the same line. */
+const struct fact *review_blocking_read(const struct review *review, const char *app,
+                                        const char *address);
 /* Whether apps call the component, but only from background threads. */
 bool review_is_background(const struct review *review, uint32_t target);
 

@@ -151,7 +151,8 @@ static void timeout_fixes(const struct planner *planner, uint32_t caller, const 
     callers_try(planner, (struct fix_words){both, needs, risk, words.is_trial_value}, change);
 }
 
-/* Nothing says how long the service normally takes, so the number is only a trial value. */
+/* Nothing says how long the service normally takes, so the advice has no number.  A reader would
+ * copy it, and a payment that takes longer would then be charged although its order fails. */
 static void http_fixes(const struct planner *planner, uint32_t caller,
                        const struct backend_call *call)
 {
@@ -160,20 +161,18 @@ static void http_fixes(const struct planner *planner, uint32_t caller,
     char change[REVIEW_TEXT_BYTES];
     bool is_limited = call->has_value && call->timeout_ns != 0 && call->timeout_ns < NO_TIMEOUT_NS;
     text_printf(&TEXT(change),
-                is_limited ? TR("Shorten %s (%u ms is only a trial value)",
-                                "%s 단축(%u ms는 시험값일 뿐임)")
+                is_limited ? TR("Shorten %s", "%s 단축")
                 : call->has_value
-                    ? TR("Set %s (%u ms is only a trial value)", "%s 설정(%u ms는 시험값일 뿐임)")
-                    : TR("Check %s, and set one if there is none (%u ms is only a trial value)",
-                         "%s 확인, 없으면 설정(%u ms는 시험값일 뿐임)"),
-                key && call->has_value ? key->text : TR("the read timeout", "읽기 타임아웃"),
-                TRIAL_TIMEOUT_MS);
+                    ? TR("Set %s", "%s 설정")
+                    : TR("Check %s, and set one if there is none", "%s 확인, 없으면 설정"),
+                key && call->has_value ? key->text : TR("the read timeout", "읽기 타임아웃"));
     timeout_fixes(
         planner, caller, call->address,
         (struct fix_words){
             change,
-            TR("You stay above the slowest normal response of every call that it applies to.",
-               "이 값이 적용되는 모든 호출의 가장 느린 정상 응답보다 길게 잡아야 합니다."),
+            TR("You measure every call that it applies to, and stay above the slowest normal "
+               "response.",
+               "이 값이 적용되는 모든 호출을 측정해 가장 느린 정상 응답보다 길게 잡아야 합니다."),
             review_fact(review, caller, FACT_UNSAFE_CALL, call->address)
                 ? TR("A call that timed out may still succeed, so look up its "
                      "result before you retry or roll back.",
@@ -218,7 +217,8 @@ static void redis_fixes(const struct planner *planner, uint32_t caller,
 {
     struct review *review = planner->review;
     const struct fact *key = review_fact(review, caller, FACT_TIMEOUT_KEY, call->address),
-                      *blocking = review_fact(review, caller, FACT_BLOCKING_READ, call->address),
+                      *blocking =
+                          review_blocking_read(review, review_name(review, caller), call->address),
                       *failover = review_fact(review, caller, FACT_FAILOVER_KEY, call->address);
     bool is_unknown = !key || !call->has_value;
     /* Redisson's retries would turn a timeout of 200 ms into about 6 s. */
@@ -327,7 +327,8 @@ static void timeout_facts_cite(const struct planner *planner, uint32_t caller,
     struct review_finding *finding = planner->finding;
     const struct fact *connects = review_fact(review, caller, FACT_CALL, call->address);
     timeout_cite(planner, caller, call);
-    finding_cite(finding, review_fact(review, caller, FACT_BLOCKING_READ, call->address));
+    finding_cite(finding, review_blocking_read(review, review_name(review, caller), call->address));
+    finding_cite(finding, review_fact(review, caller, FACT_OTHER_CLIENT, call->address));
     finding_cite(finding, review_fact(review, caller, FACT_UNSAFE_CALL, call->address));
     no_effect_cite(planner, review_fact(review, caller, FACT_NO_EFFECT, call->address));
     finding_cite(finding, review_fact(review, caller, FACT_CACHE_ERRORS, call->address));

@@ -108,18 +108,19 @@ static const char *summary_words(struct stage *stage, const struct project_view 
             task_is_on(model) ? TR("Simulating faults.", "장애를 시뮬레이션하는 중입니다.")
                               : TR("The search is paused.", "탐색을 중단했습니다."),
             review->runs_done, review->runs_planned);
-    return stage_print(
-        stage,
-        TR("%s\nThe results rest on " UI_WARN("%u assumption%s") ". Press " UI_YOU(
-               "a") " to read them.",
-           "%s\n이 결과는 " UI_WARN("가정 %u개%s") "를 전제로 합니다. " UI_YOU(
-               "a") " 키로 확인하세요."),
-        review->trouble[0] ? review->trouble
-                           : stage_print(stage,
-                                         TR(UI_STRONG("Findings: %u.") " Simulated faults: %u.",
-                                            UI_STRONG("발견 항목 %u개") ", 시뮬레이션한 장애 %u개"),
-                                         review->finding_count, review->faults_tried),
-        review->assumptions.count, TR(review->assumptions.count == 1 ? "" : "s", ""));
+    const char *result =
+        review->trouble[0]
+            ? review->trouble
+            : stage_print(stage,
+                          TR(UI_STRONG("Findings: %u.") " Simulated faults: %u.",
+                             UI_STRONG("발견 항목 %u개") ", 시뮬레이션한 장애 %u개."),
+                          review->finding_count, review->faults_tried);
+    return stage_print(stage,
+                       TR("%s Press " UI_YOU("a") " to read " UI_WARN("%u assumption%s") ".\n%s",
+                          "%s " UI_WARN("가정 %u개%s") "는 " UI_YOU("a") " 키로 확인하세요.\n%s"),
+                       result, review->assumptions.count,
+                       TR(review->assumptions.count == 1 ? "" : "s", ""),
+                       review_scope(model->language));
 }
 
 static const char *model_note(struct stage *stage, const struct project_view *view)

@@ -98,7 +98,8 @@ static void findings_are_ordered_by_severity(void **state)
             import_fact(&import, FACT_NO_EFFECT, "redis", setting, "spring.redis.timeout: 1s"),
             code, "Write spring.data.redis.timeout instead.");
     import.component = "redis";
-    import_fact(&import, FACT_NO_VOLUME, NULL, code, "no volume");
+    fact_explain(&import, import_fact(&import, FACT_NO_VOLUME, NULL, code, "no volume"),
+                 (struct source_line){0}, "/data");
     variables_add(&import.facts.deployment, "prod.yml", "");
     variables_add(&import.facts.other_deployments, "dev.yml", "");
     search();

@@ -27,6 +27,7 @@ static void test_a_finding_is_listed_and_replayed(void **state)
     assert_true(review->finding_count > 0);
     assert_shows(lab, review->findings[0].title);
     assert_shows(lab, "compose.yaml:");
+    assert_shows(lab, "This review checks timeouts");
 
     press(lab, KEY_CODE_ENTER);
     finish_work(lab);
