@@ -337,6 +337,47 @@ static void ambiguity_check(const struct target_calls *calls, const struct sourc
                                "이 서비스로 가는 호출을 식별하지 못함"));
 }
 
+/* Returns the call's origin at a line that builds a client, because the timeout belongs there.  If
+ * the call could get several clients, the next likeliest is cited too. */
+static struct origin builder_origin(const struct target_calls *calls,
+                                    const struct source_call *call)
+{
+    struct compose *compose = calls->compose;
+    const struct mentions *mentions = &calls->service->spring->app.mentions;
+    struct origin origin = call_origin(compose, calls->service, call);
+    if (origin.kind >= ORIGIN_CODE || call->client == HTTP_FEIGN ||
+        origin.source.file != call->place.file || origin.source.line != call->place.line)
+        return origin;
+    /* A client in the call's own file is the likeliest.  One in a file that makes calls itself is
+     * the least likely, because it is usually private to that file. */
+    const struct mention *best = NULL, *second = NULL;
+    unsigned best_rank = 0;
+    for (const struct mention *row = mentions->rows; row && row < mentions->rows + mentions->count;
+         row++) {
+        if (row->feature != built_features[call->client])
+            continue;
+        unsigned rank = row->source.file == call->place.file ? 3 : 2;
+        for (const struct source_call *other = NULL;
+             rank == 2 && (other = target_call_next(calls, other)) != NULL;)
+            rank -= other->place.file == row->source.file;
+        if (rank > best_rank) {
+            best = row;
+            best_rank = rank;
+            second = NULL;
+        } else if (rank == best_rank && !second &&
+                   (row->source.file != best->source.file ||
+                    row->source.line != best->source.line)) {
+            second = row;
+        }
+    }
+    if (second)
+        import_fact(
+            compose->import, FACT_OTHER_CLIENT, calls->used->address, second->source, "%s",
+            TR("the call may use this client instead", "호출이 이 클라이언트를 쓸 수도 있음"));
+    origin.source = best ? best->source : origin.source;
+    return origin;
+}
+
 uint64_t http_timeout_take(struct compose *compose, const struct compose_service *service,
                            const struct compose_service *used, struct source_line source)
 {
@@ -377,6 +418,6 @@ uint64_t http_timeout_take(struct compose *compose, const struct compose_service
     const struct source_line limiter = spring_feature(service, FEATURE_TIME_LIMITER);
     return origin_take(compose, service, target,
                        limiter.file ? (struct origin){ORIGIN_UNKNOWN, limiter}
-                                    : call_origin(compose, service, best),
+                                    : builder_origin(&calls, best),
                        best->client);
 }

@@ -7,6 +7,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
 #include "lab/import/plan.h"
+#include "lab/import/quotes.h"
 #include "lab/import/yaml.h"
 
 #define NAME_MAX_BYTES 256
@@ -201,10 +202,14 @@ void properties_load(struct properties *properties, struct import *import, const
     const char *dash = strchr(name, '-'), *dot = strrchr(name, '.');
     if (dash && dot > dash && rank < RANK_IMPORTED)
         snprintf(profile, sizeof profile, "%.*s", (int)(dot - dash - 1), dash + 1);
-    if (dot && strcmp(dot, ".properties") == 0)
-        lines_load(properties, profile, start, text, rank);
-    else
+    if (dot && strcmp(dot, ".properties") == 0) {
+        char *copy = xstrdup(text);
+        typographic_quotes_strip_lines(import, start, copy);
+        lines_load(properties, profile, start, copy, rank);
+        free(copy);
+    } else {
         yaml_load(properties, import, profile, start, text, rank);
+    }
 }
 
 /* --- profiles --- */
