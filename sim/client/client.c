@@ -18,6 +18,7 @@
 #include "sim/client/client_check.h"
 #include "sim/client/crowd.h"
 #include "sim/client/people.h"
+#include "sim/client/pool_idle.h"
 #include "sim/client/query.h"
 #include "sim/pool/view.h"
 
@@ -219,6 +220,9 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
         break;
     case CLIENT_EVENT_RESEND:
         recovery_timeout(world, id, event->payload.u32[0]);
+        break;
+    case CLIENT_EVENT_EVICTION:
+        pool_evict_in_background(world, id);
         break;
     case CLIENT_EVENT_MEMBER:
         crowd_member(world, id, event->payload.u32[0]);

@@ -12,6 +12,7 @@
 #ifndef SIM_CLIENT_CLIENT_H
 #define SIM_CLIENT_CLIENT_H
 
+#include "sim/call/idle.h"
 #include "sim/engine/histogram.h"
 #include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
@@ -88,7 +89,8 @@ enum client_parameter {
     CLIENT_PLACEHOLDER, /* Only the editor reads it. */
     CLIENT_CATCH_UP,    /* enum client_catch_up */
     CLIENT_RESEND,
-    CLIENT_PARAMETERS
+    CLIENT_HTTP_POOL, /* enum idle_parameter */
+    CLIENT_PARAMETERS = CLIENT_HTTP_POOL + IDLE_PARAMETERS
 };
 
 enum client_op {
@@ -184,7 +186,7 @@ struct place {
     uint8_t http;           /* enum http_version that is spoken on it */
     uint8_t tls;            /* enum tls_version, 0 none */
     uint16_t flags;         /* PLACE_RESUMED ... */
-    uint64_t since_ns;      /* when it began to connect */
+    uint64_t since_ns;      /* when it began to connect; once it is open, when it was last used */
     struct browser browser; /* without people=: each place is a visitor */
     uint32_t target;        /* place of the client's */
 };
@@ -248,6 +250,7 @@ struct client {
     struct discovery route;   /* `via` */
     uint32_t callers;         /* its requests that the pools have */
     struct workload workload;
+    event_id eviction; /* The timer of evictInBackground, or 0. */
 };
 
 /* The numbers of its events. */
@@ -259,7 +262,8 @@ enum client_event {
     CLIENT_EVENT_READS,  /* u32: the number of a slow one, its socket */
     CLIENT_EVENT_POOL,
     CLIENT_EVENT_CURE,
-    CLIENT_EVENT_RESEND /* u32[0] is the member's number. */
+    CLIENT_EVENT_RESEND, /* u32[0] is the member's number. */
+    CLIENT_EVENT_EVICTION
 };
 
 static inline struct client *client_of(const struct world *world, uint32_t id)

@@ -255,6 +255,7 @@ const struct parameter client_parameters[] = {
                        "The next message waits for the acknowledgment (op=ws)",
                        "ACK를 받지 못한 메시지를 타임아웃과 재접속 때마다 재전송합니다. 다음 "
                        "메시지는 ACK를 받을 때까지 기다립니다(op=ws)"},
+    IDLE_PARAMETER_ROWS(CLIENT_HTTP_POOL),
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
 _Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==

@@ -3,6 +3,7 @@
 
 #include "sim/net/resp.h"
 #include "sim/client/places.h"
+#include "sim/client/pool_idle.h"
 
 /* Calls that began with the cures end with them, even when they are switched off. */
 static bool direct_is_possible(const struct world *world, uint32_t id)
@@ -13,7 +14,7 @@ static bool direct_is_possible(const struct world *world, uint32_t id)
     return one_target && asks && !c->pools.cures.on && c->pools.cures.calls.count == 0 &&
            parameter_get(world, id, CLIENT_KEEPALIVE) != 0 &&
            parameter_get(world, id, CLIENT_PIPELINE) == 1 &&
-           parameter_get(world, id, CLIENT_WAIT) == 0;
+           parameter_get(world, id, CLIENT_WAIT) == 0 && !pool_limits_idle_time(world, id);
 }
 
 void asking_read(struct world *world, uint32_t id)
@@ -136,6 +137,7 @@ static inline void answered(struct world *world, uint32_t id, struct client *c, 
     uint32_t request = p->asked.first, users = p->answered;
     p->asked = (struct row_list){0, 0};
     p->outstanding = p->answered = 0;
+    p->since_ns = world->now_ns;
     p->roomy = 1;
     if (client_thinks(world, id))
         row_list_put_last(place_links(world, c), &c->first.roomy, place);

@@ -13,6 +13,7 @@
 #include "sim/net/failure.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/client/people.h"
+#include "sim/client/pool_idle.h"
 #include "sim/client/query.h"
 
 /* --- where to: what a sentinel of `via` says, or `to` ----------------------------------------- */
@@ -200,7 +201,9 @@ static bool pool_ask_all(struct world *world, uint32_t id, uint32_t i)
     struct client *c = client_of(world, id);
     struct target *target; /* a request that fails may bring new ones, and they a new target */
     while ((target = target_at(world, c, i))->waiting.first != 0 && target->roomy.first != 0) {
-        if (!pool_writable(world, id, target->roomy.first))
+        if ((pool_limits_idle_time(world, id) &&
+             pool_evict_before_lending(world, id, target->roomy.first)) ||
+            !pool_writable(world, id, target->roomy.first))
             continue;
         target->waiting_count--;
         pool_ask(world, id, target->roomy.first, request_pop(world, &target->waiting));
@@ -271,6 +274,7 @@ void pool_forget(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     if (c->places != 0)
         arena_give(&world->region, c->places, (uint64_t)c->place_limit * sizeof(struct place));
+    world_cancel_timer(world, &c->eviction);
     c->places = 0;
     c->place_limit = 0;
     c->connected = 0;
@@ -289,6 +293,7 @@ static void pool_opened(struct world *world, uint32_t id, uint32_t place)
     place_take_out(world, c, &c->connecting, place);
     target->connecting_count--;
     p->state = PLACE_OPEN;
+    p->since_ns = world->now_ns;
     if (target_has_too_many(world, id, p->target))
         pool_close(world, id, place, REQUEST_BROKEN);
     else
@@ -366,6 +371,7 @@ static void pool_answered(struct world *world, uint32_t id, uint32_t place,
         return;
     enum request_outcome how = speak_outcome(request_at(world, request), answer);
     p->outstanding--;
+    p->since_ns = world->now_ns;
     if (how == REQUEST_STATUS)
         c->pools.cures.status = (uint16_t)answer->http.status;
     if (how != REQUEST_ACKED && how != REQUEST_MOVED)

@@ -122,12 +122,12 @@ uint32_t exporter_values(struct world *world, uint32_t part, struct exported *va
     return count;
 }
 
-static struct message answer_of(struct world *world, uint32_t part)
+struct message exporter_page(struct world *world, uint32_t part)
 {
     struct message answer = {.type = EXPORTER_METRICS, .http = {.number = part}};
     struct exported values[EXPORTED_MOST];
     uint32_t count = exporter_values(world, part, values);
-    uint64_t body_bytes = count != 0 ? EXPORTER_PAGE_BYTES : 0;
+    uint64_t body_bytes = count != 0 ? HTTP_METRICS_BYTES : 0;
     answer.http.status = component_kind(world, part) != NULL && is_let_in(world, part) ? 200 : 503;
     void *payload = count == 0 ? NULL : payload_write(world, &answer, count * sizeof *values);
     if (payload != NULL)
@@ -141,7 +141,7 @@ void exporter_socket(struct world *world, uint32_t part, uint32_t socket, enum s
 {
     struct message asked;
     while (what == SOCKET_READABLE && tcp_receive(world, socket, part, &asked)) {
-        const struct message answer = answer_of(world, (uint32_t)asked.http.number);
+        const struct message answer = exporter_page(world, (uint32_t)asked.http.number);
         tcp_send(world, socket, part, &answer);
     }
     if (what == SOCKET_CLOSED)

@@ -10,11 +10,6 @@
 #define SCRAPED_METRICS 256u                        /* of one part at most */
 #define EXPORTED_MOST   (SCRAPED_METRICS + BUCKETS) /* values in one answer */
 
-/* The size of every scraped page, about that of 30 metrics with their help texts.  It is fixed
- * because it decides the scrape's packets: a reworded or an added metric must not change results.
- */
-#define EXPORTER_PAGE_BYTES 4096u
-
 struct exported {
     uint16_t metric, bucket; /* the metric's place in its kind's table; of a histogram, from 1 on */
     uint32_t unused;

@@ -171,6 +171,8 @@ enum exporter_message {
     EXPORTER_METRICS /* the payload: struct exported */
 };
 struct message exporter_get(uint32_t part);
+/* The response to that request.  Its payload is valid until the event is over. */
+struct message exporter_page(struct world *world, uint32_t part);
 void exporter_socket(struct world *world, uint32_t part, uint32_t socket, enum socket_event what);
 extern const struct protocol exporter_protocol;
 

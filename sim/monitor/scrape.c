@@ -6,7 +6,9 @@
  * alarm.scrape-short.1, scrape-timeout.1, up.causes.1, stale.1.
  */
 #include "sim/monitor/monitor_state.h"
+#include "sim/net/http.h"
 #include "sim/net/payload.h"
+#include "sim/server/server_state.h"
 
 #define DISCOVERY_NS (5 * SECOND_NS) /* discovery.Manager: changes are handed on each 5 s */
 
@@ -95,13 +97,25 @@ static uint64_t patience_ns(const struct world *world, uint32_t id)
     return timeout_ns < interval_ns ? timeout_ns : interval_ns;
 }
 
-/* The monitor reads its own metrics at its host's exporter, because a socket needs two owners.
+/* Without a management port, a scrape is an ordinary request to the application. */
+static bool shares_application_port(const struct world *world, uint32_t component)
+{
+    return component_at(world, component)->kind == KIND_SERVER &&
+           parameter_get(world, component, SERVER_ACTUATOR_PORT) == ACTUATOR_PORT_SHARED;
+}
+
+/* The monitor reads its own metrics at its host's exporter.
  * Routes and tables have no process, and their metrics cover all processes, so it reads them there
  * too. */
 static void ask(struct world *world, uint32_t id, uint32_t place)
 {
-    static const struct tcp_options options = {.nodelay = true, .port = TCP_EXPORTER_PORT};
+    static const struct message actuator_get = {
+        .bytes = sizeof "GET /actuator/prometheus HTTP/1.1\r\nHost: x\r\n\r\n" - 1,
+        .type = HTTP_REQUEST,
+        .flags = HTTP_1_1 | HTTP_FLAG_HEALTH | HTTP_FLAG_METRICS};
     struct scraped_part *part = part_at(world, id, place);
+    const bool is_shared = shares_application_port(world, part->component);
+    const struct tcp_options options = {.nodelay = true, .port = is_shared ? 0 : TCP_EXPORTER_PORT};
     bool is_local =
         part->component == id || kind_is_scraped_by_name(component_kind(world, part->component));
     uint32_t at = is_local ? component_at(world, id)->machine : part->component;
@@ -110,7 +124,7 @@ static void ask(struct world *world, uint32_t id, uint32_t place)
         part->used = 0;
         tcp_set_cookie(world, part->socket, id, place);
     }
-    const struct message get = exporter_get(part->component);
+    const struct message get = is_shared ? actuator_get : exporter_get(part->component);
     tcp_send(world, part->socket, id, &get);
 }
 
@@ -207,6 +221,18 @@ static void answered(struct world *world, uint32_t id, uint32_t place, const str
     memcpy(part->had, had, sizeof had);
 }
 
+/* HTTP messages carry no payload, so the values are read when the page has arrived. */
+static void actuator_answered(struct world *world, uint32_t id, uint32_t place,
+                              const struct message *piece)
+{
+    if ((piece->flags & HTTP_FLAG_LAST) == 0)
+        return;
+    struct message page = {.http = {.status = piece->http.status}};
+    if (piece->http.status == 200)
+        page = exporter_page(world, part_at(world, id, place)->component);
+    answered(world, id, place, &page);
+}
+
 /* Go's client asks again, on a new connection, where one that it had used before was closed. */
 static void closed(struct world *world, uint32_t id, uint32_t place)
 {
@@ -225,7 +251,10 @@ void scrape_socket(struct world *world, uint32_t id, uint32_t socket, enum socke
     uint32_t place = (uint32_t)tcp_cookie(world, socket, id);
     struct message answer;
     while (what == SOCKET_READABLE && tcp_receive(world, socket, id, &answer))
-        answered(world, id, place, &answer);
+        if (message_protocol(&answer) == PROTOCOL_HTTP)
+            actuator_answered(world, id, place, &answer);
+        else
+            answered(world, id, place, &answer);
     if (what == SOCKET_CLOSED)
         tcp_close(world, socket, id);
     if (what == SOCKET_CLOSED || what == SOCKET_RESET || what == SOCKET_FAILED)

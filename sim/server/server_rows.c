@@ -332,6 +332,14 @@ const struct parameter server_parameters[] = {
                               "Route that runs for each catch-up request. If it fails, the "
                               "connection is closed",
                               "누락 메시지 조회 요청마다 실행할 라우트. 실패하면 연결을 끊습니다"},
+    IDLE_PARAMETER_ROWS(SERVER_HTTP_POOL),
+    [SERVER_ACTUATOR_PORT] =
+        {"actuator_port", UNIT_CHOICE, 0, 0, "own", "own|shared", false,
+         "Where a monitor scrapes the server. own is a separate management.server.port. shared is "
+         "Spring Boot's default, with which a scrape waits for a thread like any request",
+         "모니터가 지표를 수집하는 포트. own은 별도의 management.server.port입니다. shared는 "
+         "Spring "
+         "Boot의 기본값으로, 수집 요청도 일반 요청처럼 스레드를 기다립니다"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

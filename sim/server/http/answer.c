@@ -59,7 +59,11 @@ COLD static void answer_in_pieces(struct world *world, uint32_t id, uint32_t job
     bool open = status == 101 || persists(world, id, s, j, version);
     j->state = JOB_WRITES;
     j->status = (uint16_t)status;
-    j->body = is_position(j) ? position_of(world, j) : body_bytes(world, id, status);
+    const bool is_scrape =
+        status == 200 && j->type == HTTP_REQUEST && (j->flags & HTTP_FLAG_METRICS) != 0;
+    j->body = is_position(j) ? position_of(world, j)
+              : is_scrape    ? HTTP_METRICS_BYTES
+                             : body_bytes(world, id, status);
     j->left = is_position(j)  ? POSITION_HEAD_BYTES + POSITION_BYTES
               : status == 101 ? switched_bytes(world, id)
                               : http_response_bytes(version, status, j->body, open);
@@ -94,7 +98,8 @@ uint32_t answer_page_bytes(const struct world *world, uint32_t id)
 static inline bool is_usual(const struct world *world, uint32_t id, const struct server *v,
                             const struct channel *s, const struct job *j)
 {
-    const unsigned asked = HTTP_VERSION_BITS | HTTP_FLAG_CLOSE | HTTP_FLAG_SESSION;
+    const unsigned asked =
+        HTTP_VERSION_BITS | HTTP_FLAG_CLOSE | HTTP_FLAG_SESSION | HTTP_FLAG_METRICS;
     const unsigned unusual = CHANNEL_ENDED | CHANNEL_LAST | CHANNEL_STREAMS | CHANNEL_FULL;
     return j->type == HTTP_REQUEST && (j->flags & asked) == HTTP_1_1 && v->usual.page_bytes != 0 &&
            v->draining == 0 && s->socket != 0 && (s->flags & unusual) == 0 &&

@@ -366,6 +366,7 @@ void calls_read(struct world *world, uint32_t id)
                                         ? shared->connections
                                         : UINT32_MAX;
     v->calls.resends_max = parameter_get(world, id, SERVER_RETRY_ATTEMPTS);
+    call_idle_configure(world, id, SERVER_HTTP_POOL);
     v->runs.timeout_ns = shared->timeout_ns;
     v->runs.sql_timeout_ns =
         parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? shared->timeout_ns : 0;

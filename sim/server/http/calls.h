@@ -2,6 +2,7 @@
 #ifndef SIM_SERVER_CALLS_H
 #define SIM_SERVER_CALLS_H
 
+#include "sim/call/idle.h"
 #include "sim/call/lettuce.h"
 #include "sim/route/served.h"
 #include "sim/route/shorthand.h"
@@ -28,7 +29,11 @@
 #define SERVER_MAX_BLOCK        (SERVER_LETTUCE + LETTUCE_PARAMETERS)
 #define SERVER_HISTORY          (SERVER_MAX_BLOCK + 1)
 #define SERVER_HISTORY_ROUTE    (SERVER_HISTORY + 1)
-#define SERVER_PARAMETERS       (SERVER_HISTORY_ROUTE + 1)
+#define SERVER_HTTP_POOL        (SERVER_HISTORY_ROUTE + 1)
+#define SERVER_ACTUATOR_PORT    (SERVER_HTTP_POOL + IDLE_PARAMETERS)
+#define SERVER_PARAMETERS       (SERVER_ACTUATOR_PORT + 1)
+
+enum actuator_port { ACTUATOR_PORT_OWN, ACTUATOR_PORT_SHARED };
 
 #define CALLS_MOST PARAMETER_LIST_MOST
 

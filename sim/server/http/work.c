@@ -329,6 +329,10 @@ HOT void job_call(struct world *world, uint32_t id, uint32_t job)
         actuator_continue(world, id, job);
         return;
     }
+    if (asks_health(j) && (j->flags & HTTP_FLAG_METRICS) != 0) {
+        answer_begin(world, id, job, 200);
+        return;
+    }
     /* A route handles the messages of a WebSocket, and not its handshake. */
     if (asks_health(j) || (j->type == WS_UPGRADE && (j->route | v->route) != 0) ||
         (j->route == 0 && (!server_has_steps(v) || (only_holds && j->post == 0 && v->route == 0))))

@@ -1,4 +1,5 @@
 /* The size of a scraped page decides packets, and so results.  It must not follow the metrics. */
+#include "sim/net/http.h"
 #include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/monitor/exporter.h"
@@ -26,7 +27,7 @@ static void more_metrics_do_not_make_the_page_larger(void **state)
     (void)state;
     struct scraped plain = scrape(""), with_restarts = scrape("restart=always");
     assert_true(with_restarts.values > plain.values);
-    assert_true(plain.bytes > 2 * EXPORTER_PAGE_BYTES);
+    assert_true(plain.bytes > 2 * HTTP_METRICS_BYTES);
     assert_int_equal(with_restarts.bytes, plain.bytes);
 }
 
