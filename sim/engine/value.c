@@ -337,6 +337,10 @@ bool value_parse(const char *words, enum unit unit, const char *named, uint64_t 
     }
     if (!units[unit].suffixes)
         return bad_value(words, unit, named, error);
+    /* A count's error names its range instead (parameter_parse). */
+    if (words[0] == '-' && unit != UNIT_COUNT &&
+        number_parse(words + 1, unit, &(uint64_t){0}, error))
+        return error_set(error, ERROR_NEGATIVE, 0, words);
     return number_parse(words, unit, number, error);
 }
 

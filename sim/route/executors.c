@@ -148,6 +148,7 @@ const struct step_executor *run_written_executor(const struct route_step *step)
     case STEP_GET:
     case STEP_SET:
     case STEP_INCR:
+    case STEP_EXPIRE:
     case STEP_DEL:
         return &redis_executor;
     case STEP_LOCK:

@@ -68,7 +68,8 @@ static const struct {
     {"decr decrby", "incr REDIS ITEM by=-1"},
     {"incrby", "incr REDIS ITEM by=N"},
     {"setnx", "set REDIS ITEM = VALUE nx"},
-    {"setex expire", "set REDIS ITEM = VALUE ttl=10s"},
+    {"setex psetex", "set REDIS ITEM = VALUE ttl=10s"},
+    {"pexpire expireat pexpireat", "expire REDIS ITEM 10s"},
     {"del", "delete REDIS ITEM"},
 };
 
@@ -143,7 +144,9 @@ static bool check_step(const struct parser *p, const char *word)
          is_among(word, "values")))
         return parser_fail(p, word, HABIT_SQL, usage);
     if (step_class_of(type) == STEP_CLASS_REDIS && !is_known && word == peek(p, 1) &&
-        (is_among(peek(p, 2), "= catch") || !peek(p, 2)[0] || is_option(peek(p, 2))))
+        (is_among(peek(p, 2), "= catch") ||
+         (type == STEP_EXPIRE && ascii_is_digit(peek(p, 2)[0])) || !peek(p, 2)[0] ||
+         is_option(peek(p, 2))))
         return parser_fail(p, word, HABIT_NO_REDIS, usage);
     if (type == STEP_SET && is_known && word > peek(p, 1) && p->error->id == ERROR_EXTRA_WORD &&
         (word == peek(p, 3) || is_among(word, "ex px xx")))

@@ -69,6 +69,21 @@ const struct error_code ROUTE_NO_ARITHMETIC[1] = {
 ROUTE_ERROR(NEGATED_TERM,
             "only a number can have a minus sign; compute `m = 0 - {1}` first and use `m`",
             "음수 부호는 숫자에만 붙일 수 있습니다. `m = 0 - {1}`처럼 먼저 계산한 뒤 `m`을 쓰세요");
+ROUTE_ERROR(DURATION_IN_TERM,
+            "a value has no unit, and `now` is in milliseconds; write {1} instead of `{0}`",
+            "값에는 단위를 붙이지 않으며 `now`는 밀리초입니다. `{0}` 대신 {1}(으)로 쓰세요");
+ROUTE_ERROR(
+    FINER_THAN_NOW,
+    "a value has no unit, and `now` is in milliseconds; round `{0}` to whole milliseconds",
+    "값에는 단위를 붙이지 않으며 `now`는 밀리초입니다. `{0}` 대신 밀리초 단위의 정수를 쓰세요");
+ROUTE_ERROR(UNIT_IN_TERM, "a value has no unit; write a whole number instead of `{0}`",
+            "값에는 단위를 붙이지 않습니다. `{0}` 대신 정수를 쓰세요");
+ROUTE_ERROR(ONE_TERM,
+            "an item has only one term, but `{0}` has several; join words with dots, as in "
+            "`rate.limit:user`, or combine numbers first, as in `k = user * 1000; k = k + t`",
+            "항목에는 항을 하나만 쓸 수 있지만 `{0}`에는 여러 개가 있습니다. 단어는 "
+            "`rate.limit:user`처럼 점으로 잇고, 숫자는 `k = user * 1000; k = k + t`처럼 먼저 "
+            "합치세요");
 ROUTE_ERROR(ZERO_DIVISOR, "division by zero; use another divisor",
             "0으로 나눌 수 없습니다. 다른 수로 나누세요");
 ROUTE_ERROR(TOO_MANY_NAMES, "the routes of this world have used too many different names",
@@ -205,6 +220,35 @@ static unsigned variable_find(const struct parser *p, const char *word)
     return i;
 }
 
+bool parser_has_variable(const struct parser *p, const char *word)
+{
+    return variable_find(p, word) < p->draft->definition.variable_count;
+}
+
+/* Returns false, with the error, if the word is a number with a unit, such as `1s` or `-4KiB`. */
+static bool check_no_unit(const struct parser *p, const char *word)
+{
+    static const enum unit others[] = {UNIT_SIZE, UNIT_REDIS, UNIT_PERCENT, UNIT_RATE};
+    const bool is_negative = word[0] == '-';
+    const char *magnitude = word + is_negative;
+    char milliseconds[24];
+    uint64_t number;
+    struct error ignored;
+    if (magnitude[strspn(magnitude, DIGITS ",.")] == 0)
+        return true;
+    if (value_parse(magnitude, UNIT_DURATION, NULL, &number, &ignored)) {
+        if (number % MS_NS != 0)
+            return parser_fail(p, word, FINER_THAN_NOW, NULL);
+        text_printf(&TEXT(milliseconds), "%s%" PRIu64, is_negative ? "-" : "",
+                    (uint64_t)(number / MS_NS));
+        return parser_fail(p, word, DURATION_IN_TERM, milliseconds);
+    }
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        if (value_parse(magnitude, others[i], NULL, &number, &ignored))
+            return parser_fail(p, word, UNIT_IN_TERM, NULL);
+    return true;
+}
+
 static bool parse_term_of(struct parser *p, const char *word, enum shape shape, bool has_row,
                           struct route_term *term)
 {
@@ -228,9 +272,11 @@ static bool parse_term_of(struct parser *p, const char *word, enum shape shape, 
                 variable_find(p, magnitude) < p->draft->definition.variable_count)) {
         return parser_fail(p, word, NEGATED_TERM, magnitude);
     } else if (term->type == TERM_ABSENT) {
-        return parser_fail_word(
-            p, word, consists_of(word, LOWER DIGITS "_") ? ROUTE_UNASSIGNED : ERROR_EXTRA_WORD,
-            p->usage);
+        return check_no_unit(p, word) &&
+               parser_fail_word(p, word,
+                                consists_of(word, LOWER DIGITS "_") ? ROUTE_UNASSIGNED
+                                                                    : ERROR_EXTRA_WORD,
+                                p->usage);
     }
     if (term->type == TERM_VALUE && !has_row)
         return parser_fail(p, word, NO_ROW_VALUE, NULL);
@@ -301,9 +347,9 @@ bool parser_assign(struct parser *p, const char *word, enum shape shape,
     char spaced[DRAFT_LINE_BYTES + 2];
     unsigned i = variable_find(p, word);
     text_printf(&TEXT(spaced), " %s ", word);
-    /* A variable may hide `now`, because routes used that name before it was a term. */
+    /* A variable may be named `now` or `expire`, because released routes use those names. */
     if (!consists_of(word, LOWER DIGITS "_") || consists_of(word, DIGITS) ||
-        strstr(keywords, spaced) || step_named(word) ||
+        strstr(keywords, spaced) || (step_named(word) && step_named(word) != STEP_EXPIRE) ||
         (term_named(word) && term_named(word) != TERM_NOW))
         return parser_fail(p, word, BAD_VARIABLE, NULL);
     if (i == ROUTE_VARIABLES_MAX)
@@ -395,6 +441,8 @@ bool parse_item(struct parser *p, struct route_step *step)
     const char *word = peek(p, 0);
     char *colon = word[0] ? strchr(p->text + (word - p->text), ':') : NULL;
     bool has_term = colon != NULL && colon != word && colon[1] != 0;
+    if (has_term && strchr(colon + 1, ':') != NULL)
+        return parser_fail(p, word, ONE_TERM, NULL);
     if (has_term)
         *colon = 0;
     if (!consists_of(word, LOWER "ABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS "_-.{}"))

@@ -8,6 +8,11 @@
 ROUTE_ERROR(UNKNOWN_OPTION, "this `{1}` has no option `{0}`; `help route` lists the options",
             "이 `{1}` 단계에는 `{0}` 옵션이 없습니다. `help route`에서 옵션 목록을 확인하세요");
 ROUTE_ERROR(OPTION_TWICE, "the option `{0}` is given twice", "`{0}` 옵션이 두 번 지정되었습니다");
+ROUTE_ERROR(
+    NEEDS_REDIS, "`{0}` applies only to a lock in Redis; write `lock ITEM in REDIS {0}=...`",
+    "`{0}` 옵션은 Redis 락에만 쓸 수 있습니다. `lock ITEM in REDIS {0}=...` 형식으로 쓰세요");
+ROUTE_ERROR(EXPIRE_NEEDS_TTL, "`expire` needs a duration, as in `expire REDIS ITEM 60s`",
+            "`expire`에는 만료 시간이 필요합니다. `expire REDIS ITEM 60s`처럼 쓰세요");
 ROUTE_ERROR(NEEDS_TTL, "`jitter` varies the TTL, so it needs `ttl`",
             "`jitter`는 TTL을 바꾸므로 `ttl`과 함께 써야 합니다");
 ROUTE_ERROR(PIPELINE_NEEDS_FOR,
@@ -149,6 +154,10 @@ static bool parse_operands(struct parser *p, struct route_step *step)
     case STEP_SET:
         return parse_target(p, KIND_STORE, step) && parse_item(p, step) && parser_expect(p, "=") &&
                parse_expression(p, false, false, &step->value);
+    case STEP_EXPIRE: /* The duration may also be written as `ttl=`, as it is for `set`. */
+        return parse_target(p, KIND_STORE, step) && parse_item(p, step) &&
+               (step_ends(p) || strcmp(peek(p, 0), "nx") == 0 ||
+                parse_option_value(p, peek(p, 0), OPTION_TTL, step));
     case STEP_GET:
     case STEP_INCR:
     case STEP_DEL:
@@ -181,18 +190,20 @@ static bool parse_operands(struct parser *p, struct route_step *step)
 static bool parse_option(struct parser *p, struct route_step *step)
 {
     bool is_local = step->type == STEP_LOCK && step->target == 0;
-    unsigned accepted = is_local ? 1u << OPTION_WAIT : step_syntax[step->type].options,
-             distance = 99;
+    unsigned accepted = step_syntax[step->type].options, distance = 99;
     char *key = p->text + (peek(p, 0) - p->text), *value = strchr(key, '=');
     const char *best = NULL;
     *value++ = 0;
     for (unsigned i = 0; i < STEP_OPTIONS; i++) {
         if (!(accepted >> i & 1))
             continue;
-        if (text_same_key(step_options[i].name, key))
-            return step_has(step, i) ? parser_fail(p, key, OPTION_TWICE, NULL)
-                                     : parse_option_value(p, value, i, step);
         nearest_try(key, step_options[i].name, &best, &distance);
+        if (!text_same_key(step_options[i].name, key))
+            continue;
+        if (is_local && i != OPTION_WAIT)
+            return parser_fail(p, key, NEEDS_REDIS, NULL);
+        return step_has(step, i) ? parser_fail(p, key, OPTION_TWICE, NULL)
+                                 : parse_option_value(p, value, i, step);
     }
     return parser_fail(p, key, best ? MISSPELLED_OPTION : UNKNOWN_OPTION,
                        best ? best : step_syntax[step->type].keyword);
@@ -202,6 +213,8 @@ static bool parse_option(struct parser *p, struct route_step *step)
 static bool check_options(const struct parser *p, const char *word, const char *after,
                           const struct route_step *step)
 {
+    if (step->type == STEP_EXPIRE && !step_has(step, OPTION_TTL))
+        return parser_fail(p, word, EXPIRE_NEEDS_TTL, NULL);
     if (step_has(step, OPTION_JITTER) && !step_has(step, OPTION_TTL))
         return parser_fail(p, word, NEEDS_TTL, NULL);
     if (!step_is_pipelined(step))
@@ -240,7 +253,7 @@ static bool parse_step(struct parser *p, const char *after, struct route_step *s
     if (!parse_operands(p, step))
         return false;
     for (;;) {
-        if (type == STEP_SET && accept(p, "nx"))
+        if ((type == STEP_SET || type == STEP_EXPIRE) && accept(p, "nx"))
             step->flags |= STEP_NX;
         else if (!is_option(peek(p, 0)))
             return check_options(p, word, after, step);
@@ -258,7 +271,10 @@ static bool parse_assignment(struct parser *p, const char *after, struct route_l
     p->next += 2;
     p->usage = step_syntax[STEP_ASSIGN].usage;
     /* A misspelled step is followed by an operand, whereas a value is followed by an operator. */
-    if (step_named(word) || (strchr(LOWER, word[0]) && component_find(p->world, peek(p, 1)))) {
+    const bool is_variable =
+        parser_has_variable(p, word) && peek(p, 1)[strspn(peek(p, 1), "+-*/%")] == 0;
+    if ((step_named(word) && !is_variable) ||
+        (strchr(LOWER, word[0]) && component_find(p->world, peek(p, 1)))) {
         if (!parse_step(p, after, step))
             return false;
     } else {

@@ -69,6 +69,7 @@ bool parse_term(struct parser *p, enum shape shape, bool has_row, struct route_t
 bool parse_increment(struct parser *p, const char *word, struct route_term *term);
 bool parse_expression(struct parser *p, bool is_condition, bool has_row,
                       struct route_expression *expression);
+bool parser_has_variable(const struct parser *p, const char *word);
 /* Declares the variable if it is new, and stores its index + 1. */
 bool parser_assign(struct parser *p, const char *word, enum shape shape,
                    const struct route_line *line, uint8_t *variable);

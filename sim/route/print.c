@@ -47,7 +47,7 @@ static void print_options(const struct printer *p, const struct route_step *step
 {
     struct text *text = p->text;
     for (unsigned i = 0; i < STEP_OPTIONS; i++) {
-        if (!step_has(step, i))
+        if (!step_has(step, i) || (step->type == STEP_EXPIRE && i == OPTION_TTL))
             continue;
         text_add_char(text, ' ');
         if (!step_has_trait(step->type, TRAIT_DURATION))
@@ -86,6 +86,10 @@ void route_print_step(struct text *text, const struct world *world,
     if (step->type != STEP_INCR)
         print_expression(&p, step->type == STEP_ASSIGN ? "" : " = ", &step->value);
     print_expression(&p, " where ", &step->where);
+    if (step->type == STEP_EXPIRE) {
+        text_add_char(text, ' ');
+        value_add_exact(text, step->options[OPTION_TTL], UNIT_DURATION, NULL);
+    }
     if (step->type == STEP_LOCK)
         print_name(&p, " in ", step->targets);
     text_add(text, step->flags & STEP_NO_KEY       ? " for no key update"

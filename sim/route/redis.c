@@ -1,5 +1,4 @@
-/* The steps get, set, incr and delete on Redis, with `sync=yes` and the detection of stale reads.
- */
+/* The steps that send one Redis command, with `sync=yes` and the detection of stale reads. */
 #include "sim/route/redis.h"
 
 #include <string.h>
@@ -269,6 +268,8 @@ struct call_request redis_step_request(struct world *world, struct run *run,
         command.operation = OPERATION_INCR;
         command.value =
             step_has(step, OPTION_BY) ? run_term(world, run, &step->value.left).number : 1;
+    } else if (step->type == STEP_EXPIRE) {
+        command.operation = (step->flags & STEP_NX) != 0 ? OPERATION_EXPIRE_NX : OPERATION_EXPIRE;
     }
     run->scratch[SCRATCH_KEY] = (uint64_t)item.key;
     run->scratch[SCRATCH_VALUE] = (uint64_t)command.value;
@@ -290,8 +291,10 @@ struct call_request redis_step_request(struct world *world, struct run *run,
         request.target == 0 ? NULL : call_target_at(world, run->process, request.target);
     if (target != NULL && target->settings.lettuce && !step_has(step, OPTION_TIMEOUT))
         request.timeout_ns = target->settings.timeout_ns;
-    /* A cached row can be read from its table again, so losing it is not a loss of data. */
-    if (step->type == STEP_INCR || (step->type != STEP_GET && table == 0))
+    /* A cached row can be read from its table again, so losing it is not a loss of data.  The
+     * ledger follows values, which `expire` does not change. */
+    if (step->type == STEP_INCR ||
+        ((step->type == STEP_SET || step->type == STEP_DEL) && table == 0))
         request.flags |= CALL_WRITES;
     return request;
 }

@@ -21,7 +21,7 @@ struct call_request redis_request(struct world *world, const struct run *run,
                                   const struct route_step *step, struct run_item item,
                                   struct resp_step command);
 
-/* Evaluates a get, set, incr or delete for the current iteration, and traces its start. */
+/* Evaluates a Redis command for the current iteration, and traces its start. */
 struct call_request redis_step_request(struct world *world, struct run *run,
                                        const struct route_step *step);
 void redis_pipeline_start(struct world *world, struct run *run, const struct route_step *step);
