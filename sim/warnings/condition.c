@@ -15,6 +15,7 @@
 #include "sim/route/served.h"
 #include "sim/server/server.h"
 #include "sim/sql/history.h"
+#include "sim/warnings/stored_id.h"
 
 #define TERM_BYTES 160
 #define MAX_HOPS   4 /* Servers may call each other in a cycle. */
@@ -192,6 +193,9 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
         return history_table(world) != 0;
     if (strcmp(fact, "@history_route") == 0)
         return serves_history(world, id);
+    if (strcmp(fact, "@route_stores") == 0)
+        return route_stores_id(world, component_find(world, names_in(world, id, "route")),
+                               component_find(world, names_in(world, id, "history")));
     if (strcmp(fact, "@routes") == 0)
         return component_next(world, 0, KIND_ROUTE) != 0;
     if (strcmp(fact, "@route_sql") == 0 || strcmp(fact, "@route_calls") == 0)

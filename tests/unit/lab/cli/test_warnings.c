@@ -59,6 +59,13 @@ static void the_suggested_value_works(void **unused)
         {WEB "add client u on b to=web persistent=no", NULL},
         {CHAT "scheduled=r history=t", NULL},
         {CHAT "route=r history_route=r", NULL},
+        {CHAT "\nroute r \"insert t\"\nset s route=r history=t", NULL},
+        {CHAT "\nroute r \"k = random(9); insert t k\"\nset s history=t route=r", NULL},
+        {CHAT "\nadd table u on db\nset s route=r history=u", NULL},
+        {WEB "add client u on b to=web evictInBackground=1s", "maxIdleTime=15s"},
+        {STORE "add client u on b to=r maxIdleTime=1s", NULL},
+        {STORE "add server s on b calls=r maxIdleTime=1s", NULL},
+        {HOSTS "add server web on a tls=1.3 actuator_port=shared", "actuator_port=own"},
         {CHAT "route=r" PHONES "catch_up=gap resend=yes", NULL},
         {CHAT "route=r history=t" PHONES "catch_up=gap", NULL},
         {CHAT "route=r history=t\nadd client u on b to=s resend=yes", "op=ws"},
@@ -107,12 +114,23 @@ static void the_suggested_value_works(void **unused)
     }
 }
 
+static void a_negative_clock_offset_suggests_the_other_hosts(void **unused)
+{
+    (void)unused;
+    assert_int_not_equal(outage("run", "machine a clock_offset=-2s"), 0);
+    expect_output("set clock_offset=2s on the other hosts");
+    assert_int_not_equal(outage("run", HOSTS "at 1s set b clock_offset=-150ms\nrun 2s"), 0);
+    expect_output("set clock_offset=150ms on the other hosts");
+}
+
 static void a_later_line_may_enable_the_feature(void **unused)
 {
     (void)unused;
     static const char *const worlds[] = {
         BREAKER "set u breaker=yes\nrun 1s",
         CHAT "route=r" PHONES "catch_up=gap\nat 1s set s history=t history_route=r\nrun 2s",
+        CHAT "\nroute r \"k = id; insert t k\"\nset s route=r history=t\nrun 1s",
+        CHAT "\nroute q \"call s r\"\nset s route=q history=t\nrun 1s",
         SCALED "at 1s remove web\nrun 2s",
         BREAKER "at 1s set u.breaker=yes\nrun 2s",
         BREAKER "run 1s\nset u breaker=yes\nrun 1s\nset u breaker=no\nrun 1s",
@@ -392,6 +410,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_suggested_value_works),
         cmocka_unit_test(reports_follow_the_routes_of_each_process),
+        cmocka_unit_test(a_negative_clock_offset_suggests_the_other_hosts),
         cmocka_unit_test(a_later_line_may_enable_the_feature),
         cmocka_unit_test(a_later_command_may_break_a_setting),
         cmocka_unit_test(warnings_agree_with_the_run),
