@@ -139,6 +139,8 @@ static bool is_shared(const struct collision_trace *trace, const struct world *w
                (run->operands & REQUEST_EVENT_HAS_KEY) && run->key == pair->key &&
                (step->type == STEP_PUBLISH) == (pair->kind == ANOMALY_DUPLICATE_EVENT ||
                                                 pair->kind == ANOMALY_EVENT_WITHOUT_ROW);
+    if (step->type == STEP_EXPIRE) /* It neither reads nor changes the value. */
+        return false;
     item_add(&TEXT(item), world, run, step);
     const bool is_lock = pair->kind == ANOMALY_LOCK_OVERLAP;
     /* A no longer owns the lock that overlaps, so its `unlock` does not release it. */
@@ -338,7 +340,7 @@ static void step_done(struct collision_trace *trace, const struct world *world,
                              ? run->locks == 0
                              : has_value && event->value == 0 &&
                                    (step->type == STEP_UPDATE || step->type == STEP_DELETE ||
-                                    step->type == STEP_SET);
+                                    step->type == STEP_SET || step->type == STEP_EXPIRE);
     run->locks += step->type == STEP_LOCK;
     run->wrote |= step_is_sql(step) && step->type != STEP_SELECT && !is_void;
     if (step->type == STEP_CALL && run->callee == NULL)

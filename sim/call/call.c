@@ -280,7 +280,10 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
     struct calls *calls = calls_of(world, id);
     uint32_t call = event->payload.u32[0];
     if (call == 0) {
-        lettuce_timer_fired(world, id, event->payload.u32[1]);
+        if (event->payload.u32[2] == IDLE_TIMER_MARK)
+            call_idle_evict_in_background(world, id, stopped);
+        else
+            lettuce_timer_fired(world, id, event->payload.u32[1]);
         return false;
     }
     outgoing_at(world, id, call)->timer = 0;
@@ -372,6 +375,8 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
             call_cluster_dispatch(world, id, index);
             return false;
         }
+        if (calls_of(world, id)->eviction.max_idle_ns != 0)
+            call_idle_evict_before_lending(world, id, index);
         if (target->idle == 0 && target->connection_count >= target->settings.connections)
             return false;
         uint32_t connection = idle_take(call_connection_links(world, id), &target->idle);
@@ -439,6 +444,7 @@ void calls_gone(struct world *world, uint32_t id)
             pipeline_free(world, c);
     }
     lettuce_gone(world, id);
+    world_cancel_timer(world, &calls->eviction.timer);
     rows_clear(&world->region, &calls->calls, sizeof(struct outgoing_call));
     rows_clear(&world->region, &calls->connections, sizeof(struct call_connection));
     for (uint32_t index = 1; index <= calls->targets.count; index++) {

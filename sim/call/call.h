@@ -17,6 +17,7 @@
 #ifndef SIM_CALL_CALL_H
 #define SIM_CALL_CALL_H
 
+#include "sim/call/idle.h"
 #include "sim/ledger/requests.h"
 #include "sim/net/message.h"
 #include "sim/pool/pool.h"
@@ -41,6 +42,7 @@ struct calls {
         heartbeat_ns; /* When an AMQP connection needs a heartbeat, or 0; the owner clears it. */
     struct stream keys;
     uint64_t resends_max; /* retryAttempts (sim/call/redisson.h), which the owner sets. */
+    struct idle_eviction eviction;
 };
 
 static inline struct calls *calls_of(const struct world *world, uint32_t id)

@@ -122,6 +122,7 @@ void call_connection_release(struct world *world, uint32_t id, uint32_t index, b
     busy_time_add(&target->busy, world->now_ns, -1);
     connection->call = 0;
     connection->state = CONNECTION_IS_IDLE;
+    connection->released_ns = world->now_ns;
 }
 
 /* --- failures --------------------------------------------------------------------------------- */

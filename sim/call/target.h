@@ -89,6 +89,7 @@ struct call_connection {
     uint8_t dedicated; /* It belongs to a subscription, and not to the pool. */
     uint8_t is_pooled; /* It is established, and carries RESP or HTTP for the pool. */
     uint32_t is_redis;
+    uint64_t released_ns; /* When it last became idle. */
 };
 
 static inline struct call_target *call_target_at(const struct world *world, uint32_t id,

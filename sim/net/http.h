@@ -35,6 +35,12 @@ enum http_type {
 #define HTTP_FLAG_SESSION  64u  /* Set-Cookie: SESSION=...: the request was a login */
 #define HTTP_FLAG_POST     128u /* of a request: to do it twice is not as to do it once */
 #define HTTP_FLAG_ACTUATOR 256u /* With HTTP_FLAG_HEALTH: the check includes the dependencies. */
+#define HTTP_FLAG_METRICS  512u /* With HTTP_FLAG_HEALTH: it asks for /actuator/prometheus. */
+
+/* The size of every scraped page, about that of 30 metrics with their help texts.  It is fixed
+ * because it decides the scrape's packets: a reworded or an added metric must not change results.
+ */
+#define HTTP_METRICS_BYTES 4096u
 
 /* The flags of a health check for this path.  The path / is a normal request and has none. */
 uint16_t http_path_flags(const char *path);

@@ -41,6 +41,8 @@ static void request_spell(struct spelling *to, const struct message *message, co
     const char *version = http_version_of(message) == HTTP_1_0 ? "1.0" : "1.1";
     if ((message->flags & HTTP_FLAG_HEALTH) != 0)
         wire = (message->flags & HTTP_FLAG_ACTUATOR) != 0 ? "GET /actuator/health" : "GET /health";
+    if ((message->flags & HTTP_FLAG_METRICS) != 0)
+        wire = "GET /actuator/prometheus";
     if ((message->flags & HTTP_FLAG_POST) != 0)
         wire = "POST /small";
     const char *connection = connection_words(message);

@@ -17,15 +17,17 @@
 
 /* Each is atomic.  The comments give the value of the reply, which is RESP_OK unless noted. */
 enum resp_operation {
-    OPERATION_GET,    /* The number, or RESP_NIL. */
-    OPERATION_SET,    /* 1 */
-    OPERATION_SET_NX, /* 1, or RESP_NIL with 0 if the key exists. */
-    OPERATION_INCR,   /* The new number. */
-    OPERATION_DEL,    /* The number of deleted keys. */
-    OPERATION_LOCK,   /* RESP_NIL with the key's PTTL if another token holds the lock. */
-    OPERATION_RENEW,  /* RESP_NIL with the token if the key does not have the token. */
-    OPERATION_UNLOCK, /* RESP_NIL if the key does not have the token. */
-    OPERATION_INFO    /* The connected_slaves of the node that has the key. */
+    OPERATION_GET,      /* The number, or RESP_NIL. */
+    OPERATION_SET,      /* 1 */
+    OPERATION_SET_NX,   /* 1, or RESP_NIL with 0 if the key exists. */
+    OPERATION_INCR,     /* The new number. */
+    OPERATION_DEL,      /* The number of deleted keys. */
+    OPERATION_LOCK,     /* RESP_NIL with the key's PTTL if another token holds the lock. */
+    OPERATION_RENEW,    /* RESP_NIL with the token if the key does not have the token. */
+    OPERATION_UNLOCK,   /* RESP_NIL if the key does not have the token. */
+    OPERATION_INFO,     /* The connected_slaves of the node that has the key. */
+    OPERATION_EXPIRE,   /* 1, or 0 if the key is missing. */
+    OPERATION_EXPIRE_NX /* It is also 0 if the key already has a TTL. */
 };
 
 struct resp_step {

@@ -93,8 +93,8 @@ static void ends_fill(const struct world *world, const struct segment *segment,
     wire->to_machine = end_machine(world, segment->connection, segment->to);
     wire->from_address = tcp_end_address(world, segment->connection, 1u - segment->to);
     wire->to_address = tcp_end_address(world, segment->connection, segment->to);
-    wire->from_port = tcp_port(world, segment->connection, from->component);
-    wire->to_port = tcp_port(world, segment->connection, to->component);
+    wire->from_port = from->port;
+    wire->to_port = to->port;
     wire->from_state = from->state;
     wire->to_state = to->state;
     wire->opener = segment->to == 1;

@@ -106,19 +106,37 @@ bool store_read_stale_keys(struct world *world, uint32_t id, struct value *value
     return observed;
 }
 
-bool store_peek_number(struct world *world, uint32_t id, const char *name, int64_t *number)
+/* Finds the key's row, and the keyspace of the node that serves it.  Returns NULL if it is missing.
+ */
+static const struct key_row *store_peek_row(struct world *world, uint32_t id, const char *name,
+                                            const struct keyspace **owner)
 {
     const struct kind *kind = component_kind(world, id);
     if (kind != NULL && kind != &store_kind && kind->leads_to != NULL)
         id = kind->leads_to(world, id, 0);
     if (id == 0 || component_kind(world, id) != &store_kind)
-        return false;
+        return NULL;
     if (store_at(world, id)->cluster != 0)
         cluster_refuses(world, id, slot_of(name, strlen(name)), true, false, &id);
     if (component_kind(world, id) != &store_kind || !store_is_up(world, id))
-        return false;
+        return NULL;
     const struct keyspace *keys = &store_at(world, id)->keys;
     uint32_t key = key_of(world, string_of(name), false);
     const struct key_row *row = key == UINT32_MAX ? NULL : key_row(world, keys, key);
-    return row != NULL && is_readable(world, keys, row) && key_number(world, keys, row, number);
+    *owner = keys;
+    return row != NULL && is_readable(world, keys, row) ? row : NULL;
+}
+
+bool store_peek_number(struct world *world, uint32_t id, const char *name, int64_t *number)
+{
+    const struct keyspace *keys;
+    const struct key_row *row = store_peek_row(world, id, name, &keys);
+    return row != NULL && key_number(world, keys, row, number);
+}
+
+bool store_peek_expirable(struct world *world, uint32_t id, const char *name, bool nx)
+{
+    const struct keyspace *keys;
+    const struct key_row *row = store_peek_row(world, id, name, &keys);
+    return row != NULL && !(nx && (row->use & KEY_EXPIRES) != 0);
 }

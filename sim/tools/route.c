@@ -9,6 +9,7 @@
 #include "sim/ledger/requests.h"
 #include "sim/machine/machine.h"
 #include "sim/redis/store.h"
+#include "sim/redis/versions.h"
 #include "sim/route/route.h"
 #include "sim/route/run.h"
 #include "sim/sql/table.h"
@@ -107,6 +108,9 @@ static name_id command(struct dry_run *run, const struct route_step *step, uint3
     const int64_t by = step_has(step, OPTION_BY) ? term_value(run, &step->value.left).number : 1;
     if (step->type == STEP_INCR)
         run->result = sql_number((int64_t)((uint64_t)number + (uint64_t)by));
+    else if (step->type == STEP_EXPIRE)
+        run->result =
+            sql_number(store_peek_expirable(run->world, store, name, step->flags & STEP_NX));
     else if (step->type != STEP_GET)
         run->result =
             sql_number(step->type == STEP_DEL ? exists : !exists || !(step->flags & STEP_NX));
@@ -180,6 +184,7 @@ static name_id step_run(struct dry_run *run, const struct route_step *step)
     case STEP_GET:
     case STEP_SET:
     case STEP_INCR:
+    case STEP_EXPIRE:
     case STEP_DEL:
     case STEP_LOCK:
     case STEP_PUBLISH:

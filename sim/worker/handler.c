@@ -69,6 +69,7 @@ void handler_configure(struct world *world, uint32_t id)
     w->calls.connections_max = worker_threads(world, id) + 1;
     lettuce_configure(world, id, WORKER_LETTUCE, w->runs.sql_timeout_ns);
     w->calls.resends_max = parameter_get(world, id, WORKER_RETRY_ATTEMPTS);
+    call_idle_configure(world, id, WORKER_HTTP_POOL);
     target_configure(world, id);
     if (w->state != WORKER_DOWN)
         runs_configure(world, id,

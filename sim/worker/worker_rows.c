@@ -134,6 +134,7 @@ const struct parameter worker_parameters[] = {
                         "실패한 RabbitMQ 메시지를 큐에 다시 넣습니다. no이면 브로커가 데드 레터로 "
                         "보내거나 폐기합니다. calls=에는 직접 설정한 경우에만 적용됩니다"},
     [WORKER_MAX_BLOCK] = PRODUCING_MAX_BLOCK_ROW,
+    IDLE_PARAMETER_ROWS(WORKER_HTTP_POOL),
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
 _Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==

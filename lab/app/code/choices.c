@@ -273,6 +273,9 @@ static void offer_replacements(struct offer *offer)
         offer_lock(offer);
     } else if (type == STEP_SET || type == STEP_DEL) {
         offer_cache_write(offer);
+    } else if (type == STEP_EXPIRE) {
+        offer_option(offer, "TTL of 5 s", "TTL 5초", OPTION_TTL, 5 * SECOND_NS);
+        offer_option(offer, "TTL of 60 s", "TTL 60초", OPTION_TTL, 60 * SECOND_NS);
     } else if (type == STEP_PUBLISH) {
         offer_option(offer, "Wait for the acknowledgment", "브로커의 응답 대기", OPTION_CONFIRMS,
                      1);

@@ -22,6 +22,19 @@ static const struct error_code unindented_step = {
     .message = {{"this line is a step, so it must be indented further than `route NAME`",
                  "이 줄은 라우트의 단계이므로 `route NAME`보다 깊게 들여 써야 합니다"}}};
 
+static const struct error_code slow_clock = {
+    .message = {{"clock_offset cannot be negative; for a slow clock, set clock_offset={0} on the "
+                 "other hosts",
+                 "clock_offset에는 음수를 쓸 수 없습니다. 느린 시계를 표현하려면 다른 호스트에 "
+                 "clock_offset={0} 설정을 추가하세요"}}};
+
+static bool sets_clock_offset(const char *word)
+{
+    char key[NAME_BYTES];
+    text_printf(&TEXT(key), "%.*s", (int)strcspn(word, "="), word);
+    return strstr(word, "=-") != NULL && text_same_key(key, "clock_offset");
+}
+
 static bool opens_single_quote(const char *word)
 {
     const char *value = strchr(word, '=') ? strchr(word, '=') + 1 : word;
@@ -41,6 +54,8 @@ void habit_explain(const struct command *command, struct error *error)
     }
     if (strcmp(verb, "route") == 0 && command->count == 2)
         error_set(error, &route_without_steps, 1, command_word(command, 1));
+    else if (error->id == ERROR_NEGATIVE && sets_clock_offset(word))
+        error_set(error, &slow_clock, error->word, strstr(word, "=-") + 2);
     else if (word_listed(word, "// -- /*"))
         error_set(error, ERROR_OTHER_COMMENT, error->word, word);
 }

@@ -123,6 +123,7 @@ static const char *spring_name(const struct world *world, const struct route_def
            : step->flags & (STEP_FOR_UPDATE | STEP_FOR_SHARE) ? "@Lock"
            : step->flags & STEP_COUNT_ROWS                    ? "count"
            : step_is_pipelined(step)                          ? "executePipelined"
+           : step->type == STEP_EXPIRE                        ? "RedisTemplate.expire"
            : step->flags & STEP_NX                            ? "setIfAbsent"
            : is_plain_redis                                   ? "RedisTemplate"
            : step->type == STEP_LOCK && step->targets         ? "RLock.lock"

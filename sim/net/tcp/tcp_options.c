@@ -75,12 +75,9 @@ static void set_option(struct world *world, uint32_t index, unsigned e, enum tcp
 void tcp_set_option(struct world *world, uint32_t index, uint32_t component, enum tcp_option option,
                     uint64_t value)
 {
-    const struct connection *connection = tcp_at(world, index);
-    for (unsigned e = 0; e < 2; e++)
-        if (connection->ends[e].component == component && end_is(&connection->ends[e], END_OWNED)) {
-            set_option(world, index, e, option, value);
-            return;
-        }
+    const unsigned e = tcp_resolve_socket(world, &index, component);
+    if (e != 2)
+        set_option(world, index, e, option, value);
 }
 
 void tcp_set_options(struct world *world, uint32_t index, const struct tcp_options *options)

@@ -60,8 +60,10 @@ uint32_t tcp_end_address(const struct world *world, uint32_t index, unsigned end
 
 uint16_t tcp_port(const struct world *world, uint32_t index, uint32_t component)
 {
-    const struct connection *connection = tcp_at(world, index);
-    return connection->ends[connection->ends[0].component == component ? 0 : 1].port;
+    const struct connection *connection = tcp_at(world, index & ~TCP_SELF_OPENED);
+    const bool is_opener =
+        connection->ends[0].component == component && index == tcp_socket_of(connection, index, 0);
+    return connection->ends[is_opener ? 0 : 1].port;
 }
 
 /* --- sets ------------------------------------------------------------------------------- */

@@ -231,7 +231,8 @@ bool tcp_short_input(struct world *world, const struct event *event)
     output_waiting(world, &site);
     const struct kind *kind = readable ? tcp_owner_kind(world, site.connection, e) : NULL;
     if (kind != NULL && kind->socket != NULL)
-        kind->socket(world, end->component, index, SOCKET_READABLE);
+        kind->socket(world, end->component, tcp_socket_of(site.connection, index, e),
+                     SOCKET_READABLE);
     tcp_flight_settle(world, end);
     site.connection->in_flight--;
     if (end->state == TCP_CLOSED) /* its owner has reset it */

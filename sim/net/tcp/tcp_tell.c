@@ -44,9 +44,9 @@ static void row_of_end(const struct world *world, uint32_t index, unsigned e, st
     text_add_u64(&TEXT(row->words[SS_SEND]),
                  waits || end->snd_end == end->snd_una ? 0 : end->snd_end - end->snd_una);
     put_address(row->words[SS_LOCAL], tcp_end_address(world, index, e));
-    text_add_u64(&TEXT(row->words[SS_LOCAL_PORT]), tcp_port(world, index, end->component));
+    text_add_u64(&TEXT(row->words[SS_LOCAL_PORT]), end->port);
     put_address(row->words[SS_PEER], tcp_end_address(world, index, 1 - e));
-    text_add_u64(&TEXT(row->words[SS_PEER_PORT]), tcp_port(world, index, peer->component));
+    text_add_u64(&TEXT(row->words[SS_PEER_PORT]), peer->port);
 }
 
 /* The names that a filter `state NAME` takes: ESTAB is `established` there, the others are as they

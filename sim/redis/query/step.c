@@ -141,6 +141,14 @@ static enum resp_type run_incr(struct step_call *call, bool is_number, int64_t *
     return RESP_OK;
 }
 
+static enum resp_type run_expire(struct step_call *call, int64_t *was_set)
+{
+    const bool nx = call->step->operation == OPERATION_EXPIRE_NX;
+    *was_set = call->row != NULL && !(nx && (call->row->use & KEY_EXPIRES) != 0);
+    return COMMAND(call, "PEXPIRE", call->step->key, call->ttl, nx ? "NX" : NULL) ? RESP_OK
+                                                                                  : RESP_ERROR;
+}
+
 static enum resp_type run_lock(struct step_call *call, int64_t *ttl_ms)
 {
     enum resp_type type = run_set(call);
@@ -187,6 +195,9 @@ static enum resp_type run_operation(struct step_call *call, int64_t *result)
         call->position = last_entry(call->row);
         *result = exists;
         return RESP_OK;
+    case OPERATION_EXPIRE:
+    case OPERATION_EXPIRE_NX:
+        return run_expire(call, result);
     case OPERATION_UNLOCK:
         return owns ? run_unlock(call) : RESP_NIL;
     case OPERATION_INFO:

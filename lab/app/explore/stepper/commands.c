@@ -184,6 +184,15 @@ static void append_redis_command(const struct command_printer *printer,
         append_expiry(printer->to, step_option(step, OPTION_TTL, 0));
 }
 
+static void append_expire_command(const struct command_printer *printer,
+                                  const struct route_step *step)
+{
+    const uint64_t ttl_ms = (step->options[OPTION_TTL] + MS_NS - 1) / MS_NS;
+    append_item(printer, ttl_ms % 1000 == 0 ? "EXPIRE " : "PEXPIRE ", step);
+    text_printf(printer->to, " %" PRIu64 "%s", ttl_ms % 1000 == 0 ? ttl_ms / 1000 : ttl_ms,
+                step->flags & STEP_NX ? " NX" : "");
+}
+
 static void append_lock_command(const struct command_printer *printer,
                                 const struct route_step *step)
 {
@@ -209,6 +218,8 @@ static void append_step(const struct command_printer *printer, const struct rout
         text_add(printer->to, is_rollback ? "ROLLBACK" : "COMMIT");
     } else if (step_class == STEP_CLASS_SQL) {
         append_statement(*printer, step);
+    } else if (step->type == STEP_EXPIRE) {
+        append_expire_command(printer, step);
     } else if (step_class == STEP_CLASS_REDIS) {
         append_redis_command(printer, step);
     } else if (step_class == STEP_CLASS_LOCK) {

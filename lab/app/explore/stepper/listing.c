@@ -38,7 +38,8 @@ static void append_value(struct text *to, const struct race_run *run, const stru
         append_changed_rows(to, step->result, language);
         return;
     }
-    if (!line->variable && !step_has_trait(source->type, TRAIT_READS) && source->type != STEP_INCR)
+    if (!line->variable && !step_has_trait(source->type, TRAIT_READS) &&
+        source->type != STEP_INCR && source->type != STEP_EXPIRE)
         return;
     if (line->variable && !is_short && !step->in_handler)
         text_printf(to,
