@@ -4,12 +4,17 @@
 #include <string.h>
 #include <unistr.h>
 
-/* Returns the size of the printable character at `at`, or 0 if there is none. */
-static size_t printable_bytes(const char *at)
+size_t printable_bytes(const char *at)
 {
     ucs4_t code = 0;
     int bytes = u8_strmbtouc(&code, (const uint8_t *)at);
     return bytes > 0 && code >= ' ' && (code < 0x7F || code >= 0xA0) ? (size_t)bytes : 0;
+}
+
+bool is_unicode_space(uint32_t code)
+{
+    return code == 0xA0 || code == 0x1680 || (code >= 0x2000 && code <= 0x200A) || code == 0x2028 ||
+           code == 0x2029 || code == 0x202F || code == 0x205F || code == 0x3000;
 }
 
 char *make_printable(char *text)

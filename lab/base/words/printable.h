@@ -4,6 +4,12 @@
 
 #include "sim/engine/text.h"
 
+/* Returns the size of the printable character at `at`, or 0 if there is none. */
+size_t printable_bytes(const char *at);
+
+/* Tests for a space or separator outside ASCII, such as a no-break space. */
+bool is_unicode_space(uint32_t code);
+
 /* Replaces each byte of a control character or of invalid UTF-8 with `?`, so that the text can
  * neither start a new line nor send escape sequences to a terminal.  Returns `text`. */
 char *make_printable(char *text);

@@ -79,7 +79,8 @@ void retro_lesson_recap(const struct retro *retro, const struct retro_lesson *pa
 /* Appends the choices or components as a numbered list, one on each line.  `question` is NULL if
  * the lesson no longer has it, and `retired` is then its text from retired.h, or NULL. */
 void retro_choices_add(struct text *to, const struct lesson *lesson,
-                       const struct question *question, const char *const *retired);
+                       const struct question *question, const char *const *retired,
+                       bool is_markdown);
 
 /* "db, lb": what is marked, in a world of the lesson; false: it cannot be built any more. */
 bool retro_marks_add(const struct lesson *lesson, const struct question *question, int64_t bits,
@@ -87,19 +88,17 @@ bool retro_marks_add(const struct lesson *lesson, const struct question *questio
 
 /* --- Markdown (retro_text.c) ------------------------------------------------------------------ */
 
-/* Words of a person on one line: nothing in them is markup. */
-void retro_put(FILE *file, const char *words);
-/* A lesson's question on one line: its code stays code. */
-void retro_put_question(FILE *file, const char *words);
+/* Writes `marker`, the words in a context of markdown.h, and a blank line. */
+void retro_write_block(FILE *file, const char *marker, const char *words, unsigned context);
 /* A picture beside the page. */
 void retro_picture(FILE *file, const char *words, const char *name);
+/* Appends the name, or a letter for a person who has none.  It is not escaped. */
+void retro_name_add(struct text *to, enum language language, uint32_t person, const char *name);
 void retro_person(FILE *file, enum language language, uint32_t person, const char *name);
-/* Code on lines of its own; `before` stands before each, and a line's own words are quoted for the
- * shell when `quoted`. */
-void retro_code(FILE *file, const char *before, const char *words, bool quoted);
-void retro_write_table(FILE *file, const char *table); /* Its columns are aligned with blanks. */
-void retro_write_url(FILE *file, const char *url);
+void retro_write_fence(FILE *file, const char *language, const char *code);
+/* Writes the shell command that opens a file or a lesson.  `comment` follows it on the line. */
+void retro_write_command(FILE *file, const char *name, const char *comment);
 void retro_block(FILE *file, const struct block *code); /* With its title and language. */
-void retro_number(FILE *file, int64_t number);
+void retro_number_add(struct text *to, int64_t number);
 
 #endif

@@ -2,6 +2,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lab/base/words/markdown.h"
 #include "lab/course/progress/comparisons.h"
 #include "lab/course/progress/retro.h"
 
@@ -24,7 +25,7 @@ void retro_notes_write(const struct retro *retro, const struct saved_note *notes
         if (notes[i].kind != NOTE_FIGURE)
             continue;
         fputs("- ", retro->file);
-        retro_put(retro->file, notes[i].words);
+        markdown_write(retro->file, notes[i].words, MARKDOWN_BLOCK);
         putc('\n', retro->file);
     }
     putc('\n', retro->file);
@@ -46,13 +47,12 @@ static void write_comparisons(const struct retro *retro, const struct retro_less
          i++) {
         if (i == 0)
             retro_heading(retro, RETRO_COMPARISONS);
-        retro_put(retro->file, comparison.heading[retro->language]);
-        fputs("\n\n", retro->file);
-        retro_write_table(retro->file, comparison.table[retro->language]);
+        retro_write_block(retro->file, "", comparison.heading[retro->language], MARKDOWN_BLOCK);
+        retro_write_fence(retro->file, "text", comparison.table[retro->language]);
         if (comparison.is_url)
-            retro_write_url(retro->file, comparison.link);
+            retro_write_block(retro->file, "", comparison.link, MARKDOWN_URL);
         else
-            retro_code(retro->file, "", comparison.link, false);
+            retro_write_fence(retro->file, "sh", comparison.link);
     }
 }
 
@@ -68,7 +68,7 @@ static void put_work(const struct retro *retro, const struct retro_lesson *page)
     }
     if (text.used) {
         retro_heading(retro, RETRO_WORK);
-        retro_code(retro->file, "", lines, false);
+        retro_write_fence(retro->file, "sh", lines);
         return;
     }
     const struct lesson_text *lesson = page->lesson ? &page->lesson->text[retro->language] : NULL;
@@ -104,15 +104,18 @@ static void put_replay(const struct retro *retro, const struct retro_lesson *pag
         fprintf(retro->file, "%s %s\n\n", retro_say(retro->language, RETRO_REPLAY_FILE),
                 retro_say(retro->language, RETRO_RUN_FILE));
         retro_run_name(retro, page->attempt.lesson, false, name, sizeof name);
-        retro_code(retro->file, "outage ", name, true);
+        retro_write_command(retro->file, name, "");
         return;
     }
     if (!notes_of(page, NOTE_FILE) && !page->lesson)
         return;
     retro_heading(retro, RETRO_REPLAY);
     if (retro->site && page->lesson) {
-        fprintf(retro->file, "%s\n\n<%.*s#%s>\n\n", retro_say(retro->language, RETRO_REPLAY_LINK),
-                (int)strcspn(retro->site, "#"), retro->site, page->lesson->id);
+        char url[4096];
+        text_printf(&TEXT(url), "%.*s#%s", (int)strcspn(retro->site, "#"), retro->site,
+                    page->lesson->id);
+        fprintf(retro->file, "%s\n\n", retro_say(retro->language, RETRO_REPLAY_LINK));
+        retro_write_block(retro->file, "", url, MARKDOWN_URL);
         return;
     }
     fprintf(retro->file, "%s\n\n",
@@ -120,10 +123,11 @@ static void put_replay(const struct retro *retro, const struct retro_lesson *pag
                       notes_of(page, NOTE_FILE) ? RETRO_REPLAY_FILE : RETRO_REPLAY_LESSON));
     for (uint32_t i = 0; i < page->note_count; i++)
         if (page->notes[i].kind == NOTE_FILE)
-            retro_code(retro->file, "outage ", page->notes[i].words, true);
+            retro_write_command(retro->file, page->notes[i].words, "");
+    char comment[40];
+    text_printf(&TEXT(comment), "    # seed %" PRIu64, page->attempt.seed);
     if (!notes_of(page, NOTE_FILE))
-        fprintf(retro->file, "```sh\noutage %s    # seed %llu\n```\n\n", page->lesson->id,
-                (unsigned long long)page->attempt.seed);
+        retro_write_command(retro->file, page->lesson->id, comment);
 }
 
 void retro_appendix_write(const struct retro *retro, const struct retro_lesson *page)

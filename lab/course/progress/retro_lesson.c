@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/words/markdown.h"
 #include "lab/course/progress/retired.h"
 #include "lab/course/progress/comparisons.h"
 #include "lab/course/progress/retro.h"
@@ -111,49 +112,47 @@ struct asked {
     const char *unit;
 };
 
-static void put_value(const struct asked *asked, int64_t number)
+static void answer_value_add(struct text *to, const struct asked *asked, int64_t number)
 {
-    FILE *file = asked->retro->file;
     if (asked->choice) {
         const char *choice = NULL;
         if (number >= 0 && number < LESSON_CHOICES)
             choice = asked->question  ? asked->question->choices[number]
                      : asked->retired ? asked->retired[1 + number]
                                       : NULL;
-        fprintf(file, "(%llu)", (unsigned long long)number + 1);
-        if (choice) {
-            putc(' ', file);
-            retro_put(file, choice);
-        }
+        text_printf(to, "(%" PRIu64 ")%s%s", (uint64_t)number + 1, choice ? " " : "",
+                    choice ? choice : "");
         return;
     }
     if (asked->map) {
-        char marks[400];
-        struct text text = TEXT(marks);
-        retro_marks_add(asked->page->lesson, asked->question, number, &text);
-        retro_put(file, marks);
+        retro_marks_add(asked->page->lesson, asked->question, number, to);
         return;
     }
     const char *unit = word_unit(asked->retro->language, asked->unit);
-    retro_number(file, number);
-    fputs(unit == asked->unit && *unit ? " " : "", file);
-    retro_put(file, unit);
+    retro_number_add(to, number);
+    text_printf(to, "%s%s", unit == asked->unit && *unit ? " " : "", unit);
+}
+
+static void put_value(const struct asked *asked, int64_t number)
+{
+    char value[COMMAND_BYTES];
+    answer_value_add(&TEXT_CLEARED(value), asked, number);
+    markdown_write(asked->retro->file, value,
+                   MARKDOWN_INLINE | (asked->choice ? MARKDOWN_BACKTICKS : 0));
 }
 
 /* The number, and how it was typed where that is not the same: 40,000 (4만). */
 static void put_guess(const struct asked *asked, const struct saved_guess *guess)
 {
-    char digits[32];
-    put_value(asked, guess->number);
-    if (asked->choice || asked->map || !guess->words[0])
-        return;
+    char digits[32], cell[COMMAND_BYTES];
+    struct text text = TEXT_CLEARED(cell);
+    answer_value_add(&text, asked, guess->number);
     text_add_i64(&TEXT(digits), guess->number);
-    if (strcmp(guess->words, digits) == 0 ||
-        strcmp(guess->words, GROUPED(guess->number < 0 ? 0 : (uint64_t)guess->number)) == 0)
-        return;
-    fputs(" (", asked->retro->file);
-    retro_put(asked->retro->file, guess->words);
-    fputs(")", asked->retro->file);
+    if (!asked->choice && !asked->map && guess->words[0] && strcmp(guess->words, digits) != 0 &&
+        strcmp(guess->words, GROUPED(guess->number < 0 ? 0 : (uint64_t)guess->number)) != 0)
+        text_printf(&text, " (%s)", guess->words);
+    markdown_write(asked->retro->file, cell,
+                   MARKDOWN_CELL | (asked->choice ? MARKDOWN_BACKTICKS : 0));
 }
 
 static const struct saved_guess *find_guess(const struct asked *asked, uint32_t person,
@@ -260,7 +259,7 @@ static void put_nearest(const struct asked *asked)
     } else if (!asked->choice && nearest <= INT64_MAX) {
         fputs(" (", file);
         if (asked->map)
-            retro_number(file, (int64_t)nearest);
+            fputs(GROUPED(nearest), file);
         else
             put_value(asked, (int64_t)nearest);
         fprintf(file, " %s)", retro_say(language, RETRO_APART));
@@ -296,12 +295,10 @@ static void put_toward(const struct asked *asked)
 
 static void put_choices(const struct asked *asked)
 {
-    char list[RECAP_BYTES] = "";
-    retro_choices_add(&TEXT(list), asked->page->lesson, asked->question, asked->retired);
-    for (char *rest = list, *line; list[0] && (line = strsep(&rest, "\n")) != NULL;) {
-        retro_put_question(asked->retro->file, line);
-        putc('\n', asked->retro->file);
-    }
+    char list[4 * COMMAND_BYTES] = "";
+    retro_choices_add(&TEXT(list), asked->page->lesson, asked->question, asked->retired, true);
+    if (list[0])
+        fprintf(asked->retro->file, "%s\n", list);
 }
 
 static void put_question(const struct retro *retro, const struct retro_lesson *page,
@@ -325,9 +322,8 @@ static void put_question(const struct retro *retro, const struct retro_lesson *p
         asked.unit = retired->unit;
         words = asked.retired[0];
     }
-    fputs("> ", retro->file);
-    retro_put_question(retro->file, words[0] ? words : name);
-    fputs("\n\n", retro->file);
+    retro_write_block(retro->file, "> ", words[0] ? words : name,
+                      MARKDOWN_BLOCK | MARKDOWN_BACKTICKS);
     put_choices(&asked);
     put_table(&asked);
     if (!asked.counted) {
@@ -348,8 +344,7 @@ static void put_labeled(const struct retro *retro, enum retro_word label, const 
     if (!words[0])
         return;
     fprintf(retro->file, "**%s** ", retro_say(retro->language, label));
-    retro_put_question(retro->file, words);
-    fputs("\n\n", retro->file);
+    retro_write_block(retro->file, "", words, MARKDOWN_LINE_END | MARKDOWN_BACKTICKS);
 }
 
 static void put_sentences(const struct retro *retro, const struct retro_lesson *page,
@@ -362,15 +357,14 @@ static void put_sentences(const struct retro *retro, const struct retro_lesson *
             continue;
         if (written++ == 0)
             retro_heading(retro, RETRO_SENTENCES);
-        if (written == 1 && prompt[0]) {
-            fputs("> ", retro->file);
-            retro_put_question(retro->file, prompt);
-            fputs("\n\n", retro->file);
-        }
+        if (written == 1 && prompt[0])
+            retro_write_block(retro->file, "> ", prompt, MARKDOWN_BLOCK | MARKDOWN_BACKTICKS);
+        char item[SAVED_NAME_BYTES + SAVED_WORDS_BYTES + 2];
+        struct text text = TEXT(item);
+        retro_name_add(&text, retro->language, sentence->person, sentence->name);
+        text_printf(&text, ": %s", sentence->words);
         fputs("- ", retro->file);
-        retro_person(retro->file, retro->language, sentence->person, sentence->name);
-        fputs(": ", retro->file);
-        retro_put(retro->file, sentence->words);
+        markdown_write(retro->file, item, MARKDOWN_BLOCK);
         putc('\n', retro->file);
     }
     fputs(written ? "\n" : "", retro->file);
@@ -383,10 +377,10 @@ void retro_lesson_write(const struct retro *retro, const struct retro_lesson *pa
     if (!count && !page->sentence_count && !page->note_count &&
         !page->has_comparison) /* only opened */
         return;
-    fputs("## ", retro->file);
-    retro_put(retro->file,
-              page->lesson ? page->lesson->text[retro->language].title : page->attempt.lesson);
-    fputs("\n\n", retro->file);
+    retro_write_block(retro->file, "## ",
+                      page->lesson ? page->lesson->text[retro->language].title
+                                   : page->attempt.lesson,
+                      MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
     struct recap recap;
     retro_lesson_recap(retro, page, &recap);
     put_labeled(retro, RETRO_SCENARIO, recap.parts[RECAP_SCENARIO]);

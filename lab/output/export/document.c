@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lab/output/export/json.h"
+#include "lab/session/language/language.h"
 #include "sim/warnings/warnings.h"
 #include "sim/engine/controls.h"
 
@@ -154,12 +155,12 @@ void document_csv_words(FILE *file, const char *words)
 {
     const char *quote = words_need_quotes(words) ? "\"" : "";
     fprintf(file, "%s%s", quote, looks_like_formula(words) ? "'" : "");
-    for (; *words; words++) {
-        bool is_masked = is_control(words);
-        words += is_masked && (unsigned char)*words == 0xC2; /* A C1 control has two bytes. */
+    for (size_t bytes; *words; words += bytes) {
+        bool is_masked = is_control(words) || language_character_bytes(words) == 0;
+        bytes = language_character_bytes(words) ? language_character_bytes(words) : 1;
         if (*words == '"')
             putc('"', file);
-        putc(is_masked ? '?' : *words, file);
+        fwrite(is_masked ? "?" : words, 1, is_masked ? 1 : bytes, file);
     }
     fputs(quote, file);
 }
@@ -186,7 +187,11 @@ static void row_put(FILE *file, struct session *session, uint32_t i, const char 
         !world_read_or_zero(variant->world, metric, &value))
         return;
     text_add_decimal(&text, (int64_t)session_now(session), 9);
-    fprintf(file, "%s,%s,%s,", words, variant->name, name);
+    const char *const cells[] = {words, variant->name, name};
+    for (size_t cell = 0; cell < sizeof cells / sizeof *cells; cell++) {
+        document_csv_words(file, cells[cell]);
+        putc(',', file);
+    }
     text_clear(&text);
     if (world_read(variant->world, metric, &value))
         json_number_add(&text, &value);

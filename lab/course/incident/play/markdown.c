@@ -1,6 +1,8 @@
 /* The retrospective as a page of Markdown, for the team. */
 #include "lab/base/files/alloc.h"
+#include "lab/base/words/markdown.h"
 #include "lab/course/incident/play/call_state.h"
+#include "lab/course/lesson/annotations.h"
 #include "lab/tui/term/host.h"
 
 #include <errno.h>
@@ -39,16 +41,16 @@ void oncall_losses_add(struct text *to, const struct incident_losses *losses,
         GROUPED((uint64_t)losses->of[INCIDENT_DARK] / SECOND_NS));
 }
 
-/* A text's own marks as Markdown's. */
-static void prose_marks(struct text *to, const char *words)
+static void fence_add(struct text *to, const struct block *code)
 {
-    for (; *words; words++)
-        if (*words == '\x01' || *words == '\x02')
-            text_add(to, "**");
-        else if (*words == '\x03' || *words == '\x04')
-            text_add_char(to, '`');
-        else
-            text_add_char(to, *words);
+    char *fence;
+    size_t bytes;
+    FILE *file = or_abort(open_memstream(&fence, &bytes));
+    markdown_write_fence(file, lesson_code_heading(code).language, code->words);
+    if (fclose(file) != 0)
+        abort();
+    text_add(to, fence);
+    free(fence);
 }
 
 static void part_add(struct oncall *oncall, struct text *to, enum incident_part part,
@@ -60,25 +62,23 @@ static void part_add(struct oncall *oncall, struct text *to, enum incident_part 
     text_printf(to, "\n## %s\n", heading);
     for (uint32_t i = 0; i < text->block_count[part]; i++) {
         const struct block *block = &text->blocks[part][i];
+        /* Without a blank line, a paragraph would continue the item before it. */
+        if (i > 0 && block[-1].kind == BLOCK_ITEM && block->kind != BLOCK_ITEM)
+            text_add(to, "\n");
         text_add(to, block->kind == BLOCK_ITEM ? "\n- " : "\n");
-        prose_marks(to, block->words);
-        text_add(to, block->kind == BLOCK_ITEM ? "" : "\n");
+        if (block->kind == BLOCK_CODE)
+            fence_add(to, block);
+        else
+            markdown_escape(to, block->words, MARKDOWN_BLOCK | MARKDOWN_MARKS);
+        text_add(to, block->kind == BLOCK_ITEM || block->kind == BLOCK_CODE ? "" : "\n");
     }
     text_add(to, "\n");
 }
 
-/* A bar would begin a new cell. */
-static void cell_add(struct text *to, const char *words)
+void oncall_cell_add(struct text *to, const char *words)
 {
     text_add(to, " ");
-    for (; *words; words++) {
-        char c = *words;
-        if (c == '|')
-            text_add_char(to, '\\');
-        if (c == '\n')
-            c = ' ';
-        text_add_char(to, c);
-    }
+    markdown_escape(to, words, MARKDOWN_CELL);
     text_add(to, " |");
 }
 
@@ -101,12 +101,12 @@ static void timeline_add(struct oncall *oncall, struct text *to)
         char when[24];
         oncall_since_add(&TEXT(when), moments[i].from_page_ns);
         text_add(to, "|");
-        cell_add(to, when);
+        oncall_cell_add(to, when);
         char words[LINE_MAX_BYTES + ONCALL_NAME_BYTES];
         snprintf(words, sizeof words, "%s%s%s", moments[i].who, moments[i].who[0] ? ": " : "",
                  moments[i].words);
-        cell_add(to, words);
-        cell_add(to, moments[i].found);
+        oncall_cell_add(to, words);
+        oncall_cell_add(to, moments[i].found);
         text_add(to, "\n");
     }
 }
@@ -123,8 +123,8 @@ static void ways_add(struct oncall *oncall, struct text *to)
         char losses[200] = "";
         oncall_losses_add(&TEXT(losses), &ways[i].losses, oncall->options.language);
         text_add(to, "|");
-        cell_add(to, ways[i].words);
-        cell_add(to, ways[i].known ? losses : "");
+        oncall_cell_add(to, ways[i].words);
+        oncall_cell_add(to, ways[i].known ? losses : "");
         text_add(to, "\n");
     }
 }
@@ -137,14 +137,21 @@ static void list_add(struct oncall *oncall, struct text *to,
     add(oncall, &TEXT_CLEARED(words));
     for (const char *line = words; *line;) {
         size_t bytes = strcspn(line, "\n");
-        text_printf(to, "%s- %.*s\n", line == words ? "\n" : "", (int)bytes, line);
+        char item[sizeof words];
+        text_add_bytes(&TEXT(item), line, bytes);
+        text_add(to, line == words ? "\n- " : "- ");
+        markdown_escape(to, item, MARKDOWN_BLOCK);
+        text_add(to, "\n");
         line += bytes + (line[bytes] != 0);
     }
 }
 
 void oncall_markdown(struct oncall *oncall, struct text *to)
 {
-    text_printf(to, "# %s\n", oncall->incident->text[oncall->options.language].title);
+    text_add(to, "# ");
+    markdown_escape(to, oncall->incident->text[oncall->options.language].title,
+                    MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
+    text_add(to, "\n");
     if (oncall->counted && retro_is_open(oncall)) {
         text_add(to, "\n");
         oncall_verdict_add(oncall, to);
@@ -152,9 +159,14 @@ void oncall_markdown(struct oncall *oncall, struct text *to)
         list_add(oncall, to, oncall_credits_add);
     }
     timeline_add(oncall, to);
-    for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++)
-        text_printf(to, "\n**%s** %s%s%s\n", oncall_retro_question(oncall, i), oncall->writers[i],
+    for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++) {
+        char answer[sizeof oncall->writers[i] + sizeof oncall->answers[i] + 2];
+        text_printf(&TEXT_CLEARED(answer), "%s%s%s", oncall->writers[i],
                     oncall->writers[i][0] ? ": " : "", oncall_retro_answer(oncall, i));
+        text_printf(to, "\n**%s** ", oncall_retro_question(oncall, i));
+        markdown_escape(to, answer, MARKDOWN_LINE_END);
+        text_add(to, "\n");
+    }
     if (!retro_is_open(oncall))
         return;
     nights_markdown(oncall, to);

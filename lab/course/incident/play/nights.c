@@ -195,14 +195,6 @@ const char *nights_remark(const struct oncall *oncall)
                    "없었다면 온콜 호출 시점부터 적용합니다.");
 }
 
-/* Other people's words: no sign of theirs is Markdown or HTML. */
-static void cell_add(struct text *to, const char *words)
-{
-    for (text_add_char(to, ' '); *words; words++)
-        text_printf(to, "%s%c", strchr("\\`*_[]<>|&~", *words) ? "\\" : "", *words);
-    text_add(to, " |");
-}
-
 void nights_markdown(struct oncall *oncall, struct text *to)
 {
     struct night rows[NIGHT_ROWS_MOST];
@@ -212,12 +204,12 @@ void nights_markdown(struct oncall *oncall, struct text *to)
     TEXT_TEMPLATE(to, "\n## {0}\n\n| {1} |", nights_heading(oncall),
                   CALL_TR(oncall, "Name | Changes", "이름 | 변경 내용"));
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
-        cell_add(to, loss_name(oncall, loss));
+        oncall_cell_add(to, loss_name(oncall, loss));
     text_add(to, "\n| --- | --- | ---: | ---: | ---: |\n");
     for (uint32_t i = 0; i < count; i++) {
         text_add(to, "|");
-        cell_add(to, rows[i].name);
-        cell_add(to, rows[i].did);
+        oncall_cell_add(to, rows[i].name);
+        oncall_cell_add(to, rows[i].did);
         for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++) {
             text_add_char(to, ' ');
             loss_add(to, &rows[i], loss);

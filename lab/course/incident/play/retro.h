@@ -85,6 +85,8 @@ void oncall_losses_add(struct text *to, const struct incident_losses *losses,
 
 /* The page for the team, as Markdown. */
 void oncall_markdown(struct oncall *oncall, struct text *to);
+/* Appends a cell of a Markdown table and the bar that closes it. */
+void oncall_cell_add(struct text *to, const char *words);
 #define ONCALL_FILE_BYTES 96
 /* Saves that page, or the file of oncall_share, under a new name in the current folder. The message
  * names the file or the error. */

@@ -121,14 +121,22 @@ static bool fill(void *user, const char *metric, struct text *to)
 void prose_format_with(struct text *to, const char *words, lesson_fill *fill_place, void *user)
 {
     size_t start = to->used;
+    char *opening = NULL;
     bool in_code = false;
     text_add(to, "");
     lesson_prose(to, words, fill_place, user);
+    /* A backtick is text if it has no partner, or is inside code that the parser has marked. */
     for (char *at = to->at + start; at < to->at + to->used; at++) {
-        if (*at != '`')
-            continue;
-        *at = in_code ? '\x04' : '\x03';
-        in_code = !in_code;
+        if (*at == '\x03' || *at == '\x04') {
+            in_code = *at == '\x03';
+            opening = NULL;
+        } else if (*at == '`' && !in_code && opening) {
+            *opening = '\x03';
+            *at = '\x04';
+            opening = NULL;
+        } else if (*at == '`' && !in_code) {
+            opening = at;
+        }
     }
 }
 

@@ -116,7 +116,7 @@ static void add_question(struct text *to, const struct model *model,
     uint32_t right = record_right(model, record);
     text_printf(to, "%s\n", record_text(model, record));
     retro_choices_add(to, meeting_lesson(model, record->answer.lesson),
-                      record_question(model, record), record_retired(model, record));
+                      record_question(model, record), record_retired(model, record), false);
     if (record->answered) {
         text_add(to, tr(model->language, "Result: ", "결과: "));
         add_answer(to, model, record, record->answer.number);

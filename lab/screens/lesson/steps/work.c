@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
+#include "lab/base/words/markdown.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 #include "lab/screens/lesson/steps/markdown_file.h"
@@ -76,46 +77,43 @@ static void copy_block(struct model *model)
                work_of(model)->selected + 1);
 }
 
-/* Turns the marks of parsed prose back into Markdown. */
-static void write_prose(FILE *file, const struct model *model, const char *words)
-{
-    char prose[PROSE_BYTES] = "";
-    prose_format(&TEXT(prose), model, words ? words : "");
-    for (const char *at = prose; *at; at++) {
-        if (*at >= 1 && *at <= 4)
-            fputs(*at <= 2 ? "**" : "`", file);
-        else
-            putc(*at, file);
-    }
-}
-
 static void write_page(FILE *file, const struct model *model)
 {
     const struct lesson_text *text = flow_text(model);
     const struct annotation *term;
     bool in_list = false;
-    fprintf(file, "# %s: %s\n", text->title, tr(model->language, "At work", "실무"));
+    char line[PROSE_BYTES];
+    text_printf(&TEXT(line), "%s: %s", text->title, tr(model->language, "At work", "실무"));
+    fputs("# ", file);
+    markdown_write(file, line, MARKDOWN_HEADING | MARKDOWN_BACKTICKS);
+    putc('\n', file);
     for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
         const struct block *block = &text->blocks[STEP_WORK][i];
         if (block->kind == BLOCK_CODE) {
             struct code_heading heading = code_heading_of(block, model->language);
-            fprintf(file, "\n## %s%s%s%s\n\n```%s\n%s\n```\n", heading.title,
-                    heading.tag[0] ? " (" : "", heading.tag, heading.tag[0] ? ")" : "",
-                    heading.language, block->words);
+            text_printf(&TEXT_CLEARED(line), "%s%s%s%s", heading.title, heading.tag[0] ? " (" : "",
+                        heading.tag, heading.tag[0] ? ")" : "");
+            fputs("\n## ", file);
+            markdown_write(file, line, MARKDOWN_HEADING);
+            fputs("\n\n", file);
+            markdown_write_fence(file, heading.language, block->words);
         } else if (block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_ITEM) {
             fputs(block->kind == BLOCK_PARAGRAPH ? "\n" : in_list ? "- " : "\n- ", file);
-            write_prose(file, model, block->words);
+            prose_format(&TEXT_CLEARED(line), model, block->words);
+            markdown_write(file, line, MARKDOWN_BLOCK | MARKDOWN_MARKS);
             putc('\n', file);
         }
         in_list = block->kind == BLOCK_ITEM;
     }
     for (uint32_t i = 0; (term = work_term(model, i)) != NULL; i++) {
+        struct text item = TEXT_CLEARED(line);
         if (i == 0)
             fprintf(file, "\n## %s\n\n", tr(model->language, "Terms to know", "알아 둘 용어"));
+        prose_format(&item, model, term->text ? term->text : "");
+        text_add(&item, ": ");
+        prose_format(&item, model, term->detail ? term->detail : "");
         fputs("- ", file);
-        write_prose(file, model, term->text);
-        fputs(": ", file);
-        write_prose(file, model, term->detail);
+        markdown_write(file, line, MARKDOWN_BLOCK | MARKDOWN_MARKS);
         putc('\n', file);
     }
 }

@@ -171,7 +171,7 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     assert_shows(lab, "<b>Jiyeon  +0:40 kill web-1");
     assert_shows(lab, "1,234");
     oncall_markdown(oncall, &TEXT(page));
-    assert_non_null(strstr(page, "| \\<b\\>Jiyeon | +0:40 kill web-1 | 0 | 1,234 |"));
+    assert_non_null(strstr(page, "| \\<b>Jiyeon | +0:40 kill web-1 | 0 | 1,234 |"));
     assert_non_null(strstr(page, "| Minsu | changed nothing |"));
     close_lab(lab);
 }

@@ -1,0 +1,350 @@
+/* Escapes text for Markdown.  See markdown.h. */
+#include "lab/base/words/markdown.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistr.h>
+
+#include "lab/base/words/printable.h"
+
+#define DIGITS       "0123456789"
+#define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS
+#define DELIMITERS   "*_~"
+#define CONTEXT_MASK 0x0f
+#define GROWTH_MAX   8 /* No byte of input becomes more bytes of output than this. */
+
+enum { BOLD_OPEN = 1, BOLD_CLOSE, CODE_OPEN, CODE_CLOSE };
+
+struct escaper {
+    struct text *to;
+    const char *start;
+    enum markdown_context context;
+    bool has_marks, has_backticks;
+    bool has_pair[sizeof DELIMITERS]; /* Whether two runs of each delimiter could enclose text. */
+    const char *block_marker;         /* The character that would start another block, or NULL. */
+};
+
+/* --- Characters ------------------------------------------------------------------------------- */
+
+static bool is_one_of(char c, const char *set)
+{
+    return c != 0 && strchr(set, c) != NULL;
+}
+
+/* Appends one character, or `?` in place of an unprintable byte.  Returns the bytes that it used.
+ */
+static size_t printable_append(struct text *to, const char *at)
+{
+    size_t bytes = is_one_of(*at, "\t\n") ? 1 : printable_bytes(at);
+    text_add_bytes(to, bytes ? at : "?", bytes ? bytes : 1);
+    return bytes ? bytes : 1;
+}
+
+/* Tests for an ASCII letter, a digit or a Hangul syllable.  Other scripts count as punctuation,
+ * which costs only an unnecessary backslash. */
+static bool is_word_character(const char *at)
+{
+    ucs4_t code = 0;
+    return is_one_of(*at, ALPHANUMERIC) ||
+           (u8_strmbtouc(&code, (const uint8_t *)at) > 0 && code >= 0xAC00 && code <= 0xD7A3);
+}
+
+static bool follows_word_character(const struct escaper *escaper, const char *at)
+{
+    return (at > escaper->start && is_one_of(at[-1], ALPHANUMERIC)) ||
+           (at - escaper->start >= 3 && (at[-1] & 0x80) && (at[-3] & 0x80) &&
+            is_word_character(at - 3));
+}
+
+/* A line break stays one only inside a block, and only where no parser strips anything around it.
+ */
+static bool is_soft_break(const struct escaper *escaper, const char *at)
+{
+    return *at == '\n' && escaper->context == MARKDOWN_BLOCK && at > escaper->start &&
+           at[-1] > ' ' && (at[1] > ' ' || is_word_character(at + 1));
+}
+
+/* Returns the code point of whitespace that a parser would strip or end the line at, or 0. */
+static ucs4_t whitespace_to_encode(const struct escaper *escaper, const char *at)
+{
+    ucs4_t code = 0;
+    int bytes = u8_strmbtouc(&code, (const uint8_t *)at);
+    if (bytes <= 0 || !(is_one_of(*at, " \t\n") || is_unicode_space(code)))
+        return 0;
+    if (*at == '\n')
+        return is_soft_break(escaper, at) ? 0 : code;
+    return at == escaper->start || at[bytes] == 0 ? code : 0;
+}
+
+static bool is_literal_space(const struct escaper *escaper, const char *at)
+{
+    return *at == ' ' && !whitespace_to_encode(escaper, at);
+}
+
+/* --- Markup ----------------------------------------------------------------------------------- */
+
+/* Returns the character that would turn a line into a list, heading, quote, rule, fence, table,
+ * HTML block, task or link definition, or NULL. */
+static const char *block_marker_find(const char *line)
+{
+    size_t digits = strspn(line, DIGITS);
+    const char *after = line + (*line == '#' ? strspn(line, "#") : digits + (line[digits] != 0));
+    bool ends_word = *after == 0 || is_one_of(*after, " \t\n");
+    if (digits > 0)
+        return is_one_of(line[digits], ".)") && ends_word ? line + digits : NULL;
+    bool is_rule = strspn(line, "-=_*|: \t") == strcspn(line, "\n");
+    bool is_task_or_alert = *line == '[' && line[1] && (line[1] == '!' || line[2] == ']');
+    bool is_marker = (is_one_of(*line, "-+*#") && ends_word) || is_one_of(*line, "><") ||
+                     (is_rule && is_one_of(*line, "-=_*|:")) || strncmp(line, "~~~", 3) == 0 ||
+                     is_task_or_alert || (*line == '[' && strstr(line, "]:"));
+    return is_marker ? line : NULL;
+}
+
+struct delimiter_run {
+    const char *end;
+    bool can_open, can_close;
+};
+
+/* Reads the run of `*`, `_` or `~` around `at`.  When in doubt, it can both open and close. */
+static struct delimiter_run delimiter_run_read(const struct escaper *escaper, const char *at)
+{
+    const char *first = at, *end = at;
+    while (first > escaper->start && first[-1] == *at)
+        first--;
+    while (*end == *at)
+        end++;
+    bool is_part = escaper->context == MARKDOWN_INLINE;
+    struct delimiter_run run = {
+        .end = end,
+        .can_open = *end ? !is_literal_space(escaper, end) : is_part,
+        .can_close = first > escaper->start ? !is_literal_space(escaper, first - 1) : is_part};
+    if (*at == '_' && follows_word_character(escaper, first) && is_word_character(end))
+        run.can_open = run.can_close = false;
+    return run;
+}
+
+static bool has_delimiter_pair(const struct escaper *escaper, char delimiter)
+{
+    bool is_open = false;
+    if (escaper->context == MARKDOWN_INLINE ||
+        (delimiter == '*' && escaper->has_marks && strchr(escaper->start, BOLD_OPEN)))
+        return true;
+    for (const char *at = escaper->start; (at = strchr(at, delimiter)) != NULL;) {
+        struct delimiter_run run = delimiter_run_read(escaper, at);
+        if (is_open && run.can_close)
+            return true;
+        is_open |= run.can_open;
+        at = run.end;
+    }
+    return false;
+}
+
+static bool needs_backslash(const struct escaper *escaper, const char *at)
+{
+    bool is_part = escaper->context == MARKDOWN_INLINE;
+    if (at == escaper->block_marker)
+        return true;
+    switch (*at) {
+    case '`':
+        return true;
+    case '\\':
+        return !is_word_character(at + 1);
+    case '*':
+    case '_':
+    case '~': {
+        struct delimiter_run run = delimiter_run_read(escaper, at);
+        return (run.can_open || run.can_close) &&
+               escaper->has_pair[strchr(DELIMITERS, *at) - DELIMITERS];
+    }
+    case '[':
+        return is_part || strstr(at, "](") != NULL;
+    case ']':
+        return is_part;
+    case '^': /* After the `[` of a link, it would start a footnote. */
+        return is_part && at == escaper->start;
+    case '<':
+        return !is_literal_space(escaper, at + 1) && (is_part || strchr(at, '>') != NULL);
+    case '&':
+        return at[1] != ';' && at[1 + strspn(at + 1, "#" ALPHANUMERIC)] == ';';
+    case '|':
+        return is_part || escaper->context == MARKDOWN_CELL;
+    case '#': /* A heading loses a final run of these. */
+        return escaper->context == MARKDOWN_HEADING && at[strspn(at, "#")] == 0 &&
+               (at == escaper->start || is_one_of(at[-1], " \t"));
+    default:
+        return false;
+    }
+}
+
+/* GitHub links a bare URL up to the next space, and reads no escapes or formatting inside it.  A
+ * URL that would be damaged by that stays text, because its `://` or `www.` is escaped. */
+static bool starts_damaged_autolink(const struct escaper *escaper, const char *at)
+{
+    if (strncmp(at, "://", 3) != 0 &&
+        !(*at == '.' && at - escaper->start >= 3 && strncmp(at - 3, "www", 3) == 0))
+        return false;
+    for (; *at && !is_literal_space(escaper, at); at++)
+        if ((unsigned char)*at < ' ' || needs_backslash(escaper, at) ||
+            whitespace_to_encode(escaper, at))
+            return true;
+    return *at == 0 && escaper->context == MARKDOWN_INLINE;
+}
+
+/* --- Code and links --------------------------------------------------------------------------- */
+
+static size_t backticks_longest_run(const char *code, const char *end)
+{
+    size_t longest = 0;
+    for (size_t run = 0; code < end; code++) {
+        run = *code == '`' ? run + 1 : 0;
+        longest = run > longest ? run : longest;
+    }
+    return longest;
+}
+
+/* A parser removes one space from each end of a code span that has both and is not blank. */
+static bool loses_end_spaces(const char *code, const char *end)
+{
+    return is_one_of(*code, " \n") && is_one_of(end[-1], " \n") && code + strspn(code, " \n") < end;
+}
+
+static void code_span_append(struct text *to, const char *code, const char *end, bool is_in_cell)
+{
+    if (code == end)
+        return;
+    size_t backticks = backticks_longest_run(code, end) + 1;
+    bool is_padded = *code == '`' || end[-1] == '`' || loses_end_spaces(code, end);
+    text_add_repeated(to, '`', backticks);
+    text_add(to, is_padded ? " " : "");
+    while (code < end) {
+        text_add(to, *code == '|' && is_in_cell ? "\\" : "");
+        code += printable_append(to, *code == '\n' ? " " : code);
+    }
+    text_add(to, is_padded ? " " : "");
+    text_add_repeated(to, '`', backticks);
+}
+
+/* Appends the author's code span that starts at `at` and returns its end, or returns NULL. */
+static const char *authored_code_append(const struct escaper *escaper, const char *at)
+{
+    bool is_in_cell = escaper->context == MARKDOWN_CELL;
+    if (escaper->has_marks && *at == CODE_OPEN) {
+        const char *end = at + strcspn(at, "\x04");
+        code_span_append(escaper->to, at + 1, end, is_in_cell);
+        /* The backticks of two adjacent spans would join. */
+        text_add(escaper->to, *end && end[1] == CODE_OPEN ? " " : "");
+        return end + (*end != 0);
+    }
+    if (!escaper->has_backticks || *at != '`' || (at > escaper->start && at[-1] == '`'))
+        return NULL;
+    size_t backticks = strspn(at, "`");
+    const char *code = at + backticks;
+    for (const char *end = code; (end = strchr(end, '`')) != NULL; end += strspn(end, "`")) {
+        if (strspn(end, "`") != backticks)
+            continue;
+        bool is_padded = loses_end_spaces(code, end);
+        code_span_append(escaper->to, code + is_padded, end - is_padded, is_in_cell);
+        return end + backticks;
+    }
+    return NULL;
+}
+
+static void percent_encode(struct text *to, const char *string, const char *kept)
+{
+    for (const char *at = string; *at;) {
+        if (is_one_of(*at, kept) || ((*at & 0x80) && is_word_character(at)))
+            at += printable_append(to, at);
+        else
+            text_printf(to, "%%%02X", (unsigned char)*at++);
+    }
+}
+
+static bool is_url(const char *string)
+{
+    return strncmp(string, "https://", 8) == 0 || strncmp(string, "http://", 7) == 0 ||
+           strncmp(string, "file://", 7) == 0;
+}
+
+/* --- Text ------------------------------------------------------------------------------------- */
+
+static void inline_text_append(struct escaper *escaper)
+{
+    struct text *to = escaper->to;
+    for (size_t i = 0; DELIMITERS[i]; i++)
+        escaper->has_pair[i] = has_delimiter_pair(escaper, DELIMITERS[i]);
+    for (const char *at = escaper->start, *end; *at;) {
+        if (escaper->context == MARKDOWN_BLOCK &&
+            (at == escaper->start || is_soft_break(escaper, at - 1)))
+            escaper->block_marker = block_marker_find(at);
+        ucs4_t whitespace = whitespace_to_encode(escaper, at);
+        if ((end = authored_code_append(escaper, at)) != NULL) {
+            at = end;
+        } else if (escaper->has_marks && *at >= BOLD_OPEN && *at <= CODE_CLOSE) {
+            text_add(to, *at++ == CODE_CLOSE ? "" : "**");
+        } else if (whitespace) {
+            text_printf(to, "&#%u;", (unsigned)whitespace);
+            at += whitespace < 0x80 ? 1 : printable_bytes(at);
+        } else {
+            if (needs_backslash(escaper, at) || starts_damaged_autolink(escaper, at))
+                text_add_char(to, '\\');
+            at += printable_append(to, at);
+        }
+    }
+}
+
+void markdown_escape(struct text *to, const char *string, unsigned context)
+{
+    struct escaper escaper = {.to = to,
+                              .start = string,
+                              .context = (enum markdown_context)(context & CONTEXT_MASK),
+                              .has_marks = (context & MARKDOWN_MARKS) != 0,
+                              .has_backticks = (context & MARKDOWN_BACKTICKS) != 0};
+    assert(escaper.context <= MARKDOWN_INLINE || context == escaper.context);
+    text_add(to, "");
+    if (context == MARKDOWN_FILE_NAME) {
+        percent_encode(to, string, ALPHANUMERIC "-_.");
+    } else if (context == MARKDOWN_URL && is_url(string)) {
+        text_add_char(to, '<');
+        percent_encode(to, string, ALPHANUMERIC "-_.~:/?#[]@!$&'()*+,=%");
+        text_add_char(to, '>');
+    } else if (context == MARKDOWN_URL || context == MARKDOWN_CODE_SPAN) {
+        code_span_append(to, string, string + strlen(string), false);
+    } else {
+        inline_text_append(&escaper);
+    }
+}
+
+void markdown_write(FILE *file, const char *string, unsigned context)
+{
+    size_t bytes = GROWTH_MAX * (strlen(string) + 1);
+    struct text escaped = {malloc(bytes), bytes, 0, false};
+    if (!escaped.at)
+        abort();
+    markdown_escape(&escaped, string, context);
+    assert(!escaped.cut);
+    fputs(escaped.at, file);
+    free(escaped.at);
+}
+
+static void backticks_write(FILE *file, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        putc('`', file);
+}
+
+void markdown_write_fence(FILE *file, const char *language, const char *code)
+{
+    size_t bytes = strlen(code), longest = backticks_longest_run(code, code + bytes);
+    size_t backticks = longest < 3 ? 3 : longest + 1;
+    backticks_write(file, backticks);
+    fprintf(file, "%s\n", language[strspn(language, ALPHANUMERIC "+#._-")] ? "" : language);
+    for (const char *at = code; *at;) {
+        char character[8];
+        at += printable_append(&TEXT(character), at);
+        fputs(character, file);
+    }
+    fputs(bytes > 0 && code[bytes - 1] == '\n' ? "" : "\n", file);
+    backticks_write(file, backticks);
+    putc('\n', file);
+}
