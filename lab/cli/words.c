@@ -14,6 +14,7 @@
 #include "lab/cli/manual.h"
 #include "lab/base/files/output_file.h"
 #include "lab/session/language/language.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/language/text_file.h"
 #include "lab/base/paths/places.h"
 
@@ -34,9 +35,12 @@ void batch_error(const char *path, const struct command *command, const struct e
     char line[LINE_BYTES];
     struct text text = TEXT_CLEARED(line);
     const struct printable name = printable_copy(path);
-    const struct error shown = printable_error(error);
     const char *file = name.text;
     bool option = strncmp(file, "--", 2) == 0, placed = !option && (command || error->line);
+    struct error shown = *error;
+    if (option)
+        pasted_explain_arguments(&shown);
+    shown = printable_error(&shown);
     if (placed)
         language_error(&text, file, command, &shown, language);
     else
@@ -55,6 +59,7 @@ static void plain_error(const struct error_code *id, const char *const arguments
     char line[LINE_BYTES];
     struct error error;
     error_set(&error, id, 0, arguments[0], arguments[1], arguments[2]);
+    pasted_explain_arguments(&error);
     error = printable_error(&error);
     error_add(&TEXT_CLEARED(line), &error, language);
     const char *name = command ? command->name : "", *blank = *name ? " " : "";

@@ -1,6 +1,7 @@
 /* The `lab` fences of a brief: its trials with their needs, and the cheaper design. */
 #include "lab/base/errors.h"
 #include "lab/course/brief/inside.h"
+#include "lab/session/language/pasted.h"
 
 #include <stdio.h>
 
@@ -24,7 +25,9 @@ static bool fail_with(struct fence *fence, const struct error *error)
 {
     struct reading *reading = fence->reading;
     reading->failed = true;
-    language_error(reading->why, reading->path, &fence->command, error, reading->language);
+    struct error explained = *error;
+    pasted_explain_line(&explained, &fence->command, reading->source, PASTED_COMMANDS);
+    language_error(reading->why, reading->path, &fence->command, &explained, reading->language);
     return false;
 }
 

@@ -6,6 +6,7 @@
 #include "lab/base/words/words.h"
 #include "lab/course/experiment/loader.h"
 #include "lab/session/language/commands.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/language/script.h"
 #include "sim/engine/controls.h"
 #include "sim/engine/minmax.h"
@@ -246,6 +247,7 @@ struct experiment *experiment_parse(const char *path, const char *source, size_t
         experiment->defaults.numbers[i] = EXPERIMENT_NO_NUMBER;
     if (!read_all_lines(&loader, source, (char *)experiment->world, world_bytes) ||
         !check_whole(&loader)) {
+        pasted_explain_line(&loader.error, &loader.command, source, PASTED_WORLD);
         language_error(why, path, &loader.command, &loader.error, language);
         experiment_free(experiment);
         return NULL;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lab/session/language/commands.h"
+#include "lab/session/language/pasted.h"
 #include "sim/engine/need.h"
 
 struct world_reading {
@@ -307,8 +308,10 @@ bool incident_world_read(struct incident *incident, enum language language, stru
     for (const char *at = incident->world; *at;) {
         size_t bytes = language_line_bytes(at);
         uint32_t count = language_line_count(at, bytes);
-        if (!line_read(&reading, at, bytes, number, &script))
+        if (!line_read(&reading, at, bytes, number, &script)) {
+            pasted_explain_line(&reading.error, &reading.command, incident->world, PASTED_WORLD);
             return incident_fail(why, incident->path, &reading.command, &reading.error, language);
+        }
         text_add_repeated(&script, '\n', count);
         number += count;
         at += bytes + (at[bytes] == '\n');

@@ -1,6 +1,7 @@
 /* `outage check` of a lesson: the order of its rules, and how a failure reads. */
 #include "lab/course/lesson/check.h"
 #include "lab/base/files/alloc.h"
+#include "lab/session/language/pasted.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -111,8 +112,11 @@ void check_fail_listing(struct check *check, struct spot spot, const struct erro
 {
     char words[1024];
     struct text text = TEXT(words);
+    struct error explained = *error;
+    if (pasted_explain_arguments(&explained))
+        list = "";
     add_location(&text, &spot);
-    error_add(&text, error, check->language);
+    error_add(&text, &explained, check->language);
     text_printf(&text, "%s%s", list[0] ? " " : "", list);
     if (seen_before(check, words))
         return;

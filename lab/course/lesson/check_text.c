@@ -2,6 +2,8 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/lesson/check.h"
+#include "lab/session/language/language.h"
+#include "lab/session/language/pasted.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -180,8 +182,42 @@ static void link_check(struct check *check, const struct lesson_text *text,
                    NULL);
 }
 
+/* One error is enough, because the whole file has to be saved again. */
+static void encoding_check(struct check *check, const struct lesson_text *text)
+{
+    struct spot spot = spot_text(text, 1, NULL);
+    spot.column = 1;
+    for (const char *at = text->source; *at; at += language_character_bytes(at)) {
+        if (language_character_bytes(at) == 0) {
+            check_fail(check, spot, ERROR_BAD_UTF8, NULL, NULL, NULL);
+            return;
+        }
+        spot.line += *at == '\n';
+        spot.column = *at == '\n' ? 1 : spot.column + 1;
+    }
+}
+
+/* A pasted character turns a heading or a `lab` fence into text, and the errors appear elsewhere.
+ */
+static void pasted_markup_warn(struct check *check, const struct lesson_text *text)
+{
+    uint32_t number = 1;
+    for (const char *line = text->source; (line = strchr(line, '\n')) != NULL;) {
+        struct error error = {.id = ERROR_LESSON_STEP, .line = ++number};
+        line++;
+        if ((strncmp(line, "##", 2) == 0 || strncmp(line, "```lab", 6) == 0) &&
+            pasted_explain_line(&error, NULL, text->source, PASTED_MARKDOWN)) {
+            struct spot spot = spot_text(text, number, NULL);
+            spot.column = error.column;
+            check_warn(check, spot, error.id, error.arguments[0], NULL);
+        }
+    }
+}
+
 void check_file(struct check *check, const struct lesson_text *text)
 {
+    encoding_check(check, text);
+    pasted_markup_warn(check, text);
     for (uint32_t i = 0; i < text->link_count; i++)
         link_check(check, text, &text->links[i]);
 }

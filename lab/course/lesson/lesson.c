@@ -9,6 +9,7 @@
 #include <unistr.h>
 
 #include "lab/base/errors.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/language/script.h"
 #include "lab/session/language/text_file.h"
 #include "lab/course/lesson/reading.h"
@@ -53,8 +54,13 @@ bool reading_fail(struct reading *reading, uint32_t line, uint32_t column,
         return false;
     reading->failed = true;
     error_set(&error, id, 0, a, b);
-    text_printf(reading->why, "%s:%u:%u: ", reading->path, line, column);
-    const char *own = reading->more ? reading->more->sentence(id, reading->language) : NULL;
+    error.line = line;
+    error.column = column;
+    if (reading->source)
+        pasted_explain_line(&error, NULL, reading->source,
+                            reading->is_in_fence ? PASTED_COMMANDS : PASTED_MARKDOWN);
+    text_printf(reading->why, "%s:%u:%u: ", reading->path, line, error.column);
+    const char *own = reading->more ? reading->more->sentence(error.id, reading->language) : NULL;
     if (own)
         TEXT_TEMPLATE(reading->why, own, a, b);
     else

@@ -30,6 +30,7 @@ struct reading {
     const struct reading_more *more; /* may be NULL */
     struct lesson_text *to;
     struct text *why;
+    bool is_in_fence; /* The lines being read are commands, not Markdown. */
     bool failed;
     uint32_t part; /* of the present step */
 };

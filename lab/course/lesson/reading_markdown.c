@@ -9,6 +9,9 @@
 
 #include "lab/session/language/language.h"
 
+/* md4c goes on to the next block if a callback returns a positive number. */
+#define PARSE_ABORT (-1)
+
 enum fence { FENCE_NONE, FENCE_CODE, FENCE_LAB, FENCE_WORLD, FENCE_OF_FORM };
 
 struct walk {
@@ -124,7 +127,7 @@ static int enter_block(MD_BLOCKTYPE type, void *detail, void *user)
     default:
         break;
     }
-    return ok ? 0 : 1;
+    return ok ? 0 : PARSE_ABORT;
 }
 
 /* Removes blanks at the ends of a fence's lines: nobody sees them, but with them the two languages
@@ -226,6 +229,7 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
         break;
     case MD_BLOCK_CODE:
         line_ends_trim(walk);
+        walk->reading->is_in_fence = true;
         if (walk->fence == FENCE_LAB && walk->used)
             ok = fence_lines(walk);
         else if (walk->fence == FENCE_OF_FORM)
@@ -235,6 +239,7 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
         else
             ok = code_end(walk, &((MD_BLOCK_CODE_DETAIL *)detail)->info);
         walk->fence = FENCE_NONE;
+        walk->reading->is_in_fence = false;
         words_clear(walk);
         break;
     case MD_BLOCK_LI:
@@ -248,7 +253,7 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *user)
     default:
         break;
     }
-    return ok ? 0 : 1;
+    return ok ? 0 : PARSE_ABORT;
 }
 
 static int span(MD_SPANTYPE type, void *user, bool enter)
@@ -257,7 +262,7 @@ static int span(MD_SPANTYPE type, void *user, bool enter)
     const char *mark = type == MD_SPAN_STRONG ? (enter ? "\x01" : "\x02")
                        : type == MD_SPAN_CODE ? (enter ? "\x03" : "\x04")
                                               : "";
-    return words_add(walk, mark, strlen(mark)) ? 0 : 1;
+    return words_add(walk, mark, strlen(mark)) ? 0 : PARSE_ABORT;
 }
 
 /* Where a link leads, for `outage check`. */
@@ -278,7 +283,7 @@ static int enter_span(MD_SPANTYPE type, void *detail, void *user)
 {
     struct walk *walk = user;
     if (type == MD_SPAN_A && !link_add(walk, &((MD_SPAN_A_DETAIL *)detail)->href))
-        return 1;
+        return PARSE_ABORT;
     return span(type, walk, true);
 }
 
@@ -299,13 +304,13 @@ static int text(MD_TEXTTYPE type, const MD_CHAR *at, MD_SIZE bytes, void *user)
     }
     switch (type) {
     case MD_TEXT_SOFTBR:
-        return words_add(walk, " ", 1) ? 0 : 1;
+        return words_add(walk, " ", 1) ? 0 : PARSE_ABORT;
     case MD_TEXT_BR:
-        return words_add(walk, "\n", 1) ? 0 : 1;
+        return words_add(walk, "\n", 1) ? 0 : PARSE_ABORT;
     case MD_TEXT_NULLCHAR:
         return 0;
     default:
-        return words_add(walk, at, bytes) ? 0 : 1;
+        return words_add(walk, at, bytes) ? 0 : PARSE_ABORT;
     }
 }
 

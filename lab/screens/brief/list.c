@@ -44,7 +44,9 @@ static void briefs_read(struct model *model, struct text *why)
     places_order(SHELF_BRIEFS, places, count, NULL);
     briefs->count = 0;
     for (uint32_t i = 0; i < count && briefs->count < BRIEFS_LISTED; i++) {
-        struct brief *brief = brief_open(places[i].path, model->language, why);
+        char later[1]; /* The message has room for one error. */
+        struct brief *brief =
+            brief_open(places[i].path, model->language, why->used ? &TEXT(later) : why);
         if (!brief)
             continue;
         listed_add(model, places[i].path, brief);
