@@ -3,7 +3,7 @@
 # It runs in macOS's bash, too, which is 3.2.
 
 PLAY_PACKAGES="gcc libc6-dev make ninja-build cmake pkg-config libncurses-dev libuv1-dev libmd4c-dev libunistring-dev libsqlite3-dev libyaml-dev zlib1g-dev liblua5.1-0-dev lua-cjson-dev lua-bitop-dev"
-TEST_PACKAGES="$PLAY_PACKAGES libjansson-dev libcmocka-dev libvterm-dev mold python3"
+TEST_PACKAGES="$PLAY_PACKAGES libjansson-dev libcmocka-dev libvterm-dev mold python3 cmark-gfm"
 CHECK_PACKAGES="$TEST_PACKAGES git clang clang-format clang-tidy libclang-rt-14-dev tshark redis-tools python3-markdown-it flake8 mypy"
 BREW_PACKAGES="cmake ninja pkgconf ncurses libuv md4c libunistring sqlite libyaml zlib" # for PLAY_PACKAGES on a Mac
 

@@ -2,21 +2,29 @@
 #include "lab/review/report_writer.h"
 
 #include <ctype.h>
+#include <string.h>
 
+#include "lab/base/words/markdown.h"
 #include "lab/base/words/printable.h"
 #include "lab/tui/canvas/canvas.h"
 
-/* GitHub finds mentions and links even after a backslash, but never inside a code span. */
-static void markdown_word_write(FILE *to, const char *word, size_t bytes)
+/* A report is posted as a comment, where GitHub finds mentions and links even after a backslash,
+ * but never inside a code span. */
+static void markdown_word_write(FILE *to, char *word, enum markdown_context context)
 {
-    bool is_plain = !strchr("-+", word[0]) && !memmem(word, bytes, "www.", 4);
+    size_t bytes = strlen(word);
+    bool is_plain = !strchr("-+", word[0]) && !strstr(word, "www.");
     bytes -= bytes > 1 && strchr(",.:", word[bytes - 1]);
     for (size_t i = 0; i < bytes; i++)
         is_plain &= !ispunct((unsigned char)word[i]) || strchr(",.%()'\"/;-", word[i]);
-    fputs(is_plain ? "" : "`", to);
-    for (size_t i = 0; i < bytes; i++)
-        fputc(word[i] == '`' ? '\'' : word[i], to);
-    fprintf(to, "%s%.*s", is_plain ? "" : "`", (int)strcspn(word + bytes, " "), word + bytes);
+    if (is_plain) {
+        markdown_write(to, word, context);
+        return;
+    }
+    const char punctuation[] = {word[bytes], 0};
+    word[bytes] = 0;
+    markdown_write(to, word, MARKDOWN_CODE_SPAN);
+    fputs(punctuation, to);
 }
 
 static void line_write(void *user, const char *line)
@@ -52,11 +60,16 @@ void report_say(struct writer *writer, enum block block, const char *prefix, con
         return;
     }
     fputs(block == HEADING ? "\n### " : block == ITEM ? "- " : "\n", writer->to);
-    for (const char *at = line + strspn(line, " "); *at; at += strspn(at, " ")) {
-        size_t bytes = strcspn(at, " ");
-        markdown_word_write(writer->to, at, bytes);
-        at += bytes;
-        fputs(*at ? " " : "", writer->to);
+    /* A paragraph may start with the number of a finding, which is meant to be a list. */
+    enum markdown_context context = block == ITEM ? MARKDOWN_BLOCK : MARKDOWN_INLINE;
+    const char *separator = "";
+    for (char *rest = line, *word; (word = strsep(&rest, " ")) != NULL;) {
+        if (!word[0])
+            continue;
+        fputs(separator, writer->to);
+        markdown_word_write(writer->to, word, context);
+        separator = " ";
+        context = MARKDOWN_INLINE;
     }
     fputc('\n', writer->to);
 }
@@ -76,21 +89,19 @@ void report_names(struct writer *writer, const char *label, const struct variabl
         report_say(writer, ITEM, "", "%s: %s", label, list);
 }
 
-/* A command is never wrapped, so that it can be copied.  In Markdown it is one code span, whose
- * delimiter is longer than any backticks in it. */
+/* A command is never wrapped, so that it can be copied.  In Markdown it is one code span. */
 void report_command(struct writer *writer, const char *label, const char *before, const char *after)
 {
-    char command[LINE_BYTES], ticks[LINE_BYTES];
-    struct text text = TEXT_CLEARED(command), delimiter = TEXT_CLEARED(ticks);
+    char command[LINE_BYTES];
+    struct text text = TEXT_CLEARED(command);
     text_add(&text, before);
     shell_word_append(&text, writer->review->options.folder);
     text_add(&text, after);
     line_clean(command);
-    do
-        text_add_char(&delimiter, '`');
-    while (strstr(command, ticks));
+    fprintf(writer->to, writer->is_markdown ? "- %s " : "  %s ", label);
     if (writer->is_markdown)
-        fprintf(writer->to, "- %s %s%s%s\n", label, ticks, command, ticks);
+        markdown_write(writer->to, command, MARKDOWN_CODE_SPAN);
     else
-        fprintf(writer->to, "  %s %s\n", label, command);
+        fputs(command, writer->to);
+    fputc('\n', writer->to);
 }

@@ -4,6 +4,7 @@
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/session_state.h"
 
 #include <stdio.h>
@@ -142,8 +143,13 @@ void session_fail(struct session *session, const struct command *command, const 
     session->failed = true;
     session->error = *error;
     session->failed_command = *command;
+    /* A shared run repeats every mistake that was typed, and may have a million lines to search. */
+    if (command->line && !session->made_with[0])
+        pasted_explain_line(&session->error, command, session->script, PASTED_WORLD);
+    else if (command->count)
+        pasted_explain_arguments(&session->error);
     if (output->error)
-        output->error(output->user, command, error);
+        output->error(output->user, command, &session->error);
 }
 
 /* In a shared run what failed then fails again, and the run goes on as it did.  So it does where a

@@ -9,6 +9,7 @@
 #include "lab/base/errors.h"
 #include "lab/session/arrays.h"
 #include "lab/session/language/chain.h"
+#include "lab/session/language/pasted.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/controls.h"
 
@@ -37,6 +38,8 @@ struct session *session_open(const char *script, size_t bytes,
         !session_first_world(session, error)) {
         if (!error->column && session->failed_command.count)
             error->column = language_column(&session->failed_command, error);
+        if (error->line)
+            pasted_explain_line(error, &session->failed_command, session->script, PASTED_WORLD);
         session_close(session);
         return NULL;
     }
@@ -240,6 +243,7 @@ bool session_line(struct session *session, const char *line, struct error *error
         return true;
     if (!error->column)
         error->column = language_column(&command, error);
+    pasted_explain_line(error, &command, line, PASTED_WORLD);
     return false;
 }
 

@@ -76,7 +76,7 @@ class Review(unittest.TestCase):
                            "--cpu", "20ms", "--load", "20/s", "--fail-on", "medium", status=1)
         for expected in ("@team|<b>", "### 최대 처리량", "MYSQL_ROOT_PASSWORD"):
             self.assertIn(expected, text)
-        self.assertNotRegex(re.sub(r"`[^`\n]+`|^#+ ", "", text, flags=re.M), r"[`@|<>\[\]*_#~]|www\.")
+        self.assertNotRegex(re.sub(r"(`+)(?!`).+?(?<!`)\1(?!`)|^#+ ", "", text, flags=re.M), r"[`@|<>\[\]*_#~]|www\.")
 
     def test_a_short_timeout_turns_off_the_retries_of_redisson(self) -> None:
         """Four retries would turn a timeout of 200 ms into about 6 s."""
