@@ -12,8 +12,10 @@
 #include "sim/client/shape.h"
 #include "sim/server/server.h"
 
-#define KEY_BYTES 160 /* Spring's property names are long. */
-#define RABBIT    "spring.rabbitmq.listener.simple."
+#define KEY_BYTES          160 /* Spring's property names are long. */
+#define RABBIT             "spring.rabbitmq.listener.simple."
+#define RABBIT_MAX_RETRIES RABBIT "retry.max-retries"
+#define REDIS_TIMEOUT      "spring.data.redis.timeout"
 
 void pairs_give(struct world *world, const struct kind *kind, struct pairs *pairs)
 {
@@ -43,13 +45,13 @@ static int find_in_spring(const struct kind *kind, const char *key)
         {"server.tomcat.max-keep-alive-requests", "keepalive_requests"},
         {"spring.lifecycle.timeout-per-shutdown-phase", "shutdown_timeout"},
         {"spring.jpa.open-in-view", "open-in-view"},
-        {"spring.data.redis.timeout", "cache_timeout"},
-        {"spring.data.redis.timeout", "calls_timeout"}, /* A worker has no cache. */
+        {REDIS_TIMEOUT, "redis_timeout"},
         {"spring.data.redis.client-type", "redis_client"},
         {"spring.data.redis.lettuce.read-from", "lettuce.read-from"},
         {"spring.data.redis.lettuce.cluster.refresh.adaptive", "cluster.refresh.adaptive"},
         {"spring.data.redis.lettuce.cluster.refresh.period", "cluster.refresh.period"},
         {"spring.kafka.producer.properties.max.block.ms", "max.block.ms"},
+        {"spring.kafka.properties.max.block.ms", "max.block.ms"},
         {"spring.kafka.listener.concurrency", "concurrency"},
         {"spring.kafka.listener.ack-mode", "commit"},
         {"spring.kafka.consumer.group-id", "group"},
@@ -58,6 +60,7 @@ static int find_in_spring(const struct kind *kind, const char *key)
         {RABBIT "acknowledge-mode", "ack"},
         {RABBIT "default-requeue-rejected", "default-requeue-rejected"},
         {RABBIT "retry.max-attempts", "max-failures"},
+        {RABBIT_MAX_RETRIES, "max-failures"},
         {RABBIT "retry.initial-interval", "failure-backoff"}};
     static const char *const prefixes[] = {"spring.datasource.hikari.", "server.tomcat.", "server.",
                                            "spring.kafka.consumer.", "spring.kafka.producer."};
@@ -209,6 +212,15 @@ bool pair_read(struct world *world, const struct kind *kind, const struct comman
         text_printf(&value, "%sms", written);
         written = in_ms;
     }
+    /* Spring Boot 4 counts the retries, whereas max-failures also counts the first attempt. */
+    uint64_t retries;
+    if (text_same_letters(key, RABBIT_MAX_RETRIES) &&
+        value_parse(written, UNIT_COUNT, NULL, &retries, &(struct error){0}) &&
+        retries < UINT32_MAX) {
+        text_clear(&value);
+        text_add_u64(&value, retries + 1);
+        written = in_ms;
+    }
     uint16_t skipped = (uint16_t)(words - command_word(command, word));
     if (row < 0) {
         /* Only the last part of a long property is near enough to a parameter's name. */
@@ -229,6 +241,12 @@ bool pair_read(struct world *world, const struct kind *kind, const struct comman
         return false;
     }
     pairs->given[row] = true;
+    /* The property also covers the cache, so it replaces an earlier cache_timeout. */
+    if (kind == catalog[KIND_SERVER] && text_same_letters(key, REDIS_TIMEOUT)) {
+        const int cache = parameter_find(kind, "cache_timeout");
+        pairs->given[cache] = pairs->unset[cache] = true;
+        pairs->values[cache] = 0;
+    }
     return true;
 }
 

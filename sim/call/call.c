@@ -7,6 +7,7 @@
  */
 #include "sim/call/lettuce_state.h"
 #include "sim/call/redisson.h"
+#include "sim/call/replica_reads.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/payload.h"
@@ -32,6 +33,13 @@ HOT void timer_start(struct world *world, uint32_t id, const struct call_setting
     if (timeout_ns != 0)
         c->timer =
             world_after(world, timeout_ns, id, (uint8_t)calls_of(world, id)->event, &payload);
+}
+
+void call_timer_ensure(struct world *world, uint32_t id, uint32_t call)
+{
+    struct outgoing_call *c = outgoing_at(world, id, call);
+    if (c->timer == 0 && !c->expired)
+        timer_start(world, id, &call_target_at(world, id, c->request.target)->settings, c, call);
 }
 
 HOT void enqueue(struct world *world, uint32_t id, struct call_target *target,
@@ -266,6 +274,10 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
     } else if (c->state == ATTEMPT_QUEUED) {
         failure_log_pool(world, id);
         call_cluster_silent(world, id, c->request.target);
+    } else if (c->state == ATTEMPT_ORPHANED) {
+        component_log_often(
+            world, id,
+            "org.redisson.client.RedisResponseTimeoutException: Redis server response timeout");
     } else if (c->state >= ATTEMPT_BUFFERED) {
         lettuce_withdraw(world, id, call); /* TRUTH lettuce.timed-out */
         component_log_often(world, id,
@@ -280,7 +292,10 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
     struct calls *calls = calls_of(world, id);
     uint32_t call = event->payload.u32[0];
     if (call == 0) {
-        lettuce_timer_fired(world, id, event->payload.u32[1]);
+        if (event->payload.u32[1] != 0)
+            lettuce_timer_fired(world, id, event->payload.u32[1]);
+        else
+            replica_scan_timer_fired(world, id, event->payload.u32[2], stopped);
         return false;
     }
     outgoing_at(world, id, call)->timer = 0;
@@ -368,7 +383,9 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
         }
         if (c->timer == 0 && !c->expired) /* The target may have been a database until now. */
             timer_start(world, id, &target->settings, c, call);
-        if (target->settings.lookup == LOOKUP_CLUSTER) {
+        if (target->settings.lookup != LOOKUP_DIRECT &&
+            (target->settings.lookup == LOOKUP_CLUSTER || target->reads_replicas ||
+             calls_of(world, id)->read_mode != READ_MODE_MASTER)) {
             call_cluster_dispatch(world, id, index);
             return false;
         }
@@ -444,6 +461,7 @@ void calls_gone(struct world *world, uint32_t id)
     for (uint32_t index = 1; index <= calls->targets.count; index++) {
         struct call_target *target = call_target_at(world, id, index);
         slots_forget(world, &target->slots);
+        replica_scan_stop(world, id, target, false);
         vector_clear(&world->region, &target->node_pools);
         *target = (struct call_target){.is_reserved = target->is_reserved,
                                        .names = target->names,

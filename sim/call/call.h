@@ -34,18 +34,27 @@ struct calls {
     uint32_t http_connections_max; /* The same for HTTP.  RestTemplate has no limit by default. */
     uint32_t event;
     uint32_t lettuce_has_work;
-    ref lettuce; /* Its state, or 0 until redis_client=lettuce is set. */
-    uint32_t unused;
-    uint64_t made, failed; /* Calls with CALL_COUNTED. */
+    ref lettuce;            /* Its state, or 0 until redis_client=lettuce is set. */
+    uint16_t read_mode;     /* enum read_mode */
+    uint16_t uses_redisson; /* One of Redisson's parameters is set. */
+    uint64_t made, failed;  /* Calls with CALL_COUNTED. */
     uint64_t
         heartbeat_ns; /* When an AMQP connection needs a heartbeat, or 0; the owner clears it. */
     struct stream keys;
-    uint64_t resends_max; /* retryAttempts (sim/call/redisson.h), which the owner sets. */
+    uint64_t resends_max;      /* retryAttempts (sim/call/redisson.h) */
+    uint64_t redis_timeout_ns; /* redis_timeout, or 0 if it is not set. */
 };
 
 static inline struct calls *calls_of(const struct world *world, uint32_t id)
 {
     return (struct calls *)(void *)(pools_of(world, id) + 1);
+}
+
+static inline uint64_t calls_redis_timeout(const struct world *world, uint32_t id,
+                                           uint64_t otherwise_ns)
+{
+    const uint64_t timeout_ns = calls_of(world, id)->redis_timeout_ns;
+    return timeout_ns != 0 ? timeout_ns : otherwise_ns;
 }
 
 /* --- starting a call -------------------------------------------------------------------------- */

@@ -2,9 +2,10 @@
  * Calls to a Redis Cluster, each of which goes to the node that serves its slot.
  *
  * The connection limit applies to each node, and a call that waits for one node lets calls to other
- * nodes pass.
+ * nodes pass.  The same holds for Sentinels' master and replicas, once reads go to the replicas.
  */
 #include "sim/call/lettuce_state.h"
+#include "sim/call/replica_reads.h"
 
 static struct slot_asker asker_of(const struct world *world, uint32_t id, uint32_t target)
 {
@@ -41,15 +42,32 @@ void call_cluster_socket(struct world *world, uint32_t id, uint32_t index, uint3
         lettuce_slots_news(world, id, index, slots_socket(world, slots, &by, what));
 }
 
-uint32_t call_cluster_node(const struct world *world, const struct call_target *target,
-                           const struct outgoing_call *call)
+uint32_t call_slot(const struct outgoing_call *call)
 {
     const struct call_request *request = &call->request;
     if (call_has(call, CALL_HAS_SLOT))
-        return slots_node_of_slot(world, &target->slots, request->slot);
-    return slots_node_of(world, &target->slots,
-                         call_has(call, CALL_GENERATED) ? request->key
-                                                        : request->message.command.key);
+        return request->slot;
+    return slot_of_number(call_has(call, CALL_GENERATED) ? request->key
+                                                         : request->message.command.key);
+}
+
+uint32_t call_cluster_node(const struct world *world, const struct call_target *target,
+                           const struct outgoing_call *call)
+{
+    return slots_node_of_slot(world, &target->slots, call_slot(call));
+}
+
+uint32_t call_node_connections(const struct world *world, const struct call_target *target,
+                               uint32_t node)
+{
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < target->node_pools.count; i++) {
+        const struct node_pool *pool = vector_at(&world->region, &target->node_pools, i);
+        if (node != 0 && pool->node == node)
+            return pool->connections;
+        others += pool->connections;
+    }
+    return node != 0 ? 0 : target->connection_count - others;
 }
 
 struct node_pool *call_node_pool(struct world *world, struct call_target *target, uint32_t node)
@@ -91,7 +109,12 @@ static void assign_nodes(struct world *world, uint32_t id, struct call_target *t
     uint32_t sequence = last != 0 ? outgoing_at(world, id, last)->sequence : 0;
     for (struct outgoing_call *c; call != 0; call = c->after) {
         c = outgoing_at(world, id, call);
-        c->node = c->node != 0 ? c->node : call_cluster_node(world, target, c);
+        const bool is_cluster = target->settings.lookup == LOOKUP_CLUSTER;
+        /* A command for a known node is prepared before it is sent, which a cluster has done. */
+        if (c->node == 0 && (c->node = replica_choose(world, id, target, c)) != 0 && !is_cluster)
+            request_prepare(world, id, c, target);
+        if (c->node == 0 && is_cluster)
+            c->node = call_cluster_node(world, target, c);
         struct node_pool *pool = call_node_pool(world, target, c->node);
         if (pool == NULL)
             return; /* The region is full, so the world stops. */
@@ -123,7 +146,9 @@ static uint32_t next_sendable(const struct world *world, uint32_t id,
         if (call == 0 || (oldest != 0 && outgoing_at(world, id, oldest)->sequence <
                                              outgoing_at(world, id, call)->sequence))
             continue;
-        if (pool->connections < target->settings.connections ||
+        const uint32_t connections =
+            pool->node != 0 ? pool->connections : call_node_connections(world, target, 0);
+        if (connections < target->settings.connections ||
             idle_connection(world, id, target, pool->node) != 0)
             oldest = call;
     }
@@ -134,10 +159,14 @@ void call_cluster_dispatch(struct world *world, uint32_t id, uint32_t index)
 {
     struct call_target *target = call_target_at(world, id, index);
     struct call_result unused;
-    if (target->slots.ranges.count == 0) {
+    const bool knows_replicas = replicas_are_known(world, id, index);
+    target->reads_replicas |= target->replica_scan != 0;
+    if (target->settings.lookup == LOOKUP_CLUSTER && target->slots.ranges.count == 0) {
         call_cluster_refresh(world, id, index);
         return;
     }
+    if (!knows_replicas)
+        return;
     assign_nodes(world, id, target);
     for (uint32_t call; (call = next_sendable(world, id, target)) != 0;) {
         uint32_t connection =

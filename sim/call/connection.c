@@ -4,6 +4,8 @@
  * The connection that was used last is used first, as in Jedis and Apache HttpClient.
  */
 #include "sim/call/lettuce_state.h"
+#include "sim/call/redisson.h"
+#include "sim/call/replica_reads.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/http.h"
@@ -30,7 +32,7 @@ static struct connecting connecting_of(const struct world *world, uint32_t id, u
     return (struct connecting){
         .component = id,
         .to = connection->node != 0 ? component_at(world, connection->node)->name : names,
-        .via = target->settings.lookup == LOOKUP_SENTINELS ? names : "",
+        .via = connection->node == 0 && target->settings.lookup == LOOKUP_SENTINELS ? names : "",
         .guide = &sentinel_guide,
         .route = &target->discovery,
         .open = connector_connect,
@@ -51,8 +53,7 @@ static bool has_too_many(struct world *world, struct call_target *target, uint32
 {
     if (target->connection_count <= target->settings.connections)
         return false;
-    const struct node_pool *pool = node != 0 ? call_node_pool(world, target, node) : NULL;
-    return pool == NULL || pool->connections > target->settings.connections;
+    return call_node_connections(world, target, node) > target->settings.connections;
 }
 
 void call_connection_open(struct world *world, uint32_t id, uint32_t call)
@@ -163,10 +164,18 @@ COLD static bool connection_lost(struct world *world, uint32_t id, uint32_t inde
     struct call_connection *connection = call_connection_at(world, id, index);
     enum refusal why =
         connection->state == CONNECTION_IS_OPENING ? REFUSED_CONNECT : REFUSED_BROKEN;
-    if (connection->call != 0)
-        failure_log(world, id, &connection->on, why, NULL);
     if (!closed)
         connection->on.socket = 0;
+    if (connection->state == CONNECTION_IS_BUSY && connection->is_redis &&
+        redisson_awaits_timeout(world, id, connection->call)) {
+        const uint32_t target = connection->target;
+        outgoing_at(world, id, connection->call)->state = ATTEMPT_ORPHANED;
+        call_connection_close(world, id, index);
+        call_cluster_refresh(world, id, target);
+        return false;
+    }
+    if (connection->call != 0)
+        failure_log(world, id, &connection->on, why, NULL);
     return connection_fail(world, id, index, why, result);
 }
 
@@ -303,7 +312,16 @@ COLD static bool other_event(struct world *world, uint32_t id, uint32_t index,
         return sentinel_event(world, id, index, what, result);
     if (call_is_exchange(world, connection->on.to))
         return exchange_event(world, id, index, what, result);
-    if (what == SOCKET_CONNECTED) {
+    if (what == SOCKET_CONNECTED && !connection->dedicated &&
+        calls_of(world, id)->read_mode != READ_MODE_MASTER &&
+        call_target_at(world, id, connection->target)->settings.lookup == LOOKUP_CLUSTER) {
+        replica_reads_enable(world, id, connection->on.socket);
+        return false;
+    }
+    /* While the connection is opening, the only reply is that to READONLY. */
+    if (what == SOCKET_CONNECTED ||
+        (what == SOCKET_READABLE && connection->state == CONNECTION_IS_OPENING &&
+         tcp_receive(world, connection->on.socket, id, &(struct message){0}))) {
         connection->is_redis = connection->on.to != 0 && resp_is_target(world, connection->on.to);
         connection->is_pooled = !connection->dedicated;
         return request_send(world, id, index, result);
@@ -331,8 +349,11 @@ __attribute__((flatten)) bool calls_socket(struct world *world, uint32_t id, uin
             .news = CALL_OTHER_SOCKET, .caller = index, .why = what, .to = socket};
         return true;
     }
-    if ((cookie & SLOTS_COOKIE_BIT) != 0) {
-        call_cluster_socket(world, id, index, socket, what);
+    if ((cookie & (SLOTS_COOKIE_BIT | SCAN_COOKIE_BIT)) != 0) {
+        if ((cookie & SLOTS_COOKIE_BIT) != 0)
+            call_cluster_socket(world, id, index, socket, what);
+        else
+            replica_scan_socket(world, id, index, socket, what);
         return false;
     }
     if ((cookie & LETTUCE_COOKIE_BIT) != 0) {

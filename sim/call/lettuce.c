@@ -3,12 +3,13 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
-#include "sim/net/resp_target.h"
 
 /* --- settings --------------------------------------------------------------------------------- */
 
-void lettuce_configure(struct world *world, uint32_t id, unsigned first, uint64_t timeout_ns)
+void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
+                       uint64_t timeout_ns)
 {
+    const unsigned first = rows.lettuce;
     struct calls *calls = calls_of(world, id);
     if (calls->lettuce == 0 && parameter_get(world, id, first + LETTUCE_CLIENT) != 0)
         calls->lettuce = arena_take(&world->region, sizeof(struct lettuce));
@@ -24,6 +25,14 @@ void lettuce_configure(struct world *world, uint32_t id, unsigned first, uint64_
             lettuce_retire(world, id, 0);
         lettuce->settings[i] = value;
     }
+    for (unsigned i = 0; i < KEEPALIVE_OPTIONS; i++) {
+        uint64_t value = parameter_get(world, id, rows.keepalive + i);
+        if (value != lettuce->keepalive[i])
+            lettuce_retire(world, id, 0);
+        lettuce->keepalive[i] = value;
+    }
+    lettuce->adaptive_timeout_ns =
+        parameter_get(world, id, rows.options + REDIS_OPTION_ADAPTIVE_TIMEOUT);
     for (uint32_t index = 1; index <= calls->targets.count; index++)
         if (!call_target_at(world, id, index)->is_reserved)
             lettuce_target_update(world, id, call_target_at(world, id, index));
@@ -34,9 +43,8 @@ bool lettuce_serves(const struct world *world, uint32_t id, const char *names,
 {
     if (calls_of(world, id)->lettuce == 0 || lettuce_of(world, id)->settings[LETTUCE_CLIENT] == 0)
         return false;
-    uint32_t first = component_named(world, names, 0);
-    return lookup != LOOKUP_DIRECT ||
-           (first == 0 ? previous && names[0] != 0 : resp_is_target(world, first));
+    return call_names_are_redis(world, names, lookup) ||
+           (previous && names[0] != 0 && component_named(world, names, 0) == 0);
 }
 
 void lettuce_target_update(struct world *world, uint32_t id, struct call_target *target)
@@ -100,6 +108,11 @@ void lettuce_submit(struct world *world, uint32_t id, uint32_t call)
             return;
         lettuce_close(world, id, index, REFUSED_CONNECT);
     }
+    /* The command timeout starts only when the thread has the connection. */
+    if (endpoint_awaits_first_connection(lettuce_endpoint_at(world, id, index)))
+        world_cancel_timer(world, &c->timer);
+    else if (c->timer == 0)
+        call_timer_ensure(world, id, call);
     c->state = ATTEMPT_BUFFERED;
     c->carrier = index;
     row_list_put_last(outgoing_links(world, id), &lettuce_endpoint_at(world, id, index)->buffered,

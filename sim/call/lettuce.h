@@ -3,15 +3,15 @@
  *
  * All commands for a target share one connection, and Redis answers them in order.  While that
  * connection is down, commands wait in a buffer and the client reconnects with a backoff.  A
- * timeout never closes the connection.  Each pipeline opens a connection of its own.  Locks and a
- * chat's bus do not use this client.
+ * timeout never closes the connection.  Each pipeline opens a connection of its own.  Locks do not
+ * use this client.
  *
- * The owner has LETTUCE_PARAMETER_ROWS in its table, and calls lettuce_configure before it sets
- * its targets.
+ * The owner has LETTUCE_PARAMETER_ROWS in its table, which redis_client_configure reads.
  */
 #ifndef SIM_CALL_LETTUCE_H
 #define SIM_CALL_LETTUCE_H
 
+#include "sim/call/redis_options.h"
 #include "sim/call/target.h"
 
 enum lettuce_parameter {
@@ -25,14 +25,19 @@ enum lettuce_parameter {
     LETTUCE_PARAMETERS
 };
 
-#define LETTUCE_TIMEOUT_NS (60 * SECOND_NS) /* TRUTH lettuce.defaults */
-
-/* Reads the rows from the index `first` on.  `timeout_ns` is the command timeout of the routes'
- * targets, or 0 for Lettuce's default.  A setting that a connection depends on replaces it. */
-void lettuce_configure(struct world *world, uint32_t id, unsigned first, uint64_t timeout_ns);
+/* TRUTH lettuce.defaults */
+#define LETTUCE_TIMEOUT_NS         (60 * SECOND_NS)
+#define LETTUCE_CONNECT_TIMEOUT_NS (10 * SECOND_NS)
 
 /* Whether Lettuce carries the calls to these names.  `previous` counts if they were removed. */
 bool lettuce_serves(const struct world *world, uint32_t id, const char *names,
                     enum call_lookup lookup, bool previous);
+
+/* Returns the delay before the reconnect attempt with this number, which counts from 1.  The timer
+ * fires on ticks that count from `timer_start_ns`. */
+uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_t attempt,
+                                 uint64_t timer_start_ns);
+/* Makes a target look up its master again, unless it is connected to this one. */
+void lettuce_follow_master(struct world *world, uint32_t id, uint32_t target, uint32_t master);
 
 #endif

@@ -1,11 +1,12 @@
 /* How an endpoint connects, and how it reconnects (Lettuce's ConnectionWatchdog). */
+#include <assert.h>
+
 #include "sim/call/lettuce_state.h"
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
 #include "sim/sentinel/sentinel.h"
 
 /* TRUTH lettuce.defaults */
-#define CONNECT_TIMEOUT_NS    (10 * SECOND_NS)
 #define TIMER_TICK_NS         (100 * MS_NS) /* Netty's HashedWheelTimer fires only on its ticks. */
 #define PERSISTENT_RECONNECTS 5u
 
@@ -63,18 +64,18 @@ void lettuce_timer_fired(struct world *world, uint32_t id, uint32_t index)
 uint64_t lettuce_connect_timeout(const struct world *world, uint32_t id, uint32_t target)
 {
     uint64_t timeout_ns = call_target_at(world, id, target)->settings.timeout_ns;
-    return timeout_ns < CONNECT_TIMEOUT_NS ? timeout_ns : CONNECT_TIMEOUT_NS;
+    return timeout_ns < LETTUCE_CONNECT_TIMEOUT_NS ? timeout_ns : LETTUCE_CONNECT_TIMEOUT_NS;
 }
 
 /* TRUTH lettuce.backoff */
-static uint64_t reconnect_delay(const struct world *world, uint32_t id,
-                                const struct lettuce_endpoint *endpoint)
+uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_t attempt,
+                                 uint64_t timer_start_ns)
 {
+    assert(attempt != 0);
     uint64_t max_ns = lettuce_of(world, id)->settings[LETTUCE_RECONNECT_DELAY];
-    uint64_t delay_ns = endpoint->attempts > 32 ? max_ns : MS_NS << (endpoint->attempts - 1);
+    uint64_t delay_ns = attempt > 32 ? max_ns : MS_NS << (attempt - 1);
     delay_ns = delay_ns < max_ns ? delay_ns : max_ns;
-    return delay_ns + TIMER_TICK_NS -
-           (world->now_ns + delay_ns - endpoint->created_ns) % TIMER_TICK_NS;
+    return delay_ns + TIMER_TICK_NS - (world->now_ns + delay_ns - timer_start_ns) % TIMER_TICK_NS;
 }
 
 /* --- connecting ------------------------------------------------------------------------------- */
@@ -101,6 +102,14 @@ static void socket_opened(struct world *world, uint32_t id, uint32_t index)
     uint64_t user_timeout_ns = lettuce_of(world, id)->settings[LETTUCE_TCP_USER_TIMEOUT];
     if (endpoint->on.socket != 0 && user_timeout_ns != 0)
         tcp_set_option(world, endpoint->on.socket, id, TCP_OPTION_USER_TIMEOUT, user_timeout_ns);
+    const uint64_t *keepalive = lettuce_of(world, id)->keepalive;
+    const uint32_t socket = endpoint->on.socket;
+    if (socket != 0 && keepalive[KEEPALIVE_ENABLED] != 0) {
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPIDLE, keepalive[KEEPALIVE_IDLE]);
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPINTVL, keepalive[KEEPALIVE_INTERVAL]);
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPCNT, keepalive[KEEPALIVE_COUNT]);
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPALIVE, 1);
+    }
     lettuce_timer_set(world, id, index, lettuce_connect_timeout(world, id, endpoint->target));
 }
 
@@ -132,6 +141,31 @@ void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned wh
     calls_of(world, id)->lettuce_has_work = 1;
 }
 
+void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    const uint32_t call = endpoint->buffered.first;
+    assert(endpoint->last == 0);
+    if (!endpoint_awaits_first_connection(endpoint) || call == endpoint->buffered.last) {
+        lettuce_close(world, id, index, REFUSED_CONNECT);
+        return;
+    }
+    socket_release(world, id, endpoint);
+    lettuce_timer_set(world, id, index, 0);
+    endpoint->state = ENDPOINT_WAITING;
+    endpoint->is_due = 1; /* The next thread gets the lock, and connects at once. */
+    /* Only the thread that held the lock fails, so its call moves to a closed endpoint. */
+    const uint32_t closed = lettuce_create(world, id, endpoint->target, ENDPOINT_COMMANDS, 0);
+    if (closed == 0)
+        return; /* The region is full, so the world stops. */
+    lettuce_close(world, id, closed, REFUSED_CONNECT);
+    row_list_take_out(outgoing_links(world, id), &lettuce_endpoint_at(world, id, index)->buffered,
+                      call);
+    row_list_put_last(outgoing_links(world, id), &lettuce_endpoint_at(world, id, closed)->buffered,
+                      call);
+    outgoing_at(world, id, call)->carrier = closed;
+}
+
 void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
@@ -140,13 +174,14 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
         if (endpoint_has_commands(endpoint))
             component_log_often(world, id,
                                 "RedisConnectionFailureException: Unable to connect to Redis");
-        lettuce_close(world, id, index, REFUSED_CONNECT);
+        lettuce_first_attempt_fail(world, id, index);
         return;
     }
     socket_release(world, id, endpoint);
     endpoint->state = ENDPOINT_WAITING;
     endpoint->attempts++;
-    lettuce_timer_set(world, id, index, reconnect_delay(world, id, endpoint));
+    lettuce_timer_set(world, id, index,
+                      lettuce_reconnect_delay(world, id, endpoint->attempts, endpoint->created_ns));
 }
 
 /* If no Sentinel answers, the watchdog uses the previous address. */
@@ -251,6 +286,9 @@ void lettuce_maintain(struct world *world, uint32_t id, uint32_t index)
             return;
         }
         lettuce_timer_set(world, id, index, 0);
+        for (uint32_t call = endpoint->buffered.first; endpoint->last == 0 && call != 0;
+             call = outgoing_at(world, id, call)->after)
+            call_timer_ensure(world, id, call);
         endpoint->state = ENDPOINT_ACTIVE;
         endpoint->last = endpoint->on.to;
         if (endpoint->attempts != 0)

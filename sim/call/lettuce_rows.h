@@ -12,10 +12,10 @@
     [(first) + LETTUCE_CLIENT] = {"redis_client", UNIT_CHOICE, 0, 0, "pool", "pool|lettuce", true, \
         "Redis client. pool sends one command at a time on each connection, like Jedis. lettuce " \
         "is Spring Boot's default: it shares one connection, buffers commands while Redis is " \
-        "down, and waits 60s unless calls_timeout is set", \
+        "down, and waits 60s unless redis_timeout or calls_timeout is set", \
         "Redis 클라이언트. pool은 Jedis처럼 커넥션마다 명령을 하나씩 보냅니다. lettuce는 Spring " \
         "Boot의 기본값으로, 커넥션 하나를 공유하고 Redis가 다운된 동안 명령을 버퍼에 보관하며 " \
-        "calls_timeout을 지정하지 않으면 60s를 기다립니다"}, \
+        "redis_timeout이나 calls_timeout을 지정하지 않으면 60s를 기다립니다"}, \
     [(first) + LETTUCE_DISCONNECTED_BEHAVIOR] = {"disconnectedBehavior", UNIT_CHOICE, 0, 0, \
         "accept_commands", "accept_commands|reject_commands", true, \
         "Whether Lettuce buffers or rejects new commands while it reconnects", \
@@ -37,9 +37,9 @@
         "뒤에만 마스터를 다시 조회합니다"}, \
     [(first) + LETTUCE_REFRESH_ADAPTIVE] = {"cluster.refresh.adaptive", UNIT_BOOLEAN, 0, 1, "no", \
         NULL, true, "Lettuce reloads a Redis Cluster's slot map after a MOVED or five " \
-        "reconnect attempts, at most once in 30s", \
+        "reconnect attempts, at most once per adaptiveRefreshTriggersTimeout", \
         "MOVED를 받거나 재연결을 5번 시도하면 Lettuce가 Redis Cluster의 슬롯 정보를 갱신합니다. " \
-        "30s에 최대 한 번입니다"}, \
+        "adaptiveRefreshTriggersTimeout마다 최대 한 번입니다"}, \
     [(first) + LETTUCE_REFRESH_PERIOD] = {"cluster.refresh.period", UNIT_DURATION, 100 * MS_NS, \
         LETTUCE_DAY_NS, "off", "off=0", true, \
         "Interval at which Lettuce reloads a Redis Cluster's slot map", \

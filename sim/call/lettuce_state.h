@@ -15,7 +15,9 @@
 struct lettuce {
     struct rows endpoints;
     uint64_t settings[LETTUCE_PARAMETERS];
-    uint64_t timeout_ns; /* The command timeout of the routes' targets. */
+    uint64_t keepalive[KEEPALIVE_OPTIONS];
+    uint64_t adaptive_timeout_ns; /* The minimum interval between adaptive refreshes. */
+    uint64_t timeout_ns;          /* The command timeout of the routes' targets. */
 };
 
 enum endpoint_role {
@@ -74,6 +76,15 @@ static inline bool endpoint_has_commands(const struct lettuce_endpoint *endpoint
     return endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_PIPELINE;
 }
 
+/* Until the shared connection exists, Spring Data Redis lets one thread at a time try to connect.
+ * The others wait for its lock without a timeout, and then each makes an attempt of its own.  With
+ * a cluster, that attempt loads the slot map. */
+static inline bool endpoint_awaits_first_connection(const struct lettuce_endpoint *endpoint)
+{
+    return endpoint->last == 0 && endpoint->node == 0 && endpoint->state != ENDPOINT_CLOSED &&
+           (endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_SLOT_LOOKUP);
+}
+
 /* A route's target also carries locks, which stay in the pool as Redisson's do. */
 static inline bool lettuce_carries(const struct call_target *target, const struct outgoing_call *c)
 {
@@ -82,6 +93,10 @@ static inline bool lettuce_carries(const struct call_target *target, const struc
 }
 
 /* lettuce.c */
+/* `timeout_ns` is the command timeout of the routes' targets, or 0 for Lettuce's default.  A
+ * setting that a connection depends on replaces it. */
+void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
+                       uint64_t timeout_ns);
 /* Decides whether Lettuce carries the commands for a route's target. */
 void lettuce_target_update(struct world *world, uint32_t id, struct call_target *target);
 void lettuce_submit(struct world *world, uint32_t id, uint32_t call);
@@ -108,6 +123,8 @@ uint64_t lettuce_connect_timeout(const struct world *world, uint32_t id, uint32_
 void lettuce_connect(struct world *world, uint32_t id, uint32_t index);
 /* Gives up the socket.  The endpoint reconnects, unless it has never been connected. */
 void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index);
+/* An attempt to connect has failed, and the endpoint has never been connected. */
+void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index);
 void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned why);
 void lettuce_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
                     enum socket_event what);

@@ -9,8 +9,7 @@
 #include "sim/net/redis_string.h"
 #include "sim/net/resp.h"
 
-#define SENTINEL_REFRESH_DELAY_NS (5 * SECOND_NS)  /* TRUTH lettuce.read-from */
-#define ADAPTIVE_REFRESH_GAP_NS   (30 * SECOND_NS) /* TRUTH lettuce.defaults */
+#define SENTINEL_REFRESH_DELAY_NS (5 * SECOND_NS) /* TRUTH lettuce.read-from */
 
 /* --- Redis Cluster ---------------------------------------------------------------------------- */
 
@@ -48,7 +47,7 @@ void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target, enum 
     if (index == 0 || news == SLOTS_AWAITED)
         return;
     if (call_target_at(world, id, target)->slots.ranges.count == 0) {
-        lettuce_close(world, id, index, REFUSED_CONNECT);
+        lettuce_first_attempt_fail(world, id, index);
         return;
     }
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
@@ -70,7 +69,8 @@ void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target)
     if (index == 0 || lettuce_of(world, id)->settings[LETTUCE_REFRESH_ADAPTIVE] == 0 ||
         world->now_ns < lettuce_endpoint_at(world, id, index)->quiet_until_ns)
         return;
-    lettuce_endpoint_at(world, id, index)->quiet_until_ns = world->now_ns + ADAPTIVE_REFRESH_GAP_NS;
+    lettuce_endpoint_at(world, id, index)->quiet_until_ns =
+        world->now_ns + lettuce_of(world, id)->adaptive_timeout_ns;
     slots_reload(world, id, index);
 }
 
@@ -121,6 +121,14 @@ void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target)
     uint32_t index = lettuce_create(world, id, target, ENDPOINT_MASTER_LOOKUP, 0);
     if (index != 0)
         lettuce_timer_set(world, id, index, SENTINEL_REFRESH_DELAY_NS);
+}
+
+void lettuce_follow_master(struct world *world, uint32_t id, uint32_t target, uint32_t master)
+{
+    uint32_t index = lettuce_find(world, id, target, ENDPOINT_COMMANDS, 0);
+    uint32_t last = index != 0 ? lettuce_endpoint_at(world, id, index)->last : 0;
+    if (last != 0 && last != master)
+        lettuce_retire(world, id, target);
 }
 
 void lettuce_activated(struct world *world, uint32_t id, uint32_t index)

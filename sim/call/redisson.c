@@ -17,6 +17,13 @@ uint64_t redisson_delay_ns(struct world *world, uint32_t id, unsigned attempt)
     return (half_ms + stream_below(&cures_of(world, id)->jitter, half_ms + 1)) * MS_NS;
 }
 
+bool redisson_awaits_timeout(const struct world *world, uint32_t id, uint32_t call)
+{
+    const struct outgoing_call *c = outgoing_at(world, id, call);
+    return calls_of(world, id)->uses_redisson && !call_has(c, CALL_SUBSCRIBES) &&
+           (c->timer != 0 || c->expired);
+}
+
 static bool is_repeatable(struct world *world, const struct outgoing_call *call,
                           const struct call_settings *settings)
 {

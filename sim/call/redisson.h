@@ -16,6 +16,10 @@
 /* Draws the delay that follows the attempt with this number, which counts from 0. */
 uint64_t redisson_delay_ns(struct world *world, uint32_t id, unsigned attempt);
 
+/* Whether a command that was sent outlives its connection.  Redisson fails only unsent commands
+ * when a connection closes, so this one ends with its timeout. */
+bool redisson_awaits_timeout(const struct world *world, uint32_t id, uint32_t call);
+
 /* An attempt has failed with `why` (enum refusal).  Returns true if the call now waits in the state
  * ATTEMPT_RESENDING, until its timer fires. */
 bool redisson_resends(struct world *world, uint32_t id, uint32_t call, unsigned why);

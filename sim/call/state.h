@@ -14,6 +14,7 @@ enum attempt_state {
     ATTEMPT_CONNECTED, /* `carrier` is a connection, which may still be opening. */
     ATTEMPT_IN_POOL,   /* `carrier` is a transaction of sim/pool. */
     ATTEMPT_DELEGATED,
+    ATTEMPT_ORPHANED, /* Its connection has closed, but Redisson waits for the timeout. */
     ATTEMPT_BUFFERED, /* `carrier` is an endpoint of Lettuce, which has not sent the command. */
     ATTEMPT_IN_FLIGHT /* That endpoint has sent it. */
 };
@@ -55,6 +56,8 @@ static inline bool call_has(const struct outgoing_call *call, unsigned flags)
 
 /* call.c */
 void call_enqueue(struct world *world, uint32_t id, uint32_t call);
+/* Starts the attempt's timeout, unless it is running or has expired. */
+void call_timer_ensure(struct world *world, uint32_t id, uint32_t call);
 /* Sends an attempt that Lettuce has given back, with the target's current settings. */
 void call_dispatch_again(struct world *world, uint32_t id, uint32_t call);
 /* As call_finish, for a result whose `to`, `write` and `response` are already filled in. */
@@ -121,10 +124,14 @@ static inline void call_writes_failed(struct world *world, const struct outgoing
 
 /* cluster.c */
 #define SLOTS_COOKIE_BIT (1ull << 32) /* The lower half of such a cookie is a target. */
+uint32_t call_slot(const struct outgoing_call *call);
 uint32_t call_cluster_node(const struct world *world, const struct call_target *target,
                            const struct outgoing_call *call);
 /* Creates the node's pool if necessary.  Returns NULL if the region is full. */
 struct node_pool *call_node_pool(struct world *world, struct call_target *target, uint32_t node);
+/* Counts the connections to a node.  Node 0 is the master that the Sentinels name. */
+uint32_t call_node_connections(const struct world *world, const struct call_target *target,
+                               uint32_t node);
 void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *target,
                           uint32_t call);
 void call_cluster_dispatch(struct world *world, uint32_t id, uint32_t index);

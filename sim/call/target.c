@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/call/lettuce_state.h"
+#include "sim/call/replica_reads.h"
 #include "sim/engine/depend.h"
 #include "sim/engine/resource.h"
 #include "sim/net/resp_target.h"
@@ -18,6 +19,12 @@ enum call_lookup call_lookup_of(const struct world *world, const char *names,
     return slots_are_asked(world, names) ? LOOKUP_CLUSTER : LOOKUP_DIRECT;
 }
 
+bool call_names_are_redis(const struct world *world, const char *names, enum call_lookup lookup)
+{
+    uint32_t first = component_named(world, names, 0);
+    return lookup != LOOKUP_DIRECT || (first != 0 && resp_is_target(world, first));
+}
+
 void call_targets_reserve(struct world *world, uint32_t id, uint32_t count)
 {
     for (struct call_target *target; count-- > 0;)
@@ -30,6 +37,7 @@ void call_target_set(struct world *world, uint32_t id, uint32_t index, const cha
 {
     struct call_target *target = call_target_at(world, id, index);
     if (strcmp(call_target_names(world, target), names) != 0) {
+        replica_scan_stop(world, id, target, true);
         string_give(world, target->names);
         target->names = string_take(world, names);
     }

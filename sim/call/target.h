@@ -71,6 +71,8 @@ struct call_target {
     struct slot_map slots;
     struct vector node_pools;
     struct call_settings settings;
+    ref replica_scan;        /* The state of sim/call/replica_reads.c, or 0. */
+    uint32_t reads_replicas; /* It has had one, so its connections may lead to several nodes. */
 };
 
 enum call_connection_state { CONNECTION_IS_IDLE = 1, CONNECTION_IS_OPENING, CONNECTION_IS_BUSY };
@@ -130,6 +132,8 @@ uint32_t call_target_first(const struct world *world, struct call_target *target
 void call_target_reconnect(struct world *world, uint32_t id, uint32_t target);
 uint32_t call_target_gate(struct world *world, uint32_t id, uint32_t index);
 
+/* Whether these names lead to Redis. */
+bool call_names_are_redis(const struct world *world, const char *names, enum call_lookup lookup);
 /* How these names lead to a target.  It is `otherwise` if the first one has been removed. */
 enum call_lookup call_lookup_of(const struct world *world, const char *names,
                                 enum call_lookup otherwise);

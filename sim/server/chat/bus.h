@@ -37,6 +37,7 @@ struct subscription {
     struct vector sentinels; /* The connections that listen for +switch-master. */
     event_id monitor_event;
     uint64_t monitor_ns;
+    uint64_t attempts; /* Reconnect attempts since the subscription was lost. */
 };
 
 struct server;

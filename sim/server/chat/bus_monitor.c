@@ -131,6 +131,8 @@ static void master_reported(struct world *world, uint32_t id, uint32_t index, ui
             call_target_at(world, id, bus)->settings.lookup == LOOKUP_SENTINELS)
             call_target_reconnect(world, id, bus);
     }
+    if (call_target_at(world, id, bus)->settings.lookup == LOOKUP_SENTINELS)
+        lettuce_follow_master(world, id, bus, master);
     subscription_follow(world, id, master);
 }
 

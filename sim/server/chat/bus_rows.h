@@ -2,6 +2,7 @@
 #ifndef SIM_SERVER_BUS_ROWS_H
 #define SIM_SERVER_BUS_ROWS_H
 
+#include "sim/call/redis_options.h"
 #include "sim/kafka/producing.h"
 
 /* clang-format off */
@@ -21,17 +22,11 @@
         "요청마다 메시지를 발행하는 RabbitMQ 또는 Kafka. 채팅의 메시지 서버는 받은 메시지를 " \
         "여기에 발행하며, 이때는 스토어도 지정할 수 있습니다"}, \
     [SERVER_SO_KEEPALIVE] = {"so_keepalive", UNIT_BOOLEAN, 0, 1, "no", NULL, true, \
-        "Sets SO_KEEPALIVE on the connections to a Redis or RabbitMQ bus, so that a subscriber " \
-        "detects a half-open connection", \
-        "Redis, RabbitMQ 버스 커넥션에 SO_KEEPALIVE를 설정해 구독자가 half-open 커넥션을 " \
-        "감지하게 합니다"}, \
-    [SERVER_TCP_KEEPIDLE] = {"tcp_keepidle", UNIT_DURATION, SECOND_NS, YEAR_NS, "2h", NULL, true, \
-        "Idle time before the first keepalive probe", "첫 keepalive 프로브까지의 유휴 시간"}, \
-    [SERVER_TCP_KEEPINTVL] = {"tcp_keepintvl", UNIT_DURATION, SECOND_NS, YEAR_NS, "75s", NULL, \
-        true, "Interval between keepalive probes", "keepalive 프로브 간격"}, \
-    [SERVER_TCP_KEEPCNT] = {"tcp_keepcnt", UNIT_COUNT, 1, 127, "9", NULL, true, \
-        "Unanswered keepalive probes before the connection is dropped", \
-        "연결을 끊기까지 허용하는 keepalive 프로브 실패 횟수"}, \
+        "Sets SO_KEEPALIVE on Lettuce's connections and on those to a Redis or RabbitMQ bus, so " \
+        "that the server detects a half-open connection", \
+        "Lettuce 커넥션과 Redis, RabbitMQ 버스 커넥션에 SO_KEEPALIVE를 설정해 half-open 커넥션을 " \
+        "감지합니다"}, \
+    KEEPALIVE_TIMING_ROWS(SERVER_SO_KEEPALIVE), \
     [SERVER_FOLLOW_FAILOVER] = {"follow_failover", UNIT_BOOLEAN, 0, 1, "yes", NULL, true, \
         "With Sentinels as the bus, reconnects on +switch-master. With no, the server looks up " \
         "the master only after a connection fails", \

@@ -1,6 +1,6 @@
 /*
- * Lettuce under random faults and changes, with one Redis, Sentinels and a cluster.  The world
- * stays consistent, no thread is left waiting, and requests succeed again in the end.
+ * Lettuce and Redisson under random faults and changes, with one Redis, Sentinels and a cluster.
+ * The world stays consistent, no thread is left waiting, and requests succeed again in the end.
  */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/plain_world.h"
@@ -34,42 +34,48 @@ static const char *const setup[] = {
     "add client phones on users-1 to=shop route=mixed keys=20 rate=30/s timeout=3s"};
 
 /* A command that does not fit the moment is refused. */
-static const char *const events[] = {"kill shop",
-                                     "restart job after 100ms",
-                                     "pause shop for 2500ms",
-                                     "pause job for 700ms",
-                                     "restart other after 300ms",
-                                     "restart red after 2s",
-                                     "restart n2 after 1s",
-                                     "restart s3 after 1s",
-                                     "pause other for 2500ms",
-                                     "pause red for 3s",
-                                     "power-cut redis-1",
-                                     "power-on redis-1",
-                                     "cut app-1 redis-3 for 1s",
-                                     "cut app-1 redis-2 for 3s",
-                                     "tell other CLIENT KILL TYPE normal",
-                                     "tell s2 SENTINEL FAILOVER red",
-                                     "set shop redis_client=pool",
-                                     "set shop redis_client=lettuce",
-                                     "set shop redis_client=lettuce retry=2 breaker=yes",
-                                     "set shop lettuce.read-from=upstream",
-                                     "set job lettuce.read-from=upstream",
-                                     "set shop lettuce.read-from=none",
-                                     "set shop disconnectedBehavior=reject_commands",
-                                     "set shop disconnectedBehavior=accept_commands",
-                                     "set shop tcpUserTimeout=500ms",
-                                     "set shop cluster.refresh.period=200ms",
-                                     "set shop cluster.refresh.adaptive=yes",
-                                     "set shop calls_timeout=200ms",
-                                     "set shop cache=\"\"",
-                                     "set shop cache=other single_flight=yes",
-                                     "set shop cache=s1,s2,s3",
-                                     "set shop sessions=other",
-                                     "set shop via=\"\" calls=db calls_op=select",
-                                     "set shop via=\"\" calls=other calls_op=incr",
-                                     "set shop calls=red via=s1,s2,s3 calls_op=set",
-                                     "set shop calls=n1 via=n1,n2 calls_op=set"};
+static const char *const events[] = {
+    "kill shop",
+    "restart job after 100ms",
+    "pause shop for 2500ms",
+    "pause job for 700ms",
+    "restart other after 300ms",
+    "restart red after 2s",
+    "restart n2 after 1s",
+    "restart s3 after 1s",
+    "pause other for 2500ms",
+    "pause red for 3s",
+    "power-cut redis-1",
+    "power-on redis-1",
+    "cut app-1 redis-3 for 1s",
+    "cut app-1 redis-2 for 3s",
+    "tell other CLIENT KILL TYPE normal",
+    "tell s2 SENTINEL FAILOVER red",
+    "set shop redis_client=pool",
+    "set shop redis_client=lettuce",
+    "set shop redis_client=lettuce retry=2 breaker=yes",
+    "set shop lettuce.read-from=upstream",
+    "set job lettuce.read-from=upstream",
+    "set shop lettuce.read-from=none",
+    "set shop disconnectedBehavior=reject_commands",
+    "set shop disconnectedBehavior=accept_commands",
+    "set shop tcpUserTimeout=500ms",
+    "set shop cluster.refresh.period=200ms",
+    "set shop cluster.refresh.adaptive=yes",
+    "set shop calls_timeout=200ms",
+    "set shop spring.data.redis.timeout=300ms",
+    "set shop so_keepalive=yes tcp_keepidle=1s tcp_keepintvl=1s tcp_keepcnt=2",
+    "set shop redis_client=pool readMode=slave retryAttempts=1",
+    "set job redis_client=pool readMode=master_slave",
+    "set shop readMode=master",
+    "set shop cache=\"\"",
+    "set shop cache=other single_flight=yes",
+    "set shop cache=s1,s2,s3",
+    "set shop sessions=other",
+    "set shop via=\"\" calls=db calls_op=select",
+    "set shop via=\"\" calls=other calls_op=incr",
+    "set shop calls=red via=s1,s2,s3 calls_op=set",
+    "set shop calls=n1 via=n1,n2 calls_op=set"};
 
 static void assert_consistent(struct world *world, uint64_t seed)
 {
