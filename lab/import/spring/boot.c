@@ -1,81 +1,13 @@
-/* Reads the version from Gradle and Maven files, and knows which versions read which keys. */
+/* Knows which versions of Spring Boot read which keys, and reports the others. */
 #include "lab/import/spring/boot.h"
 
-#include <ctype.h>
 #include <strings.h>
 
 #include "lab/base/files/alloc.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
 #define ANY_LATER  9999U
-
-/* --- the version --- */
-
-/* Build files spell the version in many ways, but the letters before the number are few. */
-static uint32_t version_parse(const char **at)
-{
-    char letters[64];
-    struct text text = TEXT_CLEARED(letters);
-    const char *digit = *at;
-    for (; *digit && !isdigit((unsigned char)*digit) && !text.cut; digit++)
-        if (isalpha((unsigned char)*digit))
-            text_add_char(&text, *digit);
-    if (*digit < '1' || *digit > '9' || digit[1] != '.' || !isdigit((unsigned char)digit[2]) ||
-        !import_has_word(letters, "orgspringframeworkbootversion|springbootversion|springboot|"
-                                  "springbootgradleplugin|springbootdependencies|"
-                                  "springbootstarterparentartifactidversion|"
-                                  "springbootdependenciesartifactidversion"))
-        return 0;
-    *at = digit;
-    return 100 * (uint32_t)(*digit - '0') + (uint32_t)(strtoul(digit + 2, NULL, 10) % 100);
-}
-
-static uint32_t version_read(const char *text, uint32_t *line)
-{
-    for (const char *at = text; *at; at++) {
-        const char *end = strncmp(at, "<!--", 4) == 0               ? strstr(at, "-->")
-                          : strncmp(at, "//", 2) == 0 || *at == '#' ? strchr(at, '\n')
-                                                                    : NULL;
-        /* A name such as mybatis-spring-boot.version belongs to another library. */
-        bool starts_name = at == text || !(isalnum((unsigned char)at[-1]) || strchr("-_.", at[-1]));
-        uint32_t version = starts_name && strchr("sSo", *at) ? version_parse(&at) : 0;
-        if (version != 0) {
-            *line = import_line_number(text, at);
-            return version;
-        }
-        at = end ? end : at;
-    }
-    return 0;
-}
-
-void boot_version_find(struct compose *compose, struct spring *spring, const char *folder)
-{
-    const struct project *project = compose->import->project;
-    char *parent = xstrdup(folder), name[32];
-    for (size_t bytes = strlen(parent);;) {
-        const char *names = "build.gradle build.gradle.kts pom.xml gradle.properties "
-                            "gradle/libs.versions.toml settings.gradle settings.gradle.kts "
-                            "buildSrc/build.gradle buildSrc/build.gradle.kts";
-        while (spring->version == 0 && text_list_next(&names, name, sizeof name)) {
-            char *path = path_join(parent, name);
-            char *text = import_is_file(compose->import, path) ? project_read(path) : NULL;
-            spring->version = text ? version_read(text, &spring->version_line) : 0;
-            free(text);
-            if (spring->version != 0)
-                spring->version_file = path;
-            else
-                free(path);
-        }
-        if (!project || bytes <= strlen(project->prefix))
-            break;
-        parent[bytes - 1] = 0;
-        bytes = (size_t)(path_base(parent) - parent);
-        parent[bytes] = 0;
-    }
-    free(parent);
-}
-
-/* --- settings without effect --- */
+#define RETRY      "spring.rabbitmq.listener.simple.retry."
 
 /* Returns the line of the first of the words "a|b" that the text has, or 0.  With a file, `text` is
  * one of its two texts, and only the code of the active profiles counts. */
@@ -159,14 +91,15 @@ bool boot_setting_bypass(struct compose *compose, const struct compose_service *
     return true;
 }
 
-/* The versions from `first` to `last` read the keys that start with `prefix`.  The first row that
- * matches counts. */
+/* The versions from `first` to `last` read the keys that start with `prefix`.  A key is read only
+ * if all rows that match it agree. */
 static const struct key_range {
     const char *prefix, *replacement;
     uint32_t first, last;
 } key_ranges[] = {
     {"spring.redis.", "spring.data.redis.", 0, 299},
     {"spring.data.redis.lettuce.read-from", NULL, 305, ANY_LATER},
+    {"spring.data.redis.lettuce.cluster.refresh.adaptive", NULL, 0, 400},
     {"spring.data.redis.", "spring.redis.", 300, ANY_LATER},
     {"server.tomcat.max-threads", "server.tomcat.threads.max", 0, 204},
     {"server.tomcat.min-spare-threads", "server.tomcat.threads.min-spare", 0, 204},
@@ -178,6 +111,8 @@ static const struct key_range {
     {"spring.datasource.connection-timeout", "spring.datasource.hikari.connection-timeout", 0, 199},
     {"spring.rabbitmq.listener.prefetch", "spring.rabbitmq.listener.simple.prefetch", 0, 199},
     {"spring.rabbitmq.listener.concurrency", "spring.rabbitmq.listener.simple.concurrency", 0, 199},
+    {RETRY "max-attempts", RETRY "max-retries", 0, 399},
+    {RETRY "max-retries", RETRY "max-attempts", 400, ANY_LATER},
     {"spring.threads.virtual.enabled", NULL, 302, ANY_LATER},
     {"spring.http.client.", "spring.http.clients.", 304, 399},
     {"spring.http.reactiveclient.", "spring.http.clients.", 305, 399},
@@ -185,13 +120,36 @@ static const struct key_range {
     {"feign.client.", "spring.cloud.openfeign.client.", 0, 299},
     {"spring.cloud.openfeign.client.", "feign.client.", 300, ANY_LATER}};
 
+/* Returns the first row by which this version does not read the key, or NULL.  If the version is
+ * unknown, only a key that Spring Boot 3 has dropped is in doubt. */
+static const struct key_range *excluding_range_find(const char *name, uint32_t version)
+{
+    for (size_t i = 0; i < sizeof key_ranges / sizeof *key_ranges; i++) {
+        const struct key_range *range = &key_ranges[i];
+        if (strncmp(name, range->prefix, strlen(range->prefix)) == 0 &&
+            (version == 0 ? range->last < 399 : version < range->first || version > range->last))
+            return range;
+    }
+    return NULL;
+}
+
 static void obsolete_add(struct compose *compose, const struct compose_service *service,
-                         const struct property *property, const char *target, const char *other)
+                         const struct property *property, const char *target, const char *other,
+                         bool was_removed)
 {
     const struct spring *spring = service->spring;
     char detail[100], remedy[300], value[PROPERTY_VALUE_BYTES], other_value[PROPERTY_VALUE_BYTES];
     /* An app that sets both spellings loses nothing, unless they have different numbers. */
     properties_value(&spring->properties, property, value);
+    /* Attempts include the first one and retries do not, so the number changes with the key. */
+    const int difference = strcmp(other, RETRY "max-retries") == 0    ? -1
+                           : strcmp(other, RETRY "max-attempts") == 0 ? 1
+                                                                      : 0;
+    const bool is_recounted = difference != 0 && value[0] && strlen(value) < 9 &&
+                              value[strspn(value, "0123456789")] == 0 &&
+                              strtol(value, NULL, 10) + difference >= 0;
+    if (is_recounted)
+        snprintf(value, sizeof value, "%ld", strtol(value, NULL, 10) + difference);
     if (other[0] && spring_value(service, other, other_value)[0] &&
         (strcmp(value, other_value) == 0 || !spring_duration(value, &(uint64_t){0})))
         return;
@@ -199,11 +157,16 @@ static void obsolete_add(struct compose *compose, const struct compose_service *
                 TR("With Spring Boot %u.%u, nothing reads this key.",
                    "Spring Boot %u.%u 버전에서는 이 키를 읽지 않습니다."),
                 spring->version / 100, spring->version % 100);
-    text_printf(&TEXT_CLEARED(remedy),
-                other[0] ? TR("Rename the key to %s", "키를 %s(으)로 변경")
-                         : TR("Upgrade Spring Boot, or delete the key%s",
-                              "Spring Boot를 올리거나 키 삭제%s"),
-                other);
+    if (is_recounted)
+        text_printf(&TEXT_CLEARED(remedy), TR("Replace it with %s: %s", "대신 %s: %s 사용"), other,
+                    value);
+    else
+        text_printf(&TEXT_CLEARED(remedy),
+                    other[0]      ? TR("Rename the key to %s", "키를 %s(으)로 변경")
+                    : was_removed ? TR("Delete the key%s", "키 삭제%s")
+                                  : TR("Upgrade Spring Boot, or delete the key%s",
+                                       "Spring Boot를 올리거나 키 삭제%s"),
+                    other);
     no_effect_add(compose, service, property, target,
                   (struct bypass){{spring->version_file, spring->version_line}, detail, remedy});
 }
@@ -214,20 +177,16 @@ const struct property *boot_setting_find(struct compose *compose,
 {
     const struct spring *spring = service->spring;
     const struct property *property = properties_find(&spring->properties, name);
-    const struct key_range *range = key_ranges,
-                           *end = key_ranges + sizeof key_ranges / sizeof *key_ranges;
-    while (range < end && strncmp(name, range->prefix, strlen(range->prefix)) != 0)
-        range++;
-    if (!property || range == end || spring_depends_on(service, "properties-migrator") ||
-        (spring->version == 0 ? range->last >= 399
-                              : spring->version >= range->first && spring->version <= range->last))
+    const struct key_range *range = excluding_range_find(name, spring->version);
+    if (!property || !range || spring_depends_on(service, "properties-migrator"))
         return property;
     char words[300] = "";
     if (spring->version != 0 && !is_read_by_app(compose, service, property, name)) {
         /* Before 3.4, no version of the HTTP clients' keys exists. */
         if (range->replacement && (spring->version >= 304 || !strstr(name, "spring.http.")))
             snprintf(words, sizeof words, "%s%s", range->replacement, name + strlen(range->prefix));
-        obsolete_add(compose, service, property, target ? target : key, words);
+        obsolete_add(compose, service, property, target ? target : key, words,
+                     spring->version > range->last);
         return NULL;
     }
     snprintf(words, sizeof words,

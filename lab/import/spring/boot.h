@@ -4,7 +4,7 @@
 
 #include "lab/import/spring/applications.h"
 
-/* Looks in the build files of this folder and of those above it. */
+/* boot_version.c: looks in the build files of this folder and of those above it. */
 void boot_version_find(struct compose *compose, struct spring *spring, const char *folder);
 /* Records the version, the configuration that was not read, and obsolete keys. */
 void boot_facts_add(struct compose *compose, const struct compose_service *service);

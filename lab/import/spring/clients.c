@@ -2,6 +2,7 @@
 #include "lab/import/spring/clients.h"
 
 #include "lab/import/spring/boot.h"
+#include "lab/import/spring/lettuce.h"
 #include "lab/import/spring/redisson.h"
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
@@ -42,7 +43,7 @@ bool spring_keeps_sessions_in_redis(const struct compose_service *service)
     /* Since Spring Boot 3, the class path alone decides. */
     return type[0] && service->spring->version < 300
                ? import_has(type, "redis")
-               : spring_depends_on(service, "session-data-redis");
+               : spring_depends_on(service, "session-data-redis|session.data.redis");
 }
 
 /* --- Redis --- */
@@ -89,8 +90,7 @@ static void cluster_take(struct compose *compose, const struct compose_service *
 {
     struct source_line factory = spring_feature(service, FEATURE_OWN_LETTUCE),
                        periodic = spring_feature(service, FEATURE_PERIODIC_REFRESH);
-    if (spring_feature(service, FEATURE_ADAPTIVE_REFRESH).file)
-        given_try(given, "cluster.refresh.adaptive", "yes");
+    lettuce_adaptive_refresh_take(compose, service, given);
     if (periodic.file) {
         given_try(given, "cluster.refresh.period", "60s");
         import_assume_setting(
@@ -153,11 +153,17 @@ void spring_client_take(struct compose *compose, const struct compose_service *s
     const struct compose_service *used = &compose->services[place];
     if (compose_is_sql(used))
         open_in_view_take(compose, service, given);
-    if (used->part != PART_STORE || uses_redisson(service) || spring_uses_jedis(service))
+    if (used->part != PART_STORE)
+        return;
+    /* A simulated worker calls its Redis node directly. */
+    const bool has_topology = !service->works && compose_has_via(compose, (uint32_t)place);
+    if (uses_redisson(service) && has_topology)
+        redisson_read_mode_take(compose, service, given);
+    if (uses_redisson(service) || spring_uses_jedis(service))
         return;
     given_try(given, "redis_client", "lettuce");
-    /* A simulated worker calls its Redis node directly. */
-    if (!service->works && compose_has_via(compose, (uint32_t)place))
+    lettuce_keepalive_take(compose, service, given);
+    if (has_topology)
         (used->cluster ? cluster_take : sentinel_take)(compose, service, given, used->address);
 }
 
@@ -216,6 +222,30 @@ static void kafka_listener_take(struct compose *compose, const struct compose_se
         given_try(given, "max-failures", "10");
 }
 
+/* Spring Boot 3 counts three attempts, and Spring Boot 4 counts three retries after the first. */
+static void rabbit_attempts_take(struct compose *compose, const struct compose_service *service,
+                                 struct given *given)
+{
+    given_try(given, "max-failures", service->spring->version >= 400 ? "4" : "3");
+    const struct property *retries =
+        boot_setting_find(compose, service, RABBIT "retry.max-retries", "max-failures", NULL);
+    if (retries) {
+        char value[PROPERTY_VALUE_BYTES], attempts[24];
+        const size_t digits =
+            strspn(properties_value(&service->spring->properties, retries, value), "0123456789");
+        snprintf(attempts, sizeof attempts, "%lu", strtoul(value, NULL, 10) + 1);
+        if (digits != 0 && digits < 10 && !value[digits] &&
+            given_try(given, "max-failures", attempts)) {
+            compose_variable(service, retries->name);
+            import_fact(compose->import, "max-failures", NULL, retries->source, "%s: %s",
+                        retries->name, value);
+        } else {
+            runtime_unusable_note(compose, retries, value, "max-failures", NULL);
+        }
+    }
+    property_take(compose, service, given, RABBIT "retry.max-attempts", "max-failures");
+}
+
 static void rabbit_listener_take(struct compose *compose, const struct compose_service *service,
                                  struct given *given, bool has_calls)
 {
@@ -226,9 +256,8 @@ static void rabbit_listener_take(struct compose *compose, const struct compose_s
     }
     property_take(compose, service, given, RABBIT "prefetch", "prefetch");
     if (has_calls && property_has(service, RABBIT "retry.enabled", "true")) {
-        given_try(given, "max-failures", "3");
+        rabbit_attempts_take(compose, service, given);
         given_try(given, "failure-backoff", "1s");
-        property_take(compose, service, given, RABBIT "retry.max-attempts", "max-failures");
         property_take(compose, service, given, RABBIT "retry.initial-interval", "failure-backoff");
     } else if (has_calls) {
         given_try(given, "default-requeue-rejected", "yes");

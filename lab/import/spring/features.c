@@ -43,7 +43,8 @@ static const struct {
     {"JedisConnectionFactory(", FEATURE_OWN_JEDIS, ANYWHERE},
     {".readFrom(ReadFrom. .readFrom(REPLICA", FEATURE_READ_FROM, ANYWHERE},
     {".enablePeriodicRefresh(", FEATURE_PERIODIC_REFRESH, ANYWHERE},
-    {"AdaptiveRefreshTrigger", FEATURE_ADAPTIVE_REFRESH, ANYWHERE},
+    {"daptiveRefreshTrigger", FEATURE_ADAPTIVE_REFRESH, ANYWHERE},
+    {"ReadMode.MASTER ReadMode.SLAVE .setReadMode(", FEATURE_READ_MODE, ANYWHERE},
     {"PESSIMISTIC_WRITE", FEATURE_ROW_LOCK, ANYWHERE},
     {"@Entity @Table @Mapper JpaRepository JdbcTemplate JdbcClient DSLContext DatabaseClient",
      FEATURE_SQL, ANYWHERE},
@@ -210,6 +211,8 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
         }
     if (strstr(file.code, "Redisson.create"))
         mention_add(mentions, &file, FEATURE_REDISSON_TIMEOUT, strstr(file.code, ".setTimeout("));
+    if (strstr(file.code, "SocketOptions"))
+        mention_add(mentions, &file, FEATURE_KEEPALIVE, strstr(file.code, ".keepAlive("));
     if (http_client)
         http_client_read(mentions, &file, http_lines);
     calls_read(mentions, index, module, &file, http_client);

@@ -1,4 +1,4 @@
-/* Finds retryAttempts in the code or in Redisson's configuration file. */
+/* Finds retryAttempts and readMode in the code or in Redisson's configuration file. */
 #include "lab/import/spring/redisson.h"
 
 #define RETRIES_MAX 100u
@@ -75,4 +75,31 @@ void redisson_retries_find(struct compose *compose, const struct compose_service
                                     count);
     fact->number = count;
     fact->basis = is_known ? BASIS_READ : has_version ? BASIS_DEFAULT : BASIS_ASSUMED;
+}
+
+void redisson_read_mode_take(struct compose *compose, const struct compose_service *service,
+                             struct given *given)
+{
+    struct import *import = compose->import;
+    const struct properties *properties = &service->spring->properties;
+    struct source_line source = spring_feature(service, FEATURE_READ_MODE);
+    char *code = source.file ? source_code_read(source.file) : NULL;
+    char mode[PROPERTY_VALUE_BYTES] = "";
+    for (const char *at = code; at && !mode[0] && (at = strstr(at, "ReadMode.")) != NULL; at++)
+        sscanf(at, "ReadMode.%15[A-Z_]", mode);
+    free(code);
+    for (uint32_t i = 0; !mode[0] && i < properties->active_count; i++)
+        if (import_has(properties->active[i]->key, "configreadmode|redissonreadmode")) {
+            properties_value(properties, properties->active[i], mode);
+            source = properties->active[i]->source;
+        }
+    if (mode[0] && given_try(given, "readMode", mode)) {
+        import_fact(import, "readMode", NULL, source, "Redisson readMode: %s", mode);
+        return;
+    }
+    given_try(given, "readMode", "slave");
+    import_fact(import, "readMode", NULL, source.file ? source : service->source, "%s",
+                tr(import->language, "Redisson reads from replicas by default",
+                   "Redisson은 기본으로 레플리카에서 읽음"))
+        ->basis = source.file ? BASIS_ASSUMED : BASIS_DEFAULT;
 }

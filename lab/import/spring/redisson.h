@@ -1,4 +1,4 @@
-/* Redisson's retries, which make a Redis call last much longer than its timeout. */
+/* Redisson's reads from replicas, and its retries, which make a call outlast its timeout. */
 #ifndef LAB_IMPORT_SPRING_REDISSON_H
 #define LAB_IMPORT_SPRING_REDISSON_H
 
@@ -9,5 +9,8 @@ bool uses_redisson(const struct compose_service *service);
  * evidence for these calls. */
 void redisson_retries_find(struct compose *compose, const struct compose_service *service,
                            struct source_line source);
+/* Adds readMode, for an app that reaches Redis through Sentinels or a cluster. */
+void redisson_read_mode_take(struct compose *compose, const struct compose_service *service,
+                             struct given *given);
 
 #endif

@@ -169,6 +169,27 @@ static void datasource_take(struct compose *compose, const struct compose_servic
                     "PESSIMISTIC_WRITE");
 }
 
+/* Each request gets a virtual thread, so only Tomcat's limit on connections bounds them. */
+static void virtual_threads_take(struct compose *compose, const struct compose_service *service,
+                                 struct given *given, const struct property *enabled)
+{
+    const char *connections = variables_find(&given->values, "maxConnections");
+    const struct bypass bypass = {
+        enabled->source,
+        TR("With virtual threads, Tomcat has no thread pool and no queue, so this key limits "
+           "nothing.",
+           "가상 스레드를 쓰면 Tomcat에 스레드 풀과 큐가 없으므로 이 키는 아무것도 제한하지 "
+           "않습니다."),
+        TR("Limit concurrent requests with a bulkhead or server.tomcat.max-connections",
+           "벌크헤드나 server.tomcat.max-connections로 동시 요청 수 제한")};
+    char threads[32];
+    snprintf(threads, sizeof threads, "%s", connections ? connections : "8192");
+    if (!given_try(given, "maxThreads", threads))
+        given_try(given, "maxThreads", "8192");
+    boot_setting_bypass(compose, service, "server.tomcat.threads.max", "maxThreads", bypass);
+    boot_setting_bypass(compose, service, "server.tomcat.threads.max-queue-capacity", NULL, bypass);
+}
+
 static void spring_take(struct compose *compose, const struct compose_service *service,
                         struct given *given, const struct runtime_needs *needs)
 {
@@ -200,7 +221,7 @@ static void spring_take(struct compose *compose, const struct compose_service *s
             (spring_settings[i].needs == WITH_CACHE ? needs->has_cache : !service->works)
                 ? boot_setting_find(compose, service, name, parameter, NULL)
                 : NULL;
-        if (property)
+        if (property && !(has_virtual_threads && strcmp(parameter, "maxThreads") == 0))
             runtime_setting_take(compose, service, given, property, parameter,
                                  spring_settings[i].is_duration);
     }
@@ -210,8 +231,8 @@ static void spring_take(struct compose *compose, const struct compose_service *s
                           !spring_depends_on(service, SPRING_SERVLET_STARTERS))))
         import_unknown_fact(compose->import, "maxThreads", NULL, service->source,
                             TR("the app may not run on Tomcat", "Tomcat이 아닐 수 있음"));
-    if (has_virtual_threads && !is_reactive) /* Only Tomcat's connection limit bounds them. */
-        given_try(given, "maxThreads", "8192");
+    if (has_virtual_threads && !is_reactive && !service->works)
+        virtual_threads_take(compose, service, given, virtual_threads);
     source_transaction_facts(compose, service);
     breaker_offer(compose, service, compose->import->component);
 }
