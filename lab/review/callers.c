@@ -1,7 +1,7 @@
 /* Which app waits for a component, for how long, and whether the files say so. */
 #include "lab/base/words/words.h"
 #include "lab/review/search.h"
-#include "sim/server/server.h"
+#include "sim/server/http/calls.h"
 
 static const char *address_of(const struct review *review, uint32_t caller, uint32_t target)
 {
@@ -18,10 +18,12 @@ static uint64_t call_timeout_ns(const struct world *world, uint32_t caller, cons
     uint64_t current = parameter_get(world, caller, SERVER_CALLS_TIMEOUT), item;
     char name[NAME_BYTES];
     unsigned count = 0;
+    uint64_t cache_ns = parameter_get(world, caller, SERVER_CACHE_TIMEOUT),
+             redis_ns = parameter_get(world, caller, SERVER_REDIS_OPTIONS + REDIS_OPTION_TIMEOUT);
     if (word_listed(address, parameter_text(world, caller, SERVER_CACHE)))
-        return parameter_get(
-            world, caller,
-            (unsigned)parameter_find(component_kind(world, caller), "cache_timeout"));
+        return cache_ns != 0 ? cache_ns : redis_ns;
+    if (redis_ns != 0 && call_names_are_redis(world, address, LOOKUP_DIRECT))
+        return redis_ns;
     if (!parameter_is_list(current))
         return current;
     while (text_list_next(&list, name, sizeof name))

@@ -23,6 +23,12 @@ static void timeout_add(const struct planner *planner, uint32_t caller, uint64_t
     uint64_t current = parameter_get(world, caller, SERVER_CALLS_TIMEOUT), item;
     char name[NAME_BYTES];
     unsigned count = 0;
+    if (parameter_get(world, caller, SERVER_REDIS_OPTIONS + REDIS_OPTION_TIMEOUT) != 0 &&
+        call_names_are_redis(world, address, LOOKUP_DIRECT)) {
+        text_add(to, " spring.data.redis.timeout=");
+        value_add_exact(to, timeout_ns, UNIT_DURATION, NULL);
+        return;
+    }
     if (word_listed(address, parameter_text(world, caller, SERVER_CACHE))) {
         text_add(to, " cache_timeout=");
         value_add_exact(to, timeout_ns, UNIT_DURATION, NULL);

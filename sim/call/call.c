@@ -7,17 +7,11 @@
  */
 #include "sim/call/lettuce_state.h"
 #include "sim/call/redisson.h"
+#include "sim/call/replica_reads.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/payload.h"
-#include "sim/net/post.h"
 #include "sim/pool/view.h"
-
-/* The caller keeps a post alive, because it outlives the call. */
-static bool owns_payload(const struct outgoing_call *c)
-{
-    return c->request.message.payload != 0 && post_of(&c->request.message) == 0;
-}
 
 /* --- attempts --------------------------------------------------------------------------------- */
 
@@ -32,6 +26,13 @@ HOT void timer_start(struct world *world, uint32_t id, const struct call_setting
     if (timeout_ns != 0)
         c->timer =
             world_after(world, timeout_ns, id, (uint8_t)calls_of(world, id)->event, &payload);
+}
+
+void call_timer_ensure(struct world *world, uint32_t id, uint32_t call)
+{
+    struct outgoing_call *c = outgoing_at(world, id, call);
+    if (c->timer == 0 && !c->expired)
+        timer_start(world, id, &call_target_at(world, id, c->request.target)->settings, c, call);
 }
 
 HOT void enqueue(struct world *world, uint32_t id, struct call_target *target,
@@ -111,7 +112,7 @@ __attribute__((flatten)) uint32_t call_start(struct world *world, uint32_t id,
     struct call_target *target = call_target_at(world, id, request->target);
     c->request = *request;
     c->request.since_ns = request->since_ns != 0 ? request->since_ns : world->now_ns;
-    if (owns_payload(c))
+    if (call_owns_payload(c))
         payload_keep(world, &request->message);
     calls->made += call_has(c, CALL_COUNTED);
     if (is_gated(world, id, c)) {
@@ -136,7 +137,7 @@ HOT void call_free(struct world *world, uint32_t id, struct outgoing_call *c, ui
         world_cancel(world, c->timer);
     if (c->is_readable)
         row_list_take_out(outgoing_links(world, id), &calls->readable, call);
-    if (owns_payload(c))
+    if (call_owns_payload(c))
         payload_drop(world, &c->request.message);
     rows_give(&world->region, &calls->calls, sizeof *c, call);
 }
@@ -266,6 +267,10 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
     } else if (c->state == ATTEMPT_QUEUED) {
         failure_log_pool(world, id);
         call_cluster_silent(world, id, c->request.target);
+    } else if (c->state == ATTEMPT_ORPHANED) {
+        component_log_often(
+            world, id,
+            "org.redisson.client.RedisResponseTimeoutException: Redis server response timeout");
     } else if (c->state >= ATTEMPT_BUFFERED) {
         lettuce_withdraw(world, id, call); /* TRUTH lettuce.timed-out */
         component_log_often(world, id,
@@ -280,10 +285,12 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
     struct calls *calls = calls_of(world, id);
     uint32_t call = event->payload.u32[0];
     if (call == 0) {
-        if (event->payload.u32[2] == IDLE_TIMER_MARK)
+        if (event->payload.u32[1] != 0)
+            lettuce_timer_fired(world, id, event->payload.u32[1]);
+        else if (event->payload.u32[2] == IDLE_TIMER_MARK)
             call_idle_evict_in_background(world, id, stopped);
         else
-            lettuce_timer_fired(world, id, event->payload.u32[1]);
+            replica_scan_timer_fired(world, id, event->payload.u32[2], stopped);
         return false;
     }
     outgoing_at(world, id, call)->timer = 0;
@@ -371,7 +378,9 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
         }
         if (c->timer == 0 && !c->expired) /* The target may have been a database until now. */
             timer_start(world, id, &target->settings, c, call);
-        if (target->settings.lookup == LOOKUP_CLUSTER) {
+        if (target->settings.lookup != LOOKUP_DIRECT &&
+            (target->settings.lookup == LOOKUP_CLUSTER || target->reads_replicas ||
+             calls_of(world, id)->read_mode != READ_MODE_MASTER)) {
             call_cluster_dispatch(world, id, index);
             return false;
         }
@@ -416,70 +425,4 @@ bool calls_next(struct world *world, uint32_t id, struct call_result *result)
         if (transaction_ended(world, id, &end, result))
             return true;
     }
-}
-
-/* --- the owner's process ---------------------------------------------------------------------- */
-
-void calls_init(struct world *world, uint32_t id, uint8_t event)
-{
-    *calls_of(world, id) =
-        (struct calls){.event = event,
-                       .connections_max = CALL_CONNECTIONS_DEFAULT,
-                       .http_connections_max = UINT32_MAX,
-                       .keys = stream_of(world->seed, component_at(world, id)->name, "keys")};
-}
-
-void calls_gone(struct world *world, uint32_t id)
-{
-    struct calls *calls = calls_of(world, id);
-    for (uint32_t call = 1; call <= calls->calls.used; call++) {
-        const struct outgoing_call *c = outgoing_at(world, id, call);
-        if (c->timer != 0)
-            world_cancel(world, c->timer);
-        if (c->write != 0)
-            ledger_end(world, c->write, LEDGER_TIMED_OUT);
-        if (owns_payload(c))
-            payload_drop(world, &c->request.message);
-        if (call_has(c, CALL_PIPELINED))
-            pipeline_free(world, c);
-    }
-    lettuce_gone(world, id);
-    world_cancel_timer(world, &calls->eviction.timer);
-    rows_clear(&world->region, &calls->calls, sizeof(struct outgoing_call));
-    rows_clear(&world->region, &calls->connections, sizeof(struct call_connection));
-    for (uint32_t index = 1; index <= calls->targets.count; index++) {
-        struct call_target *target = call_target_at(world, id, index);
-        slots_forget(world, &target->slots);
-        vector_clear(&world->region, &target->node_pools);
-        *target = (struct call_target){.is_reserved = target->is_reserved,
-                                       .names = target->names,
-                                       .sent = target->sent,
-                                       .discovery = target->discovery,
-                                       .settings = target->settings};
-    }
-    calls->readable = (struct row_list){0, 0};
-    calls->waiting = calls->overdue = 0;
-    cures_gone(world, id);
-    pools_gone(world, id);
-}
-
-void calls_removed(struct world *world, uint32_t id)
-{
-    calls_gone(world, id);
-    for (uint32_t index = 1; index <= calls_of(world, id)->targets.count; index++)
-        string_give(world, call_target_at(world, id, index)->names);
-    vector_clear(&world->region, &calls_of(world, id)->targets);
-    lettuce_removed(world, id);
-    cures_removed(world, id);
-    pools_removed(world, id);
-}
-
-uint64_t calls_payloads(const struct world *world, uint32_t id)
-{
-    uint64_t count = 0;
-    for (uint32_t call = 1; call <= calls_of(world, id)->calls.used; call++) {
-        const struct outgoing_call *c = outgoing_at(world, id, call);
-        count += call_has(c, CALL_PIPELINED) ? pipeline_payloads(world, c) : owns_payload(c);
-    }
-    return count;
 }

@@ -33,8 +33,9 @@ struct idle_eviction {
     event_id timer;
 };
 
-/* The background check uses the owner's event for calls, with this value in payload.u32[2]. */
-#define IDLE_TIMER_MARK 1u
+/* The background check uses the owner's event for calls, with this value in payload.u32[2], where a
+ * scan for replicas has its target. */
+#define IDLE_TIMER_MARK UINT32_MAX
 
 /* Reads the owner's rows, which start at the index `first`. */
 void call_idle_configure(struct world *world, uint32_t id, unsigned first);

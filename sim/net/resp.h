@@ -83,11 +83,16 @@ enum resp_type {
     RESP_HELLO,
     RESP_VOTE,
     RESP_ADDRESS,
+    RESP_GET_REPLICAS, /* A client's SENTINEL SLAVES. */
+    RESP_REPLICAS, /* The reply has a struct slot_range of all slots for each healthy replica. */
     RESP_SENTINEL_END
 };
 
 /* Flag of RESP_SET: its tag is a time to live, in milliseconds. */
 #define RESP_SET_PX 0x8000u
+
+/* Flag of RESP_CLUSTER_SLOTS: the reply lists the replicas that have not failed, and no masters. */
+#define RESP_SLOTS_OF_REPLICAS 1u
 
 /* message.info.state */
 #define RESP_INFO_IS_SLAVE 1u

@@ -259,6 +259,8 @@ static const struct message_row sentinel_rows[] = {
     ANSWERS(RESP_HELLO, "hello", NULL, array_spell, "message __sentinel__:hello"),
     ANSWERS(RESP_VOTE, "vote", NULL, array_spell, ""),
     ANSWERS(RESP_ADDRESS, "address", NULL, array_spell, ""),
+    ASKS(RESP_GET_REPLICAS, "SLAVES", NULL, array_spell, "SENTINEL SLAVES"),
+    ANSWERS(RESP_REPLICAS, "replicas", NULL, array_spell, ""),
 };
 
 const struct protocol sentinel_protocol = {

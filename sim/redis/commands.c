@@ -180,14 +180,17 @@ static bool run_replica(struct world *world, uint32_t id, uint32_t connection,
 }
 
 /* In a cluster: another node has the key's slot, or the cluster is down. */
-static bool elsewhere(struct world *world, uint32_t id, const struct message *request, bool reads,
-                      struct message *answer)
+static bool elsewhere(struct world *world, uint32_t id, uint32_t connection,
+                      const struct message *request, bool reads, struct message *answer)
 {
     const struct resp_step *step = request->type == RESP_STEP ? payload_of(world, request) : NULL;
     uint32_t slot = step != NULL ? slot_of(step->key, string_of(step->key).bytes)
                                  : slot_of_number(request->command.key),
              to = 0;
     enum resp_type why = cluster_refuses(world, id, slot, reads, false, &to);
+    const struct visitor *visitor = why == RESP_MOVED ? visitor_of(world, id, connection) : NULL;
+    if (visitor != NULL && visitor->reads_only != 0)
+        why = cluster_refuses(world, id, slot, reads, true, &to);
     if (why == RESP_OK)
         return false;
     *answer = answer_of(request, why, 0, 0);
@@ -225,12 +228,12 @@ static struct message run_any(struct world *world, uint32_t id, uint32_t connect
     if (answer.type != RESP_NONE)
         return answer;
     if (type == RESP_CLUSTER_SLOTS)
-        return cluster_slots_answer(world, id);
+        return cluster_slots_answer(world, id, request->flags == RESP_SLOTS_OF_REPLICAS);
     if (type != RESP_GET && loop_holds_writes(world, id)) {
         loop_hold(world, id, connection, request);
         return (struct message){0};
     }
-    if (store->cluster != 0 && elsewhere(world, id, request, type == RESP_GET, &answer))
+    if (store->cluster != 0 && elsewhere(world, id, connection, request, type == RESP_GET, &answer))
         return answer;
     enum resp_type denied = refusal(world, id, type, room);
     if (denied != RESP_OK)

@@ -38,6 +38,8 @@ struct call_request redis_request(struct world *world, const struct run *run,
     request.source = run->origin;
     request.effect = step->type == STEP_INCR ? route_step_target(world, step) : 0;
     request.flags |= CALL_HAS_SLOT;
+    if (!step_has(step, OPTION_TIMEOUT))
+        request.timeout_ns = calls_redis_timeout(world, run->process, request.timeout_ns);
     if (request.target != 0 &&
         call_target_at(world, run->process, request.target)->settings.lookup == LOOKUP_CLUSTER)
         request.slot = slot_of(command.key, key.used);

@@ -122,11 +122,12 @@ static void subscribe(struct world *world, uint32_t id, uint32_t target, bool su
     if (subscription->call != 0)
         return;
     const struct string words[] = {string_of("PSUBSCRIBE"), string_of(RESP_LOCK_CHANNEL "*")};
-    struct call_request request = {.target = target,
-                                   .caller = RUN_CALLER_REDIS | CALLER_SUBSCRIPTION | target,
-                                   .flags = CALL_SUBSCRIBES | CALL_HAS_SLOT,
-                                   .timeout_ns = runs_of(world, id)->timeout_ns,
-                                   .message = {.bytes = 52, .type = RESP_QUERY}};
+    struct call_request request = {
+        .target = target,
+        .caller = RUN_CALLER_REDIS | CALLER_SUBSCRIPTION | target,
+        .flags = CALL_SUBSCRIBES | CALL_HAS_SLOT,
+        .timeout_ns = calls_redis_timeout(world, id, runs_of(world, id)->timeout_ns),
+        .message = {.bytes = 52, .type = RESP_QUERY}};
     char *packed = payload_write(world, &request.message, strings_packed_bytes(words, 2));
     if (packed == NULL)
         return;

@@ -5,9 +5,11 @@
  * sentinelReconnectInstance, the reply callbacks, sentinelCommand of Redis 7.0 (sentinel.c).
  */
 #include "sim/net/payload.h"
+#include "sim/net/slot.h"
 #include "sim/sentinel/sentinel_query.h"
 
 #define SLAVE_PRIORITY 100u
+#define REPLICA_BYTES  900u /* About the size of one entry of SENTINEL SLAVES. */
 
 struct instance instance_of(const struct world *world, uint32_t component, uint32_t flags)
 {
@@ -193,6 +195,31 @@ static struct caller *caller_find(const struct world *world, uint32_t id, uint32
     return NULL;
 }
 
+/* Redisson skips the other replicas in the reply (SentinelConnectionManager.checkSlavesChange). */
+static bool replica_is_readable(const struct sentinel *sentinel, const struct instance *replica)
+{
+    return (replica->flags & (SRI_S_DOWN | SRI_PROMOTED)) == 0 && !replica->disconnected &&
+           replica->of_up && replica->of == sentinel->master.component;
+}
+
+static struct message replicas_reply_build(struct world *world, uint32_t id)
+{
+    const struct sentinel *sentinel = sentinel_at(world, id);
+    struct message reply = {.type = RESP_REPLICAS,
+                            .bytes = 4 + sentinel->slaves.count * REPLICA_BYTES};
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < sentinel->slaves.count; i++)
+        count += replica_is_readable(sentinel, instance_at(world, &sentinel->slaves, i));
+    struct slot_range *row =
+        count != 0 ? payload_write(world, &reply, count * (uint32_t)sizeof *row) : NULL;
+    for (uint32_t i = 0; row != NULL && i < sentinel->slaves.count; i++) {
+        const struct instance *replica = instance_at(world, &sentinel->slaves, i);
+        if (replica_is_readable(sentinel, replica))
+            *row++ = (struct slot_range){0, SLOTS - 1, replica->component};
+    }
+    return reply;
+}
+
 static void caller_heard(struct world *world, uint32_t id, uint32_t connection,
                          const struct message *request)
 {
@@ -212,6 +239,9 @@ static void caller_heard(struct world *world, uint32_t id, uint32_t connection,
         break;
     case RESP_IS_DOWN:
         answer = vote_answer(world, id, request);
+        break;
+    case RESP_GET_REPLICAS:
+        answer = replicas_reply_build(world, id);
         break;
     case RESP_GET_MASTER:
         answer.bytes = 33;

@@ -289,8 +289,9 @@ const struct parameter server_parameters[] = {
     [SERVER_CACHE_TIMEOUT] =
         {"cache_timeout", UNIT_DURATION, US_NS, YEAR_NS, "default", "default=0", true,
          "Timeout per cache command, after which a read counts as a miss. The default is "
-         "calls_timeout, or 1s if calls_timeout is a list",
-         "캐시 명령의 타임아웃. 초과한 읽기는 미스로 처리합니다. default이면 calls_timeout을 "
+         "redis_timeout, then calls_timeout, or 1s if calls_timeout is a list",
+         "캐시 명령의 타임아웃. 초과한 읽기는 미스로 처리합니다. default이면 redis_timeout, "
+         "calls_timeout 순으로 "
          "따르며, 그 값이 목록이면 1s입니다"},
     [SERVER_CACHE_BREAKER] =
         {"cache_breaker", UNIT_BOOLEAN, 0, 1, "yes", NULL, true,
@@ -340,6 +341,7 @@ const struct parameter server_parameters[] = {
          "모니터가 지표를 수집하는 포트. own은 별도의 management.server.port입니다. shared는 "
          "Spring "
          "Boot의 기본값으로, 수집 요청도 일반 요청처럼 스레드를 기다립니다"},
+    REDIS_OPTION_ROWS(SERVER_REDIS_OPTIONS),
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

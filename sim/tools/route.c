@@ -128,14 +128,16 @@ static name_id remote_step(struct dry_run *run, const struct route_step *step)
     const uint32_t machine = component_at(world, run->server)->machine,
                    target = route_step_target(world, step);
     const uint64_t began_ns = probe->took_ns;
-    const uint64_t timeout_ns = probe_limit_ns(
-        step_option(step, OPTION_TIMEOUT, is_sql ? run->sql_timeout_ns : run->timeout_ns));
+    const char *names = name_text(world, step->targets);
+    uint64_t default_ns = is_sql ? run->sql_timeout_ns : run->timeout_ns;
+    if (!is_sql && call_names_are_redis(world, names, call_lookup_of(world, names, LOOKUP_DIRECT)))
+        default_ns = calls_redis_timeout(world, run->server, default_ns);
+    const uint64_t timeout_ns = probe_limit_ns(step_option(step, OPTION_TIMEOUT, default_ns));
     if (target == 0)
         return NAME_REFUSED;
     if (component_at(world, target)->kind == KIND_KAFKA && !step_option(step, OPTION_CONFIRMS, 0))
         return NAME_NONE; /* The producer only buffers the record. */
-    uint32_t to = call_names_lead_to(
-        world, is_sql ? table_target(world, target) : name_text(world, step->targets), NULL, 0);
+    uint32_t to = call_names_lead_to(world, is_sql ? table_target(world, target) : names, NULL, 0);
     const enum probe_end end = probe_reach(probe, machine, &to, timeout_ns);
     if (end != PROBE_OPEN || to == 0)
         return end == PROBE_TIMED_OUT ? NAME_TIMEOUT : NAME_REFUSED;

@@ -46,6 +46,12 @@ static void target_configure(struct world *world, uint32_t id)
                                      .lookup = LOOKUP_DIRECT,
                                      .optional = parameter_get(world, id, WORKER_FALLBACK) != 0};
     struct pool_target database = {.size = 0};
+    settings.lettuce =
+        lettuce_serves(world, id, name, LOOKUP_DIRECT, same && target->settings.lettuce);
+    if (settings.lettuce && !parameter_is_written(world, id, WORKER_CALLS_TIMEOUT))
+        settings.timeout_ns = LETTUCE_TIMEOUT_NS;
+    if (settings.lettuce || call_names_are_redis(world, name, LOOKUP_DIRECT))
+        settings.timeout_ns = calls_redis_timeout(world, id, settings.timeout_ns);
     text_add(&TEXT(settings.name), name);
     text_add(&TEXT(database.name), name);
     if (!same)
@@ -67,8 +73,9 @@ void handler_configure(struct world *world, uint32_t id)
         parameter_is_written(world, id, WORKER_CALLS_TIMEOUT) ? w->runs.timeout_ns : 0;
     /* Each thread can have a connection, and so can the scheduler's thread. */
     w->calls.connections_max = worker_threads(world, id) + 1;
-    lettuce_configure(world, id, WORKER_LETTUCE, w->runs.sql_timeout_ns);
-    w->calls.resends_max = parameter_get(world, id, WORKER_RETRY_ATTEMPTS);
+    const struct redis_client_rows rows = {WORKER_LETTUCE, WORKER_REDIS_OPTIONS, WORKER_KEEPALIVE,
+                                           WORKER_RETRY_ATTEMPTS};
+    redis_client_configure(world, id, rows, w->runs.sql_timeout_ns);
     call_idle_configure(world, id, WORKER_HTTP_POOL);
     target_configure(world, id);
     if (w->state != WORKER_DOWN)

@@ -50,8 +50,10 @@ enum worker_parameter {
     WORKER_DEAD_LETTER,
     WORKER_REQUEUE,
     WORKER_MAX_BLOCK,
-    WORKER_HTTP_POOL, /* enum idle_parameter */
-    WORKER_PARAMETERS = WORKER_HTTP_POOL + IDLE_PARAMETERS
+    WORKER_HTTP_POOL,                                          /* enum idle_parameter */
+    WORKER_REDIS_OPTIONS = WORKER_HTTP_POOL + IDLE_PARAMETERS, /* enum redis_option */
+    WORKER_KEEPALIVE = WORKER_REDIS_OPTIONS + REDIS_OPTIONS,   /* enum keepalive_option */
+    WORKER_PARAMETERS = WORKER_KEEPALIVE + KEEPALIVE_OPTIONS
 };
 enum worker_ack { ACK_AFTER, ACK_BEFORE, ACK_NONE };
 enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE, COMMIT_BATCH };

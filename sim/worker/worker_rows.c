@@ -135,6 +135,12 @@ const struct parameter worker_parameters[] = {
                         "보내거나 폐기합니다. calls=에는 직접 설정한 경우에만 적용됩니다"},
     [WORKER_MAX_BLOCK] = PRODUCING_MAX_BLOCK_ROW,
     IDLE_PARAMETER_ROWS(WORKER_HTTP_POOL),
+    REDIS_OPTION_ROWS(WORKER_REDIS_OPTIONS),
+    [WORKER_KEEPALIVE] = {"so_keepalive", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+                          "Sets SO_KEEPALIVE on Lettuce's connections, so that the worker detects "
+                          "a half-open connection",
+                          "Lettuce 커넥션에 SO_KEEPALIVE를 설정해 half-open 커넥션을 감지합니다"},
+    KEEPALIVE_TIMING_ROWS(WORKER_KEEPALIVE),
     RESTART_PARAMETER_ROWS(WORKER_PARAMETERS),
 };
 _Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==

@@ -306,7 +306,7 @@ static void timeouts_put(struct compose *compose, const struct compose_service *
             : 0;
     const struct fact *retries = facts_find(&compose->import->facts, compose->import->component,
                                             FACT_REDISSON_RETRIES, NULL);
-    if (retries && retries->number != 0)
+    if (retries)
         plan_put(to, "retryAttempts", retries->number, UNIT_COUNT);
     if (cache_ns != 0)
         plan_put(to, "cache_timeout", cache_ns, UNIT_DURATION);

@@ -238,7 +238,7 @@ void cluster_before_sleep(struct world *world, uint32_t id);
 enum resp_type cluster_refuses(const struct world *world, uint32_t id, uint32_t slot, bool reads,
                                bool read_only, uint32_t *to);
 /* CLUSTER SLOTS: the answer, with its ranges. */
-struct message cluster_slots_answer(struct world *world, uint32_t id);
+struct message cluster_slots_answer(struct world *world, uint32_t id, bool of_replicas);
 
 /* --- tell.c: CLUSTER ... ---------------------------------------------------------------------- */
 struct query;

@@ -40,19 +40,29 @@ static void range_take(void *user, uint32_t first, uint32_t last, uint32_t row)
     ranges->count++;
 }
 
-struct message cluster_slots_answer(struct world *world, uint32_t id)
+static void replica_ranges_add(void *user, uint32_t first, uint32_t last, uint32_t master)
+{
+    const struct ranges *ranges = user;
+    for (uint32_t row = 1; row <= ranges->cluster->nodes.count; row++) {
+        const struct cluster_node *node = node_at(ranges->world, ranges->cluster, row);
+        if (node->of == master && (node->flags & (NODE_REPLICA | NODE_FAIL)) == NODE_REPLICA)
+            range_take(user, first, last, row);
+    }
+}
+
+struct message cluster_slots_answer(struct world *world, uint32_t id, bool of_replicas)
 {
     struct message answer = {.type = RESP_SLOTS, .bytes = 4};
     struct ranges ranges = {NULL, world, cluster_of(world, id), 0};
     if (ranges.cluster == NULL)
         return (struct message){.type = RESP_ERROR, .bytes = 51};
-    slots_each(ranges.cluster, range_take, &ranges);
+    slots_each(ranges.cluster, of_replicas ? replica_ranges_add : range_take, &ranges);
     if (ranges.count == 0)
         return answer;
     answer.bytes += ranges.count * RANGE_BYTES;
     ranges.at = payload_write(world, &answer, ranges.count * (uint32_t)sizeof *ranges.at);
     ranges.count = 0;
     if (ranges.at != NULL)
-        slots_each(ranges.cluster, range_take, &ranges);
+        slots_each(ranges.cluster, of_replicas ? replica_ranges_add : range_take, &ranges);
     return answer;
 }

@@ -2,7 +2,8 @@
  * A server's subscription to its bus: a connection of its own, on which only the bus speaks.
  *
  * A subscriber sends nothing, so it notices a failure only when the connection ends
- * (pubsub.failover.1), or through keepalive or bus_monitor.c. It then reconnects every 100 ms.
+ * (pubsub.failover.1), or through keepalive or bus_monitor.c. It then reconnects every 100 ms,
+ * or with Lettuce's backoff.
  */
 #include "sim/net/payload.h"
 #include "sim/net/post.h"
@@ -34,6 +35,30 @@ static struct connecting connecting_of(const struct world *world, uint32_t id)
                                .cookie = (uint64_t)SERVER_SOCKET_BUS << 32};
 }
 
+static bool subscribes_with_lettuce(const struct world *world, uint32_t id)
+{
+    const char *names = subscription_names(world, id);
+    return lettuce_serves(world, id, names, call_lookup_of(world, names, LOOKUP_DIRECT), false);
+}
+
+static uint64_t subscription_connect_timeout(const struct world *world, uint32_t id)
+{
+    const uint64_t timeout_ns = server_target(world, id, POOL_BUS)->settings.timeout_ns;
+    return timeout_ns > LETTUCE_CONNECT_TIMEOUT_NS && subscribes_with_lettuce(world, id)
+               ? LETTUCE_CONNECT_TIMEOUT_NS
+               : timeout_ns;
+}
+
+static uint64_t subscription_reconnect_delay(const struct world *world, uint32_t id,
+                                             uint32_t attempt)
+{
+    if (!subscribes_with_lettuce(world, id))
+        return REST_NS;
+    /* The timer's phase is arbitrary, so buffered messages may be published before this attempt. */
+    struct stream phase = stream_of(world->seed, component_at(world, id)->name, "timer");
+    return lettuce_reconnect_delay(world, id, attempt, stream_below(&phase, SECOND_NS));
+}
+
 bool subscription_is_away(const struct world *world, uint32_t id)
 {
     return component_at(world, id)->up && subscription_of(world, id)->away != 0;
@@ -61,7 +86,7 @@ static void subscription_rest(struct world *world, uint32_t id)
     s->state = SUBSCRIPTION_RESTS;
     s->away = 1;
     s->readable = s->ended = 0;
-    wait_for(world, id, REST_NS);
+    wait_for(world, id, subscription_reconnect_delay(world, id, (uint32_t)++s->attempts));
 }
 
 static void subscription_look(struct world *world, uint32_t id)
@@ -69,7 +94,7 @@ static void subscription_look(struct world *world, uint32_t id)
     const struct connecting by = connecting_of(world, id);
     struct subscription *s = subscription_of(world, id);
     s->state = SUBSCRIPTION_LOOKS;
-    wait_for(world, id, server_target(world, id, POOL_BUS)->settings.timeout_ns);
+    wait_for(world, id, subscription_connect_timeout(world, id));
     if (call_is_exchange(world, component_named(world, by.to, 0)))
         exchange_open(world, &by, CALL_EXCHANGE, true, &s->link);
     else
@@ -94,6 +119,7 @@ void subscription_begin(struct world *world, uint32_t id)
     s->away = 0;
     s->readable = s->ended = 0;
     s->link = (struct exchange_link){0};
+    s->attempts = 0;
     bus_monitor_begin(world, id);
     if (!bus_subscribes(world, id) || !component_at(world, id)->up)
         return;
@@ -122,7 +148,7 @@ void subscription_follow(struct world *world, uint32_t id, uint32_t master)
     subscription_rest(world, id);
     s->state = SUBSCRIPTION_LOOKS;
     s->route.told = master;
-    wait_for(world, id, server_target(world, id, POOL_BUS)->settings.timeout_ns);
+    wait_for(world, id, subscription_connect_timeout(world, id));
     connector_redirect(world, &by, &s->on, master);
 }
 
@@ -167,6 +193,7 @@ void subscription_stands(struct world *world, uint32_t id, uint32_t at)
     wait_for(world, id, 0);
     s->state = SUBSCRIPTION_STANDS;
     s->away = 0;
+    s->attempts = 0;
     s->readable = 1;
     s->on.to = at;
     trace(world, id, TRACE_BUS_JOINED, at, 0);

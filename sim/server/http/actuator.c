@@ -61,6 +61,8 @@ static uint32_t next_target(struct world *world, uint32_t id, struct job *j)
             settings->sql = pools_can_ask(world, component_find(world, names));
             if (!settings->lettuce)
                 settings->timeout_ns = runs_of(world, id)->timeout_ns;
+            if (call_names_are_redis(world, names, settings->lookup))
+                settings->timeout_ns = calls_redis_timeout(world, id, settings->timeout_ns);
         }
         return target;
     }

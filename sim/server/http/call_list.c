@@ -259,6 +259,8 @@ static void client_choose(const struct world *world, uint32_t id, const char *na
     call->lettuce = lettuce_serves(world, id, names, call->lookup, previous);
     if (call->lettuce && !parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
         call->timeout_ns = LETTUCE_TIMEOUT_NS;
+    if (call->lettuce || call_names_are_redis(world, names, call->lookup))
+        call->timeout_ns = calls_redis_timeout(world, id, call->timeout_ns);
 }
 
 /* The bus, the session store and the cache share the settings that are not lists. */
@@ -269,8 +271,7 @@ static void place_read(struct world *world, uint32_t id, const struct call_list 
     call_values(world, id, list, CALLS_MOST, &call);
     text_add(&TEXT(call.name), names);
     call.lookup = (uint8_t)call_lookup_of(world, names, call.lookup);
-    if (pool != POOL_BUS)
-        client_choose(world, id, names, server_target(world, id, pool)->settings.lettuce, &call);
+    client_choose(world, id, names, server_target(world, id, pool)->settings.lettuce, &call);
     if (pool == POOL_CACHE && parameter_get(world, id, SERVER_CACHE_TIMEOUT) != 0)
         call.timeout_ns = parameter_get(world, id, SERVER_CACHE_TIMEOUT);
     if (pool == POOL_BUS) {
@@ -349,10 +350,12 @@ void calls_read(struct world *world, uint32_t id)
                &list);
     if (cache[0] != 0)
         list_cached(&list);
-    lettuce_configure(world, id, SERVER_LETTUCE,
-                      parameter_is_written(world, id, SERVER_CALLS_TIMEOUT)
-                          ? value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, 0)
-                          : 0);
+    const struct redis_client_rows rows = {SERVER_LETTUCE, SERVER_REDIS_OPTIONS,
+                                           SERVER_SO_KEEPALIVE, SERVER_RETRY_ATTEMPTS};
+    redis_client_configure(world, id, rows,
+                           parameter_is_written(world, id, SERVER_CALLS_TIMEOUT)
+                               ? value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, 0)
+                               : 0);
     place_read(world, id, &list, POOL_BUS, bus_names(world, id));
     place_read(world, id, &list, POOL_SESSIONS, sessions_store(world, id));
     place_read(world, id, &list, POOL_CACHE, cache);
@@ -365,11 +368,10 @@ void calls_read(struct world *world, uint32_t id)
     v->calls.http_connections_max = parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS)
                                         ? shared->connections
                                         : UINT32_MAX;
-    v->calls.resends_max = parameter_get(world, id, SERVER_RETRY_ATTEMPTS);
-    call_idle_configure(world, id, SERVER_HTTP_POOL);
-    v->runs.timeout_ns = shared->timeout_ns;
+    v->runs.timeout_ns = call_idle_configure(world, id, SERVER_HTTP_POOL);
+    value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, TIMEOUT_USUAL_NS);
     v->runs.sql_timeout_ns =
-        parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? shared->timeout_ns : 0;
+        parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? v->runs.timeout_ns : 0;
     server_schedule(world, id);
 }
 
