@@ -6,8 +6,8 @@
  * The adverts are packets on the link between the two machines: what cuts, delays or loses packets
  * does so with them.  Who comes back says so at once, and the standby gives the address back at the
  * first advert (keepalived without nopreempt).  When only the link between the two is cut, both
- * hold it: tcp_address_take says who gets whom.  Connections of the one that died do not move; they
- * end as its machine leaves them, closed or in silence.
+ * hold it: tcp_address_take says who gets whom.  Connections do not move with the address: its
+ * new holder resets them when a client sends a segment (sim/net/tcp/tcp_virtual_ip.c).
  */
 #include <string.h>
 

@@ -89,8 +89,6 @@ static void ends_fill(const struct world *world, const struct segment *segment,
     wire->connection = slab_handle(&world->region, SLAB_CONNECTION, segment->connection);
     wire->from = from->component;
     wire->to = to->component;
-    wire->from_machine = end_machine(world, segment->connection, 1u - segment->to);
-    wire->to_machine = end_machine(world, segment->connection, segment->to);
     wire->from_address = tcp_end_address(world, segment->connection, 1u - segment->to);
     wire->to_address = tcp_end_address(world, segment->connection, segment->to);
     wire->from_port = tcp_port(world, segment->connection, from->component);
@@ -100,9 +98,12 @@ static void ends_fill(const struct world *world, const struct segment *segment,
     wire->opener = segment->to == 1;
 }
 
-static struct wire_segment wire_of(const struct world *world, const struct segment *segment)
+static struct wire_segment wire_of(const struct world *world, const struct segment *segment,
+                                   const struct way *way)
 {
     struct wire_segment wire = {.time_ns = world->now_ns,
+                                .from_machine = way->from,
+                                .to_machine = way->to,
                                 .seq = segment->seq,
                                 .ack = (segment->flags & SEGMENT_ACK) != 0 ? segment->ack : 0,
                                 .length = segment->length,
@@ -115,21 +116,16 @@ static struct wire_segment wire_of(const struct world *world, const struct segme
     return wire;
 }
 
-static const struct way *way_of(const struct world *world, const struct segment *segment)
-{
-    return way_at(world, tcp_at(world, segment->connection)->ways[1 - segment->to]);
-}
-
 static void tell(struct world *world, const struct wire_segment *wire)
 {
     world->outside->wire(world->outside->wire_user, world, wire);
 }
 
-void wire_sent(struct world *world, const struct segment *segment, const struct trip *trip,
-               bool again)
+void wire_sent(struct world *world, const struct segment *segment, uint32_t way_index,
+               const struct trip *trip, bool again)
 {
-    struct wire_segment wire = wire_of(world, segment);
-    const struct way *way = way_of(world, segment);
+    const struct way *way = way_at(world, way_index);
+    struct wire_segment wire = wire_of(world, segment, way);
     wire.fate = (uint8_t)trip->fate;
     wire.arrival_ns = trip->arrival_ns;
     wire.packet = way->packets;
@@ -140,13 +136,15 @@ void wire_sent(struct world *world, const struct segment *segment, const struct 
     tell(world, &wire);
 }
 
-void wire_came(struct world *world, const struct segment *segment, unsigned fate)
+void wire_came(struct world *world, const struct segment *segment, uint32_t way_index,
+               unsigned fate)
 {
-    struct wire_segment wire = wire_of(world, segment);
+    const struct way *way = way_at(world, way_index);
+    struct wire_segment wire = wire_of(world, segment, way);
     bool up = component_at(world, wire.to_machine)->up != 0;
     wire.fate = (uint8_t)(fate == WIRE_ARRIVED && !up ? WIRE_NO_POWER : fate);
     wire.arrival_ns = world->now_ns;
-    wire.departure = way_of(world, segment)->came;
+    wire.departure = way->came;
     tell(world, &wire);
 }
 

@@ -12,10 +12,11 @@ static inline bool wire_is_heard(const struct world *world)
 }
 
 /* The segment was sent; `trip` says what became of it. */
-void wire_sent(struct world *world, const struct segment *segment, const struct trip *trip,
-               bool again);
+void wire_sent(struct world *world, const struct segment *segment, uint32_t way_index,
+               const struct trip *trip, bool again);
 
 /* It came out of its way and was dealt with; `fate` is what way_delivers said. */
-void wire_came(struct world *world, const struct segment *segment, unsigned fate);
+void wire_came(struct world *world, const struct segment *segment, uint32_t way_index,
+               unsigned fate);
 
 #endif

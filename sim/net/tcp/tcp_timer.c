@@ -7,6 +7,7 @@
 
 #include "sim/machine/machine.h"
 #include "sim/net/neighbour.h"
+#include "sim/net/tcp/tcp_virtual_ip.h"
 
 #define DOUBLINGS_MOST 10 /* 200 ms doubled ten times is past the largest RTO */
 
@@ -166,6 +167,10 @@ void tcp_ask(struct world *world, uint32_t index, bool again)
 static void connect_timeout(struct world *world, uint32_t index, unsigned use)
 {
     const struct connection *connection = tcp_at(world, index);
+    if (!virtual_ip_redirect_syn(world, index)) {
+        tcp_end_fail(world, index, 0, SOCKET_FAILED, TCP_NO_PORT);
+        return;
+    }
     bool gone = use == TIMER_ADDRESS &&
                 neighbour_is_silent(world, connection->ways[0], connection->ways[1]);
     if (gone || connect_gave_up(world, index, 0)) {
