@@ -20,6 +20,7 @@ static void event_set(struct world *world, uint32_t id, uint32_t place, uint64_t
     struct backend *backend = &balancer_of(world, id)->backends[place];
     struct payload payload = {.u32 = {place}};
     world_cancel(world, backend->event);
+    backend->checked = 0; /* The new timer also replaces one that expired during a pause. */
     backend->event = world_after(world, delay_ns, id, BALANCER_EVENT_CHECK, &payload);
 }
 
