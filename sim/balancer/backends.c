@@ -76,20 +76,36 @@ void backend_add(struct world *world, uint32_t id, uint32_t place, uint32_t comp
     health_arm(world, id, place);
 }
 
+static unsigned count_list_items(const char *list)
+{
+    char word[NAME_BYTES];
+    unsigned count = 0;
+    while (text_list_next(&list, word, sizeof word))
+        count++;
+    return count;
+}
+
+/* A list with one weight for each name follows the order of to=.  Any other list may be older than
+ * to=, so it follows the order in which the backends were added. */
 static void weights_read(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
+    const char *names = parameter_text(world, id, BALANCER_TO);
     const char *weights = parameter_text(world, id, BALANCER_WEIGHTS);
+    bool follows_names = count_list_items(names) == count_list_items(weights);
     struct error error;
-    char word[24];
+    char word[24], name[NAME_BYTES];
     for (uint32_t i = 0; i < b->backend_count; i++) {
         uint64_t weight = 1;
+        uint32_t place = i + 1;
         if (text_list_next(&weights, word, sizeof word))
             value_parse(word, UNIT_COUNT, NULL, &weight, &error);
-        if (b->backends[i].weight == weight)
+        if (follows_names)
+            place = text_list_next(&names, name, sizeof name) ? backend_find(world, b, name) : 0;
+        if (place == 0 || b->backends[place - 1].weight == weight)
             continue;
-        b->backends[i].weight = (uint32_t)weight;
-        backend_join(b, &b->backends[i]);
+        b->backends[place - 1].weight = (uint32_t)weight;
+        backend_join(b, &b->backends[place - 1]);
     }
 }
 

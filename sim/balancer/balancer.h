@@ -44,6 +44,7 @@ enum balancer_parameter {
     BALANCER_NEXT_TRIES, /* 0: no limit */
     BALANCER_WORKER_CONNECTIONS,
     BALANCER_WORKER_PROCESSES,
+    BALANCER_SERVER_IDS,
     BALANCER_PARAMETERS
 };
 
@@ -57,6 +58,7 @@ enum balancer_policy {
 };
 enum balancer_marked_down { BALANCER_LETS_BE, BALANCER_SHUTS_SESSIONS };
 enum balancer_tcp_check { BALANCER_CONNECTS, BALANCER_PINGS, BALANCER_WANTS_MASTER };
+enum balancer_server_ids { BALANCER_IDS_FIXED, BALANCER_IDS_BY_POSITION };
 enum balancer_mode { BALANCER_HTTP, BALANCER_TCP };
 enum balancer_limit_key { BALANCER_ALL_TOGETHER, BALANCER_BY_ADDRESS };
 

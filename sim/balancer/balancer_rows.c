@@ -185,6 +185,14 @@ const struct parameter balancer_parameters[] = {
         {"worker_processes", UNIT_COUNT, 1, 1024, "1", NULL, true,
          "Number of workers. worker_connections applies per worker",
          "워커 수. 전체 커넥션 한도는 이 값과 worker_connections의 곱입니다"},
+    [BALANCER_SERVER_IDS] =
+        {"server_ids", UNIT_CHOICE, 0, 0, "fixed", "fixed|position", true,
+         "How HAProxy's ring numbers the backends with policy=consistent. With fixed, a backend "
+         "keeps its number, as with `id` on each server line. position numbers them in the order "
+         "of to=, like HAProxy without `id`, so removing one also remaps the backends after it",
+         "policy=consistent에서 HAProxy의 링이 백엔드에 번호를 붙이는 방식. fixed는 server 줄마다 "
+         "`id`를 지정한 것처럼 번호를 유지합니다. position은 `id`가 없는 HAProxy처럼 to= 순서대로 "
+         "번호를 붙이므로, 백엔드 하나를 제거하면 그 뒤 백엔드의 클라이언트도 이동합니다"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

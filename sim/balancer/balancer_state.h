@@ -122,7 +122,8 @@ struct backend {
     uint32_t code;         /* of HTTP, that it answered with; 0 none */
     uint64_t check_ns;     /* when the last check began */
     uint64_t maxconn;      /* requests at once (tcp: connections); 0: as many as come */
-    uint64_t ring_weight;  /* the weight with which it is on the hash ring */
+    uint32_t ring_weight;  /* the weight with which it is on the hash ring */
+    uint32_t ring_id;      /* HAProxy's server id, which decides its points on the ring */
 };
 
 /* Of a balancer with standby=: what the two of them know of each other.  The standby's half

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
+#include "sim/kubernetes/fleet.h"
 
 #define HASH_TRIES       20u   /* After so many misses, nginx falls back to round robin. */
 #define HAPROXY_POINTS   16u   /* per unit of weight: BE_WEIGHT_SCALE */
@@ -114,7 +115,7 @@ static void heap_sort(uint64_t *values, uint32_t count)
     }
 }
 
-/* HAProxy derives a backend's points from its position in the list, and nginx from its name. */
+/* HAProxy derives a backend's points from its id, and nginx from its name. */
 static void ring_add(struct world *world, struct balancer *b, uint32_t index, bool nginx)
 {
     const struct backend *backend = &b->backends[index];
@@ -127,9 +128,26 @@ static void ring_add(struct world *world, struct balancer *b, uint32_t index, bo
         if (point == NULL)
             return;
         hash = nginx ? crc32_append(name_crc, previous, sizeof previous)
-                     : avalanche((index + 1) * HAPROXY_ID_RANGE + i);
+                     : avalanche(backend->ring_id * HAPROXY_ID_RANGE + i);
         *point = (uint64_t)hash << 32 | index;
     }
+}
+
+/* Returns the server's position in to=, from 1.  A name stands for all its listed instances. */
+static uint32_t find_list_position(const struct world *world, uint32_t id, uint32_t server)
+{
+    const char *list = parameter_text(world, id, BALANCER_TO);
+    char name[NAME_BYTES];
+    uint32_t position = 0;
+    while (text_list_next(&list, name, sizeof name)) {
+        uint32_t named = component_find(world, name), instance, cursor = 0;
+        while ((instance = fleet_next_listed(world, named, &cursor)) != 0) {
+            position++;
+            if (instance == server)
+                return position;
+        }
+    }
+    return 0;
 }
 
 /* A backend that is merely down keeps its points, and lookups pass over them. */
@@ -139,11 +157,15 @@ void ring_update(struct world *world, uint32_t id)
         return;
     struct balancer *b = balancer_of(world, id);
     bool nginx = b->nginx.next != 0 || parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
+    bool by_position = parameter_get(world, id, BALANCER_SERVER_IDS) == BALANCER_IDS_BY_POSITION;
     bool changed = b->ring_is_nginx != nginx;
     for (uint32_t i = 0; i < b->backend_count; i++) {
         struct backend *backend = &b->backends[i];
         bool member = backend->component != 0 && !(nginx && backend->backup);
-        changed = changed || backend->ring_weight != (member ? backend->weight : 0);
+        uint32_t ring_id = by_position ? find_list_position(world, id, backend->component) : i + 1;
+        changed = changed || backend->ring_weight != (member ? backend->weight : 0) ||
+                  backend->ring_id != ring_id;
+        backend->ring_id = ring_id;
         backend->ring_weight = member ? backend->weight : 0;
     }
     if (!changed && b->ring.count != 0)

@@ -24,6 +24,7 @@ struct haproxy_server {
     char name[HAPROXY_NAME], address[HAPROXY_NAME]; /* HOST:PORT */
     uint32_t line;
     uint32_t port; /* 0: none is said */
+    uint32_t id;   /* 0: HAProxy numbers the server by its position. */
     bool check, backup, disabled, shuts_sessions;
     uint64_t inter_ns, fall, rise, weight, maxconn; /* HAPROXY_UNSET each */
 };

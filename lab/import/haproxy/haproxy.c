@@ -166,6 +166,21 @@ static void checks_add(struct maker *maker, const struct haproxy_proxy *back, bo
         fputs(back->asks == ASKS_PAGE ? " httpchk=/" : " httpchk=no", to);
 }
 
+static void ring_settings_add(struct maker *maker, const struct haproxy_proxy *back)
+{
+    bool has_all_ids = true;
+    for (uint32_t i = 0; i < back->server_count; i++) {
+        uint32_t id = back->servers[i].id;
+        has_all_ids = has_all_ids && id != 0;
+        if (id != 0 && id != i + 1)
+            left(maker, back->servers[i].line, "server: id",
+                 "the simulated ring numbers the servers from 1",
+                 "시뮬레이션하는 링은 서버 번호를 1부터 매깁니다");
+    }
+    fprintf(maker->balancers, " policy=consistent server_ids=%s",
+            has_all_ids ? "fixed" : "position");
+}
+
 static void settings_add(struct maker *maker, const struct haproxy_proxy *front,
                          const struct haproxy_proxy *back, bool store)
 {
@@ -177,7 +192,7 @@ static void settings_add(struct maker *maker, const struct haproxy_proxy *front,
     if (back->cookie && !back->tcp)
         fputs(" policy=cookie", to);
     else if (back->consistent && strcmp(back->policy, "source") == 0)
-        fputs(" policy=consistent", to);
+        ring_settings_add(maker, back);
     else if (back->policy[0])
         fprintf(to, " policy=%s", back->policy);
     checks_add(maker, back, store);

@@ -20,11 +20,11 @@ static bool stands_alone(const char *word)
                              "enabled tls-tickets check-via-socks4");
 }
 
-/* Words that say nothing about requests: how a name becomes an address, who is who. */
+/* Words that say nothing about requests: how a name becomes an address, or a cookie's value. */
 static bool says_nothing(const char *word)
 {
     return word_listed(
-        word, "resolvers init-addr resolve-prefer resolve-net resolve-opts id cookie enabled");
+        word, "resolvers init-addr resolve-prefer resolve-net resolve-opts cookie enabled");
 }
 
 static bool flag_take(struct haproxy_server *server, const char *word)
@@ -57,6 +57,8 @@ static bool value_take(struct haproxy_reader *reader, struct haproxy_server *ser
         haproxy_number(reader, i + 1, "weights", &server->weight);
     else if (strcmp(word, "maxconn") == 0)
         haproxy_number(reader, i + 1, "maxconn", &server->maxconn);
+    else if (strcmp(word, "id") == 0)
+        server->id = (uint32_t)strtoul(value, NULL, 10);
     else if (strcmp(word, "on-marked-down") == 0 && strcmp(value, "shutdown-sessions") == 0)
         server->shuts_sessions = true;
     else

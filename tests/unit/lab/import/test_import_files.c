@@ -99,10 +99,32 @@ static void retries_of_haproxy_are_explained(void **unused)
                                "  option redispatch 1\n  server x 10.0.0.1:80\n",
                                ""),
                      0);
-    assert_line("add balancer a on haproxy-1 to=x policy=consistent check=no redispatch=yes "
+    assert_line("add balancer a on haproxy-1 to=x policy=consistent server_ids=position check=no "
+                "redispatch=yes "
                 "timeout_connect=3min keepalive_timeout=5s tls=no");
     assert_line("#     4  option redispatch            the interval is not simulated; with a "
                 "cookie, the last retry goes to another server");
+}
+
+static void the_ring_of_haproxy_follows_the_server_ids(void **unused)
+{
+    (void)unused;
+    static const char *const cases[][3] = {{"id 1", "id 2", "server_ids=fixed"},
+                                           {"id 10", "id 20", "server_ids=fixed"},
+                                           {"id 1", "", "server_ids=position"}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char file[200], line[200];
+        snprintf(file, sizeof file,
+                 "listen a\n  balance source\n  hash-type consistent\n"
+                 "  server x 10.0.0.1:80 %s\n  server y 10.0.0.2:80 %s\n",
+                 cases[i][0], cases[i][1]);
+        snprintf(line, sizeof line,
+                 "add balancer a on haproxy-1 to=x,y policy=consistent %s check=no redispatch=no "
+                 "timeout_connect=3min keepalive_timeout=5s tls=no",
+                 cases[i][2]);
+        assert_int_equal(import_as("haproxy.cfg", file, ""), 0);
+        assert_line(line);
+    }
 }
 
 /* --- compose files ------------------------------------------------------------------------------
@@ -383,6 +405,7 @@ int main(void)
         cmocka_unit_test(redis_behind_tcp_is_a_store),
         cmocka_unit_test(what_haproxy_refuses_has_its_place),
         cmocka_unit_test(retries_of_haproxy_are_explained),
+        cmocka_unit_test(the_ring_of_haproxy_follows_the_server_ids),
         cmocka_unit_test(a_compose_file_keeps_flags_files_and_who_calls_whom),
         cmocka_unit_test(its_store_is_missed_when_it_is_killed),
         cmocka_unit_test(sentinels_and_queues_have_their_clients),
