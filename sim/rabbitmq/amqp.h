@@ -67,7 +67,8 @@ enum amqp_flag {
     AMQP_NO_ACK = 8,  /* of AMQP_CONSUME: what is handed out is acked; of AMQP_PUBLISH: it is not to
                        * be confirmed */
     AMQP_FANOUT = 16, /* of an exchange: the key is a number of the application's, write is 0 */
-    AMQP_REQUEUE = 32
+    AMQP_REQUEUE = 32,
+    AMQP_HAS_DEATHS = 64 /* A dead letter needs no confirm, so its tag is its death_history.h. */
 };
 
 static inline enum amqp_outcome amqp_outcome_of(const struct message *response)

@@ -189,6 +189,7 @@ struct broker {
     /* broker_letters.c */
     struct row_list letters; /* in the order in which they died: the kernel has no room */
     uint32_t letters_socket; /* 0: none */
+    ref deaths;              /* The histories that death_history.c has made here. */
 
     /* broker_index.c */
     struct row_list settled; /* in the order of their acks */
@@ -389,7 +390,8 @@ void broker_start_app(struct world *world, uint32_t id);
 
 /* Is there a queue for them? */
 bool letters_wanted(const struct world *world, uint32_t id);
-void letters_send(struct world *world, uint32_t id, uint32_t entry);
+/* Drops the message instead if it would complete a cycle without a rejection. */
+void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause);
 void letters_write(struct world *world, uint32_t id);                /* what waits */
 void letters_leave(struct world *world, uint32_t id, uint32_t node); /* 0: whoever it is */
 /* False: it is another's socket. */

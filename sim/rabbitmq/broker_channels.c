@@ -146,7 +146,7 @@ bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_
     const struct entry *e = entry_at(world, broker_of(world, id), entry);
     const struct message deliver = {.bytes = amqp_deliver_bytes(e->body_bytes),
                                     .type = AMQP_DELIVER,
-                                    .flags = e->flags,
+                                    .flags = e->flags & (uint8_t)~AMQP_HAS_DEATHS,
                                     .amqp = {e->key, e->write, e->body_bytes, entry}};
     if (!tcp_send(world, socket, id, &deliver))
         return false;

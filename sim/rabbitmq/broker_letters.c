@@ -9,6 +9,7 @@
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
+#include "sim/rabbitmq/death_history.h"
 
 static const char *letters_to(const struct world *world, uint32_t id)
 {
@@ -21,15 +22,15 @@ bool letters_wanted(const struct world *world, uint32_t id)
     return letters_to(world, id)[0] != 0;
 }
 
-static void letter_lose(struct world *world, uint32_t id, uint32_t entry)
+static void letter_lose(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     const uint64_t write = entry_at(world, b, entry)->write;
     b->dropped++;
-    trace(world, id, TRACE_QUEUE_DROPPED, write, trace_lost(0, LOST_LETTER, 0));
+    trace(world, id, TRACE_QUEUE_DROPPED, write, trace_lost(0, (unsigned)cause, 0));
     track_copy(world, write); /* so that the loss is noted under its cause */
     queue_settle(world, id, entry);
-    track_drop(world, write, LOST_LETTER);
+    track_drop(world, write, cause);
 }
 
 /* False: the kernel has no room. */
@@ -40,8 +41,9 @@ static bool letter_write(struct world *world, uint32_t id, uint32_t entry, uint3
     const uint64_t write = e->write;
     const struct message letter = {.bytes = amqp_publish_bytes(e->body_bytes),
                                    .type = AMQP_PUBLISH,
-                                   .flags = e->flags & (AMQP_PERSISTENT | AMQP_KEYED),
-                                   .amqp = {e->key, write, e->body_bytes, entry}};
+                                   .flags =
+                                       e->flags & (AMQP_PERSISTENT | AMQP_KEYED | AMQP_HAS_DEATHS),
+                                   .amqp = {e->key, write, e->body_bytes, e->tag}};
     if (!tcp_send(world, b->letters_socket, id, &letter))
         return false;
     trace(world, id, TRACE_DEAD_LETTER, write, target);
@@ -90,14 +92,26 @@ void letters_write(struct world *world, uint32_t id)
             return;
         row_list_take_out(entry_links(world, b), &b->letters, entry);
         if (!up || !letter_write(world, id, entry, target))
-            letter_lose(world, id, entry);
+            letter_lose(world, id, entry, LOST_LETTER);
     }
 }
 
-void letters_send(struct world *world, uint32_t id, uint32_t entry)
+void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
-    entry_at(world, b, entry)->state = ENTRY_DEAD;
+    struct entry *e = entry_at(world, b, entry);
+    const uint32_t target = component_find(world, letters_to(world, id));
+    ref history = (e->flags & AMQP_HAS_DEATHS) != 0 ? (ref)e->tag : 0;
+    history = cause == LOST_REJECTED ? 0 : death_history_append(world, id, history);
+    if (target != 0 && component_at(world, target)->kind == KIND_RABBITMQ &&
+        death_history_has_queue(world, history, target)) {
+        death_history_log_cycle(world, id, history, target);
+        letter_lose(world, id, entry, cause);
+        return;
+    }
+    e->state = ENTRY_DEAD;
+    e->flags |= AMQP_HAS_DEATHS;
+    e->tag = history;
     row_list_put_last(entry_links(world, b), &b->letters, entry);
     letters_write(world, id);
 }

@@ -135,11 +135,11 @@ void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const str
                         .body_bytes = (uint32_t)what->amqp.body_bytes,
                         .flags = (uint8_t)what->flags,
                         .state = ENTRY_ARRIVED,
-                        .tracked = tracked};
+                        .tracked = tracked,
+                        .tag = what->amqp.tag};
     if ((c->flags & CHANNEL_CONFIRMS) != 0 && (what->flags & AMQP_NO_ACK) == 0) {
         e->asker = channel;
         e->asker_serial = c->serial;
-        e->tag = what->amqp.tag;
     }
     mail_put(world, b, entry);
 }
@@ -185,7 +185,7 @@ COLD static void entry_discard(struct world *world, uint32_t id, uint32_t entry,
     struct broker *b = broker_of(world, id);
     uint64_t write = entry_at(world, b, entry)->write;
     if (letters_wanted(world, id)) {
-        letters_send(world, id, entry);
+        letters_send(world, id, entry, cause);
         return;
     }
     b->dropped++;

@@ -106,7 +106,8 @@ void remote_publish(struct world *world, uint32_t id, uint32_t channel, const st
         throw_away(world, id, &to, what, tracked);
         return;
     }
-    on.amqp.tag = asks ? rows_take(&world->region, &b->passed, sizeof(struct passed)) : 0;
+    if ((what->flags & AMQP_HAS_DEATHS) == 0)
+        on.amqp.tag = asks ? rows_take(&world->region, &b->passed, sizeof(struct passed)) : 0;
     if (asks && on.amqp.tag != 0)
         *passed_at(world, b, (uint32_t)on.amqp.tag) =
             (struct passed){0, channel, c->serial, 0, what->amqp.tag, what->amqp.write};

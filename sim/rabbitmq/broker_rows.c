@@ -35,9 +35,11 @@ const struct parameter broker_parameters[] = {
         {"dead-letter", UNIT_TEXT, 0, 0, "", NULL, true,
          "Broker that receives expired, overflowed and rejected messages. Each message is sent "
          "once without "
-         "a publisher confirm, so it is lost if that broker is down",
+         "a publisher confirm, so it is lost if that broker is down. A message that would return "
+         "to a queue is dropped, unless a consumer rejected it on the way",
          "만료, 큐 한도 초과, 컨슈머의 거절로 빠진 메시지를 받을 브로커. confirm 없이 한 번만 "
-         "보내므로 그 브로커가 다운되어 있으면 메시지가 유실됩니다"},
+         "보내므로 그 브로커가 다운되어 있으면 메시지가 유실됩니다. 컨슈머의 거절 없이 같은 큐로 "
+         "되돌아가는 메시지는 폐기합니다"},
     [BROKER_LAZY] =
         {"lazy", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
          "Keeps ready messages on disk instead of in memory, as quorum queues always do",

@@ -37,18 +37,21 @@ void raft_set(struct world *world, uint32_t id, const struct raft_command *c)
 
 /* --- what leaves without a consumer ----------------------------------------------------------- */
 
-static void letter_send(struct world *world, uint32_t id, const struct entry *dead)
+static void letter_send(struct world *world, uint32_t id, const struct entry *dead,
+                        enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     uint32_t letter = queue_row(world, b);
     if (letter == 0)
         return;
-    *entry_at(world, b, letter) = (struct entry){.write = dead->write,
-                                                 .key = dead->key,
-                                                 .body_bytes = dead->body_bytes,
-                                                 .flags = dead->flags | AMQP_PERSISTENT};
+    *entry_at(world, b, letter) =
+        (struct entry){.write = dead->write,
+                       .key = dead->key,
+                       .body_bytes = dead->body_bytes,
+                       .flags = dead->flags | AMQP_PERSISTENT,
+                       .tag = raft_command(world, (uint32_t)dead->tag)->tag};
     track_copy(world, dead->write);
-    letters_send(world, id, letter);
+    letters_send(world, id, letter, cause);
 }
 
 void raft_discard(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
@@ -58,7 +61,7 @@ void raft_discard(struct world *world, uint32_t id, uint32_t entry, enum ledger_
     bool leads = b->raft.role == RAFT_LEADER, wanted = letters_wanted(world, id);
     b->dropped += !wanted;
     if (leads && wanted)
-        letter_send(world, id, &dead);
+        letter_send(world, id, &dead, cause);
     else if (leads)
         trace(world, id, TRACE_QUEUE_DROPPED, dead.write, trace_lost(0, (unsigned)cause, 0));
     raft_finish(world, id, entry, cause);

@@ -35,7 +35,7 @@ void raft_publish(struct world *world, uint32_t id, uint32_t channel, const stru
                                          .body_bytes = (uint32_t)what->amqp.body_bytes,
                                          .channel = channel,
                                          .serial = c->serial,
-                                         .flags = what->flags & AMQP_KEYED,
+                                         .flags = what->flags & (AMQP_KEYED | AMQP_HAS_DEATHS),
                                          .asks = (c->flags & CHANNEL_CONFIRMS) != 0 &&
                                                  (what->flags & AMQP_NO_ACK) == 0};
     if (!tracked)
