@@ -392,7 +392,7 @@ struct key_row *change_lookup(struct world *world, uint32_t id, uint32_t key)
         return NULL;
     uint64_t expire_ms = key_expire_ms(world, &store->keys, row);
     if (expire_ms != 0 && expire_ms <= clock_ms(world)) {
-        if (store->repl.master != 0 || pause_writes(world, id))
+        if (store->repl.master != 0 || loop_holds_writes(world, id))
             return NULL; /* gone for who asks; its master says DEL, or it does so after the pause */
         change_delete(world, id, key, 0, OP_EXPIRED, 0);
         store->expired++;

@@ -4,6 +4,7 @@
 #include "sim/redis/query/tracking.h"
 
 #define CRON_NS        (100 * MS_NS)
+#define CRON_DRIFT_NS  MS_NS
 #define CRONS_A_SECOND 10u
 #define RETRY_S        5u     /* CONFIG_BGSAVE_RETRY_DELAY */
 #define REHASH_BUCKETS 20000u /* as many as 1 ms of databasesCron does */
@@ -60,7 +61,8 @@ void cron_run(struct world *world, uint32_t id)
     waiting_check(world, id);
     if (store->tools.stuck != STUCK_NO) /* a script that waited for the end of a pause */
         return;
-    if (store->repl.master == 0 && !pause_writes(world, id)) /* a replica: its master says DEL */
+    /* A replica waits for its master's DEL, and a paused master must keep its offset. */
+    if (store->repl.master == 0 && !loop_holds_writes(world, id))
         expire_cycle(world, id);
     tracking_send(world, id, true);
     if (store->keys.old_slots != 0 && store->keys.frozen == 0)
@@ -89,11 +91,23 @@ void cron_evict(struct world *world, uint32_t id)
     cron_flush(world, id);
 }
 
+/* Redis schedules each serverCron relative to the previous one, and epoll_wait rounds its timeout
+ * up to a millisecond, so the timers of two servers drift apart.  That only matters while a master
+ * waits for an ACK of its exact offset and sends a PING before each ACK: aligned timers would keep
+ * the replica one PING behind forever. */
+static bool needs_timer_drift(const struct world *world, uint32_t id)
+{
+    const struct store *store = store_at(world, id);
+    return (store->tools.takeover.state == TAKEOVER_WAITS && store->tools.takeover.until_ns == 0) ||
+           (store->repl.shutdown_until_ns != 0 &&
+            parameter_get(world, id, STORE_REPL_PING_REPLICA_PERIOD) == 1);
+}
+
 /* The timer: the loop comes to it when it is free. */
 void cron_due(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
-    cron_start(world, id, CRON_NS);
+    cron_start(world, id, CRON_NS + (needs_timer_drift(world, id) ? CRON_DRIFT_NS : 0));
     store->wants |= WANT_CRON;
     loop_next(world, id);
 }

@@ -196,7 +196,7 @@ bool evict_for_room(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     uint64_t most = parameter_get(world, id, STORE_MAXMEMORY);
-    if (most == 0 || store->repl.master != 0 || pause_writes(world, id))
+    if (most == 0 || store->repl.master != 0 || loop_holds_writes(world, id))
         return true; /* replica-ignore-maxmemory: its master evicts for both */
     uint64_t policy = parameter_get(world, id, STORE_MAXMEMORY_POLICY);
     for (unsigned keys = 0; used_memory(world, id) - memory_not_evicted(world, id) > most; keys++) {

@@ -156,15 +156,27 @@ HOT void outbox_push(struct world *world, uint32_t id, uint32_t connection,
     bool last = visitor != NULL && visitor->closes != 0;
     if (!letter_push(world, &store_at(world, id)->outbox, connection, last, answer))
         return;
-    if (client_output(world, id, connection, answer->bytes) &&
-        (answer->type != RESP_ANSWER || answer->flags == 0))
-        client_limit_check(world, id, connection); /* else a command runs yet: the cron does it */
+    if (!client_output(world, id, connection, answer->bytes))
+        return;
+    /* The command that pushes a message still uses its receivers, so it cannot close them. */
+    if (answer->type == RESP_ANSWER && answer->flags != 0)
+        store_at(world, id)->wants |= WANT_LIMIT_CHECK;
+    else
+        client_limit_check(world, id, connection);
+}
+
+/* This must come before the messages are written, because the kernel's buffer does not count. */
+static COLD void check_pushed_output(struct world *world, uint32_t id)
+{
+    store_at(world, id)->wants &= ~(uint32_t)WANT_LIMIT_CHECK;
+    clients_cron(world, id);
 }
 
 void loop_say(struct world *world, uint32_t id, uint32_t connection, const struct message *message)
 {
     outbox_push(world, id, connection, message);
-    if (store_at(world, id)->busy == BUSY_NO)
+    const struct store *store = store_at(world, id);
+    if (store->busy == BUSY_NO && (store->wants & WANT_LIMIT_CHECK) == 0)
         loop_send_outbox(world, id);
 }
 
@@ -280,8 +292,12 @@ void loop_turn_done(struct world *world, uint32_t id)
         waiting_check(world, id);
     if (store->cluster != 0)
         cluster_before_sleep(world, id);
-    if (store->wants != 0 && life_panicked(world, id))
-        return;
+    if (store->wants != 0) {
+        if (life_panicked(world, id))
+            return;
+        if ((store->wants & WANT_LIMIT_CHECK) != 0)
+            check_pushed_output(world, id);
+    }
     if (!footprint_follow(world, id) || component_at(world, id)->life != life)
         return;
     if (store->aof.state == AOF_OFF || (aof_flush(world, id, false) && aof_turn_end(world, id)))
@@ -317,6 +333,9 @@ static COLD void chores_run(struct world *world, uint32_t id)
             cpu_run(world, id, stall_ns, EVENT_STALL, NULL);
         } else if (store->visitors.held_up != 0) { /* what did so is answered behind it */
             store->visitors.held_up = 0;
+            loop_send_outbox(world, id);
+        } else if ((store->wants & WANT_LIMIT_CHECK) != 0) {
+            check_pushed_output(world, id);
             loop_send_outbox(world, id);
         } else if ((store->wants & WANT_EXIT) != 0) {
             store->wants &= ~(uint32_t)WANT_EXIT;

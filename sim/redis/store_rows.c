@@ -108,10 +108,12 @@ const struct parameter store_parameters[] = {
          "승격하지 않습니다"},
     [STORE_OUTPUT_BUFFER_LIMIT] =
         {"client-output-buffer-limit", UNIT_TEXT, 0, 0, "replica 256mb 64mb 60", NULL, true,
-         "Output buffer limits in the form CLASS HARD SOFT SECONDS, where CLASS is replica or "
-         "normal. A client that exceeds them is disconnected",
-         "replica 또는 normal 클라이언트의 출력 버퍼 한도(CLASS HARD "
-         "SOFT SECONDS). 초과하면 연결을 끊습니다"},
+         "Output buffer limits in the form CLASS HARD SOFT SECONDS, where CLASS is normal, replica "
+         "or pubsub. A client that exceeds them is disconnected. Classes that are not listed keep "
+         "their defaults: no limit for normal, and 32mb 8mb 60 for pubsub",
+         "클라이언트의 출력 버퍼 한도(CLASS HARD SOFT SECONDS). CLASS는 normal, replica, pubsub 중 "
+         "하나이며, 한도를 초과하면 연결을 끊습니다. 지정하지 않은 클래스는 기본값(normal은 "
+         "무제한, pubsub은 32mb 8mb 60)을 유지합니다"},
     [STORE_SHUTDOWN_TIMEOUT] = {"shutdown-timeout", UNIT_COUNT, 0, 1000000, "10", NULL, true,
                                 "Seconds to wait for replicas to catch up during shutdown",
                                 "종료할 때 레플리카의 동기화를 기다리는 시간(초)"},

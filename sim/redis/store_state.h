@@ -67,15 +67,15 @@ enum store_want {
     WANT_EXIT = 8,
     WANT_SYNC = 16,
     WANT_EVICT = 32,
-    WANT_PANIC = 64 /* a command of its master that it cannot write to its disk */
+    WANT_PANIC = 64,       /* a command of its master that it cannot write to its disk */
+    WANT_LIMIT_CHECK = 128 /* A pushed message may exceed its client's output buffer limit. */
 };
 
-/* How it ends: without NOSAVE or SAVE by its save rules. */
-enum shutdown {
-    SHUTDOWN_NOSAVE = 1,
-    SHUTDOWN_SAVE = 2,
-    SHUTDOWN_NOW = 4,  /* waits for no replica */
-    SHUTDOWN_FORCE = 8 /* whatever cannot be saved */
+enum shutdown { /* How it ends: without NOSAVE or SAVE by its save rules. */
+                SHUTDOWN_NOSAVE = 1,
+                SHUTDOWN_SAVE = 2,
+                SHUTDOWN_NOW = 4,  /* waits for no replica */
+                SHUTDOWN_FORCE = 8 /* whatever cannot be saved */
 };
 
 /* Answers -LOADING while it reads; says nothing while its first files go to the disk. */

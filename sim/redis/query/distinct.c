@@ -79,7 +79,7 @@ static void count_keep(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);
     uint32_t guest = store->asked.guest;
-    if (store->repl.master != 0 || pause_writes(query->world, query->id))
+    if (store->repl.master != 0 || loop_holds_writes(query->world, query->id))
         return;
     store->asked.guest = 0;
     query_edit(query, query->words[1], EDIT_PFCOUNT, NULL, 0, 0);

@@ -138,6 +138,7 @@ void repl_feed(struct world *world, uint32_t id, uint32_t position);
 void repl_push(struct world *world, uint32_t id, const struct repl_item *item);
 void repl_backlog_open(struct world *world, uint32_t id);
 void repl_backlog_close(struct world *world, uint32_t id);
+void repl_backlog_trim(struct world *world, uint32_t id);
 /* The item that follows after so many bytes of the stream; false when it is not kept. */
 bool repl_backlog_find(const struct world *world, uint32_t id, uint64_t offset, uint64_t *item);
 /* beforeSleep: asks for ACKs, answers who waits, sends what there is to send. */

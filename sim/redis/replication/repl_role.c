@@ -232,7 +232,8 @@ void repl_cron(struct world *world, uint32_t id)
     if (repl->master != 0 && repl->state == LINK_CONNECTED)
         repl_send_ack(world, id);
     /* A PING would put the end of the stream off that a replica has to reach in time. */
-    bool quiet = store_at(world, id)->tools.takeover.until_ns != 0;
+    bool quiet =
+        store_at(world, id)->tools.takeover.until_ns != 0 || cluster_pauses_writes(world, id);
     if (repl->loops % parameter_get(world, id, STORE_REPL_PING_REPLICA_PERIOD) == 0 &&
         repl->replicas.count > 0 && repl->master == 0 && !quiet)
         repl_push(world, id, &(struct repl_item){.bytes = PING_BYTES, .kind = REPL_PING});

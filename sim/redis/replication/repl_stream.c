@@ -96,7 +96,7 @@ static uint64_t item_needed(const struct world *world, const struct repl *repl)
 }
 
 /* Whole blocks go while the rest is larger than repl-backlog-size. */
-static void backlog_trim(struct world *world, uint32_t id)
+void repl_backlog_trim(struct world *world, uint32_t id)
 {
     struct repl *repl = &store_at(world, id)->repl;
     struct repl_backlog *backlog = &repl->backlog;
@@ -155,7 +155,7 @@ void repl_push(struct world *world, uint32_t id, const struct repl_item *item)
         if (replica->state != REPLICA_WAIT_START)
             replica->pending += item->bytes;
     }
-    backlog_trim(world, id);
+    repl_backlog_trim(world, id);
 }
 
 static void select_push(struct world *world, uint32_t id, uint32_t database)
@@ -255,15 +255,15 @@ static COLD void replicas_serve(struct world *world, uint32_t id)
     if (repl->waiters.count > 0)
         repl_wait_check(world, id);
     waiting_replicas(world, id);
-    if (repl->get_ack != 0 && !pause_writes(world, id)) {
+    if (repl->get_ack != 0 && !pause_writes(world, id) && !cluster_pauses_writes(world, id)) {
         repl->get_ack = 0;
         repl_push(world, id, &(struct repl_item){.bytes = GETACK_BYTES, .kind = REPL_GETACK});
     }
     takeover_check(world, id);
     if (repl->replicas.count == 0)
         return;
+    repl_limit_check(world, id); /* Redis checks when it appends, before the kernel takes any. */
     repl_send(world, id);
-    repl_limit_check(world, id);
 }
 
 void repl_before_sleep(struct world *world, uint32_t id)

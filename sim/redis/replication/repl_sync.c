@@ -48,6 +48,7 @@ void repl_replica_closed(struct world *world, uint32_t id, uint32_t connection)
         replica[0] = replica[1];
     *last = (struct replica){0};
     repl->replicas.count--;
+    repl_backlog_trim(world, id); /* The backlog may have kept more for this replica. */
     if (repl->replicas.count == 0)
         repl->none_since_s = clock_s(world);
     repl_count_good(world, id);
@@ -369,8 +370,10 @@ void repl_writable(struct world *world, uint32_t id, uint32_t connection)
         bulk_send(world, id, replica);
     else if (replica->piece_left > 0 && pipe_send(world, id, replica))
         child_unblock(world, id);
-    if (replica->state == REPLICA_ONLINE)
-        repl_send(world, id);
+    if (replica->state != REPLICA_ONLINE)
+        return;
+    repl_limit_check(world, id); /* A turn that waits for its fsync may have appended a value. */
+    repl_send(world, id);
 }
 
 /* --- ACK -------------------------------------------------------------------------------------- */

@@ -132,6 +132,24 @@ static void who_does_not_read_is_cut_off(void **unused)
     plain_close(world);
 }
 
+/* Redis checks the limit before it writes, so the kernel's buffer cannot take the message. */
+static void one_message_above_the_limit_drops_its_subscriber(void **unused)
+{
+    (void)unused;
+    static char letters[100001];
+    struct world *world = guest_world("save=");
+    memset(letters, 'x', sizeof letters - 1);
+    const struct string words[] = {string_of("PUBLISH"), string_of("news"), string_of(letters)};
+    ask(world, "CONFIG SET client-output-buffer-limit \"pubsub 64kb 0 0\"");
+    gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
+    sends_words(world, 2, words, 3);
+    hears(world, 2, 1000);
+    assert_true(logged(world, "overcoming of output buffer limits"));
+    gets(world, 2, "PUBLISH news a", ":0\r\n");
+    plain_check(world);
+    plain_close(world);
+}
+
 /* A key that expires ends a session, for apps that listen to it. */
 static void keys_say_what_happens_to_them(void **unused)
 {
@@ -250,6 +268,7 @@ int main(void)
         cmocka_unit_test(all_nodes_of_a_cluster_hear_a_message),
         cmocka_unit_test(an_app_hears_the_rooms_of_a_chat),
         cmocka_unit_test(who_does_not_read_is_cut_off),
+        cmocka_unit_test(one_message_above_the_limit_drops_its_subscriber),
         cmocka_unit_test(keys_say_what_happens_to_them),
         cmocka_unit_test(monitor_shows_commands_and_no_passwords),
         cmocka_unit_test(an_app_finds_the_new_master_by_a_sentinel),
