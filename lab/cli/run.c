@@ -14,6 +14,7 @@
 #include "lab/cli/outputs.h"
 #include "lab/output/export/document.h"
 #include "lab/output/export/rows_file.h"
+#include "lab/output/report/health.h"
 #include "lab/output/report/report.h"
 #include "lab/session/link.h"
 #include "lab/session/session.h"
@@ -318,11 +319,16 @@ static void summary(struct run *run)
         text_clear(&text);
         deliveries_report(world, &text, run->language);
         requests_report(world, &text, run->language);
-        if (component_next_in(world, 0, ROLE_USER) == 0 && world->writes == 0)
-            batch_no_traffic(&text, run->language);
-        else if (text.used == 0 || world->writes != 0)
+        connections_report(world, &text, run->language);
+        bool has_users = component_next_in(world, 0, ROLE_USER) != 0;
+        if (world->writes != 0)
             ledger_report(world, &text, run->language);
+        else if (!has_users)
+            batch_no_traffic(&text, run->language);
         routes_report(world, &text, run->language);
+        failures_report(world, &text, run->language);
+        if (text.used == 0)
+            ledger_report(world, &text, run->language);
         on_text(run, (int)i, report);
     }
     for (uint32_t i = 0; i < session_variants(run->session); i++) {

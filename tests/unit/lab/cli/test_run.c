@@ -128,6 +128,30 @@ static void a_first_run_says_what_it_did(void **unused)
     assert_non_null(strstr(output, "outage import /"));
 }
 
+static void the_summary_shows_a_broken_system(void **unused)
+{
+    (void)unused;
+    static const char chat[] = "machine a\\nmachine b\\nadd server chat on b websocket=yes "
+                               "stack=tomcat maxConnections=unlimited heap=128MiB\\n"
+                               "add client users on a to=chat op=ws timeout=2s send=0/s";
+    assert_int_equal(sh("printf '%s connections=2500\\nrun 10s' | $O run -", chat), 0);
+    assert_non_null(strstr(output, "  OutOfMemoryError (oom)\n"));
+    assert_non_null(strstr(output, "  disconnected with no retries left\n"));
+    assert_null(strstr(output, " 0  disconnected with no retries left\n"));
+    assert_null(strstr(output, "No writes yet"));
+    assert_int_equal(sh("printf '%s connections=7\\nrun 2s' | $O run -", chat), 0);
+    assert_non_null(strstr(output, " 7  users connected\n"));
+    assert_null(strstr(output, "chat"));
+    static const char *const faults[][2] = {{"kill chat", "chat is down"},
+                                            {"pause chat", "chat is paused"},
+                                            {"power-cut b", "b has no power"}};
+    for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
+        assert_int_equal(
+            sh("printf '%s connections=7\\nat 1s %s\\nrun 2s' | $O run -", chat, faults[i][0]), 0);
+        assert_non_null(strstr(output, faults[i][1]));
+    }
+}
+
 /* --- statuses --------------------------------------------------------------------------------- */
 
 static void the_status_tells_of_expects(void **unused)
@@ -404,6 +428,7 @@ int main(void)
         cmocka_unit_test(a_missing_file_is_a_sentence),
         cmocka_unit_test(usage_is_status_2),
         cmocka_unit_test(a_first_run_says_what_it_did),
+        cmocka_unit_test(the_summary_shows_a_broken_system),
         cmocka_unit_test(the_status_tells_of_expects),
         cmocka_unit_test(a_full_disk_is_said),
         cmocka_unit_test(a_file_is_complete_or_as_it_was),

@@ -1,0 +1,90 @@
+/* Users without a connection, and processes that died or turned work away. */
+#include "lab/output/report/health.h"
+
+#include "sim/client/client.h"
+
+/* A row applies to one kind, or with KIND_NONE to every kind that has the metric. */
+static const struct failure_row {
+    unsigned kind;
+    const char *metric, *en, *ko;
+} failure_rows[] = {
+    {KIND_SERVER, "oom", "OutOfMemoryError", "OutOfMemoryError"},
+    {KIND_MACHINE, "oom_kills", "processes killed by the OOM killer",
+     "OOM killer가 종료한 프로세스"},
+    {KIND_NONE, "restarts", "automatic restarts", "자동 재시작"},
+    {KIND_SERVER, "refused", "requests rejected by a full queue", "큐가 가득 차 거절한 요청"},
+    {KIND_SERVER, "shed", "requests shed with 503", "부하 차단으로 503을 반환한 요청"},
+    {KIND_SERVER, "closed_slow", "connections closed as slow consumers", "수신이 느려 닫은 커넥션"},
+    {KIND_BALANCER, "rate_limited", "requests rejected by limit_req or limit_conn",
+     "limit_req 또는 limit_conn으로 거절한 요청"},
+    {KIND_BALANCER, "dropped", "connections closed at worker_connections",
+     "worker_connections 한도로 닫은 커넥션"},
+    {KIND_NONE, "rejected_connections", "connections rejected", "거절한 커넥션"},
+    {KIND_RABBITMQ, "alarm", "resource alarm that blocks publishers",
+     "발행을 막고 있는 리소스 알람"},
+    {KIND_MACHINE, "tcp_listen_overflows", "accept queue overflows", "accept 큐 오버플로"},
+};
+
+void connections_report(struct world *world, struct text *text, enum language language)
+{
+    static const char *const rows[][3] = {
+        {"connections", "users connected", "연결된 사용자"},
+        {"connecting", "connecting or waiting to retry", "연결 중이거나 재시도를 기다리는 사용자"},
+        {"gave_up", "disconnected with no retries left", "재시도를 소진해 접속을 포기한 사용자"},
+        {"connects", "connections established", "연결 성공"},
+        {"connect_failures", "failed connection attempts", "연결 실패"}};
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        uint64_t op = parameter_get(world, id, CLIENT_OP);
+        bool is_short_of_users = metric_by_name(world, id, "gave_up") != 0 ||
+                                 metric_by_name(world, id, "connect_failures") != 0;
+        if (op != CLIENT_OP_WS && !(op == CLIENT_OP_LOCATION && is_short_of_users))
+            continue;
+        text_printf(text, tr(language, "%s: connections\n", "%s: 커넥션\n"),
+                    component_at(world, id)->name);
+        for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+            text_add_count(text, (uint64_t)metric_by_name(world, id, rows[i][0]),
+                           tr(language, rows[i][1], rows[i][2]));
+    }
+}
+
+/* Returns NULL unless the component is out of service.  A machine stands for its processes. */
+static const char *describe_downtime(const struct world *world, uint32_t id, enum language language)
+{
+    const struct component *component = component_at(world, id);
+    if (component->kind == KIND_MACHINE)
+        return component->up ? NULL
+                             : tr(language, "%s has no power at the end of the run\n",
+                                  "%s: 실행 종료 시점에 전원 꺼짐\n");
+    if (!component_is_process(world, id) || !component_at(world, component->machine)->up)
+        return NULL;
+    if (!component->up)
+        return tr(language, "%s is down at the end of the run\n", "%s: 실행 종료 시점에 다운\n");
+    return component->paused ? tr(language, "%s is paused at the end of the run\n",
+                                  "%s: 실행 종료 시점에 일시 정지\n")
+                             : NULL;
+}
+
+void failures_report(struct world *world, struct text *text, enum language language)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(world, id);
+        const char *downtime = describe_downtime(world, id, language);
+        bool has_heading = downtime != NULL;
+        if (has_heading)
+            text_printf(text, downtime, component->name);
+        for (size_t i = 0; i < sizeof failure_rows / sizeof failure_rows[0]; i++) {
+            const struct failure_row *row = &failure_rows[i];
+            if (row->kind != KIND_NONE && row->kind != component->kind)
+                continue;
+            uint64_t count = (uint64_t)metric_by_name(world, id, row->metric);
+            if (count == 0)
+                continue;
+            if (!has_heading)
+                text_printf(text, "%s\n", component->name);
+            has_heading = true;
+            char label[160];
+            text_printf(&TEXT(label), "%s (%s)", tr(language, row->en, row->ko), row->metric);
+            text_add_count(text, count, label);
+        }
+    }
+}

@@ -1,0 +1,12 @@
+/* The rows of a run's summary that no write or request shows. */
+#ifndef LAB_OUTPUT_REPORT_HEALTH_H
+#define LAB_OUTPUT_REPORT_HEALTH_H
+
+#include "sim/engine/world.h"
+
+/* Appends how many users of each WebSocket client are connected. */
+void connections_report(struct world *world, struct text *text, enum language language);
+/* Appends each component that is out of service, has died or has turned work away. */
+void failures_report(struct world *world, struct text *text, enum language language);
+
+#endif
