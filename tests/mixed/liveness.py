@@ -7,6 +7,8 @@ times miss the latter, so most times here come from the trace of the run so far.
 from __future__ import annotations
 
 import contextlib
+import functools
+import json
 import random
 import re
 import tempfile
@@ -22,6 +24,12 @@ from mixed.properties import RefusedError, RunError, is_websocket, metrics, outa
 SECOND = 10**9
 LAST_FAULT_S = 30
 TRIALS = 20  # Each system gets this many schedules of faults.
+CLIENT_OPTIONS = (
+    "maxIdleTime=200ms evictInBackground=1s",
+    "readMode=slave",
+    "redis_timeout=500ms",
+    "so_keepalive=yes tcp_keepidle=13s tcp_keepintvl=13s tcp_keepcnt=3",
+)
 TRACE_RECORD = re.compile(r"^(\d+):(\d\d)\.(\d{9}) (\S+) ([a-z]+)", re.MULTILINE)
 
 
@@ -52,6 +60,20 @@ def add_system(b: Builder) -> None:
         b.shop(db, standby)
     else:
         b.chat(db, "" if b.chance(0.5) else b.rabbitmq() if b.chance(0.5) else b.kafka())
+
+
+@functools.cache
+def list_server_parameters() -> set[str]:
+    (server,) = (kind for kind in json.loads(outage("kinds", "--json"))["kinds"] if kind["name"] == "server")
+    return {parameter["name"] for parameter in server["parameters"]}
+
+
+def add_client_options(rng: random.Random, line: str) -> str:
+    """Adds options with timers of their own to a server or worker, unless the program is a release without them."""
+    options = [option for option in CLIENT_OPTIONS if rng.random() < 0.15]
+    if not line.startswith(("add server ", "add worker ")) or "readMode" not in list_server_parameters():
+        return line
+    return " ".join([line, *(option for option in options if f" {option.partition('=')[0]}=" not in line)])
 
 
 def list_operations(component: Component) -> list[tuple[str, ...]]:
@@ -136,7 +158,7 @@ def generate_suspects(seed: int, spring: bool) -> Iterator[World]:
     rng = random.Random(seed)
     b = Builder(rng, spring)
     add_system(b)
-    system = World(seed, b.adds, [])
+    system = World(seed, [add_client_options(rng, line) for line in b.adds], [])
     instants = trace_instants(system)
     for _ in range(TRIALS):
         # A schedule may be impossible, for example if it pauses an instance that a rollout has just stopped.
