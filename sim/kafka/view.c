@@ -128,6 +128,16 @@ bool view_say(struct world *world, uint32_t id, struct log_view *view, uint32_t 
     return true;
 }
 
+COLD void view_disconnect(struct world *world, uint32_t id, struct log_view *view,
+                          uint32_t component)
+{
+    struct view_link *link = link_to(world, view, component);
+    if (link == NULL || link->socket == 0)
+        return;
+    tcp_close(world, link->socket, id);
+    link_end(world, view, link);
+}
+
 uint32_t view_silent(struct world *world, uint32_t id, struct log_view *view)
 {
     for (uint32_t i = 0; i < view->links.count; i++) {
@@ -136,8 +146,7 @@ uint32_t view_silent(struct world *world, uint32_t id, struct log_view *view)
         if (link->socket == 0 || (link->up != 0 && link->awaited == 0) ||
             link->asked_ns + most_ns > world->now_ns)
             continue;
-        tcp_close(world, link->socket, id);
-        link_end(world, view, link);
+        view_disconnect(world, id, view, link->component);
         return link->component;
     }
     return 0;

@@ -75,6 +75,8 @@ bool view_hear(struct world *world, uint32_t id, struct log_view *view, uint32_t
                struct message *what);
 /* A broker that was silent for request.timeout.ms: its connection is closed; 0: none. */
 uint32_t view_silent(struct world *world, uint32_t id, struct log_view *view);
+/* Closes the connection to a broker, after a request with a timeout of its own has expired. */
+void view_disconnect(struct world *world, uint32_t id, struct log_view *view, uint32_t component);
 /* How long to wait after so many tries: 100 ms, doubling to 1 s, a fifth more or less. */
 uint64_t view_pause(struct log_view *view, uint32_t tries);
 

@@ -10,9 +10,10 @@
 #include "sim/kafka/log.h"
 #include "sim/worker/worker.h"
 
-#define TICK_NS  (100 * MS_NS)
-#define BEAT_NS  (3 * SECOND_NS)  /* heartbeat.interval.ms */
-#define CLOSE_NS (30 * SECOND_NS) /* the longest that close() waits for an answer */
+#define TICK_NS        (100 * MS_NS)
+#define JOIN_MARGIN_NS (5 * SECOND_NS)  /* JOIN_GROUP_TIMEOUT_LAPSE of the Java client */
+#define BEAT_NS        (3 * SECOND_NS)  /* heartbeat.interval.ms */
+#define CLOSE_NS       (30 * SECOND_NS) /* the longest that close() waits for an answer */
 
 static struct reader *reader_of(const struct world *world, uint32_t id)
 {
@@ -78,7 +79,29 @@ COLD static void joins(struct world *world, uint32_t id)
         view_doubt(world, &r->view);
     else if (view_say(world, id, &r->view, coordinator, &join, false))
         r->stage = READER_JOINS;
-    r->joins_at = coordinator;
+    r->coordinator = coordinator;
+}
+
+/* The coordinator may hold a JoinGroup for a whole rebalance, so that request has its own timeout.
+ */
+COLD static bool is_join_expired(const struct world *world, uint32_t id)
+{
+    uint64_t sent_ns = reader_of(world, id)->join_ns - TICK_NS;
+    uint64_t timeout_ns = parameter_get(world, id, WORKER_MAX_POLL_INTERVAL) + JOIN_MARGIN_NS;
+    return world->now_ns - sent_ns >= (timeout_ns > VIEW_REQUEST_NS ? timeout_ns : VIEW_REQUEST_NS);
+}
+
+/* Sends an OffsetFetch, unless the current coordinator is already answering one. */
+COLD static void positions_request(struct world *world, uint32_t id)
+{
+    struct reader *r = reader_of(world, id);
+    uint32_t coordinator = view_leader(world, &r->view, 0);
+    struct message request = kafka_message(KAFKA_FETCH_COMMITTED);
+    if (r->coordinator != 0 && r->coordinator == coordinator)
+        return;
+    request.kafka.first = r->fetcher.first;
+    request.kafka.count = r->parts.count;
+    r->coordinator = reader_say(world, id, &request, true) ? coordinator : 0;
 }
 
 /* What it has not begun is given back, and others may get it. */
@@ -94,7 +117,6 @@ void reader_anew(struct world *world, uint32_t id)
 COLD static void joined(struct world *world, uint32_t id, const struct message *what)
 {
     struct reader *r = reader_of(world, id);
-    struct message ask = kafka_message(KAFKA_FETCH_COMMITTED);
     if (r->stage != READER_JOINS)
         return;
     if (what->kafka.error == KAFKA_INVALID_SESSION_TIMEOUT) {
@@ -117,10 +139,9 @@ COLD static void joined(struct world *world, uint32_t id, const struct message *
     trace(world, id, TRACE_GROUP_JOINED, what->kafka.count, r->generation);
     poll_assign(world, id, what->kafka.first, what->kafka.count);
     r->stage = what->kafka.count == 0 ? READER_READS : READER_ASKS;
-    ask.kafka.first = what->kafka.first;
-    ask.kafka.count = what->kafka.count;
-    if (what->kafka.count != 0)
-        reader_say(world, id, &ask, true);
+    r->coordinator = 0;
+    if (r->stage == READER_ASKS)
+        positions_request(world, id);
 }
 
 /* The coordinator says that it is not, or that the group has gone on without this one. */
@@ -148,7 +169,10 @@ static void heard(struct world *world, uint32_t id, uint32_t from, const struct 
         break;
     case KAFKA_POSITIONS:
         told_off(world, id, what->kafka.error);
-        if (r->stage == READER_ASKS && what->kafka.error == KAFKA_OK)
+        if (r->stage != READER_ASKS || from != r->coordinator)
+            break;
+        r->coordinator = 0; /* After an error, the next tick repeats the request. */
+        if (what->kafka.error == KAFKA_OK)
             poll_positions(world, id, what);
         break;
     case KAFKA_COMMITTED:
@@ -175,10 +199,10 @@ COLD static void link_lost(struct world *world, uint32_t id, uint32_t broker)
     fetcher_ask_again(world, &r->fetcher, &r->view);
     if (r->committing == broker)
         poll_uncommitted(world, id);
-    if (view_leader(world, &r->view, 0) != broker)
-        return;
-    r->closing = r->closing != 0 ? 2 : 0;
-    if (r->stage == READER_JOINS || r->stage == READER_ASKS)
+    if (view_leader(world, &r->view, 0) == broker)
+        r->closing = r->closing != 0 ? 2 : 0;
+    /* The metadata may already name another coordinator, or none. */
+    if ((r->stage == READER_JOINS || r->stage == READER_ASKS) && r->coordinator == broker)
         reader_anew(world, id);
 }
 
@@ -274,8 +298,14 @@ void reader_tick(struct world *world, uint32_t id)
     view_look(world, id, &r->view, parameter_text(world, id, WORKER_FROM));
     if (r->stage >= READER_ASKS && r->leads != 0 && r->partitions != view_partitions(&r->view))
         r->must_join = 1; /* there are new ones */
-    if (r->stage == READER_JOINS && r->joins_at != view_leader(world, &r->view, 0))
+    if (r->stage == READER_JOINS && r->coordinator != view_leader(world, &r->view, 0))
         reader_anew(world, id); /* there is another coordinator */
+    if (r->stage == READER_JOINS && is_join_expired(world, id)) {
+        view_disconnect(world, id, &r->view, r->coordinator);
+        link_lost(world, id, r->coordinator);
+    }
+    if (r->stage == READER_ASKS)
+        positions_request(world, id);
     beats(world, id);
     if (r->stage == READER_OUT)
         joins(world, id);

@@ -52,7 +52,7 @@ struct reader {
     uint32_t partitions;     /* that it knew of when it joined */
     uint32_t leads;          /* KAFKA_LEADS: when it knows of others, all join anew */
     uint32_t first;          /* How many of `records` were polled. */
-    uint32_t joins_at;       /* the coordinator that it has asked */
+    uint32_t coordinator;    /* The broker that owes it an assignment or positions, or 0. */
     uint32_t closing;        /* 1: it said goodbye, and waits for an answer; 2: that is over */
     struct vector parts;     /* struct reader_part, in the order of the fetcher's */
     struct vector records;   /* struct reader_record */

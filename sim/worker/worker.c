@@ -143,6 +143,9 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
     case SOCKET_READABLE:
         hears(world, id);
         break;
+    case SOCKET_WRITABLE:
+        tasks_flush_acks(world, id);
+        break;
     case SOCKET_CLOSED:
         hears(world, id);
         if (w->on.socket == connection)
@@ -223,8 +226,13 @@ static void ends(struct world *world, uint32_t id)
     struct worker *w = worker_of(world, id);
     if (!component_at(world, id)->up || w->state == WORKER_ENDS)
         return;
+    /* A handshake that finished later would start consuming, and undo the shutdown. */
+    bool in_handshake = w->state == WORKER_CONNECTS && w->on.socket != 0;
     w->state = WORKER_ENDS;
-    leaves(world, id);
+    if (in_handshake)
+        closes(world, id);
+    else
+        leaves(world, id);
 }
 
 void worker_proceed(struct world *world, uint32_t id)

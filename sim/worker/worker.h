@@ -104,6 +104,7 @@ struct worker {
     uint32_t route;           /* The component that `route=` names, or 0. */
     uint32_t awaits_schedule; /* Its shutdown waits for a scheduled run. */
     struct publishers dead_letters;
+    struct vector unsent_acks; /* struct message: acks that wait for room in the send buffer */
 };
 
 /* The numbers of its events; u32[0]: that number, u32[1]: a task or a connection, u32[2]: the life
@@ -134,8 +135,9 @@ void worker_leaves(struct world *world, uint32_t id); /* it ends as soon as it m
 void tasks_take(struct world *world, uint32_t id, const struct message *what);
 void tasks_begin(struct world *world, uint32_t id); /* as many as there are threads */
 void tasks_done(struct world *world, uint32_t id, uint32_t task);
-void tasks_cut_off(struct world *world, uint32_t id); /* the connection is gone */
-void tasks_forget(struct world *world, uint32_t id);  /* the process is gone */
+void tasks_cut_off(struct world *world, uint32_t id);    /* the connection is gone */
+void tasks_forget(struct world *world, uint32_t id);     /* the process is gone */
+void tasks_flush_acks(struct world *world, uint32_t id); /* The send buffer has room again. */
 /* Ends a running task that has failed.  RabbitMQ gets a nack unless it already has an ack. */
 void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue);
 /* Removes a running or waiting task, without a response to the broker. */

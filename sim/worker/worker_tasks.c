@@ -1,4 +1,6 @@
 /* The messages that a worker has: waiting for a thread, in work, done and acked. */
+#include <string.h>
+
 #include "sim/kafka/shared.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/worker/worker.h"
@@ -29,8 +31,27 @@ static void respond(struct world *world, uint32_t id, struct task *t, enum amqp_
     ack.amqp.write = t->write;
     ack.amqp.tag = t->tag;
     t->acked = 1;
-    if (t->connection == w->connections && w->on.socket != 0)
-        tcp_send(world, w->on.socket, id, &ack);
+    if (t->connection != w->connections || w->on.socket == 0 ||
+        tcp_send(world, w->on.socket, id, &ack))
+        return;
+    /* A dropped ack would use up a prefetch slot until the broker's consumer timeout. */
+    struct message *unsent = vector_push(&world->region, &w->unsent_acks, sizeof ack);
+    if (unsent != NULL)
+        *unsent = ack;
+}
+
+void tasks_flush_acks(struct world *world, uint32_t id)
+{
+    struct worker *w = worker_of(world, id);
+    if (w->unsent_acks.count == 0)
+        return;
+    struct message *acks = vector_at(&world->region, &w->unsent_acks, 0);
+    uint32_t sent = 0;
+    while (sent < w->unsent_acks.count && tcp_send(world, w->on.socket, id, &acks[sent]))
+        sent++;
+    w->unsent_acks.count -= sent;
+    memmove(acks, acks + sent, w->unsent_acks.count * sizeof *acks);
+    memset(acks + w->unsent_acks.count, 0, sent * sizeof *acks);
 }
 
 static uint32_t task_new(struct world *world, struct worker *w)
@@ -190,6 +211,7 @@ void tasks_cut_off(struct world *world, uint32_t id)
         track_drop(world, t->write, LOST_SOCKET);
         tasks_remove(world, id, task);
     }
+    vector_clear(&world->region, &w->unsent_acks);
 }
 
 void tasks_forget(struct world *world, uint32_t id)
@@ -209,6 +231,7 @@ void tasks_forget(struct world *world, uint32_t id)
     if (lost != 0)
         trace(world, id, TRACE_MESSAGES_LOST, lost, trace_lost(0, LOST_WORKER, 0));
     vector_clear(&world->region, &w->tasks);
+    vector_clear(&world->region, &w->unsent_acks);
     w->waiting = w->running = (struct row_list){0, 0};
     w->free = w->busy = w->waiting_count = 0;
 }
