@@ -5,6 +5,8 @@
  * nack, so DefaultErrorHandler seeks back and fetches the record again.  That fetch waits for the
  * one in progress, which can take fetch.max.wait.ms (TRUTH brokers.kafka.skip.1).
  */
+#include <assert.h>
+
 #include "sim/kafka/shared.h"
 #include "sim/ledger/ledger.h"
 #include "sim/kafka/producing.h"
@@ -18,18 +20,45 @@ static void give_up(struct world *world, uint32_t id, uint32_t write, uint64_t a
 
 /* --- Kafka ------------------------------------------------------------------------------------ */
 
-static struct reader_part *task_partition(const struct world *world, uint32_t id, uint32_t task)
+/* Returns the row of the task's thread and partition, or NULL if it has none. */
+static struct failed_record *failed_record_find(const struct world *world, uint32_t id,
+                                                uint32_t task)
 {
-    return reader_part(world, &worker_of(world, id)->reader, tasks_at(world, id, task)->connection);
+    const struct reader *r = &worker_of(world, id)->reader;
+    uint32_t place = tasks_at(world, id, task)->connection, thread = listener_index(r, place);
+    for (uint32_t i = 0; i < r->failed.count; i++) {
+        struct failed_record *row = vector_at(&world->region, &r->failed, i);
+        if (row->place == place && row->thread == thread)
+            return row;
+    }
+    return NULL;
+}
+
+/* Returns the number of attempts, which starts again with another record or exception type. */
+static uint32_t record_count_failure(struct world *world, uint32_t id, uint32_t task, name_id error)
+{
+    struct reader *r = &worker_of(world, id)->reader;
+    const struct task *t = tasks_at(world, id, task);
+    struct failed_record *row = failed_record_find(world, id, task);
+    if (row == NULL && (row = vector_push(&world->region, &r->failed, sizeof *row)) == NULL)
+        return 0; /* The region is full, so the world stops. */
+    bool repeats = row->offset == t->tag && row->error == error;
+    *row = (struct failed_record){.thread = listener_index(r, t->connection),
+                                  .place = t->connection,
+                                  .offset = t->tag,
+                                  .attempts = repeats ? row->attempts + 1 : 1,
+                                  .error = error};
+    return row->attempts;
 }
 
 static void record_skip(struct world *world, uint32_t id, uint32_t task)
 {
     const struct task record = *tasks_at(world, id, task);
-    struct reader_part *partition = task_partition(world, id, task);
+    struct failed_record *failed = failed_record_find(world, id, task);
     uint32_t group = worker_of(world, id)->reader.group;
-    give_up(world, id, record.write, partition->failures);
-    partition->failures = 0;
+    assert(failed != NULL);
+    give_up(world, id, record.write, failed->attempts);
+    failed->attempts = 0;
     if (!track_is_done_in(world, group, record.write))
         skipped_set(world, group, record.write, true);
     listener_seek(world, id, task, false);
@@ -68,7 +97,7 @@ void dead_letters_settle(struct world *world, uint32_t id)
             w->dead_lettered++;
             record_skip(world, id, ended.caller);
         } else {
-            task_partition(world, id, ended.caller)->failures = 0; /* All attempts start again. */
+            failed_record_find(world, id, ended.caller)->attempts = 0; /* They all start again. */
             error_retry(world, id, ended.caller);
         }
     }
@@ -77,11 +106,12 @@ void dead_letters_settle(struct world *world, uint32_t id)
 static void record_recover(struct world *world, uint32_t id, uint32_t task)
 {
     if (parameter_text(world, id, WORKER_DEAD_LETTER)[0] != 0) {
+        listener_commit_processed(world, id, task);
         dead_letter_send(world, id, task);
         return;
     }
     const struct task *t = tasks_at(world, id, task);
-    uint64_t failures = task_partition(world, id, task)->failures;
+    uint64_t failures = failed_record_find(world, id, task)->attempts;
     struct text line = TEXT((char[192]){0});
     text_printf(&line,
                 "Backoff FixedBackOff{interval=%" PRIu64 ", currentAttempts=%" PRIu64
@@ -94,16 +124,11 @@ static void record_recover(struct world *world, uint32_t id, uint32_t task)
 
 /* --- both brokers ----------------------------------------------------------------------------- */
 
-/* Kafka's count belongs to the partition, because each attempt is a new delivery. */
-static uint64_t failure_count(struct world *world, uint32_t id, uint32_t task)
+/* Kafka's count cannot be in the task, because each attempt is a new delivery. */
+static uint64_t failure_count(struct world *world, uint32_t id, uint32_t task, name_id error)
 {
-    struct task *t = tasks_at(world, id, task);
-    if (worker_of(world, id)->reads == 0)
-        return ++t->failures;
-    struct reader_part *partition = task_partition(world, id, task);
-    partition->failures = partition->failed_offset == t->tag ? partition->failures + 1 : 1;
-    partition->failed_offset = t->tag;
-    return partition->failures;
+    return worker_of(world, id)->reads != 0 ? record_count_failure(world, id, task, error)
+                                            : ++tasks_at(world, id, task)->failures;
 }
 
 void error_retry(struct world *world, uint32_t id, uint32_t task)
@@ -126,18 +151,22 @@ static bool repeats_in_place(const struct world *world, uint32_t id)
     return !has_limit && w->route == 0 && !parameter_is_written(world, id, WORKER_REQUEUE);
 }
 
-void error_handle(struct world *world, uint32_t id, uint32_t task)
+void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error)
 {
     const struct worker *w = worker_of(world, id);
     const struct task *t = tasks_at(world, id, task);
     uint64_t max = parameter_get(world, id, WORKER_MAX_FAILURES);
     if (repeats_in_place(world, id)) {
         tasks_again(world, id, task);
-    } else if (failure_count(world, id, task) < max) {
+    } else if (failure_count(world, id, task, error) < max) {
+        uint64_t backoff_ns = parameter_get(world, id, WORKER_FAILURE_BACKOFF);
+        /* Spring commits before its error handler runs.  Without a back-off, the poll after the
+         * seek sends that commit in this same instant. */
+        if (w->reads != 0 && backoff_ns != 0)
+            listener_commit_processed(world, id, task);
         const struct payload payload = {
             .u32 = {WORKER_EVENT_RETRY, task, component_at(world, id)->life}};
-        world_after(world, parameter_get(world, id, WORKER_FAILURE_BACKOFF), id, WORKER_EVENT_RETRY,
-                    &payload);
+        world_after(world, backoff_ns, id, WORKER_EVENT_RETRY, &payload);
     } else if (w->reads != 0) {
         record_recover(world, id, task);
     } else {

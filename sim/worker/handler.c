@@ -84,7 +84,7 @@ static void task_continue(struct world *world, uint32_t id, uint32_t task)
         return;
     if (result.why != 0) {
         w->failed++;
-        error_handle(world, id, task);
+        error_handle(world, id, task, result.outcome);
         return;
     }
     w->served_without += (result.flags & SHORTHAND_DEGRADED) != 0;

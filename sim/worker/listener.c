@@ -110,6 +110,22 @@ static void listener_commit(struct world *world, struct reader *r, uint32_t thre
             poll_part_done(world, r, r->fetcher.first + i);
 }
 
+void listener_commit_processed(struct world *world, uint32_t id, uint32_t task)
+{
+    struct reader *r = &worker_of(world, id)->reader;
+    if (parameter_get(world, id, WORKER_COMMIT) != COMMIT_BATCH)
+        return;
+    uint32_t thread = listener_index(r, tasks_at(world, id, task)->connection);
+    const struct listener *listener = listener_at(world, r, thread);
+    listener_commit(world, r, thread);
+    poll_keep_undone(world, r, tasks_at(world, id, task));
+    for (uint32_t i = 0, next = listener->next; i < listener->waiting; i++) {
+        poll_keep_undone(world, r, tasks_at(world, id, next));
+        next = tasks_at(world, id, next)->after;
+    }
+    poll_commit(world, id);
+}
+
 void listeners_poll(struct world *world, uint32_t id, bool may_take)
 {
     struct reader *r = &worker_of(world, id)->reader;

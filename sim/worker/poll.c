@@ -196,8 +196,7 @@ void poll_uncommitted(struct world *world, uint32_t id)
     }
 }
 
-/* what has changed since the last */
-static void poll_commit(struct world *world, uint32_t id)
+void poll_commit(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
     if (r->uncommitted.count == 0 || r->committing != 0)
@@ -274,6 +273,16 @@ void poll_part_done(const struct world *world, struct reader *r, uint32_t place)
     part_advance(part, part->polled, part->polled_epoch);
     places_add(&r->uncommitted, place);
     places_drop(&r->undone, place);
+}
+
+void poll_keep_undone(const struct world *world, struct reader *r, const struct task *task)
+{
+    struct reader_part *part = reader_part(world, r, task->connection);
+    if (part->done <= task->tag)
+        return;
+    part->done = task->tag;
+    part->done_epoch = task->epoch;
+    places_add(&r->undone, task->connection);
 }
 
 static void all_polled_is_done(const struct world *world, struct reader *r)

@@ -255,6 +255,7 @@ void reader_gone(struct world *world, uint32_t id)
     struct reader *r = reader_of(world, id);
     poll_forget(world, id);
     view_forget(world, &r->view);
+    vector_clear(&world->region, &r->failed);
     const struct log_view view = r->view;
     *r = (struct reader){.view = view, .group = r->group};
 }

@@ -23,10 +23,8 @@ struct reader_part {
     uint64_t last_record;              /* the last that was fetched, or 0 after a seek */
     uint32_t polled_epoch, done_epoch; /* the leader epochs of the records before these offsets */
     /* Only listener threads use the rest. */
-    uint64_t failed_offset;
-    uint64_t failures; /* Of the record at that offset. */
-    uint32_t first;    /* The index of its first buffered record in the reader's `records`. */
-    uint32_t rewound;  /* Its next fetch repeats records, so it cannot have skipped any. */
+    uint32_t first;   /* The index of its first buffered record in the reader's `records`. */
+    uint32_t rewound; /* Its next fetch repeats records, so it cannot have skipped any. */
 };
 
 /* A listener thread.  Thread t of n has the partitions t, t + n, t + 2n and so on. */
@@ -34,6 +32,15 @@ struct listener {
     uint32_t next, waiting; /* The rest of its last poll is contiguous among the waiting tasks. */
     uint32_t busy, unused;
     uint64_t polled_ns, commit_ns;
+};
+
+/* The last failing record of a partition.  Spring's FailedRecordTracker keeps it for each thread,
+ * so it outlives a rebalance but does not follow the partition to another thread. */
+struct failed_record {
+    uint32_t thread, place;
+    uint64_t offset;
+    uint32_t attempts;
+    uint32_t error; /* The name of the last attempt's outcome. */
 };
 
 struct reader_record {
@@ -57,6 +64,7 @@ struct reader {
     struct vector parts;     /* struct reader_part, in the order of the fetcher's */
     struct vector records;   /* struct reader_record */
     struct vector listeners; /* It is empty if all threads share the records of one poll. */
+    struct vector failed;    /* struct failed_record */
     uint64_t polled_ns, beat_ns, commit_ns, join_ns;
     uint64_t recommit; /* 1: the next auto-commit includes the offsets that have not changed */
     struct fetcher fetcher;
@@ -80,10 +88,15 @@ static inline struct listener *listener_at(const struct world *world, const stru
     return vector_at_sized(&world->region, &r->listeners, index, sizeof(struct listener));
 }
 
+static inline uint32_t listener_index(const struct reader *r, uint32_t place)
+{
+    return (place - r->fetcher.first) % r->listeners.count;
+}
+
 static inline struct listener *listener_of(const struct world *world, const struct reader *r,
                                            uint32_t place)
 {
-    return listener_at(world, r, (place - r->fetcher.first) % r->listeners.count);
+    return listener_at(world, r, listener_index(r, place));
 }
 
 #endif

@@ -171,6 +171,10 @@ void poll_close(struct world *world, uint32_t id); /* it ends in good order */
 /* Makes a task of a buffered record, and returns the task. */
 uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record *record);
 void poll_part_done(const struct world *world, struct reader *r, uint32_t place);
+/* Keeps the next commit from going past an unprocessed task. */
+void poll_keep_undone(const struct world *world, struct reader *r, const struct task *task);
+/* Commits the offsets that have changed, or does so when the pending commit has been answered. */
+void poll_commit(struct world *world, uint32_t id);
 
 void tasks_again(struct world *world, uint32_t id, uint32_t task); /* it came to nothing */
 struct task *tasks_at(const struct world *world, uint32_t id, uint32_t task);
@@ -183,6 +187,8 @@ uint32_t listeners_wanted(const struct world *world, uint32_t id);
 void listeners_create(struct world *world, uint32_t id);
 /* Each idle thread marks its last poll for the next commit, and polls again if `may_take`. */
 void listeners_poll(struct world *world, uint32_t id, bool may_take);
+/* With commit=batch, commits the records that a failed task's thread processed before that task. */
+void listener_commit_processed(struct world *world, uint32_t id, uint32_t task);
 /* Ends a failed task, and seeks back to the records that its thread has not processed. */
 void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats_task);
 
@@ -190,7 +196,8 @@ void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats
 
 #define DEAD_LETTER_COOKIE (1ull << 60) /* The low 32 bits are the publisher's index. */
 
-void error_handle(struct world *world, uint32_t id, uint32_t task); /* Its handler has failed. */
+/* The task's handler has failed.  `error` names the outcome, which stands for an exception type. */
+void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error);
 void error_retry(struct world *world, uint32_t id, uint32_t task);
 /* Ends the tasks whose dead letters have been acknowledged or have failed. */
 void dead_letters_settle(struct world *world, uint32_t id);

@@ -146,6 +146,78 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
     assert_true(rejected > 0 || seed_count == 1);
 }
 
+/* One thread reads `count` records, whose keys are 1, 2 and so on. */
+static struct world *world_with_listener(const char *route, unsigned partitions, unsigned count,
+                                         const char *settings)
+{
+    struct world *world = world_with_route(partitions);
+    say(world, "add kafka mq on mq-1 partitions=%u", partitions);
+    say(world, "route send \"publish mq order:id\"");
+    say(world, "route email \"%s\"", route);
+    say(world, "add server shop on app-1");
+    say(world, "add client users on app-1 to=shop route=send rate=50/s count=%u start=1s", count);
+    say(world, "add worker w0 on work-1 from=mq route=email concurrency=1 commit=batch %s",
+        settings);
+    say(world, "set w0 auto-offset-reset=earliest");
+    return world;
+}
+
+static void attempts_are_counted_across_rejoins(void **unused)
+{
+    (void)unused;
+    for (unsigned attempts = 2; attempts <= 5; attempts++) {
+        struct world *world = world_with_listener("if key == 7 throw bad-address", attempts - 1, 30,
+                                                  "failure-backoff=11s max-poll-interval=6s");
+        say(world, "set w0 max-failures=%u", attempts);
+        plain_run_ms(world, 120000);
+        same(world, "email.bad-address", attempts);
+        same(world, "w0.given_up", 1);
+        same(world, "w0.done", 29);
+        same(world, "w0.done_twice", 0);
+        same(world, "w0.lag", 0);
+        plain_close(world);
+    }
+}
+
+static void a_crash_during_the_backoff_restarts_the_count_at_the_failing_record(void **unused)
+{
+    struct world *world = world_with_listener("if key == 7 throw bad-address", 3, 30,
+                                              "max-failures=3 failure-backoff=20s");
+    (void)unused;
+    plain_run_ms(world, 10000);
+    same(world, "email.bad-address", 1);
+    between(world, "w0.done", 1, 28);
+    same(world, "w0.lag", 30 - plain_metric(world, "w0.done"));
+    plain_say(world, "kill w0");
+    plain_say(world, "start w0");
+    plain_run_ms(world, 150000);
+    same(world, "email.bad-address", 4);
+    same(world, "w0.done", 29);
+    same(world, "w0.done_twice", 0);
+    plain_close(world);
+}
+
+static void another_exception_restarts_the_count(void **unused)
+{
+    struct world *world =
+        world_with_listener("n = incr cache tries; if n <= 3 throw mail-down; throw bad-address", 1,
+                            1, "max-failures=4");
+    (void)unused;
+    plain_run_ms(world, 30000);
+    same(world, "email.mail-down", 3);
+    same(world, "email.bad-address", 4);
+    same(world, "w0.given_up", 1);
+    plain_close(world);
+
+    world = world_with_listener(
+        "n = incr cache tries; n = n % 3; if n == 0 throw mail-down; throw bad-address", 1, 1,
+        "max-failures=3");
+    plain_run_ms(world, 30000);
+    between(world, "w0.failed", 30, 100);
+    same(world, "w0.given_up", 0);
+    plain_close(world);
+}
+
 static void dead_letters_need_another_kafka(void **unused)
 {
     struct world *world = world_with_route(1);
@@ -164,6 +236,9 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(kafka_records_are_processed_or_skipped),
         cmocka_unit_test(rabbitmq_messages_are_processed_or_lost_with_a_cause),
+        cmocka_unit_test(attempts_are_counted_across_rejoins),
+        cmocka_unit_test(a_crash_during_the_backoff_restarts_the_count_at_the_failing_record),
+        cmocka_unit_test(another_exception_restarts_the_count),
         cmocka_unit_test(dead_letters_need_another_kafka),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
